@@ -11,7 +11,7 @@ export type JobOutcome =
   | Extract<ChildMessage, { kind: "done" | "played" | "not gradable" | "our fault" }>
   /** The process exceeded one of its limits. */
   | { readonly kind: "ran out"; readonly limit: Limit; readonly reason: string }
-  /** The program crashed the process, and no limit explains it. */
+  /** The process crashed or stalled, and no limit explains it. */
   | { readonly kind: "died"; readonly reason: string }
   /** The process could not start or accept the job. The learner's program is not to blame. */
   | { readonly kind: "not started"; readonly reason: string }
@@ -39,8 +39,8 @@ export interface ChildHooks {
 
 /** Maximum length of the stored stderr output, which is only logged. */
 const STDERR_BYTES_MAX = 4_000;
-/** Maximum time for a child process to exit after its last message. */
-const EXIT_MS_MAX = 2_000;
+/** Maximum time for a child process to start. Generous, since the machine may be busy. */
+const START_MS_MAX = 300_000;
 
 /**
  * A child process that grades one submission. It can be started in advance, handles one job, and
@@ -49,7 +49,9 @@ const EXIT_MS_MAX = 2_000;
 export class ChildProcess {
   readonly #process: Deno.ChildProcess;
   readonly #limits: ProcessLimits;
+  readonly #hasCpuLimit: boolean;
   readonly #stderrText: Promise<string>;
+  #alarm: ReturnType<typeof setTimeout> | undefined;
   #hasAcceptedJob = false;
   /**
    * Why the parent killed the process, if it did: its time was up, or its result was no longer
@@ -59,6 +61,7 @@ export class ChildProcess {
 
   constructor(options: ChildOptions) {
     this.#limits = options.limits ?? DEFAULT_LIMITS;
+    this.#hasCpuLimit = options.osSandbox.hasLimits;
     const [command, args] = createChildCommand(options.osSandbox, this.#limits, options);
     this.#process = new Deno.Command(command, {
       args,
@@ -78,34 +81,31 @@ export class ChildProcess {
 
   /** Sends the job and reads the results. Never rejects. */
   async run(job: ChildJob, hooks: ChildHooks = {}): Promise<JobOutcome> {
-    const alarm = setTimeout(() => {
-      this.#killReason = "late";
-      this.kill();
-    }, this.#limits.wallMs);
+    this.#setAlarm(START_MS_MAX);
     try {
       await this.#sendJob(job);
       const outcome = await this.#readResults(job, hooks);
       if (outcome === undefined) return await this.#explainDeath();
-      if ("nonce" in outcome) await this.#waitForExit();
+      // After its last message, the process exits by itself, and its wrappers (`unshare`, `bwrap`)
+      // clean up each other's exited processes. If we killed the outermost wrapper, the others would
+      // become orphans, and remain as zombies unless process 1 cleans them up.
+      if ("nonce" in outcome) await this.#process.status;
       return outcome;
     } finally {
-      clearTimeout(alarm);
+      clearTimeout(this.#alarm);
       this.kill();
       await this.#process.status;
       await this.#stderrText;
     }
   }
 
-  /**
-   * Waits for the process to exit by itself, as it does after its last message. Its wrappers
-   * (`unshare`, `bwrap`) then clean up each other's exited processes. If we killed the outermost
-   * wrapper, the others would become orphans, and remain as zombies unless process 1 cleans them
-   * up.
-   */
-  async #waitForExit(): Promise<void> {
-    const alarm = setTimeout(() => this.kill(), EXIT_MS_MAX);
-    await this.#process.status;
-    clearTimeout(alarm);
+  /** Kills the process after some time, instead of at the time that was set before. */
+  #setAlarm(delayMs: number): void {
+    clearTimeout(this.#alarm);
+    this.#alarm = setTimeout(() => {
+      this.#killReason ??= "late";
+      this.kill();
+    }, delayMs);
   }
 
   /** Kills the process immediately. */
@@ -131,12 +131,12 @@ export class ChildProcess {
    * wait forever for its parent and keep our pipes open.
    */
   async discard(): Promise<void> {
-    const alarm = setTimeout(() => this.kill(), this.#limits.wallMs);
+    this.#setAlarm(START_MS_MAX);
     await this.#process.stdin.close().catch(() => {});
     await this.#process.stdout.cancel();
     await this.#process.status;
     await this.#stderrText;
-    clearTimeout(alarm);
+    clearTimeout(this.#alarm);
   }
 
   async #sendJob(job: ChildJob): Promise<void> {
@@ -189,6 +189,8 @@ export class ChildProcess {
     if (message?.kind === "check") onCheck?.(message.check);
     else if (message?.kind !== "accepted") return message;
     else {
+      // Only the first message counts: a program that took over the process could repeat it.
+      if (!this.#hasAcceptedJob) this.#setAlarm(this.#limits.wallMs);
       this.#hasAcceptedJob = true;
       onAccepted?.();
       if (this.#killReason === "abandoned") return { kind: "abandoned" };
@@ -202,11 +204,11 @@ export class ChildProcess {
     if (this.#killReason === "abandoned") return { kind: "abandoned" };
     const exitText = `exit code ${code}, signal ${signal}: ${stderrText.slice(0, 400)}`;
     if (!this.#hasAcceptedJob) return { kind: "not started", reason: exitText };
+    if (this.#killReason === "late") return this.#explainLateness();
     // Wrappers report a signal as 128 plus its number: 24 is XCPU, 5 TRAP, 6 ABRT.
-    if (this.#killReason === "late" || signal === "SIGXCPU" || code === 152) {
-      const reason =
-        `Your program ran for more than ${this.#limits.cpuSeconds} seconds of CPU time. Look for ` +
-        "data that grows with every step and is gone through in each.";
+    if (signal === "SIGXCPU" || code === 152) {
+      const reason = `Your program ran for more than ${this.#limits.cpuSeconds} seconds of CPU ` +
+        `time. ${TIME_HINT}`;
       return { kind: "ran out", limit: "time", reason };
     }
     // `describeLimit` in `inner/meter.ts` has the message for a single value that grows too large.
@@ -219,7 +221,24 @@ export class ChildProcess {
     }
     return { kind: "died", reason: exitText };
   }
+
+  /**
+   * Programs cannot sleep. So a process that is late but within its CPU limit has waited for a core,
+   * which is not the program's fault.
+   */
+  #explainLateness(): JobOutcome {
+    const seconds = this.#limits.wallMs / 1_000;
+    if (this.#hasCpuLimit) {
+      const reason = `No result after ${seconds} seconds, with CPU time left: ` +
+        "the machine may be overloaded";
+      return { kind: "died", reason };
+    }
+    const reason = `Your program ran for more than ${seconds} seconds. ${TIME_HINT}`;
+    return { kind: "ran out", limit: "time", reason };
+  }
 }
+
+const TIME_HINT = "Look for data that grows with every step and is gone through in each.";
 
 const OUTPUT_LIMIT_OUTCOME: JobOutcome = {
   kind: "ran out",

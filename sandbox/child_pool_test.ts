@@ -11,7 +11,7 @@ if (text === "") Deno.exit(0);
 const { nonce } = JSON.parse(text);
 const accepted = JSON.stringify({ nonce, kind: "accepted" }) + "\\n";
 Deno.stdout.writeSync(new TextEncoder().encode(accepted));
-while (true);
+setTimeout(() => {}, 60_000);
 `;
 
 const JOB = { nonce: "n", slug: "x", source: "", seed: 1 };
@@ -41,7 +41,7 @@ Deno.test("ChildPool.close() ends child processes at any moment of their start",
  * process has handled.
  */
 const REPORTING_CHILD = CHILD.replace(
-  "while (true);",
+  "setTimeout(() => {}, 60_000);",
   `
 globalThis.jobs = (globalThis.jobs ?? 0) + 1;
 const reason = [Deno.pid, globalThis.jobs].join();
@@ -93,15 +93,18 @@ Deno.test("ChildPool.fault is set while no child process can start", async () =>
   const bundle = `${folder}/child.js`;
   const osSandbox = { hasLimits: false, hasNamespaces: false };
   const pool = new ChildPool({ osSandbox, deno: Deno.execPath(), bundle }, 1);
-  const becomes = async (isFaulty: boolean) => {
-    while ((pool.fault !== undefined) !== isFaulty) {
+  try {
+    assert.equal((await pool.run(JOB)).kind, "not started");
+    assert.notEqual(pool.fault, undefined);
+
+    await Deno.writeTextFile(bundle, CHILD);
+
+    // The pool tries again by itself, and has no event for that.
+    const timeout = AbortSignal.timeout(60_000);
+    while (pool.fault !== undefined && !timeout.aborted) {
       await new Promise((next) => setTimeout(next, 20));
     }
-  };
-  try {
-    await becomes(true);
-    await Deno.writeTextFile(bundle, CHILD);
-    await becomes(false);
+    assert.equal(pool.fault, undefined);
   } finally {
     await pool.close();
     await Deno.remove(folder, { recursive: true });

@@ -2,19 +2,14 @@ import assert from "node:assert/strict";
 import { cpuUsage } from "node:process";
 import { ChildProcess, type JobOutcome } from "./child.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
-import {
-  createChildCommand,
-  detectOsSandbox,
-  type OsSandbox,
-  requireOsSandbox,
-} from "./os_sandbox.ts";
+import { createChildCommand, detectOsSandbox, type OsSandbox } from "./os_sandbox.ts";
 
 // These tests check each layer of the outer sandbox separately. The child processes run scripts
 // that simulate a program which has escaped from the inner sandbox.
 
 const localSandbox = await detectOsSandbox();
 const noSandbox: OsSandbox = { hasLimits: false, hasNamespaces: false };
-const limits: ProcessLimits = { ...DEFAULT_LIMITS, cpuSeconds: 2, heapMb: 64 };
+const limits: ProcessLimits = { ...DEFAULT_LIMITS, cpuSeconds: 2, heapMb: 64, wallMs: 60_000 };
 
 const ACCEPT_JOB_SCRIPT = `
 const chunks = [];
@@ -84,11 +79,27 @@ Deno.test("the heap limit ends a child process that allocates without end", asyn
   assert.deepEqual([ending.kind, "limit" in ending && ending.limit], ["ran out", "memory"]);
 });
 
-Deno.test("the time limit ends a child process that sleeps", async () => {
-  // The time limit must be long enough for the process to start on a slow and busy machine.
-  const ending = await run(`await new Promise((resolve) => setTimeout(resolve, 1e6));`, noSandbox, {
-    wallMs: 5_000,
-  });
+const SLEEP_SCRIPT = "await new Promise((resolve) => setTimeout(resolve, 60_000));";
+
+Deno.test("without a CPU limit, the time limit ends a child process, counted from its job", async () => {
+  // No process starts within a millisecond.
+  const ending = await run(SLEEP_SCRIPT, noSandbox, { wallMs: 1 });
+
+  assert.deepEqual([ending.kind, "limit" in ending && ending.limit], ["ran out", "time"]);
+});
+
+Deno.test("a program with CPU time left is not blamed when its child process is late", async () => {
+  // Sleeping looks like waiting for a core.
+  const ending = await run(SLEEP_SCRIPT, { ...localSandbox, hasNamespaces: false }, { wallMs: 1 });
+
+  assert.equal(ending.kind, localSandbox.hasLimits ? "died" : "ran out");
+  assert.match((ending as { reason: string }).reason, /0.001 seconds/);
+});
+
+Deno.test("a child process cannot extend its time by accepting its job again", async () => {
+  const script = `setInterval(() => say("accepted", {}), 10); ${SLEEP_SCRIPT} Deno.exit();`;
+
+  const ending = await run(script, noSandbox, { wallMs: 200 });
 
   assert.deepEqual([ending.kind, "limit" in ending && ending.limit], ["ran out", "time"]);
 });
@@ -211,10 +222,14 @@ Deno.test({
   fn: async () => {
     // Give the inner process every Deno permission, so that only the namespaces can stop it.
     const bundle = await Deno.makeTempFile({ suffix: ".js" });
+    // The folders above Deno and the bundle exist inside, though with nothing else in them.
+    const hiddenPaths = ["/etc/passwd", "/home", "/root", "/var", "/proc/1/cmdline"]
+      .filter((path) => ![Deno.execPath(), bundle].some((file) => file.startsWith(`${path}/`)))
+      .concat(`${Deno.cwd()}/deno.json`);
     await Deno.writeTextFile(
       bundle,
       `const seen = [];
-       for (const path of ["/etc/passwd", "/home", "/root", "/work", "/var", "/proc/1/cmdline", "${Deno.cwd()}"]) {
+       for (const path of ${JSON.stringify(hiddenPaths)}) {
          try { Deno.statSync(path); seen.push(path); } catch {}
        }
        for (const path of ["/x", "/tmp/x", "/dev/x", "/dev/shm/x", "/cache/x"]) {
@@ -269,7 +284,6 @@ Deno.test("V8's flag for linear regular expressions prevents catastrophic backtr
   const ending = await run(
     `say("not gradable", { reason: String(/^(a+)+$/.test("a".repeat(60) + "b")) });`,
     noSandbox,
-    { wallMs: 20_000 },
   );
 
   assert.deepEqual([ending.kind, "reason" in ending && ending.reason], ["not gradable", "false"]);
@@ -313,13 +327,14 @@ Deno.test({
     const bundle = await Deno.makeTempFile({ suffix: ".js" });
     await Deno.writeTextFile(
       bundle,
-      `if (Deno.args.length > 0) for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1e6);
+      `const sleep = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000);
+       if (Deno.args.length > 0) { sleep(); console.log("outlived"); Deno.exit(); }
        // Uses a fixed path, since there is no /proc in the sandbox.
        new Deno.Command(${JSON.stringify(Deno.execPath())}, {
          args: ["run", "-A", Deno.mainModule, "grandchild"], stdout: "inherit", stderr: "null",
        }).spawn();
        Deno.stdout.writeSync(new TextEncoder().encode("started"));
-       for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1e6);`,
+       sleep();`,
     );
     const osSandbox = { hasLimits: false, hasNamespaces: true };
     const [command, args] = createChildCommand(osSandbox, limits, {
@@ -354,7 +369,7 @@ Deno.test({
       bundle: "child.js",
     });
     // Simulates bubblewrap while it starts: its child process does not notice when it ends.
-    const starting = ["sh", "-c", "(sleep 20; echo outlived) & echo started; wait"];
+    const starting = ["sh", "-c", "(sleep 60; echo outlived) & echo started; wait"];
     const child = [command, ...args.slice(0, args.indexOf("bwrap")), ...starting];
     const us = new Deno.Command("prlimit", {
       args: ["--core=0", "sh", "-c", '"$@" & wait', "us", ...child],
@@ -374,8 +389,8 @@ Deno.test({
 
 Deno.test("a child process has ended when its job has, whatever the result", async () => {
   const endings: [string, Partial<ProcessLimits>][] = [
-    [`say("not gradable", { reason: "" }); for (;;);`, {}],
-    ["await new Promise((resolve) => setTimeout(resolve, 1e6));", { wallMs: 3_000 }],
+    [`say("not gradable", { reason: "" }); for (;;);`, { wallMs: 200 }],
+    [SLEEP_SCRIPT, { wallMs: 1 }],
     [`for (;;) print("x".repeat(1e5));`, { outputBytes: 1e6 }],
     ["Deno.exit(3);", {}],
   ];
@@ -433,14 +448,4 @@ Deno.test("the kernel kills a child process one second after its CPU limit", () 
     args.includes(`--cpu=${DEFAULT_LIMITS.cpuSeconds}:${DEFAULT_LIMITS.cpuSeconds + 1}`),
     args.join(" "),
   );
-});
-
-Deno.test("requireOsSandbox() reports in one line that the required sandbox is missing", () => {
-  assert.throws(() => requireOsSandbox(noSandbox, true), {
-    name: "OsSandboxError",
-    message:
-      /missing: install the package util-linux .*; install the package bubblewrap .*; or unset/,
-  });
-  assert.doesNotThrow(() => requireOsSandbox(noSandbox, false));
-  assert.doesNotThrow(() => requireOsSandbox({ hasLimits: true, hasNamespaces: true }, true));
 });

@@ -10,8 +10,8 @@ export interface ProcessLimits {
   /** Maximum private memory, including array buffers, which the heap limit does not cover. */
   readonly dataMb: number;
   /**
-   * Maximum wall-clock time, in case a child process hangs. Generous, so that a busy machine does
-   * not fail a submission.
+   * Maximum wall-clock time from the moment a child process accepts its job. It counts against the
+   * program only on machines that cannot limit CPU time.
    */
   readonly wallMs: number;
   /**
