@@ -6,12 +6,8 @@ import { type ChildCounts, ChildPool } from "@/sandbox/child_pool.ts";
 import type { ChildOptions, JobOutcome } from "@/sandbox/child.ts";
 import type { ChildJob } from "@/sandbox/protocol.ts";
 import { SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
-import {
-  describeMissingSandbox,
-  describeOsSandbox,
-  detectOsSandbox,
-  requireOsSandbox,
-} from "@/sandbox/os_sandbox.ts";
+import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
+import { detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
 import {
   gradeAndVerify,
   type GradingCpuMs,
@@ -70,7 +66,7 @@ export interface GradeOptions {
 
 /** Grades programs in sandboxed child processes, without a queue or database. */
 export interface Grader {
-  /** Names of the active sandbox layers, for operators. */
+  /** The active and inactive layers of the sandbox, for operators. */
   readonly sandboxLayers: string;
   /** Advice on installing the missing parts of the sandbox, if any. */
   readonly sandboxAdvice?: string;

@@ -1,3 +1,4 @@
+import { describeMissingSandbox } from "./describe_os_sandbox.ts";
 import type { ProcessLimits } from "./limits.ts";
 
 /**
@@ -13,52 +14,62 @@ export interface OsSandbox {
   readonly diesWithParent?: boolean;
   /** True if processes inside cannot create their own user namespace: bubblewrap 0.8 or later. */
   readonly blocksUserNamespaces?: boolean;
+  /** Error messages of the tools that are installed but do not work. */
+  readonly errors?: Readonly<Partial<Record<OsSandboxPart, string>>>;
 }
+
+export type OsSandboxPart = Exclude<keyof OsSandbox, "errors">;
+
+/** Result of trying a tool. A tool that is not installed has no error message. */
+export interface ProbeResult {
+  readonly works: boolean;
+  readonly error?: string;
+}
+
+/** Maximum length of a tool's error message. */
+const ERROR_LENGTH_MAX = 300;
 
 /** Detects which OS sandboxing tools work on this machine. */
-export async function detectOsSandbox(): Promise<OsSandbox> {
+export async function detectOsSandbox(probe: typeof probeTool = probeTool): Promise<OsSandbox> {
   const mounts = ["--ro-bind", "/", "/", "--dev", "/dev", "--tmpfs", "/tmp", ...READ_ONLY_ARGS];
   const sandboxedCommand = [...NAMESPACE_ARGS, ...mounts, "true"];
-  const [hasLimits, hasNamespaces, isTied] = await Promise.all([
-    succeeds("prlimit", ["--cpu=5", "nice", "true"]),
-    succeeds("bwrap", sandboxedCommand),
-    succeeds("prlimit", ["--cpu=5", ...KILL_WITH_PARENT_ARGS, "bwrap", ...sandboxedCommand]),
+  const tiedBwrap = ["prlimit", "--cpu=5", ...KILL_WITH_PARENT_ARGS, "bwrap"];
+  const [limits, namespaces, tied] = await Promise.all([
+    probe(["prlimit", "--cpu=5", "nice", "true"]),
+    probe(["bwrap", ...sandboxedCommand]),
+    probe([...tiedBwrap, ...sandboxedCommand]),
   ]);
-  // Test bubblewrap with the same wrappers that child processes get.
-  const [command, ...args] = isTied
-    ? ["prlimit", "--cpu=5", ...KILL_WITH_PARENT_ARGS, "bwrap"]
-    : ["bwrap"];
-  const isSealed = await succeeds(command, [
-    ...args,
-    ...NO_USER_NAMESPACES_ARGS,
-    ...sandboxedCommand,
-  ]);
-  return { hasLimits, hasNamespaces, diesWithParent: isTied, blocksUserNamespaces: isSealed };
-}
-
-/** Returns the names of the sandbox's layers, for the line that the command `start` prints. */
-export function describeOsSandbox(osSandbox: OsSandbox): string {
-  const layers = ["process without permissions", "SES compartment", "fuel", "heap limit"];
-  if (osSandbox.hasLimits) layers.push("CPU and memory limits");
-  if (osSandbox.hasNamespaces) layers.push("namespaces");
-  return layers.join(", ");
-}
-
-/**
- * Returns advice on what an operator should install so that submissions run behind all of the
- * operating system's limits, or undefined if nothing is missing.
- */
-export function describeMissingSandbox(
-  { hasLimits, hasNamespaces }: OsSandbox,
-): string | undefined {
-  const advice = [];
-  if (!hasLimits) advice.push("install the package util-linux (prlimit)");
-  if (!hasNamespaces) {
-    advice.push(
-      "install the package bubblewrap and let this user make user namespaces (docs/hosting.md)",
-    );
+  if (!namespaces.works) {
+    const errors = { hasLimits: limits.error, hasNamespaces: namespaces.error };
+    return { hasLimits: limits.works, hasNamespaces: false, errors };
   }
-  return advice.length === 0 ? undefined : advice.join("; ");
+  // Test bubblewrap with the same wrappers that child processes get.
+  const bwrap = tied.works ? tiedBwrap : ["bwrap"];
+  const sealed = await probe([...bwrap, ...NO_USER_NAMESPACES_ARGS, ...sandboxedCommand]);
+  return {
+    hasLimits: limits.works,
+    hasNamespaces: true,
+    diesWithParent: tied.works,
+    blocksUserNamespaces: sealed.works,
+    errors: {
+      hasLimits: limits.error,
+      diesWithParent: tied.error,
+      blocksUserNamespaces: sealed.error,
+    },
+  };
+}
+
+/** Runs a command to see whether it works. Returns its error message as one line. */
+export async function probeTool([command, ...args]: readonly string[]): Promise<ProbeResult> {
+  try {
+    const options = { args, stdin: "null", stdout: "null", stderr: "piped" } as const;
+    const { success, code, stderr } = await new Deno.Command(command, options).output();
+    if (success) return { works: true };
+    const message = new TextDecoder().decode(stderr).trim().replace(/\s+/g, " ");
+    return { works: false, error: message.slice(0, ERROR_LENGTH_MAX) || `exit code ${code}` };
+  } catch {
+    return { works: false };
+  }
 }
 
 /** Thrown if a part of the sandbox is missing and the operator requires all of it. */
@@ -192,18 +203,4 @@ function createNamespaceArgs(deno: string, bundle: string): string[] {
     "/cache",
     ...READ_ONLY_ARGS,
   ];
-}
-
-async function succeeds(command: string, args: string[]): Promise<boolean> {
-  try {
-    const { success } = await new Deno.Command(command, {
-      args,
-      stdin: "null",
-      stdout: "null",
-      stderr: "null",
-    }).output();
-    return success;
-  } catch {
-    return false;
-  }
 }

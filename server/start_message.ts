@@ -23,6 +23,7 @@ export function formatStartForTerminal(facts: StartFacts): string {
     `Truthlab is ready: ${url}`,
     facts.token !== undefined &&
     `To teach, open      ${url}teach/open#${facts.token}  (keep this link: it is shown once)`,
+    `Sandbox: ${facts.sandboxLayers}`,
     facts.sandboxAdvice !== undefined && `To do: ${facts.sandboxAdvice}`,
     `The data is in ${facts.database ?? facts.dataDir}. Press Ctrl-C to stop.`,
   ]);

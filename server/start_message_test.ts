@@ -9,11 +9,12 @@ const FACTS = {
   dataDir: "data",
 };
 
-Deno.test("the first start on a terminal shows the site and the instructor's link", () => {
-  const [ready, teach, ...others] = formatStartForTerminal(FACTS).trim().split("\n");
+Deno.test("the first start on a terminal shows the site, the instructor's link and the sandbox", () => {
+  const [ready, teach, sandbox, ...others] = formatStartForTerminal(FACTS).trim().split("\n");
 
   assert.equal(ready, "Truthlab is ready: http://localhost:8000/");
   assert.match(teach, /^To teach, open +http:\/\/localhost:8000\/teach\/open#teach-abc /);
+  assert.equal(sandbox, "Sandbox: fuel");
   assert.equal(others.length, 1);
 });
 
@@ -21,7 +22,7 @@ Deno.test("a start message has one line for each open task", () => {
   const facts = { ...FACTS, token: undefined, sandboxAdvice: "install the package bubblewrap" };
 
   assert.equal(
-    formatStartForTerminal(facts).split("\n")[1],
+    formatStartForTerminal(facts).split("\n")[2],
     "To do: install the package bubblewrap",
   );
   assert.match(formatStartForLog(facts), /^ {2}The sandbox is incomplete: install .* bubblewrap$/m);
