@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { openGrader } from "@/grading/grader.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { runHiddenSuite } from "./run_hidden_suite.ts";
 
 /** Wrong programs, the check that they must fail, and a similar one that they must pass. */
 const CHECKS_BY_MISTAKE: readonly (readonly [program: string, fails: string, passes: string])[] = [
@@ -41,19 +41,14 @@ const CHECKS_BY_MISTAKE: readonly (readonly [program: string, fails: string, pas
 ];
 
 Deno.test("a wrong program fails the check for its mistake, and passes a similar one", async (test) => {
-  const grader = await openGrader({ root: Deno.cwd() });
-  try {
-    for (const [program, fails, passes] of CHECKS_BY_MISTAKE) {
-      await test.step(`${program} fails ${fails} and passes ${passes}`, async () => {
-        const [slug, name] = program.split("/");
-        const only = [fails, passes];
-        const { checks } = await grader.grade(slug, await readMutant(slug, name), { only });
+  for (const [program, fails, passes] of CHECKS_BY_MISTAKE) {
+    await test.step(`${program} fails ${fails} and passes ${passes}`, async () => {
+      const [slug, name] = program.split("/");
+      const only = [fails, passes];
+      const { checks } = await runHiddenSuite(slug, await readMutant(slug, name), only);
 
-        const verdicts = new Map(checks.map(({ name, verdict }) => [name, verdict]));
-        assert.deepEqual(only.map((name) => verdicts.get(name)), ["failed", "passed"]);
-      });
-    }
-  } finally {
-    await grader.close();
+      const verdicts = new Map(checks.map(({ name, verdict }) => [name, verdict]));
+      assert.deepEqual(only.map((name) => verdicts.get(name)), ["failed", "passed"]);
+    });
   }
 });

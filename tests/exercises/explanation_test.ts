@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { openGrader } from "@/grading/grader.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { runHiddenSuite } from "./run_hidden_suite.ts";
 
 /** Wrong programs, a check that they fail, and the cause that the message must name. */
 const CAUSES: readonly (readonly [slug: string, program: string, check: string, RegExp])[] = [
@@ -118,19 +118,14 @@ const CAUSES: readonly (readonly [slug: string, program: string, check: string, 
 ];
 
 Deno.test("a failure's message names the cause", async (test) => {
-  const grader = await openGrader({ root: Deno.cwd() });
-  try {
-    for (const [slug, program, check, cause] of CAUSES) {
-      await test.step(`${check} of ${slug}'s ${program}`, async () => {
-        const source = program === "starter"
-          ? await Deno.readTextFile(`exercises/${slug}/starter.ts`)
-          : await readMutant(slug, program);
-        const { checks } = await grader.grade(slug, source, { only: [check] });
+  for (const [slug, program, check, cause] of CAUSES) {
+    await test.step(`${check} of ${slug}'s ${program}`, async () => {
+      const source = program === "starter"
+        ? await Deno.readTextFile(`exercises/${slug}/starter.ts`)
+        : await readMutant(slug, program);
+      const { checks } = await runHiddenSuite(slug, source, [check]);
 
-        assert.match(checks.find(({ name }) => name === check)!.message, cause);
-      });
-    }
-  } finally {
-    await grader.close();
+      assert.match(checks.find(({ name }) => name === check)!.message, cause);
+    });
   }
 });

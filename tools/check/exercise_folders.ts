@@ -31,13 +31,19 @@ const MUTANTS_MIN = 8;
 const RAFT_MUTANTS_MIN = 15;
 const HINT_COUNT = 3;
 
-/** Reads all exercises that have a folder in `exercises/`, `graders/` or `solutions/`. */
-export async function readExerciseFolders(): Promise<ExerciseFolders[]> {
+/**
+ * Reads the exercises that have a folder in `exercises/`, `graders/` or `solutions/`.
+ *
+ * @param only slugs of the exercises to read. Default: all.
+ */
+export async function readExerciseFolders(only?: readonly string[]): Promise<ExerciseFolders[]> {
   const slugs = new Set<string>();
   const files = new Map<string, string>();
   for (const folder of EXERCISE_FOLDERS) {
     for (const path of await listFilesBelow(folder)) {
-      slugs.add(path.split("/")[1]);
+      const slug = path.split("/")[1];
+      if (only?.includes(slug) === false) continue;
+      slugs.add(slug);
       files.set(path, await Deno.readTextFile(path));
     }
   }

@@ -1,0 +1,20 @@
+import "@/sandbox/inner/lockdown.ts";
+import { runSuite } from "@/engine/run_suite.ts";
+import type { Suite } from "@/engine/suite.ts";
+import { HIDDEN_SUITE_SEED } from "@/grading/grader.ts";
+import { createGuest } from "@/sandbox/inner/create_guest.ts";
+
+/**
+ * Runs an exercise's hidden suite like the grader, but in this process. There is no time limit, so
+ * the result is the same on a slow machine.
+ *
+ * @param only names of the checks to run. Default: all.
+ */
+export async function runHiddenSuite(
+  slug: string,
+  source: string,
+  only?: readonly string[],
+): Promise<ReturnType<typeof runSuite>> {
+  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  return runSuite(suite, createGuest(source, suite.exports), { seed: HIDDEN_SUITE_SEED, only });
+}
