@@ -63,7 +63,11 @@ export interface GradedProgram {
   readonly complaints: readonly string[];
 }
 
-/** Grades programs like submissions, in parallel, one per core. */
+/**
+ * Grades programs like submissions, in parallel, one per core. A busy machine can make a child
+ * process reach its time limit or fail to start, so those programs are graded again at the end, one
+ * at a time. All other limits count steps or bytes, which do not depend on the machine.
+ */
 export async function gradePrograms(
   grader: Grader,
   programs: readonly TestProgram[],
@@ -71,14 +75,20 @@ export async function gradePrograms(
 ): Promise<GradedProgram[]> {
   const results: GradedProgram[] = [];
   const waiting = programs.map((program, index) => ({ program, index }));
+  const interrupted: typeof waiting = [];
   const runWorker = async () => {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const graded = await gradeProgram(grader, next.program);
       results[next.index] = graded;
-      onGraded(graded);
+      if (graded.cpuMs === undefined) interrupted.push(next);
+      else onGraded(graded);
     }
   };
   await Promise.all(Array.from({ length: navigator.hardwareConcurrency }, runWorker));
+  for (const { program, index } of interrupted) {
+    results[index] = await gradeProgram(grader, program);
+    onGraded(results[index]);
+  }
   return results;
 }
 

@@ -1,8 +1,14 @@
 import { deepEqual, match, throws } from "node:assert/strict";
 import type { CheckResult } from "@/engine/types.ts";
+import type { GradeOptions, Grader } from "@/grading/grader.ts";
 import type { SubmissionVerdict } from "@/grading/verdict.ts";
 import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
-import { checkVerdict, listTestPrograms, type TestProgram } from "./grade_programs.ts";
+import {
+  checkVerdict,
+  gradePrograms,
+  listTestPrograms,
+  type TestProgram,
+} from "./grade_programs.ts";
 
 const PROMISE = "Merging is commutative.";
 
@@ -51,6 +57,22 @@ Deno.test("listTestPrograms() lists variants from files and from edits, with the
     message: 'solutions/x/variants.ts: two does not apply to solutions/x/solution.ts: "3" does ' +
       "not occur: update the search text",
   });
+});
+
+Deno.test("gradePrograms() grades a program that ran out of time once more, after all others", async () => {
+  const sources: string[] = [];
+  const grade = (_slug: string, source: string, { onCpu }: GradeOptions) => {
+    const isLate = source === "slow" || (source === "unlucky" && !sources.includes(source));
+    sources.push(source);
+    if (!isLate) onCpu!({ first: 1, second: 1 });
+    return Promise.resolve(verdictOf(isLate ? "ran out" : "passed"));
+  };
+  const programs = ["unlucky", "slow", "fast"].map((source) => ({ ...program("variant"), source }));
+
+  const graded = await gradePrograms({ grade } as Grader, programs);
+
+  deepEqual(graded.map(({ verdict }) => verdict.verdict), ["passed", "ran out", "passed"]);
+  deepEqual(sources, ["unlucky", "slow", "fast", "unlucky", "slow"]);
 });
 
 Deno.test("checkVerdict() expects correct programs to pass", () => {
