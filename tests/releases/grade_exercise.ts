@@ -1,0 +1,18 @@
+/**
+ * Prints how an exercise's hidden suite judges its solution and its first wrong program, as JSON. It
+ * runs in a copy of the source, where `@/exercises/` leads to the exercises of a release.
+ */
+import { runHiddenSuite } from "@/tests/exercises/run_hidden_suite.ts";
+import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
+import { listTestPrograms } from "@/tools/check/grade_programs.ts";
+
+const [slug] = Deno.args;
+const programs = (await readExerciseFolders([slug])).flatMap(listTestPrograms);
+const solution = programs.find(({ kind }) => kind === "solution")!;
+const wrong = programs.find(({ kind }) => kind === "wrong")!;
+
+const { verdict, score } = await runHiddenSuite(slug, solution.source);
+const { checks } = await runHiddenSuite(slug, wrong.source);
+const namedCheck = checks.find(({ name }) => name === wrong.fails);
+
+console.log(JSON.stringify({ solution: { verdict, score }, wrongProgram: namedCheck?.verdict }));
