@@ -34,7 +34,7 @@ const SHARED_FOLDERS_BY_UNIT: Readonly<Record<string, readonly string[]>> = {
  * scores.
  */
 export function removeCommentLines(source: string): string {
-  return source.replace(/^ *(?:\/\/.*|\/\*[^]*?\*\/)\n/gm, "");
+  return source.replace(/^ *(?:\/\/.*|\/\*(?:(?!\*\/)[^])*\*\/)\n/gm, "");
 }
 
 /** Hashes the engine with its inner sandbox, and every exercise's grader. */

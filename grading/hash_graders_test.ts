@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
-import { hashGraders } from "./hash_graders.ts";
+import { hashGraders, removeCommentLines } from "./hash_graders.ts";
 import { hashScoredFiles } from "./score.ts";
 
 const SLUG = "gcounter";
@@ -14,6 +14,9 @@ async function hashesAfter(change: (root: string) => Promise<void> | void) {
       for await (const { name, isFile } of Deno.readDir(folder)) {
         if (isFile) await Deno.copyFile(`${folder}/${name}`, `${root}/${folder}/${name}`);
       }
+    }
+    for (const name of ["deno.json", "deno.lock", "package.json"]) {
+      await Deno.copyFile(name, `${root}/${name}`);
     }
     await change(root);
     const { graders } = await hashGraders(root, [SLUG]);
@@ -49,6 +52,12 @@ Deno.test("hashGraders() ignores comments, since no verdict depends on them", as
   const after = await hashesAfter(append(`graders/${SLUG}/grader.ts`, comments));
 
   assert.equal(after.grader, before.grader);
+});
+
+Deno.test("removeCommentLines() keeps code that follows a comment in the same line", () => {
+  const code = "/* One. */ one();\ntwo();\n";
+
+  assert.equal(removeCommentLines(`${code}/** Three. */\n`), code);
 });
 
 Deno.test("hashGraders() covers the exercise's unit, which determines the CPU limit", async () => {

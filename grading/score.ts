@@ -2,6 +2,7 @@ import { hashTexts, listFiles } from "@/lib/hash_files.ts";
 import { listExerciseSlugs } from "./exercises.ts";
 import { hashGraders, removeCommentLines } from "./hash_graders.ts";
 import { readVariants } from "./read_variants.ts";
+import { hashScoreSetup, readPinnedDenoVersion, readScoreSetups } from "./score_setup.ts";
 
 /** Number of items that meet a condition, of a total, such as 3 of 4. */
 export interface PartOfTotal {
@@ -14,7 +15,7 @@ export interface GraderScore {
   readonly slug: string;
   /** Time of the measurement: ISO 8601, UTC. */
   readonly date: string;
-  /** SHA-256 of engine, grader and programs. The score is valid only for these. */
+  /** SHA-256 of engine, grader, programs and setup. The score is valid only for these. */
   readonly hashes: ScoreHashes;
   /** Number of checks in the grader. */
   readonly checks: number;
@@ -41,6 +42,8 @@ export interface ScoreHashes {
   readonly grader: string;
   /** Hash of the starter, the solution, its variants and the mutants. */
   readonly programs: string;
+  /** Hash of the seed, the limits, the libraries and the other code that grades: see `ScoreSetup`. */
+  readonly setup: string;
 }
 
 /** A stored score, and which of its hashes are out of date. */
@@ -57,13 +60,23 @@ export interface GraderScoreTable {
 
 const SCORES_PATH = "grading/score.json";
 
-/** Computes the current hashes of all exercises, by slug. */
-export async function hashScoredFiles(root: string): Promise<ReadonlyMap<string, ScoreHashes>> {
+/**
+ * Computes the current hashes of all exercises, by slug.
+ *
+ * @param denoVersion Default: the version that the project pins, which is the same on all machines.
+ */
+export async function hashScoredFiles(
+  root: string,
+  denoVersion?: string,
+): Promise<ReadonlyMap<string, ScoreHashes>> {
   const slugs = await listExerciseSlugs(root);
   const { engine, graders } = await hashGraders(root, slugs);
+  const setups = await readScoreSetups(root, slugs);
+  const version = denoVersion ?? await readPinnedDenoVersion(root);
   const entries = await Promise.all(slugs.map(async (slug) => {
     const programs = await hashPrograms(root, slug);
-    return [slug, { engine, grader: graders.get(slug)!, programs }] as const;
+    const setup = await hashScoreSetup(setups.get(slug)!, version);
+    return [slug, { engine, grader: graders.get(slug)!, programs, setup }] as const;
   }));
   return new Map(entries);
 }
@@ -150,5 +163,7 @@ async function readStoredScores(root: string): Promise<GraderScore[]> {
 }
 
 function listChangedHashes(one: ScoreHashes, other: ScoreHashes): (keyof ScoreHashes)[] {
-  return (["engine", "grader", "programs"] as const).filter((part) => one[part] !== other[part]);
+  return (["engine", "grader", "programs", "setup"] as const).filter((part) =>
+    one[part] !== other[part]
+  );
 }

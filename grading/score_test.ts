@@ -1,8 +1,7 @@
-import { deepEqual, equal, match } from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
-import { type GraderScore, hashScoredFiles, readGraderScores, writeGraderScores } from "./score.ts";
+import { deepEqual, equal } from "node:assert/strict";
+import { type GraderScore, readGraderScores, writeGraderScores } from "./score.ts";
 
-const HASHES = { engine: "e", grader: "g", programs: "p" };
+const HASHES = { engine: "e", grader: "g", programs: "p", setup: "s" };
 const SHARE = { count: 1, of: 1 };
 
 function score(slug: string, hashes = HASHES): GraderScore {
@@ -57,15 +56,3 @@ Deno.test("writeGraderScores() keeps the scores of other exercises, and deletes 
     deepEqual(scores.map(({ slug }) => slug), ["a"]);
     equal((await Deno.readTextFile(`${root}/grading/score.json`)).includes('"b"'), true);
   }));
-
-Deno.test("the README counts the correct and the wrong programs", async () => {
-  const { scores } = await readGraderScores(ROOT, await hashScoredFiles(ROOT));
-  const sum = (counts: readonly { readonly of: number }[]) =>
-    counts.reduce((total, count) => total + count.of, 0);
-  const correct = sum(scores.map((score) => score.right));
-  const wrong = sum(scores.map((score) => score.wrong));
-
-  const readme = (await Deno.readTextFile("README.md")).replaceAll("\n", " ");
-
-  match(readme, new RegExp(`: ${correct} unusual but correct ones, and ${wrong} with one`));
-});

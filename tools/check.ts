@@ -1,6 +1,5 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
 import { openGrader } from "@/grading/grader.ts";
-import { hashScoredFiles, readGraderScores } from "@/grading/score.ts";
 import { checkSections } from "./check/check_sections.ts";
 import { checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
 import {
@@ -10,6 +9,7 @@ import {
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
 import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
+import { describeStaleScores } from "./score/find_stale_scores.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 
@@ -79,18 +79,10 @@ async function importAndCheckExercise(
   return checkExerciseDeclarations(loaded, folders, slugs);
 }
 
-/** Prints a note, not an error: scores must be up to date for a release, not for every change. */
+/** Prints a note, not an error: an exercise is checked many times before it gets its score. */
 async function noteStaleScores(): Promise<void> {
-  const { scores, missing } = await readGraderScores(Deno.cwd(), await hashScoredFiles(Deno.cwd()));
-  const staleSlugs = scores.filter(({ changed }) => changed.length > 0).map(({ slug }) => slug);
-  for (
-    const [slugs, problem] of [[staleSlugs, "is out of date"], [missing, "is missing"]] as const
-  ) {
-    if (slugs.length === 0) continue;
-    console.log(
-      `Note: the score of ${slugs.join(", ")} ${problem}: run \`deno task score --write\``,
-    );
-  }
+  const description = await describeStaleScores(Deno.cwd());
+  if (description !== undefined) console.log(`Note: ${description}`);
 }
 
 async function checkVerdicts(programs: readonly TestProgram[]): Promise<string[]> {

@@ -7,9 +7,11 @@ import { openGrader } from "@/grading/grader.ts";
 import {
   type GraderScore,
   hashScoredFiles,
+  type ScoreHashes,
   sumGraderScores,
   writeGraderScores,
 } from "@/grading/score.ts";
+import { readPinnedDenoVersion } from "@/grading/score_setup.ts";
 import { readExerciseFolders } from "./check/exercise_folders.ts";
 import {
   type GradedProgram,
@@ -19,6 +21,7 @@ import {
 } from "./check/grade_programs.ts";
 import { ProgramError } from "@/lib/apply_edits.ts";
 import { ROOT } from "@/lib/root.ts";
+import { findStaleScores } from "./score/find_stale_scores.ts";
 import { formatScores } from "./score/format_score.ts";
 import { samplePrograms } from "./score/sample_programs.ts";
 import { isPerfectScore, scoreExercise } from "./score/score_exercise.ts";
@@ -29,12 +32,14 @@ import { UsageError } from "./terminal/usage_error.ts";
 const HELP =
   `Grades the graders: every starter, solution, variant and wrong program of the exercises.
 
-  deno task score [SLUG...] [--json] [--sample] [--write]
+  deno task score [SLUG...] [--json] [--sample] [--stale] [--write]
 
   SLUG      only these exercises, such as vector-clock. Default: all
   --json    print the scores as JSON, and nothing else
   --sample  grade only some programs of each exercise; different ones after each change to a grader
-  --write   store the scores in grading/score.json, which the site shows at /about/grader
+  --stale   only exercises whose stored score is missing, out of date, or has a wrong verdict
+  --write   store the scores in grading/score.json, which the site shows at /about/grader. Each is
+            stored as soon as it is complete, so --stale continues an interrupted run
 
 Wrong programs must fail, and fail the check that they name; starters must fail;
 solutions and variants must pass; every failure must be explained in at most 30 events. Times are
@@ -46,25 +51,38 @@ interface ScoreOptions {
   readonly slugs: readonly string[];
   readonly isJson: boolean;
   readonly isSample: boolean;
+  readonly isStaleOnly: boolean;
   readonly storesScores: boolean;
 }
 
 async function scoreExercises(options: ScoreOptions): Promise<number> {
-  const { slugs, programs } = await choosePrograms(options);
-  const graded = await gradeAll(programs);
-  const date = new Date().toISOString();
-  const hashes = await hashScoredFiles(ROOT);
-  const scores = slugs.map((slug) =>
-    scoreExercise(slug, graded, { date, hashes: hashes.get(slug)! })
-  );
-  if (options.storesScores) await writeGraderScores(ROOT, scores);
+  // Hash first, so that an edit during the run makes the score stale.
+  const hashes = await hashScoredFiles(ROOT, Deno.version.deno);
+  if (options.storesScores) await warnAboutDenoVersion();
+  const programs = await choosePrograms(options, hashes);
+  const scores: GraderScore[] = [];
+  const graded = await gradeAll(programs, async (slug, gradedOfExercise) => {
+    const about = { date: new Date().toISOString(), hashes: hashes.get(slug)! };
+    const score = scoreExercise(slug, gradedOfExercise, about);
+    scores.push(score);
+    if (options.storesScores) await writeGraderScores(ROOT, [score]);
+  });
   printScores(scores, graded, options);
   return scores.every(isPerfectScore) ? 0 : 1;
 }
 
+async function warnAboutDenoVersion(): Promise<void> {
+  const pinned = await readPinnedDenoVersion(ROOT);
+  if (pinned === Deno.version.deno) return;
+  console.error(
+    `Scores from Deno ${Deno.version.deno} count as out of date: use \`npx deno@${pinned} task\``,
+  );
+}
+
 async function choosePrograms(
-  { slugs: wanted, isSample }: ScoreOptions,
-): Promise<{ slugs: string[]; programs: TestProgram[] }> {
+  { slugs: wanted, isSample, isStaleOnly }: ScoreOptions,
+  hashes: ReadonlyMap<string, ScoreHashes>,
+): Promise<TestProgram[]> {
   const exercises = await readExerciseFolders();
   const knownSlugs = exercises.map(({ slug }) => slug);
   const unknownSlug = wanted.find((slug) => !knownSlugs.includes(slug));
@@ -73,25 +91,32 @@ async function choosePrograms(
       `There is no exercise "${unknownSlug}": choose one of ${knownSlugs.join(", ")}`,
     );
   }
-  const selected = exercises.filter(({ slug }) => wanted.length === 0 || wanted.includes(slug));
-  const programs = selected.flatMap(listTestPrograms);
-  const slugs = selected.map(({ slug }) => slug);
-  if (!isSample) return { slugs, programs };
-  const hashes = await hashScoredFiles(ROOT);
+  const staleScores = isStaleOnly ? await findStaleScores(ROOT, hashes) : undefined;
+  const programs = exercises
+    .filter(({ slug }) => wanted.length === 0 || wanted.includes(slug))
+    .filter(({ slug }) => staleScores?.has(slug) ?? true)
+    .flatMap(listTestPrograms);
   const getGraderVersion = (slug: string) => JSON.stringify(hashes.get(slug));
-  return { slugs, programs: await samplePrograms(programs, getGraderVersion) };
+  return isSample ? await samplePrograms(programs, getGraderVersion) : programs;
 }
 
-async function gradeAll(programs: readonly TestProgram[]): Promise<GradedProgram[]> {
+/** Grades one exercise after the other, and calls `onExerciseGraded` after each. */
+async function gradeAll(
+  programs: readonly TestProgram[],
+  onExerciseGraded: (slug: string, graded: readonly GradedProgram[]) => Promise<void>,
+): Promise<GradedProgram[]> {
   const grader = await openGrader({ root: ROOT });
+  const allGraded: GradedProgram[] = [];
   let gradedCount = 0;
+  const showProgress = ({ program }: GradedProgram) =>
+    showProgressLine(`${++gradedCount} of ${programs.length}: ${program.path}`, process.stderr);
   try {
-    return await gradePrograms(
-      grader,
-      programs,
-      ({ program }) =>
-        showProgressLine(`${++gradedCount} of ${programs.length}: ${program.path}`, process.stderr),
-    );
+    for (const [slug, programsOfExercise] of Map.groupBy(programs, ({ slug }) => slug)) {
+      const graded = await gradePrograms(grader, programsOfExercise, showProgress);
+      await onExerciseGraded(slug, graded);
+      allGraded.push(...graded);
+    }
+    return allGraded;
   } finally {
     showProgressLine("", process.stderr);
     await grader.close();
@@ -113,6 +138,7 @@ function printScores(
     );
     return;
   }
+  if (scores.length === 0) return console.log("The stored scores are up to date");
   console.log(formatScores(scores));
   for (const { reason } of wrongVerdicts) console.log(`\n${reason}`);
   const count = `${graded.length} programs${isSample ? ", a sample" : ""}`;
@@ -128,16 +154,23 @@ await runCommand({
   options: {
     json: { type: "boolean", default: false },
     sample: { type: "boolean", default: false },
+    stale: { type: "boolean", default: false },
     write: { type: "boolean", default: false },
   },
   argumentCount: [0, Infinity],
-  run({ json, sample, write }, slugs) {
+  run({ json, sample, stale, write }, slugs) {
     if (sample && write) {
       throw new UsageError(
         "Use either --sample or --write: a sample is not a complete score",
       );
     }
-    return scoreExercises({ slugs, isJson: json, isSample: sample, storesScores: write });
+    return scoreExercises({
+      slugs,
+      isJson: json,
+      isSample: sample,
+      isStaleOnly: stale,
+      storesScores: write,
+    });
   },
   exitCodeOf: (error) => error instanceof ProgramError ? 1 : undefined,
 });

@@ -88,7 +88,12 @@ function OutdatedScoresNote(
 }
 
 function describeChanges({ changed }: StoredGraderScore): string {
-  const partNames = { engine: "the engine", grader: "its grader", programs: "its programs" };
+  const partNames = {
+    engine: "the engine",
+    grader: "its grader",
+    programs: "its programs",
+    setup: "the setup",
+  };
   const parts = changed.map((part) => partNames[part]);
   return `${new Intl.ListFormat("en").format(parts)} changed since`;
 }
@@ -215,14 +220,16 @@ function HashList({ rows }: { rows: readonly ScoredExercise[] }) {
     ["engine", "Engine"],
     ["grader", "Grader"],
     ["programs", "Programs"],
+    ["setup", "Setup"],
   ];
   return (
     <section class="mt-16">
       <h2 class="text-2xl font-semibold tracking-tight">Versions</h2>
       <p class="mt-3 max-w-[64ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
         With the repository, <code class="text-[0.85em] text-ink">deno task score</code>{" "}
-        repeats this test. The figures apply to the files with these hashes. Every verdict contains
-        the hashes of its engine and grader.
+        repeats this test. The figures apply to the files with these hashes. The setup includes the
+        seed, the limits and the libraries. Every verdict contains the hashes of its engine and
+        grader.
       </p>
       <dl class="mt-6 border-t border-line">
         {rows.map(({ title, score }) => (

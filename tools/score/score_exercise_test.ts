@@ -5,7 +5,10 @@ import { formatScores } from "./format_score.ts";
 import { samplePrograms } from "./sample_programs.ts";
 import { isPerfectScore, scoreExercise } from "./score_exercise.ts";
 
-const ABOUT = { date: "2026-11-25", hashes: { engine: "e", grader: "g", programs: "p" } };
+const ABOUT = {
+  date: "2026-11-25",
+  hashes: { engine: "e", grader: "g", programs: "p", setup: "s" },
+};
 
 function program(slug: string, kind: TestProgram["kind"], name: string = kind): TestProgram {
   return { path: `${slug}/${name}.ts`, slug, source: "", kind, fails: "causal" };
