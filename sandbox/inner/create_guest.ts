@@ -10,7 +10,7 @@ import {
 import { KNOWN_GLOBALS } from "./known_globals.ts";
 import { METER, Meter } from "./meter.ts";
 import { prepare, type PreparedProgram } from "./prepare.ts";
-import { lineOf, PROGRAM_URL } from "./stack_frames.ts";
+import { HAS_CALL_SITES, PROGRAM_URL } from "./stack_frames.ts";
 
 declare const Compartment: new (options: Readonly<Record<string, unknown>>) => {
   readonly globalThis: Record<string, unknown>;
@@ -30,6 +30,8 @@ export interface GuestOptions {
    * Used in benchmarks.
    */
   readonly isAlwaysFresh?: boolean;
+  /** True: the program keeps track of its line. Default: only if the engine reports no lines. */
+  readonly tracksLines?: boolean;
   /** Called with the line number of each statement before it runs. Slows the program down. */
   readonly onLine?: (line: number) => void;
   /** Called with the values that the program logs. Default: `console` does nothing. */
@@ -53,8 +55,8 @@ export function createGuest(
   exports: Readonly<Record<string, "function" | "class">>,
   options: GuestOptions = {},
 ): SandboxedGuest {
-  const { onLine, onLog } = options;
-  const prepared = prepare(source, { tellsLines: onLine !== undefined });
+  const { onLine, onLog, tracksLines = !HAS_CALL_SITES } = options;
+  const prepared = prepare(source, { tellsLines: onLine !== undefined, tracksLines });
   const meter = new Meter(onLine);
   const evaluate = compile(prepared, meter, onLog);
   const evaluateAndCheck = () => {
@@ -196,7 +198,7 @@ function describeExports(found: Exports): string {
 
 /** Describes a thrown value. Reading it may run the program's code, so this is metered too. */
 function explainException(meter: Meter, thrown: unknown): string {
-  const line = lineOf(thrown);
+  const line = meter.findLine(thrown);
   meter.start();
   let text: string;
   try {
@@ -217,12 +219,31 @@ function describeThrown(thrown: unknown): string {
   }
   const { name, message } = thrown as { name?: unknown; message?: unknown };
   if (typeof name !== "string" || typeof message !== "string") return "an object that is no Error";
-  return `${name}: ${message}${FROZEN_OBJECT_ERROR.test(message) ? FROZEN_OBJECT_HINT : ""}`;
+  const hint = FROZEN_OBJECT_HINTS.find(([words]) => words.test(message))?.[1];
+  const shown = hideMeter(message.slice(0, MESSAGE_LENGTH_MAX));
+  return `${name}: ${hint === undefined ? shown : `${shown.replace(/\.$/, "")}: ${hint}`}`;
 }
 
-/** V8's message when a program changes a frozen object, such as the context. */
-const FROZEN_OBJECT_ERROR =
-  /^Cannot (?:assign to read only property|delete property|add property .* not extensible$)/;
-const FROZEN_OBJECT_HINT = ": it is frozen, so change a copy of it instead";
+/** Removes the meter from the code that an engine quotes, since the learner did not write it. */
+function hideMeter(message: string): string {
+  return message
+    .replace(/ \((?:In|evaluating) '.*\$meter\$.*/s, "")
+    .replace(/\$meter\$\.\w+\(.*\)/s, "(intermediate value)");
+}
+
+const FROZEN_OBJECT_HINT = "it is frozen, so change a copy of it instead";
+/** Messages of the engines when a program changes a frozen object, such as the context. */
+const FROZEN_OBJECT_HINTS: readonly (readonly [RegExp, string])[] = [
+  // V8
+  [/^Cannot (?:assign to read only property|delete property)/, FROZEN_OBJECT_HINT],
+  [/^Cannot add property .* not extensible$/, FROZEN_OBJECT_HINT],
+  // SpiderMonkey
+  [/^(?:\d+|".*") is read-only$|^property .* can't be deleted$/, FROZEN_OBJECT_HINT],
+  [/^can't define .* (?:not extensible|non-writable length)$/, FROZEN_OBJECT_HINT],
+  // JavaScriptCore, which has one message for frozen objects and for constants
+  [/^Attempting to define property on object that is not extensible/, FROZEN_OBJECT_HINT],
+  [/^(?:Unable to delete property|Array length is not writable)/, FROZEN_OBJECT_HINT],
+  [/^Attempted to assign to readonly property/, `either it is a const, or ${FROZEN_OBJECT_HINT}`],
+];
 
 export { GuestError, GuestExceptionError, LimitExceededError };

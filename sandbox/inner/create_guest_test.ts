@@ -77,6 +77,9 @@ const MEANINGS: readonly [name: string, body: string, result: unknown][] = [
   ["an arrow that returns a sequence", "return [1].map((x) => (x, x + 1))[0];", 2],
   ["parameter properties", "return new Named('n1').name;", "n1"],
   ["enum", "return Color.Green + Color[0];", "1Red"],
+  ["a call right after a keyword", "return[1].map(f)[0];", 1],
+  ["new of a new object's field", "return new new Named(Named as any).name('n').name;", "n"],
+  ["a function named by its field", "class A { g = () => 1; } return new A().g.name;", "g"],
   ["spread", "return Math.max(...[1, 5, 3], ...new Set([4]));", 5],
 ];
 
@@ -93,6 +96,7 @@ for (const [name, body, result] of MEANINGS) {
 
     assert.deepEqual(run(source), result);
     assert.deepEqual(run(source, lineGuest), result);
+    assert.deepEqual(run(source, createGuest(source, EXPORTS, { tracksLines: true })), result);
     assert.ok(lineGuest.takeLines().length > 0);
   });
 }
@@ -218,6 +222,9 @@ const REFUSALS: readonly [name: string, body: string, expected: object][] = [
   }],
   ["a name that nobody knows", "return clok;", {
     message: "ReferenceError: clok is not defined (line 1)",
+  }],
+  ["a call of a missing method", "return (f as any).map(f);", {
+    message: "TypeError: (intermediate value).map is not a function (line 1)",
   }],
   ["the Function constructor", "return (f as any).constructor('return 1')();", {
     message: /TypeError/,

@@ -3,12 +3,23 @@ import type { Edits } from "./edits.ts";
 import { findRecursive } from "./find_recursive.ts";
 import { describeUnknownName, KNOWN_GLOBALS } from "./known_globals.ts";
 import { METER } from "./meter.ts";
-import { type AstNode, childrenOf, isFunction, nameOf, walkSyntax } from "./syntax_tree.ts";
+import {
+  type AstNode,
+  childrenOf,
+  hasOptionalChaining,
+  isFunction,
+  isLoop,
+  nameOf,
+  walkSyntax,
+} from "./syntax_tree.ts";
+import { reportLine, trackLine } from "./track_lines.ts";
 
 /** Options of `instrument`. The fuel meter is always on. */
 export interface InstrumentOptions {
   /** True: calls the meter with the line of each statement before it runs. */
   readonly tellsLines?: boolean;
+  /** True: keeps the meter's `line` up to date, for the messages of errors. */
+  readonly tracksLines?: boolean;
 }
 
 const USE_FUEL_CODE = `if(--${METER}.fuel<0)${METER}.throwOutOfFuel();`;
@@ -42,12 +53,13 @@ const CHARGED_BY_COUNT = new Set(
 export function instrument(
   program: AstNode,
   edits: Edits,
-  { tellsLines = false }: InstrumentOptions = {},
+  { tellsLines = false, tracksLines = false }: InstrumentOptions = {},
 ): void {
   const recursive = findRecursive(program);
   const declared = allDeclaredNames(program);
   walkSyntax(program, (node, ancestors) => {
     if (tellsLines) reportLine(node, ancestors, edits);
+    if (tracksLines) trackLine(node, ancestors, edits);
     if (isFunction(node)) instrumentFunction(node, edits, recursive.has(node));
     else if (isLoop(node)) instrumentLoop(node.body as AstNode, edits);
     else if (node.type === "TryStatement") instrumentTry(node, edits);
@@ -62,16 +74,11 @@ export function instrument(
 }
 
 function wrapInMeterCall(node: AstNode, method: string, edits: Edits): void {
-  edits.wrap(node.start, node.end, `${METER}.${method}(`, ")");
+  // The space separates the call from a keyword, as in `return[1].map(f)`.
+  edits.wrap(node.start, node.end, ` ${METER}.${method}(`, ")");
 }
 
 // ---- Fuel and depth ---------------------------------------------------------------------------
-
-function isLoop(node: AstNode): boolean {
-  return node.type === "ForStatement" || node.type === "ForInStatement" ||
-    node.type === "ForOfStatement" || node.type === "WhileStatement" ||
-    node.type === "DoWhileStatement";
-}
 
 function instrumentFunction(node: AstNode, edits: Edits, isRecursive: boolean): void {
   const body = node.body as AstNode;
@@ -91,35 +98,6 @@ function instrumentFunction(node: AstNode, edits: Edits, isRecursive: boolean): 
 function instrumentLoop(body: AstNode, edits: Edits): void {
   if (body.type === "BlockStatement") edits.wrap(body.start + 1, body.end - 1, USE_FUEL_CODE, "");
   else edits.wrap(body.start, body.end, `{${USE_FUEL_CODE}`, "}");
-}
-
-// ---- Line numbers -----------------------------------------------------------------------------
-
-/**
- * Adds a call that reports the line of a statement. Only for statements inside functions: code that
- * runs while the file loads belongs to no step.
- */
-function reportLine(node: AstNode, ancestors: readonly AstNode[], edits: Edits): void {
-  const parent = ancestors.at(-1);
-  if (parent === undefined || !ancestors.some(isFunction)) return;
-  const { line } = (node as unknown as { loc: { start: { line: number } } }).loc.start;
-  const reportCode = `${METER}.recordLine(${line})`;
-  if (parent.type === "ArrowFunctionExpression" && parent.body === node) {
-    if (node.type !== "BlockStatement") edits.wrap(node.start, node.end, `(${reportCode},`, ")");
-  } else if (isOneOf(parent.body, node) || isOneOf(parent.consequent, node)) {
-    // The statement is part of a list: in a block, a switch case or a static block.
-    edits.wrap(node.start, node.start, `${reportCode};`, "");
-  } else if (isUnbracedBody(node, parent)) edits.wrap(node.start, node.end, `{${reportCode};`, "}");
-}
-
-function isOneOf(list: unknown, node: AstNode): boolean {
-  return Array.isArray(list) && list.includes(node) && /Statement$|Declaration$/.test(node.type);
-}
-
-/** Returns whether the node is the body of an `if` or a loop without braces. */
-function isUnbracedBody(node: AstNode, parent: AstNode): boolean {
-  if (!/Statement$/.test(node.type) || node.type === "BlockStatement") return false;
-  return parent.type === "IfStatement" || isLoop(parent);
 }
 
 // ---- Exceptions -------------------------------------------------------------------------------
@@ -166,16 +144,6 @@ function instrumentCall(node: AstNode, edits: Edits): void {
     }
   }
   chargeFirstArgument(node, edits);
-}
-
-/**
- * Returns whether optional chaining may skip a call: in `a?.b.map(f)`, wrapping `a?.b` would change
- * that.
- */
-function hasOptionalChaining(node: AstNode): boolean {
-  if (node.optional === true) return true;
-  if (node.type === "MemberExpression") return hasOptionalChaining(node.object as AstNode);
-  return node.type === "CallExpression" && hasOptionalChaining(node.callee as AstNode);
 }
 
 function chargeFirstArgument(node: AstNode, edits: Edits): void {

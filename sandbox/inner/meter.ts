@@ -27,11 +27,14 @@ export class Meter {
   fuel = 0;
   depth = 0;
   readonly depthMax = DEPTH_MAX;
+  /** Line of the statement that is running. Stays 0 without the option `tracksLines`. */
+  line = 0;
+  readonly #lineByError = new WeakMap<Error, number>();
   /** Fuel that is left for the whole submission. */
   #remainingFuel = FUEL_TOTAL;
   #exceededLimit: Limit | undefined;
   /** The line at which the program exceeded the limit, if known. */
-  #line: number | undefined;
+  #limitLine: number | undefined;
   readonly #onLine: (line: number) => void;
 
   constructor(onLine: (line: number) => void = () => {}) {
@@ -43,7 +46,8 @@ export class Meter {
     this.fuel = FUEL_PER_CALL;
     this.depth = 0;
     this.#exceededLimit = undefined;
-    this.#line = undefined;
+    this.#limitLine = undefined;
+    this.line = 0;
   }
 
   /**
@@ -57,7 +61,8 @@ export class Meter {
       (this.fuel < 0 || this.#remainingFuel < 0 ? "fuel" : undefined);
     // Refill the fuel: the engine's own code uses none, but it may call a getter of the program.
     this.fuel = FUEL_PER_CALL;
-    if (limit !== undefined) throw new LimitExceededError(limit, describeLimit(limit, this.#line));
+    if (limit === undefined) return;
+    throw new LimitExceededError(limit, describeLimit(limit, this.#limitLine));
   }
 
   /** Called by the program when its fuel is used up. All later steps throw, too. */
@@ -76,6 +81,8 @@ export class Meter {
 
   /** Called first in every catch clause. Rethrows the error if the program has exceeded a limit. */
   rethrowLimitError(error: unknown): void {
+    // The catch clause moves on to other lines, and may then throw the error again.
+    if (this.line > 0) this.findLine(error);
     this.recordEngineLimit(error);
     if (this.#exceededLimit !== undefined) throw error;
   }
@@ -94,6 +101,19 @@ export class Meter {
    */
   recordLine(line: number): void {
     this.#onLine(line);
+  }
+
+  /** Called with the result of a call, to return to the caller's line. Returns the result. */
+  returnToLine<Value>(line: number, result: Value): Value {
+    this.line = line;
+    return result;
+  }
+
+  /** Returns the line of the learner's file that caused an error, if known. */
+  findLine(error: unknown): number | undefined {
+    if (!(error instanceof Error)) return lineOf(error);
+    if (this.line > 0 && !this.#lineByError.has(error)) this.#lineByError.set(error, this.line);
+    return this.#lineByError.get(error) ?? lineOf(error);
   }
 
   /** Called instead of reading an unknown name. Throws an error with a hint. */
@@ -151,7 +171,7 @@ export class Meter {
   #recordExceededLimit(limit: Limit, error: unknown): void {
     if (this.#exceededLimit === undefined) {
       this.#exceededLimit = limit;
-      this.#line = lineOf(error);
+      this.#limitLine = this.findLine(error);
     }
     this.fuel = -1;
   }

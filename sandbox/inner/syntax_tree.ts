@@ -50,3 +50,19 @@ export function nameOf(node: unknown): string | undefined {
   if (node.type === "Identifier" || node.type === "PrivateIdentifier") return node.name as string;
   return node.type === "Literal" && typeof node.value === "string" ? node.value : undefined;
 }
+
+export function isLoop(node: AstNode): boolean {
+  return node.type === "ForStatement" || node.type === "ForInStatement" ||
+    node.type === "ForOfStatement" || node.type === "WhileStatement" ||
+    node.type === "DoWhileStatement";
+}
+
+/**
+ * Returns whether optional chaining may skip a call: in `a?.b.map(f)`, wrapping `a?.b` would change
+ * that.
+ */
+export function hasOptionalChaining(node: AstNode): boolean {
+  if (node.optional === true) return true;
+  if (node.type === "MemberExpression") return hasOptionalChaining(node.object as AstNode);
+  return node.type === "CallExpression" && hasOptionalChaining(node.callee as AstNode);
+}

@@ -1,7 +1,9 @@
 /**
- * Side effect, before lockdown: removes globals that SES allows, but that would make programs
- * non-deterministic.
+ * Side effect, before lockdown: removes or replaces globals that SES allows, but that would make
+ * programs non-deterministic.
  */
+import { replaceSorts } from "./replace_sorts.ts";
+import { HAS_CALL_SITES, switchOffStacks } from "./stack_frames.ts";
 
 // Remove `process`: SES would read its options from `process.env`, which needs a permission in
 // Deno.
@@ -17,3 +19,5 @@ delete (Array as { fromAsync?: unknown }).fromAsync;
 for (const name of ["resize", "transfer", "transferToFixedLength"]) {
   delete (ArrayBuffer.prototype as unknown as Record<string, unknown>)[name];
 }
+replaceSorts();
+if (!HAS_CALL_SITES) switchOffStacks();
