@@ -2,16 +2,16 @@
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";
 import { listFilesOfTests } from "./test/list_files_of_tests.ts";
-import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test/read_summary.ts";
+import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test/test_counts.ts";
 import { runTests } from "./test/run_tests.ts";
+import { isSlowTest } from "./test/select_tests.ts";
 
 const HELP = `Runs all checks that a change must pass before you commit it.
 
   deno task ok
 
-It checks format, lint, types, content and exercises, and runs every test. It grades only a few of
-the programs whose verdicts may have changed; "deno task test" grades all of them. In the last line,
-each step counts as a test.
+It checks format, lint, types, content and exercises, and runs the tests of "deno task test". In the
+last line, each check counts as a test.
 
 Exit code: 0 nothing failed, 1 something failed, ${EXIT_USAGE} wrong usage.`;
 
@@ -52,8 +52,8 @@ await runCommand({
   async run() {
     let counts = NO_TESTS;
     for (const step of CHECK_STEPS) counts = addTestCounts(counts, await runStep(step));
-    const options = { skipsKnown: true, env: { TEST_PROGRAMS: "sample" } };
-    counts = addTestCounts(counts, await runTests(await listFilesOfTests(), options));
+    const files = (await listFilesOfTests()).filter((file) => !isSlowTest(file));
+    counts = addTestCounts(counts, await runTests(files));
     console.log(`\n${formatTestCounts(counts)}`);
     return counts.failed > 0 ? 1 : 0;
   },

@@ -186,6 +186,8 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
     const programs = await Promise.all(
       ["apt-get", "setpriv", "git"].map((name) => findOnPath([name])),
     );
+    // The run may install it.
+    programs.push(await findOnPath(["pkill"]) ?? "/usr/bin/pkill");
     const postgres = await findPostgresFolder();
     const allowedPrograms = [Deno.execPath(), ...programs.filter((path) => path !== undefined)]
       .concat(postgres === undefined ? [] : [`${postgres}/initdb`, `${postgres}/postgres`]);
@@ -193,8 +195,8 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
       "--cached-only",
       // Browsers and sandboxing tools can be anywhere on the PATH.
       "--allow-read",
-      `--allow-write=${Deno.env.get("TMPDIR") || "/tmp"},_fresh`,
-      "--allow-env=PATH,CHROMIUM,TMPDIR",
+      `--allow-write=${Deno.env.get("TMPDIR") || "/tmp"}`,
+      "--allow-env=PATH,TMPDIR,CI,CHROMIUM,FIREFOX,WEBKIT_DRIVER,XVFB",
       "--allow-sys=uid",
       // Needed to find a free port.
       "--allow-net=127.0.0.1",

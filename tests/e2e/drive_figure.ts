@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
-import { openFigure } from "./open_figure.ts";
-import { type FigurePlace, runFigureTestUnlessPassed } from "./run_page_test_unless_passed.ts";
+import { type FigurePlace, openFigure } from "./open_figure.ts";
 import { openSharedSite } from "./shared_site.ts";
 import { assertAccessible, visit } from "./visit.ts";
 
@@ -14,9 +13,8 @@ export interface FigureDriver {
 }
 
 /** Opens the shared browser for the tests of one figure. */
-export async function driveFigure(place: FigurePlace): Promise<FigureDriver> {
+export async function driveFigure({ section, id }: FigurePlace): Promise<FigureDriver> {
   const { url, browser } = await openSharedSite();
-  const { section, id } = place;
   const address = `${url}/chapter/${section}`;
   const drive = async (body: (figure: Locator) => Promise<void>) => {
     const { page, errors, close } = await visit(browser);
@@ -35,7 +33,7 @@ export async function driveFigure(place: FigurePlace): Promise<FigureDriver> {
       await close();
     }
   };
-  return { drive: (body) => runFigureTestUnlessPassed(place, { body, run: () => drive(body) }) };
+  return { drive };
 }
 
 /** Returns the reader's task, or its result. */

@@ -21,7 +21,7 @@ const FLAGS = [
   "--remote-debugging-port=0",
 ];
 
-/** Starts the browser that `tools/test/find_chromium.ts` has chosen. */
+/** Starts the browser that `tools/test/test_programs.ts` has chosen. */
 export async function openBrowser(): Promise<OpenBrowser> {
   const profile = await Deno.makeTempDir({ prefix: "chromium-" });
   const process = new Deno.Command(Deno.env.get("CHROMIUM") ?? "chromium", {

@@ -1,5 +1,12 @@
 import type { Locator, Page } from "playwright-core";
 
+/** The section that contains a figure, and the figure's id on the page. */
+export interface FigurePlace {
+  readonly section: string;
+  /** Such as `figure-who-knew`. */
+  readonly id: string;
+}
+
 /**
  * Opens a page, scrolls to a figure and waits for its script.
  *

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
-import { openFigure } from "./open_figure.ts";
-import { type FigurePlace, runFigureTestUnlessPassed } from "./run_page_test_unless_passed.ts";
+import { type FigurePlace, openFigure } from "./open_figure.ts";
 import { openSharedSite } from "./shared_site.ts";
 import { assertAccessible, visit } from "./visit.ts";
 
@@ -19,9 +18,8 @@ export interface ScenePlayer {
 }
 
 /** Opens the shared browser for the tests of one animated figure. */
-export async function playScene(place: FigurePlace): Promise<ScenePlayer> {
+export async function playScene({ section, id }: FigurePlace): Promise<ScenePlayer> {
   const { url, browser } = await openSharedSite();
-  const { section, id } = place;
   const play = async (isStill: boolean, body: (figure: Locator, page: Page) => Promise<void>) => {
     const reducedMotion = isStill ? "reduce" : "no-preference";
     const { page, errors, close } = await visit(browser, { reducedMotion });
@@ -36,10 +34,7 @@ export async function playScene(place: FigurePlace): Promise<ScenePlayer> {
       await close();
     }
   };
-  return {
-    byMouse: (body) => runFigureTestUnlessPassed(place, { body, run: () => play(false, body) }),
-    byKeyboard: (body) => runFigureTestUnlessPassed(place, { body, run: () => play(true, body) }),
-  };
+  return { byMouse: (body) => play(false, body), byKeyboard: (body) => play(true, body) };
 }
 
 /**

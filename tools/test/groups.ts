@@ -1,17 +1,12 @@
-/** Paths of programs and other resources that tests use on this machine. */
-export interface TestMachine {
+import { TEST_PROGRAMS, type TestProgram } from "./test_programs.ts";
+
+/** Paths that a group's tests use on this machine. */
+export interface TestPaths {
   /** A new folder for temporary files. */
   readonly tempDir: string;
-  /** Path of Deno. */
-  readonly deno: string;
-  readonly chromium?: string;
-  /** Paths of the sandboxing tools that are installed. */
-  readonly sandboxTools: readonly string[];
-  /** Path of `pkill`, for tests that kill processes other than their own child processes. */
-  readonly pkill?: string;
+  /** Those of the group's `programs` that are installed. */
+  readonly programs: readonly string[];
   readonly esbuild: string;
-  /** Environment variables for all tests. */
-  readonly env: Readonly<Record<string, string>>;
 }
 
 /** Test files that need the same permissions, run together. */
@@ -19,16 +14,18 @@ export interface TestGroup {
   readonly name: string;
   /** Folders with the test files of this group. If several groups match, the longest path wins. */
   readonly folders: readonly string[];
-  readonly permissions: (machine: TestMachine) => readonly string[];
-  /** A program that the tests need. If it is missing, they are reported as skipped. */
-  readonly needs?: "Chromium" | "PostgreSQL";
+  readonly permissions: (paths: TestPaths) => readonly string[];
+  /** Programs that the tests run. If one is missing, the tests are reported as skipped. */
+  readonly programs?: readonly TestProgram[];
+  readonly needsPostgres?: boolean;
   /** Files of other groups that match this pattern run again in this group. */
   readonly repeats?: RegExp;
-  /** True if the files do not affect each other. They are bundled, and one bundle runs per core. */
-  readonly isParallel?: boolean;
   /** True if tests share slow resources, such as a browser or a site. */
   readonly sharesResources?: boolean;
 }
+
+const { bubblewrap, prlimit, pkill, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
+const SANDBOX_TOOLS = [bubblewrap, prlimit];
 
 /** All groups, fastest first, in the order in which they run. */
 export const TEST_GROUPS: readonly TestGroup[] = [
@@ -36,14 +33,12 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     name: "pure",
     folders: [""],
     permissions: () => ["--allow-read=."],
-    isParallel: true,
   },
   {
     name: "compartment",
     folders: ["sandbox/inner", "islands", "exercises", "graders"],
     // SES and its dependencies read environment variables.
     permissions: () => ["--allow-read=.", "--allow-env"],
-    isParallel: true,
   },
   {
     name: "storage",
@@ -53,76 +48,93 @@ export const TEST_GROUPS: readonly TestGroup[] = [
       `--allow-write=${tempDir}`,
       "--allow-env",
     ],
-    isParallel: true,
   },
   {
     name: "sandbox",
     folders: ["sandbox", "grading", "tools"],
     permissions: createGradingPermissions,
-    isParallel: true,
+    programs: SANDBOX_TOOLS,
   },
   {
     name: "programs",
     folders: ["tests/exercises"],
     permissions: createGradingPermissions,
-    isParallel: true,
+    programs: SANDBOX_TOOLS,
   },
   {
     name: "hostile",
     folders: ["tests/hostile"],
-    // The child process for these tests uses a grader of its own, which must be bundled first.
-    permissions: (machine) => createGradingPermissions(machine, machine.esbuild),
+    permissions: createBundlingPermissions,
+    programs: SANDBOX_TOOLS,
+  },
+  {
+    name: "releases",
+    folders: ["tests/releases"],
+    permissions: createBundlingPermissions,
+    programs: SANDBOX_TOOLS,
   },
   {
     name: "server",
     folders: ["tests/commands", "tests/server", "tests/kill", "tests/load"],
-    permissions: (
-      machine,
-    ) => [...createGradingPermissions(machine, machine.pkill), "--allow-net=127.0.0.1"],
-    isParallel: true,
+    permissions: createSitePermissions,
+    programs: [...SANDBOX_TOOLS, pkill],
     sharesResources: true,
   },
   {
     name: "PostgreSQL",
     folders: ["tests/postgres"],
-    permissions: (
-      machine,
-    ) => [...createGradingPermissions(machine, machine.pkill), "--allow-net=127.0.0.1"],
-    isParallel: true,
+    permissions: createSitePermissions,
+    programs: [...SANDBOX_TOOLS, pkill],
+    needsPostgres: true,
     sharesResources: true,
     // Repeat tests that use a database directly. Those of routes contain no SQL, which a test in
     // tests/tidy ensures.
     repeats: /from "@\/tests\/support\/storage\/test_storage\.ts"/,
-    needs: "PostgreSQL",
   },
   {
-    name: "browser",
+    name: "Chromium",
     folders: ["tests/e2e"],
-    permissions: (machine) => [
-      ...createGradingPermissions(machine, machine.chromium),
-      // Browsers treat the two names as different sites.
-      "--allow-net=127.0.0.1,localhost",
-      // The browser's driver reads information about the machine. The tests check whether the user
-      // is root.
-      "--allow-sys=osRelease,cpus,homedir,hostname,uid",
-    ],
-    needs: "Chromium",
-    isParallel: true,
+    permissions: createBrowserPermissions,
+    programs: [...SANDBOX_TOOLS, chromium],
+    sharesResources: true,
+  },
+  {
+    name: "Firefox and WebKit",
+    folders: ["tests/browsers"],
+    permissions: createBrowserPermissions,
+    programs: [...SANDBOX_TOOLS, firefox, webkit, xvfb],
     sharesResources: true,
   },
 ];
 
 /** Permissions for starting the grader's child processes and caching their bundle in `_fresh`. */
-function createGradingPermissions(
-  { tempDir, deno, sandboxTools }: TestMachine,
-  ...programs: (string | undefined)[]
-): string[] {
-  const allowedPrograms = [deno, ...sandboxTools, ...programs].filter((path) => path !== undefined);
+function createGradingPermissions({ tempDir, programs }: TestPaths): string[] {
+  const deno = Deno.execPath();
   return [
     `--allow-read=.,${tempDir},${deno}`,
     `--allow-write=${tempDir},_fresh`,
     "--allow-env",
-    `--allow-run=${allowedPrograms.join()}`,
+    `--allow-run=${[deno, ...programs].join()}`,
+  ];
+}
+
+/** Permissions for grading with other graders than the project's, which must be bundled first. */
+function createBundlingPermissions(paths: TestPaths): string[] {
+  return createGradingPermissions({ ...paths, programs: [...paths.programs, paths.esbuild] });
+}
+
+function createSitePermissions(paths: TestPaths): string[] {
+  return [...createGradingPermissions(paths), "--allow-net=127.0.0.1"];
+}
+
+function createBrowserPermissions(paths: TestPaths): string[] {
+  return [
+    ...createGradingPermissions(paths),
+    // Browsers treat the two names as different sites.
+    "--allow-net=127.0.0.1,localhost",
+    // The browser's driver reads information about the machine. The tests check whether the user is
+    // root.
+    "--allow-sys=osRelease,cpus,homedir,hostname,uid",
   ];
 }
 

@@ -26,20 +26,12 @@ async function scanProject(): Promise<ImportGraph> {
   );
 }
 
-/**
- * Returns some files together with all files that they import, directly or indirectly, sorted.
- * Leaves out ignored files and folders, and what only they import.
- */
-export function findReachable(
-  graph: ImportGraph,
-  roots: readonly string[],
-  ignored: readonly string[] = [],
-): string[] {
-  const isIgnored = (path: string) => ignored.some((part) => `${path}/`.startsWith(`${part}/`));
-  const reachable = new Set(roots.filter((path) => !isIgnored(path)));
+/** Returns some files together with all files that they import, directly or indirectly, sorted. */
+export function findReachable(graph: ImportGraph, roots: readonly string[]): string[] {
+  const reachable = new Set(roots);
   // The loop also visits paths that are added while it runs.
   for (const path of reachable) {
-    for (const target of graph.get(path) ?? []) if (!isIgnored(target)) reachable.add(target);
+    for (const target of graph.get(path) ?? []) reachable.add(target);
   }
   return [...reachable].sort();
 }

@@ -7,13 +7,6 @@ Deno.test("findReachable() follows indirect imports, and handles cycles", () => 
   deepEqual(findReachable(graph, ["a"]), ["a", "b", "c"]);
 });
 
-Deno.test("findReachable() leaves out ignored folders, and what only they import", () => {
-  const graph = new Map([["a.ts", ["db/b.ts", "c.ts"]], ["db/b.ts", ["c.ts", "d.ts"]]]);
-
-  deepEqual(findReachable(graph, ["a.ts"], ["db"]), ["a.ts", "c.ts"]);
-  deepEqual(findReachable(graph, ["a.ts"], ["c.ts"]), ["a.ts", "d.ts", "db/b.ts"]);
-});
-
 Deno.test("readImportGraph() contains runtime imports, and no type imports", async () => {
   const graph = await readImportGraph();
 

@@ -1,18 +1,12 @@
 import { findEsbuildBinary } from "../permissions.ts";
+import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { bundleTests } from "./bundle_tests.ts";
-import { findChromium } from "./find_chromium.ts";
 import { findOnPath } from "./find_on_path.ts";
-import { findTestGroup, TEST_GROUPS, type TestGroup, type TestMachine } from "./groups.ts";
-import { findPassedFiles } from "./find_passed_files.ts";
-import { countPassedBefore } from "./run_unless_passed.ts";
-import {
-  addTestCounts,
-  findHungTest,
-  NO_TESTS,
-  readSummary,
-  type TestCounts,
-} from "./read_summary.ts";
+import { findTestGroup, TEST_GROUPS, type TestGroup } from "./groups.ts";
+import { runDenoTest } from "./run_deno_test.ts";
 import { findPostgres, startPostgres } from "./start_postgres.ts";
+import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test_counts.ts";
+import { findTestProgram } from "./test_programs.ts";
 
 /**
  * Maximum number of test modules that run at the same time. Each browser test module uses a browser
@@ -25,60 +19,32 @@ const JOBS_MAX = 4;
  */
 const BUNDLES_PER_JOB = 2;
 
-export interface TestRunOptions {
-  /** True to skip tests that have passed on this machine if nothing that they depend on changed. */
-  readonly skipsKnown?: boolean;
-  /** Environment variables for all tests. */
-  readonly env?: Readonly<Record<string, string>>;
+/**
+ * Time without any test ending, after which the running ones count as hung. The longest test takes
+ * about a minute on two free cores.
+ */
+const SILENCE_MS_MAX = 10 * 60_000;
+
+/** A group's files, with what was found or started for them. */
+interface GroupRun {
+  readonly group: TestGroup;
+  readonly files: readonly string[];
+  /** Paths of the programs that the tests may run. */
+  readonly programs: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
 }
 
-/** Runs test files in groups. Each group gets only the permissions that it needs. */
-export async function runTests(
-  files: readonly string[],
-  { skipsKnown = false, env = {} }: TestRunOptions = {},
-): Promise<TestCounts> {
-  const tempDir = await Deno.makeTempDir({ prefix: "truthlab-test-" });
-  try {
-    const machine = {
-      ...await inspectMachine(tempDir),
-      env: skipsKnown ? { ...env, TEST_KNOWN: "skip" } : env,
-    };
-    let counts = NO_TESTS;
-    let skippedFileCount = 0;
-    for (const group of TEST_GROUPS) {
-      const groupFiles = await listFilesOfGroup(group, files);
-      const { known, store } = await findPassedFiles(group, groupFiles);
-      const remainingFiles = skipsKnown
-        ? groupFiles.filter((file) => !known.includes(file))
-        : groupFiles;
-      skippedFileCount += groupFiles.length - remainingFiles.length;
-      if (remainingFiles.length === 0) continue;
-      const result = await runGroup(group, remainingFiles, machine);
-      if (result.failed + result.skipped === 0) await store();
-      counts = addTestCounts(counts, result);
-    }
-    if (skipsKnown) {
-      console.log(
-        `\nNot repeated, because they passed and nothing that they cover has changed: ` +
-          `${skippedFileCount} files and ${await countPassedBefore(tempDir)} browser tests.`,
-      );
-    }
-    return counts;
-  } finally {
-    await Deno.remove(tempDir, { recursive: true });
+/**
+ * Runs test files in groups, each with only the permissions that it needs. Prints one line for each
+ * group, and the details of failures.
+ */
+export async function runTests(files: readonly string[]): Promise<TestCounts> {
+  let counts = NO_TESTS;
+  for (const group of TEST_GROUPS) {
+    const groupFiles = await listFilesOfGroup(group, files);
+    if (groupFiles.length > 0) counts = addTestCounts(counts, await runGroup(group, groupFiles));
   }
-}
-
-async function inspectMachine(tempDir: string): Promise<Omit<TestMachine, "env">> {
-  const sandboxTools = await Promise.all(["bwrap", "prlimit"].map((name) => findOnPath([name])));
-  const pkillPath = await findOnPath(["pkill"]);
-  return {
-    tempDir,
-    deno: Deno.execPath(),
-    sandboxTools: sandboxTools.filter((path) => path !== undefined),
-    pkill: pkillPath,
-    esbuild: await findEsbuildBinary(),
-  };
+  return counts;
 }
 
 async function listFilesOfGroup(
@@ -93,113 +59,83 @@ async function listFilesOfGroup(
   );
 }
 
-async function runGroup(
-  group: TestGroup,
-  files: readonly string[],
-  machine: TestMachine,
-): Promise<TestCounts> {
-  if (group.needs === "Chromium") {
-    const browser = await findChromium();
-    if ("advice" in browser) return await skipGroup(group, files, browser.advice);
-    return await runFiles(group, files, { ...machine, chromium: browser.path });
-  }
-  if (group.needs === "PostgreSQL") {
-    const programs = await findPostgres();
-    if ("advice" in programs) return await skipGroup(group, files, programs.advice);
-    const server = await startPostgres(programs);
-    try {
-      return await runFiles(group, files, machine, { TEST_POSTGRES_URL: server.url });
-    } finally {
-      await server.stop();
+async function runGroup(group: TestGroup, files: readonly string[]): Promise<TestCounts> {
+  const programs: string[] = [];
+  const env: Record<string, string> = {};
+  for (const program of group.programs ?? []) {
+    const found = await findTestProgram(program);
+    if ("advice" in found) {
+      if (program.isOptional) continue;
+      return await skipGroup(group, files, found.advice);
     }
+    programs.push(found.path);
+    if (program.variable !== undefined) env[program.variable] = found.path;
   }
-  return await runFiles(group, files, machine);
+  if (!group.needsPostgres) return await runFiles({ group, files, programs, env });
+
+  const postgres = await findPostgres();
+  if ("advice" in postgres) return await skipGroup(group, files, postgres.advice);
+  const server = await startPostgres(postgres);
+  try {
+    env.TEST_POSTGRES_URL = server.url;
+    return await runFiles({ group, files, programs, env });
+  } finally {
+    await server.stop();
+  }
 }
 
+/** Counts a group's tests as skipped. In CI, where everything must run, they count as failed. */
 async function skipGroup(
-  { name, needs }: TestGroup,
+  { name }: TestGroup,
   files: readonly string[],
   advice: string,
 ): Promise<TestCounts> {
-  const skipped = await countTests(files);
-  console.log(`\n!!! ${skipped} ${name} tests are SKIPPED: no ${needs}. ${advice}\n`);
-  return { ...NO_TESTS, skipped };
-}
-
-async function runFiles(
-  group: TestGroup,
-  files: readonly string[],
-  machine: TestMachine,
-  env: Readonly<Record<string, string>> = {},
-): Promise<TestCounts> {
-  const { tempDir, chromium } = machine;
-  const jobCount = Math.min(navigator.hardwareConcurrency, JOBS_MAX);
-  const pathsToRun = group.isParallel
-    ? await bundleTests(files, {
-      folder: `${tempDir}/${group.name}`,
-      count: BUNDLES_PER_JOB * jobCount,
-    })
-    : files;
-  console.log(`\n--- ${group.name}: ${files.length} files`);
-  const child = new Deno.Command(machine.deno, {
-    args: [
-      "test",
-      "--quiet",
-      "--no-prompt",
-      "--no-check",
-      "--cached-only",
-      ...(group.isParallel ? ["--parallel"] : []),
-      ...(group.sharesResources ? [] : ["--sanitize-ops", "--sanitize-resources"]),
-      ...group.permissions(machine),
-      ...pathsToRun,
-    ],
-    env: {
-      NO_COLOR: "1",
-      TMPDIR: tempDir,
-      DENO_JOBS: String(jobCount),
-      ...machine.env,
-      ...env,
-      ...(chromium === undefined ? {} : { CHROMIUM: chromium }),
-    },
-    stdin: "null",
-    stdout: "piped",
-    stderr: "inherit",
-  }).spawn();
-  const stop = () => child.kill("SIGKILL");
-  const [output, { success }] = await Promise.all([
-    forwardOutput(child.stdout, stop),
-    child.status,
-  ]);
-  return readSummary(output, success);
-}
-
-/**
- * Prints a test run's output while it runs, and returns it. If a test hangs, it ends the run and
- * reports that test as failed: the test runner itself would wait forever.
- */
-async function forwardOutput(
-  stream: ReadableStream<Uint8Array>,
-  stop: () => void,
-): Promise<string> {
-  const decoder = new TextDecoder();
-  let text = "";
-  let hungTest: string | undefined;
-  for await (const chunk of stream) {
-    text += decoder.decode(chunk, { stream: true });
-    await Deno.stdout.write(chunk);
-    if (hungTest !== undefined) continue;
-    hungTest = findHungTest(text);
-    if (hungTest === undefined) continue;
-    console.log(
-      `\n!!! ${hungTest} hangs: stopped it, and skipped the tests after it in this run\n`,
-    );
-    stop();
-  }
-  return text;
-}
-
-/** Counts tests without running them. */
-async function countTests(files: readonly string[]): Promise<number> {
   const sources = await Promise.all(files.map((file) => Deno.readTextFile(file)));
-  return sources.join("\n").match(/^\s*Deno\.test\(/gm)?.length ?? 0;
+  const count = Math.max(sources.join("\n").match(/^\s*Deno\.test\(/gm)?.length ?? 0, files.length);
+  console.log(`${name}: NOT RUN: ${advice}`);
+  return { ...NO_TESTS, [Deno.env.get("CI") ? "failed" : "skipped"]: count };
+}
+
+async function runFiles({ group, files, programs, env }: GroupRun): Promise<TestCounts> {
+  const startMs = performance.now();
+  const tempDir = await Deno.makeTempDir({ prefix: "truthlab-test-" });
+  const jobCount = Math.min(navigator.hardwareConcurrency, JOBS_MAX);
+  const hang = new AbortController();
+  const watchdog = () => setTimeout(() => hang.abort(), SILENCE_MS_MAX);
+  let timer = watchdog();
+  let resultCount = 0;
+  try {
+    const bundles = { folder: `${tempDir}/bundles`, count: BUNDLES_PER_JOB * jobCount };
+    const { counts, details } = await runDenoTest([
+      "--parallel",
+      "--preload=./tools/test/seed_random_tests.ts",
+      ...group.sharesResources ? [] : ["--sanitize-ops", "--sanitize-resources"],
+      ...group.permissions({ tempDir, programs, esbuild: await findEsbuildBinary() }),
+      ...await bundleTests(files, bundles),
+    ], {
+      env: { ...env, TMPDIR: tempDir, DENO_JOBS: String(jobCount) },
+      signal: hang.signal,
+      onResult() {
+        clearTimeout(timer);
+        timer = watchdog();
+        showProgressLine(`${group.name}: ${++resultCount} done`);
+      },
+    });
+    showProgressLine("");
+    const seconds = Math.round((performance.now() - startMs) / 1_000);
+    console.log(`${group.name}: ${formatTestCounts(counts)} (${seconds} s)`);
+    if (details !== "") console.log(`\n${details}\n`);
+    return counts;
+  } finally {
+    clearTimeout(timer);
+    await killProcessesUsing(tempDir);
+    await Deno.remove(tempDir, { recursive: true });
+  }
+}
+
+/** Kills the sites and browsers that failed tests have left behind. Their arguments name the folder. */
+async function killProcessesUsing(tempDir: string): Promise<void> {
+  const pkill = await findOnPath(["pkill"]);
+  if (pkill === undefined) return;
+  await new Deno.Command(pkill, { args: ["-KILL", "-f", tempDir], stdin: "null" }).output();
 }

@@ -1,8 +1,25 @@
 import { UsageError } from "../terminal/usage_error.ts";
 import { findReachable, type ImportGraph } from "./import_graph.ts";
 
+/** Files and folders of the tests that only `deno task test --slow` runs. */
+export const SLOW_TESTS = [
+  "tests/browsers",
+  "tests/e2e/chapter/every_section_test.ts",
+  "tests/e2e/figures",
+  "tests/e2e/workspace/same_trace_test.ts",
+  "tests/releases",
+];
+
+function isBelow(file: string, path: string): boolean {
+  return file === path || file.startsWith(`${path}/`);
+}
+
+export function isSlowTest(file: string): boolean {
+  return SLOW_TESTS.some((path) => isBelow(file, path));
+}
+
 /**
- * Returns the test files below some paths, or all of them without paths.
+ * Returns the test files below some paths.
  *
  * @throws UsageError if a path contains no tests, so that a typo does not look like a pass.
  */
@@ -10,14 +27,11 @@ export function selectTestsByPath(
   allFiles: readonly string[],
   paths: readonly string[],
 ): readonly string[] {
-  const isBelow = (path: string) => (file: string) => file === path || file.startsWith(`${path}/`);
-  const pathWithoutTests = paths.find((path) => !allFiles.some(isBelow(path)));
+  const pathWithoutTests = paths.find((path) => !allFiles.some((file) => isBelow(file, path)));
   if (pathWithoutTests !== undefined) {
     throw new UsageError(`There are no tests at ${pathWithoutTests}`);
   }
-  return paths.length === 0
-    ? allFiles
-    : allFiles.filter((file) => paths.some((path) => isBelow(path)(file)));
+  return allFiles.filter((file) => paths.some((path) => isBelow(file, path)));
 }
 
 /**
@@ -25,7 +39,7 @@ export function selectTestsByPath(
  * first page to a verdict.
  */
 const TESTS_ALWAYS_RUN = [
-  "tests/tidy/",
+  "tests/tidy",
   "tests/exercises/programs_test.ts",
   "tests/e2e/journey_test.ts",
 ];
@@ -35,8 +49,8 @@ const SHARING_FIGURES_MAX = 3;
 
 /**
  * Returns the test files that import a changed file, directly or through others, the browser tests
- * of changed figures and of a few figures that share changed code, and `TESTS_ALWAYS_RUN`. Without
- * changes it returns none.
+ * of changed figures and of a few figures that share changed code, and `TESTS_ALWAYS_RUN`. Other
+ * slow tests count only if they have changed themselves. Without changes it returns none.
  */
 export function selectTestsByChange(
   allFiles: readonly string[],
@@ -52,8 +66,8 @@ export function selectTestsByChange(
     ...figures.filter(importsChangedFile).slice(0, SHARING_FIGURES_MAX),
   ].map(findFigureTest);
   return allFiles.filter((file) =>
-    TESTS_ALWAYS_RUN.some((path) => file.startsWith(path)) || importsChangedFile(file) ||
-    figureTests.includes(file)
+    TESTS_ALWAYS_RUN.some((path) => isBelow(file, path)) || figureTests.includes(file) ||
+    (isSlowTest(file) ? changedFiles.includes(file) : importsChangedFile(file))
   );
 }
 

@@ -15,11 +15,11 @@ const IMPORTS = new Map([
   ["db/drafts_test.ts", ["db/drafts.ts"]],
   ["db/drafts.ts", ["lib/hash.ts"]],
   ["engine/random_test.ts", ["engine/random.ts"]],
+  [CLOCK_SKEW, ["lib/hash.ts"]],
   ["islands/figures/CalmElection.tsx", ["islands/figures/kit/scene/NodeClock.tsx"]],
 ]);
 
 Deno.test("selectTestsByPath() takes files and folders, and rejects a path without tests", () => {
-  assert.deepEqual(selectTestsByPath(TESTS, []), TESTS);
   assert.deepEqual(selectTestsByPath(TESTS, ["db", "engine/random_test.ts"]), TESTS.slice(0, 2));
   assert.throws(() => selectTestsByPath(TESTS, ["d"]), UsageError);
 });
@@ -30,6 +30,7 @@ Deno.test("selectTestsByChange() returns tests that import a changed file, and t
   assert.deepEqual(select(), []);
   assert.deepEqual(select("README.md"), SITE_TESTS);
   assert.deepEqual(select("lib/hash.ts"), [DRAFTS, ...SITE_TESTS]);
+  assert.deepEqual(select(CLOCK_SKEW), [CLOCK_SKEW, ...SITE_TESTS]);
   assert.deepEqual(select("engine/random_test.ts"), [RANDOM, ...SITE_TESTS]);
   assert.deepEqual(select("islands/figures/kit/scene/NodeClock.tsx"), [
     CALM_ELECTION,

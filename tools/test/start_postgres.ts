@@ -1,5 +1,5 @@
 import { findOnPath } from "./find_on_path.ts";
-import { installDebianPackage } from "./install_debian_package.ts";
+import { installDebianPackages } from "./install_debian_packages.ts";
 
 /** A temporary PostgreSQL server on loopback. Stopping it deletes all data. */
 export interface PostgresServer {
@@ -27,7 +27,7 @@ const START_ATTEMPTS_MAX = 5;
  */
 export async function findPostgres(): Promise<PostgresPrograms | { readonly advice: string }> {
   const folder = await findPostgresFolder() ??
-    (await installDebianPackage("postgresql") ? await findPostgresFolder() : undefined);
+    (await installDebianPackages(["postgresql"]) ? await findPostgresFolder() : undefined);
   if (folder === undefined) {
     return {
       advice: `install PostgreSQL ${POSTGRES_VERSION_MIN}: run "sudo apt-get install postgresql"`,

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { runPageTestUnlessPassed } from "../run_page_test_unless_passed.ts";
 import { assertAccessible } from "../visit.ts";
 import { collectScripts, isFigureScript } from "./collect_scripts.ts";
 import { listSectionSlugs, openChapter } from "./open_chapter.ts";
@@ -48,13 +47,8 @@ async function checkSection(page: Page, path: string): Promise<void> {
 const LOW_WINDOW = { viewport: { width: 1280, height: 100 } };
 
 for (const slug of listSectionSlugs()) {
-  const path = `/chapter/${slug}`;
-  const test = { path, file: "tests/e2e/chapter/every_section_test.ts", name: slug };
   Deno.test(`${slug} loads little script at first, and passes axe`, () =>
-    runPageTestUnlessPassed(
-      test,
-      () => chapter.on("/healthz", (page) => checkSection(page, path), LOW_WINDOW),
-    ));
+    chapter.on("/healthz", (page) => checkSection(page, `/chapter/${slug}`), LOW_WINDOW));
 }
 
 Deno.test("without JavaScript, every section has its text and its sources", async () => {

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import type { Plan, Suite } from "@/engine/suite.ts";
-import { runUnlessPassed } from "@/tools/test/run_unless_passed.ts";
 import { openSharedSite } from "../shared_site.ts";
 import type { TracedProgram } from "./traces_here.ts";
 import { visit } from "../visit.ts";
@@ -14,14 +13,7 @@ const slugs = [...Deno.readDirSync("exercises")].filter((each) => each.isDirecto
 
 for (const slug of slugs) {
   const name = `${slug}: ${SEEDS.length} seeds give the same traces here and in Chromium`;
-  Deno.test(name, async () => {
-    const files = ["tests/e2e/workspace/same_trace_test.ts", `solutions/${slug}/solution.ts`];
-    const texts = await Promise.all(files.map((path) => Deno.readTextFile(path)));
-    // The worker contains the engine and the exercise.
-    const worker = await (await fetch(`${site.url}/run/${slug}.js`)).text();
-    const inputs = [worker, site.browser.version(), ...texts];
-    await runUnlessPassed({ name, inputs }, () => compareTraces(slug));
-  });
+  Deno.test(name, () => compareTraces(slug));
 }
 
 async function compareTraces(slug: string): Promise<void> {

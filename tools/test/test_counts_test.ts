@@ -1,11 +1,5 @@
 import assert from "node:assert/strict";
-import {
-  addTestCounts,
-  findHungTest,
-  formatTestCounts,
-  NO_TESTS,
-  readSummary,
-} from "./read_summary.ts";
+import { addTestCounts, formatTestCounts, NO_TESTS, readSummary } from "./test_counts.ts";
 
 Deno.test("readSummary() reads the last line of deno test", () => {
   const output = "a ... ok (1ms)\n\nok | 12 passed (3 steps) | 0 failed | 2 ignored (40ms)\n\n";
@@ -39,12 +33,4 @@ Deno.test("formatTestCounts() describes passed, failed and skipped tests", () =>
   const counts = addTestCounts({ passed: 1, failed: 2, skipped: 3 }, { ...NO_TESTS, passed: 4 });
 
   assert.equal(formatTestCounts(counts), "5 passed, 2 failed, 3 skipped");
-});
-
-Deno.test("findHungTest() names a test that has been running for over sixteen minutes", () => {
-  const outputAfter = (minutes: number) =>
-    `it ends ...'it ends' has been running for over (1m0s)\n'it ends' has been running for over (${minutes}m0s)\n`;
-
-  assert.equal(findHungTest(outputAfter(4)), undefined);
-  assert.equal(findHungTest(outputAfter(16)), "'it ends'");
 });

@@ -34,15 +34,6 @@ export function readSummary(output: string, isSuccess: boolean): TestCounts {
   return isBroken ? { ...counts, failed: counts.failed + 1 } : counts;
 }
 
-/**
- * Returns the test that has run for over sixteen minutes, according to the output of `deno test`,
- * which reports slow tests after one, two, four minutes and so on. The longest regular one takes
- * three minutes on two cores.
- */
-export function findHungTest(output: string): string | undefined {
-  return output.match(/('.*') has been running for over \(16m0s\)$/m)?.[1];
-}
-
 /** Formats the summary of a test run. */
 export function formatTestCounts({ passed, failed, skipped }: TestCounts): string {
   return `${passed} passed, ${failed} failed, ${skipped} skipped`;

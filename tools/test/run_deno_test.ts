@@ -1,0 +1,73 @@
+/** Runs `deno test` once, and reads its output. */
+import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
+import { NO_TESTS, readSummary, type TestCounts } from "./test_counts.ts";
+
+export interface DenoTestOptions {
+  readonly env: Readonly<Record<string, string>>;
+  /** Stops a run that hangs. */
+  readonly signal: AbortSignal;
+  /** Called whenever a test or one of its steps has ended. */
+  readonly onResult: () => void;
+}
+
+export interface DenoTestResult {
+  readonly counts: TestCounts;
+  /** Description of the failures. Empty if there are none. */
+  readonly details: string;
+}
+
+/** The line of a test or step that has ended. */
+const RESULT_LINE = / \.\.\. (?:ok|FAILED|ignored|cancelled)\b.*\(\w[\wµ]*\)$/;
+/** Lines that say nothing about a failure. */
+const NOISE_LINE =
+  / \.\.\. (?:ok|ignored) \([\wµ]+\)$| has been running for over \(|^error: Test failed$/;
+
+/** Time for Deno to list its pending tests, before it is killed. */
+const EXIT_MS_MAX = 30_000;
+
+export async function runDenoTest(
+  args: readonly string[],
+  { env, signal, onResult }: DenoTestOptions,
+): Promise<DenoTestResult> {
+  const child = new Deno.Command(Deno.execPath(), {
+    args: ["test", "--quiet", "--no-prompt", "--no-check", "--cached-only", ...args],
+    env: { ...env, NO_COLOR: "1" },
+    stdin: "null",
+    stdout: "piped",
+    stderr: "piped",
+  }).spawn();
+  let killTimer: ReturnType<typeof setTimeout> | undefined;
+  const stop = () => {
+    // On this signal, Deno names the running tests, even one that never yields.
+    child.kill("SIGINT");
+    killTimer = setTimeout(() => child.kill("SIGKILL"), EXIT_MS_MAX);
+  };
+  signal.addEventListener("abort", stop);
+  const lines: string[] = [];
+  const readLines = async (stream: ReadableStream<Uint8Array>) => {
+    for await (const line of createInterface({ input: Readable.from(stream) })) {
+      if (RESULT_LINE.test(line)) onResult();
+      lines.push(line);
+    }
+  };
+  const reading = Promise.all([readLines(child.stdout), readLines(child.stderr)]);
+  const { success } = await child.status;
+  signal.removeEventListener("abort", stop);
+  clearTimeout(killTimer);
+  await reading;
+
+  const details = lines.filter((line) => !NOISE_LINE.test(line)).join("\n").trim();
+  if (signal.aborted) return { counts: { ...NO_TESTS, failed: 1 }, details: describeHang(details) };
+  const counts = readSummary(lines.join("\n"), success);
+  return { counts, details: counts.failed > 0 ? details : "" };
+}
+
+/** Replaces Deno's report of an interrupted run with what it means here. */
+function describeHang(output: string): string {
+  const [before, pending] = output.split("SIGINT The following tests were pending:");
+  const hang = pending?.trim()
+    ? `These tests hang, and the tests after them did not run:\n${pending.trim()}`
+    : "A test file hangs outside its tests: while it loads, or in a hook.";
+  return `${before}\n${hang}`.trim();
+}
