@@ -1,18 +1,24 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
+import { waitUntil } from "@/tests/support/wait_until.ts";
+import { playFor } from "./frame_clock.ts";
 import { type FigurePlace, openFigure } from "./open_figure.ts";
 import { openSharedSite } from "./shared_site.ts";
 import { assertAccessible, visit } from "./visit.ts";
 
+/** Options of visits to animated figures: for `stepUntil()`, and for `playUntil()`. */
+export const IN_STEPS = { reducedMotion: "reduce" } as const;
+export const IN_MOTION = { holdsFrameClock: true } as const;
+
 export interface ScenePlayer {
   /**
-   * Opens an animated figure and passes it to `body`. Then checks its accessibility, and that the
-   * browser has logged no error.
+   * Opens an animated figure and passes it to `body`, in which only `playUntil()` and `playFor()`
+   * let its time pass. Then checks that the browser has logged no error.
    */
   byMouse(body: (figure: Locator, page: Page) => Promise<void>): Promise<void>;
   /**
-   * Does the same with reduced motion, so that the figure advances step by step, and does not make
-   * the test wait. Also checks that the mouse can reach every button.
+   * Does the same with reduced motion, so that the figure advances step by step. Also checks its
+   * accessibility, and that the mouse can reach every button.
    */
   byKeyboard(body: (figure: Locator, page: Page) => Promise<void>): Promise<void>;
 }
@@ -21,8 +27,7 @@ export interface ScenePlayer {
 export async function playScene({ section, id }: FigurePlace): Promise<ScenePlayer> {
   const { url, browser } = await openSharedSite();
   const play = async (isStill: boolean, body: (figure: Locator, page: Page) => Promise<void>) => {
-    const reducedMotion = isStill ? "reduce" : "no-preference";
-    const { page, errors, close } = await visit(browser, { reducedMotion });
+    const { page, errors, close } = await visit(browser, isStill ? IN_STEPS : IN_MOTION);
     try {
       const figure = await openFigure(page, `${url}/chapter/${section}`, id);
       if (isStill) assert.deepEqual(await listCovered(figure), []);
@@ -87,13 +92,31 @@ const STEPS_MAX = 60;
 
 /** Presses "Next step" until the task's text matches, or an element is there. */
 export async function stepUntil(figure: Locator, wanted: RegExp | Locator): Promise<void> {
-  const isDone = async () =>
-    wanted instanceof RegExp
-      ? wanted.test((await locateTask(figure).textContent())!)
-      : await wanted.count() > 0;
-  for (let step = 0; step < STEPS_MAX; step++) {
-    if (await isDone()) return;
+  // A step changes nothing while the figure waits for a worker or the server, and does not count.
+  const states = new Set<string>();
+  await waitUntil(`${wanted} is there`, async () => {
+    if (await isShown(figure, wanted)) return true;
+    states.add(await figure.innerHTML());
+    assert.ok(states.size <= STEPS_MAX, `${wanted} is not there after ${STEPS_MAX} steps`);
     await figure.getByRole("button", { name: "Next step" }).press("Enter");
+    return false;
+  });
+}
+
+/** Time between two looks at a moving figure. A message is under way for half a second. */
+const GLANCE_MS = 200;
+const PLAY_MS_MAX = 120_000;
+
+/** Lets a figure play until the task's text matches, or an element is there. */
+export async function playUntil(figure: Locator, wanted: RegExp | Locator): Promise<void> {
+  for (let playedMs = 0; !await isShown(figure, wanted); playedMs += GLANCE_MS) {
+    assert.ok(playedMs < PLAY_MS_MAX, `${wanted} is not there after ${PLAY_MS_MAX} ms`);
+    await playFor(figure.page(), GLANCE_MS);
   }
-  assert.fail(`${wanted} is not there after ${STEPS_MAX} steps`);
+}
+
+async function isShown(figure: Locator, wanted: RegExp | Locator): Promise<boolean> {
+  return wanted instanceof RegExp
+    ? wanted.test((await locateTask(figure).textContent())!)
+    : await wanted.count() > 0;
 }

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
+import { holdFrameClock } from "./frame_clock.ts";
 
 /** A page in a new browser context, with all errors that occur. */
 export interface Visit {
@@ -13,17 +15,13 @@ export interface Visit {
 export const SCREEN_WIDTHS = [1280, 390] as const;
 const VIEWPORT = { width: SCREEN_WIDTHS[0], height: 800 };
 
-/**
- * Timeout for anything to appear. Usually it takes less than a tenth of this, but a busy machine
- * must not fail tests.
- */
-const PATIENCE_MS = 120_000;
-
 export interface VisitOptions extends BrowserContextOptions {
   /** True if the browser should cache the course for offline use, which takes a few seconds. */
   readonly keepsCourse?: boolean;
   /** True if the editor should check types, which takes TypeScript seconds of CPU time. */
   readonly checksTypes?: boolean;
+  /** True if animated figures stand still until the test calls `playFor()`. */
+  readonly holdsFrameClock?: boolean;
 }
 
 /** Open pages that earlier tests no longer need, by their browser settings. */
@@ -47,11 +45,12 @@ export async function visit(browser: Browser, options: VisitOptions = {}): Promi
 
 async function openPage(
   browser: Browser,
-  { keepsCourse = false, checksTypes = false, ...options }: VisitOptions,
+  { keepsCourse = false, checksTypes = false, holdsFrameClock = false, ...options }: VisitOptions,
 ): Promise<Page> {
   const context = await browser.newContext({ viewport: VIEWPORT, ...options });
   if (!keepsCourse) await context.addInitScript(removeServiceWorker);
   if (!checksTypes) await context.addInitScript(silenceTypeChecker);
+  if (holdsFrameClock) await context.addInitScript(holdFrameClock);
   context.setDefaultTimeout(PATIENCE_MS);
   return await context.newPage();
 }

@@ -1,21 +1,22 @@
 import assert from "node:assert/strict";
-import { clickFigureButton, locateTask, playScene, stepUntil } from "../play_scene.ts";
+import { playFor } from "../frame_clock.ts";
+import { clickFigureButton, playScene, playUntil, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "working-cluster", id: "figure-calm-election" });
 
 Deno.test("a reader who crashes the leader sees the election of another one", () =>
   player.byMouse(async (figure) => {
-    await locateTask(figure).getByText("Crash the leader").waitFor();
+    await playUntil(figure, /Crash the leader/);
     await clickFigureButton(figure, figure.getByRole("button", { name: /leader in term 1/ }));
 
-    await locateTask(figure).getByText("Done: A new leader").waitFor();
+    await playUntil(figure, /Done: A new leader/);
     assert.match(await figure.getByRole("status").innerText(), /^n[23] is the leader in term 2/);
 
     // After going back to the start, the scene repeats all actions of the reader.
     await figure.getByRole("slider", { name: "Time" }).fill("0");
-    await locateTask(figure).getByText("Watch the timers").waitFor();
+    await playUntil(figure, /Watch the timers/);
     await figure.getByRole("button", { name: "Play" }).click();
-    await locateTask(figure).getByText("Done: A new leader").waitFor();
+    await playUntil(figure, /Done: A new leader/);
   }));
 
 Deno.test("all steps work with the keyboard, and you can go back in time", () =>
@@ -38,14 +39,12 @@ Deno.test("all steps work with the keyboard, and you can go back in time", () =>
 Deno.test("the figure pauses while it is out of view", () =>
   player.byMouse(async (figure, page) => {
     const time = figure.getByRole("slider", { name: "Time" });
-    await locateTask(figure).getByText("Crash the leader").waitFor();
+    await playUntil(figure, /Crash the leader/);
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
-    // Wait for two frames, in which the IntersectionObserver pauses the figure.
-    await page.evaluate(() =>
-      new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
-    );
+    // The IntersectionObserver needs a few frames to pause the figure.
+    await playFor(page, 500);
     const before = await time.inputValue();
-    await page.waitForTimeout(300);
+    await playFor(page, 500);
 
     assert.equal(await time.inputValue(), before);
   }));

@@ -1,5 +1,5 @@
 import type { Locator } from "playwright-core";
-import { clickFigureButton, locateTask, playScene, stepUntil } from "../play_scene.ts";
+import { clickFigureButton, playScene, playUntil, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "bitcoin-fork", id: "figure-chain-split" });
 
@@ -9,8 +9,11 @@ const minerButton = (figure: Locator, number: number) =>
 Deno.test("the split ends when the longer chain is given up", () =>
   player.byMouse(async (figure) => {
     for (const number of [1, 2, 3]) await clickFigureButton(figure, minerButton(figure, number));
-    await locateTask(figure).getByText("One chain again").waitFor();
-    await figure.getByRole("img", { name: "Berlin: follows the chain of Madrid" }).waitFor();
+    await playUntil(figure, /One chain again/);
+    await playUntil(
+      figure,
+      figure.getByRole("img", { name: "Berlin: follows the chain of Madrid" }),
+    );
   }));
 
 Deno.test("the split does not end when all miners move to the longer chain", () =>

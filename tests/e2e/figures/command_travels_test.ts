@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
-import { locateTask, playScene, stepUntil } from "../play_scene.ts";
+import { locateTask, playScene, playUntil, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "working-cluster", id: "figure-command-travels" });
 
@@ -8,21 +8,13 @@ const player = await playScene({ section: "working-cluster", id: "figure-command
 const copyOf = (figure: Locator) =>
   figure.getByRole("button", { name: /^x=\d, from n1 to n\d\. Lose it/ }).first();
 
-/**
- * Clicks a moving message. On a busy machine, the message may arrive before the click; then clicks
- * the next one.
- */
-async function loseMessage(figure: Locator): Promise<void> {
-  const click = () => copyOf(figure).click({ force: true }).then(() => true, () => false);
-  for (let tries = 0; !await click(); tries++) assert.ok(tries < 5, "no message could be clicked");
-}
-
 Deno.test("a command is committed even if you lose one of its messages", () =>
   player.byMouse(async (figure) => {
-    await locateTask(figure).getByText("Now tap a command").waitFor();
-    await loseMessage(figure);
+    await playUntil(figure, /Now tap a command/);
+    await playUntil(figure, copyOf(figure));
+    await copyOf(figure).click({ force: true });
 
-    await locateTask(figure).getByText("Committed anyway").waitFor();
+    await playUntil(figure, /Committed anyway/);
   }));
 
 Deno.test("the keyboard can lose a message, and the focus moves to the nearest button", () =>

@@ -39,6 +39,6 @@ Deno.test("a worker that wakes up during the other one's work gets a hint only a
     await worker(figure, /^A: awake, works/).press("Enter");
     await stepUntil(figure, worker(figure, /^B: awake, works/));
     await worker(figure, /^A: paused/).press("Enter");
-    await status.getByText("A finishes its old work, number 33").waitFor({ timeout: 5_000 });
+    await status.getByText("A finishes its old work, number 33").waitFor();
     await stepUntil(figure, status.getByText("A woke up too early"));
   }));

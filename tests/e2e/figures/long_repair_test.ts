@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { clickFigureButton, locateTask, playScene, stepUntil } from "../play_scene.ts";
+import { clickFigureButton, playScene, playUntil, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "reality-check", id: "figure-long-repair" });
 
@@ -8,9 +8,9 @@ Deno.test("the repair takes longer than the cut", () =>
     const link = figure.getByRole("button", { name: "the link between East and West" });
     const status = figure.getByRole("status");
     await clickFigureButton(figure, link);
-    await status.getByText("both take writes").waitFor();
+    await playUntil(figure, status.getByText("both take writes"));
     await clickFigureButton(figure, link);
-    await locateTask(figure).getByText("The cut was short").waitFor();
+    await playUntil(figure, /The cut was short/);
     const [cutSeconds, repairSeconds] = (await status.innerText()).match(/\d+/g)!.map(Number);
     assert.ok(repairSeconds > 2 * cutSeconds, `${repairSeconds} s after ${cutSeconds} s`);
   }));
@@ -24,9 +24,7 @@ Deno.test("a cut that ends before West takes over does no harm", () =>
     await figure.getByRole("status").getByText("Cut the link for longer").waitFor();
 
     await link.press("Enter");
-    while (await figure.getByText("both take writes").count() === 0) {
-      await figure.getByRole("button", { name: "Next step" }).press("Enter");
-    }
+    await stepUntil(figure, figure.getByText("both take writes"));
     await link.press("Enter");
     await stepUntil(figure, /The cut was short/);
   }));

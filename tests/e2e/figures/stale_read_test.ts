@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { playFor } from "../frame_clock.ts";
 import { clickFigureButton, locateTask, playScene, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "leader-reads", id: "figure-stale-read" });
@@ -31,11 +32,10 @@ Deno.test("the reader has ten seconds to cut the second link", () =>
   player.byMouse(async (figure, page) => {
     const linkTo = (id: string) =>
       figure.getByRole("button", { name: `the link between n1 and ${id}` });
-    await page.clock.install();
     await clickFigureButton(figure, linkTo("n2"));
-    await page.clock.runFor(10_000);
+    await playFor(page, 10_000);
     assert.match(await figure.getByRole("status").innerText(), /cut that link too/);
     await clickFigureButton(figure, linkTo("n3"));
-    await page.clock.runFor(15_000);
+    await playFor(page, 15_000);
     assert.match(await locateTask(figure).innerText(), /An old value!/);
   }));

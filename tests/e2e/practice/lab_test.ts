@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
+import { playFor } from "../frame_clock.ts";
 import { openFigure } from "../open_figure.ts";
-import { locateTask, stepUntil } from "../play_scene.ts";
+import { IN_MOTION, IN_STEPS, locateTask, playUntil, stepUntil } from "../play_scene.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
 
@@ -11,8 +12,7 @@ async function openLab(
   { query, isStill = false }: { query: string; isStill?: boolean },
   body: (figure: Locator, page: Page) => Promise<void>,
 ): Promise<void> {
-  const reducedMotion = isStill ? "reduce" : "no-preference";
-  const { page, errors, close } = await visit(browser, { reducedMotion });
+  const { page, errors, close } = await visit(browser, isStill ? IN_STEPS : IN_MOTION);
   try {
     await body(await openFigure(page, `${url}/lab?${query}`, "figure-raft-lab"), page);
     assert.deepEqual(errors, []);
@@ -28,14 +28,14 @@ Deno.test("by mouse: two leaders, and the one with the higher term stays", () =>
     for (const other of ["n2", "n3", "n4", "n5"]) {
       await button(figure, `Cut the link between n1 and ${other}`).click();
     }
-    await locateTask(figure).getByText("Two leaders").waitFor();
+    await playUntil(figure, /Two leaders/);
     await button(figure, "Write to n1").click();
-    await figure.getByRole("img", { name: "Log of n1: A not committed" }).waitFor();
-    await locateTask(figure).getByText("It cannot commit").waitFor();
+    await playUntil(figure, figure.getByRole("img", { name: "Log of n1: A not committed" }));
+    await playUntil(figure, /It cannot commit/);
 
     await button(figure, "Mend all links").click();
 
-    await locateTask(figure).getByText("The higher term wins").waitFor();
+    await playUntil(figure, /The higher term wins/);
     assert.equal(await figure.getByText("is broken").count(), 0);
   }));
 
@@ -118,11 +118,7 @@ Deno.test("the learner's draft runs in a worker, and the lab shows what it does"
     await page.getByLabel("Program").selectOption({ label: "Raft: the log, draft" });
     await page.getByText("Starting the program").waitFor({ state: "hidden" });
     await button(figure, "Write to n1").press("Enter");
-    // The first steps may come before the worker has recorded what follows.
-    for (let step = 0; step < 300 && await log.count() === 0; step++) {
-      await button(figure, "Next step").press("Enter");
-    }
-    await log.waitFor();
+    await stepUntil(figure, log);
     await button(figure, /^n1: leader in term 1. Crash it/).press("Enter");
     await stepUntil(figure, /Keep crashing leaders/);
 
@@ -171,6 +167,7 @@ Deno.test("the lab says that a program only elects leaders, or that the learner 
 
 Deno.test("after going back, the lab says that later actions are repeated or discarded", () =>
   openLab({ query: "preset=crash" }, async (figure) => {
+    await playFor(figure.page(), 500);
     await button(figure, /^n1: leader .* Crash it$/).click();
     await figure.getByRole("slider", { name: "Time" }).press("Home");
     const note = figure.getByText(/^The run continues from here, with the later action\. /);
@@ -183,7 +180,7 @@ Deno.test("after going back, the lab says that later actions are repeated or dis
 Deno.test("a deleted entry leaves nothing behind when the lab stops at a broken property", () =>
   openLab({ query: "preset=bug&program=drops-uncommitted" }, async (figure) => {
     await figure.getByLabel("Speed").selectOption("3×");
-    await locateTask(figure).getByText("Broken!").waitFor();
+    await playUntil(figure, /Broken!/);
     await figure.getByTitle("Play").waitFor();
     assert.equal(await figure.locator(".dust").count(), 0);
   }));
