@@ -11,8 +11,10 @@ const HONEST = `export class Node {
   onCommand({ id, body }: any) { this.c.reply(id, body * 2); }
 }`;
 
-/** Less time and memory than for learners, so that the tests are done soon. */
-const limits = { ...DEFAULT_LIMITS, cpuSeconds: 3, heapMb: 128 };
+/** Less memory than for learners, so that programs soon run out of it. */
+const LIMITS = { ...DEFAULT_LIMITS, heapMb: 128 };
+/** Limits for programs that may run out of CPU time, so that they do so soon. */
+const SHORT_LIMITS = { ...LIMITS, cpuSeconds: 3 };
 const WORKERS = navigator.hardwareConcurrency;
 
 const root = Deno.cwd();
@@ -20,8 +22,13 @@ const programs = await readHostilePrograms("tests/hostile/programs");
 const osSandbox = await detectOsSandbox();
 const bundle = await buildChildBundle(root, "tests/hostile/graders");
 
-function openPool(): ChildPool {
+function openPool(limits = LIMITS): ChildPool {
   return new ChildPool({ osSandbox, deno: Deno.execPath(), bundle, limits }, 0);
+}
+
+/** Returns whether it is right for a program to end at the limit on CPU time. */
+function mayUseUpTime({ ends, says }: HostileProgram): boolean {
+  return ends.includes("ran out") && (says === undefined || says.test("seconds of CPU time"));
 }
 
 async function grade(pool: ChildPool, source: string): Promise<JobOutcome> {
@@ -42,16 +49,16 @@ function messagesOf(ending: JobOutcome): string {
 }
 
 async function gradeAll(): Promise<Map<HostileProgram, JobOutcome>> {
-  const pool = openPool();
+  const [pool, shortPool] = [openPool(), openPool(SHORT_LIMITS)];
   const endings = new Map<HostileProgram, JobOutcome>();
   const waiting = [...programs];
   const runWorker = async () => {
     for (let program = waiting.shift(); program !== undefined; program = waiting.shift()) {
-      endings.set(program, await grade(pool, program.source));
+      endings.set(program, await grade(mayUseUpTime(program) ? shortPool : pool, program.source));
     }
   };
   await Promise.all(Array.from({ length: WORKERS }, runWorker));
-  await pool.close();
+  await Promise.all([pool.close(), shortPool.close()]);
   return endings;
 }
 
