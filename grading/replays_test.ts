@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Counterexample } from "@/engine/types.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { openGrader } from "./grader.ts";
 import type { Submission } from "./grading_service.ts";
 import { createReplayService, type ReplayAnswer, type ReplayService } from "./replays.ts";
@@ -144,10 +145,10 @@ Deno.test("only a few replays run at once, and further requests get an error tha
   await assert.rejects(replays[22], /try again/);
   let doneCount = 0;
   const allDone = Promise.all(replays.slice(0, 22).map((one) => one.then(() => doneCount++)));
-  while (doneCount < 22) {
-    release.shift()?.();
-    await Promise.resolve();
-  }
+  await waitUntil("all replays are done", () => {
+    for (const end of release.splice(0)) end();
+    return doneCount === 22;
+  });
   await allDone;
   assert.equal(runningMax, 2);
 });

@@ -1,6 +1,7 @@
 /** A browser that has cached one build of the site, and then gets another. */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { openSharedBrowser } from "./shared_site.ts";
 import { visit } from "./visit.ts";
 
@@ -60,16 +61,12 @@ Deno.test("a new build is used at the next load, and does not break open pages",
     const page = await openPage.context().newPage();
     await page.goto(url);
     assert.equal(await page.locator("p").innerText(), "two");
-    await page.evaluate(async () => {
-      const registration = await navigator.serviceWorker.ready;
-      await registration.update();
-      // The new service worker fills its cache while the old one is still active.
-      while (registration.waiting === null) {
-        await new Promise((resolve) =>
-          registration.installing?.addEventListener("statechange", resolve, { once: true })
-        );
-      }
-    });
+    await page.evaluate(async () => void await (await navigator.serviceWorker.ready).update());
+    // The new service worker fills its cache while the old one is still active.
+    await waitUntil(
+      "the new service worker is installed",
+      () => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null),
+    );
     assert.deepEqual(await listCachedBuilds(page), ["truthlab-one", "truthlab-two"]);
     // The server no longer has this file, and the page has not loaded it before.
     const part = await openPage.evaluate(async () => (await import(`/part-${"one"}.js`)).part);
@@ -79,7 +76,10 @@ Deno.test("a new build is used at the next load, and does not break open pages",
     await page.goto("about:blank");
     const replaced = await page.context().newPage();
     await replaced.goto(url);
-    await replaced.waitForFunction(async () => (await caches.keys()).join() === "truthlab-two");
+    await waitUntil(
+      "the old build is deleted",
+      async () => (await listCachedBuilds(replaced)).join() === "truthlab-two",
+    );
     assert.deepEqual(errors, []);
   } finally {
     await close();

@@ -4,15 +4,16 @@ import { Random } from "@/engine/world/random.ts";
 import { openGrader } from "@/grading/grader.ts";
 import { removeVerdictTimes, type SubmissionVerdict } from "@/grading/verdict.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { createTestStorage } from "../support/storage/test_storage.ts";
 
 /** An exercise with a quick suite. */
 const SLUG = "byzantine-generals";
 /** Number of times that the site is killed. Use `KILLS=100` for a thorough run. */
 const KILLS = Number(Deno.env.get("KILLS") ?? 3);
-/** Seed for all random delays. `KILL_SEED=7` repeats a run on an equally fast machine. */
-const SEED = Number(Deno.env.get("KILL_SEED") ?? Date.now() % 1_000_000);
-/** Maximum time before the site is killed. */
+/** Seed for the programs and the times of the kills. `KILL_SEED=7` tries others. */
+const SEED = Number(Deno.env.get("KILL_SEED") ?? 1);
+/** Maximum time from the site's first acknowledgment until it is killed. */
 const LIFE_MS_MAX = 1_500;
 /** In every third life of the site, its grading child processes are killed first. */
 const LIVES_PER_CHILD_KILL = 3;
@@ -62,18 +63,20 @@ async function runUntilKilled(
   acknowledged: Acknowledged,
 ): Promise<void> {
   const site = await start();
-  const lifeMs = random.unit() * LIFE_MS_MAX;
-  const learners = Array.from(
-    { length: LEARNERS },
-    () => submitUntilKilled(site.url, acknowledged),
+  // Most lives are short, so that the site also dies while it stores other submissions.
+  const lifeMs = random.unit() ** 2 * LIFE_MS_MAX;
+  const countBefore = acknowledged.size;
+  const learners = Promise.all(
+    Array.from({ length: LEARNERS }, () => submitUntilKilled(site.url, acknowledged)),
   );
+  await waitUntil("a submission is acknowledged", () => acknowledged.size > countBefore);
   if (kill % LIVES_PER_CHILD_KILL === 0) {
     await wait(lifeMs / 2);
     await killChildren(site.pid);
     await wait(lifeMs / 2);
   } else await wait(lifeMs);
   await site.kill();
-  await Promise.all(learners);
+  await learners;
 }
 
 function wait(ms: number): Promise<void> {
@@ -84,14 +87,6 @@ function wait(ms: number): Promise<void> {
 async function killChildren(pid: number): Promise<void> {
   const args = ["-KILL", "-P", String(pid)];
   await new Deno.Command("pkill", { args, stdin: "null", stdout: "null" }).output();
-}
-
-async function waitUntilAllIsGraded(url: string): Promise<void> {
-  for (;;) {
-    const { waiting } = await (await fetch(`${url}/healthz`)).json();
-    if (waiting === 0) return;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
 }
 
 /** Returns a verdict as text, without the times that it took. */
@@ -117,12 +112,12 @@ Deno.test("a site that is killed at any instant loses nothing that it has acknow
   const start = () => startSite(scratch.dataDir, settings);
   const expected = await undisturbedVerdicts();
   const acknowledged: Acknowledged = new Map();
-  // On a slow machine, the site may be killed before it acknowledges anything.
-  for (let kill = 1; kill <= KILLS || acknowledged.size === 0; kill++) {
-    await runUntilKilled(kill, start, acknowledged);
-  }
+  for (let kill = 1; kill <= KILLS; kill++) await runUntilKilled(kill, start, acknowledged);
   const site = await start();
-  await waitUntilAllIsGraded(site.url);
+  await waitUntil("all is graded", async () => {
+    const { waiting } = await (await fetch(`${site.url}/healthz`)).json();
+    return waiting === 0;
+  });
   assert.equal(await site.stop(), 0);
 
   const db = await openDatabase(scratch.dataDir, scratch.url);

@@ -3,6 +3,7 @@ import { createInstructorToken } from "@/auth/instructor_token.ts";
 import type { Database } from "@/db/schema.ts";
 import { storeOldVerdicts } from "@/tests/server/store_old_verdicts.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { withDatabase } from "../support/storage/test_storage.ts";
 
 /** An exercise with a quick suite. */
@@ -10,13 +11,9 @@ const SLUG = "byzantine-generals";
 const PROGRAMS = 6;
 const starter = await Deno.readTextFile(`exercises/${SLUG}/starter.ts`);
 
-async function waitUntil(isSo: () => Promise<boolean>): Promise<void> {
-  while (!await isSo()) await new Promise((resolve) => setTimeout(resolve, 50));
-}
-
 /** Resolves when a dry run has graded a number of programs. */
 async function waitForDryRun(db: Database, count: number): Promise<void> {
-  await waitUntil(async () => {
+  await waitUntil(`${count} programs are graded`, async () => {
     const doneJobs = await db.selectFrom("regrade_jobs").where("state", "=", "done")
       .select("id").execute();
     return doneJobs.length >= count;
@@ -111,7 +108,7 @@ Deno.test("applying a regrade continues after a process was killed, and replaces
     await storeFailures(db);
     await damageResult(db);
     await send(first, token, [path, { action: "apply", policy: "take passes", reason: "A hole." }]);
-    await waitUntil(async () => (await countVerdicts(db))[1] > 0);
+    await waitUntil("a verdict is replaced", async () => (await countVerdicts(db))[1] > 0);
     await first.kill();
 
     const [before, replaced] = await countVerdicts(db);
@@ -119,7 +116,7 @@ Deno.test("applying a regrade continues after a process was killed, and replaces
     assert.equal(before + replaced, PASSES, "each verdict is the old one, or has its history");
     await storeFailures(db);
     const second = await startSite(dataDir, settings);
-    await waitUntil(async () => {
+    await waitUntil("the regrade is applied", async () => {
       const { state } = await db.selectFrom("regrades").select("state").executeTakeFirstOrThrow();
       return state === "applied";
     });

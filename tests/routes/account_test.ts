@@ -274,7 +274,9 @@ Deno.test("an address with too many attempts gets the same retry time from every
     const limits = createSignInLimiter(
       createRateLimiter({ db: site.db, dataDir: site.dataDir, now: () => FAKE_TIME_MS }),
     );
-    while (await limits.take("127.0.0.1") === 0);
+    for (let attempt = 0; await limits.take("127.0.0.1") === 0; attempt++) {
+      assert.ok(attempt < 1_000, "there is no limit");
+    }
     const json = { "content-type": "application/json", ...browser.copy() };
     const guess = JSON.stringify({ purpose: "add", name: "Bob", code: "AAAA-AAAA" });
     const email = "bob@example.org";

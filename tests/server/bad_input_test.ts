@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Submission } from "@/grading/grading_service.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { startSite, type TestSite } from "./start_site.ts";
 
 const SLUG = "vector-clock";
@@ -33,11 +34,10 @@ class Client {
     const response = await this.submit(source);
     assert.equal(response.status, 201);
     const { id } = await response.json();
-    for (;;) {
+    return await waitUntil("there is a verdict", async () => {
       const submission: Submission = await (await this.send(`/api/submissions/${id}`)).json();
-      if (submission.verdict !== null) return submission.verdict;
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
+      return submission.verdict;
+    });
   }
 
   async attempts(): Promise<Submission[]> {

@@ -24,7 +24,8 @@ export function createPlatformLauncher(platform: TestPlatform) {
   /** Follows a launch up to the platform's answer, without sending it. */
   const begin = async (visit: Visit, opening: PlatformLaunch): Promise<HiddenForm> => {
     let response = await visit(platform.open(opening));
-    while (response.status < 400 && response.headers.has("location")) {
+    for (let count = 0; response.status < 400 && response.headers.has("location"); count++) {
+      if (count === 10) throw new Error(`The launch keeps redirecting, last at ${response.url}`);
       await response.body?.cancel();
       response = await visit(response.headers.get("location")!);
     }

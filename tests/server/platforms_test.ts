@@ -1,5 +1,6 @@
 /** Learning platforms open the site from their courses, with the permissions of its task. */
 import assert from "node:assert/strict";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { createBrowserClient } from "./create_browser_client.ts";
 import { createPlatformLauncher, readFirstForm } from "./create_platform_launcher.ts";
 import {
@@ -212,11 +213,6 @@ Deno.test("a course can open a cohort that was there before", async () => {
   assert.equal((await move(newCohort, first)).headers.get("location"), first);
 });
 
-/** Waits until a condition holds. */
-async function waitUntil(isDone: () => boolean | Promise<boolean>): Promise<void> {
-  while (!await isDone()) await new Promise((resolve) => setTimeout(resolve, 50));
-}
-
 Deno.test("scores reach the gradebook, even if it was down", async () => {
   const [learner, instructor] = [createBrowserClient(site.url), createBrowserClient(site.url)];
   const { id: lineItem } = platform.lineItems[0];
@@ -235,22 +231,28 @@ Deno.test("scores reach the gradebook, even if it was down", async () => {
   const response = await open(instructor, { person: eve, target: site.url });
   const exports = `${site.url}${response.headers.get("location")}/exports`;
   const readExports = async () => await (await instructor(exports)).text();
-  await waitUntil(async () => (await readExports()).includes("answered 503"));
+  await waitUntil(
+    "the outage is shown",
+    async () => (await readExports()).includes("answered 503"),
+  );
   assert.match(await readExports(), /1 score has not reached/);
 
   platform.gradebookStatus = 200;
-  await waitUntil(() => platform.scores.length === 1);
+  await waitUntil("the score arrives", () => platform.scores.length === 1);
 
   const first = { userId: ada.id, scoreGiven: 100, scoreMaximum: 100, lineItem };
   assert.deepEqual(platform.scores, [first]);
   // This exercise has no link of its own, so the site adds a column.
   platform.lineItems.length = 1;
   await submit("gcounter");
-  await waitUntil(() => platform.scores.length === 2);
+  await waitUntil("the second score arrives", () => platform.scores.length === 2);
   assert.equal(platform.lineItems[1].resourceId, "gcounter");
   assert.equal(platform.scores[1].lineItem, platform.lineItems[1].id);
   assert.deepEqual(platform.mistakes, []);
-  await waitUntil(async () => !(await readExports()).includes("not reached"));
+  await waitUntil(
+    "the warning is gone",
+    async () => !(await readExports()).includes("not reached"),
+  );
 
   // A grade by hand arrives as well, and the gradebook then equals the cohort's grades.
   const readGrades = async () => {
@@ -261,7 +263,7 @@ Deno.test("scores reach the gradebook, even if it was down", async () => {
   const grade = { exercise: "gcounter", state: "failed", score: "70", reason: "Copied" };
   const path = `${response.headers.get("location")}/learners/${learnerId}`;
   await (await post(instructor, path, grade)).body?.cancel();
-  await waitUntil(() => platform.scores.length === 3);
+  await waitUntil("the grade by hand arrives", () => platform.scores.length === 3);
   const latest = new Map(platform.scores.map((score) => [score.lineItem, score.scoreGiven]));
   const ofCohort = (await readGrades()).map(({ score }: { readonly score: number }) => score);
   assert.deepEqual([...latest.values()].sort(), ofCohort.sort());

@@ -72,7 +72,8 @@ Deno.test("order: two buttons move each item, and its new place is announced", (
     await orderCard.getByRole("button", { name: "Try again" }).click();
 
     // Sort the items with bubble sort.
-    for (let order = await places();; order = await places()) {
+    for (let swap = 0; swap < question.items.length ** 2; swap++) {
+      const order = await places();
       const at = order.findIndex((place, index) => place > order[index + 1]);
       if (at < 0) break;
       const down = orderCard.getByRole("button", { name: "Move down" }).nth(at);

@@ -9,6 +9,7 @@ import { createBrowserClient } from "@/tests/server/create_browser_client.ts";
 import { createPlatformLauncher } from "@/tests/server/create_platform_launcher.ts";
 import { type PlatformPerson, startPlatform } from "@/tests/server/start_platform.ts";
 import { startSite } from "@/tests/server/start_site.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { connectPlatform } from "./connect_platform.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -60,11 +61,6 @@ async function openCohort(page: Page): Promise<string> {
   await page.goto(platform.open({ person: eve, target: site.url }));
   await page.getByRole("heading", { name: "Distributed Systems" }).waitFor();
   return page.url();
-}
-
-/** Waits until a condition holds. */
-async function waitUntil(isDone: () => Promise<boolean>): Promise<void> {
-  while (!await isDone()) await new Promise((resolve) => setTimeout(resolve, 250));
 }
 
 /** Pretends that an older version of the grader has given a submission no points. */
@@ -205,16 +201,28 @@ Deno.test("a term with 60 students, from the first link in the course to the fin
     const { code } = await prepareCohort(page, home);
     const submissions = await joinAndSubmit(code);
     const scoreOf = async ({ name }: PlatformPerson) => (await readDashboard(page, home)).get(name);
-    await waitUntil(async () => (await readDashboard(page, home)).size === submissions.size);
+    await waitUntil(
+      "all have a score",
+      async () => (await readDashboard(page, home)).size === submissions.size,
+    );
     // Late work loses 10%.
     assert.deepEqual([await scoreOf(illStudent), await scoreOf(misjudgedStudent)], [100, 90]);
 
     await comment(page, learner.page, submissions.get(commentedStudent.name)!);
-    await waitUntil(async () => await scoreOf(commentedStudent) === 90);
+    await waitUntil(
+      "the comment changes the score",
+      async () => await scoreOf(commentedStudent) === 90,
+    );
     await misjudge(submissions.get(misjudgedStudent.name)!);
-    await waitUntil(() => Promise.resolve(readGradebook().get(misjudgedStudent.name) === 0));
+    await waitUntil(
+      "the wrong score arrives",
+      () => readGradebook().get(misjudgedStudent.name) === 0,
+    );
     await regrade(page);
-    await waitUntil(() => Promise.resolve(readGradebook().get(misjudgedStudent.name) === 90));
+    await waitUntil(
+      "the regraded score arrives",
+      () => readGradebook().get(misjudgedStudent.name) === 90,
+    );
 
     const final = [...await readDashboard(page, home)].toSorted();
     assert.deepEqual([...await readTable(page, home)].toSorted(), final);

@@ -1,6 +1,7 @@
 /** The workspace of an exercise: panes, separators, files, and the run beside the code. */
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -127,15 +128,9 @@ async function isInView(element: Locator): Promise<boolean> {
   });
 }
 
-/**
- * Waits until the page has drawn the run and scrolled to an element, which can take a while on a
- * busy machine.
- */
+/** Waits until the page has drawn the run and scrolled to an element. */
 async function waitUntilInView(element: Locator): Promise<void> {
-  for (let tries = 0; !await isInView(element); tries++) {
-    assert.ok(tries < 1_000, "the element is not in view");
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
+  await waitUntil(`${element} is in view`, () => isInView(element));
 }
 
 test("with a hint open in a low window, the run's panels come into view", async (page) => {
