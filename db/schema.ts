@@ -354,6 +354,8 @@ export interface NotificationTable {
   /** Path of the page that shows what is new. Opening it marks the notification as read. */
   path: string;
   text: string;
+  /** Null if it is not about a single cohort, such as a comment on a submission. */
+  cohort_id: string | null;
   announcement_id: string | null;
   created_at: string;
   read_at: string | null;

@@ -7,6 +7,7 @@ import { errorPages } from "./http/error_pages.ts";
 import { isPlatformPage } from "./http/platform_pages.ts";
 import { logRequests } from "./http/log_requests.ts";
 import { securityHeaders } from "./http/security_headers.ts";
+import { UNSUBSCRIBE_PATH } from "./mail/unsubscribe_link.ts";
 
 /** Creates the site: middlewares for all requests, then the routes. */
 export function createApp(services: Services): App<State> {
@@ -18,11 +19,11 @@ export function createApp(services: Services): App<State> {
 }
 
 /**
- * Accepts forms from this site. The LTI pages accept them from every origin, since learning
- * platforms post to them; these pages check a signature instead.
+ * Accepts forms from this site. The LTI pages and the page that stops e-mail accept them from every
+ * origin, since learning platforms and webmail post to them; they check a signature instead.
  */
 function isAllowedOrigin(origin: string, ctx: { readonly url: URL }): boolean {
-  return isOwnHost(origin, ctx) || isPlatformPage(ctx.url);
+  return isOwnHost(origin, ctx) || isPlatformPage(ctx.url) || ctx.url.pathname === UNSUBSCRIBE_PATH;
 }
 
 /**

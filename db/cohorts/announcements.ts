@@ -36,6 +36,7 @@ export async function sendAnnouncement(
         slug: null,
         path: NOTIFICATIONS_PATH,
         text: title,
+        cohortId,
         announcementId: id,
       },
     });
@@ -155,6 +156,7 @@ export async function deliverAnnouncements(
         slug: null,
         path: NOTIFICATIONS_PATH,
         text: title,
+        cohortId,
         announcementId: id,
       },
     });

@@ -25,7 +25,7 @@ export async function notifyOfNewDueTimes(
   for (const group of Map.groupBy(changedDueTimes, ({ slug, due }) => `${slug} ${due}`).values()) {
     const [{ slug, due }] = group;
     const text = due === null ? "Due time removed" : `Now due ${formatInTimeZone(due, time_zone)}`;
-    const notification = { kind: "due", slug, path: `/exercises/${slug}`, text } as const;
+    const notification = { kind: "due", cohortId, slug, path: `/exercises/${slug}`, text } as const;
     await notifyLearners(transaction, group.map(({ learnerId }) => learnerId), notification);
   }
 }

@@ -4,10 +4,13 @@ import type { StoredNotification } from "./notifications.ts";
 
 /** Notifications that a learner should get in one e-mail. */
 export interface PendingMail {
+  readonly learnerId: string;
   readonly name: string;
   /** Null if the learner has no address, or wants no e-mail. */
   readonly address: string | null;
-  readonly notifications: readonly StoredNotification[];
+  readonly notifications: readonly (StoredNotification & { readonly cohortNames: string[] })[];
+  /** End of the lease, as it is stored in `mail_after`. */
+  readonly leasedUntil: string;
 }
 
 /** The current time, and time limits for the e-mail queue. */
@@ -48,8 +51,33 @@ export async function leaseNextMail(
       .set({ mail_after: retryAt })
       .where("id", "in", notifications.map(({ id }) => id))
       .execute();
-    return { ...await findRecipient(transaction, learner_id), notifications };
+    return {
+      ...{ learnerId: learner_id, leasedUntil: retryAt },
+      ...await findRecipient(transaction, learner_id),
+      notifications: await Promise.all(notifications.map(async (notification) => ({
+        ...notification,
+        cohortNames: await listCohortNames(transaction, notification),
+      }))),
+    };
   });
+}
+
+/**
+ * Returns the name of a notification's cohort. A submission belongs to no single cohort, so for a
+ * comment on it this returns the learner's current cohorts that have the exercise.
+ */
+async function listCohortNames(
+  db: Database,
+  { cohort_id, learner_id, slug }: StoredNotification,
+): Promise<string[]> {
+  const cohorts = db.selectFrom("cohorts").select("cohorts.name").orderBy("cohorts.id");
+  const query = cohort_id !== null ? cohorts.where("cohorts.id", "=", cohort_id) : cohorts
+    .innerJoin("memberships", "memberships.cohort_id", "cohorts.id")
+    .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "cohorts.id")
+    .where("memberships.learner_id", "=", learner_id)
+    .where("cohort_exercises.slug", "=", slug)
+    .where("cohorts.archived_at", "is", null);
+  return (await query.execute()).map(({ name }) => name);
 }
 
 /**
@@ -67,10 +95,35 @@ async function findRecipient(db: Database, learnerId: string) {
   return { name, address: entry?.email ?? account?.email ?? null };
 }
 
+/**
+ * Takes an e-mail out of the queue, right before it is sent. Returns false if another process has
+ * leased one of its notifications since, or if one was deleted.
+ */
+export async function claimMail(db: Database, mail: PendingMail): Promise<boolean> {
+  return await inTransaction(db, async (transaction) => {
+    const leasedRows = await transaction.selectFrom("notifications").select("id")
+      .where("id", "in", mail.notifications.map(({ id }) => id))
+      .where("mail_after", "=", mail.leasedUntil)
+      .execute();
+    if (leasedRows.length < mail.notifications.length) return false;
+    await finishMail(transaction, mail);
+    return true;
+  });
+}
+
 /** Records that an e-mail was sent, or that it will never be. */
-export async function finishMail(db: Database, { notifications }: PendingMail): Promise<void> {
-  await db.updateTable("notifications").set({ mail_after: null })
-    .where("id", "in", notifications.map(({ id }) => id)).execute();
+export async function finishMail(db: Database, mail: PendingMail): Promise<void> {
+  await setMailTime(db, mail, null);
+}
+
+/** Puts a claimed e-mail back into the queue. */
+export async function requeueMail(db: Database, mail: PendingMail, atMs: number): Promise<void> {
+  await setMailTime(db, mail, new Date(atMs).toISOString());
+}
+
+async function setMailTime(db: Database, mail: PendingMail, time: string | null): Promise<void> {
+  await db.updateTable("notifications").set({ mail_after: time })
+    .where("id", "in", mail.notifications.map(({ id }) => id)).execute();
 }
 
 /** Stores whether a learner wants e-mail about notifications. */

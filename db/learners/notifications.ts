@@ -4,6 +4,8 @@ import type { Database, NotificationTable } from "../schema.ts";
 /** A notification for one or more learners. */
 export interface NewNotification
   extends Pick<NotificationTable, "kind" | "slug" | "path" | "text"> {
+  /** Id of the cohort that it is about; null if it is not about a single one. */
+  readonly cohortId: string | null;
   readonly announcementId?: string;
   /** Id of the notification, if there is a single learner. Default: a new id. */
   readonly id?: string;
@@ -11,7 +13,7 @@ export interface NewNotification
 
 /** Kinds of notifications that replace earlier unread ones of the same kind and exercise. */
 const REPLACING_KINDS: readonly NotificationTable["kind"][] = ["due", "grade"];
-/** Databases limit the number of parameters per statement. Each row needs ten. */
+/** Databases limit the number of parameters per statement. Each row needs eleven. */
 const ROWS_PER_INSERT = 500;
 /** Time to wait before sending an e-mail, so that it can contain several notifications. */
 const MAIL_DELAY_MS = 2 * 60_000;
@@ -20,7 +22,7 @@ const MAIL_DELAY_MS = 2 * 60_000;
 export async function notifyLearners(
   db: Database,
   learnerIds: readonly string[],
-  { id, announcementId, ...notification }: NewNotification,
+  { id, cohortId, announcementId, ...notification }: NewNotification,
 ): Promise<void> {
   const { kind, slug } = notification;
   const nowMs = Date.now();
@@ -38,6 +40,7 @@ export async function notifyLearners(
       id: id ?? newId(),
       learner_id: learnerId,
       ...notification,
+      cohort_id: cohortId,
       announcement_id: announcementId ?? null,
       created_at: new Date(nowMs).toISOString(),
       read_at: null,

@@ -30,6 +30,7 @@ export async function addComment(
     await notifyLearners(transaction, [learner_id], {
       id,
       kind: "comment",
+      cohortId: null,
       slug,
       path: `/submissions/${comment.submission_id}`,
       text: `Comment on line ${comment.line}`,

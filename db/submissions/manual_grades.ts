@@ -87,8 +87,9 @@ export async function withdrawManualGrade(
 }
 
 async function notifyOfGrade(db: Database, key: ManualGradeKey, text: string): Promise<void> {
-  const { learnerId, slug } = key;
-  await notifyLearners(db, [learnerId], { kind: "grade", slug, path: `/exercises/${slug}`, text });
+  const { cohortId, learnerId, slug } = key;
+  const path = `/exercises/${slug}`;
+  await notifyLearners(db, [learnerId], { kind: "grade", cohortId, slug, path, text });
 }
 
 async function endManualGrades(

@@ -162,6 +162,7 @@ async function applyVerdictChange(
     .executeTakeFirstOrThrow();
   await notifyLearners(transaction, [learner_id], {
     kind: "grade",
+    cohortId: regrade.cohort_id,
     slug: regrade.slug,
     path: `/submissions/${submission_id}`,
     text: `Graded again: ${formatOutcome({ verdict, score })}`,

@@ -87,6 +87,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/lti/register": "anyone",
   "/metrics": "metrics",
   "/notifications": "own",
+  "/notifications/unsubscribe": "anyone",
   "/offline": "anyone",
   "/progress": "anyone",
   "/progress/delete": "own",

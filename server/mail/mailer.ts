@@ -1,54 +1,107 @@
-import { connect } from "node:net";
-import { createTransport } from "nodemailer";
+import MailComposer from "nodemailer/lib/mail-composer";
 import type { MailSettings } from "./mail_settings.ts";
+import { SMTP_TIMEOUTS, SmtpSession, type SmtpTimeouts } from "./smtp_session.ts";
 
 /** An e-mail as plain text. */
 export interface Mail {
+  /** First part of the Message-ID. */
+  readonly id: string;
   readonly to: { readonly name: string; readonly address: string };
   readonly subject: string;
   readonly text: string;
+  /** A POST to this URL stops all e-mail to the recipient. */
+  readonly unsubscribeUrl: string;
 }
 
-export type SendMail = (mail: Mail) => Promise<void>;
+/** Why the mail server did not confirm an e-mail. */
+export interface MailFailure {
+  /**
+   * - `refused`: the server will never take this e-mail.
+   * - `deferred`: the server may take this e-mail later.
+   * - `unavailable`: the server takes no e-mail at the moment, for example after a failed login.
+   * - `unconfirmed`: the server got the message, but did not reply. It may deliver it.
+   */
+  readonly outcome: "refused" | "deferred" | "unavailable" | "unconfirmed";
+  /** Description for the log. Contains no e-mail address. */
+  readonly error: string;
+}
 
-const SMTP_TIMEOUT_MS = 30_000;
+/** Hands an e-mail to the mail server. Returns undefined if the server has confirmed it. */
+export type SendMail = (mail: Mail, options: {
+  /** Runs when the server asks for the message. If it rejects, the message is not sent. */
+  readonly beforeMessage: () => Promise<void>;
+  readonly signal?: AbortSignal;
+}) => Promise<MailFailure | undefined>;
 
-/** Returns a function that hands an e-mail to the mail server, and rejects if it is refused. */
-export function createMailer(settings: MailSettings): SendMail {
-  const { hostname: host, port, isSecure, user, password, from, siteUrl } = settings;
-  const transport = createTransport({
-    host,
-    port,
-    secure: isSecure,
-    // Never send a password over a connection without encryption.
-    requireTLS: !isSecure && user !== undefined && !isLoopback(host),
-    auth: user === undefined ? undefined : { user, pass: password ?? "" },
-    name: new URL(siteUrl).hostname,
-    tls: { servername: host },
-    connectionTimeout: SMTP_TIMEOUT_MS,
-    greetingTimeout: SMTP_TIMEOUT_MS,
-    socketTimeout: SMTP_TIMEOUT_MS,
-    disableFileAccess: true,
-    disableUrlAccess: true,
-    // The library would look up the host and connect to its address, but the site may only connect
-    // to the host by its name.
-    getSocket(_options, callback) {
-      const connection = connect({ host, port });
-      const fail = (error: Error) => callback(error);
-      connection.once("error", fail);
-      connection.once("connect", () => {
-        connection.off("error", fail);
-        callback(null, { connection });
-      });
-    },
-  });
-  return async ({ to, subject, text }) => {
-    // RFC 3834: automatic replies should not answer.
-    const headers = { "Auto-Submitted": "auto-generated" };
-    await transport.sendMail({ from, to, subject, text, headers });
+/** The fields that Nodemailer adds to its errors. */
+interface SmtpError extends Error {
+  readonly code?: string;
+  readonly command?: string;
+  readonly response?: string;
+  readonly responseCode?: number;
+}
+
+/** Replies that concern every e-mail: "service not available" and "authentication required". */
+const UNAVAILABLE_CODES = [421, 530];
+
+export function createMailer(
+  settings: MailSettings,
+  timeouts: SmtpTimeouts = SMTP_TIMEOUTS,
+): SendMail {
+  return async (mail, { beforeMessage, signal }) => {
+    const mime = compileMail(mail, settings);
+    const message = await mime.build();
+    using session = new SmtpSession(settings, timeouts, signal);
+    try {
+      await session.open();
+      await session.send(mime.getEnvelope(), () => beforeMessage().then(() => message));
+      return undefined;
+    } catch (error) {
+      return {
+        outcome: findOutcome(error as SmtpError, session.hasSentMessage),
+        error: describeError(error as SmtpError),
+      };
+    }
   };
 }
 
-function isLoopback(host: string): boolean {
-  return ["localhost", "127.0.0.1", "::1"].includes(host);
+function compileMail(
+  { id, to, subject, text, unsubscribeUrl }: Mail,
+  { from, siteUrl }: MailSettings,
+) {
+  return new MailComposer({
+    ...{ from, to, subject, text },
+    messageId: `<${id}@${new URL(siteUrl).hostname}>`,
+    headers: {
+      // RFC 3834: automatic replies should not answer.
+      "Auto-Submitted": "auto-generated",
+      // RFC 8058. "Prepared" keeps the header on one line.
+      "List-Unsubscribe": { prepared: true, value: `<${unsubscribeUrl}>` },
+      "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
+    },
+    disableFileAccess: true,
+    disableUrlAccess: true,
+  }).compile();
+}
+
+function findOutcome(error: SmtpError, hasSentMessage: boolean): MailFailure["outcome"] {
+  const { command, responseCode = 0 } = error;
+  if (isInvalidAddress(error)) return "refused";
+  if (responseCode < 400) return hasSentMessage ? "unconfirmed" : "unavailable";
+  const isAboutMail = command === "RCPT TO" || command === "DATA";
+  if (!isAboutMail || UNAVAILABLE_CODES.includes(responseCode)) return "unavailable";
+  return responseCode < 500 ? "deferred" : "refused";
+}
+
+/** Keeps only the codes of a reply, since its text often repeats the recipient's address. */
+function describeError(error: SmtpError): string {
+  const { command = "CONN", response, message } = error;
+  if (isInvalidAddress(error)) return "Invalid e-mail address";
+  if (response === undefined) return message;
+  const [codes = "nonsense"] = /^\d{3}(?:[ -]\d\.\d{1,3}\.\d{1,3}\b)?/.exec(response) ?? [];
+  return `The server replied ${codes}${command === "CONN" ? "" : ` to ${command}`}`;
+}
+
+function isInvalidAddress({ code, command }: SmtpError): boolean {
+  return code === "EENVELOPE" && command === "API";
 }

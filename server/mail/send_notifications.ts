@@ -1,17 +1,27 @@
-import { createNotificationUrl } from "@/components/create_notification_url.ts";
-import { finishMail, leaseNextMail, type PendingMail } from "@/db/learners/mail_queue.ts";
-import type { Database } from "@/db/schema.ts";
+import {
+  claimMail,
+  finishMail,
+  leaseNextMail,
+  type PendingMail,
+  requeueMail,
+} from "@/db/learners/mail_queue.ts";
 import type { Services } from "../access/state.ts";
+import { composeMail } from "./compose_mail.ts";
 import type { MailSettings } from "./mail_settings.ts";
-import { createMailer, type Mail, type SendMail } from "./mailer.ts";
+import { createMailer, type Mail, type MailFailure, type SendMail } from "./mailer.ts";
+import { createUnsubscribeLink } from "./unsubscribe_link.ts";
 
-export interface NotificationMailOptions {
-  readonly db: Database;
+export interface NotificationMailOptions extends Pick<Services, "db" | "tickets" | "log"> {
   readonly send: SendMail;
   readonly siteUrl: string;
   /** Returns the titles of exercises, by slug. */
   readonly titles: () => Promise<ReadonlyMap<string, string>>;
-  readonly log: (line: Record<string, unknown>) => void;
+  /** Returns the time in ms since 1970. */
+  readonly now: () => number;
+  /** Ends the round after the current e-mail. */
+  readonly stopSignal?: AbortSignal;
+  /** Interrupts the current e-mail. */
+  readonly abortSignal?: AbortSignal;
 }
 
 /**
@@ -19,88 +29,104 @@ export interface NotificationMailOptions {
  * `db/learners/notifications.ts` is the time before the first attempt.
  */
 const POLL_MS = 30_000;
-/** Time to wait before sending a failed e-mail again. */
+/**
+ * Time to wait before sending a failed e-mail again, or using an unavailable server again. It is
+ * also the length of a lease, and longer than all timeouts before the message together.
+ */
 const MAIL_RETRY_MS = 15 * 60_000;
 /** Time after which a notification is too old for an e-mail. */
 const NOTIFICATION_AGE_MS_MAX = 24 * 60 * 60_000;
+/** Time that the current e-mail gets when the site stops. Docker kills the site after 10 seconds. */
+const CLOSE_GRACE_MS = 5_000;
 
 /** Sends notifications by e-mail until it is closed. */
 export interface MailSender {
-  close(): Promise<void>;
+  close(graceMs?: number): Promise<void>;
 }
 
 export function startMailSender(
-  { db, grading, log }: Pick<Services, "db" | "grading" | "log">,
+  { db, grading, tickets, log }: Pick<Services, "db" | "tickets" | "log"> & {
+    readonly grading: Pick<Services["grading"], "exercises">;
+  },
   settings: MailSettings,
 ): MailSender {
+  const [stop, abort] = [new AbortController(), new AbortController()];
   const options: NotificationMailOptions = {
-    db,
-    log,
+    ...{ db, tickets, log, now: Date.now, stopSignal: stop.signal, abortSignal: abort.signal },
     send: createMailer(settings),
     siteUrl: settings.siteUrl,
     titles: async () =>
       new Map((await grading.exercises()).map(({ slug, title }) => [slug, title])),
   };
-  let isOpen = true;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const sendPendingMail = async () => {
-    try {
-      while (isOpen && await sendNextMail(options, Date.now()));
-    } catch (error) {
+  const runRound = async () => {
+    const pauseMs = await sendDueMail(options).catch((error) => {
       log({ level: "error", event: "mail-failed", error: String(error) });
-    }
-    if (isOpen) timer = setTimeout(() => currentWork = sendPendingMail(), POLL_MS);
+      return POLL_MS;
+    });
+    if (!stop.signal.aborted) timer = setTimeout(() => currentRound = runRound(), pauseMs);
   };
-  let currentWork = sendPendingMail();
+  let currentRound = runRound();
   return {
-    async close() {
-      isOpen = false;
+    async close(graceMs = CLOSE_GRACE_MS) {
+      stop.abort();
       clearTimeout(timer);
-      await currentWork;
+      timer = setTimeout(() => abort.abort(), graceMs);
+      await currentRound;
+      clearTimeout(timer);
     },
   };
 }
 
-/** Sends one learner's notifications. Returns false if there was nothing to send. */
-export async function sendNextMail(
-  { db, send, siteUrl, titles, log }: NotificationMailOptions,
-  nowMs: number,
-): Promise<boolean> {
-  const pendingMail = await leaseNextMail(db, {
-    nowMs,
-    retryMs: MAIL_RETRY_MS,
-    ageMsMax: NOTIFICATION_AGE_MS_MAX,
-  });
-  if (pendingMail === undefined) return false;
-  const mail = composeMail(pendingMail, siteUrl, await titles());
-  try {
-    if (mail !== undefined) await send(mail);
-    await finishMail(db, pendingMail);
-  } catch (error) {
-    // The notifications are not marked as sent, so a later call tries again. Never log the address.
-    log({ level: "error", event: "mail-failed", error: (error as Error).message });
+/** Sends all e-mail that is due. Returns the time to wait before the next round, in ms. */
+export async function sendDueMail(options: NotificationMailOptions): Promise<number> {
+  const { db, now, stopSignal } = options;
+  const times = { retryMs: MAIL_RETRY_MS, ageMsMax: NOTIFICATION_AGE_MS_MAX };
+  while (!stopSignal?.aborted) {
+    const pendingMail = await leaseNextMail(db, { nowMs: now(), ...times });
+    if (pendingMail === undefined) break;
+    const mail = await prepareMail(pendingMail, options);
+    if (mail === undefined) await finishMail(db, pendingMail);
+    // Stop at once, since providers lock an account after many failed logins.
+    else if (await sendMail(mail, pendingMail, options) === "unavailable") return MAIL_RETRY_MS;
   }
-  return true;
+  return POLL_MS;
 }
 
-function composeMail(
-  { name, address, notifications }: PendingMail,
-  siteUrl: string,
-  titles: ReadonlyMap<string, string>,
-): Mail | undefined {
+async function prepareMail(
+  { address, ...pendingMail }: PendingMail,
+  { siteUrl, titles, tickets }: NotificationMailOptions,
+): Promise<Mail | undefined> {
   if (address === null) return undefined;
-  const items = notifications.map((notification) => {
-    const { slug, text, announcement } = notification;
-    return {
-      title: slug === null ? text : `${titles.get(slug) ?? slug}: ${text}`,
-      body: announcement ?? siteUrl + createNotificationUrl(notification),
-    };
+  const unsubscribeUrl = siteUrl + await createUnsubscribeLink(tickets, pendingMail.learnerId);
+  const context = { siteUrl, titles: await titles(), unsubscribeUrl };
+  return composeMail({ ...pendingMail, address }, context);
+}
+
+/**
+ * Delivers an e-mail at most once. It counts as sent before the message leaves, and returns to the
+ * queue only if the server certainly did not take it. So a timeout, a crash or a second process
+ * never causes a duplicate. If an e-mail is lost, the site still shows its notifications.
+ */
+async function sendMail(
+  mail: Mail,
+  pendingMail: PendingMail,
+  { db, send, log, now, abortSignal }: NotificationMailOptions,
+): Promise<MailFailure["outcome"] | undefined> {
+  let isClaimed: boolean | undefined;
+  const failure = await send(mail, {
+    signal: abortSignal,
+    async beforeMessage() {
+      isClaimed = await claimMail(db, pendingMail);
+      if (!isClaimed) throw new Error("The e-mail is out of date");
+    },
   });
-  const footer = `You get this e-mail because you are in a class at ${siteUrl}. ` +
-    `To stop it, open ${siteUrl}/notifications`;
-  return {
-    to: { name, address },
-    subject: items.length === 1 ? items[0].title : `${items.length} new notifications`,
-    text: [...items.map(({ title, body }) => `${title}\n${body}`), `-- \n${footer}`].join("\n\n"),
-  };
+  if (failure === undefined || isClaimed === false) return undefined;
+  const { outcome } = failure;
+  log({ level: "error", event: "mail-failed", learner: pendingMail.learnerId, ...failure });
+  if (outcome === "refused") await finishMail(db, pendingMail);
+  else if (isClaimed && outcome !== "unconfirmed") {
+    await requeueMail(db, pendingMail, now() + MAIL_RETRY_MS);
+  }
+  return outcome;
 }

@@ -1,33 +1,38 @@
 import assert from "node:assert/strict";
+import { createTicketService } from "@/auth/tickets.ts";
 import { sendAnnouncement } from "@/db/cohorts/announcements.ts";
 import { createCohort, findCohort, setCohortExercise } from "@/db/cohorts/cohorts.ts";
 import { joinCohort } from "@/db/cohorts/members.ts";
 import { importRoster } from "@/db/cohorts/roster.ts";
 import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import { storeMailPreference } from "@/db/learners/mail_queue.ts";
+import { readMailPreference, storeMailPreference } from "@/db/learners/mail_queue.ts";
 import { markNotificationsRead } from "@/db/learners/notifications.ts";
 import type { Database } from "@/db/schema.ts";
-import { readMailSettings } from "@/server/mail/mail_settings.ts";
+import { addComment } from "@/db/submissions/comments.ts";
+import { setManualGrade } from "@/db/submissions/manual_grades.ts";
+import { enqueueSubmission } from "@/db/submissions/queue.ts";
+import { type MailSettings, readMailSettings } from "@/server/mail/mail_settings.ts";
 import { createMailer } from "@/server/mail/mailer.ts";
-import { sendNextMail } from "@/server/mail/send_notifications.ts";
+import { sendDueMail, startMailSender } from "@/server/mail/send_notifications.ts";
+import { SMTP_TIMEOUTS, type SmtpTimeouts } from "@/server/mail/smtp_session.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { type MailServer, startMailServer } from "./start_mail_server.ts";
 import { startSite } from "./start_site.ts";
+import { type FakeSite, withFakeSite } from "./with_fake_site.ts";
 
 const MINUTE_MS = 60_000;
+const SITE_URL = "https://lab.uni.example";
 const ROOM = { audience: "all", slug: null, title: "New room", text: "We meet in 204." } as const;
+const DUE = { slug: "gcounter", opens_at: null, due_at: "2027-01-31T23:59:00.000Z" };
 
-function settingsFor({ url }: MailServer) {
-  return {
-    ...{ SMTP_URL: url, MAIL_FROM: "Truthlab <lab@uni.example>" },
-    SITE_URL: "https://lab.uni.example",
-  };
+function variablesFor({ url }: MailServer) {
+  return { SMTP_URL: url, MAIL_FROM: "Truthlab <lab@uni.example>", SITE_URL };
 }
 
 /** A class with Ada, Bob and Cyd, of whom the roster has addresses for Ada and Bob. */
-async function makeClass(db: Database): Promise<string> {
+async function makeClass(db: Database, cohortName = "Autumn"): Promise<string> {
   const id = await createCohort(db, {
-    ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: 10 },
+    ...{ name: cohortName, timeZone: "UTC", lateRule: "mark", latePercent: 10 },
     ...{ hiddenNames: "all", solutionsOpen: "passed" },
   }, { actorId: "eve", slugs: ["gcounter"] });
   const entries = ["Ada", "Bob"].map((name) => ({ name, email: `${name}@uni.example` }));
@@ -39,113 +44,266 @@ async function makeClass(db: Database): Promise<string> {
   return id;
 }
 
-/** Provides a class, a mail server, and a function that sends all mail that is due at a time. */
+interface MailTest extends FakeSite {
+  readonly cohortId: string;
+  readonly server: MailServer;
+  readonly settings: MailSettings;
+  /** Runs one round of a site's process, some minutes from now. Returns the pause after it. */
+  readonly sendAll: (
+    inMinutes: number,
+    changes?: Partial<MailSettings & SmtpTimeouts>,
+  ) => Promise<number>;
+}
+
+/** Provides a site with a mail server, and a class in which Ada has an unread announcement. */
 async function withMail(
-  body: (test: {
-    readonly db: Database;
-    readonly cohortId: string;
-    readonly server: MailServer;
-    readonly log: Record<string, unknown>[];
-    readonly sendAll: (inMinutes: number) => Promise<void>;
-  }) => Promise<void>,
+  body: (test: MailTest) => Promise<void>,
+  scheme?: "smtps",
 ): Promise<void> {
-  const server = startMailServer();
+  const server = await startMailServer(scheme);
   try {
-    await withDatabase(async (db) => {
-      const settings = readMailSettings({ get: (name) => Object(settingsFor(server))[name] })!;
-      const log: Record<string, unknown>[] = [];
-      const options = {
-        ...{ db, send: createMailer(settings), siteUrl: settings.siteUrl },
-        titles: () => Promise.resolve(new Map([["gcounter", "A counter"]])),
-        log: (line: Record<string, unknown>) => log.push(line),
-      };
-      const sendAll = async (inMinutes: number) => {
-        while (await sendNextMail(options, Date.now() + inMinutes * MINUTE_MS));
-      };
-      await body({ db, cohortId: await makeClass(db), server, log, sendAll });
+    await withFakeSite(async (site) => {
+      const { db, dataDir, log } = site;
+      const settings = readMailSettings(new Map(Object.entries(variablesFor(server))))!;
+      const sendAll: MailTest["sendAll"] = async (inMinutes, changes) =>
+        await sendDueMail({
+          ...{ db, siteUrl: SITE_URL, now: () => Date.now() + inMinutes * MINUTE_MS },
+          tickets: await createTicketService({ db, dataDir, isSecure: () => true }),
+          send: createMailer({ ...settings, ...changes }, { ...SMTP_TIMEOUTS, ...changes }),
+          titles: () => Promise.resolve(new Map([["gcounter", "A counter"]])),
+          log: (line) => log.push(line),
+        });
+      const cohortId = await makeClass(db);
+      await sendAnnouncement(db, cohortId, ROOM, "eve");
+      await markNotificationsRead(db, "Bob");
+      await body({ ...site, cohortId, server, settings, sendAll });
     });
   } finally {
     await server.stop();
   }
 }
 
+async function makeMailDue(db: Database): Promise<void> {
+  const aMinuteAgo = new Date(Date.now() - MINUTE_MS).toISOString();
+  await db.updateTable("notifications").set({ mail_after: aMinuteAgo }).execute();
+}
+
+function listFailures(log: FakeSite["log"]): string[] {
+  assert.doesNotMatch(JSON.stringify(log), /@/, "the log has no addresses");
+  return log.filter(({ event }) => event === "mail-failed")
+    .map(({ outcome, error }) => `${outcome}: ${error}`);
+}
+
 Deno.test("learners get one e-mail with all notifications that they have not read", () =>
   withMail(async ({ db, cohortId, server, sendAll }) => {
-    await sendAnnouncement(db, cohortId, ROOM, "eve");
-    const due = { cohort_id: cohortId, slug: "gcounter", opens_at: null };
-    await setCohortExercise(db, { ...due, due_at: "2027-01-31T23:59:00.000Z" }, "eve");
-    await markNotificationsRead(db, "Bob");
+    await storeMailPreference(db, "Bob", false);
+    await setCohortExercise(db, { cohort_id: cohortId, ...DUE }, "eve");
 
     await sendAll(1);
     assert.equal(server.received.length, 0);
     await sendAll(3);
     await sendAll(60);
 
-    // Bob has read everything, and nobody knows Cyd's address.
-    assert.deepEqual(server.received.map(({ to }) => to), [["Ada@uni.example"]]);
+    // Bob wants no e-mail, and nobody knows Cyd's address.
+    assert.deepEqual(server.received.map(({ to }) => to), ["Ada@uni.example"]);
     const [{ text }] = server.received;
-    assert.match(text, /^Subject: 2 new notifications$/m);
+    assert.match(text, /^Subject: \[Autumn\] 2 new notifications$/m);
     assert.match(text, /^From: Truthlab <lab@uni\.example>$/m);
-    assert.match(text, /New room\nWe meet in 204\./);
-    assert.match(text, /A counter: Now due 31 Jan 2027, 23:59 \(UTC\)/);
+    assert.match(text, /^\[Autumn\] New room\nWe meet in 204\./m);
+    assert.match(text, /^\[Autumn\] A counter: Now due 31 Jan 2027, 23:59 \(UTC\)/m);
     assert.match(text, /https:\/\/lab\.uni\.example\/exercises\/gcounter/);
   }));
 
-Deno.test("an e-mail that the server refuses is sent later, and none to those who want none", () =>
-  withMail(async ({ db, cohortId, server, log, sendAll }) => {
+Deno.test("an e-mail names the right class of a learner who is in two", () =>
+  withMail(async ({ db, cohortId, server, sendAll }) => {
+    const [learnerId, slug] = ["Ada", "gcounter"];
     await storeMailPreference(db, "Bob", false);
-    await sendAnnouncement(db, cohortId, ROOM, "eve");
-    server.refuses = true;
+    await setCohortExercise(db, { cohort_id: await makeClass(db, "Spring"), ...DUE }, "eve");
     await sendAll(3);
-    assert.deepEqual(log.map(({ event }) => event), ["mail-failed"]);
+    const grade = { state: "passed", score: 80, reason: "Shown", actorId: "eve" } as const;
+    await setManualGrade(db, { cohortId, learnerId, slug }, grade);
+    await sendAll(3);
+    const submission = { id: "s1", learnerId, learnerName: "Ada", slug, source: "let a;" };
+    await enqueueSubmission(db, { ...submission, createdAt: new Date().toISOString() });
+    await addComment(db, { submission_id: "s1", line: 1, text: "Why?", author_id: "eve" });
+    await sendAll(3);
 
-    server.refuses = false;
+    assert.deepEqual(server.received.map(({ text }) => /^Subject: (.*)/m.exec(text)![1]), [
+      "[Autumn, Spring] 2 new notifications",
+      "[Autumn] A counter: Grade set by hand: passed, 80 of 100",
+      "[Autumn, Spring] A counter: Comment on line 1",
+    ]);
+    assert.match(server.received[0].text, /^\[Spring\] A counter: Now due/m);
+  }));
+
+for (const scheme of [undefined, "smtps"] as const) {
+  Deno.test(`a relay with its own certificate works by IP address (${scheme ?? "STARTTLS"})`, () =>
+    withMail(async ({ server, log, sendAll }) => {
+      await sendAll(3, { requiresTrustedTls: true, user: "lab", password: "secret" });
+      assert.match(listFailures(log).join(), /^unavailable: self.signed certificate$/);
+      assert.ok(!server.commands.includes("AUTH"));
+
+      await sendAll(20);
+      assert.deepEqual(server.received.map(({ isEncrypted }) => isEncrypted), [true]);
+    }, scheme));
+}
+
+Deno.test("a relay without TLS gets e-mail, but no password that needs TLS", () =>
+  withMail(async ({ server, sendAll }) => {
+    server.offersTls = false;
+    await sendAll(3, { requiresTrustedTls: true, user: "lab", password: "secret" });
+    assert.deepEqual(server.commands, ["EHLO", "STARTTLS"]);
+
+    await sendAll(20);
+    assert.deepEqual(server.received.map(({ isEncrypted }) => isEncrypted), [false]);
+  }));
+
+Deno.test("a deferred e-mail is sent 15 minutes later, with the same Message-ID", () =>
+  withMail(async ({ server, log, sendAll }) => {
+    server.replies.recipient = () => "greylisted";
+    await sendAll(3);
+    server.replies.recipient = () => "recipient";
+    server.replies.message = () => "contentDeferred";
     await sendAll(10);
     assert.equal(server.received.length, 0);
     await sendAll(20);
-    assert.deepEqual(server.received.map(({ to }) => to), [["Ada@uni.example"]]);
+    server.replies.message = () => "queued";
+    await sendAll(30);
+    assert.equal(server.received.length, 1);
+    await sendAll(40);
+    await sendAll(60);
+
+    const ids = server.received.map(({ text }) => /^Message-ID: (<.+>)$/m.exec(text)![1]);
+    assert.deepEqual(ids, [ids[0], ids[0]]);
+    assert.deepEqual(listFailures(log), [
+      "deferred: The server replied 450 4.2.0 to RCPT TO",
+      "deferred: The server replied 451 4.7.1 to DATA",
+    ]);
   }));
 
-Deno.test("the site sends e-mail only if a mail server is set, and may connect to it", () =>
-  withDatabase(async (db, { dataDir, url }) => {
-    const server = startMailServer();
-    try {
+for (
+  const [step, reply, failure] of [
+    ["recipient", "unknownUser", "refused: The server replied 550 5.1.1 to RCPT TO"],
+    ["message", "contentRejected", "refused: The server replied 550 5.7.1 to DATA"],
+    ["message", "hang up", "unconfirmed: "],
+    ["message", "silence", "unconfirmed: Timed out waiting for the confirmation"],
+  ] as const
+) {
+  Deno.test(`an e-mail is not sent again after "${reply}" as the reply to its ${step}`, () =>
+    withMail(async ({ server, log, sendAll }) => {
+      server.replies[step] = () => reply;
+      const timeouts = reply === "silence" ? { confirmMs: 1 } : {};
+      await sendAll(3, timeouts);
+      await sendAll(20, timeouts);
+
+      assert.deepEqual(listFailures(log).map((line) => line.slice(0, failure.length)), [failure]);
+      assert.equal(server.commands.filter((command) => command === "RCPT").length, 1);
+    }));
+}
+
+for (const [step, reply] of [["recipient", "recipient"], ["message", "queued"]] as const) {
+  Deno.test(`two processes send an e-mail once, however slow the reply to its ${step} is`, () =>
+    withMail(async ({ server, log, sendAll }) => {
+      server.replies[step] = async () => {
+        server.replies[step] = () => reply;
+        // The lease of the waiting process has run out.
+        await sendAll(60);
+        return reply;
+      };
+      await sendAll(3);
+      await sendAll(120);
+
+      assert.equal(server.received.length, 1);
+      assert.deepEqual(listFailures(log), []);
+    }));
+}
+
+Deno.test("a failed login or connection pauses all e-mail, and loses none", () =>
+  withMail(async ({ db, cohortId, server, log, sendAll }) => {
+    await sendAnnouncement(db, cohortId, ROOM, "eve");
+    assert.equal(await sendAll(3, { user: "lab", password: "wrong" }), 15 * MINUTE_MS);
+    server.replies.greeting = () => "silence";
+    assert.equal(await sendAll(20, { connectMs: 1 }), 15 * MINUTE_MS);
+    server.replies.greeting = () => "greeting";
+    await sendAll(40);
+
+    assert.deepEqual(listFailures(log), [
+      "unavailable: The server replied 535 5.7.8 to AUTH PLAIN",
+      "unavailable: Timed out waiting for a connection",
+    ]);
+    assert.equal(server.received.length, 2);
+  }));
+
+for (const [step, reply] of [["recipient", "recipient"], ["message", "queued"]] as const) {
+  Deno.test(`an e-mail is sent once if the site stops before the reply to its ${step}`, () =>
+    withMail(async ({ db, dataDir, grading, server, settings, sendAll }) => {
+      await makeMailDue(db);
+      const isWaiting = Promise.withResolvers<void>();
+      server.replies[step] = () => (isWaiting.resolve(), "silence");
+      const tickets = await createTicketService({ db, dataDir, isSecure: () => true });
+      const log = () => isWaiting.reject(new Error("The e-mail failed too early"));
+      const sender = startMailSender({ db, grading, tickets, log }, settings);
+      await isWaiting.promise.finally(() => sender.close(0));
+
+      server.replies[step] = () => reply;
+      await sendAll(20);
+      assert.equal(server.received.length, 1);
+    }));
+}
+
+Deno.test("the link in an e-mail stops e-mail with one POST, and a GET changes nothing", () =>
+  withMail(async ({ db, get, post, server, sendAll }) => {
+    await sendAll(3);
+    const [{ text }] = server.received;
+    assert.match(text, /^List-Unsubscribe-Post: List-Unsubscribe=One-Click$/m);
+    const [, url] = /^List-Unsubscribe: <(.*\w)>$/m.exec(text)!;
+    assert.ok(text.includes(`Stop these e-mails: ${url}`));
+    const path = url.slice(SITE_URL.length);
+    assert.match(await (await get(path)).text(), /Stop e-mail\?/);
+    for (const brokenPath of [path.slice(0, -5), path.replace("=e", "=f"), path.split("?")[0]]) {
+      const response = await post(brokenPath, {});
+      assert.equal(response.status, 400);
+      assert.match(await response.text(), /This link is incomplete/);
+    }
+    assert.equal(await readMailPreference(db, "Ada"), true);
+
+    const form = new FormData();
+    form.set("List-Unsubscribe", "One-Click");
+    const fromWebmail = { origin: "https://webmail.example", "sec-fetch-site": "cross-site" };
+    const body = new URLSearchParams({ "List-Unsubscribe": "One-Click" });
+    for (const request of [{ body }, { body: form }, { body, headers: fromWebmail }]) {
+      await storeMailPreference(db, "Ada", true);
+      const response = await post(path, request);
+      assert.equal(response.status, 200);
+      assert.match(await response.text(), /E-mail is off/);
+      assert.equal(await readMailPreference(db, "Ada"), false);
+    }
+    assert.equal(await readMailPreference(db, "Bob"), true);
+  }));
+
+Deno.test("the site may connect to its mail server, and its links work after a restart", async () => {
+  const server = await startMailServer();
+  try {
+    await withDatabase(async (db, { dataDir, url }) => {
       await sendAnnouncement(db, await makeClass(db), ROOM, "eve");
-      const aMinuteAgo = new Date(Date.now() - MINUTE_MS).toISOString();
-      await db.updateTable("notifications").set({ mail_after: aMinuteAgo }).execute();
+      await makeMailDue(db);
       const storage: Record<string, string> = url === undefined ? {} : { DATABASE_URL: url };
 
-      await (await startSite(dataDir, storage)).stop();
-      assert.equal(server.received.length, 0);
-      const site = await startSite(dataDir, { ...storage, ...settingsFor(server) });
+      const sendingSite = await startSite(dataDir, { ...storage, ...variablesFor(server) });
+      await server.waitForMail(2).finally(() => sendingSite.stop());
+      assert.doesNotMatch(sendingSite.printed(), /mail-failed/);
+
+      const site = await startSite(dataDir, storage);
       try {
-        while (server.received.length < 2) {
-          assert.doesNotMatch(site.printed(), /mail-failed/);
-          await new Promise((resolve) => setTimeout(resolve, 50));
-        }
+        const { text } = server.received.find(({ to }) => to === "Ada@uni.example")!;
+        const [, link] = /^List-Unsubscribe: <(.*)>$/m.exec(text)!;
+        await (await fetch(link.replace(SITE_URL, site.url), { method: "POST" })).text();
       } finally {
         await site.stop();
       }
-    } finally {
-      await server.stop();
-    }
-  }));
-
-Deno.test("readMailSettings() needs all settings, and never shows the password", () => {
-  const read = (settings: Record<string, string>) =>
-    readMailSettings({ get: (name) => settings[name] });
-  const variables = {
-    ...{ SMTP_URL: "smtp://ada:p%40ss@mail.example", MAIL_FROM: "lab@uni.example" },
-    SITE_URL: "https://lab.uni.example/",
-  };
-
-  assert.equal(read({}), undefined);
-  const { port, password, siteUrl } = read(variables)!;
-  assert.deepEqual([port, password, siteUrl], [587, "p@ss", "https://lab.uni.example"]);
-  assert.throws(() => read({ ...variables, SITE_URL: "" }), /belong together/);
-  assert.throws(() => read({ ...variables, MAIL_FROM: "lab" }), /MAIL_FROM/);
-  assert.throws(
-    () => read({ ...variables, SMTP_URL: "http://ada:secret@mail.example" }),
-    (error: Error) => /SMTP_URL/.test(error.message) && !/secret/.test(error.message),
-  );
+      assert.equal(await readMailPreference(db, "Ada"), false);
+    });
+  } finally {
+    await server.stop();
+  }
 });
