@@ -194,11 +194,16 @@ function toLearner({ id, name, role, account_since }: StoredLearner): Learner {
   return { id, name, role, hasAccount: account_since !== null };
 }
 
+/** Returns a random id. None starts with "-", which a spreadsheet would read as a formula. */
+function createLearnerId(): string {
+  return encodeBase64Url(crypto.getRandomValues(new Uint8Array(15)).buffer).replace(/^-/, "_");
+}
+
 async function createAnonymousLearner(
   services: SessionDependencies,
   request: Request,
 ): Promise<{ learner: Learner; cookie: string }> {
-  const id = encodeBase64Url(crypto.getRandomValues(new Uint8Array(15)).buffer);
+  const id = createLearnerId();
   const cookieValue = await services.signer.sign(`${LEARNER_COOKIE}:${id}`);
   const learner = {
     id,

@@ -49,6 +49,13 @@ Deno.test("SessionService.newLearner() sets a cookie that identifies the new lea
     assert(!cookie.includes("Secure"));
   }));
 
+Deno.test("SessionService.newLearner() makes no id that looks like a formula or an option", () =>
+  withSessions(async ({ sessions }) => {
+    for (let count = 0; count < 1_000; count++) {
+      assert.match((await sessions.newLearner(request())).learner.id, /^\w[\w-]{19}$/);
+    }
+  }));
+
 Deno.test("SessionService.newLearner() sets a secure __Host- cookie over HTTPS", () =>
   withSessions(async ({ sessions }) => {
     const url = "https://localhost/";

@@ -1,6 +1,6 @@
 import { stringify } from "csv-stringify/sync";
 import type { StoredAuditEntry } from "@/db/site/audit.ts";
-import { escapeFormulas } from "./escape_formulas.ts";
+import { escapeAllButIds } from "./escape_formulas.ts";
 
 const COLUMN_TITLES = [
   "time",
@@ -15,6 +15,8 @@ const COLUMN_TITLES = [
   "more",
 ];
 
+const ID_COLUMNS = ["actor", "subject"].map((title) => COLUMN_TITLES.indexOf(title));
+
 /** Writes audit entries as CSV. Escapes formulas, so that spreadsheets do not run them. */
 export async function* writeAuditCsv(
   pages: AsyncIterable<readonly StoredAuditEntry[]>,
@@ -22,7 +24,7 @@ export async function* writeAuditCsv(
   yield `\ufeff${COLUMN_TITLES.join(",")}\r\n`;
   for await (const entries of pages) {
     yield stringify(entries.map(toCells), {
-      cast: { string: escapeFormulas },
+      cast: { string: escapeAllButIds(ID_COLUMNS) },
       escape_formulas: true,
       record_delimiter: "\r\n",
     });

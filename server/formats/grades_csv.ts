@@ -1,6 +1,6 @@
 import { stringify } from "csv-stringify/sync";
 import type { Grade } from "@/db/submissions/grades.ts";
-import { escapeFormulas } from "./escape_formulas.ts";
+import { escapeAllButIds } from "./escape_formulas.ts";
 
 const COLUMNS: readonly (keyof Grade & string)[] = [
   "learnerId",
@@ -17,6 +17,8 @@ const COLUMNS: readonly (keyof Grade & string)[] = [
   "isByHand",
   "reason",
 ];
+
+const ID_COLUMNS = [COLUMNS.indexOf("learnerId")];
 
 const COLUMN_TITLES: Readonly<Record<keyof Grade, string>> = {
   learnerId: "learner",
@@ -44,7 +46,7 @@ export async function* writeGradesCsv(
   yield `\ufeff${COLUMNS.map((column) => COLUMN_TITLES[column]).join(",")}\r\n`;
   for await (const grades of pages) {
     yield stringify(grades.map((grade) => COLUMNS.map((column) => grade[column])), {
-      cast: { boolean: (value) => value ? "yes" : "no", string: escapeFormulas },
+      cast: { boolean: (value) => value ? "yes" : "no", string: escapeAllButIds(ID_COLUMNS) },
       escape_formulas: true,
       record_delimiter: "\r\n",
     });
