@@ -1,3 +1,5 @@
+import { listExerciseSlugs } from "@/grading/exercises.ts";
+import { readScoreSetups } from "@/grading/score_setup.ts";
 import { ROOT } from "@/lib/root.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { VERSION } from "@/server/version.ts";
@@ -5,6 +7,7 @@ import { stopBundler } from "./build/bundle.ts";
 import { bundleCommands } from "./pack/bundle_commands.ts";
 import { formatReleaseNotes } from "./pack/release_notes.ts";
 import releases from "./pack/releases.json" with { type: "json" };
+import { describeStaleScores } from "./score/find_stale_scores.ts";
 import { runCommand } from "./terminal/run_command.ts";
 
 const HELP = `Makes truthlab-VERSION.tgz, a package that npm installs.
@@ -12,9 +15,12 @@ const HELP = `Makes truthlab-VERSION.tgz, a package that npm installs.
   deno task pack [--to FOLDER]
 
 The package contains release notes, from the subjects of the commits since the last version in
-tools/pack/releases.json.
+tools/pack/releases.json. No package is made while grading/score.json is out of date.
 
-  --to FOLDER  write the built program to a new folder instead, without its source`;
+  --to FOLDER  write the built program to a new folder instead, without its source. The
+               score may be out of date, or lack exercises
+
+Exit code: 0 done, 1 the score is out of date, 64 wrong usage.`;
 
 /** Files that the commands read, in addition to the child process's bundle. */
 const PROGRAM_FILES = [
@@ -29,6 +35,7 @@ const PROGRAM_FILES = [
   "_fresh/styles",
   "_fresh/workers",
   "deno.json",
+  "deno.lock",
   "engine",
   "exercises",
   "graders",
@@ -51,7 +58,6 @@ const SOURCE_FILES = [
   "components",
   "content",
   "db",
-  "deno.lock",
   "fresh",
   "grading",
   "islands",
@@ -61,6 +67,17 @@ const SOURCE_FILES = [
   "tests/tidy",
   "tools",
 ];
+
+async function pack(folder: string | undefined): Promise<number> {
+  // Hosts build the site with their own exercises into a folder. Those need no score.
+  const staleScores = folder === undefined ? await describeStaleScores(ROOT) : undefined;
+  if (staleScores !== undefined) {
+    console.error(staleScores);
+    return 1;
+  }
+  await createPackage(folder);
+  return 0;
+}
 
 async function createPackage(folder: string | undefined): Promise<void> {
   const commands = JSON.parse(await Deno.readTextFile(`${ROOT}/tools/commands.json`));
@@ -72,7 +89,8 @@ async function createPackage(folder: string | undefined): Promise<void> {
   // Copy the files to a new folder, since _fresh also contains files of earlier builds.
   const packageFolder = folder ?? await Deno.makeTempDir({ prefix: "truthlab-" });
   const childBundlePath = (await buildChildBundle(ROOT)).slice(ROOT.length + 1);
-  for (const path of [...PROGRAM_FILES, childBundlePath]) await copyToPackage(path, packageFolder);
+  const paths = [...PROGRAM_FILES, childBundlePath, ...await listScoreSetupFiles()];
+  for (const path of paths) await copyToPackage(path, packageFolder);
   if (folder !== undefined) return;
   for (const path of SOURCE_FILES) await copyToPackage(path, packageFolder);
   const notes = formatReleaseNotes(VERSION, await listCommitSubjects());
@@ -85,6 +103,12 @@ async function createPackage(folder: string | undefined): Promise<void> {
   await Deno.remove(packageFolder, { recursive: true });
   if (!success) throw new Error("npm did not create a package");
   console.log(new TextDecoder().decode(stdout).trim());
+}
+
+/** Lists the source files that /about/grader reads to tell whether a score is current. */
+async function listScoreSetupFiles(): Promise<ReadonlySet<string>> {
+  const setups = await readScoreSetups(ROOT, await listExerciseSlugs(ROOT));
+  return new Set([...setups.values()].flatMap(({ files }) => [...files.keys()]));
 }
 
 /** Returns the subjects of all commits since the last release, oldest first. */
@@ -118,5 +142,5 @@ async function copyToPackage(path: string, target: string): Promise<void> {
 await runCommand({
   help: HELP,
   options: { to: { type: "string" } },
-  run: ({ to }) => createPackage(to),
+  run: ({ to }) => pack(to),
 });
