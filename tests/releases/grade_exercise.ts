@@ -15,4 +15,5 @@ const { verdict, score } = await runHiddenSuite(slug, solution.source);
 const { checks } = await runHiddenSuite(slug, wrong.source);
 const namedCheck = checks.find(({ name }) => name === wrong.fails);
 
-console.log(JSON.stringify({ solution: { verdict, score }, wrongProgram: namedCheck?.verdict }));
+const result = { solution: { verdict, score }, wrongProgram: namedCheck?.verdict };
+await Deno.stdout.write(new TextEncoder().encode(JSON.stringify(result)));
