@@ -2,6 +2,7 @@ import * as esbuild from "esbuild";
 import { listFiles } from "@/lib/hash_files.ts";
 import { sourceAliases } from "@/lib/source_aliases.ts";
 import type { BuildManifest } from "@/fresh/build_cache.ts";
+import packageCommands from "../commands.json" with { type: "json" };
 
 /** Defines `require` in an ES module. Bundled CommonJS packages use it to load Node's modules. */
 const REQUIRE_PRELUDE = `import { createRequire as createRequire_ } from "node:module";
@@ -48,9 +49,16 @@ export async function bundleCommands(root: string, commands: readonly string[]):
   }
 }
 
-/** Replaces `deno task NAME` in help texts, since the installed program has no tasks. */
+/**
+ * Replaces `deno task NAME` in help texts, since the installed program has no tasks. Keeps the tasks
+ * that only a checkout has.
+ */
 export function replaceTaskNames(text: string): string {
-  return text.replaceAll(/\bdeno task (?:--quiet )?(?=[a-z$])/g, "truthlab ");
+  const names = Object.keys(packageCommands).join("|");
+  return text.replaceAll(
+    new RegExp(`\\bdeno task (?:--quiet )?(?=${names}|\\$)`, "g"),
+    "truthlab ",
+  );
 }
 
 /**

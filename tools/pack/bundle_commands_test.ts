@@ -11,3 +11,7 @@ Deno.test("each command of the package is also a task, and messages use its own 
   const text = "run `deno task --quiet backup`, or deno task migrate:postgres";
   assert.equal(replaceTaskNames(text), "run `truthlab backup`, or truthlab migrate:postgres");
 });
+
+Deno.test("a task that is no command of the package keeps its name", () => {
+  assert.equal(replaceTaskNames("run `deno task score`"), "run `deno task score`");
+});
