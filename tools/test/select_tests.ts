@@ -7,6 +7,7 @@ export const SLOW_TESTS = [
   "tests/e2e/chapter/every_section_test.ts",
   "tests/e2e/figures",
   "tests/e2e/workspace/same_trace_test.ts",
+  "tests/exercises/every_program_test.ts",
   "tests/releases",
 ];
 
