@@ -20,8 +20,13 @@ export const app: App<State> = createApp(services);
 if (import.meta.main) {
   await exitOnError(async () => {
     const handler = app.handler();
-    // Load the chapter before the port opens, so that the first visitor does not have to wait.
-    await listSections();
+    // The first request waits until all routes are loaded. Send it, and load the chapter, before the
+    // port opens, so that no visitor has to wait.
+    const [health] = await Promise.all([
+      handler(new Request("http://localhost/healthz")),
+      listSections(),
+    ]);
+    await health.body?.cancel();
     const { platforms } = services;
     const { mail } = settings;
     const senders = [
