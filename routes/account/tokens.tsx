@@ -6,6 +6,7 @@ import { Button } from "@/components/Button.tsx";
 import { RevokedList } from "@/components/RevokedList.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { listRevocations, type Revocation } from "@/db/learners/revocations.ts";
+import { formatLearnCommand } from "@/lib/learn_command.ts";
 import { ensureLearner } from "@/server/access/ensure_learner.ts";
 import { relyingPartyOf } from "@/server/access/relying_party.ts";
 import type { State } from "@/server/access/state.ts";
@@ -149,7 +150,7 @@ function NewToken({ name, token, origin }: { name: string; token: string; origin
 function describeTokenUse(origin: string): string {
   return [
     "read -rs TRUTHLAB_TOKEN && export TRUTHLAB_TOKEN   # paste it, press Enter",
-    `npx --yes ${origin}/learn.tgz submit vector-clock program.ts`,
+    `${formatLearnCommand(origin)} submit vector-clock program.ts`,
   ].join("\n");
 }
 

@@ -7,6 +7,7 @@ import {
 import { type RegradeFailure, RegradeFailures } from "@/components/RegradeFailures.tsx";
 import { SectionLinks } from "@/components/SectionLinks.tsx";
 import type { SolutionAccess } from "@/grading/solution_access.ts";
+import { formatLearnCommand } from "@/lib/learn_command.ts";
 import type { ExerciseEntry } from "@/grading/exercises.ts";
 
 export interface ExerciseTaskProps {
@@ -76,7 +77,7 @@ function SolutionNote({ slug, didPass, access }: {
 
 /** Instructions for working in your own editor. */
 function OwnEditorHelp({ slug, origin }: { slug: string; origin: string }) {
-  const command = `npx --yes ${origin}/learn.tgz`;
+  const command = formatLearnCommand(origin);
   return (
     <details class="mt-6 border-t border-line">
       <summary class="py-3 font-medium hover:text-accent">In your own editor</summary>

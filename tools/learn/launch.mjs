@@ -1,15 +1,20 @@
 #!/usr/bin/env node
 /** Downloads the current `program.mjs` from the site that this package came from, and runs it. */
+import { spawn } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 
 const FILES = ["program.mjs", "checks.mjs", "exercises.json"];
+const EXIT_UNAVAILABLE = 69;
 
 const { site } = JSON.parse(await readFile(new URL("package.json", import.meta.url), "utf8"));
 const cache = process.env.XDG_CACHE_HOME || join(homedir(), ".cache");
 const folder = join(cache, "truthlab-learn", new URL(site).host.replaceAll(/[^\w.-]/g, "_"));
+/** Name of the environment variable with the proxy for this site, if one is set. */
+const proxyVariable = (site.startsWith("https:") ? ["https_proxy", "HTTPS_PROXY"] : [])
+  .concat("http_proxy", "HTTP_PROXY").find((name) => process.env[name]);
 
 /** Downloads a file unless the copy from last time is current. */
 async function update(name) {
@@ -22,17 +27,51 @@ async function update(name) {
   await writeFile(`${path}.etag`, response.headers.get("etag") ?? "");
 }
 
-await mkdir(folder, { recursive: true });
-try {
-  await Promise.all(FILES.map(update));
-} catch (error) {
-  const hasAll = await Promise.all(FILES.map((name) => readFile(join(folder, name))))
-    .then(() => true, () => false);
-  const reason = error.cause?.message ?? error.message;
-  console.error(
-    `Cannot reach ${site} (${reason})${hasAll ? ": using the copy from last time" : ""}`,
-  );
-  if (!hasAll) process.exit(69);
+/** Updates all files. Returns false if the program cannot run. */
+async function updateAll() {
+  await mkdir(folder, { recursive: true });
+  try {
+    await Promise.all(FILES.map(update));
+    return true;
+  } catch (error) {
+    const hasAll = await Promise.all(FILES.map((name) => readFile(join(folder, name))))
+      .then(() => true, () => false);
+    const reason = error.cause?.message ?? error.message;
+    console.error(
+      `Cannot reach ${site} (${reason})${hasAll ? ": using the copy from last time" : ""}`,
+    );
+    if (proxyVariable !== undefined) console.error(adviseOnProxy());
+    return hasAll;
+  }
 }
-process.env.TRUTHLAB_SITE = site;
-await import(pathToFileURL(join(folder, "program.mjs")).href);
+
+function adviseOnProxy() {
+  return process.allowedNodeEnvironmentFlags.has("--use-env-proxy")
+    ? `Check the proxy in ${proxyVariable}, or add ${new URL(site).hostname} to NO_PROXY`
+    : `Node ${process.versions.node} may ignore the proxy in ${proxyVariable}: use Node 22.21, ` +
+      "24.5 or later";
+}
+
+/** Runs this file again: Node uses a proxy only if it is told so when it starts. */
+function restartWithProxy() {
+  const args = [fileURLToPath(import.meta.url), ...process.argv.slice(2)];
+  // Node 22 warns that its support for proxies is experimental.
+  const env = { ...process.env, NODE_USE_ENV_PROXY: "1", NODE_NO_WARNINGS: "1" };
+  const child = spawn(process.execPath, args, { env, stdio: "inherit" });
+  process.on("SIGTERM", () => child.kill("SIGTERM"));
+  child.on("exit", (code, signal) => {
+    process.removeAllListeners("SIGTERM");
+    if (signal === null) process.exitCode = code;
+    else process.kill(process.pid, signal);
+  });
+}
+
+if (proxyVariable !== undefined && process.env.NODE_USE_ENV_PROXY === undefined) {
+  restartWithProxy();
+} else if (await updateAll()) {
+  process.env.TRUTHLAB_SITE = site;
+  await import(pathToFileURL(join(folder, "program.mjs")).href);
+} else {
+  // Not `process.exit`, which can crash Node on Windows after a request.
+  process.exitCode = EXIT_UNAVAILABLE;
+}

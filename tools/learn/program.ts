@@ -4,6 +4,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { describeGradingStatus } from "@/islands/live/describe_grading_status.ts";
 import { RequestError } from "@/grading/request_error.ts";
+import { formatLearnCommand } from "@/lib/learn_command.ts";
 import { type ExerciseFiles, LEARNER_PROGRAM_FILE } from "../exercise/exercise_files.ts";
 import type { CheckCommand } from "../exercise/start_public_checks.ts";
 import { watchProgram } from "../exercise/watch_program.ts";
@@ -26,7 +27,7 @@ type Exercises = Readonly<
 const SITE_URL = process.env.TRUTHLAB_SITE ?? new URL(import.meta.url).origin;
 const COMMAND_NAME = "Deno" in globalThis
   ? `deno run --allow-all ${SITE_URL}/learn/program.mjs`
-  : `npx --yes ${SITE_URL}/learn.tgz`;
+  : formatLearnCommand(SITE_URL);
 
 const HELP = `Solve the exercises of ${SITE_URL} in your own editor.
 
@@ -124,4 +125,5 @@ const command = {
   },
 } satisfies Command;
 
-process.exit(await runAndReport(command, process.argv.slice(2)));
+// On Windows, `process.exit` after a request can crash Node: https://github.com/nodejs/node/issues/56645
+process.exitCode = await runAndReport(command, process.argv.slice(2));

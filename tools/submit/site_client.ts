@@ -197,8 +197,9 @@ function createWrongSiteError({ server }: SiteLogin, status?: number): SubmitErr
   );
 }
 
-/** Part of Deno's error message if there was no connection. */
-const CONNECTION_ERROR_PATTERN = /client error \(Connect\)|are blocked/;
+/** Parts of Deno's and Node's error messages if there was no connection. */
+const CONNECTION_ERROR_PATTERN =
+  /client error \(Connect\)|are blocked|^connect E|^getaddrinfo |^Connect Timeout/;
 
 /**
  * Describes a network error. If there was no connection, nothing was stored. If it was lost later,

@@ -134,3 +134,10 @@ Deno.test("readEvents() handles events that arrive in pieces", async () => {
     assert(dataCount > 0);
   }
 });
+
+Deno.test("sendProgram() says that nothing was submitted if Node cannot connect", async () => {
+  const cause = new Error("connect ECONNREFUSED 127.0.0.1:8000");
+  const { site } = createSite(() => Promise.reject(new TypeError("fetch failed", { cause })));
+
+  await assert.rejects(sendProgram(site, PROGRAM), { message: /nothing was submitted/ });
+});

@@ -1,0 +1,7 @@
+/**
+ * Returns the command that starts the learner's program of a site. npm 12 installs a package from a
+ * URL only with `--allow-remote`, and older versions ignore the option.
+ */
+export function formatLearnCommand(origin: string): string {
+  return `npx --yes --allow-remote=all ${origin}/learn.tgz`;
+}
