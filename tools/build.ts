@@ -1,3 +1,4 @@
+import "./install/refuse_windows.mjs";
 import process from "node:process";
 import { StartError } from "@/server/start_error.ts";
 import { build } from "./build/build.ts";

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** The command of the installed package. It runs bundled commands with the Deno it depends on. */
+import "./install/refuse_windows.mjs";
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -47,19 +48,37 @@ function dataDir() {
 }
 
 /**
- * Returns the path of the Deno that npm installed with this package. In a checkout, it can be any
- * Deno on the PATH.
+ * Returns the path of the Deno that npm installed with this package, or else of any Deno on the
+ * PATH.
  */
 function findDeno() {
   const { platform, arch } = process;
-  const name = `@deno/${platform}-${arch}${platform === "linux" ? "-glibc" : ""}/deno`;
+  const name = `@deno/${platform}-${arch}${platform === "linux" ? "-glibc" : ""}`;
+  const isMusl = platform === "linux" && !process.report.getReport().header.glibcVersionRuntime;
+  const folders = (process.env.PATH ?? "").split(delimiter);
+  const found = (isMusl ? undefined : findInPackage(`${name}/deno`)) ??
+    folders.map((folder) => join(folder, "deno")).find((path) => existsSync(path));
+  return found ?? fail(explainMissingDeno(name, isMusl));
+}
+
+function findInPackage(path) {
   try {
-    return createRequire(import.meta.url).resolve(name);
+    return createRequire(import.meta.url).resolve(path);
   } catch {
-    const folders = process.env.PATH.split(delimiter);
-    const found = folders.map((folder) => join(folder, "deno")).find((path) => existsSync(path));
-    return found ?? fail(`npm did not install ${name}: install Truthlab again`);
+    return undefined;
   }
+}
+
+function explainMissingDeno(name, isMusl) {
+  const packages = read("package.json").optionalDependencies;
+  if (!isMusl && Object.hasOwn(packages, name)) {
+    return `npm did not install ${name}: install Truthlab again, with --include=optional`;
+  }
+  const advice = `put Deno ${Object.values(packages)[0]} or later on the PATH`;
+  return isMusl
+    ? `npm has no Deno for Linux with musl, such as Alpine: ${advice} (apk add deno), or use ` +
+      "Debian or the container in docs/hosting.md"
+    : `npm has no Deno for ${process.platform}-${process.arch}: ${advice}`;
 }
 
 function fail(message, code = 1) {
@@ -92,6 +111,7 @@ function run(name, args) {
     [...common, "-R", "-E", program("permissions.ts"), name],
     options,
   );
+  if (permissions.error) fail(`cannot start Deno: ${permissions.error.message}`);
   if (permissions.status !== 0) fail(permissions.stderr.toString());
   const flags = [
     ...common,

@@ -1,18 +1,43 @@
 /** Answers of the installed command `truthlab` that need no built program. */
 import assert from "node:assert/strict";
 
-async function truthlab(...args: string[]) {
-  const { code, stdout } = await new Deno.Command(Deno.execPath(), {
-    args: ["run", "--no-prompt", "-R", "-E", "-S", "tools/truthlab.mjs", ...args],
-    env: { EXERCISES_DIR: "" },
-    stderr: "null",
+/** Runs a program after `setup`, a script that simulates a system. */
+async function run(args: readonly string[], setup = "") {
+  const preload = `--preload=data:text/javascript,${encodeURIComponent(setup)}`;
+  const { code, stdout, stderr } = await new Deno.Command(Deno.execPath(), {
+    args: ["run", "--no-prompt", "-R", "-E", "-S", preload, ...args],
+    env: { EXERCISES_DIR: "", PATH: "/nowhere" },
+    signal: AbortSignal.timeout(120_000),
   }).output();
-  return { code, text: new TextDecoder().decode(stdout) };
+  return { code, text: new TextDecoder().decode(code === 0 ? stdout : stderr) };
 }
 
 Deno.test("truthlab check explains itself without the source's packages", async () => {
-  const { code, text } = await truthlab("check", "--help");
+  const { code, text } = await run(["tools/truthlab.mjs", "check", "--help"]);
 
   assert.equal(code, 0);
   assert.match(text, /^ {2}truthlab check /m);
+});
+
+Deno.test("a system without Deno is told what works there", async () => {
+  const systems = [
+    [`Object.defineProperty(process, "platform", { value: "win32" })`, /not run on Windows.*WSL/],
+    [`process.report.getReport = () => ({ header: {} })`, /musl.*apk add deno/],
+    [`Object.defineProperty(process, "arch", { value: "s390x" })`, /no Deno for \w+-s390x/],
+  ] as const;
+  for (const [setup, message] of systems) {
+    const { code, text } = await run(["tools/truthlab.mjs", "start"], setup);
+
+    assert.match(text, message);
+    assert.equal(code, 1);
+  }
+});
+
+Deno.test("a build in a checkout on Windows points to WSL", async () => {
+  const setup = `Object.defineProperty(process, "platform", { value: "win32" })`;
+
+  const { code, text } = await run(["tools/build.ts"], setup);
+
+  assert.match(text, /not run on Windows.*WSL/);
+  assert.equal(code, 1);
 });
