@@ -1,9 +1,10 @@
 # The site with PostgreSQL and two graders. From the project's folder:
 #   POSTGRES_PASSWORD=... podman-compose -f deploy/compose.postgres.yaml up --build -d
-# docs/hosting.md says what Docker needs.
+# SETTINGS_FILE names a file with settings. docs/hosting.md explains it, and what Docker needs.
 x-truthlab: &truthlab
   build: { context: .., dockerfile: deploy/Containerfile }
   image: truthlab
+  env_file: ["${SETTINGS_FILE:-/dev/null}"]
   # All processes share the keys in the volume.
   volumes: ["data:/data"]
   read_only: true
@@ -14,7 +15,9 @@ x-truthlab: &truthlab
   restart: unless-stopped
 
 x-environment: &environment
-  DATABASE_URL: postgres://truthlab:${POSTGRES_PASSWORD}@database:5432/truthlab
+  DATABASE_URL: postgres://truthlab@database:5432/truthlab
+  # Not in the URL, where characters such as / and # would have to be escaped.
+  PGPASSWORD: ${POSTGRES_PASSWORD}
 
 services:
   database:
@@ -36,14 +39,13 @@ services:
       timeout: 5s
       start_period: 60s
 
-  grader-1:
+  grader-1: &grader
     <<: *truthlab
     environment: *environment
     command: [deploy/start.sh, grader]
+    # The image's check asks the site's port, and a grader has none.
+    healthcheck: { test: [NONE] }
 
-  grader-2:
-    <<: *truthlab
-    environment: *environment
-    command: [deploy/start.sh, grader]
+  grader-2: *grader
 
 volumes: { data: { name: truthlab-data }, database: {} }

@@ -1,11 +1,12 @@
 # The site, with its data in a volume. From the project's folder:
 #   podman-compose -f deploy/compose.yaml up --build -d
-# docs/hosting.md says what Docker needs.
+# SETTINGS_FILE names a file with settings. docs/hosting.md explains it, and what Docker needs.
 services:
   site:
     build: { context: .., dockerfile: deploy/Containerfile }
     image: truthlab
     container_name: truthlab
+    env_file: ["${SETTINGS_FILE:-/dev/null}"]
     ports: ["127.0.0.1:8000:8000"]
     volumes: ["data:/data"]
     read_only: true

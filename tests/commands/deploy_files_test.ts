@@ -1,0 +1,102 @@
+/** The files in `deploy/`, and the examples of docs/hosting.md. */
+import assert from "node:assert/strict";
+import { parse } from "yaml";
+import { LTI_KEY_FILE } from "@/auth/lti/lti_key.ts";
+import { SIGNING_KEY_FILE } from "@/auth/signer.ts";
+import { toUrlPattern } from "@/fresh/fs_routes.ts";
+import { BODY_BYTES_MAX } from "@/server/http/read_body.ts";
+
+const MEBIBYTE = 1024 * 1024;
+const hosting = await Deno.readTextFile("docs/hosting.md");
+
+interface ComposeService {
+  readonly image: string;
+  readonly env_file?: readonly string[];
+  readonly environment?: Readonly<Record<string, string>>;
+  readonly ports?: readonly string[];
+  readonly healthcheck?: { readonly test: string | readonly string[] };
+}
+
+async function readTruthlabServices(name: string): Promise<ComposeService[]> {
+  const { services } = parse(await Deno.readTextFile(`deploy/${name}`), { merge: true });
+  return Object.values<ComposeService>(services).filter(({ image }) => image === "truthlab");
+}
+
+async function* readSources(folder: string): AsyncGenerator<[path: string, text: string]> {
+  for await (const { name, isDirectory } of Deno.readDir(folder)) {
+    const path = `${folder}/${name}`;
+    if (isDirectory) yield* readSources(path);
+    else yield [path, await Deno.readTextFile(path)];
+  }
+}
+
+/** Lists the routes that read a body with a limit of their own. */
+async function listLargeBodies(): Promise<{ path: string; mebibytes: number }[]> {
+  const routes = await Array.fromAsync(readSources("routes"));
+  const sources = [...routes, ...await Array.fromAsync(readSources("server"))].flat().join("\n");
+  return routes.flatMap(([file, text]) =>
+    [...text.matchAll(/read(?:Form|Body)\(ctx\.req, (\w+)/g)].map(([, limit]) => ({
+      path: toUrlPattern(file.replace(/^routes|\.tsx?$/g, "")),
+      mebibytes: Number(sources.match(`const ${limit} = (\\d+) \\* 1024 \\* 1024;`)?.[1]),
+    }))
+  );
+}
+
+/** Returns the largest body that the documented nginx accepts at a path, in MiB. */
+function findNginxLimit(path: string): number {
+  const locations = [
+    ...hosting.matchAll(/location (?:([=~]) )?(\S+) \{\s+client_max_body_size (\d+)m;/g),
+  ];
+  const location = locations.find(([, kind, value]) => kind === "=" && value === path) ??
+    locations.find(([, kind, value]) => kind === "~" && new RegExp(value).test(path)) ??
+    locations.find(([, , value]) => value === "/");
+  return Number(location?.[3]);
+}
+
+Deno.test("the documented nginx accepts every body that the site accepts", async () => {
+  const security = await Deno.readTextFile("SECURITY.md");
+  const largeBodies = await listLargeBodies();
+
+  assert.notEqual(largeBodies.length, 0);
+  assert.ok(findNginxLimit("/api/submissions") * MEBIBYTE >= BODY_BYTES_MAX);
+  for (const { path, mebibytes } of largeBodies) {
+    assert.ok(findNginxLimit(path) >= mebibytes, `nginx must accept ${mebibytes} MiB at ${path}`);
+    assert.ok(security.includes(`| ${mebibytes} MiB within`), `SECURITY.md lacks ${path}`);
+  }
+});
+
+Deno.test("every Truthlab service of the compose files reads the settings file", async () => {
+  for (const name of ["compose.yaml", "compose.postgres.yaml"]) {
+    const files = (await readTruthlabServices(name)).map(({ env_file }) => env_file?.join());
+
+    assert.deepEqual(new Set(files), new Set(["${SETTINGS_FILE:-/dev/null}"]), name);
+  }
+});
+
+Deno.test("compose passes any password of PostgreSQL, and checks the port only of the site", async () => {
+  const services = await readTruthlabServices("compose.postgres.yaml");
+
+  assert.equal(services.length, 3);
+  for (const { environment, healthcheck, ports } of services) {
+    assert.equal(new URL(environment!.DATABASE_URL).password, "");
+    assert.equal(environment!.PGPASSWORD, "${POSTGRES_PASSWORD}");
+    assert.equal(String(healthcheck?.test) === "NONE", ports === undefined);
+  }
+});
+
+Deno.test("the service covers no part of /proc, since the sandbox mounts its own", async () => {
+  assert.doesNotMatch(
+    await Deno.readTextFile("deploy/truthlab.service"),
+    /^(?:ProtectKernelTunables|ProtectKernelLogs|ProtectHostname|ProcSubset)=/m,
+  );
+});
+
+Deno.test("the documented backup for PostgreSQL has both keys", () => {
+  const [command] = hosting.match(/tar -cf truthlab-keys\.tar.*\n.*/)!;
+
+  for (const file of [SIGNING_KEY_FILE, LTI_KEY_FILE]) assert.ok(command.includes(file), file);
+});
+
+Deno.test("the documented installation from git has the option that npm 12 needs", () => {
+  assert.match(hosting.match(/npm install .*git\+.*/)![0], / --allow-git=/);
+});
