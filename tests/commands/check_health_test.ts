@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { startSite } from "@/tests/server/start_site.ts";
+import { COMMAND_MS_MAX } from "./command_timeout.ts";
 
 /** Runs the health check in the same way as the container does. */
 async function checkHealth(url: string): Promise<{ code: number; output: string }> {
@@ -8,6 +9,7 @@ async function checkHealth(url: string): Promise<{ code: number; output: string 
       .concat("tools/check_health.ts", url),
     env: { NO_COLOR: "1" },
     stdin: "null",
+    signal: AbortSignal.timeout(COMMAND_MS_MAX),
   }).output();
   return { code, output: new TextDecoder().decode(code === 0 ? stdout : stderr) };
 }

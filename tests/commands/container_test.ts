@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
-import { type Container, startContainer } from "./start_container.ts";
+import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { type Container, killProcess, startContainer } from "./start_container.ts";
 
 /** An exercise with a quick suite. */
 const SLUG = "byzantine-generals";
@@ -8,22 +9,26 @@ const { hasNamespaces } = await detectOsSandbox();
 
 /** Submits a program, and returns its verdict. */
 async function grade({ url }: Container, source: string): Promise<string | undefined> {
+  const signal = AbortSignal.timeout(COMMAND_MS_MAX);
   const response = await fetch(`${url}/api/submissions`, {
     method: "POST",
     headers: { "Content-Type": "application/json" },
     body: JSON.stringify({ slug: SLUG, source }),
+    signal,
   });
   const { id } = await response.json();
   const cookie = response.headers.get("Set-Cookie")!.split(";")[0];
-  const events = await fetch(`${url}/api/submissions/${id}/events`, { headers: { cookie } });
+  const events = await fetch(`${url}/api/submissions/${id}/events`, {
+    headers: { cookie },
+    signal,
+  });
   return (await events.text()).match(/"verdict":"([^"]+)"/)?.[1];
 }
 
 /** Kills a child process, as the kernel does if there is too little memory. */
 async function killChild({ processes, pid }: Container): Promise<void> {
   const child = (await processes()).find(({ parent }) => parent === pid);
-  const args = ["--core=0", "kill", "-KILL", String(child?.pid)];
-  await new Deno.Command("prlimit", { args, stdin: "null" }).output();
+  if (child !== undefined) await killProcess(child.pid);
 }
 
 Deno.test({
@@ -44,7 +49,8 @@ Deno.test({
 
       // An orphan is a zombie until the init process has noticed it.
       let orphans = await site.leftBehind();
-      for (let tries = 0; orphans.length > 0 && tries < 50; tries++) {
+      const timeout = AbortSignal.timeout(COMMAND_MS_MAX);
+      while (orphans.length > 0 && !timeout.aborted) {
         await new Promise((next) => setTimeout(next, 100));
         orphans = await site.leftBehind();
       }

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { servePages } from "@/tools/dev/serve_pages.ts";
+import { COMMAND_MS_MAX } from "./command_timeout.ts";
 
 Deno.test("deno task dev forwards requests unchanged, and reloads pages", async () => {
   const receivedRequests: Record<string, string | null>[] = [];
@@ -29,7 +30,8 @@ Deno.test("deno task dev forwards requests unchanged, and reloads pages", async 
       /EventSource\("(.+?)"/,
     )!;
 
-    const reader = (await fetch(pages.url + events)).body!.getReader();
+    const signal = AbortSignal.timeout(COMMAND_MS_MAX);
+    const reader = (await fetch(pages.url + events, { signal })).body!.getReader();
     pages.reload();
     assert.match(new TextDecoder().decode((await reader.read()).value), /^data: /);
     await reader.cancel();

@@ -1,5 +1,6 @@
 import { dirname } from "node:path";
 import { collectOutput } from "@/tests/server/start_site.ts";
+import { COMMAND_MS_MAX } from "./command_timeout.ts";
 
 /**
  * The site as it runs in a container: the start script under an init process, in its own process
@@ -56,7 +57,10 @@ export async function startContainer(
     stderr: "piped",
   }).spawn();
   const output = collectOutput(process);
-  const [, url] = await output.find(/Truthlab is ready: (\S+)\//);
+  const alarm = setTimeout(() => process.kill("SIGKILL"), COMMAND_MS_MAX);
+  const [, url] = await output.find(/Truthlab is ready: (\S+)\//).finally(() =>
+    clearTimeout(alarm)
+  );
   const processes = () => listBelow(process.pid);
   const [{ pid: first }] = await processes();
   const [{ pid }] = (await processes()).filter(({ parent }) => parent === first);
@@ -74,10 +78,18 @@ export async function startContainer(
       // This also sends SIGTERM to the first process of the namespace.
       process.kill("SIGKILL");
       await process.status;
+      const alarm = setTimeout(() => killProcess(pid), COMMAND_MS_MAX);
       await output.ended;
+      clearTimeout(alarm);
       await Deno.remove(dataDir, { recursive: true });
     },
   };
+}
+
+/** Kills a process that is not a child of this one. */
+export async function killProcess(pid: number): Promise<void> {
+  const args = ["--core=0", "kill", "-KILL", String(pid)];
+  await new Deno.Command("prlimit", { args, stdin: "null" }).output();
 }
 
 /** Lists the descendants of a process, parents first. */
