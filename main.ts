@@ -2,6 +2,7 @@ import type { App } from "fresh";
 import type { State } from "@/server/access/state.ts";
 import { createApp } from "@/server/app.ts";
 import { listSections } from "@/server/chapter/sections.ts";
+import { WARM_UP_REQUEST } from "@/server/http/log_requests.ts";
 import { openServices } from "@/server/open_services.ts";
 import { exitOnError } from "@/server/start_error.ts";
 import { startScoreSender } from "@/server/lti/send_scores.ts";
@@ -22,10 +23,7 @@ if (import.meta.main) {
     const handler = app.handler();
     // The first request waits until all routes are loaded. Send it, and load the chapter, before the
     // port opens, so that no visitor has to wait.
-    const [health] = await Promise.all([
-      handler(new Request("http://localhost/healthz")),
-      listSections(),
-    ]);
+    const [health] = await Promise.all([handler(WARM_UP_REQUEST), listSections()]);
     await health.body?.cancel();
     const { platforms } = services;
     const { mail } = settings;

@@ -6,6 +6,9 @@ import { statusOfError } from "./describe_error.ts";
 /** Maximum length of a logged path. No path of the site is longer. */
 const PATH_LENGTH_MAX = 300;
 
+/** The request that the site sends to itself before it listens. It is neither logged nor counted. */
+export const WARM_UP_REQUEST: Request = new Request("http://localhost/healthz");
+
 /**
  * Passes the services to each request, and logs one line when it is done. The line contains no
  * cookie, address, query or body, so it contains no secrets.
@@ -17,6 +20,7 @@ export function logRequests(services: Services): Middleware<State> {
     ctx.state.requestId = crypto.randomUUID().slice(0, 8);
     nameRequestSpan(ctx);
     const logLine = (status: number, error?: unknown) => {
+      if (ctx.req === WARM_UP_REQUEST) return;
       services.log({
         event: "request",
         id: ctx.state.requestId,
