@@ -17,9 +17,10 @@ export interface Guest {
   enter(): void;
   /**
    * Switches the fuel meter off. Throws `LimitExceededError` if the fuel ran out, even if the
-   * program caught the exception.
+   * program caught the exception. Pass what the program threw if it may be entered again before
+   * `explain`, so that the line is not lost.
    */
-  leave(): void;
+  leave(thrown?: unknown): void;
   /**
    * Describes a value thrown by the program, which may be anything, even a proxy or undefined. Call
    * it after `leave`. Throws `LimitExceededError` if the value is one.

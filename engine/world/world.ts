@@ -467,7 +467,7 @@ export class World {
       thrown = error;
       hasThrown = true;
     } finally {
-      guest.leave();
+      guest.leave(thrown);
     }
     this.#applyEffects(index, state, torn);
     recorder?.afterHandler(this, index);

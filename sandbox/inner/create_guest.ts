@@ -75,7 +75,10 @@ export function createGuest(
       return sharedExports ??= freezeDeep(evaluateAndCheck()).exports;
     },
     enter: () => meter.start(),
-    leave: () => meter.stop(),
+    leave(thrown) {
+      if (thrown !== undefined) meter.rememberLine(thrown);
+      meter.stop();
+    },
     explain: (thrown) => explainException(meter, thrown),
   };
 }

@@ -82,7 +82,7 @@ export class Meter {
   /** Called first in every catch clause. Rethrows the error if the program has exceeded a limit. */
   rethrowLimitError(error: unknown): void {
     // The catch clause moves on to other lines, and may then throw the error again.
-    if (this.line > 0) this.findLine(error);
+    this.rememberLine(error);
     this.recordEngineLimit(error);
     if (this.#exceededLimit !== undefined) throw error;
   }
@@ -111,9 +111,14 @@ export class Meter {
 
   /** Returns the line of the learner's file that caused an error, if known. */
   findLine(error: unknown): number | undefined {
-    if (!(error instanceof Error)) return lineOf(error);
-    if (this.line > 0 && !this.#lineByError.has(error)) this.#lineByError.set(error, this.line);
-    return this.#lineByError.get(error) ?? lineOf(error);
+    this.rememberLine(error);
+    return this.#lineByError.get(error as Error) ?? lineOf(error);
+  }
+
+  /** Records the current line as the one that caused an error, unless the error has one. */
+  rememberLine(error: unknown): void {
+    if (this.line === 0 || !(error instanceof Error) || this.#lineByError.has(error)) return;
+    this.#lineByError.set(error, this.line);
   }
 
   /** Called instead of reading an unknown name. Throws an error with a hint. */

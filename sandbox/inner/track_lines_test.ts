@@ -1,5 +1,8 @@
 import "./lockdown.ts";
 import assert from "node:assert/strict";
+import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
+import type { Scenario } from "@/engine/suite.ts";
+import type { Node } from "@/engine/types.ts";
 import { callGuest } from "@/engine/world/guest.ts";
 import { createGuest } from "./create_guest.ts";
 
@@ -47,4 +50,24 @@ Deno.test("a program that tracks its lines names the line at which loading fails
   const source = `${PRELUDE}export const a = nothing().b;\nexport default function run() {}`;
 
   assert.match(readFailure(source, true), /throws while it loads: .* \(line 4\)$/);
+});
+
+Deno.test("a program that tracks its lines names the line in a recorded run, too", () => {
+  // This error has no stack, so V8 does not know its line either.
+  const source =
+    "export class Node {\nonTimer() {\nthrow Object.create(TypeError.prototype);\n}\n}";
+  const guest = createGuest(source, { Node: "class" }, { tracksLines: true });
+  const runContext = { guest, seed: 1, slug: "a", stats: { schedules: 0, events: 0, states: 0 } };
+  const scenario: Scenario = {
+    nodes: ["n1"],
+    spawn: (context, program) =>
+      Object.assign(new (program.Node as new () => Node)(), {
+        onStart: () => context.setTimer("a", 1),
+      }),
+    stepsMax: 1,
+  };
+
+  const { trace } = recordWalk({ runContext, scenario, seed: 1, monitors: [] });
+
+  assert.match(JSON.stringify(trace), /TypeError: [^"]* \(line 3\)/);
 });
