@@ -1,3 +1,5 @@
+import { waitUntil } from "@/tests/support/wait_until.ts";
+
 /** The real site, as `deno task start` runs it, on a free port with its own data. */
 export interface TestSite {
   /** URL without a slash at the end, such as `http://127.0.0.1:40123`. */
@@ -65,6 +67,7 @@ export async function startSite(
       },
     };
   } catch (error) {
+    if (!output.hasEnded()) process.kill("SIGKILL");
     await process.status;
     await output.ended;
     throw error;
@@ -103,28 +106,22 @@ export async function computeTaskPermissions(
 /** Reads the output and the errors of a process. */
 export function collectOutput(process: Deno.ChildProcess) {
   let text = "";
-  let checkOutput = () => {};
+  let hasEnded = false;
   const read = async (stream: ReadableStream<Uint8Array>) => {
     const decoder = new TextDecoder();
-    for await (const part of stream) {
-      text += decoder.decode(part, { stream: true });
-      checkOutput();
-    }
+    for await (const part of stream) text += decoder.decode(part, { stream: true });
   };
-  const ended = Promise.all([read(process.stdout), read(process.stderr)]);
   return {
-    ended,
+    ended: Promise.all([read(process.stdout), read(process.stderr)]).then(() => hasEnded = true),
+    hasEnded: () => hasEnded,
     text: () => text,
     /** Resolves when a line matches. Rejects if the process ends before that. */
     find: (pattern: RegExp) =>
-      new Promise<RegExpMatchArray>((resolve, reject) => {
-        checkOutput = () => {
-          // Match only complete lines, since a token could arrive in pieces.
-          const match = text.slice(0, text.lastIndexOf("\n") + 1).match(pattern);
-          if (match !== null) resolve(match);
-        };
-        checkOutput();
-        ended.then(() => reject(new Error(`The process ended, and it said: ${text}`)));
+      waitUntil(`the process prints ${pattern}`, () => {
+        // Match only complete lines, since a token could arrive in pieces.
+        const match = text.slice(0, text.lastIndexOf("\n") + 1).match(pattern);
+        if (match === null && hasEnded) throw new Error(`The process ended, and it said: ${text}`);
+        return match;
       }),
   };
 }
