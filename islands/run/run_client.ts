@@ -47,19 +47,17 @@ type AnyOutcome =
 type FailedOutcome = Exclude<RunOutcome, { kind: "done" }> | StoppedOutcome;
 
 /**
- * Maximum time without a message from the worker. The sandbox stops endless loops much earlier,
- * since it counts the program's steps, but it does not count all work.
+ * Maximum time without a message from the worker, also while it loads. Fuel stops endless loops, so
+ * this only ends work that fuel does not count, such as a regular expression. It is as long as the
+ * grader's `wallMs`, so that a slow or busy machine does not fail a right program.
  */
-export const WORKER_SILENCE_MS_MAX = 10_000;
-/** Time limit for loading the worker's script. It is long, since connections can be slow. */
-export const WORKER_LOAD_MS_MAX = 60_000;
+export const WORKER_SILENCE_MS_MAX = 300_000;
 
-const SILENT_WORKER_OUTCOME: FailedOutcome = {
+export const SILENT_WORKER_OUTCOME = {
   kind: "ran out",
-  reason:
-    `The program did not respond for ${WORKER_SILENCE_MS_MAX / 1000} seconds and was stopped. ` +
-    "Look for an endless loop, or for work that grows with every call.",
-};
+  reason: `The program did not respond for ${WORKER_SILENCE_MS_MAX / 60_000} minutes and was ` +
+    "stopped. Look for a slow regular expression, or for work that grows with every call.",
+} as const;
 const LOAD_ERROR_OUTCOME: FailedOutcome = {
   kind: "our fault",
   reason:
@@ -187,11 +185,10 @@ export class RunClient {
 
   #restartTimeout(): void {
     clearTimeout(this.#timeout);
-    const isReady = this.#isReady;
     this.#timeout = setTimeout(() => {
-      this.#end(isReady ? SILENT_WORKER_OUTCOME : LOAD_ERROR_OUTCOME);
+      this.#end(this.#isReady ? SILENT_WORKER_OUTCOME : LOAD_ERROR_OUTCOME);
       this.warm();
-    }, isReady ? WORKER_SILENCE_MS_MAX : WORKER_LOAD_MS_MAX);
+    }, WORKER_SILENCE_MS_MAX);
   }
 
   /** Terminates the worker, and resolves the pending request with the reason. */

@@ -110,3 +110,33 @@ Deno.test("RunClient.play() uses the same worker, and stops a run in progress", 
   assert.deepEqual(await play, { kind: "played", played: null, choices: [] });
   assert.deepEqual(workers[1].asked, [{ kind: "play", id: 2, source: "two", replay: { claim } }]);
 });
+
+/** Runs a program whose worker needs `delayMs` to load, and as long again to answer. */
+function runSlowly(delayMs: number): Promise<string> {
+  const { client, workers } = setUp();
+  const { setTimeout, clearTimeout } = globalThis;
+  let timer: { readonly fire: () => void; readonly afterMs: number } | undefined;
+  Object.assign(globalThis, {
+    setTimeout: (fire: () => void, afterMs: number) => timer = { fire, afterMs },
+    clearTimeout: () => timer = undefined,
+  });
+  try {
+    const run = client.run("one");
+    for (const answer of [{ kind: "ready" }, { ...DONE, id: 1 }] as const) {
+      if (timer !== undefined && timer.afterMs <= delayMs) timer.fire();
+      workers[0].say(answer);
+    }
+    return run.then(({ kind }) => kind);
+  } finally {
+    Object.assign(globalThis, { setTimeout, clearTimeout });
+  }
+}
+
+Deno.test("RunClient.run() waits for a machine that is a hundred times slower", async () => {
+  assert.equal(await runSlowly(40_000), "done");
+  assert.equal(await runSlowly(200_000), "done");
+});
+
+Deno.test("RunClient.run() does not wait forever for a worker to load", async () => {
+  assert.equal(await runSlowly(Infinity), "our fault");
+});

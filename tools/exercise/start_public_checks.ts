@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { RunAnswer, RunOutcome } from "@/islands/run/protocol.ts";
-import { WORKER_LOAD_MS_MAX, WORKER_SILENCE_MS_MAX } from "@/islands/run/run_client.ts";
+import { SILENT_WORKER_OUTCOME, WORKER_SILENCE_MS_MAX } from "@/islands/run/run_client.ts";
 
 /** A running process that tests a program with the public checks. */
 export interface PublicCheckRun {
@@ -51,14 +51,14 @@ async function readAnswers(
   let hasTimedOut = false;
   let outcome: RunOutcome | undefined;
   let silenceTimer: ReturnType<typeof setTimeout> | undefined;
-  const restartSilenceTimer = (silenceMsMax = WORKER_SILENCE_MS_MAX) => {
+  const restartSilenceTimer = () => {
     clearTimeout(silenceTimer);
     silenceTimer = setTimeout(() => {
       hasTimedOut = true;
       kill();
-    }, silenceMsMax);
+    }, WORKER_SILENCE_MS_MAX);
   };
-  restartSilenceTimer(WORKER_LOAD_MS_MAX);
+  restartSilenceTimer();
   for await (const line of createInterface({ input: child.stdout })) {
     restartSilenceTimer();
     const answer = JSON.parse(line) as RunAnswer;
@@ -69,15 +69,8 @@ async function readAnswers(
   await processExit;
   const errorText = errorOutput.trim();
   if (outcome !== undefined) return outcome;
-  return hasTimedOut ? SILENT_PROGRAM_OUTCOME : { kind: "our fault", reason: errorText };
+  return hasTimedOut ? SILENT_WORKER_OUTCOME : { kind: "our fault", reason: errorText };
 }
-
-const SILENT_PROGRAM_OUTCOME: RunOutcome = {
-  kind: "ran out",
-  reason:
-    `The program did not respond for ${WORKER_SILENCE_MS_MAX / 1000} seconds and was stopped. ` +
-    "Look for an endless loop, or for work that grows with every call.",
-};
 
 function isOutcome(answer: RunAnswer): answer is RunOutcome & { readonly id: number } {
   return ["done", "not gradable", "ran out", "our fault"].includes(answer.kind);
