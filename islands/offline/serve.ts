@@ -137,7 +137,9 @@ async function respondWithPage(
   { caches, fetch }: OfflineScope,
 ): Promise<Response> {
   try {
-    return await preloadResponse ?? await fetch(request);
+    const preloaded = await preloadResponse;
+    // Without a network, Firefox resolves the promise with an error instead of rejecting it.
+    return preloaded === undefined || preloaded.type === "error" ? await fetch(request) : preloaded;
   } catch (error) {
     const page = await caches.match(pathname) ?? await caches.match(OFFLINE_PAGE);
     if (page === undefined) throw error;
