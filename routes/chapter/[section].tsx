@@ -59,7 +59,7 @@ export default define.page<typeof handler>(({ data }) => {
       />
       <SectionHeader section={section} sectionCount={sectionCount} requiredSections={needs} />
       <WelcomeBack currentSlug={slug} />
-      <div class="not-printed lg:hidden">
+      <div class="not-printed xl:hidden">
         <Foldable title="In this part">
           <PartNavigation part={part} currentSlug={slug} label="Sections of this part" />
         </Foldable>
@@ -69,11 +69,11 @@ export default define.page<typeof handler>(({ data }) => {
           </Foldable>
         )}
       </div>
-      <div class="mt-10 grid gap-x-16 sm:mt-12 lg:grid-cols-[minmax(0,60rem)_1fr]">
+      <div class="mt-10 grid gap-x-16 sm:mt-12 xl:grid-cols-[minmax(0,60rem)_minmax(12rem,1fr)]">
         <div class="section-body prose min-w-0">
           <Content />
         </div>
-        <aside class="sticky top-24 hidden max-h-[calc(100dvh-8rem)] self-start overflow-y-auto lg:block">
+        <aside class="sticky top-24 hidden max-h-[calc(100dvh-8rem)] self-start overflow-y-auto xl:block">
           {mainHeadings.length > 1 && (
             <div class="mb-10">
               <h2 class="text-sm font-semibold">On this page</h2>
