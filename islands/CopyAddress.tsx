@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { copyText } from "./copy_text.ts";
 
 /** Shows a full URL of this site, with a button that copies it. */
 export default function CopyAddress({ path }: { path: string }) {
@@ -7,13 +8,7 @@ export default function CopyAddress({ path }: { path: string }) {
   const [origin, setOrigin] = useState("");
   useEffect(() => setOrigin(location.origin), []);
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(location.origin + path);
-      setState("Copied.");
-    } catch {
-      // Browsers provide no clipboard on insecure origins.
-      setState("Select and copy the link.");
-    }
+    setState(await copyText(location.origin + path) ? "Copied." : "Select and copy the link.");
   };
   return (
     <span class="flex flex-wrap items-center gap-x-3 gap-y-1 text-[0.9375rem]">

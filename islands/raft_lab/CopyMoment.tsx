@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { copyText } from "../copy_text.ts";
 import type { Simulation } from "../figures/kit/scene/simulation.ts";
 import { createLabUrl, type LabState } from "./lab.ts";
 import { isProgramName } from "./programs.ts";
@@ -12,13 +13,8 @@ export function CopyMoment({ lab, simulation }: { lab: LabState; simulation: Sim
     history.replaceState(null, "", path);
     const canOthersRunProgram = lab.path !== undefined || isProgramName(lab.program);
     const note = canOthersRunProgram ? "" : " It runs Raft without bugs, not your program.";
-    try {
-      await navigator.clipboard.writeText(location.origin + path);
-      setStatus(`Link copied.${note}`);
-    } catch {
-      // Browsers provide no clipboard on insecure origins.
-      setStatus(`Copy the link from the address bar.${note}`);
-    }
+    const isCopied = await copyText(location.origin + path);
+    setStatus((isCopied ? "Link copied." : "Copy the link from the address bar.") + note);
   };
   return (
     <span class="lab-choice">

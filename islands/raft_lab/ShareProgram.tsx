@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { copyText } from "../copy_text.ts";
 import { shareProgram } from "../workspace/api_client.ts";
 import type { OwnProgram } from "./own_programs.ts";
 
@@ -7,15 +8,14 @@ export function ShareProgram({ program: { slug, loadSource } }: { program: OwnPr
   const [url, setUrl] = useState("");
   const [status, setStatus] = useState("Anyone with the link can read it.");
   const share = async () => {
+    const createLink = async () =>
+      location.origin + (await shareProgram(slug, await loadSource())).url;
     try {
-      const { url } = await shareProgram(slug, await loadSource());
-      const link = location.origin + url;
-      setUrl(link);
-      await navigator.clipboard.writeText(link).then(
-        () => setStatus("Link copied. Anyone with it can read your program."),
-        // Browsers provide no clipboard on insecure origins.
-        () => setStatus("Copy this link. Anyone with it can read your program."),
-      );
+      const link = createLink();
+      const copying = copyText(link);
+      setUrl(await link);
+      const action = await copying ? "Link copied." : "Copy this link.";
+      setStatus(`${action} Anyone with it can read your program.`);
     } catch (error) {
       setStatus((error as Error).message);
     }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { copyText } from "../copy_text.ts";
 import type { Simulation } from "../figures/kit/scene/simulation.ts";
 import { RunClient } from "../run/run_client.ts";
 import type { ViolatingRun } from "../run/shorten_run.ts";
@@ -26,11 +27,10 @@ export function ShortestRun({ lab, program, simulation }: {
     );
   }
   const path = createLabUrl({ ...lab, preset: "attack", moment: run });
-  const copy = () =>
-    navigator.clipboard.writeText(location.origin + path).then(
-      () => setCopyStatus("Copied."),
-      () => setCopyStatus("Copy the address of the link."),
-    );
+  const copy = async () => {
+    const isCopied = await copyText(location.origin + path);
+    setCopyStatus(isCopied ? "Copied." : "Copy the address of the link.");
+  };
   const actionCount = run.actions.length;
   return (
     <LabResult isStatus scrollKey={copyStatus || path}>

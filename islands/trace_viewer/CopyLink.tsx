@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { copyText } from "../copy_text.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { encodeSharedRun, type SharedRun } from "./share_link.ts";
 
@@ -12,15 +13,12 @@ const LINK_LENGTH_MAX = 1_000;
 export function CopyLink({ shared }: { shared: SharedRun }) {
   const [copiedLink, setCopiedLink] = useState<"long" | "short">();
   const copy = async () => {
-    const { link, isShort } = await createLink(shared);
-    try {
-      await navigator.clipboard.writeText(link);
-      setCopiedLink(isShort ? "short" : "long");
-    } catch {
-      // The clipboard needs a secure origin. Without one, the learner can copy the link from the
-      // address bar.
-      open(link, "_blank", "noopener");
-    }
+    const creating = createLink(shared);
+    const isCopied = await copyText(creating.then(({ link }) => link));
+    const { link, isShort } = await creating;
+    if (isCopied) setCopiedLink(isShort ? "short" : "long");
+    // Without a clipboard, the learner can copy the link from the address bar.
+    else open(link, "_blank", "noopener");
   };
   return (
     <>

@@ -54,10 +54,14 @@ async function transformBytes(
 ): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let length = 0;
-  for await (const chunk of new Blob([bytes]).stream().pipeThrough(transform)) {
+  // Before version 27, Safari cannot read a stream with `for await`.
+  const reader = new Blob([bytes]).stream().pipeThrough(transform).getReader();
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    const chunk = part.value;
     length += chunk.length;
     // A short fragment can decompress to gigabytes.
     if (length > TEXT_BYTES_MAX) {
+      await reader.cancel();
       throw new RangeError(`Cannot read more than ${TEXT_BYTES_MAX} bytes`);
     }
     chunks.push(chunk);
