@@ -1,6 +1,7 @@
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import type { Browser } from "./browser.ts";
 import { type StartedProgram, startProgram } from "./start_program.ts";
-import { limitWait, poll, WAIT_MS_MAX } from "./wait.ts";
+import { limitWait, poll } from "./wait.ts";
 
 /** Starts WebKitGTK on a virtual screen, and controls it with WebDriver. */
 export async function openWebKit(home: string, proxyPort: number): Promise<Browser> {
@@ -32,7 +33,7 @@ export async function openWebKit(home: string, proxyPort: number): Promise<Brows
     const { sessionId } = await request<{ sessionId: string }>("POST", `${url}/session`, {
       capabilities: {
         alwaysMatch: {
-          timeouts: { script: WAIT_MS_MAX, pageLoad: WAIT_MS_MAX },
+          timeouts: { script: PATIENCE_MS, pageLoad: PATIENCE_MS },
           proxy: { proxyType: "manual", httpProxy: proxy, sslProxy: proxy, noProxy: ["127.0.0.1"] },
         },
       },

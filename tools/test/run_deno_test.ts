@@ -32,7 +32,7 @@ export async function runDenoTest(
 ): Promise<DenoTestResult> {
   const child = new Deno.Command(Deno.execPath(), {
     args: ["test", "--quiet", "--no-prompt", "--no-check", "--cached-only", ...args],
-    env: { ...env, NO_COLOR: "1" },
+    env: { ...env, NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1" },
     stdin: "null",
     stdout: "piped",
     stderr: "piped",

@@ -173,7 +173,7 @@ test("an endless regular expression is stopped after a timeout, and does not pas
   await run(page);
 
   await page.getByText("The program ran out").waitFor();
-  await page.getByText(/did not respond for 10 seconds and was stopped/).waitFor();
+  await page.getByText(/did not respond for 5 minutes and was stopped/).waitFor();
   await page.reload();
   await page.locator(".cm-content").waitFor();
   await pasteProgram(page, SOLUTION);
