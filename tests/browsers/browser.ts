@@ -8,8 +8,6 @@ export interface Browser {
   perform(source: InputSource): Promise<void>;
   /** Sets the size of the page, in pixels. */
   resize(width: number, height: number): Promise<void>;
-  /** Returns a picture of the page, as a PNG file in Base64. */
-  takeScreenshot(): Promise<string>;
   close(): Promise<void>;
 }
 

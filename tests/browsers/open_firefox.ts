@@ -59,8 +59,6 @@ export async function openFirefox(home: string, proxyPort: number): Promise<Brow
       perform: (source) => send("input.performActions", { context, actions: [source] }),
       resize: (width, height) =>
         send("browsingContext.setViewport", { context, viewport: { width, height } }),
-      takeScreenshot: async () =>
-        (await send<{ data: string }>("browsingContext.captureScreenshot", { context })).data,
       async close() {
         await firefox.stop();
         await closed;

@@ -61,7 +61,6 @@ function controlSession(session: string, stop: () => Promise<void>): Browser {
       await request("POST", `${session}/window/rect`, { width, height: height + toolbarHeight });
       await poll(async () => await evaluate("String(innerWidth)") === `${width}`, "the new width");
     },
-    takeScreenshot: () => request("GET", `${session}/screenshot`),
     close: () => request("DELETE", session).finally(stop),
   };
 }

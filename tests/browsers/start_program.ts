@@ -28,7 +28,7 @@ export function startProgram(
   let hasEnded = false;
   const ended = process.status.then(() => hasEnded = true);
   return {
-    find: (pattern) => limitWait(output.find(pattern), `${variable} to print ${pattern}`),
+    find: output.find,
     async stop() {
       if (!hasEnded) process.kill("SIGTERM");
       await limitWait(Promise.all([ended, output.ended]), `${variable} to end`);

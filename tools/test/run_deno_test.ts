@@ -19,9 +19,13 @@ export interface DenoTestResult {
 
 /** The line of a test or step that has ended. */
 const RESULT_LINE = / \.\.\. (?:ok|FAILED|ignored|cancelled)\b.*\(\w[\wµ]*\)$/;
-/** Lines that say nothing about a failure. */
-const NOISE_LINE =
-  / \.\.\. (?:ok|ignored) \([\wµ]+\)$| has been running for over \(|^error: Test failed$/;
+/** Lines that say nothing about a failure. On one core, Deno also announces each file and test. */
+const NOISE_LINES = [
+  / \.\.\. (?:ok|ignored) \([\wµ]+\)$/,
+  / has been running for over \(/,
+  /^error: Test failed$/,
+  /^running \d+ tests? from | \.\.\.$/,
+];
 
 /** Time for Deno to list its pending tests, before it is killed. */
 const EXIT_MS_MAX = 30_000;
@@ -32,7 +36,7 @@ export async function runDenoTest(
 ): Promise<DenoTestResult> {
   const child = new Deno.Command(Deno.execPath(), {
     args: ["test", "--quiet", "--no-prompt", "--no-check", "--cached-only", ...args],
-    env: { ...env, NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1" },
+    env: { ...env, NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1", RUST_BACKTRACE: "0" },
     stdin: "null",
     stdout: "piped",
     stderr: "piped",
@@ -57,7 +61,8 @@ export async function runDenoTest(
   clearTimeout(killTimer);
   await reading;
 
-  const details = lines.filter((line) => !NOISE_LINE.test(line)).join("\n").trim();
+  const details = lines.filter((line) => !NOISE_LINES.some((noise) => noise.test(line))).join("\n")
+    .trim();
   if (signal.aborted) return { counts: { ...NO_TESTS, failed: 1 }, details: describeHang(details) };
   const counts = readSummary(lines.join("\n"), success);
   return { counts, details: counts.failed > 0 ? details : "" };

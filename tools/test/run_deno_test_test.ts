@@ -3,7 +3,7 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import { runDenoTest } from "./run_deno_test.ts";
 
 /** Runs a test file with the real Deno. Once the file calls `hang()`, the run counts as hung. */
-async function runTestFile(source: string) {
+async function runTestFile(source: string, jobs = "2") {
   const folder = await Deno.makeTempDir();
   const mark = `${folder}/hangs`;
   const hang = `function hang() { Deno.mkdirSync(${JSON.stringify(mark)}); for (;;); }`;
@@ -12,7 +12,7 @@ async function runTestFile(source: string) {
   let resultCount = 0;
   const running = runDenoTest(
     ["--no-config", "--parallel", `--allow-write=${folder}`, `${folder}/one_test.ts`],
-    { env: {}, signal: watchdog.signal, onResult: () => resultCount++ },
+    { env: { DENO_JOBS: jobs }, signal: watchdog.signal, onResult: () => resultCount++ },
   );
   if (source.includes("hang()")) {
     await waitUntil("the file hangs", () => Deno.stat(mark).catch(() => false));
@@ -43,11 +43,15 @@ Deno.test("runDenoTest() describes only the tests that fail", async () => {
   assert.doesNotMatch(details, /it adds/);
 });
 
-Deno.test("runDenoTest() fails a test that hangs, with its name and place", async () => {
-  const { counts, details } = await runTestFile(`${PASSES}Deno.test("it ends", () => hang());`);
+Deno.test("runDenoTest() fails a test that hangs, with its name, on one core and on two", async () => {
+  for (const jobs of ["1", "2"]) {
+    const source = `Deno.test("it adds", () => {});\nDeno.test("it ends", () => hang());`;
 
-  assert.equal(counts.failed, 1);
-  assert.match(details, /^These tests hang.*\nit ends => .*one_test\.ts:2/);
+    const { counts, details } = await runTestFile(source, jobs);
+
+    assert.equal(counts.failed, 1);
+    assert.match(details, /^These tests hang.*\nit ends => .*one_test\.ts:2/);
+  }
 });
 
 Deno.test("runDenoTest() fails a file that hangs while it loads", async () => {
