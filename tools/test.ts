@@ -12,8 +12,9 @@ const HELP = `Runs the tests, except the slow ones.
 
   deno task test [--slow | --changed | PATH...]
 
-  --slow     run the slow tests: every figure and section in Chromium, Firefox and WebKit, all of
-             the exercises' programs, and the exercises of each release
+  --slow     run the slow tests: figures, sections, games, accounts and classes in Chromium, a
+             learner's way in Firefox and WebKit, all of the exercises' programs, and the
+             exercises of each release
   --changed  run what your changes can break, as far as imports tell, a few of the exercises'
              programs and one learner's way through the site; changes count from the upstream branch
   PATH       run a folder or a file of tests, slow or not, given from the root of the project

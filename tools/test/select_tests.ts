@@ -4,8 +4,11 @@ import { findReachable, type ImportGraph } from "./import_graph.ts";
 /** Files and folders of the tests that only `deno task test --slow` runs. */
 export const SLOW_TESTS = [
   "tests/browsers",
-  "tests/e2e/chapter/every_section_test.ts",
+  "tests/e2e/account",
+  "tests/e2e/chapter",
   "tests/e2e/figures",
+  "tests/e2e/practice",
+  "tests/e2e/teach",
   "tests/e2e/workspace/same_trace_test.ts",
   "tests/exercises/every_program_test.ts",
   "tests/releases",
