@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
 import { formatUtcDate, loadDailyTask } from "@/server/lab/daily_task.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { scrollToFigure } from "../open_figure.ts";
 import { stepUntil } from "../play_scene.ts";
 import { openSharedSite } from "../shared_site.ts";
@@ -73,6 +74,11 @@ Deno.test("an action without effect is explained, and is no step", async () => {
 });
 
 Deno.test("the task of the day runs on the server, and has its own record", async () => {
+  // The task changes at midnight.
+  await waitUntil(
+    "the day has changed",
+    () => formatUtcDate() === formatUtcDate(Date.now() + 120_000),
+  );
   const date = formatUtcDate();
   const { run, mistake } = await loadDailyTask(date);
   const steps = run.split(".").length;
