@@ -27,6 +27,17 @@ const NOISE_LINES = [
   /^running \d+ tests? from | \.\.\.$/,
 ];
 
+/**
+ * Keeps Deno's own remarks out of the output, also in the commands that tests start and compare. On a
+ * busy machine, it would report that it waits for another Deno to release node_modules.
+ */
+const QUIET_ENV = {
+  NO_COLOR: "1",
+  DENO_LOG: "warn",
+  DENO_NO_UPDATE_CHECK: "1",
+  RUST_BACKTRACE: "0",
+};
+
 /** Time for Deno to list its pending tests, before it is killed. */
 const EXIT_MS_MAX = 30_000;
 
@@ -36,7 +47,7 @@ export async function runDenoTest(
 ): Promise<DenoTestResult> {
   const child = new Deno.Command(Deno.execPath(), {
     args: ["test", "--quiet", "--no-prompt", "--no-check", "--cached-only", ...args],
-    env: { ...env, NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1", RUST_BACKTRACE: "0" },
+    env: { ...env, ...QUIET_ENV },
     stdin: "null",
     stdout: "piped",
     stderr: "piped",
