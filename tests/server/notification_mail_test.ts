@@ -104,7 +104,7 @@ Deno.test("learners get one e-mail with all notifications that they have not rea
     await sendAll(3);
     await sendAll(60);
 
-    // Bob wants no e-mail, and nobody knows Cyd's address.
+    // Bob wants no e-mail, and Cyd has no address.
     assert.deepEqual(server.received.map(({ to }) => to), ["Ada@uni.example"]);
     const [{ text }] = server.received;
     assert.match(text, /^Subject: \[Autumn\] 2 new notifications$/m);

@@ -19,7 +19,7 @@ Deno.test("truthlab check explains itself without the source's packages", async 
   assert.match(text, /^ {2}truthlab check /m);
 });
 
-Deno.test("a system without Deno is told what works there", async () => {
+Deno.test("a system without Deno gets a message that says what to do", async () => {
   const systems = [
     [`Object.defineProperty(process, "platform", { value: "win32" })`, /not run on Windows.*WSL/],
     [`process.report.getReport = () => ({ header: {} })`, /musl.*apk add deno/],
