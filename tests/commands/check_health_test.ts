@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { startSite } from "@/tests/server/start_site.ts";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 /** Runs the health check in the same way as the container does. */
 async function checkHealth(url: string): Promise<{ code: number; output: string }> {
@@ -9,7 +9,7 @@ async function checkHealth(url: string): Promise<{ code: number; output: string 
       .concat("tools/check_health.ts", url),
     env: { NO_COLOR: "1" },
     stdin: "null",
-    signal: AbortSignal.timeout(COMMAND_MS_MAX),
+    signal: AbortSignal.timeout(PATIENCE_MS),
   }).output();
   return { code, output: new TextDecoder().decode(code === 0 ? stdout : stderr) };
 }

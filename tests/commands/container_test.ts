@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import { type Container, killProcess, startContainer } from "./start_container.ts";
 
 /** An exercise with a quick suite. */
@@ -9,7 +9,7 @@ const { hasNamespaces } = await detectOsSandbox();
 
 /** Submits a program, and returns its verdict. */
 async function grade({ url }: Container, source: string): Promise<string | undefined> {
-  const signal = AbortSignal.timeout(COMMAND_MS_MAX);
+  const signal = AbortSignal.timeout(PATIENCE_MS);
   const response = await fetch(`${url}/api/submissions`, {
     method: "POST",
     headers: { "Content-Type": "application/json" },
@@ -49,7 +49,7 @@ Deno.test({
 
       // An orphan is a zombie until the init process has noticed it.
       let orphans = await site.leftBehind();
-      const timeout = AbortSignal.timeout(COMMAND_MS_MAX);
+      const timeout = AbortSignal.timeout(PATIENCE_MS);
       while (orphans.length > 0 && !timeout.aborted) {
         await new Promise((next) => setTimeout(next, 100));
         orphans = await site.leftBehind();

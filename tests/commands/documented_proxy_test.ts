@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { startSite } from "@/tests/server/start_site.ts";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 const PUBLIC_HOST = "truthlab.example.org:8443";
 /** Values of nginx's variables for a visitor of PUBLIC_HOST. */
@@ -21,7 +21,7 @@ async function post(url: URL, host: string, origin: string): Promise<number> {
   ];
   const request = `POST /account/sign-in HTTP/1.1\r\n${headers.join("\r\n")}\r\n\r\n`;
   await connection.write(new TextEncoder().encode(request));
-  const signal = AbortSignal.timeout(COMMAND_MS_MAX);
+  const signal = AbortSignal.timeout(PATIENCE_MS);
   const body = connection.readable.pipeThrough(new TransformStream(), { signal });
   const response = await new Response(body).text();
   return Number(response.split(" ")[1]);

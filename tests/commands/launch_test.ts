@@ -1,6 +1,6 @@
 /** The launcher in `/learn.tgz`, with a server that is both the site and the proxy. */
 import assert from "node:assert/strict";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 const PROGRAM = `console.log(process.env.NODE_USE_ENV_PROXY, process.argv.slice(2).join());
 process.exitCode = 2;`;
@@ -18,7 +18,7 @@ async function launch(status: number, toEnv: (url: string) => Record<string, str
       clearEnv: true,
       env: { HOME: folder, NO_COLOR: "1", ...toEnv(site) },
       stdin: "null",
-      signal: AbortSignal.timeout(COMMAND_MS_MAX),
+      signal: AbortSignal.timeout(PATIENCE_MS),
     }).output();
     const decoder = new TextDecoder();
     return { code, output: decoder.decode(stdout) + decoder.decode(stderr) };

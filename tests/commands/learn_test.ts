@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { unpackTar } from "modern-tar";
 import { startSite } from "@/tests/server/start_site.ts";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 const site = await startSite();
 
@@ -45,7 +45,7 @@ Deno.test("a learner's program is submitted once they allow it in the browser", 
       .concat("solutions/vector-clock/solution.ts"),
     env: { HOME: home, XDG_CONFIG_HOME: "", TRUTHLAB_TOKEN: "", TRUTHLAB_SITE: site.url },
     stdout: "piped",
-    signal: AbortSignal.timeout(COMMAND_MS_MAX),
+    signal: AbortSignal.timeout(PATIENCE_MS),
   }).spawn();
   let output = "";
   for await (const part of process.stdout.pipeThrough(new TextDecoderStream())) {

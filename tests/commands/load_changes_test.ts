@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { collectOutput, computeTaskPermissions } from "@/tests/server/start_site.ts";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 Deno.test("deno task dev loads a changed component, and restarts for a changed service", async () => {
   const folder = await Deno.makeTempDir({ prefix: "site-" });
@@ -16,7 +16,7 @@ Deno.test("deno task dev loads a changed component, and restarts for a changed s
     stdin: "piped",
     stdout: "piped",
     stderr: "piped",
-    signal: AbortSignal.timeout(COMMAND_MS_MAX),
+    signal: AbortSignal.timeout(PATIENCE_MS),
   }).spawn();
   const output = collectOutput(site);
   const changes = site.stdin.getWriter();

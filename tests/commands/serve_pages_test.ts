@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { servePages } from "@/tools/dev/serve_pages.ts";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 Deno.test("deno task dev forwards requests unchanged, and reloads pages", async () => {
   const receivedRequests: Record<string, string | null>[] = [];
@@ -30,7 +30,7 @@ Deno.test("deno task dev forwards requests unchanged, and reloads pages", async 
       /EventSource\("(.+?)"/,
     )!;
 
-    const signal = AbortSignal.timeout(COMMAND_MS_MAX);
+    const signal = AbortSignal.timeout(PATIENCE_MS);
     const reader = (await fetch(pages.url + events, { signal })).body!.getReader();
     pages.reload();
     assert.match(new TextDecoder().decode((await reader.read()).value), /^data: /);

@@ -1,6 +1,6 @@
 import { dirname } from "node:path";
 import { collectOutput } from "@/tests/server/start_site.ts";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 /**
  * The site as it runs in a container: the start script under an init process, in its own process
@@ -57,7 +57,7 @@ export async function startContainer(
     stderr: "piped",
   }).spawn();
   const output = collectOutput(process);
-  const alarm = setTimeout(() => process.kill("SIGKILL"), COMMAND_MS_MAX);
+  const alarm = setTimeout(() => process.kill("SIGKILL"), PATIENCE_MS);
   const [, url] = await output.find(/Truthlab is ready: (\S+)\//).finally(() =>
     clearTimeout(alarm)
   );
@@ -78,7 +78,7 @@ export async function startContainer(
       // This also sends SIGTERM to the first process of the namespace.
       process.kill("SIGKILL");
       await process.status;
-      const alarm = setTimeout(() => killProcess(pid), COMMAND_MS_MAX);
+      const alarm = setTimeout(() => killProcess(pid), PATIENCE_MS);
       await output.ended;
       clearTimeout(alarm);
       await Deno.remove(dataDir, { recursive: true });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { computeTaskPermissions } from "@/tests/server/start_site.ts";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 Deno.test("the site is not ready before its routes are loaded, so no request waits for them", async () => {
   const dataDir = await Deno.makeTempDir({ prefix: "site-" });
@@ -12,7 +12,7 @@ Deno.test("the site is not ready before its routes are loaded, so no request wai
     args: ["run", "--no-prompt", ...permissions, "--deny-read=routes/teach/cohorts", "main.ts"],
     env,
     stdin: "null",
-    signal: AbortSignal.timeout(COMMAND_MS_MAX),
+    signal: AbortSignal.timeout(PATIENCE_MS),
   }).output();
 
   await Deno.remove(dataDir, { recursive: true });

@@ -1,5 +1,5 @@
 import { equal } from "node:assert/strict";
-import { COMMAND_MS_MAX } from "./command_timeout.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 /**
  * Simulates `systemd-run`. It applies the settings file after --setenv, and then starts the
@@ -30,7 +30,7 @@ async function run(environment: Readonly<Record<string, string>>): Promise<strin
     const { stdout } = await new Deno.Command(Deno.execPath(), {
       args: ["task", "--eval", "deploy/truthlab-task backup 'a file.tar'"],
       clearEnv: true,
-      signal: AbortSignal.timeout(COMMAND_MS_MAX),
+      signal: AbortSignal.timeout(PATIENCE_MS),
       env: { PATH: `${tools}:/usr/bin:/bin`, TOOLS: tools, ...environment },
     }).output();
     return new TextDecoder().decode(stdout);
