@@ -1,6 +1,6 @@
-import { RAFT_ADAPTER } from "@/engine/monitors/raft_adapter.ts";
-import { type RaftMessage, readRaft } from "@/engine/monitors/raft_message.ts";
-import type { RaftProperty } from "@/engine/monitors/raft_properties.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
+import { type RaftMessage, readRaft } from "@/engine/raft/raft_message.ts";
+import type { RaftProperty } from "@/engine/raft/raft_properties.ts";
 import type { Check, Plan, Scenario } from "@/engine/suite.ts";
 import type {
   Context,

@@ -1,6 +1,6 @@
-import { FairTime } from "@/engine/monitors/fair_time.ts";
-import { majorityOf } from "@/engine/monitors/raft_message.ts";
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
+import { FairTime } from "@/engine/raft/fair_time.ts";
+import { majorityOf } from "@/engine/raft/raft_message.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 

@@ -1,6 +1,6 @@
-import { joinNames } from "@/engine/monitors/leader_authority.ts";
+import { joinNames } from "@/engine/raft/leader_authority.ts";
 import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import type { ElectionProperty, ElectionScenario } from "./cluster.ts";
 import { LeaderAgreement } from "./leader_agreement.ts";

@@ -1,6 +1,6 @@
-import { RAFT_PROPERTIES } from "@/engine/monitors/raft_properties.ts";
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
-import { raftDemos } from "@/engine/rafts/raft_demos.ts";
+import { RAFT_PROPERTIES } from "@/engine/raft/raft_properties.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
+import { raftDemos } from "@/engine/raft/raft_demos.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Plan, Scenario, Suite } from "@/engine/suite.ts";
 import { cluster, electionCheck, sharedProperty } from "./cluster.ts";

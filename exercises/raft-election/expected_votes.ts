@@ -1,5 +1,5 @@
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
-import type { RaftMessage } from "@/engine/monitors/raft_message.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
+import type { RaftMessage } from "@/engine/raft/raft_message.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 import { describeComparison, findLogEnd, isUpToDate } from "./compare_logs.ts";

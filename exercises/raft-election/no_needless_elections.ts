@@ -1,4 +1,4 @@
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import { type ElectionProperty, readMessage } from "./cluster.ts";
 

@@ -1,5 +1,5 @@
 import type { DeclaredWorld } from "@/engine/declared_world.ts";
-import { ELECTION_DEADLINES } from "@/engine/rafts/raft_deadlines.ts";
+import { ELECTION_DEADLINES } from "@/engine/raft/raft_deadlines.ts";
 
 export const WORLD = {
   nodes: { min: 1, usual: 3, max: 7 },

@@ -1,8 +1,8 @@
 import type { Model } from "@/engine/linearizability/model.ts";
 import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
-import { FairTime } from "@/engine/monitors/fair_time.ts";
+import { FairTime } from "@/engine/raft/fair_time.ts";
 import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { joinNames } from "@/engine/monitors/leader_authority.ts";
+import { joinNames } from "@/engine/raft/leader_authority.ts";
 import { linearizable } from "@/engine/monitors/linearizable.ts";
 import type { MonitorFactory } from "@/engine/suite.ts";
 import type {

@@ -1,15 +1,15 @@
-import { followerLog } from "@/engine/monitors/follower_log.ts";
-import { RAFT_ADAPTER } from "@/engine/monitors/raft_adapter.ts";
-import { RAFT_PROPERTIES, raftCheck } from "@/engine/monitors/raft_properties.ts";
+import { followerLog } from "@/engine/raft/follower_log.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
+import { RAFT_PROPERTIES, raftCheck } from "@/engine/raft/raft_properties.ts";
 import {
   cluster,
   randomCommands,
   recoveryScript,
   singleNodeWithScriptedPeers,
   watchProgress,
-} from "@/engine/rafts/clusters.ts";
-import { raftDemos } from "@/engine/rafts/raft_demos.ts";
-import { elect, replicate } from "@/engine/rafts/script_steps.ts";
+} from "@/engine/raft/clusters.ts";
+import { raftDemos } from "@/engine/raft/raft_demos.ts";
+import { elect, replicate } from "@/engine/raft/script_steps.ts";
 import { planWalks } from "@/engine/schedulers/plan_walks.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Suite } from "@/engine/suite.ts";

@@ -1,7 +1,7 @@
-import { followerLog } from "@/engine/monitors/follower_log.ts";
-import { RAFT_ADAPTER } from "@/engine/monitors/raft_adapter.ts";
-import { RAFT_PROPERTIES, raftCheck } from "@/engine/monitors/raft_properties.ts";
-import { raftDemos } from "@/engine/rafts/raft_demos.ts";
+import { followerLog } from "@/engine/raft/follower_log.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
+import { RAFT_PROPERTIES, raftCheck } from "@/engine/raft/raft_properties.ts";
+import { raftDemos } from "@/engine/raft/raft_demos.ts";
 import { PROFILES } from "@/engine/world/fault_profile.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import { planWalks } from "@/engine/schedulers/plan_walks.ts";
@@ -13,7 +13,7 @@ import {
   recoveryScript,
   singleNodeWithScriptedPeers,
   watchProgress,
-} from "@/engine/rafts/clusters.ts";
+} from "@/engine/raft/clusters.ts";
 import { WORLD } from "./world.ts";
 
 export const EXPORTS = { RaftNode: "class" } as const;

@@ -1,5 +1,5 @@
-import { RAFT_PROPERTIES, raftCheck } from "@/engine/monitors/raft_properties.ts";
-import { elect, heartbeat } from "@/engine/rafts/script_steps.ts";
+import { RAFT_PROPERTIES, raftCheck } from "@/engine/raft/raft_properties.ts";
+import { elect, heartbeat } from "@/engine/raft/script_steps.ts";
 import { planWalks } from "@/engine/schedulers/plan_walks.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Suite } from "@/engine/suite.ts";

@@ -1,11 +1,11 @@
 import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
-import { EndlessRefusal } from "@/engine/monitors/endless_refusal.ts";
+import { EndlessRefusal } from "@/engine/raft/endless_refusal.ts";
 import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { joinNames } from "@/engine/monitors/leader_authority.ts";
-import { RAFT_ADAPTER } from "@/engine/monitors/raft_adapter.ts";
-import { raftMessageShape } from "@/engine/monitors/raft_message_shape.ts";
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
-import { DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/rafts/clusters.ts";
+import { joinNames } from "@/engine/raft/leader_authority.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
+import { raftMessageShape } from "@/engine/raft/raft_message_shape.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
+import { DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/clusters.ts";
 import type { MonitorFactory } from "@/engine/suite.ts";
 import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import type { AppendEntries, InstallSnapshot, Message } from "./api.ts";

@@ -1,6 +1,6 @@
 import { canonicalText } from "@/engine/monitors/canonical_text.ts";
 import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { DONE_WITHIN_MS } from "@/engine/rafts/clusters.ts";
+import { DONE_WITHIN_MS } from "@/engine/raft/clusters.ts";
 import type { MonitorFactory } from "@/engine/suite.ts";
 import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import { callGuest, type Guest } from "@/engine/world/guest.ts";

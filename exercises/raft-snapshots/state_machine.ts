@@ -1,4 +1,4 @@
-import { DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/rafts/clusters.ts";
+import { DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/clusters.ts";
 import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
 import type { Scenario } from "@/engine/suite.ts";
 import type { Command, Context, Data, Node, NodeId, Observation } from "@/engine/types.ts";

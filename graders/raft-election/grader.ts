@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
-import { RAFT_PROPERTIES } from "@/engine/monitors/raft_properties.ts";
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
-import { elect, passSeconds } from "@/engine/rafts/script_steps.ts";
+import { RAFT_PROPERTIES } from "@/engine/raft/raft_properties.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
+import { elect, passSeconds } from "@/engine/raft/script_steps.ts";
 import { planPct } from "@/engine/schedulers/plan_pct.ts";
 import { planSearch } from "@/engine/schedulers/plan_search.ts";
 import { planWalks } from "@/engine/schedulers/plan_walks.ts";

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/rafts/inherit_checks.ts";
+import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/raft/inherit_checks.ts";
 import type { Check, Scenario } from "@/engine/suite.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import { scriptPeerMessage } from "@/engine/world/scripted_peer.ts";

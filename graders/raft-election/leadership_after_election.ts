@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
-import { joinNames } from "@/engine/monitors/leader_authority.ts";
-import { FairTime } from "@/engine/monitors/fair_time.ts";
-import { majorityOf } from "@/engine/monitors/raft_message.ts";
+import { joinNames } from "@/engine/raft/leader_authority.ts";
+import { FairTime } from "@/engine/raft/fair_time.ts";
+import { majorityOf } from "@/engine/raft/raft_message.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import {
   type ElectionProperty,

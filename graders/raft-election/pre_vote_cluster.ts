@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
 import type { Context, Node, NodeId } from "@/engine/types.ts";
 import { cluster, type ElectionScenario, readMessage } from "@/exercises/raft-election/cluster.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";

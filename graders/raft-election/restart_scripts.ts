@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { crashInHandler } from "@/engine/rafts/script_steps.ts";
+import { crashInHandler } from "@/engine/raft/script_steps.ts";
 import type { ScenarioScript } from "@/engine/schedulers/script.ts";
 import type { Plan } from "@/engine/suite.ts";
 import { cluster } from "@/exercises/raft-election/cluster.ts";

@@ -1,16 +1,16 @@
 // hidden: truthlab-hidden-7f3a
-import { type FollowerAspect, followerLog } from "@/engine/monitors/follower_log.ts";
-import { RAFT_ADAPTER } from "@/engine/monitors/raft_adapter.ts";
-import type { RaftProgressOptions } from "@/engine/monitors/raft_progress.ts";
-import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/monitors/raft_properties.ts";
+import { type FollowerAspect, followerLog } from "@/engine/raft/follower_log.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
+import type { RaftProgressOptions } from "@/engine/raft/raft_progress.ts";
+import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/raft_properties.ts";
 import {
   cluster,
   randomCommands,
   watchProgress,
   withRecoveryPhase,
-} from "@/engine/rafts/clusters.ts";
-import { inheritChecks } from "@/engine/rafts/inherit_checks.ts";
-import { withPowerFailures } from "@/engine/rafts/script_variants.ts";
+} from "@/engine/raft/clusters.ts";
+import { inheritChecks } from "@/engine/raft/inherit_checks.ts";
+import { withPowerFailures } from "@/engine/raft/script_variants.ts";
 import { planWalks } from "@/engine/schedulers/plan_walks.ts";
 import type { Check, Plan, Scenario, Suite } from "@/engine/suite.ts";
 import { type FaultProfile, PROFILES } from "@/engine/world/fault_profile.ts";

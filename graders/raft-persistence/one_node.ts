@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { singleNodeWithScriptedPeers } from "@/engine/rafts/clusters.ts";
-import { crashInHandler } from "@/engine/rafts/script_steps.ts";
+import { singleNodeWithScriptedPeers } from "@/engine/raft/clusters.ts";
+import { crashInHandler } from "@/engine/raft/script_steps.ts";
 import { planSearch } from "@/engine/schedulers/plan_search.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { PlannedCommand } from "@/engine/schedulers/walk.ts";

@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { cluster } from "@/engine/rafts/clusters.ts";
-import { dropInFlight, replicate } from "@/engine/rafts/script_steps.ts";
+import { cluster } from "@/engine/raft/clusters.ts";
+import { dropInFlight, replicate } from "@/engine/raft/script_steps.ts";
 import { planSearch, type SearchPlan } from "@/engine/schedulers/plan_search.ts";
 import type { Plan } from "@/engine/suite.ts";
 

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { cluster, recoveryScript } from "@/engine/rafts/clusters.ts";
+import { cluster, recoveryScript } from "@/engine/raft/clusters.ts";
 import {
   dropInFlight,
   elect,
@@ -7,8 +7,8 @@ import {
   passSeconds,
   proposeUnreplicated,
   replicate,
-} from "@/engine/rafts/script_steps.ts";
-import { withMoreHeartbeats } from "@/engine/rafts/script_variants.ts";
+} from "@/engine/raft/script_steps.ts";
+import { withMoreHeartbeats } from "@/engine/raft/script_variants.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Plan, Scenario } from "@/engine/suite.ts";
 

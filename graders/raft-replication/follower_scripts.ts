@@ -2,7 +2,7 @@
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import { scriptPeerMessage } from "@/engine/world/scripted_peer.ts";
 import type { Plan } from "@/engine/suite.ts";
-import { singleNodeWithScriptedPeers } from "@/engine/rafts/clusters.ts";
+import { singleNodeWithScriptedPeers } from "@/engine/raft/clusters.ts";
 
 /** An entry with a client's command as a leader would send it, or without a command. */
 interface Entry {

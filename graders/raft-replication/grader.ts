@@ -1,14 +1,14 @@
 // hidden: truthlab-hidden-7f3a
 import { PROFILES } from "@/engine/world/fault_profile.ts";
-import { type FollowerAspect, followerLog } from "@/engine/monitors/follower_log.ts";
-import { RAFT_ADAPTER } from "@/engine/monitors/raft_adapter.ts";
-import { leaderReplies } from "@/engine/monitors/leader_replies.ts";
-import { leaderStays } from "@/engine/monitors/leader_stays.ts";
-import { leaderRetries } from "@/engine/monitors/leader_retries.ts";
-import { RAFT_TIMING } from "@/engine/monitors/raft_timing.ts";
-import type { RaftProgressOptions } from "@/engine/monitors/raft_progress.ts";
-import { majorityOf } from "@/engine/monitors/raft_message.ts";
-import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/monitors/raft_properties.ts";
+import { type FollowerAspect, followerLog } from "@/engine/raft/follower_log.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
+import { leaderReplies } from "@/engine/raft/leader_replies.ts";
+import { leaderStays } from "@/engine/raft/leader_stays.ts";
+import { leaderRetries } from "@/engine/raft/leader_retries.ts";
+import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
+import type { RaftProgressOptions } from "@/engine/raft/raft_progress.ts";
+import { majorityOf } from "@/engine/raft/raft_message.ts";
+import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/raft_properties.ts";
 import { planPct } from "@/engine/schedulers/plan_pct.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import { planWalks } from "@/engine/schedulers/plan_walks.ts";
@@ -22,7 +22,7 @@ import {
   recoveryScript,
   watchProgress,
   withRecoveryPhase,
-} from "@/engine/rafts/clusters.ts";
+} from "@/engine/raft/clusters.ts";
 import { EXPORTS } from "@/exercises/raft-replication/examples.ts";
 import { WORLD } from "@/exercises/raft-replication/world.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";

@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import type { DeclaredWorld } from "@/engine/declared_world.ts";
-import { cluster } from "@/engine/rafts/clusters.ts";
-import { planRaftSwarm, type RaftSwarmOptions } from "@/engine/rafts/raft_swarm.ts";
+import { cluster } from "@/engine/raft/clusters.ts";
+import { planRaftSwarm, type RaftSwarmOptions } from "@/engine/raft/raft_swarm.ts";
 import type { SwarmSetup } from "@/engine/schedulers/plan_swarm.ts";
 import { SHORT_OUTAGE_MS_MAX } from "@/engine/schedulers/swarm/fault_mix.ts";
 import { MANY_COMMANDS_MIN } from "@/engine/schedulers/swarm/swarm_run.ts";

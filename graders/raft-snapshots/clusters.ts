@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { planRaftSwarm } from "@/engine/rafts/raft_swarm.ts";
-import { elect, heartbeat } from "@/engine/rafts/script_steps.ts";
+import { planRaftSwarm } from "@/engine/raft/raft_swarm.ts";
+import { elect, heartbeat } from "@/engine/raft/script_steps.ts";
 import type { ClientContext } from "@/engine/schedulers/plan_swarm.ts";
 import { planWalks } from "@/engine/schedulers/plan_walks.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";

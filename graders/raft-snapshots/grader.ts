@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/monitors/raft_properties.ts";
+import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/raft_properties.ts";
 import type { Check, Plan, Suite } from "@/engine/suite.ts";
 import { EXPORTS } from "@/exercises/raft-snapshots/examples.ts";
 import {

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { inheritChecks, type ScriptedRun } from "@/engine/rafts/inherit_checks.ts";
+import { inheritChecks, type ScriptedRun } from "@/engine/raft/inherit_checks.ts";
 import type { Check, Plan, Scenario } from "@/engine/suite.ts";
 import { spawn, withStateMachine } from "@/exercises/raft-snapshots/state_machine.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";

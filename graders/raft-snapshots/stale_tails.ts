@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { dropInFlight, heartbeat } from "@/engine/rafts/script_steps.ts";
+import { dropInFlight, heartbeat } from "@/engine/raft/script_steps.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Check, Plan } from "@/engine/suite.ts";
 import { scriptPeerMessage } from "@/engine/world/scripted_peer.ts";

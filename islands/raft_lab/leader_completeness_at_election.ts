@@ -1,6 +1,6 @@
-import { leaderCompleteness } from "@/engine/monitors/leader_completeness.ts";
-import { RAFT_ADAPTER } from "@/engine/monitors/raft_adapter.ts";
-import type { Append, RaftEntry } from "@/engine/monitors/raft_message.ts";
+import { leaderCompleteness } from "@/engine/raft/leader_completeness.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
+import type { Append, RaftEntry } from "@/engine/raft/raft_message.ts";
 import type { Data, Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
 
 /**

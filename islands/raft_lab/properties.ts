@@ -1,4 +1,4 @@
-import { RAFT_PROPERTIES, type RaftProperty } from "@/engine/monitors/raft_properties.ts";
+import { RAFT_PROPERTIES, type RaftProperty } from "@/engine/raft/raft_properties.ts";
 import type { Monitor } from "@/engine/types.ts";
 import { leaderCompletenessAtElection } from "./leader_completeness_at_election.ts";
 

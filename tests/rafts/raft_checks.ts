@@ -1,15 +1,15 @@
 import { applyInOrder } from "@/engine/monitors/apply_in_order.ts";
-import { commitByMajority } from "@/engine/monitors/commit_by_majority.ts";
-import { electionSafety } from "@/engine/monitors/election_safety.ts";
+import { commitByMajority } from "@/engine/raft/commit_by_majority.ts";
+import { electionSafety } from "@/engine/raft/election_safety.ts";
 import { eventually } from "@/engine/monitors/eventually.ts";
-import { leaderAppendOnly } from "@/engine/monitors/leader_append_only.ts";
-import { leaderAuthority } from "@/engine/monitors/leader_authority.ts";
-import { leaderCompleteness } from "@/engine/monitors/leader_completeness.ts";
-import { logContinuity } from "@/engine/monitors/log_continuity.ts";
-import { logMatching } from "@/engine/monitors/log_matching.ts";
-import { oneVotePerTerm } from "@/engine/monitors/one_vote_per_term.ts";
-import { stateMachineSafety } from "@/engine/monitors/state_machine_safety.ts";
-import { termMonotone } from "@/engine/monitors/term_monotone.ts";
+import { leaderAppendOnly } from "@/engine/raft/leader_append_only.ts";
+import { leaderAuthority } from "@/engine/raft/leader_authority.ts";
+import { leaderCompleteness } from "@/engine/raft/leader_completeness.ts";
+import { logContinuity } from "@/engine/raft/log_continuity.ts";
+import { logMatching } from "@/engine/raft/log_matching.ts";
+import { oneVotePerTerm } from "@/engine/raft/one_vote_per_term.ts";
+import { stateMachineSafety } from "@/engine/raft/state_machine_safety.ts";
+import { termMonotone } from "@/engine/raft/term_monotone.ts";
 import type { Monitor } from "@/engine/types.ts";
 import { FIGURE_RAFT_ADAPTER } from "@/islands/figures/kit/raft_adapter.ts";
 

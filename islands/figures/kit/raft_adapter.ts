@@ -1,4 +1,4 @@
-import type { RaftAdapter, RaftMessage } from "@/engine/monitors/raft_message.ts";
+import type { RaftAdapter, RaftMessage } from "@/engine/raft/raft_message.ts";
 import type { Data } from "@/engine/types.ts";
 
 // deno-lint-ignore no-explicit-any -- a message of the trusted Raft node

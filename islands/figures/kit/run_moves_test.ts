@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { electionSafety } from "@/engine/monitors/election_safety.ts";
+import { electionSafety } from "@/engine/raft/election_safety.ts";
 import { decodeMoves, encodeMoves, listMessagesInFlight, type Move, MOVES_MAX } from "./moves.ts";
 import { runMoves, type RunSetup } from "./run_moves.ts";
 import { FIGURE_RAFT_ADAPTER } from "./raft_adapter.ts";

@@ -1,5 +1,5 @@
 import type { Command, Data } from "../types.ts";
-import { canonicalText, formatValue } from "./canonical_text.ts";
+import { canonicalText, formatValue } from "../monitors/canonical_text.ts";
 
 /**
  * The commands that clients have sent, to recognize them in a log or state machine. Each command

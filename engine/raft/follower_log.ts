@@ -1,5 +1,5 @@
 import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
-import { canonicalText, formatCommand } from "./canonical_text.ts";
+import { canonicalText, formatCommand } from "../monitors/canonical_text.ts";
 import { LastCrashes } from "./last_crashes.ts";
 import { type Append, type RaftAdapter, type RaftEntry, readRaft } from "./raft_message.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";

@@ -1,5 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
-import { canonicalText, formatCommand } from "./canonical_text.ts";
+import { canonicalText, formatCommand } from "../monitors/canonical_text.ts";
 import { type Append, placeOf, type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**

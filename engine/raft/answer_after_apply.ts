@@ -1,5 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
-import { canonicalText, formatValue } from "./canonical_text.ts";
+import { canonicalText, formatValue } from "../monitors/canonical_text.ts";
 import {
   formatSubmitted,
   recordCommand,

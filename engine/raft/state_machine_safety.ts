@@ -1,5 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
-import { canonicalText, formatValue } from "./canonical_text.ts";
+import { canonicalText, formatValue } from "../monitors/canonical_text.ts";
 
 /**
  * State Machine Safety: if a node has applied a command at an index, no node ever applies another

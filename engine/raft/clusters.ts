@@ -1,6 +1,6 @@
-import type { RaftProgressOptions } from "../monitors/raft_progress.ts";
-import { raftProgress } from "../monitors/raft_progress.ts";
-import { RAFT_TIMING } from "../monitors/raft_timing.ts";
+import type { RaftProgressOptions } from "./raft_progress.ts";
+import { raftProgress } from "./raft_progress.ts";
+import { RAFT_TIMING } from "./raft_timing.ts";
 import type { PlannedCommand } from "../schedulers/walk.ts";
 import type { Scenario } from "../suite.ts";
 import type { Context, Monitor, Node, NodeId } from "../types.ts";

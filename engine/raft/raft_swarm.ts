@@ -1,13 +1,9 @@
 import type { DeclaredWorld } from "../declared_world.ts";
-import { isDone } from "../monitors/answer_after_apply.ts";
-import { RAFT_ADAPTER } from "../monitors/raft_adapter.ts";
-import { readRaft } from "../monitors/raft_message.ts";
-import { RAFT_TIMING } from "../monitors/raft_timing.ts";
-import {
-  recordCommand,
-  type SubmittedCommands,
-  submittedIds,
-} from "../monitors/submitted_commands.ts";
+import { isDone } from "./answer_after_apply.ts";
+import { RAFT_ADAPTER } from "./raft_adapter.ts";
+import { readRaft } from "./raft_message.ts";
+import { RAFT_TIMING } from "./raft_timing.ts";
+import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
 import {
   type ClientCommand,
   type ClientContext,

@@ -1,6 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { recordCommand, type SubmittedCommands, submittedId } from "./submitted_commands.ts";
-import { canonicalText, formatValue } from "./canonical_text.ts";
+import { canonicalText, formatValue } from "../monitors/canonical_text.ts";
 
 /**
  * Validity: the state machine gets only commands that a client submitted (the whole command or its

@@ -1,5 +1,5 @@
 import type { Deadline } from "../declared_world.ts";
-import { RAFT_TIMING } from "../monitors/raft_timing.ts";
+import { RAFT_TIMING } from "./raft_timing.ts";
 import { DONE_WITHIN_MS, RECOVERY_MS } from "./clusters.ts";
 
 /** The times of elections, as the worlds of Raft exercises declare them. */

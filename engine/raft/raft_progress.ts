@@ -1,5 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
-import { formatMs } from "./format_ms.ts";
+import { formatMs } from "../monitors/format_ms.ts";
 import { joinNames } from "./leader_authority.ts";
 import { isDone } from "./answer_after_apply.ts";
 import { EndlessRefusal } from "./endless_refusal.ts";

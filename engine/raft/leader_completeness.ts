@@ -1,6 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
-import { canonicalText, formatCommand } from "./canonical_text.ts";
+import { canonicalText, formatCommand } from "../monitors/canonical_text.ts";
 import { type Append, type RaftAdapter, type RaftMessage, readRaft } from "./raft_message.ts";
 
 /**

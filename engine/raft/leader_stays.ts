@@ -1,6 +1,6 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { FairTime } from "./fair_time.ts";
-import { formatMs } from "./format_ms.ts";
+import { formatMs } from "../monitors/format_ms.ts";
 import { type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**

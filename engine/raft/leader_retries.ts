@@ -1,6 +1,6 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
-import { formatMs } from "./format_ms.ts";
+import { formatMs } from "../monitors/format_ms.ts";
 import { joinNames } from "./leader_authority.ts";
 import { type Append, type RaftAdapter, readRaft } from "./raft_message.ts";
 
