@@ -1,7 +1,7 @@
 /** Number of words in a block of the queue, unless a row needs more. */
 const BLOCK_WORDS = 1 << 13;
-/** Number of words before each row: its length, the index of its state, and the nodes asleep. */
-const HEADER_WORDS = 3;
+/** Number of words before each row: its length, and the index of its state. */
+const HEADER_WORDS = 2;
 
 /** A part of the queue. Its rows are between `head` and `tail`. */
 interface Block {
@@ -25,21 +25,20 @@ export class RowQueue {
   /** For each row length, an array that `pop` reuses. */
   readonly #reusedRows: Int32Array[] = [];
 
-  push(index: number, asleep: number, row: Int32Array, length: number): void {
+  push(index: number, row: Int32Array, length: number): void {
     if (this.#last.tail + HEADER_WORDS + length > this.#last.words.length) {
       this.#last = this.#last.next = this.#takeBlock(HEADER_WORDS + length);
     }
     const { words, tail } = this.#last;
     words[tail] = length;
     words[tail + 1] = index;
-    words[tail + 2] = asleep;
     for (let at = 0; at < length; at++) words[tail + HEADER_WORDS + at] = row[at];
     this.#last.tail += HEADER_WORDS + length;
     this.size++;
   }
 
   /** Returns the oldest row, as a copy that is valid until the next call. */
-  pop(): { index: number; row: Int32Array; asleep: number } {
+  pop(): { index: number; row: Int32Array } {
     if (this.#first.head === this.#first.tail) {
       this.#spareBlocks.push(this.#first);
       this.#first = this.#first.next!;
@@ -50,7 +49,7 @@ export class RowQueue {
     for (let at = 0; at < length; at++) row[at] = words[head + HEADER_WORDS + at];
     this.#first.head += HEADER_WORDS + length;
     this.size--;
-    return { index: words[head + 1], row, asleep: words[head + 2] };
+    return { index: words[head + 1], row };
   }
 
   #takeBlock(wordsMin: number): Block {

@@ -7,9 +7,9 @@ Deno.test("RowQueue returns rows in order, across its blocks and for rows larger
 
   for (let round = 0; round < 3; round++) {
     const rows = lengths.map((length, index) => new Int32Array(length).fill(round + index));
-    rows.forEach((row, index) => queue.push(index, round, row, row.length));
+    rows.forEach((row, index) => queue.push(index, row, row.length));
 
-    rows.forEach((row, index) => assert.deepEqual(queue.pop(), { index, row, asleep: round }));
+    rows.forEach((row, index) => assert.deepEqual(queue.pop(), { index, row }));
   }
   assert.equal(queue.size, 0);
 });

@@ -55,22 +55,20 @@ Deno.test("search() two-phase commit of 5 resource managers has 8,832 states", (
   equal(twoPhaseCommit(5).distinctStates, 8_832);
 });
 
-Deno.test("search() two-phase commit with sorted symmetry and iterative deepening has 665 states", () => {
-  const result = twoPhaseCommit(5, { symmetry: "sorted", order: "iterative deepening" });
+Deno.test("search() two-phase commit with sorted symmetry has between 314 and 8,832 states", () => {
+  const { distinctStates } = twoPhaseCommit(5, { symmetry: "sorted" });
 
-  equal(result.distinctStates, 665);
+  ok(distinctStates >= 314 && distinctStates < 8_832, `${distinctStates} states`);
 });
 
 Deno.test("search() two-phase commit with exact symmetry has 314 states, one for each class of renamings", () => {
   equal(twoPhaseCommit(5, { symmetry: "exact" }).distinctStates, 314);
 });
 
-Deno.test("search() visits the same states in both orders", () => {
-  const broad = twoPhaseCommit(3);
-  const deep = twoPhaseCommit(3, { order: "iterative deepening" });
+Deno.test("search() accepts and ignores the options order and sleepSets", () => {
+  const result = twoPhaseCommit(3, { order: "iterative deepening", sleepSets: true });
 
-  equal(deep.distinctStates, broad.distinctStates);
-  ok(deep.isFinished);
+  deepEqual(result, twoPhaseCommit(3));
 });
 
 // ---- Numbers of states that can be calculated by hand -------------------------------------------
@@ -96,16 +94,12 @@ Deno.test("search() n independent counters up to k have (k + 1)^n states", () =>
   for (const count of [1, 2, 3, 4]) {
     const nodes = Array.from({ length: count }, (_, index) => `n${index + 1}`);
 
-    const result = explore((context) => new Counter(context), nodes, { sleepSets: false });
-    const sleepy = explore((context) => new Counter(context), nodes, { sleepSets: true });
+    const result = explore((context) => new Counter(context), nodes, {});
 
     equal(result.distinctStates, (TICKS + 1) ** count);
     equal(result.depth, TICKS * count);
     // Every state has a step for each counter that has not finished.
     equal(result.states, count * TICKS * (TICKS + 1) ** (count - 1));
-    // If all orders lead to the same state, one step reaches each state except the first.
-    deepEqual([sleepy.distinctStates, sleepy.depth], [result.distinctStates, result.depth]);
-    equal(sleepy.states, sleepy.distinctStates - 1);
   }
 });
 

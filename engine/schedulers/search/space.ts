@@ -1,6 +1,6 @@
 /**
  * How the exhaustive search works: `search` in `search.ts` takes a state that it has found, and
- * `Space.expand` reports the state after each possible step. `Visitor.add` adds the digest of each
+ * `Space.expand` reports the state after each possible step. The search adds the digest of each
  * to the `StateTable`, or finds that it is known. New states are expanded in turn.
  *
  * A state is a row of numbers with four sections:
@@ -111,10 +111,9 @@ function withCrashAfter(action: number, effectCount: number): number {
 export interface SuccessorReceiver {
   /**
    * Called for each successor: the first `length` words of `words`. The buffer is reused
-   * afterwards. `asleep` is the set of nodes that may sleep there: see `Space.expandAwake`.
-   * After a step that changes nothing, `words` may be the expanded row itself.
+   * afterwards. After a step that changes nothing, `words` may be the expanded row itself.
    */
-  state(action: number, words: Int32Array, length: number, asleep: number): void;
+  state(action: number, words: Int32Array, length: number): void;
   violation(action: number, monitor: number, violation: Violation): void;
   exception(action: number): void;
 }
@@ -124,8 +123,6 @@ interface Outcome {
   readonly to: LocalState;
   /** Messages that the node sent, without those outside the bounds. */
   readonly sent: readonly number[];
-  /** Receivers of these messages, as a bit set. */
-  readonly addressees: number;
   readonly batch: Batch;
   readonly isCrash: boolean;
   /** Outcomes of a crash inside the handler, by number of effects before the crash. */
@@ -139,30 +136,6 @@ interface Outcome {
 interface DueTimer {
   readonly inputId: number;
   readonly action: number;
-}
-
-/** A step of a node, with the state of the monitors after it. */
-interface MonitoredBatch extends MonitorStep {
-  readonly batch: Batch;
-}
-
-/**
- * Data for choosing the nodes that may sleep after each step from one state: see
- * `Space.expandAwake`. Sets of nodes are bit masks.
- */
-class SleepSets {
-  /**
-   * Steps of each node that were tried from this state, to test whether a monitor can distinguish
-   * the order of two nodes' steps. Empty if there are no monitors.
-   */
-  readonly batches: readonly MonitoredBatch[][];
-
-  /** Nodes that may be put to sleep after the step, as a bit set. */
-  candidates = 0;
-
-  constructor(nodes: number) {
-    this.batches = Array.from({ length: nodes }, () => []);
-  }
 }
 
 const IGNORE_SUCCESSORS: SuccessorReceiver = { state() {}, violation() {}, exception() {} };
@@ -198,7 +171,6 @@ export class Space {
   /** The state that is being expanded, and the receiver of its successors. */
   #row: Int32Array = new Int32Array(0);
   #successors = IGNORE_SUCCESSORS;
-  #sleepSets: SleepSets | undefined;
   #skipsDominated = false;
   /** Position of the message that the current step takes out of the row, or `NONE`. */
   #takenAt = NONE;
@@ -234,11 +206,6 @@ export class Space {
     this.#monitorsOffset = nodes.length;
     this.#boundsOffset = nodes.length + 1;
     this.#messagesOffset = this.#boundsOffset + BOUND_OFFSET.count;
-  }
-
-  /** True for "sorted" symmetry, which leaves some equivalent states in the state table. */
-  get isSorted(): boolean {
-    return this.#options.symmetry === "sorted" && this.#symmetricNodes.length >= 2;
   }
 
   /** True if some states differ only by the names of their nodes. */
@@ -292,48 +259,12 @@ export class Space {
    *   and is reached by at least as short a path. See `SearchLimits.skipsDominated`.
    */
   expand(row: Int32Array, successors: SuccessorReceiver, skipsDominated = false): void {
-    this.#beginExpansion(row, successors, undefined);
+    this.#row = row;
+    this.#successors = successors;
+    if (row.length > this.#workingRow.length) this.#workingRow = new Int32Array(2 * row.length);
     this.#skipsDominated = skipsDominated;
     this.#reportNetworkSteps();
     for (let node = 0; node < this.#monitorsOffset; node++) this.#reportNodeSteps(node);
-  }
-
-  /**
-   * Like `expand`, but only for the nodes that are awake, with sleep sets (Godefroid,
-   * "Partial-order methods for the verification of concurrent systems", LNCS 1032, 1996, chapter
-   * 5). If steps of two nodes lead to the same state in either order, one order is enough: after a
-   * step, the nodes tried before it and those already asleep may stay asleep. A node must wake when
-   * the step sent it a message or allowed a client's next command, since it can then do more than
-   * before, and when a monitor can distinguish the order, which is tested. A used-up bound only
-   * removes steps, permanently. A node sleeps with all its steps. The network never sleeps.
-   */
-  expandAwake(row: Int32Array, asleep: number, successors: SuccessorReceiver): void {
-    const { nodes } = this.#options;
-    const sleepSets = new SleepSets(this.#hasMonitors ? nodes.length : 0);
-    this.#beginExpansion(row, successors, sleepSets);
-    this.#skipsDominated = false;
-    this.#reportNetworkSteps();
-    if (this.#hasMonitors) {
-      // Steps of sleeping nodes are needed too, to see whether monitors can distinguish the order.
-      this.#successors = IGNORE_SUCCESSORS;
-      for (let node = 0; node < nodes.length; node++) {
-        if ((asleep >> node & 1) === 1) this.#reportNodeSteps(node);
-      }
-      this.#successors = successors;
-    }
-    sleepSets.candidates = asleep;
-    for (let node = 0; node < nodes.length; node++) {
-      if ((asleep >> node & 1) === 1) continue;
-      this.#reportNodeSteps(node);
-      sleepSets.candidates |= 1 << node;
-    }
-  }
-
-  #beginExpansion(row: Int32Array, successors: SuccessorReceiver, sleepSets?: SleepSets): void {
-    this.#row = row;
-    this.#successors = successors;
-    this.#sleepSets = sleepSets;
-    if (row.length > this.#workingRow.length) this.#workingRow = new Int32Array(2 * row.length);
   }
 
   /** Reports the steps that involve only the network: duplicating a message. */
@@ -482,7 +413,7 @@ export class Space {
     const length = this.#copyRow(NONE);
     this.#workingRow[this.#boundsOffset + BOUND_OFFSET.duplicates]--;
     const newLength = this.#insertMessage(length, id);
-    this.#successors.state(encodeAction(STEP_KIND.duplicate, id), this.#workingRow, newLength, 0);
+    this.#successors.state(encodeAction(STEP_KIND.duplicate, id), this.#workingRow, newLength);
   }
 
   /**
@@ -496,7 +427,7 @@ export class Space {
       transition.to,
       transition.observations,
     );
-    const isDominated = outcome.to === local && outcome.addressees === 0 && this.#canSkip();
+    const isDominated = outcome.to === local && outcome.sent.length === 0 && this.#canSkip();
     this.#report(action, outcome, isDominated ? this.#row[this.#monitorsOffset] : NONE);
     const hasCrashesLeft = this.#row[this.#boundsOffset + BOUND_OFFSET.crashes] > 0;
     if (hasCrashesLeft && this.#options.bounds.isTorn) this.#tear(local, transition, action);
@@ -520,7 +451,7 @@ export class Space {
         this.locals.crashInsideHandler(local, transition, count),
         [...observations.slice(0, count - effects.length), { kind: "crash", losesUnsynced: true }],
       );
-      const isDominated = canSkip && outcome.addressees === 0 &&
+      const isDominated = canSkip && outcome.sent.length === 0 &&
         outcome.to === (failure?.to ?? local);
       this.#report(withCrashAfter(action, count), outcome, isDominated ? monitors : NONE);
     }
@@ -531,7 +462,6 @@ export class Space {
     return {
       to,
       sent,
-      addressees: sent.reduce((nodes, id) => nodes | 1 << this.messages.get(id).to, 0),
       batch: this.#internBatch(to.node, seen),
       isCrash: seen.at(-1)!.kind === "crash",
       torn: [],
@@ -578,15 +508,12 @@ export class Space {
     const monitors = step === undefined ? row[this.#monitorsOffset] : step.next;
     if (step !== undefined && step.violations.length > 0) this.#reportViolations(action, step);
     if (monitors === dominatingMonitors) return;
-    const asleep = this.#sleepSets === undefined
-      ? 0
-      : this.#asleepAfter(this.#sleepSets, outcome, step);
     const isUnchanged = this.#takenAt === NONE && this.#spentAt === NONE && !outcome.isCrash &&
-      outcome.to.id === row[outcome.to.node] && outcome.addressees === 0 &&
+      outcome.to.id === row[outcome.to.node] && outcome.sent.length === 0 &&
       monitors === row[this.#monitorsOffset];
-    if (isUnchanged) return this.#successors.state(action, row, row.length, asleep);
+    if (isUnchanged) return this.#successors.state(action, row, row.length);
     const length = this.#writeSuccessor(outcome, monitors);
-    this.#successors.state(action, this.#workingRow, length, asleep);
+    this.#successors.state(action, this.#workingRow, length);
   }
 
   #reportViolations(action: number, { violations }: MonitorStep): void {
@@ -609,38 +536,6 @@ export class Space {
       length = this.#insertMessage(length, sent[index]);
     }
     return length;
-  }
-
-  /** Returns the nodes that may sleep after the current step. */
-  #asleepAfter(sleepSets: SleepSets, outcome: Outcome, step: MonitorStep | undefined): number {
-    const { batches, candidates } = sleepSets;
-    const { to: { node }, addressees, batch } = outcome;
-    const monitoredBatch = step && { ...step, batch };
-    if (monitoredBatch !== undefined) batches[node].push(monitoredBatch);
-    // This step may allow another command, which has not been tried yet.
-    if (this.#spentAt === this.#boundsOffset + BOUND_OFFSET.commands) return 0;
-    const asleep = candidates & ~(1 << node) & ~addressees;
-    return monitoredBatch === undefined ? asleep : this.#keepCommuting(asleep, monitoredBatch);
-  }
-
-  /** Returns those of the nodes whose steps a monitor cannot put in order with a batch. */
-  #keepCommuting(nodes: number, batch: MonitoredBatch): number {
-    const { batches } = this.#sleepSets!;
-    let kept = nodes;
-    for (let node = 0; kept >> node !== 0; node++) {
-      if (batches[node].some((other) => !this.#commute(batch, other))) kept &= ~(1 << node);
-    }
-    return kept;
-  }
-
-  /** True if no monitor can distinguish the order of two batches. */
-  #commute(one: MonitoredBatch, other: MonitoredBatch): boolean {
-    const before = this.#row[this.#monitorsOffset];
-    if (one.next === before && other.next === before) return true;
-    if (one.violations.length > 0 || other.violations.length > 0) return false;
-    const first = this.#monitors.observe(one.next, other.batch);
-    const second = this.#monitors.observe(other.next, one.batch);
-    return first.next === second.next && first.violations.length === 0;
   }
 
   /** Copies the row into the working row, without the message at `removedAt`. Returns its length. */

@@ -147,10 +147,7 @@ function explore(space: Space, monitors: number, options: Partial<SearchLimits>)
       },
     },
   });
-  for (const name of ["expand", "expandAwake"] as const) {
-    Object.defineProperty(spied, name, { value: space[name].bind(space) });
-  }
-  Object.defineProperty(spied, "isSorted", { value: space.isSorted });
+  Object.defineProperty(spied, "expand", { value: space.expand.bind(space) });
   // Without symmetric nodes, search() would not ask for canonical forms.
   Object.defineProperty(spied, "isSymmetric", { value: true });
   const result = search(spied, space.start(), { statesMax: STATES_MAX, monitors, ...options });
@@ -162,44 +159,16 @@ function lengthsOf({ found }: SearchResult): (number | undefined)[] {
   return found.map((path) => path?.actions.length);
 }
 
-Deno.test("search() with sleep sets finds the same states and violations in fewer steps", () => {
-  let plainSteps = 0;
-  let sleepySteps = 0;
-  let finished = 0;
-  fc.assert(
-    fc.property(protocol, (made) => {
-      const [space, monitors] = createSpace(made);
-      const plain = explore(space, monitors, { sleepSets: false });
-      // An interrupted search visits other states.
-      fc.pre(plain.isFinished);
-
-      const sleepy = explore(space, monitors, { sleepSets: true });
-
-      equal(sleepy.isFinished, true);
-      equal(sleepy.distinctStates, plain.distinctStates);
-      deepEqual([...sleepy.seen].sort(), [...plain.seen].sort());
-      deepEqual(lengthsOf(sleepy), lengthsOf(plain));
-      equal(sleepy.depth, plain.depth);
-      ok(sleepy.states <= plain.states);
-      plainSteps += plain.states;
-      sleepySteps += sleepy.states;
-      finished++;
-    }),
-    { numRuns: 150, maxSkipsPerRun: 1_000 },
-  );
-  ok(finished >= 150 && sleepySteps < plainSteps, `${sleepySteps} of ${plainSteps} steps`);
-});
-
 Deno.test("search() without dominated states finds violations after as few steps as with them", () => {
   let plainStates = 0;
   let fewerStates = 0;
   fc.assert(
     fc.property(protocol, (made) => {
       const [space, monitors] = createSpace(made);
-      const plain = explore(space, monitors, { sleepSets: false });
+      const plain = explore(space, monitors, {});
       fc.pre(plain.isFinished);
 
-      const fewer = explore(space, monitors, { sleepSets: false, skipsDominated: true });
+      const fewer = explore(space, monitors, { skipsDominated: true });
 
       equal(fewer.isFinished, true);
       deepEqual(lengthsOf(fewer), lengthsOf(plain));
