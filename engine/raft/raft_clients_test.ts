@@ -3,7 +3,6 @@ import type { Command, Data, Monitor, NodeId, Observation, Violation } from "../
 import { acknowledgedCommandsPersist } from "./acknowledged_commands_persist.ts";
 import { answerAfterApply } from "./answer_after_apply.ts";
 import { applyLog } from "./apply_log.ts";
-import { applyOnlySubmittedCommands } from "./apply_only_submitted_commands.ts";
 import { REFUSALS_MAX } from "./endless_refusal.ts";
 import { followerLog } from "./follower_log.ts";
 import { leaderCompleteness } from "./leader_completeness.ts";
@@ -11,6 +10,7 @@ import { leaderReplies } from "./leader_replies.ts";
 import { leaderStays } from "./leader_stays.ts";
 import { RAFT_ADAPTER } from "./raft_adapter.ts";
 import { raftProgress, type RaftProgressOptions } from "./raft_progress.ts";
+import { applyOnlySubmittedCommands } from "./submitted_commands.ts";
 
 type Seen = readonly [node: NodeId, observation: Observation, timeMs?: number];
 

@@ -3,7 +3,6 @@ import type { Monitor } from "../types.ts";
 import { acknowledgedCommandsPersist } from "./acknowledged_commands_persist.ts";
 import { answerAfterApply } from "./answer_after_apply.ts";
 import { applyLog } from "./apply_log.ts";
-import { applyOnlySubmittedCommands } from "./apply_only_submitted_commands.ts";
 import { commitByMajority } from "./commit_by_majority.ts";
 import { electionSafety } from "./election_safety.ts";
 import { leaderAppendOnly } from "./leader_append_only.ts";
@@ -15,6 +14,7 @@ import { oneVotePerTerm } from "./one_vote_per_term.ts";
 import { RAFT_ADAPTER } from "./raft_adapter.ts";
 import { raftMessageShape } from "./raft_message_shape.ts";
 import { stateMachineSafety } from "./state_machine_safety.ts";
+import { applyOnlySubmittedCommands } from "./submitted_commands.ts";
 import { termMonotone } from "./term_monotone.ts";
 
 /** A property of Raft, with the same name and promise in every exercise. */

@@ -1,4 +1,4 @@
-import type { Command, Data } from "../types.ts";
+import type { Command, Data, Moment, Monitor, Observation, Violation } from "../types.ts";
 import { canonicalText, formatValue } from "../monitors/canonical_text.ts";
 
 /**
@@ -46,6 +46,31 @@ export function formatSubmitted(submitted: SubmittedCommands, id: string): strin
 /** Returns the key for a command's id. It differs from the text of every body. */
 function commandKey(id: string): string {
   return `#${id}`;
+}
+
+/**
+ * Validity: the state machine gets only commands that a client submitted (the whole command or its
+ * body), or `null` or undefined for an entry without a command.
+ */
+export function applyOnlySubmittedCommands(): Monitor {
+  return new ApplyOnlySubmittedCommands();
+}
+
+class ApplyOnlySubmittedCommands implements Monitor {
+  readonly submitted: SubmittedCommands = new Map();
+
+  observe({ node, step }: Moment, observation: Observation): Violation | undefined {
+    if (observation.kind === "command") recordCommand(this.submitted, observation.command);
+    if (observation.kind !== "apply") return;
+    const { index, command } = observation;
+    if (command === null || command === undefined) return;
+    if (submittedId(this.submitted, command) !== undefined) return;
+    return {
+      message: `${node} applied ${formatValue(canonicalText(command))} as entry ${index} ` +
+        `at step ${step}, which no client had sent.`,
+      steps: [step],
+    };
+  }
 }
 
 /** @deprecated Use `recordCommand`. */

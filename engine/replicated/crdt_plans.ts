@@ -1,12 +1,12 @@
 import { planPct } from "../schedulers/plan_pct.ts";
 import { planSearch } from "../schedulers/plan_search.ts";
 import { planWalks } from "../schedulers/plan_walks.ts";
+import type { PlannedCommand } from "../schedulers/walk.ts";
 import type { Plan, Scenario } from "../suite.ts";
 import type { NodeId } from "../types.ts";
 import type { FaultProfile } from "../world/fault_profile.ts";
 import type { DataType, ReplicaCommand } from "./data_type.ts";
 import { GOSSIP_FAULTS } from "./gossip_faults.ts";
-import { plannedReplicaCommand } from "./planned_replica_command.ts";
 import { type RandomCommandOptions, randomReplicaCommands } from "./random_replica_commands.ts";
 import { replicasOf } from "./replica.ts";
 
@@ -183,4 +183,13 @@ function planCrashes<Body>(
 
 function planCommands<Body>(commands: readonly (readonly [NodeId, ReplicaCommand<Body>])[]) {
   return commands.map(([node, command], index) => plannedReplicaCommand(index + 1, node, command));
+}
+
+/** Builds a command for a search. Its id, such as c1, identifies its update. */
+export function plannedReplicaCommand<Body>(
+  id: number,
+  node: NodeId,
+  body: ReplicaCommand<Body>,
+): PlannedCommand {
+  return { atMs: 0, node, command: { id: `c${id}`, client: "user", body: body as never } };
 }

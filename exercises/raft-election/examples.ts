@@ -9,7 +9,7 @@ import { CONTINUED_HEARTBEATS } from "./continued_heartbeats.ts";
 import { OLD_TERMS_REFUSED } from "./old_terms_refused.ts";
 import { ELECTION_PROGRESS } from "./election_progress.ts";
 import { ELECTION_AFTER_SILENCE } from "./election_after_silence.ts";
-import { VOTES_BY_LOG } from "./votes_by_log.ts";
+import { VOTES_BY_LOG } from "./expected_votes.ts";
 import { NO_NEEDLESS_ELECTIONS } from "./no_needless_elections.ts";
 import { WORLD } from "./world.ts";
 

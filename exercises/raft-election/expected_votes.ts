@@ -3,6 +3,7 @@ import type { RaftMessage } from "@/engine/raft/raft_message.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 import { describeComparison, findLogEnd, isUpToDate } from "./compare_logs.ts";
+import { ELECTION_RESTRICTION } from "./election_restriction.ts";
 
 /**
  * Checks that a node grants its vote when it should, in runs of one node among scripted peers. It
@@ -138,4 +139,28 @@ function describeReplyStep(expectedVote: ExpectedVote, step: number): string {
 function describeVoteRequest({ to, term, step, logsText }: ExpectedVote): string {
   return `At step ${step}, ${to} asked n1 for its vote in term ${term}. n1 heard from no leader, and ` +
     `${to}'s log is at least as up to date as n1's: ${logsText}`;
+}
+
+/**
+ * Checks both sides of the election restriction, in runs of one node among scripted peers: the node
+ * refuses an old log, and accepts one that is up to date. The hidden checks judge them separately.
+ */
+export const VOTES_BY_LOG: ElectionProperty = {
+  name: ELECTION_RESTRICTION.name,
+  promise: "A node votes for a candidate whose log is at least as up to date as its own, but not " +
+    "for one whose log is behind.",
+  watch: (scenario) =>
+    new CombinedMonitor(ELECTION_RESTRICTION.watch(scenario), EXPECTED_VOTES.watch(scenario)),
+};
+
+class CombinedMonitor implements Monitor {
+  constructor(readonly one: Monitor, readonly other: Monitor) {}
+
+  observe(moment: Moment, observation: Observation): Violation | undefined {
+    return this.one.observe(moment, observation) ?? this.other.observe(moment, observation);
+  }
+
+  finish(): Violation | undefined {
+    return this.one.finish?.() ?? this.other.finish?.();
+  }
 }

@@ -14,9 +14,9 @@ import { APPLIED_COMMANDS_MAX, shortLogs } from "@/exercises/raft-snapshots/shor
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
 import { CLUSTER_PLANS, RECOVERY_PLANS, SWARM_PLAN } from "./clusters.ts";
 import { inheritEarlierChecks } from "./inherit_earlier_checks.ts";
-import { OldSnapshotsRefused } from "./old_snapshots_refused.ts";
 import {
   OLD_LEADER_PLAN,
+  OldSnapshotsRefused,
   ONE_NODE_PLANS,
   TORN_COMPACTION_PLANS,
   TORN_SNAPSHOT_PLANS,
