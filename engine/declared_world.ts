@@ -43,6 +43,18 @@ export type Fault =
   | "clock drift"
   | "clock jump";
 
+/** All faults that leave the clocks alone. The order determines which ones a seed draws. */
+export const FAULTS_EXCEPT_CLOCKS = [
+  "loss",
+  "duplication",
+  "delay",
+  "partition",
+  "pause",
+  "crash",
+  "torn crash",
+  "power failure",
+] as const satisfies readonly Fault[];
+
 export interface CommandLimits {
   /** Name of the commands in the README: "orders". */
   readonly what: string;

@@ -1,4 +1,4 @@
-import type { DeclaredWorld, NumberValues } from "../declared_world.ts";
+import { type DeclaredWorld, FAULTS_EXCEPT_CLOCKS, type NumberValues } from "../declared_world.ts";
 
 /** The world of a replicated data type: see `REPLICA_WORLD`. */
 export interface ReplicaWorld extends DeclaredWorld {
@@ -11,16 +11,7 @@ export interface ReplicaWorld extends DeclaredWorld {
 /** The world that all replicated data types share. An exercise adds the values of its updates. */
 export const REPLICA_WORLD = {
   nodes: { min: 2, usual: 3, max: 9, hasSparseIds: true },
-  faults: [
-    "loss",
-    "duplication",
-    "delay",
-    "partition",
-    "pause",
-    "crash",
-    "torn crash",
-    "power failure",
-  ],
+  faults: FAULTS_EXCEPT_CLOCKS,
   commands: { what: "commands to update or send", countMax: 150 },
   values: {
     replicas: { what: "replicas, in a test without a network", min: 1, max: 130 },

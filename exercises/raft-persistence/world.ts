@@ -1,18 +1,9 @@
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
+import { type DeclaredWorld, FAULTS_EXCEPT_CLOCKS } from "@/engine/declared_world.ts";
 import { LOG_DEADLINES } from "@/engine/raft/raft_deadlines.ts";
 
 export const WORLD = {
   nodes: { min: 2, usual: 3, max: 5 },
-  faults: [
-    "loss",
-    "duplication",
-    "delay",
-    "partition",
-    "pause",
-    "crash",
-    "torn crash",
-    "power failure",
-  ],
+  faults: FAULTS_EXCEPT_CLOCKS,
   commands: { what: "commands", countMax: 400, backlogMax: 110 },
   deadlines: LOG_DEADLINES,
 } as const satisfies DeclaredWorld;
