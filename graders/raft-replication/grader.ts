@@ -191,7 +191,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   createProgressCheck(
     {
       name: "answers-clients",
-      promise: "A client is told that its command is done once the command was applied.",
+      promise: "After the faults end, the cluster applies a new command and answers its client.",
       weight: 4,
     },
     "answered",

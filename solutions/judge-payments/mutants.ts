@@ -271,7 +271,7 @@ export class Monitor {`,
   },
   shop_by_first_digit: {
     fails: "retries",
-    why: "Shops are told apart by the first digit of their name, so n11 and n100 share a book.",
+    why: "Identifies a shop by the first digit of its name, so it mixes up n11 and n100.",
     of: "variants/highest_and_gaps",
     edits: [
       [

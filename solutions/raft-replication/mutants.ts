@@ -83,7 +83,7 @@ export default {
   answers_by_index_after_reelection: {
     fails: "answer-after-apply",
     why:
-      "A waiting client is told ok whenever the node leads and applies its index, even if another entry has replaced the command.",
+      "The leader answers ok as soon as it applies the index that a client waits for, even if another entry has replaced the client's command.",
     of: "variants/pipelined_batches",
     edits: [
       [
