@@ -348,6 +348,3 @@ function findWorstOutcome(results: readonly Pick<CheckResult, "verdict">[]): Out
   if (results.some(({ verdict }) => verdict === "failed")) return "failed";
   return results.some(({ verdict }) => verdict === "ran out") ? "ran out" : "passed";
 }
-
-/** @deprecated Use `summarizeResults`. */
-export { summarizeResults as totalOf };

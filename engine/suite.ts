@@ -173,8 +173,3 @@ export interface Sample {
   readonly first: number;
   readonly runs: number;
 }
-
-/** @deprecated Use `RunContext`. */
-export type { RunContext as Trial };
-/** @deprecated Use `PlanResult`. */
-export type { PlanResult as Survey };

@@ -29,8 +29,3 @@ export function formatId(ms: number, place: number): string {
   const randomPart = Array.from(random, (byte) => byte.toString(16).padStart(2, "0")).join("");
   return ms.toString(36).padStart(9, "0") + place.toString(36).padStart(5, "0") + randomPart;
 }
-
-/** @deprecated Use `createIdGenerator`. */
-export const openIds = createIdGenerator;
-/** @deprecated Use `formatId`. */
-export const idAt = formatId;

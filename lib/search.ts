@@ -112,8 +112,3 @@ export function cutSnippet(text: string, words: readonly string[]): SnippetPart[
     ...isWhole ? [] : [{ text: " …", isMatch: false }],
   ];
 }
-
-/** @deprecated Use `SnippetPart`. */
-export type Piece = SnippetPart;
-/** @deprecated Use `SearchHit`. */
-export type Hit = SearchHit;

@@ -1,14 +1,12 @@
 /**
- * Returns esbuild aliases for `@/` and for the deprecated paths in deno.json, which exercises
- * written for earlier releases import.
+ * Returns esbuild aliases for `@/` and for the released paths under `scopes` in deno.json: see
+ * `engine/deprecated/moved_files.ts`.
  */
 export function sourceAliases(root: string): Record<string, string> {
-  const { imports } = JSON.parse(Deno.readTextFileSync(`${root}/deno.json`)) as {
-    imports: Record<string, string>;
-  };
-  const movedFiles = Object.entries(imports).filter(([from]) => /^@\/./.test(from));
+  const { scopes } = JSON.parse(Deno.readTextFileSync(`${root}/deno.json`));
+  const released = Object.entries<string>(scopes["./"]);
   return {
     "@": root,
-    ...Object.fromEntries(movedFiles.map(([from, to]) => [from, root + to.slice(1)])),
+    ...Object.fromEntries(released.map(([from, to]) => [from, root + to.slice(1)])),
   };
 }

@@ -78,6 +78,3 @@ class AcknowledgedCommandsPersist implements Monitor {
     };
   }
 }
-
-/** @deprecated Use `acknowledgedCommandsPersist`. */
-export { acknowledgedCommandsPersist as answeredStays };

@@ -112,16 +112,3 @@ export function withRecoveryPhase(scenario: Scenario): Scenario {
 function createCommand(number: number): PlannedCommand["command"] {
   return { id: `c${number}`, client: "client", body: `put ${number}` as never };
 }
-
-/** @deprecated Use `singleNodeWithScriptedPeers`. */
-export { singleNodeWithScriptedPeers as amongPuppets };
-/** @deprecated Use `clusterWithDeadNodes`. */
-export { clusterWithDeadNodes as partlyDead };
-/** @deprecated Use `withRecoveryPhase`. */
-export { withRecoveryPhase as healed };
-/** @deprecated Use `recoveryScript`. */
-export { recoveryScript as lateStory };
-/** @deprecated Use `commandsAfterRecovery`. */
-export { commandsAfterRecovery as lateCommands };
-/** @deprecated Use `RECOVERY_MS`. */
-export { RECOVERY_MS as ASKED_AFTER_MS };

@@ -172,6 +172,3 @@ export function joinNames(names: readonly string[]): string {
     ? names.join()
     : `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;
 }
-
-/** @deprecated Use `joinNames`. */
-export { joinNames as listed };

@@ -114,6 +114,3 @@ export function mapOfTerm<Part>(
 export function majorityOf(count: number): number {
   return (count >> 1) + 1;
 }
-
-/** @deprecated Use `mapOfTerm`. */
-export { mapOfTerm as partOf };

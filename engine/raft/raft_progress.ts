@@ -176,8 +176,3 @@ class RaftProgress implements Monitor {
     return this.options.nodes.filter((node) => this.appliedIds.get(node)?.has(id));
   }
 }
-
-/** @deprecated Use `raftProgress`. */
-export { raftProgress as raftGoesOn };
-/** @deprecated Use `RaftProgressOptions`. */
-export type { RaftProgressOptions as GoesOnOptions };

@@ -54,10 +54,3 @@ export function crashInHandler(messageScript: string, effectCount: number): stri
   const [send, deliver] = messageScript.split("\n");
   return `${send}\n${deliver}, crash after ${effectCount}\nrestart n1\n`;
 }
-
-/** @deprecated Use `proposeUnreplicated`. */
-export { proposeUnreplicated as keep };
-/** @deprecated Use `dropInFlight`. */
-export { dropInFlight as lose };
-/** @deprecated Use `heartbeat`. */
-export { heartbeat as beat };

@@ -72,14 +72,3 @@ class ApplyOnlySubmittedCommands implements Monitor {
     };
   }
 }
-
-/** @deprecated Use `recordCommand`. */
-export { recordCommand as noteAsked };
-/** @deprecated Use `SubmittedCommands`. */
-export type { SubmittedCommands as AskedCommands };
-/** @deprecated Use `submittedIds`. */
-export { submittedIds as askedIds };
-/** @deprecated Use `submittedId`. */
-export { submittedId as askedId };
-/** @deprecated Use `formatSubmitted`. */
-export { formatSubmitted as formatAsked };

@@ -114,8 +114,3 @@ export function listLastUpdates<Body>(updates: readonly Update<Body>[]): Update<
   }
   return [...lastUpdates.values()].map(({ update }) => update);
 }
-
-/** @deprecated Use `CausalHistory`. */
-export { CausalHistory as Chronicle };
-/** @deprecated Use `ObservedRead`. */
-export type { ObservedRead as Shown };

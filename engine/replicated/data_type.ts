@@ -47,8 +47,3 @@ export interface ReplicaSnapshot {
    */
   readonly knows: readonly string[];
 }
-
-/** @deprecated Use `ReplicaSnapshot`. */
-export type { ReplicaSnapshot as Known };
-/** @deprecated Use `ReplicaCommand`. */
-export type { ReplicaCommand as Order };

@@ -35,8 +35,3 @@ export function randomReplicaCommands<Body>(
     return { atMs: random.between(0, forMs), node, command };
   });
 }
-
-/** @deprecated Use `randomReplicaCommands`. */
-export { randomReplicaCommands as drawOrders };
-/** @deprecated Use `RandomCommandOptions`. */
-export type { RandomCommandOptions as DrawOptions };

@@ -159,12 +159,3 @@ export class ReplicaSandbox<Body> {
 export function describeStateOf({ node, step }: ObservedRead): string {
   return `the state of ${node} (step ${step})`;
 }
-
-/** @deprecated Use `lawMonitor`. */
-export { lawMonitor as labMonitor };
-/** @deprecated Use `describeStateOf`. */
-export { describeStateOf as stateOf };
-/** @deprecated Use `ReplicaSandbox`. */
-export { ReplicaSandbox as Lab };
-/** @deprecated Use `LawCheck`. */
-export type { LawCheck as LawJudge };

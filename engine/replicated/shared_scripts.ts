@@ -75,10 +75,3 @@ export function planAmbiguousIds<Body>(
 function scriptCommand(node: string, body: unknown): string {
   return `command ${node} ${JSON.stringify(body)}`;
 }
-
-/** @deprecated Use `planAmbiguousIds`. */
-export { planAmbiguousIds as idsThatRunTogether };
-/** @deprecated Use `planManyUpdates`. */
-export { planManyUpdates as hundredsOfUpdates };
-/** @deprecated Use `planManyReplicas`. */
-export { planManyReplicas as manySizesOfIds };

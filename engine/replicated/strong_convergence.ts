@@ -45,6 +45,3 @@ class ConvergenceMonitor<Body> implements Monitor {
     return { message, steps: [earlierRead.step, read.step] };
   }
 }
-
-/** @deprecated Use `strongConvergence`. */
-export { strongConvergence as sameUpdates };

@@ -8,6 +8,3 @@ export function violationAt(
   const steps = [...new Set(events.map(({ step }) => step))].sort((one, other) => one - other);
   return { message, steps };
 }
-
-/** @deprecated Use `violationAt`. */
-export { violationAt as violationOf };

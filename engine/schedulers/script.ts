@@ -485,20 +485,3 @@ function readJson(text: string): unknown {
     throw new SyntaxError(`expected a command as JSON, not ${text}`);
   }
 }
-
-/** @deprecated Use `SETTLE_STEPS_MAX`: the same limit holds for `run` and `settle`. */
-export { SETTLE_STEPS_MAX as RUN_STEPS_MAX } from "../world/world.ts";
-/** @deprecated Use `ScenarioScript`. */
-export type { ScenarioScript as Story };
-/** @deprecated Use `runScript`. */
-export { runScript as playStory };
-/** @deprecated Use `ScriptError`. */
-export { ScriptError as StoryError };
-/** @deprecated Use `TIMER_FIRINGS_MAX`. */
-export { TIMER_FIRINGS_MAX as URGES_MAX };
-/** @deprecated Use `parseScript`. */
-export { parseScript as parseStory };
-/** @deprecated Use `DELIVERED_MESSAGES_MAX`. */
-export { DELIVERED_MESSAGES_MAX as DELIVERED_MAX };
-/** @deprecated Use `EXCHANGED_MESSAGES_MAX`. */
-export { EXCHANGED_MESSAGES_MAX as EXCHANGED_MAX };

@@ -91,6 +91,3 @@ function runUntilDeviation(world: World, script: ScenarioScript): string {
     throw error;
   }
 }
-
-/** @deprecated Use `scriptedPlan`. */
-export { scriptedPlan as planScript };

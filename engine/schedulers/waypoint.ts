@@ -32,10 +32,3 @@ export function createWaypoint(
   });
   return { words, monitor, limits };
 }
-
-/** @deprecated Use `createWaypoint`. */
-export { createWaypoint as goal };
-/** @deprecated Use `Waypoint`. */
-export type { Waypoint as Goal };
-/** @deprecated Use `WaypointLimits`. */
-export type { WaypointLimits as GoalLimits };

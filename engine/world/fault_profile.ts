@@ -146,8 +146,3 @@ export function longestDelayMs(faults: FaultProfile): number {
     ...links.map((link) => link.delayMs[1] + (link.slow > 0 ? link.slowMs[1] : 0)),
   );
 }
-
-/** @deprecated Use `FaultProfile`. */
-export type { FaultProfile as Faults };
-/** @deprecated Use `NO_FAULTS`. */
-export { NO_FAULTS as CALM };

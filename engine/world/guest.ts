@@ -78,8 +78,3 @@ export function callGuest<Result = Data>(
   if (hasThrown) throw new GuestExceptionError(guest.explain(thrown));
   return result as Result;
 }
-
-/** @deprecated Use `LimitExceededError`. */
-export { LimitExceededError as RanOut };
-/** @deprecated Use `GuestExceptionError`. */
-export { GuestExceptionError as GuestThrew };

@@ -27,10 +27,3 @@ export function scriptPeerMessage(from: NodeId, to: NodeId, message: Data): stri
   return `command ${from} ${JSON.stringify({ to, message } satisfies ScriptedMessage)}\n` +
     `deliver ${from}>${to}\nawait ${to} > ${from}\n`;
 }
-
-/** @deprecated Use `ScriptedPeer`. */
-export { ScriptedPeer as Puppet };
-/** @deprecated Use `scriptPeerMessage`. */
-export { scriptPeerMessage as puppetSays };
-/** @deprecated Use `ScriptedMessage`. */
-export type { ScriptedMessage as PuppetLine };

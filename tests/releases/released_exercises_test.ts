@@ -3,6 +3,8 @@
  * of each release stand in for them. After a release, add it to tools/pack/releases.json and run:
  *
  *     git archive -o tests/releases/VERSION.tar.gz COMMIT exercises graders solutions
+ *
+ * Then list its exports: see `list_exports.ts`.
  */
 import assert from "node:assert/strict";
 import { listExerciseSlugs } from "@/grading/exercises.ts";

@@ -1,0 +1,3 @@
+export * from "../monitors/canonical_text.ts";
+/** @deprecated Use `formatValue`. */
+export { formatValue as shown } from "../monitors/canonical_text.ts";

@@ -1,0 +1,3 @@
+export * from "../replicated/rejected_operations.ts";
+/** @deprecated Use `rejectedOperations`. */
+export { rejectedOperations as refusals } from "../replicated/rejected_operations.ts";

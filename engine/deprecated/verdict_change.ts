@@ -1,0 +1,3 @@
+export * from "../../lib/verdict_change.ts";
+/** @deprecated Use `isChangeAllowed`. */
+export { isChangeAllowed as isApplied } from "../../lib/verdict_change.ts";
