@@ -40,7 +40,8 @@ export async function readScoreSetups(
   root: string,
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, ScoreSetup>> {
-  const { imports: importMap } = JSON.parse(await Deno.readTextFile(`${root}/deno.json`));
+  const { imports, scopes } = JSON.parse(await Deno.readTextFile(`${root}/deno.json`));
+  const importMap = { ...imports, ...scopes["./"] };
   const lockfile: Lockfile = JSON.parse(await Deno.readTextFile(`${root}/deno.lock`));
   const readFiles = new Map<string, ImportingFile | undefined>();
   const setups = new Map<string, ScoreSetup>();
