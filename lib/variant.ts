@@ -2,11 +2,13 @@ import { applyEdits } from "./apply_edits.ts";
 import { HIDDEN_LINE, removeTopComments } from "./hidden_program.ts";
 import type { Edit } from "./mutant.ts";
 
-/** An unusual correct program, written as edits to the exercise's solution. */
+/** An unusual correct program, written as edits to the solution or to another variant. */
 export interface Variant {
   /** Comment above the program, which says what is unusual about it. */
   readonly why: string;
-  /** Replacements. Each search text must occur exactly once in the solution. */
+  /** The file to edit, such as `variants/by_index`. Default: `solution`. */
+  readonly of?: string;
+  /** Replacements. Each search text must occur exactly once in that file. */
   readonly edits: readonly Edit[];
 }
 
@@ -17,11 +19,11 @@ export type Variants = Readonly<Record<string, Variant>>;
  * Returns a variant's complete program, with its comment at the top, as a file in `variants/` would
  * have it.
  *
- * @param solution text of `solution.ts`
- * @throws ProgramError if the edits do not apply to the solution
+ * @param base text of the file that it edits
+ * @throws ProgramError if the edits do not apply to it
  */
-export function createVariantText(solution: string, { why, edits }: Variant): string {
-  return formatVariant(why, applyEdits(removeTopComments(solution), edits));
+export function createVariantText(base: string, { why, edits }: Variant): string {
+  return formatVariant(why, applyEdits(removeTopComments(base), edits));
 }
 
 /** Returns the text of a file in `solutions/<slug>/variants/`. */

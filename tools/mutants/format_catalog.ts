@@ -4,7 +4,7 @@ import type { Variant } from "@/lib/variant.ts";
 
 const LINE_WIDTH = 100;
 
-/** A program that is stored as edits. Only a mutant has `fails` and `of`. */
+/** A program that is stored as edits. Only a mutant has `fails`. */
 export type EditedProgram = Variant & Partial<Mutant>;
 
 /** Returns the text of a `mutants.ts` or `variants.ts` file. */

@@ -14,7 +14,7 @@ export function createVariantDraft(folders: ExerciseFolders, name: string): stri
   const { sources, complaints } = buildVariants(folders);
   if (complaints.has(name)) throw new ProgramError(complaints.get(name));
   const why = variants[name]?.why ?? "Explain what is unusual about the program.";
-  return formatVariant(why, sources.get(name) ?? readSolution(folders));
+  return formatVariant(why, sources.get(name) ?? readBase(folders));
 }
 
 /**
@@ -32,7 +32,8 @@ export function saveVariant(folders: ExerciseFolders, path: string): string {
     throw new ProgramError(`${path}: in line 2, explain what is unusual: // <reason>`);
   }
   const name = readProgramName(path);
-  const variant = { why, edits: findEdits(readSolution(folders), removeTopComments(text)) };
+  const of = folders.variants?.[name]?.of;
+  const variant = { why, of, edits: findEdits(readBase(folders, of), removeTopComments(text)) };
   const variants = { ...folders.variants, [name]: variant };
   const { complaints } = buildVariants({ ...folders, files, variants });
   if (complaints.has(name)) throw new ProgramError(complaints.get(name));
@@ -41,6 +42,6 @@ export function saveVariant(folders: ExerciseFolders, path: string): string {
   });
 }
 
-function readSolution({ slug, files }: ExerciseFolders): string {
-  return removeTopComments(files.get(`solutions/${slug}/solution.ts`)!);
+function readBase({ slug, files }: ExerciseFolders, of = "solution"): string {
+  return removeTopComments(files.get(`solutions/${slug}/${of}.ts`) ?? "");
 }

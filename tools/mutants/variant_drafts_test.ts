@@ -33,6 +33,15 @@ Deno.test("saveVariant() stores a program as edits, and createVariantDraft() wri
   assert.equal(saveVariant(changed, PATH), text);
 });
 
+Deno.test("saveVariant() keeps the variant that a variant starts from", () => {
+  const files = { "solutions/x/variants/first.ts": DRAFT.replace("= 0;", "= -0;"), [PATH]: DRAFT };
+  const variants = { by_loop: { why: "", of: "variants/first", edits: [] } };
+
+  const text = saveVariant(exercise(files, variants), PATH);
+
+  assert.match(text, /of: "variants\/first",\s+edits: \[\["let sum = -0;", "let sum = 0;"\]\]/);
+});
+
 Deno.test("createVariantDraft() starts a new variant with the solution", () => {
   const draft = createVariantDraft(exercise({}), "new_one");
 
