@@ -6,7 +6,7 @@ import { createVariantText, type Variants } from "@/lib/variant.ts";
 /**
  * Reads the variants of an exercise: the files in `variants/`, and the edits in `variants.ts`.
  * Returns complete texts by path, as if each variant had its own file. Leaves out edits that do not
- * fit the solution, which `deno task check` reports.
+ * fit, which `deno task check` reports.
  */
 export async function readVariants(
   root: string,
@@ -17,13 +17,14 @@ export async function readVariants(
   const read = (path: string) => Deno.readTextFile(`${root}/${path}`);
   const textsByPath = new Map<string, string>();
   if (paths.includes(`${folder}/variants.ts`)) {
-    const solution = await read(`${folder}/solution.ts`);
     const { default: variants } = await importFile(`${root}/${folder}/variants.ts`) as {
       default: Variants;
     };
     for (const [name, variant] of Object.entries(variants)) {
+      const basePath = `${folder}/${variant.of ?? "solution"}.ts`;
+      const base = paths.includes(basePath) ? await read(basePath) : "";
       try {
-        textsByPath.set(`${folder}/variants/${name}.ts`, createVariantText(solution, variant));
+        textsByPath.set(`${folder}/variants/${name}.ts`, createVariantText(base, variant));
       } catch (error) {
         if (!(error instanceof ProgramError)) throw error;
       }
