@@ -94,6 +94,362 @@ export default {
       ],
     ],
   },
+  journal_of_changes: {
+    why: "The disk is an append-only journal of votes, entries and commits that a restart replays.",
+    of: "variants/key_per_entry",
+    edits: [
+      [
+        "/** On success, the last confirmed index. Otherwise, the follower's last applied index. */",
+        "/** On success, the last confirmed index. Otherwise, the `prevLogIndex` to try next. */",
+      ],
+      [
+        `  write(key: string, value: unknown): void;
+  sync(): void;`,
+        "  save(key: string, value: unknown): void;",
+      ],
+      [
+        `interface Ballot {
+  readonly term: number;
+  readonly votedFor: NodeId | null;
+}`,
+        `type Change =
+  | { kind: "ballot"; term: number; votedFor: NodeId | null }
+  | { kind: "entries"; after: number; entries: readonly Entry[] }
+  | { kind: "commit"; index: number };`,
+      ],
+      [
+        "const HEARTBEAT_MS = 60;",
+        `const HEARTBEAT_MS = 60;
+const BATCH_SIZE = 4;`,
+      ],
+      [
+        `  /** Whether the disk's cache may hold writes that are not durable. */
+  private needsSync = true;`,
+        "  private journalLength = 0;",
+      ],
+      [
+        `    const ballot = this.context.load("ballot") as Ballot | undefined;
+    this.term = ballot?.term ?? 0;
+    this.votedFor = ballot?.votedFor ?? null;
+    const length = (this.context.load("length") as number | undefined) ?? 0;
+    for (let index = 1; index <= length; index++) {
+      this.log.push(this.context.load(\`entry:\${index}\`) as Entry);
+    }`,
+        "    this.replayJournal();",
+      ],
+      [
+        "return this.send(from, this.answerAppend(message));",
+        "return this.context.send(from, this.answerAppend(message));",
+      ],
+      ["      this.send(peer, {", "      this.context.send(peer, {"],
+      [
+        `this.send(from, { type: "RequestVoteReply", term: this.term, voteGranted });`,
+        `this.context.send(from, { type: "RequestVoteReply", term: this.term, voteGranted });`,
+      ],
+      [
+        `    const entries = this.entriesAfter(prevLogIndex);
+    this.send(peer, {`,
+        `    const entries = this.entriesAfter(prevLogIndex).slice(0, BATCH_SIZE);
+    progress.cursor += entries.length;
+    this.context.send(peer, {`,
+      ],
+      [
+        "progress.cursor = Math.max(progress.matched, reply.index);",
+        "progress.cursor = Math.max(progress.matched, Math.min(progress.cursor, reply.index));",
+      ],
+      [
+        `    progress.cursor = Math.max(progress.cursor, progress.matched);
+    this.advanceCommit();
+  }`,
+        `    progress.cursor = Math.max(progress.cursor, progress.matched);
+    this.advanceCommit();
+    if (progress.cursor < this.lastIndex()) this.replicate(from, progress);
+  }`,
+      ],
+      [
+        "if (this.termAt(index) === this.term) this.applyUpTo(index);",
+        "if (this.termAt(index) === this.term) this.commit(index);",
+      ],
+      [
+        "      return { ...reply, success: false, index: this.lastApplied };",
+        "      return { ...reply, success: false, index: this.retryPoint(prevLogIndex) };",
+      ],
+      [
+        "this.applyUpTo(Math.min(leaderCommit, confirmed));",
+        "this.commit(Math.min(leaderCommit, confirmed));",
+      ],
+      [
+        "  // ---- The log and the state machine ----",
+        `  /** Returns the end of a log that is too short, or the index before the conflicting term. */
+  private retryPoint(refused: number): number {
+    if (refused > this.lastIndex()) return this.lastIndex();
+    let index = refused;
+    while (index > this.lastApplied && this.termAt(index) === this.termAt(refused)) index--;
+    return index;
+  }
+
+  // ---- The log and the state machine ----`,
+      ],
+      [
+        `    if (index <= this.lastApplied) return;
+    this.flush();`,
+        "    if (index <= this.lastApplied) return;",
+      ],
+      [
+        `    this.term = term;
+    this.votedFor = votedFor;
+    this.write("ballot", { term, votedFor });`,
+        `    this.record({ kind: "ballot", term, votedFor });`,
+      ],
+      [
+        `    if (index < this.log.length) this.write("length", index);
+    this.log = [...this.log.slice(0, index), ...entries];
+    entries.forEach((entry, offset) => this.write(\`entry:\${index + offset + 1}\`, entry));
+    this.write("length", this.log.length);`,
+        `    this.record({ kind: "entries", after: index, entries });`,
+      ],
+      [
+        `  private write(key: string, value: unknown): void {
+    this.context.write(key, value);
+    this.needsSync = true;`,
+        `  private record(change: Change): void {
+    this.context.save(\`change:\${this.journalLength++}\`, change);
+    this.perform(change);`,
+      ],
+      [
+        `  private flush(): void {
+    if (this.needsSync) this.context.sync();
+    this.needsSync = false;`,
+        `  private perform(change: Change): void {
+    if (change.kind === "ballot") {
+      this.term = change.term;
+      this.votedFor = change.votedFor;
+    } else if (change.kind === "entries") {
+      this.log = [...this.log.slice(0, change.after), ...change.entries];
+    } else {
+      this.applyUpTo(change.index);
+    }`,
+      ],
+      [
+        `  private send(to: NodeId, message: Message): void {
+    this.flush();
+    this.context.send(to, message);
+  }
+}`,
+        `  private replayJournal(): void {
+    for (let position = 0;; position++) {
+      const change = this.context.load(\`change:\${position}\`) as Change | undefined;
+      if (change === undefined) return;
+      this.perform(change);
+      this.journalLength = position + 1;
+    }
+  }
+
+  private commit(index: number): void {
+    if (index > this.lastApplied) this.record({ kind: "commit", index });
+  }
+}`,
+      ],
+    ],
+  },
+  journal_synced_before_sends: {
+    why:
+      "The disk is a journal of changes, synced only before a send and replayed after a restart.",
+    of: "variants/chain_with_a_head",
+    edits: [
+      [
+        `  save(key: string, value: unknown): void;
+  write(key: string, value: unknown): void;`,
+        `  write(key: string, value: unknown): void;
+  sync(): void;`,
+      ],
+      ["const PAGE_SIZE = 64;", "const BATCH_SIZE = 50;"],
+      [
+        `interface Ballot {
+  term: number;
+  votedFor: NodeId | null;
+}`,
+        `type Change =
+  | { kind: "ballot"; term: number; votedFor: NodeId | null }
+  | { kind: "entries"; after: number; entries: Entry[] };`,
+      ],
+      [
+        `interface Link {
+  command: unknown;
+  previousTerm: number;`,
+        `interface Progress {
+  /** The follower has confirmed the log up to here. */
+  confirmed: number;
+  /** The next message begins after this index. */
+  sent: number;`,
+      ],
+      [
+        "  private readonly confirmed = new Map<NodeId, number>();",
+        `  private readonly progress = new Map<NodeId, Progress>();
+  private journalLength = 0;
+  private isDirty = false;`,
+      ],
+      [
+        `    const ballot = this.context.load("ballot") as Ballot | undefined;
+    this.term = ballot?.term ?? 0;
+    this.votedFor = ballot?.votedFor ?? null;
+    this.loadChain();
+    this.applyUpTo((this.context.load("committed") as number | undefined) ?? 0);`,
+        `    this.replayJournal();
+    this.context.sync();`,
+      ],
+      [
+        `    // The next heartbeat takes it along.
+    this.replaceTail(this.lastIndex(), [{ term: this.term, command }]);`,
+        `    this.replaceTail(this.lastIndex(), [{ term: this.term, command }]);
+    for (const peer of this.context.peers) this.replicate(peer);`,
+      ],
+      [
+        "if (isCurrent && message.success) this.onConfirmed(from, message.upTo);",
+        `if (isCurrent && this.role === "leader") this.onAnswer(from, message.success, message.upTo);`,
+      ],
+      ["      this.context.send(peer, {", "      this.send(peer, {"],
+      [
+        `this.context.send(from, { type: "RequestVoteReply", term: this.term, voteGranted });`,
+        `this.send(from, { type: "RequestVoteReply", term: this.term, voteGranted });`,
+      ],
+      [
+        "    this.confirmed.clear();",
+        `    for (const peer of this.context.peers) {
+      this.progress.set(peer, { confirmed: 0, sent: this.lastIndex() });
+    }`,
+      ],
+      [
+        `  /** Begins at index 1 in each term, so a follower never has to refuse. */
+`,
+        "",
+      ],
+      [
+        `    const after = this.confirmed.get(peer) ?? 0;
+    this.context.send(peer, {`,
+        `    const progress = this.progress.get(peer);
+    if (progress === undefined) return;
+    const entries = this.log.slice(progress.sent, progress.sent + BATCH_SIZE);
+    this.send(peer, {`,
+      ],
+      [
+        `      prevLogIndex: after,
+      prevLogTerm: this.termAt(after),
+      entries: this.log.slice(after, after + PAGE_SIZE),`,
+        `      prevLogIndex: progress.sent,
+      prevLogTerm: this.termAt(progress.sent),
+      entries,`,
+      ],
+      [
+        `    });
+  }`,
+        `    });
+    progress.sent += entries.length;
+  }`,
+      ],
+      [
+        `  private onConfirmed(peer: NodeId, upTo: number): void {
+    if (this.role !== "leader" || upTo <= (this.confirmed.get(peer) ?? 0)) return;
+    this.confirmed.set(peer, upTo);
+    for (let index = this.lastIndex(); index > this.applied; index--) {
+      const holders = [...this.confirmed.values()].filter((mark) => mark >= index).length + 1;
+      if (this.isMajority(holders) && this.termAt(index) === this.term) this.applyUpTo(index);`,
+        `  private onAnswer(peer: NodeId, success: boolean, upTo: number): void {
+    const progress = this.progress.get(peer);
+    if (progress === undefined) return;
+    if (!success) {
+      // The next heartbeat tries again from there.
+      progress.sent = Math.min(progress.sent, Math.max(progress.confirmed, upTo));
+      return;`,
+      ],
+      [
+        "    if (upTo < this.lastIndex()) this.replicate(peer);",
+        `    if (upTo <= progress.confirmed) return;
+    progress.confirmed = upTo;
+    progress.sent = Math.max(progress.sent, upTo);
+    const marks = [...this.progress.values()].map((other) => other.confirmed);
+    const ranked = [this.lastIndex(), ...marks].sort((one, other) => other - one);
+    const shared = ranked[Math.floor(ranked.length / 2)];
+    if (this.termAt(shared) === this.term) this.applyUpTo(shared);
+    if (progress.sent < this.lastIndex()) this.replicate(peer);`,
+      ],
+      [
+        `this.context.send(from, { type: "AppendEntriesReply", term: this.term, success, upTo });`,
+        `this.send(from, { type: "AppendEntriesReply", term: this.term, success, upTo });`,
+      ],
+      ["// ---- The disk ----", "// ---- The journal ----"],
+      [
+        `  private storeBallot(): void {
+    this.context.save("ballot", { term: this.term, votedFor: this.votedFor });`,
+        `  private replayJournal(): void {
+    for (;;) {
+      const change = this.context.load(\`journal:\${this.journalLength}\`) as Change | undefined;
+      if (change === undefined) return;
+      this.journalLength++;
+      if (change.kind === "entries") {
+        this.log.splice(change.after, Infinity, ...change.entries);
+      } else {
+        this.term = change.term;
+        this.votedFor = change.votedFor;
+      }
+    }
+  }
+
+  private storeBallot(): void {
+    this.record({ kind: "ballot", term: this.term, votedFor: this.votedFor });`,
+      ],
+      [
+        `    this.log.length = after;
+    for (const entry of entries) {
+      const link: Link = { command: entry.command, previousTerm: this.termAt(this.lastIndex()) };
+      this.log.push(entry);
+      this.context.write(\`link:\${this.lastIndex()}:\${entry.term}\`, link);
+    }
+    const head = [this.lastIndex(), this.termAt(this.lastIndex())];
+    this.context.save("head", head);`,
+        `    this.log.splice(after, Infinity, ...entries);
+    this.record({ kind: "entries", after, entries });`,
+      ],
+      [
+        `  private loadChain(): void {
+    let [index, term] = (this.context.load("head") as [number, number] | undefined) ?? [0, 0];
+    for (; index > 0; index--) {
+      const link = this.context.load(\`link:\${index}:\${term}\`) as Link;
+      this.log.push({ term, command: link.command });
+      term = link.previousTerm;
+    }
+    this.log.reverse();`,
+        `  private record(change: Change): void {
+    this.context.write(\`journal:\${this.journalLength++}\`, change);
+    this.isDirty = true;`,
+      ],
+      [
+        "  // ---- The log ----",
+        `  private send(to: NodeId, message: Message): void {
+    this.flush();
+    this.context.send(to, message);
+  }
+
+  private flush(): void {
+    if (this.isDirty) this.context.sync();
+    this.isDirty = false;
+  }
+
+  // ---- The log ----`,
+      ],
+      [
+        "    if (index <= this.applied) return;",
+        `    if (index <= this.applied) return;
+    this.flush();`,
+      ],
+      [
+        `    // Only a hint: if it gets lost, the leader says it again.
+    this.context.write("committed", this.applied);
+`,
+        "",
+      ],
+    ],
+  },
   many_keys: {
     why:
       "Saves each entry under its own key. Saves the length of the log last, or first when it deletes entries.",
@@ -245,6 +601,132 @@ interface Saved {
         `    this.context.save("state", { term: this.term, votedFor: this.votedFor, log: this.log });`,
         `    const { term, votedFor, log, nextIndex, matchIndex } = this;
     this.context.save("all", JSON.stringify({ term, votedFor, log, nextIndex, matchIndex }));`,
+      ],
+    ],
+  },
+  slots_and_saved_commit_index: {
+    why:
+      "Each entry has its own key, and a restarted node applies at once what it knew as committed.",
+    of: "variants/journal_of_changes_too",
+    edits: [
+      [
+        `type Change =
+  | { kind: "ballot"; term: number; votedFor: NodeId | null }
+  | { kind: "entries"; after: number; entries: readonly Entry[] };`,
+        `interface Ballot {
+  term: number;
+  votedFor: NodeId | null;
+}`,
+      ],
+      ["const HEARTBEAT_MS = 50;", "const HEARTBEAT_MS = 80;"],
+      [
+        `  private journalLength = 0;
+`,
+        "",
+      ],
+      [
+        `    // The last change may have reached only the disk's cache.
+    this.context.sync();
+    for (;;) {
+      const change = this.context.load(\`change \${this.journalLength}\`) as Change | undefined;
+      if (change === undefined) break;
+      this.replay(change);
+      this.journalLength += 1;
+    }`,
+        `    const ballot = this.context.load("ballot") as Ballot | undefined;
+    this.term = ballot?.term ?? 0;
+    this.votedFor = ballot?.votedFor ?? null;
+    const length = this.loadNumber("length");
+    for (let slot = 0; slot < length; slot++) {
+      this.log.push(this.context.load(\`slot \${slot}\`) as Entry);
+    }
+    this.applyUpTo(Math.min(this.loadNumber("committed"), length));`,
+      ],
+      [
+        "    this.waiting.add(command.id);",
+        `    this.waiting.add(command.id);
+    for (const [peer, follower] of this.followers) {
+      if (follower.next === this.lastIndex()) this.replicate(peer, follower);
+    }`,
+      ],
+      [
+        `      this.recordBallot();
+    }`,
+        `      this.saveBallot();
+    }`,
+      ],
+      [
+        `    this.recordBallot();
+    this.votes.clear();`,
+        `    this.saveBallot();
+    this.votes.clear();`,
+      ],
+      [
+        `      this.recordBallot();
+      this.resetElectionTimer();`,
+        `      this.saveBallot();
+      this.resetElectionTimer();`,
+      ],
+      [
+        `this.context.setTimer("election", 200 + this.context.random() * 200);`,
+        `this.context.setTimer("election", 240 + this.context.random() * 240);`,
+      ],
+      [
+        `    this.replaceAfter(this.lastIndex(), [{ term: this.term, command: null }]);
+`,
+        "",
+      ],
+      ["// ---- The journal ----", "// ---- The disk ----"],
+      [
+        `  private recordBallot(): void {
+    this.record({ kind: "ballot", term: this.term, votedFor: this.votedFor });`,
+        `  private saveBallot(): void {
+    this.context.save("ballot", { term: this.term, votedFor: this.votedFor });`,
+      ],
+      [
+        `
+  private replaceAfter(after: number, entries: readonly Entry[]): void {
+    this.record({ kind: "entries", after, entries });
+    this.log = [...this.log.slice(0, after), ...entries];`,
+        `
+  /** Slots count only up to the saved length. */
+  private replaceAfter(after: number, entries: readonly Entry[]): void {
+    if (after < this.log.length) this.context.save("length", after);
+    this.log.length = after;
+    for (const entry of entries) {
+      this.context.write(\`slot \${this.log.length}\`, entry);
+      this.log.push(entry);
+    }
+    this.context.save("length", this.log.length);`,
+      ],
+      [
+        `  private record(change: Change): void {
+    this.context.write(\`change \${this.journalLength}\`, change);
+    this.context.sync();
+    this.journalLength += 1;`,
+        `  /** Losing this value does no harm: the leader tells it again. */
+  private noteCommitted(index: number): void {
+    if (index > this.loadNumber("committed")) this.context.write("committed", index);`,
+      ],
+      [
+        `  private replay(change: Change): void {
+    if (change.kind === "ballot") {
+      this.term = change.term;
+      this.votedFor = change.votedFor;
+    } else {
+      this.log.splice(change.after, Infinity, ...change.entries);
+    }`,
+        `  private loadNumber(key: string): number {
+    return (this.context.load(key) as number | undefined) ?? 0;`,
+      ],
+      [
+        `      }
+    }
+  }`,
+        `      }
+    }
+    this.noteCommitted(this.applied);
+  }`,
       ],
     ],
   },

@@ -411,6 +411,309 @@ export default {
     }`,
     ]],
   },
+  pipeline_and_forwarding: {
+    why: "Followers pass commands on, and the leader streams small batches without waiting.",
+    of: "variants/resend_from_the_start",
+    edits: [
+      [
+        `  | { type: "AppendEntriesReply"; term: number; success: boolean; upTo: number };`,
+        `  | { type: "AppendEntriesReply"; term: number; success: boolean; upTo: number }
+  | { type: "Forward"; term: number; command: Command };`,
+      ],
+      [
+        `const PAGE_SIZE = 64;
+`,
+        `const BATCH_SIZE = 24;
+
+interface Progress {
+  /** The follower has confirmed the log up to here. */
+  confirmed: number;
+  /** The next message begins after this index. */
+  sent: number;
+}
+`,
+      ],
+      [
+        "  private applied = 0;",
+        `  private applied = 0;
+  private leader: NodeId | null = null;`,
+      ],
+      [
+        `  private readonly confirmed = new Map<NodeId, number>();
+  /** The log holds only bodies. This says who waits for the entry at an index. */
+  private readonly waiting = new Map<number, { id: string; term: number }>();`,
+        "  private readonly progress = new Map<NodeId, Progress>();",
+      ],
+      [
+        `    if (this.role !== "leader") return this.context.reply(command.id, { ok: false });
+    // The next heartbeat takes it along.
+    this.log.push({ term: this.term, command: command.body });
+    this.waiting.set(this.lastIndex(), { id: command.id, term: this.term });`,
+        `    if (this.role === "leader") this.propose(command);
+    else if (this.leader === null) this.context.reply(command.id, { ok: false });
+    else this.context.send(this.leader, { type: "Forward", term: this.term, command });`,
+      ],
+      [
+        "      this.votedFor = null;",
+        `      this.votedFor = null;
+      this.leader = null;`,
+      ],
+      [
+        `        if (isCurrent && message.success) this.onConfirmed(from, message.upTo);
+        return;`,
+        `        if (isCurrent && this.role === "leader") this.onAnswer(from, message.success, message.upTo);
+        return;
+      case "Forward":
+        if (this.role === "leader") this.propose(message.command);
+        return;`,
+      ],
+      [
+        "    this.votedFor = this.context.id;",
+        `    this.votedFor = this.context.id;
+    this.leader = null;`,
+      ],
+      [
+        "    this.confirmed.clear();",
+        `    for (const peer of this.context.peers) {
+      this.progress.set(peer, { confirmed: 0, sent: this.lastIndex() });
+    }
+    this.log.push({ term: this.term, command: null });`,
+      ],
+      [
+        `  private replicate(peer: NodeId): void {
+    const after = this.confirmed.get(peer) ?? 0;`,
+        `  private propose(command: Command): void {
+    if (this.log.some((entry) => (entry.command as Command | null)?.id === command.id)) return;
+    this.log.push({ term: this.term, command });
+    for (const peer of this.context.peers) this.replicate(peer);
+  }
+
+  private replicate(peer: NodeId): void {
+    const progress = this.progress.get(peer);
+    if (progress === undefined) return;
+    const entries = this.log.slice(progress.sent, progress.sent + BATCH_SIZE);`,
+      ],
+      [
+        `      prevLogIndex: after,
+      prevLogTerm: this.termAt(after),
+      entries: this.log.slice(after, after + PAGE_SIZE),`,
+        `      prevLogIndex: progress.sent,
+      prevLogTerm: this.termAt(progress.sent),
+      entries,`,
+      ],
+      [
+        `    });
+  }`,
+        `    });
+    progress.sent += entries.length;
+  }`,
+      ],
+      [
+        `  private onConfirmed(peer: NodeId, upTo: number): void {
+    if (this.role !== "leader" || upTo <= (this.confirmed.get(peer) ?? 0)) return;
+    this.confirmed.set(peer, upTo);
+    for (let index = this.lastIndex(); index > this.applied; index--) {
+      const holders = [...this.confirmed.values()].filter((mark) => mark >= index).length + 1;
+      if (this.isMajority(holders) && this.termAt(index) === this.term) this.applyUpTo(index);`,
+        `  private onAnswer(peer: NodeId, success: boolean, upTo: number): void {
+    const progress = this.progress.get(peer);
+    if (progress === undefined) return;
+    if (!success) {
+      // The next heartbeat tries again from there.
+      progress.sent = Math.min(progress.sent, Math.max(progress.confirmed, upTo));
+      return;`,
+      ],
+      [
+        "    if (upTo < this.lastIndex()) this.replicate(peer);",
+        `    if (upTo <= progress.confirmed) return;
+    progress.confirmed = upTo;
+    progress.sent = Math.max(progress.sent, upTo);
+    const marks = [...this.progress.values()].map((other) => other.confirmed);
+    const ranked = [this.lastIndex(), ...marks].sort((one, other) => other - one);
+    const shared = ranked[Math.floor(ranked.length / 2)];
+    if (this.termAt(shared) === this.term) this.applyUpTo(shared);
+    if (progress.sent < this.lastIndex()) this.replicate(peer);`,
+      ],
+      [
+        "    if (isCurrent) this.follow();",
+        `    if (isCurrent) this.follow();
+    if (isCurrent) this.leader = from;`,
+      ],
+      [
+        "  private applyUpTo(index: number): void {",
+        `  private applyUpTo(index: number): void {
+    if (index <= this.applied) return;`,
+      ],
+      [
+        `      const { term, command } = this.log[this.applied++];
+      if (command !== null) this.context.apply(this.applied, command);
+      const client = this.waiting.get(this.applied);
+      if (client !== undefined) this.context.reply(client.id, { ok: client.term === term });
+      this.waiting.delete(this.applied);`,
+        `      const { term, command } = this.log[this.applied];
+      this.context.apply(++this.applied, command);
+      if (this.role === "leader" && term === this.term && command !== null) {
+        this.context.reply((command as Command).id, { ok: true });
+      }`,
+      ],
+    ],
+  },
+  pipelined_batches_and_forwarding: {
+    why: "The leader streams batches of eight without waiting, and followers pass commands on.",
+    of: "variants/binary_search_for_the_match",
+    edits: [
+      [
+        "/** On success, the last entry that agrees. Otherwise, the one that was refused. */",
+        "/** On success, the last entry that agrees. Otherwise, the entry to go back to. */",
+      ],
+      [
+        "type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;",
+        `interface Forward {
+  type: "Forward";
+  command: Command;
+}`,
+      ],
+      [
+        `/** The follower's log agrees up to \`match\`, and did not agree at \`mismatch\`. */
+interface Progress {`,
+        `type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply | Forward;
+
+interface Progress {
+  next: number;`,
+      ],
+      [
+        `  mismatch: number;
+`,
+        "",
+      ],
+      [
+        "const HEARTBEAT_MS = 45;",
+        `const HEARTBEAT_MS = 60;
+const BATCH = 8;`,
+      ],
+      [
+        "  private applied = 0;",
+        `  private applied = 0;
+  private lastLeader: NodeId | null = null;`,
+      ],
+      [
+        `  /** The clients that wait, by the index of their entry. */
+  private waiting = new Map<number, { id: string; term: number }>();`,
+        `  /** The ids of the commands that this node answers when it applies them. */
+  private waiting = new Set<string>();`,
+      ],
+      [
+        `    if (this.role !== "leader") return this.context.reply(command.id, { ok: false });
+    this.log.push({ term: this.term, command: command.body });
+    this.waiting.set(this.lastIndex(), { id: command.id, term: this.term });`,
+        `    if (this.role === "leader") this.propose(command);
+    else if (this.lastLeader === null) this.context.reply(command.id, { ok: false });
+    else this.context.send(this.lastLeader, { type: "Forward", command });`,
+      ],
+      [
+        "  onMessage(from: NodeId, message: Message): void {",
+        `  onMessage(from: NodeId, message: Message): void {
+    if (message.type === "Forward") return this.propose(message.command);`,
+      ],
+      [
+        `this.context.setTimer("election", 250 + this.context.random() * 300);`,
+        `this.context.setTimer("election", 200 + this.context.random() * 200);`,
+      ],
+      [
+        "  private lead(): void {",
+        `  private lead(): void {
+    this.lastLeader = null;`,
+      ],
+      [
+        `      this.followers.set(peer, { match: 0, mismatch: this.lastIndex() + 1 });
+    }`,
+        `      this.followers.set(peer, { next: this.lastIndex() + 1, match: 0 });
+    }
+    this.log.push({ term: this.term, command: null });`,
+      ],
+      [
+        "  private heartbeat(): void {",
+        `  private propose(command: Command): void {
+    if (this.role !== "leader") return;
+    if (this.log.some((entry) => (entry.command as Command | null)?.id === command.id)) return;
+    this.log.push({ term: this.term, command });
+    this.waiting.add(command.id);
+    for (const [peer, follower] of this.followers) {
+      if (follower.next === this.lastIndex()) this.replicate(peer, follower);
+    }
+  }
+
+  private heartbeat(): void {`,
+      ],
+      [
+        `  private replicate(peer: NodeId, { match, mismatch }: Progress): void {
+    const isSearching = mismatch > match + 1;
+    const prevLogIndex = isSearching ? Math.ceil((match + mismatch) / 2) : match;`,
+        `  private replicate(peer: NodeId, follower: Progress): void {
+    const prevLogIndex = follower.next - 1;
+    const entries = this.log.slice(prevLogIndex, prevLogIndex + BATCH);
+    follower.next += entries.length;`,
+      ],
+      ["entries: isSearching ? [] : this.log.slice(match),", "entries,"],
+      [
+        `    const gap = follower.mismatch - follower.match;
+    if (reply.success) follower.match = Math.max(follower.match, reply.index);
+    else follower.mismatch = Math.min(follower.mismatch, reply.index);
+    this.advanceCommit();
+    if (gap > 1 && follower.mismatch - follower.match < gap) this.replicate(peer, follower);`,
+        `    if (!reply.success) {
+      // The next heartbeat tries again, so a burst of refusals causes no burst of messages.
+      follower.next = Math.max(follower.match, Math.min(follower.next - 1, reply.index)) + 1;
+    } else if (reply.index > follower.match) {
+      follower.match = reply.index;
+      follower.next = Math.max(follower.next, reply.index + 1);
+      this.advanceCommit();
+      if (follower.next <= this.lastIndex()) this.replicate(peer, follower);
+    }`,
+      ],
+      [
+        `    const fits = prevLogIndex <= this.lastIndex() && this.termAt(prevLogIndex) === prevLogTerm;
+    if (request.term < this.term || !fits) return this.answer(leader, false, prevLogIndex);
+    let index = prevLogIndex;
+    for (const entry of entries) {
+      index += 1;
+      if (this.termAt(index) !== entry.term) this.log.splice(index - 1, Infinity, entry);`,
+        `    if (request.term < this.term) return this.answer(leader, false, this.lastIndex());
+    this.lastLeader = leader;
+    if (prevLogIndex > this.lastIndex()) return this.answer(leader, false, this.lastIndex());
+    const ownTerm = this.termAt(prevLogIndex);
+    if (ownTerm !== prevLogTerm) {
+      return this.answer(leader, false, this.log.findIndex((entry) => entry.term === ownTerm));`,
+      ],
+      [
+        `    this.applyUpTo(Math.min(leaderCommit, index));
+    this.answer(leader, true, index);`,
+        `    const firstNew = entries.findIndex((entry, offset) => {
+      return this.termAt(prevLogIndex + offset + 1) !== entry.term;
+    });
+    if (firstNew >= 0) {
+      this.log = [...this.log.slice(0, prevLogIndex + firstNew), ...entries.slice(firstNew)];
+    }
+    const confirmed = prevLogIndex + entries.length;
+    this.applyUpTo(Math.min(leaderCommit, confirmed));
+    this.answer(leader, true, confirmed);`,
+      ],
+      [
+        "const entry = this.log[this.applied];",
+        "const command = this.log[this.applied].command as Command | null;",
+      ],
+      [
+        `      this.context.apply(this.applied, entry.command);
+      const client = this.waiting.get(this.applied);
+      this.waiting.delete(this.applied);
+      if (client !== undefined) this.context.reply(client.id, { ok: client.term === entry.term });`,
+        `      this.context.apply(this.applied, command);
+      if (command !== null && this.waiting.delete(command.id)) {
+        this.context.reply(command.id, { ok: true });
+      }`,
+      ],
+    ],
+  },
   pre_vote: {
     why:
       "Asks in a pre-vote whether it could win, and starts an election only then. Nodes that hear from a leader refuse (Ongaro's dissertation, sections 4.2.3 and 9.6).",
@@ -613,6 +916,96 @@ const ELECTION_MS = 300;`,
     this.commit(index);
     this.sendAppends();`,
     ]],
+  },
+  term_summaries: {
+    why:
+      "Entries travel only with heartbeats, and a refusal lists where each term of the log ends.",
+    of: "variants/pipelined_batches",
+    edits: [
+      [
+        `  /** On success, the last confirmed index. Otherwise, the \`prevLogIndex\` to try next. */
+  index: number;
+}`,
+        `  /** The last confirmed index; 0 in a refusal. */
+  index: number;
+  /** In a refusal, each term in the follower's log with the index of its last entry. */
+  termEnds?: Map<number, number>;
+}`,
+      ],
+      [
+        `const HEARTBEAT_MS = 60;
+const BATCH_SIZE = 4;`,
+        "const HEARTBEAT_MS = 35;",
+      ],
+      [
+        `    this.replaceAfter(this.lastIndex(), [{ term: this.term, command }]);
+    this.waiting.set(this.lastIndex(), { id: command.id, term: this.term });
+    this.replicateToAll();`,
+        `    this.replaceAfter(this.lastIndex(), [{ term: this.term, command: command.body }]);
+    this.waiting.set(this.lastIndex(), { id: command.id, term: this.term });`,
+      ],
+      [
+        `    this.replaceAfter(this.lastIndex(), [{ term: this.term, command: null }]);
+`,
+        "",
+      ],
+      [
+        `    const entries = this.entriesAfter(prevLogIndex).slice(0, BATCH_SIZE);
+    progress.cursor += entries.length;`,
+        "    const entries = this.entriesAfter(prevLogIndex);",
+      ],
+      [
+        `      progress.cursor = Math.max(progress.matched, Math.min(progress.cursor, reply.index));
+      return this.replicate(from, progress);`,
+        `      progress.cursor = Math.max(progress.matched, this.commonPrefix(reply.termEnds ?? new Map()));
+      return;`,
+      ],
+      [
+        `    if (progress.cursor < this.lastIndex()) this.replicate(from, progress);
+`,
+        "",
+      ],
+      [
+        "  private advanceCommit(): void {",
+        `  /** Returns the last index at which a follower with these terms agrees with this log. */
+  private commonPrefix(theirEnds: Map<number, number>): number {
+    const shared = [...this.termEnds()].map(([term, end]) =>
+      Math.min(end, theirEnds.get(term) ?? 0)
+    );
+    return Math.max(0, ...shared);
+  }
+
+  private advanceCommit(): void {`,
+      ],
+      [
+        "if (request.term < this.term) return { ...reply, success: false, index: this.lastApplied };",
+        "if (request.term < this.term) return { ...reply, success: false, index: 0 };",
+      ],
+      [
+        "return { ...reply, success: false, index: this.retryPoint(prevLogIndex) };",
+        "return { ...reply, success: false, index: 0, termEnds: this.termEnds() };",
+      ],
+      [
+        `  /** Returns the end of a log that is too short, or the index before the conflicting term. */
+  private retryPoint(refused: number): number {
+    if (refused > this.lastIndex()) return this.lastIndex();
+    let index = refused;
+    while (index > this.lastApplied && this.termAt(index) === this.termAt(refused)) index--;
+    return index;
+  }
+
+`,
+        "",
+      ],
+      [
+        "  private setBallot(term: number, votedFor: NodeId | null): void {",
+        `  private termEnds(): Map<number, number> {
+    return new Map(this.log.map(({ term }, offset) => [term, offset + 1]));
+  }
+
+  private setBallot(term: number, votedFor: NodeId | null): void {`,
+      ],
+    ],
   },
   uses_up_messages: {
     why: "Takes entries out of the message that brought them, one by one.",
