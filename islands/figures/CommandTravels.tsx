@@ -91,7 +91,7 @@ function styleMessage(pending: PendingEvent, world: World): MessageLook {
       return message.leaderCommit > (receiver?.commitIndex ?? Infinity)
         ? { name: "committed", tone: "good" }
         : { tone: "accent" };
-    case "Appended":
+    case "AppendEntriesReply":
       return message.matchIndex > (receiver?.matchIndex[sender] ?? Infinity)
         ? { name: "stored", tone: "warn" }
         : { tone: "muted" };

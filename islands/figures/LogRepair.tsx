@@ -100,7 +100,7 @@ function styleMessage(pending: PendingEvent, world: World): MessageLook {
   if (message.type === "AppendEntries") {
     return { name: `entry ${message.prevLogIndex}?`, tone: "accent" };
   }
-  if (message.type !== "Appended") return styleRaftMessage(pending);
+  if (message.type !== "AppendEntriesReply") return styleRaftMessage(pending);
   return message.success ? { name: "yes", tone: "good" } : { name: "no", tone: "bad" };
 }
 

@@ -56,7 +56,7 @@ class CountsOldReplies extends RaftNode {
 }
 
 class CutsItsLog extends RaftNode {
-  protected override append(prevLogIndex: number, entries: RaftLogEntry[]): void {
+  protected override append(prevLogIndex: number, entries: readonly RaftLogEntry[]): void {
     this.log.length = prevLogIndex;
     super.append(prevLogIndex, entries);
   }

@@ -56,7 +56,7 @@ class SkipsTheCheck extends RaftNode {
     return true;
   }
 
-  protected override append(prevLogIndex: number, entries: RaftLogEntry[]): void {
+  protected override append(prevLogIndex: number, entries: readonly RaftLogEntry[]): void {
     if (entries.length > 0) this.log = [...this.log.slice(0, prevLogIndex), ...entries];
   }
 
@@ -66,7 +66,7 @@ class SkipsTheCheck extends RaftNode {
 }
 
 class KeepsConflicts extends RaftNode {
-  protected override append(prevLogIndex: number, entries: RaftLogEntry[]): void {
+  protected override append(prevLogIndex: number, entries: readonly RaftLogEntry[]): void {
     super.append(this.log.length, entries.slice(this.log.length - prevLogIndex));
   }
 }

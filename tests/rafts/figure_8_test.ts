@@ -21,7 +21,7 @@ interface Message {
 /** Limits deliveries to votes and requests for votes, of this term or a later one. */
 const votesFrom = (term: number) => (message: unknown) => {
   const { type, term: messageTerm } = message as Message;
-  return messageTerm >= term && (type === "RequestVote" || type === "Vote");
+  return messageTerm >= term && (type === "RequestVote" || type === "RequestVoteReply");
 };
 
 const sendCommand = (node: string, body: string): WaypointLimits => ({
@@ -47,7 +47,7 @@ const confirms =
   (node: string, term: number) => (observation: Observation, at: { node: string }) => {
     if (observation.kind !== "send" || at.node !== node) return false;
     const { type, term: messageTerm, success } = observation.message as Message;
-    return type === "Appended" && success === true && messageTerm === term;
+    return type === "AppendEntriesReply" && success === true && messageTerm === term;
   };
 
 const receives = (node: string, term: number) => (observation: Observation, at: { node: string }) =>

@@ -27,7 +27,7 @@ function verdictOf(
   const plan = planSearch("elections", scenario, {
     bounds: {
       timeouts: 2,
-      isWithin: (message) => (message as { type: string }).type !== "Appended",
+      isWithin: (message) => (message as { type: string }).type !== "AppendEntriesReply",
     },
     boundsInWords: "two timeouts",
     statesMax: 60_000,

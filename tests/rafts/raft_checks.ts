@@ -8,10 +8,10 @@ import { leaderCompleteness } from "@/engine/raft/leader_completeness.ts";
 import { logContinuity } from "@/engine/raft/log_continuity.ts";
 import { logMatching } from "@/engine/raft/log_matching.ts";
 import { oneVotePerTerm } from "@/engine/raft/one_vote_per_term.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
 import { stateMachineSafety } from "@/engine/raft/state_machine_safety.ts";
 import { termMonotone } from "@/engine/raft/term_monotone.ts";
 import type { Monitor } from "@/engine/types.ts";
-import { FIGURE_RAFT_ADAPTER } from "@/islands/figures/kit/raft_adapter.ts";
 
 /** Longest election timeout of `islands/figures/kit/raft_node.ts`. */
 export const ELECTION_TIMEOUT_MS_MAX = 300;
@@ -20,16 +20,16 @@ export const PROGRESS_MS_MAX = 20 * ELECTION_TIMEOUT_MS_MAX;
 
 /** All checks of a Raft by name. Some depend on the number of nodes. */
 export const RAFT_CHECKS = {
-  "election-safety": () => electionSafety(FIGURE_RAFT_ADAPTER),
-  "one-vote-per-term": () => oneVotePerTerm(FIGURE_RAFT_ADAPTER),
-  "term-monotone": () => termMonotone(FIGURE_RAFT_ADAPTER),
-  "leader-authority": (nodeCount) => leaderAuthority(FIGURE_RAFT_ADAPTER, nodeCount),
-  "leader-append-only": () => leaderAppendOnly(FIGURE_RAFT_ADAPTER),
-  "log-matching": () => logMatching(FIGURE_RAFT_ADAPTER),
-  "log-continuity": () => logContinuity(FIGURE_RAFT_ADAPTER),
-  "leader-completeness": () => leaderCompleteness(FIGURE_RAFT_ADAPTER),
+  "election-safety": () => electionSafety(RAFT_ADAPTER),
+  "one-vote-per-term": () => oneVotePerTerm(RAFT_ADAPTER),
+  "term-monotone": () => termMonotone(RAFT_ADAPTER),
+  "leader-authority": (nodeCount) => leaderAuthority(RAFT_ADAPTER, nodeCount),
+  "leader-append-only": () => leaderAppendOnly(RAFT_ADAPTER),
+  "log-matching": () => logMatching(RAFT_ADAPTER),
+  "log-continuity": () => logContinuity(RAFT_ADAPTER),
+  "leader-completeness": () => leaderCompleteness(RAFT_ADAPTER),
   "state-machine-safety": () => stateMachineSafety(),
-  "commit-by-majority": (nodeCount) => commitByMajority(FIGURE_RAFT_ADAPTER, nodeCount),
+  "commit-by-majority": (nodeCount) => commitByMajority(RAFT_ADAPTER, nodeCount),
   "apply-in-order": () => applyInOrder(),
   "progress": () =>
     eventually({
@@ -38,7 +38,7 @@ export const RAFT_CHECKS = {
       withinWords: "20 election timeouts",
       isGood: (observation) =>
         observation.kind === "send" &&
-        FIGURE_RAFT_ADAPTER.read(observation.message)?.kind === "append",
+        RAFT_ADAPTER.read(observation.message)?.kind === "append",
     }),
 } satisfies Record<string, (nodeCount: number) => Monitor>;
 

@@ -243,8 +243,8 @@ class SecondLeader implements Monitor {
 }
 
 const EXPECTED_HASHES = {
-  walks: ["fbd05c6cea1ef55c", "9aa862b5cc4693cb", "32ff3498420d0c56"],
-  byPriority: ["729f1278081c1121", "2d38959a2b65190c", "552c717c76a8244a"],
-  searches: ["70313d9f812c93e1", "760f1a0851504f83", "db31934dc010e4b4"],
-  scripts: ["4c179cbf0088d211", "55519631ba935a86", "06a9fd5958955cc4"],
+  walks: ["e8c0405d7bf0f24f", "92b1ae8123ccc66b", "74e4e9dc20e99b55"],
+  byPriority: ["e408f177a65f6400", "264b53a64ad41b34", "fce8b20aa8b2f788"],
+  searches: ["ba453abe9c13a328", "4caf70c0deddb9a2", "1a02fa541f306337"],
+  scripts: ["efc164ebd4ab53e2", "10e8b036b83d584f", "b9daf5807aec2edc"],
 };

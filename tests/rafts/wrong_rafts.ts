@@ -19,7 +19,8 @@ const SAVE_STATE =
   `this.context.save("state", { term: this.term, votedFor: this.votedFor, log: this.log });`;
 const UP_TO_DATE = `lastLogTerm > lastTerm ||
       (lastLogTerm === lastTerm && lastLogIndex >= this.log.length)`;
-const IS_VOTE_IGNORED = `this.role !== "candidate" || !this.isCurrent(message) || !message.granted`;
+const IS_VOTE_IGNORED =
+  `this.role !== "candidate" || !this.isCurrent(message) || !message.voteGranted`;
 const SKIP_SAME = "if (this.termAt(index) === entries[offset].term) continue;";
 
 /**
@@ -123,7 +124,7 @@ export const WRONG_RAFTS: readonly WrongRaft[] = [
   {
     name: "counts votes when it is no candidate any more",
     fails: "leader-authority",
-    mutations: change(IS_VOTE_IGNORED, "!message.granted"),
+    mutations: change(IS_VOTE_IGNORED, "!message.voteGranted"),
   },
   {
     name: "takes half of the nodes for a majority",
@@ -154,7 +155,7 @@ export const WRONG_RAFTS: readonly WrongRaft[] = [
     fails: "term-monotone",
     mutations: change(
       "if (message.term > this.term) {",
-      `if (message.term > this.term && message.type !== "Vote" && message.type !== "Appended") {`,
+      `if (message.term > this.term && !message.type.endsWith("Reply")) {`,
     ),
   },
   {

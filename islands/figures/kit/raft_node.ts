@@ -1,22 +1,22 @@
 import type { Command, Context, NodeId } from "@/engine/types.ts";
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-replication/api.ts";
 
 export interface RaftLogEntry {
   term: number;
   command: unknown;
 }
 
+/** The messages of the Raft exercises. A follower's reply also says up to where its log matches. */
 type Message =
-  | { type: "RequestVote"; term: number; lastLogIndex: number; lastLogTerm: number }
-  | { type: "Vote"; term: number; granted: boolean }
-  | {
-    type: "AppendEntries";
-    term: number;
-    prevLogIndex: number;
-    prevLogTerm: number;
-    entries: RaftLogEntry[];
-    leaderCommit: number;
-  }
-  | { type: "Appended"; term: number; success: boolean; matchIndex: number };
+  | RequestVote
+  | RequestVoteReply
+  | AppendEntries
+  | AppendEntriesReply & { readonly matchIndex: number };
 
 const HEARTBEAT_MS = 50;
 /** Minimum election timeout. The maximum, twice as long, is also in `scene/RaftServer.tsx`. */
@@ -77,7 +77,7 @@ export class RaftNode {
       this.persist();
     }
     if (message.type === "RequestVote") this.onRequestVote(from, message);
-    else if (message.type === "Vote") this.onVote(from, message);
+    else if (message.type === "RequestVoteReply") this.onVote(from, message);
     else if (message.type === "AppendEntries") this.onAppendEntries(from, message);
     else this.onAppended(from, message);
   }
@@ -90,9 +90,10 @@ export class RaftNode {
     this.persist();
     this.resetElectionTimer();
     for (const peer of this.context.peers) {
-      this.context.send(peer, {
+      this.send(peer, {
         type: "RequestVote",
         term: this.term,
+        candidateId: this.context.id,
         lastLogIndex: this.log.length,
         lastLogTerm: this.termAt(this.log.length),
       });
@@ -100,15 +101,15 @@ export class RaftNode {
     this.countVotes();
   }
 
-  private onRequestVote(from: NodeId, message: Message & { type: "RequestVote" }): void {
-    const granted = message.term === this.term && this.isUpToDate(message) &&
+  private onRequestVote(from: NodeId, message: RequestVote): void {
+    const voteGranted = message.term === this.term && this.isUpToDate(message) &&
       this.mayVoteFor(from);
-    if (granted) {
+    if (voteGranted) {
       this.votedFor = from;
       this.persist();
       this.resetElectionTimer();
     }
-    this.context.send(from, { type: "Vote", term: this.term, granted });
+    this.send(from, { type: "RequestVoteReply", term: this.term, voteGranted });
   }
 
   /** Returns whether a candidate's log is at least as up to date as this node's. */
@@ -127,8 +128,8 @@ export class RaftNode {
     return this.votedFor === null || this.votedFor === candidate;
   }
 
-  private onVote(from: NodeId, message: Message & { type: "Vote" }): void {
-    if (this.role !== "candidate" || !this.isCurrent(message) || !message.granted) return;
+  private onVote(from: NodeId, message: RequestVoteReply): void {
+    if (this.role !== "candidate" || !this.isCurrent(message) || !message.voteGranted) return;
     if (!this.votes.includes(from)) this.votes.push(from);
     this.countVotes();
   }
@@ -156,9 +157,10 @@ export class RaftNode {
     this.context.setTimer("heartbeat", this.heartbeatIntervalMs());
     for (const peer of this.context.peers) {
       const prevLogIndex = this.nextIndex[peer] - 1;
-      this.context.send(peer, {
+      this.send(peer, {
         type: "AppendEntries",
         term: this.term,
+        leaderId: this.context.id,
         prevLogIndex,
         prevLogTerm: this.termAt(prevLogIndex),
         entries: this.log.slice(prevLogIndex),
@@ -167,9 +169,14 @@ export class RaftNode {
     }
   }
 
-  private onAppendEntries(from: NodeId, message: Message & { type: "AppendEntries" }): void {
+  private onAppendEntries(from: NodeId, message: AppendEntries): void {
     if (message.term < this.term) {
-      this.context.send(from, { type: "Appended", term: this.term, success: false, matchIndex: 0 });
+      this.send(from, {
+        type: "AppendEntriesReply",
+        term: this.term,
+        success: false,
+        matchIndex: 0,
+      });
       return;
     }
     this.becomeFollower();
@@ -178,7 +185,7 @@ export class RaftNode {
     if (success) this.append(prevLogIndex, entries);
     const matchIndex = prevLogIndex + entries.length;
     if (success) this.commit(this.committedIndex(message.leaderCommit, matchIndex));
-    this.context.send(from, { type: "Appended", term: this.term, success, matchIndex });
+    this.send(from, { type: "AppendEntriesReply", term: this.term, success, matchIndex });
   }
 
   /**
@@ -197,7 +204,7 @@ export class RaftNode {
     return Math.min(leaderCommit, matchIndex);
   }
 
-  protected append(prevLogIndex: number, entries: RaftLogEntry[]): void {
+  protected append(prevLogIndex: number, entries: readonly RaftLogEntry[]): void {
     let hasChanged = false;
     for (let offset = 0; offset < entries.length; offset++) {
       const index = prevLogIndex + offset + 1;
@@ -209,7 +216,7 @@ export class RaftNode {
     if (hasChanged) this.persist();
   }
 
-  private onAppended(from: NodeId, message: Message & { type: "Appended" }): void {
+  private onAppended(from: NodeId, message: Message & { type: "AppendEntriesReply" }): void {
     if (this.role !== "leader" || !this.isCurrent(message)) return;
     if (!message.success) {
       this.nextIndex[from] = Math.max(1, this.nextIndex[from] - 1);
@@ -262,6 +269,10 @@ export class RaftNode {
 
   protected electionTimeoutMs(): number {
     return ELECTION_MS + this.context.random() * ELECTION_MS;
+  }
+
+  private send(to: NodeId, message: Message): void {
+    this.context.send(to, message);
   }
 
   private persist(): void {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { electionSafety } from "@/engine/raft/election_safety.ts";
+import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
 import { decodeMoves, encodeMoves, listMessagesInFlight, type Move, MOVES_MAX } from "./moves.ts";
 import { runMoves, type RunSetup } from "./run_moves.ts";
-import { FIGURE_RAFT_ADAPTER } from "./raft_adapter.ts";
 import { RaftNode } from "./raft_node.ts";
 import { readRaftState } from "./raft_state.ts";
 
@@ -85,7 +85,7 @@ Deno.test("a message arrives only when the reader delivers it, and only once", (
 });
 
 Deno.test("runMoves() passes all events to the monitors", () => {
-  const setup = { ...RAFT, monitors: () => [electionSafety(FIGURE_RAFT_ADAPTER)] };
+  const setup = { ...RAFT, monitors: () => [electionSafety(RAFT_ADAPTER)] };
 
   assert.deepEqual(runMoves(setup, decodeMoves("30")!).world.violations, [undefined]);
 });

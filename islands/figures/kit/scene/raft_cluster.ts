@@ -123,14 +123,12 @@ export function findLostWrite({ world, commandCount }: Simulation): string | und
 
 /** Returns the look of a Raft message. Only messages that matter to the reader have a label. */
 export function styleRaftMessage({ payload }: PendingEvent): MessageLook {
-  const message = payload as Parameters<RaftNode["onMessage"]>[1] | ExerciseVote | null;
+  const message = payload as Parameters<RaftNode["onMessage"]>[1] | null;
   switch (message?.type) {
     case "RequestVote":
       return { name: "vote?", tone: "warn" };
-    case "Vote":
-      return message.granted ? YES_LOOK : NO_LOOK;
     case "RequestVoteReply":
-      return message.voteGranted ? YES_LOOK : NO_LOOK;
+      return message.voteGranted ? { name: "yes", tone: "good" } : { name: "no", tone: "bad" };
     case "AppendEntries":
       return {
         name: Array.isArray(message.entries) && message.entries.length > 0
@@ -141,13 +139,4 @@ export function styleRaftMessage({ payload }: PendingEvent): MessageLook {
     default:
       return { tone: "muted" };
   }
-}
-
-const YES_LOOK: MessageLook = { name: "yes", tone: "good" };
-const NO_LOOK: MessageLook = { name: "no", tone: "bad" };
-
-/** A vote in the format of the Raft exercises. */
-interface ExerciseVote {
-  readonly type: "RequestVoteReply";
-  readonly voteGranted: boolean;
 }
