@@ -1,10 +1,10 @@
-import { foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
+import type { ComponentChildren } from "preact";
+import { type Fold, foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
 import { ConsoleOutput } from "./ConsoleOutput.tsx";
 import { describeEvent } from "./describe_event.ts";
 import { describeFailedEvent } from "./describe_failed_event.ts";
-import { FoldedSteps } from "./FoldedSteps.tsx";
 import { PhraseText } from "./PhraseText.tsx";
 import { CounterexampleStep } from "./CounterexampleStep.tsx";
 
@@ -116,5 +116,31 @@ function EventItem({ event, isCulprit, failureLabel, logs, onSelect }: {
     >
       <PhraseText phrase={action} />
     </CounterexampleStep>
+  );
+}
+
+/** Maximum number of steps listed in an open fold, since all of them are part of the page. */
+const LISTED_STEPS_MAX = 200;
+
+/** One line of a `CounterexampleSteps` that stands for repeated steps. Opening it lists them. */
+function FoldedSteps({ fold: { title, summary, events }, renderStep }: {
+  readonly fold: Fold;
+  readonly renderStep: (event: TraceEvent) => ComponentChildren;
+}) {
+  return (
+    <li>
+      <details>
+        <summary class="my-1.5 ml-5 rounded-md bg-sunken px-3 py-1.5 text-sm hover:bg-line">
+          <span class="font-semibold underline underline-offset-4">{title}</span>: {summary}
+        </summary>
+        <ol>{events.slice(0, LISTED_STEPS_MAX).map(renderStep)}</ol>
+        {events.length > LISTED_STEPS_MAX && (
+          <p class="py-1.5 pl-5 text-sm text-muted">
+            The diagram of this run also shows steps {events[LISTED_STEPS_MAX].step} to{" "}
+            {events.at(-1)!.step}.
+          </p>
+        )}
+      </details>
+    </li>
   );
 }

@@ -1,5 +1,5 @@
 import type { CheckResult } from "@/engine/types.ts";
-import { addSharedCauseCounts } from "./add_shared_cause_counts.ts";
+import { describeFailure } from "./describe_failure.ts";
 
 const VERDICT_ORDER: readonly CheckResult["verdict"][] = ["failed", "ran out", "not run", "passed"];
 
@@ -11,4 +11,31 @@ export function sortChecks(checks: readonly CheckResult[]): CheckResult[] {
   return addSharedCauseCounts(checks).toSorted((one, other) =>
     VERDICT_ORDER.indexOf(one.verdict) - VERDICT_ORDER.indexOf(other.verdict)
   );
+}
+
+/**
+ * Matches failure messages about a learner's monitor that reported a failure in a correct run, or
+ * missed one.
+ */
+const MONITOR_MISTAKE_PATTERN = /^(False alarm|Missed): /;
+
+/**
+ * Adds to each failed check's message how many other checks probably fail for the same reason. A
+ * single mistake in a learner's monitor makes most checks fail, since they show it similar runs.
+ */
+function addSharedCauseCounts<Check extends CheckResult>(
+  checks: readonly Check[],
+): readonly Check[] {
+  const mistakeKindOf = ({ message }: Check) => message.match(MONITOR_MISTAKE_PATTERN)?.[1];
+  return checks.map((check) => {
+    const kind = mistakeKindOf(check);
+    const otherCount = checks.filter((other) =>
+      other !== check && mistakeKindOf(other) === kind
+    ).length;
+    if (kind === undefined || otherCount === 0) return check;
+    const otherChecks = otherCount === 1
+      ? "1 other check probably fails"
+      : `${otherCount} other checks probably fail`;
+    return { ...check, message: `${describeFailure(check)} ${otherChecks} for the same reason.` };
+  });
 }

@@ -1,7 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { ReadSectionIcon } from "@/components/ReadSectionIcon.tsx";
-import { PartProgressBar } from "./chapter/PartProgressBar.tsx";
-import { PartProgress } from "./chapter/PartProgress.tsx";
+import { PartProgress, PartProgressBar } from "./chapter/PartProgress.tsx";
 import {
   changeProgress,
   type ChapterReadingProgress,

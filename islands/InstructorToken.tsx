@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import { useFragment } from "./fragment/use_fragment.ts";
+import { useFragment } from "./use_fragment.ts";
 
 const TOKEN_PATTERN = /^#(teach-[\w-]+)$/;
 

@@ -1,6 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
+import { VerdictIcon } from "@/components/VerdictLabel.tsx";
+import { CheckProgressBar } from "./live/CheckProgressBar.tsx";
+import { describeGradingStatus } from "./live/describe_grading_status.ts";
 import { followSubmission, type GradingStatus } from "./live/follow_submission.ts";
-import { SubmissionStatus } from "./live/SubmissionStatus.tsx";
 import { getPageOwner } from "./owner/page_owner.ts";
 
 /** Shows the progress of a submission, and reloads the page when grading ends. */
@@ -24,4 +26,23 @@ export default function LiveSubmission({ id, state }: {
     return () => unmounted.abort();
   }, []);
   return <SubmissionStatus status={status} />;
+}
+
+/** Shows that a submission is queued or being graded. */
+function SubmissionStatus({ status }: { status: GradingStatus }) {
+  const { title, detail, verdict } = describeGradingStatus(status);
+  return (
+    <section aria-label="Progress" class="rounded-xl border border-line bg-panel px-5 py-5">
+      <div role="status" class="flex items-start gap-3">
+        <span aria-hidden="true" class="contents">
+          <VerdictIcon verdict={verdict} class="mt-0.5 h-6 w-6" />
+        </span>
+        <div class="min-w-0">
+          <p class="text-xl font-semibold tracking-tight tabular-nums">{title}</p>
+          <p class="mt-0.5 break-words text-[0.9375rem] text-muted">{detail}</p>
+        </div>
+      </div>
+      <CheckProgressBar checks={status.progress.checks} />
+    </section>
+  );
 }

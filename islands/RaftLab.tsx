@@ -4,8 +4,7 @@ import { LabScene } from "./raft_lab/LabScene.tsx";
 import type { RaftExercise } from "./raft_lab/own_programs.ts";
 import { LAB_PRESETS, type Preset, type PresetName } from "./raft_lab/presets.ts";
 import { ProgramChoice } from "./raft_lab/ProgramChoice.tsx";
-import { ServerCount } from "./raft_lab/ServerCount.tsx";
-import { ShareProgram } from "./raft_lab/ShareProgram.tsx";
+import { ServerCount, ShareProgram } from "./raft_lab/LabControls.tsx";
 import { ShortestRun } from "./raft_lab/ShortestRun.tsx";
 import { type SharedProgram, useLab } from "./raft_lab/use_lab.ts";
 

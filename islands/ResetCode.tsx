@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { TextField } from "@/components/Field.tsx";
-import { useFragment } from "./fragment/use_fragment.ts";
+import { useFragment } from "./use_fragment.ts";
 
 /**
  * Matches the code of a reset link in the URL's fragment: see `createResetLinkService`. The

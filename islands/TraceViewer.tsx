@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { CulpritMark } from "@/components/CulpritMark.tsx";
 import { causalSlice } from "@/engine/counterexamples/causal_slice.ts";
 import { foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
@@ -10,7 +11,6 @@ import { collectMessages } from "./trace_viewer/collect_messages.ts";
 import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
 import { CopyLink } from "./trace_viewer/CopyLink.tsx";
 import { describeStep } from "./trace_viewer/describe_step.ts";
-import { EmptyTrace } from "./trace_viewer/EmptyTrace.tsx";
 import { FailureHeadline } from "./trace_viewer/FailureHeadline.tsx";
 import { SaveTest } from "./trace_viewer/SaveTest.tsx";
 import { findKeyEvents, UNFOLDED_EVENTS_MAX } from "./trace_viewer/key_events.ts";
@@ -18,6 +18,7 @@ import { layOutRows } from "./trace_viewer/lay_out_rows.ts";
 import { findLinesBeforeCrash } from "./trace_viewer/find_lines_before_crash.ts";
 import { RunPanels } from "./trace_viewer/RunPanels.tsx";
 import type { SharedRun } from "./trace_viewer/share_link.ts";
+import { SourceLines } from "./trace_viewer/SourceLines.tsx";
 import { SpaceTimeDiagram } from "./trace_viewer/SpaceTimeDiagram.tsx";
 import { computeClusterState } from "./trace_viewer/cluster_state.ts";
 import { collectRoleLanes } from "./trace_viewer/collect_role_lanes.ts";
@@ -27,10 +28,10 @@ import {
   type RunBranches,
   useRunBranches,
 } from "./trace_viewer/use_run_branches.ts";
-import { createKeyActions } from "./trace_viewer/create_key_actions.ts";
-import { type StepSelection, useSteps } from "./trace_viewer/use_steps.ts";
+import { createKeyActions, type StepSelection, useSteps } from "./trace_viewer/use_steps.ts";
 import type { ReplayProgram } from "./trace_viewer/WhatIf.tsx";
 import { createDrafts } from "./workspace/drafts.ts";
+import { findErrorPosition } from "./workspace/find_error_position.ts";
 import type { RanLines } from "./workspace/ran_lines.ts";
 
 export interface TraceViewerProps extends SharedRun {
@@ -302,4 +303,35 @@ function listReplayPrograms(
     ...submittedPrograms,
     ...hasOtherDraft ? [{ label: "your draft in this browser", source: draft }] : [],
   ];
+}
+
+/** Shows a run that failed before its first step: the initial state of each node, and the error. */
+function EmptyTrace(
+  { message, counterexample }: { message: string; counterexample: Counterexample },
+) {
+  const { program, trace: { nodes } } = counterexample;
+  const line = findErrorPosition(message)?.line;
+  // The message begins with the id of the node that failed.
+  const failedNode = nodes.find((id) =>
+    message.startsWith(id) && !/^\w/.test(message.slice(id.length))
+  );
+  return (
+    <div class="space-y-5 px-4 py-4">
+      <p>
+        It fails at step 0, while the nodes start.
+      </p>
+      <ul class="flex flex-wrap gap-x-6 gap-y-2">
+        {nodes.map((id) => (
+          <li key={id}>
+            <span class="rounded-md bg-sunken px-2.5 py-1 font-mono text-sm font-semibold">
+              {id}
+            </span>
+            {id === failedNode && " "}
+            {id === failedNode && <CulpritMark />}
+          </li>
+        ))}
+      </ul>
+      {program !== "" && line !== undefined && <SourceLines source={program} lines={[line]} />}
+    </div>
+  );
 }

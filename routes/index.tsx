@@ -1,8 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { page } from "fresh";
 import { ButtonLink } from "@/components/Button.tsx";
-import { failureExample } from "@/components/failure_example.ts";
-import { FailureExample } from "@/components/FailureExample.tsx";
+import { FailureExample, failureExample } from "@/components/FailureExample.tsx";
 import { HeroFigure } from "@/components/HeroFigure.tsx";
 import { define } from "@/server/define.ts";
 import StartReading from "@/islands/StartReading.tsx";

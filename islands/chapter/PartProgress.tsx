@@ -1,4 +1,3 @@
-import { describeMinutes } from "./describe_minutes.ts";
 import type { ChapterReadingProgress } from "./progress.ts";
 
 /**
@@ -14,4 +13,45 @@ export function PartProgress({ sections, read }: {
   if (readCount === 0) return <>{sections.length} sections, {minutes}</>;
   if (unread.length === 0) return <>All {sections.length} read</>;
   return <>{readCount} of {sections.length} read, {minutes} left</>;
+}
+
+/**
+ * A progress bar with a dash for each section of a part. The text next to it has the same
+ * information.
+ */
+export function PartProgressBar({ sections, read }: {
+  sections: readonly { readonly slug: string }[];
+  read: ChapterReadingProgress["read"];
+}) {
+  return (
+    <svg
+      viewBox={`0 0 ${sections.length * SECTION_WIDTH - SECTION_GAP} 4`}
+      height="4"
+      width={sections.length * SECTION_WIDTH - SECTION_GAP}
+      aria-hidden="true"
+      class="shrink-0"
+    >
+      {sections.map(({ slug }, index) => (
+        <rect
+          key={slug}
+          x={index * SECTION_WIDTH}
+          width={SECTION_WIDTH - SECTION_GAP}
+          height="4"
+          rx="2"
+          class={read[slug] ? "fill-good" : "fill-line"}
+        />
+      ))}
+    </svg>
+  );
+}
+
+const SECTION_WIDTH = 16;
+const SECTION_GAP = 4;
+
+/** Formats the time for reading and trying: "40 min", or "1 h 15 min" from an hour on. */
+export function describeMinutes(minutes: number): string {
+  const hours = Math.floor(minutes / 60);
+  const minutesLeft = minutes % 60;
+  return [hours > 0 && `${hours} h`, (minutesLeft > 0 || hours === 0) && `${minutesLeft} min`]
+    .filter((part) => part !== false).join(" ");
 }

@@ -3,8 +3,7 @@ import { asset } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import type { Question, SectionQuestions } from "@/lib/section.ts";
 import QuestionCard from "../Question.tsx";
-import { chooseQuestions } from "./choose_questions.ts";
-import { changeProgress, loadProgress } from "./progress.ts";
+import { changeProgress, type ChapterReadingProgress, loadProgress } from "./progress.ts";
 import type { Visits } from "./visits.ts";
 
 interface AskedQuestion {
@@ -73,4 +72,36 @@ export function ReturnQuestions({ asked }: { asked: readonly AskedQuestion[] }) 
       </ul>
     </section>
   );
+}
+
+/** Number of questions that a reader gets after a break. */
+const QUESTIONS_PER_VISIT = 3;
+
+/**
+ * Chooses questions for a reader who comes back after a break (see `visits.ts`). Each is from a
+ * different section that the reader has read. Questions answered wrongly come first, then those
+ * answered the longest ago, then unanswered ones.
+ *
+ * @param sections Sections in the order of the chapter.
+ * @returns the keys of three questions, or none if the reader has read too few sections.
+ */
+export function chooseQuestions(
+  { read, answers, visits }: ChapterReadingProgress,
+  sections: readonly {
+    readonly slug: string;
+    readonly questions: readonly { readonly key: string }[];
+  }[],
+): readonly string[] {
+  const rankOf = (key: string) => answers[key] === undefined ? 2 : answers[key].isRight ? 1 : 0;
+  const timeOf = (key: string) => answers[key]?.at ?? 0;
+  const compare = (one: string, other: string) =>
+    rankOf(one) - rankOf(other) || timeOf(one) - timeOf(other);
+  const chosenQuestions = sections
+    // Leave out the section that the reader has returned to, since its own questions are on the
+    // same page.
+    .filter(({ slug }) => read[slug] && slug !== visits.returnedTo)
+    .flatMap(({ questions }) => questions.map(({ key }) => key).toSorted(compare).slice(0, 1))
+    .toSorted(compare)
+    .slice(0, QUESTIONS_PER_VISIT);
+  return chosenQuestions.length === QUESTIONS_PER_VISIT ? chosenQuestions : [];
 }

@@ -1,15 +1,7 @@
+import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import {
-  AMOUNT_BITS,
-  BANK_ID,
-  BankNode,
-  CUSTOMER_ID,
-  CustomerNode,
-  DAILY_WAGE,
-  findBank,
-  findReceivedAmount,
-} from "./bit_flip/bank.ts";
+import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
@@ -23,6 +15,63 @@ export const about: FigureDescription = {
   inWords:
     "A bank pays Ana 20 euros a day. The amount is stored in its memory as eight bits. The reader flips one bit, as a faulty memory chip does, and the bank pays a wrong amount without noticing. Then the bank stores a checksum next to the amount. When the reader flips a bit now, the bank notices that the two do not match, and stops.",
 };
+
+export const [BANK_ID, CUSTOMER_ID] = ["Bank", "Ana"];
+const AMOUNT_BITS = 8;
+const DAILY_WAGE = 20;
+
+const SIMULATED_DAY_MS = 90;
+
+/** Counts the ones of a binary number. This checksum is enough to notice a single wrong bit. */
+function checksumOf(value: number): number {
+  return value.toString(2).replaceAll("0", "").length;
+}
+
+/**
+ * A bank that pays the amount in its memory once a day. Once it has a checksum, it stops if the
+ * amount does not match it.
+ */
+class BankNode implements Node {
+  memory = DAILY_WAGE;
+  checksum: number | undefined;
+  isStopped = false;
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    this.context.setTimer("pay", SIMULATED_DAY_MS);
+  }
+
+  /**
+   * Flips a bit of the memory. The command's body is the number of the bit. The body "add a
+   * checksum" repairs the memory and adds a checksum instead.
+   */
+  onCommand({ body }: Command): void {
+    if (typeof body === "number") this.memory ^= 2 ** body;
+    else {
+      this.memory = DAILY_WAGE;
+      this.checksum = checksumOf(DAILY_WAGE);
+    }
+  }
+
+  onTimer(): void {
+    this.isStopped = this.checksum !== undefined && this.checksum !== checksumOf(this.memory);
+    if (!this.isStopped) this.context.send(CUSTOMER_ID, this.memory);
+    this.context.setTimer("pay", SIMULATED_DAY_MS);
+  }
+}
+
+class CustomerNode implements Node {
+  receivedAmount: number | undefined;
+
+  onMessage(_from: NodeId, amount: number): void {
+    this.receivedAmount = amount;
+  }
+}
+
+const findBank = (world: World) => findProgram<BankNode>(world, BANK_ID)!;
+const findReceivedAmount = (world: World) =>
+  findProgram<CustomerNode>(world, CUSTOMER_ID)!.receivedAmount;
 
 const AMOUNT_TO_EXCEED = 100;
 

@@ -1,6 +1,6 @@
 import type { Node } from "@/engine/types.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { TurnTakingNode } from "./calm_election/turn_taking_node.ts";
+import { TurnTakingNode } from "./calm_election.ts";
 import { readRaftState } from "./kit/raft_state.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { Messages } from "./kit/scene/Messages.tsx";

@@ -8,7 +8,7 @@ import {
   INPUT_NAMES,
   type InputName,
   type InputValues,
-} from "./cost_calculator/cost.ts";
+} from "./cost_calculator.ts";
 import { ControlGroup } from "./kit/ControlGroup.tsx";
 import { FigureFrame } from "./kit/FigureFrame.tsx";
 

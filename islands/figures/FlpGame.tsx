@@ -1,6 +1,6 @@
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { type Ballot, INITIAL_OPINIONS, type Opinion, VotingNode } from "./flp_game/voting_node.ts";
+import { type Ballot, INITIAL_OPINIONS, type Opinion, VotingNode } from "./flp_game.ts";
 import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";

@@ -1,18 +1,106 @@
+import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { GuestCard } from "./guest_list/GuestCard.tsx";
-import { findPhone, type GuestListVersion, GUESTS, PhoneNode, PHONES } from "./guest_list/phone.ts";
+import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
+import { ListCard } from "./kit/scene/ListCard.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import type { Simulation } from "./kit/scene/simulation.ts";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "The guests who come back",
   inWords:
     "Ana and her mother each have the wedding's guest list on their phone, and the phones keep telling each other about changes. When the reader removes Bob on one phone, he also disappears from the other. Then the reader cuts the link, and removes a different guest on each phone. When the link is mended, there are two versions, and neither author had seen the other's. Both are kept as siblings. Merging them keeps everybody who is on either version. So both guests are back, although both were removed.",
 };
+
+const PHONES = ["Ana", "Mom"];
+const GUESTS = ["Bob", "Eva", "Leo", "Tim"];
+
+/** Number of changes by each phone that a version includes: a version vector. */
+type VersionVector = Readonly<Record<NodeId, number>>;
+
+/** A version of the guest list. */
+interface GuestListVersion {
+  readonly guests: readonly string[];
+  readonly clock: VersionVector;
+  /** True if this version was merged from siblings. */
+  readonly isMerged: boolean;
+}
+
+const SYNC_INTERVAL_MS = 80;
+/** Time for which siblings are shown before they are merged. */
+const MERGE_DELAY_MS = 110;
+
+/**
+ * A phone with a copy of the guest list. A newer version replaces the ones that its author had
+ * seen. Concurrent versions are kept as siblings, and merged: a guest on any of them is invited.
+ */
+class PhoneNode implements Node {
+  versions: readonly GuestListVersion[] = [{ guests: GUESTS, clock: {}, isMerged: false }];
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    this.context.setTimer("sync", SYNC_INTERVAL_MS);
+  }
+
+  /** Adds the guest in the command, or removes them if they are on the list. */
+  onCommand({ body }: Command): void {
+    const guest = body as string;
+    const { guests, clock } = mergeVersions(this.versions);
+    const { id } = this.context;
+    this.versions = [{
+      guests: GUESTS.filter((each) => guests.includes(each) !== (each === guest)),
+      clock: { ...clock, [id]: (clock[id] ?? 0) + 1 },
+      isMerged: false,
+    }];
+    this.sync();
+  }
+
+  onTimer(name: string): void {
+    if (name === "sync") this.sync();
+    else if (this.versions.length > 1) this.versions = [mergeVersions(this.versions)];
+  }
+
+  onMessage(_from: NodeId, versions: readonly GuestListVersion[]): void {
+    const newVersions = versions.filter(({ clock }) =>
+      !this.versions.some((own) => includesChanges(own.clock, clock))
+    );
+    const concurrentVersions = this.versions.filter(({ clock }) =>
+      !newVersions.some((each) => includesChanges(each.clock, clock))
+    );
+    if (newVersions.length > 0) this.versions = [...concurrentVersions, ...newVersions];
+    if (newVersions.length > 0 && this.versions.length > 1) {
+      this.context.setTimer("merge", MERGE_DELAY_MS);
+    }
+  }
+
+  private sync(): void {
+    for (const peer of this.context.peers) this.context.send(peer, this.versions);
+    this.context.setTimer("sync", SYNC_INTERVAL_MS);
+  }
+}
+
+/** True if the author of the first version had seen the second. */
+function includesChanges(one: VersionVector, other: VersionVector): boolean {
+  return Object.entries(other).every(([phone, count]) => count <= (one[phone] ?? 0));
+}
+
+/** Returns a list with all guests of all versions. */
+function mergeVersions(versions: readonly GuestListVersion[]): GuestListVersion {
+  const clock: Record<NodeId, number> = {};
+  for (const [phone, count] of versions.flatMap((version) => Object.entries(version.clock))) {
+    clock[phone] = Math.max(clock[phone] ?? 0, count);
+  }
+  const isInvited = (guest: string) => versions.some(({ guests }) => guests.includes(guest));
+  return { guests: GUESTS.filter(isInvited), clock, isMerged: true };
+}
+
+function findPhone(world: World, node: number): PhoneNode {
+  return findProgram<PhoneNode>(world, PHONES[node])!;
+}
 
 const SCENE_SETUP: SceneSetup = {
   nodes: PHONES,
@@ -101,3 +189,27 @@ export default function GuestList() {
     </SceneFrame>
   );
 }
+
+/** A phone with its guest list. A click on a guest removes or invites them. */
+function GuestCard({ scene, node }: { scene: Scene; node: number }) {
+  const { simulation: { world }, places, act } = scene;
+  const { versions } = findPhone(world, node);
+  const rows = GUESTS.map((guest) => {
+    const count = versions.filter(({ guests }) => guests.includes(guest)).length;
+    const look = count === versions.length ? "on" : count === 0 ? "off" : "doubtful";
+    const action = count > 0 ? "Remove" : "Invite";
+    return {
+      text: look === "doubtful" ? `${guest}?` : guest,
+      look,
+      label: `${guest}, ${INVITATION_TEXTS[look]}, on ${PHONES[node]}'s phone. ${action}`,
+      onPress: () => act({ kind: "command", node, body: guest }),
+    } as const;
+  });
+  return <ListCard title={`${PHONES[node]}'s phone`} at={places[node]} rows={rows} />;
+}
+
+const INVITATION_TEXTS = {
+  on: "invited",
+  off: "not invited",
+  doubtful: "on one of two versions",
+} as const;

@@ -7,7 +7,7 @@ import {
   decodeCheckedItems,
   describeCheckedItems,
   encodeCheckedItems,
-} from "./kept_checklist/items.ts";
+} from "./kept_checklist.ts";
 import { FigureFrame } from "./kit/FigureFrame.tsx";
 import { usePermalink } from "./kit/use_permalink.ts";
 

@@ -16,10 +16,10 @@ import { createSavedLog, createSpawnWithDisks } from "./kit/scene/create_spawn_w
 import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
 import {
   CheckedFollowerNode,
+  type ConsistencyCheck,
   hasMatchingEntry,
   listConsistencyChecks,
 } from "./log_repair/checked_follower_node.ts";
-import { EntryComparison } from "./log_repair/EntryComparison.tsx";
 import { Guess, LogEntryButton } from "./log_repair/Guess.tsx";
 
 export const about: FigureDescription = {
@@ -168,5 +168,32 @@ export default function LogRepair() {
       )}
       <Messages scene={scene} look={styleMessage} />
     </SceneFrame>
+  );
+}
+
+/** Compares an entry of the leader's log with the one below it in the follower's log. */
+function EntryComparison({ check, x, topY, bottomY }: {
+  check: ConsistencyCheck;
+  x: number;
+  topY: number;
+  bottomY: number;
+}) {
+  const isSame = hasMatchingEntry(check);
+  return (
+    <g transform={`translate(${x} 0)`} class={isSame ? "stroke-good" : "stroke-bad"}>
+      <path
+        d={`M0 ${topY}V${bottomY}`}
+        stroke-width={2}
+        stroke-dasharray={isSame ? undefined : "3 4"}
+      />
+      <g
+        transform={`translate(0 ${(topY + bottomY) / 2})`}
+        stroke-width={2.5}
+        stroke-linecap="round"
+      >
+        <circle r={11} class="fill-panel" stroke-width={1.5} />
+        <path d={`M-5 -2.5h10M-5 2.5h10${isSame ? "" : "M3.5 -6.5l-7 13"}`} />
+      </g>
+    </g>
   );
 }

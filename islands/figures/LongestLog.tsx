@@ -1,5 +1,6 @@
 import type { FigureDescription } from "@/lib/section.ts";
-import { readRaftState } from "./kit/raft_state.ts";
+import { RaftNode } from "./kit/raft_node.ts";
+import { type RaftState, readRaftState } from "./kit/raft_state.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { Log } from "./kit/scene/Log.tsx";
 import { Messages } from "./kit/scene/Messages.tsx";
@@ -14,13 +15,21 @@ import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import type { Simulation } from "./kit/scene/simulation.ts";
 import { createSavedLog, createSpawnWithDisks } from "./kit/scene/create_spawn_with_disks.ts";
 import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import { ManualCandidateNode } from "./longest_log/manual_candidate_node.ts";
 
 export const about: FigureDescription = {
   title: "The longest log loses",
   inWords:
     "The last entry of n1 and of n2 is of term 3. n3's log is longer, but its last entry is of term 2. The reader lets n3 ask for votes, and the others refuse. When the reader lets n1 or n2 ask, all others vote for it, and it leads. Its log then replaces the end of n3's.",
 };
+
+/** A Raft server without an election timer. A command makes it ask for votes. */
+class ManualCandidateNode extends RaftNode {
+  override onCommand(): void {
+    if ((this as unknown as RaftState).role !== "leader") this.onTimer("election");
+  }
+
+  protected override resetElectionTimer(): void {}
+}
 
 /**
  * Contents of the servers' disks at the beginning. n3 led term 2, and could not copy its last

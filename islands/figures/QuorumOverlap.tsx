@@ -1,28 +1,124 @@
+import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
+import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
 import { NODE_RADIUS, NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import {
-  CLIENT_ID,
-  COPY_IDS,
-  type CopyMessage,
-  findClient,
-  findNewestAnswer,
-  NEW_VALUE,
-  OLD_VALUE,
-  readCopyValue,
-  spawn,
-  WRITE_QUORUM,
-} from "./quorum_overlap/store.ts";
 
 export const about: FigureDescription = {
   title: "Can a read miss the write?",
   inWords:
     "A client keeps x on five copies. It changes x from 1 to 2 on three of them, which the reader chooses. Then it reads from three copies. The reader tries to choose three that still have the old value, but there are only two: each choice has a copy with the new value, and the client takes the newest answer. If the client asks only two copies, the reader can choose the two old ones, and the read misses the write.",
 };
+
+const CLIENT_ID = "client";
+const COPY_IDS = ["n1", "n2", "n3", "n4", "n5"];
+/** Number of copies that a write waits for. */
+const WRITE_QUORUM = 3;
+export const [OLD_VALUE, NEW_VALUE] = [1, 2];
+
+type CopyMessage =
+  | { readonly type: "write" | "value"; readonly x: number }
+  | { readonly type: "stored" | "read" };
+
+/** A node that stores a copy of the number x. */
+class CopyNode implements Node {
+  x = OLD_VALUE;
+
+  constructor(private readonly context: Context) {}
+
+  onMessage(from: NodeId, message: CopyMessage): void {
+    if (message.type === "write") {
+      this.x = message.x;
+      this.context.send(from, { type: "stored" });
+    } else this.context.send(from, { type: "value", x: this.x });
+  }
+}
+
+/** A read from several copies. The newest answer is the result. */
+interface QuorumRead {
+  /** Number of copies to ask. */
+  readonly size: number;
+  readonly asked: readonly NodeId[];
+  readonly answers: Readonly<Record<NodeId, number>>;
+}
+
+const FIRST_WRITE_MS = 15;
+
+/**
+ * A client that writes to three copies, and then reads: the first time from three copies, later
+ * from two. The body of each command is the next copy to write to or to ask.
+ */
+class ClientNode implements Node {
+  sentTo: readonly NodeId[] = [];
+  storedBy: readonly NodeId[] = [];
+  read: QuorumRead | undefined;
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    this.context.setTimer("first", FIRST_WRITE_MS);
+  }
+
+  /** Writes to the first copy without a click of the reader, to show how a write works. */
+  onTimer(): void {
+    this.write("n3");
+  }
+
+  onCommand({ body }: Command): void {
+    const copy = body as NodeId;
+    if (this.sentTo.length < WRITE_QUORUM) this.write(copy);
+    else if (this.storedBy.length === WRITE_QUORUM) this.ask(copy);
+  }
+
+  onMessage(from: NodeId, message: CopyMessage): void {
+    if (message.type === "stored") this.storedBy = [...this.storedBy, from];
+    else if (message.type === "value" && this.read !== undefined) {
+      this.read = { ...this.read, answers: { ...this.read.answers, [from]: message.x } };
+    }
+  }
+
+  private write(copy: NodeId): void {
+    if (this.sentTo.includes(copy)) return;
+    this.sentTo = [...this.sentTo, copy];
+    this.context.send(copy, { type: "write", x: NEW_VALUE });
+  }
+
+  private ask(copy: NodeId): void {
+    if (this.read === undefined) this.read = { size: WRITE_QUORUM, asked: [], answers: {} };
+    else if (findNewestAnswer(this.read) !== undefined) {
+      this.read = { size: WRITE_QUORUM - 1, asked: [], answers: {} };
+    }
+    const { size, asked } = this.read;
+    if (asked.length === size || asked.includes(copy)) return;
+    this.read = { ...this.read, asked: [...asked, copy] };
+    this.context.send(copy, { type: "read" });
+  }
+}
+
+function spawn(context: Context): Node {
+  return context.id === CLIENT_ID ? new ClientNode(context) : new CopyNode(context);
+}
+
+/**
+ * Returns the newest of the answers; undefined until all copies that the read asks have answered.
+ */
+function findNewestAnswer({ size, answers }: QuorumRead): number | undefined {
+  const values = Object.values(answers);
+  return values.length === size ? Math.max(...values) : undefined;
+}
+
+function findClient(world: World): ClientNode {
+  return findProgram<ClientNode>(world, CLIENT_ID)!;
+}
+
+/** Returns the value that a copy has stored. */
+function readCopyValue(world: World, copy: NodeId): number {
+  return findProgram<CopyNode>(world, copy)!.x;
+}
 
 /** Returns the result of the last read if it asked only two copies and has all their answers. */
 function readResultOfTwoCopies(world: World): number | undefined {

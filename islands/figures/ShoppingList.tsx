@@ -1,25 +1,89 @@
+import type { Command, Context, Data, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
+import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { ListCard } from "./kit/scene/ListCard.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import type { Simulation } from "./kit/scene/simulation.ts";
 import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import {
-  ITEMS,
-  listPhones,
-  listVisibleTags,
-  PhoneNode,
-  PHONES,
-  type TaggedSet,
-} from "./shopping_list/phone.ts";
 
 export const about: FigureDescription = {
   title: "Is there milk?",
   inWords:
     "Ana and Ben share a shopping list. Every item has a tag, such as A1 for Ana's first addition. When the reader takes the milk off one list, its tag is removed, and the milk also disappears from the other phone. Then the reader cuts the link, and adds milk on both phones: Ana's has the tag A3, and Ben's has B2. The reader takes the milk off one list again, and mends the link. That removes only the tag which this phone had seen. The other tag is still there, so there is milk on both lists.",
 };
+
+const PHONES = ["Ana", "Ben"];
+const ITEMS = ["milk", "eggs", "tea"];
+
+/** An observed-remove set (Shapiro and others, 2011). Each addition has a tag of its own. */
+interface TaggedSet {
+  /** The item of every tag that was ever added. */
+  readonly added: Readonly<Record<string, string>>;
+  readonly removed: readonly string[];
+}
+
+const SYNC_INTERVAL_MS = 80;
+
+/** A phone with a copy of the shopping list. */
+class PhoneNode implements Node {
+  set: TaggedSet = { added: { A1: "milk", B1: "eggs", A2: "tea" }, removed: [] };
+  /** Items that were removed on this phone, unless they have been added again on it. */
+  unwanted: readonly string[] = [];
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    this.context.setTimer("sync", SYNC_INTERVAL_MS);
+  }
+
+  /** Removes an item, or adds it if it is not on the list. The reader does this with a click. */
+  onCommand({ body }: Command): void {
+    const item = body as string;
+    const { added, removed } = this.set;
+    const visibleTags = listVisibleTags(this.set, item);
+    this.unwanted = this.unwanted.filter((each) => each !== item);
+    if (visibleTags.length > 0) {
+      this.set = { added, removed: [...removed, ...visibleTags] };
+      this.unwanted = [...this.unwanted, item];
+    } else this.set = { added: { ...added, [this.nextTag()]: item }, removed };
+    this.sync();
+  }
+
+  onTimer(): void {
+    this.sync();
+  }
+
+  onMessage(_from: NodeId, { added, removed }: TaggedSet): void {
+    this.set = {
+      added: { ...this.set.added, ...added },
+      removed: [...new Set([...this.set.removed, ...removed])],
+    };
+  }
+
+  /** Returns a new tag: this phone's initial and the next number. */
+  private nextTag(): string {
+    const initial = this.context.id[0];
+    const ownTags = Object.keys(this.set.added).filter((tag) => tag.startsWith(initial));
+    return `${initial}${ownTags.length + 1}`;
+  }
+
+  private sync(): void {
+    for (const peer of this.context.peers) this.context.send(peer, this.set as unknown as Data);
+    this.context.setTimer("sync", SYNC_INTERVAL_MS);
+  }
+}
+
+/** Returns the tags of an item that have not been removed. The item is in the set if it has any. */
+function listVisibleTags({ added, removed }: TaggedSet, item: string): string[] {
+  return Object.keys(added).filter((tag) => added[tag] === item && !removed.includes(tag)).sort();
+}
+
+function listPhones(world: World): PhoneNode[] {
+  return PHONES.map((id) => findProgram<PhoneNode>(world, id)!);
+}
 
 const SCENE_SETUP: SceneSetup = {
   nodes: PHONES,

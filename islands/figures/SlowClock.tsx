@@ -1,6 +1,15 @@
+import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { STORAGE_ID, WORKERS } from "./fencing/lock.ts";
+import {
+  LEASE_MS,
+  LOCK_ID,
+  type LockMessage,
+  LockNode,
+  STORAGE_ID,
+  StorageNode,
+  WORKERS,
+} from "./fencing/lock.ts";
 import {
   findLock,
   findStorage,
@@ -13,13 +22,59 @@ import { NODE_RADIUS, NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { ProgressArc } from "./kit/scene/TimerArc.tsx";
 import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import { HOLDER_LEASE_MS, type LeaseHolderNode, spawn } from "./slow_clock/holder.ts";
 
 export const about: FigureDescription = {
   title: "A lease and a slow clock",
   inWords:
     "A and B take turns writing to the same storage. Only the one that holds the lease may write. Each lease has a larger number than the one before, and its holder stops when its own clock says that the lease is over. The reader slows down a holder's clock. The lease ends and goes to the other one, but by the slow clock it is still running, so both write at the same time. When the storage checks the numbers, it refuses the writes with the older number.",
 };
+
+/** Time between two writes. */
+const WRITE_INTERVAL_MS = 34;
+/**
+ * Part of the lease that its holder does not use, since the lease began before the holder received
+ * it.
+ */
+const LEASE_MARGIN_MS = 30;
+/** Time for which a holder uses its lease, by its own clock. */
+const HOLDER_LEASE_MS = LEASE_MS - LEASE_MARGIN_MS;
+
+/** A worker that asks for the lease, and writes until its own clock says that the lease is over. */
+class LeaseHolderNode implements Node {
+  /** Fencing token of the lease that this worker believes it holds, if any. */
+  token: number | undefined;
+  /** Time at which the worker stops writing, by its own clock. */
+  writesUntilMs = 0;
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    this.context.setTimer("ask", 1 + WORKERS.indexOf(this.context.id));
+  }
+
+  onTimer(): void {
+    const { now, send, setTimer } = this.context;
+    if (this.token !== undefined && now() < this.writesUntilMs) {
+      send(STORAGE_ID, { type: "write", token: this.token });
+      setTimer("write", WRITE_INTERVAL_MS);
+    } else {
+      this.token = undefined;
+      send(LOCK_ID, { type: "lock" });
+    }
+  }
+
+  onMessage(_from: NodeId, message: LockMessage): void {
+    if (message.type !== "locked") return;
+    this.token = message.token;
+    this.writesUntilMs = this.context.now() + HOLDER_LEASE_MS;
+    this.context.setTimer("write", WRITE_INTERVAL_MS);
+  }
+}
+
+function spawn(context: Context): Node {
+  if (context.id === LOCK_ID) return new LockNode(context);
+  return context.id === STORAGE_ID ? new StorageNode(context) : new LeaseHolderNode(context);
+}
 
 const SLOW_CLOCK_RATE = 0.4;
 

@@ -1,6 +1,9 @@
+import type { Command, Context } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { readRaftState } from "./kit/raft_state.ts";
+import { RaftNode } from "./kit/raft_node.ts";
+import { type RaftState, readRaftState } from "./kit/raft_state.ts";
+import { createSvgButtonProps } from "./kit/scene/button_props.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { Messages } from "./kit/scene/Messages.tsx";
 import { placeInCircle } from "./kit/scene/places.ts";
@@ -12,15 +15,38 @@ import {
 } from "./kit/scene/raft_cluster.ts";
 import { RaftServer } from "./kit/scene/RaftServer.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import { RandomTimerSwitch } from "./split_vote/RandomTimerSwitch.tsx";
-import { areTimeoutsRandom, RandomTimeoutNode } from "./split_vote/timed_node.ts";
+import { type Place, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Three equal timers",
   inWords:
     "Three servers have election timers of the same length. The timers run out at the same moment, each server votes for itself and refuses the others, and nobody wins. The same happens in the next term, and in every term after it. When the reader makes the timers random, one server's timer runs out before the others, and that server gets their votes and leads.",
 };
+
+/** Key on the node's disk: true for random timeouts. */
+const RANDOM_TIMEOUT_KEY = "random";
+
+/** A Raft server with equal or random election timeouts. A command switches between them. */
+class RandomTimeoutNode extends RaftNode {
+  constructor(context: Context) {
+    super({
+      ...context,
+      random: () => context.load(RANDOM_TIMEOUT_KEY) === true ? context.random() : 0,
+    });
+  }
+
+  override onCommand({ body }: Command): void {
+    this.context.save(RANDOM_TIMEOUT_KEY, body);
+    if ((this as unknown as RaftState).role !== "leader") this.resetElectionTimer();
+  }
+}
+
+/** True if the running servers choose their timeouts at random. */
+function areTimeoutsRandom({ states }: World): boolean {
+  return states.some(({ process }) =>
+    process.isRunning && process.read(RANDOM_TIMEOUT_KEY) === true
+  );
+}
 
 const SCENE_SETUP: SceneSetup = {
   ...createRaftClusterSetup(3),
@@ -93,5 +119,41 @@ export default function SplitVote() {
       />
       <Messages scene={scene} look={styleRaftMessage} />
     </SceneFrame>
+  );
+}
+
+const DIE_SIZE = 44;
+/** Centers of the die's five dots. */
+const DOT_POSITIONS = [[0, 0], [-11, -11], [11, -11], [-11, 11], [11, 11]];
+
+/** A switch between equal and random timers: an equals sign, or a die. */
+function RandomTimerSwitch({ at, isRandom, onPress }: {
+  at: Place;
+  isRandom: boolean;
+  onPress: () => void;
+}) {
+  const [state, verb] = isRandom
+    ? ["random timers", "Make them equal"]
+    : ["equal timers", "Make them random"];
+  return (
+    <g transform={`translate(${at.x} ${at.y})`} class="tone-accent">
+      <g {...createSvgButtonProps(`Now: ${state}. ${verb}`, onPress)} class="scene-node">
+        <rect
+          class="disk"
+          x={-DIE_SIZE / 2}
+          y={-DIE_SIZE / 2}
+          width={DIE_SIZE}
+          height={DIE_SIZE}
+          rx={9}
+        />
+        {isRandom
+          ? DOT_POSITIONS.map(([x, y]) => (
+            <circle key={`${x} ${y}`} class="fill-accent" cx={x} cy={y} r={4} />
+          ))
+          : <path class="stroke-accent" stroke-width={5} d="M-11 -6h22M-11 6h22" />}
+      </g>
+      <text class="scene-verb" y={DIE_SIZE / 2 + 25} aria-hidden="true">{verb}</text>
+      <text class="scene-aside text-[10px]" y={DIE_SIZE / 2 + 13} aria-hidden="true">{state}</text>
+    </g>
   );
 }

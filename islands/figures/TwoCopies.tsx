@@ -1,20 +1,83 @@
+import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { Customer } from "./kit/lamp_sale/Customer.tsx";
-import { CUSTOMERS, listReceiptHolders, readSaleAnswer } from "./kit/lamp_sale/customer_node.ts";
+import {
+  CustomerNode,
+  CUSTOMERS,
+  listReceiptHolders,
+  readSaleAnswer,
+  type SaleMessage,
+} from "./kit/lamp_sale/customer_node.ts";
 import { Lamp } from "./kit/lamp_sale/Lamp.tsx";
+import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import { listBuyers, type ShopMessage, SHOPS, spawn } from "./two_copies/shop.ts";
 
 export const about: FigureDescription = {
   title: "One lamp, two lists",
   inWords:
     "A shop in Berlin and a shop in Madrid each have a copy of the stock list, and both lists say that there is one lamp. While the cable between the shops is whole, a sale in one is soon known in the other: when Ana buys the lamp in Berlin, Ben is told in Madrid that it is sold out. When the reader cuts the cable first, neither shop hears of the other's sale. Both sell the lamp, and both customers have a receipt. When the cable is mended, both lists show two sales of one lamp. Neither shop made a mistake.",
 };
+
+const SHOPS = ["Berlin", "Madrid"];
+
+type ShopMessage =
+  | SaleMessage
+  /** Message with a shop's list of customers who have bought the lamp. */
+  | { readonly type: "list"; readonly buyers: readonly NodeId[] };
+
+const SYNC_INTERVAL_MS = 70;
+
+/**
+ * A shop that sells the lamp if its own list has no buyer yet. It sends its list to the other shop
+ * regularly.
+ */
+class ShopNode implements Node {
+  buyers: readonly NodeId[] = [];
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    this.sync();
+  }
+
+  onTimer(): void {
+    this.sync();
+  }
+
+  onMessage(from: NodeId, message: ShopMessage): void {
+    if (message.type === "list") {
+      const newBuyers = message.buyers.filter((buyer) => !this.buyers.includes(buyer));
+      this.buyers = [...this.buyers, ...newBuyers];
+    } else if (this.buyers.length > 0) this.context.send(from, { type: "sold out" });
+    else {
+      this.buyers = [from];
+      this.context.send(from, { type: "sold" });
+      this.sync();
+    }
+  }
+
+  private sync(): void {
+    const otherShop = SHOPS.find((shop) => shop !== this.context.id)!;
+    this.context.send(otherShop, { type: "list", buyers: this.buyers });
+    this.context.setTimer("sync", SYNC_INTERVAL_MS);
+  }
+}
+
+function spawn(context: Context): Node {
+  return SHOPS.includes(context.id)
+    ? new ShopNode(context)
+    : new CustomerNode(context, SHOPS[CUSTOMERS.indexOf(context.id)]);
+}
+
+/** Returns the customers on a shop's list. */
+function listBuyers(world: World, shop: NodeId): readonly NodeId[] {
+  return findProgram<ShopNode>(world, shop)?.buyers ?? [];
+}
 
 /** Returns all customers to whom a shop has sold the lamp, with or without a receipt. */
 const listAllBuyers = (world: World) => [

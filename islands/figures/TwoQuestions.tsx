@@ -1,24 +1,60 @@
+import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
+import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import {
-  CART_IDS,
-  CartNode,
-  findCart,
-  findShop,
-  SHOP_ID,
-  ShopNode,
-} from "./two_questions/carts.ts";
 
 export const about: FigureDescription = {
   title: "Which answer can still change?",
   inWords:
     "Five shopping carts report to a shop what they contain. The shop answers two questions from the reports that it has. At first, no cart has a lamp. The reader puts a lamp into a cart, and with its next report, the answer to “Are all carts free of lamps?” changes from yes to no. The answer to “Does any cart have a lamp?” is yes from then on. Whatever the reader adds to the carts, it stays yes.",
 };
+
+const SHOP_ID = "Shop";
+const CART_IDS = ["A", "B", "C", "D", "E"];
+
+const REPORT_INTERVAL_MS = 130;
+
+/** A shopping cart that regularly reports whether it contains a lamp. Lamps are never removed. */
+class CartNode implements Node {
+  hasLamp = false;
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    this.context.setTimer("report", 4 + 26 * CART_IDS.indexOf(this.context.id));
+  }
+
+  onCommand(): void {
+    this.hasLamp = true;
+  }
+
+  onTimer(): void {
+    this.context.send(SHOP_ID, this.hasLamp);
+    this.context.setTimer("report", REPORT_INTERVAL_MS);
+  }
+}
+
+/** A shop that knows only what the carts have reported. */
+class ShopNode implements Node {
+  reports: Readonly<Record<NodeId, boolean>> = {};
+
+  onMessage(cart: NodeId, hasLamp: boolean): void {
+    this.reports = { ...this.reports, [cart]: hasLamp };
+  }
+
+  /** Number of carts that have reported a lamp. */
+  get reportedLampCount(): number {
+    return Object.values(this.reports).filter((hasLamp) => hasLamp).length;
+  }
+}
+
+const findShop = (world: World) => findProgram<ShopNode>(world, SHOP_ID)!;
+const findCart = (world: World, id: NodeId) => findProgram<CartNode>(world, id)!;
 
 /**
  * Number of carts that must have a lamp before the figure tells the reader that the yes is final.

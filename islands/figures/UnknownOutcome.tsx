@@ -1,3 +1,4 @@
+import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { findProgram } from "./kit/moves.ts";
@@ -8,20 +9,82 @@ import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import type { Simulation } from "./kit/scene/simulation.ts";
 import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import {
-  BANK_ID,
-  type BankNode,
-  CUSTOMER_ID,
-  type CustomerNode,
-  type PaymentMessage,
-  spawn,
-} from "./unknown_outcome/payment.ts";
 
 export const about: FigureDescription = {
   title: "Did you pay?",
   inWords:
     "You pay for one coffee after another. Each request goes to the bank, which charges you and answers. The reader taps a message on its way, and it is lost. If it was the request, the bank has charged nothing. If it was the answer, the bank has charged you. You see the same in both cases: no answer. So your phone tries again, and after a lost answer you pay twice for one coffee. When the bank checks for repeats, it finds the coffee's number on its list. It charges nothing, and sends its first answer again.",
 };
+
+const CUSTOMER_ID = "You";
+const BANK_ID = "Bank";
+
+/** A payment for a coffee. The coffee's number is the same in every attempt. */
+interface PaymentMessage {
+  readonly type: "pay" | "paid";
+  readonly coffee: number;
+}
+
+/** Time that a customer waits for an answer. */
+const TIMEOUT_MS = 100;
+const PAUSE_BETWEEN_PAYMENTS_MS = 45;
+
+/**
+ * A customer who pays for one coffee after the other. Without an answer, they send the same request
+ * again.
+ */
+class CustomerNode implements Node {
+  coffee = 0;
+  isWaiting = false;
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    this.context.setTimer("order", PAUSE_BETWEEN_PAYMENTS_MS);
+  }
+
+  onTimer(name: string): void {
+    if (name === "order") this.coffee++;
+    this.isWaiting = true;
+    this.context.send(BANK_ID, { type: "pay", coffee: this.coffee });
+    this.context.setTimer("timeout", TIMEOUT_MS);
+  }
+
+  onMessage(_from: NodeId, { coffee }: PaymentMessage): void {
+    if (!this.isWaiting || coffee !== this.coffee) return;
+    this.isWaiting = false;
+    this.context.clearTimer("timeout");
+    this.context.setTimer("order", PAUSE_BETWEEN_PAYMENTS_MS);
+  }
+}
+
+/**
+ * A bank that charges for every request. Once it checks for repeats, it answers a repeated request
+ * without charging again.
+ */
+class BankNode implements Node {
+  /** Numbers of the coffees that were charged. */
+  charges: readonly number[] = [];
+  checksForRepeats = false;
+  /** Number of the last coffee whose request was repeated but not charged again. */
+  repeated: number | undefined;
+
+  constructor(private readonly context: Context) {}
+
+  onCommand(): void {
+    this.checksForRepeats = true;
+  }
+
+  onMessage(from: NodeId, { coffee }: PaymentMessage): void {
+    if (this.checksForRepeats && this.charges.includes(coffee)) this.repeated = coffee;
+    else this.charges = [...this.charges, coffee];
+    this.context.send(from, { type: "paid", coffee });
+  }
+}
+
+function spawn(context: Context): Node {
+  return context.id === BANK_ID ? new BankNode(context) : new CustomerNode(context);
+}
 
 const SCENE_SETUP: SceneSetup = {
   nodes: [CUSTOMER_ID, BANK_ID],

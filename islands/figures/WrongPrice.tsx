@@ -1,5 +1,7 @@
+import type { Context, Node } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { FigureDescription } from "@/lib/section.ts";
+import { findProgram } from "./kit/moves.ts";
 import { formatTimeOfDay, NodeClock } from "./kit/scene/NodeClock.tsx";
 import { Links } from "./kit/scene/Links.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
@@ -7,13 +9,61 @@ import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import type { Simulation } from "./kit/scene/simulation.ts";
 import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import { CORRECTION_MS, findShop, type Price, ShopNode, WRONG_PRICE } from "./wrong_price/shop.ts";
 
 export const about: FigureDescription = {
   title: "The correction that loses",
   inWords:
     "Two shops keep the same price list, and of two prices the one with the later timestamp wins. Berlin enters 8 euros for a lamp by mistake. Madrid sees that, and corrects it to 80 euros. While both clocks are right, the correction has the later timestamp and wins. When the reader sets Madrid's clock back, or Berlin's forward, the correction gets an earlier timestamp than the mistake. Both shops drop it, and the lamp costs 8 euros.",
 };
+
+/** A price, with the time on the clock of the shop that wrote it. */
+interface Price {
+  readonly euros: number;
+  readonly atMs: number;
+}
+
+const WRONG_PRICE = 8;
+const RIGHT_PRICE = 80;
+
+/** Interval at which Berlin enters a wrong price. */
+const WRONG_PRICE_INTERVAL_MS = 230;
+/** Time that Madrid needs to correct a price after receiving it. */
+const CORRECTION_MS = 25;
+
+/** A shop that keeps the price with the latest timestamp (last writer wins). */
+class ShopNode implements Node {
+  price: Price = { euros: RIGHT_PRICE, atMs: -1_000 };
+  /** The shop's last correction, even if it was discarded. */
+  correction: Price | undefined;
+
+  constructor(private readonly context: Context) {}
+
+  onStart(): void {
+    if (this.context.id === "Berlin") this.context.setTimer("enter", WRONG_PRICE_INTERVAL_MS);
+  }
+
+  onTimer(name: string): void {
+    const isWrongPrice = name === "enter";
+    const price = { euros: isWrongPrice ? WRONG_PRICE : RIGHT_PRICE, atMs: this.context.now() };
+    if (isWrongPrice) this.context.setTimer("enter", WRONG_PRICE_INTERVAL_MS);
+    else this.correction = price;
+    this.keepNewerPrice(price);
+    for (const peer of this.context.peers) this.context.send(peer, price);
+  }
+
+  onMessage(_from: string, price: Price): void {
+    this.keepNewerPrice(price);
+    if (price.euros === WRONG_PRICE) this.context.setTimer("correct", CORRECTION_MS);
+  }
+
+  private keepNewerPrice(price: Price): void {
+    if (price.atMs > this.price.atMs) this.price = price;
+  }
+}
+
+function findShop(world: World, name: string): ShopNode {
+  return findProgram<ShopNode>(world, name)!;
+}
 
 /** Time that a price takes from one shop to the other. */
 const DELAY_MS = 20;

@@ -5,15 +5,25 @@ import {
   type CompletionResult,
 } from "@codemirror/autocomplete";
 import { linter } from "@codemirror/lint";
-import { Compartment, type Extension } from "@codemirror/state";
-import { type EditorView, hoverTooltip, type Tooltip } from "@codemirror/view";
+import { Compartment, type Extension, StateEffect, StateField } from "@codemirror/state";
+import {
+  Decoration,
+  type DecorationSet,
+  EditorView,
+  hoverTooltip,
+  type Tooltip,
+} from "@codemirror/view";
 import { asset } from "fresh/runtime";
 import { LanguageClient } from "./language_client.ts";
 import { definitionExtension } from "./go_to_definition.ts";
 import { problemListExtension, showProblems } from "./problem_list.ts";
-import type { CompletionItem, Definition, SymbolDescription } from "./protocol.ts";
+import type {
+  CompletionItem,
+  Definition,
+  ProgramDiagnostic,
+  SymbolDescription,
+} from "./protocol.ts";
 import { renameExtension } from "./rename.ts";
-import { markUnusedNames, unusedNamesExtension } from "./unused_names.ts";
 
 /** Delay after the last keystroke before the program is checked (debounce). */
 const DIAGNOSIS_DELAY_MS = 400;
@@ -156,4 +166,23 @@ function renderDescription({ signature, documentation }: SymbolDescription): HTM
     box.append(text);
   }
   return box;
+}
+
+const setUnusedMarks = StateEffect.define<DecorationSet>();
+
+/** Editor extension that marks unused names. They are not listed as errors. */
+const unusedNamesExtension = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(marks, { changes, effects }) {
+    const set = effects.find((effect) => effect.is(setUnusedMarks));
+    return set === undefined ? marks.map(changes) : set.value;
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+function markUnusedNames(view: EditorView, hints: readonly ProgramDiagnostic[]): void {
+  const marks = hints.map(({ from, to, message }) =>
+    Decoration.mark({ class: "cm-unused", attributes: { title: message } }).range(from, to)
+  );
+  view.dispatch({ effects: setUnusedMarks.of(Decoration.set(marks, true)) });
 }

@@ -3,7 +3,7 @@ import typescript from "typescript";
 import { listExerciseSlugs } from "@/grading/exercises.ts";
 import { readVariants } from "@/grading/read_variants.ts";
 import { readTypeScriptLibrary } from "@/tools/build/bundle_type_checker.ts";
-import { createEditorLanguageService } from "./create_editor_language_service.ts";
+import { createEditorLanguageService, joinWrappedLines } from "./create_editor_language_service.ts";
 import { SANDBOX_GLOBAL_TYPES } from "./globals.ts";
 
 const library = await readTypeScriptLibrary(".");
@@ -241,4 +241,11 @@ Deno.test("createEditorLanguageService() lists all uses of a name in the program
     `${IMPORT}export const at = (context: Context) => context.n¦ow();\n`,
   );
   assert.equal(rename(foreign), foreign.source);
+});
+
+Deno.test("joinWrappedLines() joins the lines of a paragraph, and keeps paragraphs and lists", () => {
+  assert.equal(
+    joinWrappedLines("Writes a value\nto disk.\n\nIt survives:\n- a crash\n- a power\n  failure"),
+    "Writes a value to disk.\n\nIt survives:\n- a crash\n- a power\n  failure",
+  );
 });

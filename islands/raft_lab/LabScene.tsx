@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { World } from "@/engine/world/world.ts";
 import { Links } from "../figures/kit/scene/Links.tsx";
 import { Messages } from "../figures/kit/scene/Messages.tsx";
 import { styleRaftMessage } from "../figures/kit/scene/raft_cluster.ts";
@@ -7,15 +8,12 @@ import { SceneFrame } from "../figures/kit/scene/SceneFrame.tsx";
 import type { Simulation, TimedAction } from "../figures/kit/scene/simulation.ts";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
 import { Pill } from "../figures/kit/scene/Pill.tsx";
-import { CopyMoment } from "./CopyMoment.tsx";
 import { adaptPreset, canChangeClocks, LAB_HEIGHT } from "./lab.ts";
 import { LabServer } from "./LabServer.tsx";
+import { LAB_PROPERTIES } from "./properties.ts";
 import { ServerLogs } from "./ServerLogs.tsx";
-import { LossChoice } from "./LossChoice.tsx";
 import type { Tool } from "./presets.ts";
-import { PropertyList } from "./PropertyList.tsx";
-import { SpeedChoice } from "./SpeedChoice.tsx";
-import { ToolChoice } from "./ToolChoice.tsx";
+import { CopyMoment, LossChoice, SpeedChoice, ToolChoice } from "./LabControls.tsx";
 import type { DisplayedLab } from "./use_lab.ts";
 import { useLabScene } from "./use_lab_scene.ts";
 
@@ -100,4 +98,23 @@ function MendAll({ scene: { simulation: { world }, act } }: { scene: Scene }) {
   const mend = () => cutLinks.forEach((link) => act({ kind: "heal", ...link }));
   const text = "Mend all links";
   return <Pill at={{ x: 50, y: 18 }} {...{ text }} label={text} width={92} onPress={mend} />;
+}
+
+/** Raft's properties, which are checked after every event. */
+function PropertyList({ world }: { world: World }) {
+  return (
+    <ul aria-label="Properties" class="lab-properties">
+      {LAB_PROPERTIES.map(({ title, promise, consequence }, index) => {
+        const isBroken = world.violations[index] !== undefined;
+        return (
+          <li key={title} class={isBroken ? "lab-broken" : ""}>
+            <span aria-hidden="true">{isBroken ? "✗" : "✓"}</span>
+            <p>
+              <strong>{title}</strong> {isBroken ? `is broken. ${consequence}` : promise}
+            </p>
+          </li>
+        );
+      })}
+    </ul>
+  );
 }

@@ -1,14 +1,15 @@
 import type { Effect, Monitor, Node, Observation } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import { describeNode } from "@/engine/world/recorder.ts";
+import type { Json } from "@/engine/world/to_json.ts";
 import type { World } from "@/engine/world/world.ts";
+import type { RaftState } from "../figures/kit/raft_state.ts";
 import { createRaftClusterSetup, nameWrite } from "../figures/kit/scene/raft_cluster.ts";
 import {
   Simulation,
   type SimulationSetup,
   type TimedAction,
 } from "../figures/kit/scene/simulation.ts";
-import { findRaftState, type ShownRaftState } from "./find_raft_state.ts";
 
 /**
  * A run of a Raft cluster in the lab: its number of servers, its seed, and the reader's actions.
@@ -119,4 +120,38 @@ class CallRecorder implements Monitor {
     }
     this.#stateCount = this.#calls.length;
   }
+}
+
+const ROLES: readonly Json[] = ["follower", "candidate", "leader"];
+
+/** The part of a Raft node's state that the lab shows. */
+type ShownRaftState = Pick<RaftState, "role" | "term" | "votes" | "log" | "commitIndex">;
+
+/**
+ * Finds a Raft node's state in the fields of a program. Learners may name their fields as they
+ * like, so the fields are recognized by their values and by parts of their names.
+ */
+function findRaftState(fields: Json): ShownRaftState {
+  const entries = Object.entries(fields as Readonly<Record<string, Json>>);
+  const find = <Value>(part: RegExp, hasRightType: (value: Json) => boolean) =>
+    entries.find(([name, value]) => part.test(name) && hasRightType(value))?.[1] as
+      | Value
+      | undefined;
+  const isNumber = (value: Json) => typeof value === "number";
+  const votes = find<number | string[]>(
+    /^vote(s|rs)/i,
+    (value) => isNumber(value) || Array.isArray(value),
+  );
+  return {
+    role: find<RaftState["role"]>(/./, (value) => ROLES.includes(value)) ?? "follower",
+    term: find<number>(/term/i, isNumber) ?? 0,
+    votes: typeof votes === "number" ? Array.from({ length: votes }, () => "") : votes ?? [],
+    log: find<RaftState["log"]>(/log|entries/i, isLog) ?? [],
+    commitIndex: find<number>(/commit/i, isNumber) ?? 0,
+  };
+}
+
+function isLog(value: Json): boolean {
+  return Array.isArray(value) &&
+    value.every((entry) => typeof entry === "object" && entry !== null && "term" in entry);
 }

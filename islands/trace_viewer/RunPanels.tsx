@@ -1,11 +1,15 @@
+import { ConsoleOutput } from "@/components/ConsoleOutput.tsx";
 import { CounterexampleSteps } from "@/components/CounterexampleSteps.tsx";
+import { describeEvent } from "@/components/describe_event.ts";
+import { PhraseText } from "@/components/PhraseText.tsx";
+import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
+import type { TraceEvent } from "@/engine/types.ts";
 import { CheckStrip } from "./CheckStrip.tsx";
 import type { MessagePath } from "./collect_messages.ts";
 import { RunComparison } from "./RunComparison.tsx";
 import { NodeStates } from "./NodeStates.tsx";
 import { SourceLines } from "./SourceLines.tsx";
 import { type ClusterState, findCurrentNode } from "./cluster_state.ts";
-import { StepDetails } from "./StepDetails.tsx";
 import { PanelTabs } from "./PanelTabs.tsx";
 import type { Replayer } from "./use_replayer.ts";
 import type { RunBranches } from "./use_run_branches.ts";
@@ -82,4 +86,32 @@ export function RunPanels(props: RunPanelsProps) {
   ];
   const isStepping = steps.hasMoved && !steps.isPlaying;
   return <PanelTabs label="This run" tabs={tabs} selectedRow={isStepping ? row : undefined} />;
+}
+
+/** Everything that happened in the selected event, with complete data. */
+function StepDetails({ event, logs }: {
+  event: TraceEvent;
+  /** The program's log output in this step. */
+  logs: readonly LoggedValues[];
+}) {
+  const { action, effects } = describeEvent(event);
+  return (
+    <section class="text-sm" aria-label="This step">
+      <p class="break-words">
+        <span class="text-muted">Step {event.step}, at {Math.round(event.timeMs)} ms:</span>{" "}
+        {event.node !== null && <strong class="font-mono">{event.node}</strong>}{" "}
+        <PhraseText phrase={action} />
+      </p>
+      {effects.length > 0 && (
+        <ul class="mt-1 space-y-0.5 pl-4">
+          {effects.map((effect, index) => (
+            <li key={index} class="break-words">
+              <PhraseText phrase={effect} />
+            </li>
+          ))}
+        </ul>
+      )}
+      <ConsoleOutput logs={logs} />
+    </section>
+  );
 }

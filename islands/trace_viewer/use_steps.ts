@@ -75,3 +75,19 @@ export function useSteps(options: StepsOptions): StepSelection {
     pause: () => setPlaying(false),
   };
 }
+
+/** Returns the action of each keyboard shortcut in the diagram of a run. */
+export function createKeyActions(
+  steps: StepSelection,
+  eventCount: number,
+): Readonly<Record<string, () => void>> {
+  return {
+    ArrowDown: () => steps.step(1),
+    ArrowRight: () => steps.step(1),
+    ArrowUp: () => steps.step(-1),
+    ArrowLeft: () => steps.step(-1),
+    Home: () => steps.go(0),
+    End: () => steps.go(eventCount - 1),
+    " ": steps.togglePlayback,
+  };
+}

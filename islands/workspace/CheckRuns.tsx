@@ -1,15 +1,16 @@
-import { useState } from "preact/hooks";
+import type { ComponentType } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { Chevron } from "@/components/Chevron.tsx";
 import { describeCoverage } from "@/components/describe_coverage.ts";
 import { describeFailure } from "@/components/describe_failure.ts";
 import { sortChecks } from "@/components/sort_checks.ts";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import type { RunCheckResult } from "../run/protocol.ts";
-import { CheckHint } from "./CheckHint.tsx";
+import { FailureHeadline } from "../trace_viewer/FailureHeadline.tsx";
+import type { TraceViewerProps } from "../TraceViewer.tsx";
 import { JumpButton } from "./JumpButton.tsx";
 import { formatCheckCounts, formatCheckTitle } from "./list_checks.ts";
 import type { SourcePosition } from "./find_error_position.ts";
-import { RunView } from "./RunView.tsx";
 import type { Workspace } from "./use_workspace.ts";
 
 export interface CheckRunsProps {
@@ -118,5 +119,47 @@ function OpenableCheck(
         />
       )}
     </li>
+  );
+}
+
+/**
+ * A hint for a failed check, hidden until the learner opens it. Text between backticks is shown as
+ * code.
+ */
+function CheckHint({ text }: { text: string }) {
+  return (
+    <details class="shrink-0 border-b border-line px-4 py-1.5 text-[0.9375rem]">
+      <summary class="w-fit text-sm font-semibold text-accent">Hint</summary>
+      <p class="pb-1">
+        {text.split("`").map((part, index) =>
+          index % 2 === 0 ? part : <code key={index} class="text-[0.9em]">{part}</code>
+        )}
+      </p>
+    </details>
+  );
+}
+
+/**
+ * The trace viewer, which fills its parent. Its script is loaded on first use; until then, this
+ * shows why the check failed.
+ */
+function RunView(props: TraceViewerProps) {
+  const [viewer, setViewer] = useState<{ readonly Component: ComponentType<TraceViewerProps> }>();
+  const [hasFailed, setFailed] = useState(false);
+  useEffect(() => {
+    import("../TraceViewer.tsx").then(
+      (module) => setViewer({ Component: module.default }),
+      () => setFailed(true),
+    );
+  }, []);
+  return (
+    <div class="flex flex-1 flex-col border-t border-line">
+      {viewer === undefined ? <FailureHeadline shared={props} /> : <viewer.Component {...props} />}
+      {hasFailed && (
+        <p role="alert" class="px-4 py-3 text-sm text-warn">
+          The run could not be loaded. Check your connection and try again.
+        </p>
+      )}
+    </div>
   );
 }

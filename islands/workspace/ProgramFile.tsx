@@ -1,6 +1,9 @@
-import { ProgramDiff } from "./ProgramDiff.tsx";
+import type { AttemptSummary } from "@/components/AttemptList.tsx";
+import { describeMoment } from "@/lib/describe_moment.ts";
+import { readAttempt } from "./api_client.ts";
+import type { ServerDraft } from "./draft_sync.ts";
+import { type ComparableProgram, ProgramDiff } from "./ProgramDiff.tsx";
 import { DraftConflict } from "./DraftConflict.tsx";
-import { listComparablePrograms } from "./list_comparable_programs.ts";
 import { PROGRAM_LABEL } from "./use_program.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -64,4 +67,24 @@ export function ProgramFile(props: ProgramFileProps) {
       </div>
     </div>
   );
+}
+
+/** Lists the programs that the learner's program can be compared with. */
+function listComparablePrograms({ starter, attempts, theirs }: {
+  readonly starter: string;
+  /** The learner's attempts, newest first. */
+  readonly attempts: readonly AttemptSummary[];
+  readonly theirs: ServerDraft | undefined;
+}): readonly ComparableProgram[] {
+  const others: ComparableProgram[] = attempts.map(({ id, createdAt, standing }, index) => ({
+    key: id,
+    label: `attempt ${attempts.length - index}, ${standing}, ${describeMoment(createdAt)}`,
+    load: () => readAttempt(id),
+  }));
+  others.unshift({ key: "starter", label: "the starter", load: () => Promise.resolve(starter) });
+  if (theirs !== undefined) {
+    const load = () => Promise.resolve(theirs.source);
+    others.unshift({ key: "theirs", label: "the other draft", load });
+  }
+  return others;
 }

@@ -10,7 +10,7 @@ export interface ShortcutActions {
  * Handles the shortcuts for Submit, and for going from the program to its result and back.
  *
  * The workspace has more keys. `isRunKey` below is for Run. The editor's keys are in
- * `code_editor.ts` and `islands/language/`, those of a run's diagram in `create_key_actions.ts`.
+ * `code_editor.ts` and `islands/language/`, those of a run's diagram in `use_steps.ts`.
  * Escape restores a maximized pane in `use_panes.ts`, and arrow keys move a pane's border in
  * `PaneEdge.tsx`. `KeyboardHelp.tsx` lists the keys for learners.
  */

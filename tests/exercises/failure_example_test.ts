@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { failureExample } from "@/components/failure_example.ts";
+import { failureExample } from "@/components/FailureExample.tsx";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
 

@@ -1,5 +1,4 @@
 import type { ClaimRun } from "../claims/claim_run.ts";
-import { listPermutations } from "../kit/list_permutations.ts";
 
 /** Checks all pairs of majorities in groups of 3 to 7 machines. */
 export function testMajorityOverlap(): ClaimRun {
@@ -57,4 +56,12 @@ export function testCounterMerge(): ClaimRun {
     ],
     holds: results.size === 1,
   };
+}
+
+/** Returns all permutations of some items. Use it only for a few items. */
+function listPermutations<Item>(items: readonly Item[]): Item[][] {
+  if (items.length < 2) return [[...items]];
+  return items.flatMap((item, index) =>
+    listPermutations(items.toSpliced(index, 1)).map((rest) => [item, ...rest])
+  );
 }

@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import type { Node } from "@/engine/types.ts";
+import { readRaftState } from "./kit/raft_state.ts";
+import { createRaftClusterSetup, findLeader } from "./kit/scene/raft_cluster.ts";
+import { Simulation } from "./kit/scene/simulation.ts";
+import { TurnTakingNode } from "./calm_election.ts";
+
+/** Time by which the first leader is elected. */
+const ELECTED_MS = 250;
+const HEARTBEAT_MS = 50;
+
+Deno.test("whenever the leader crashes, the first server to ask for votes wins", () => {
+  for (let crashMs = ELECTED_MS; crashMs < ELECTED_MS + 2 * HEARTBEAT_MS; crashMs++) {
+    const simulation = new Simulation({
+      ...createRaftClusterSetup(3),
+      spawn: (context) => new TurnTakingNode(context) as Node,
+      seed: crashMs,
+      startMs: crashMs,
+      goals: [{ text: "" }],
+      describe: () => "",
+    });
+    const { world } = simulation;
+    const listCandidates = () =>
+      world.nodes.filter((id) => readRaftState(world, id)?.role === "candidate");
+    simulation.act({ kind: "crash", node: findLeader(world)! });
+
+    let candidates: string[] = [];
+    while (findLeader(world) === undefined) {
+      simulation.advanceTo(simulation.nowMs + 1);
+      candidates = [...new Set([...candidates, ...listCandidates()])];
+    }
+
+    assert.deepEqual(candidates, [world.nodes[findLeader(world)!]], `crash at ${crashMs} ms`);
+  }
+});
