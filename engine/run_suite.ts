@@ -50,6 +50,7 @@ export interface SuiteOptions {
   readonly timeShrinking?: <Result>(work: () => Result) => Result;
 }
 
+/** The outcome of a suite for one program. */
 export interface SuiteResult {
   readonly verdict: Outcome;
   /** From 0 to 100: see `summarizeResults`. */

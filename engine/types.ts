@@ -18,7 +18,7 @@ export type NodeId = string;
 export type Data = unknown;
 
 /** Everything that a node can use. Values passed to it are copied immediately. */
-export interface Context {
+export interface Context<Message = Data> {
   readonly id: NodeId;
   /** The other nodes of the cluster, always in the same order. Frozen. */
   readonly peers: readonly NodeId[];
@@ -33,7 +33,7 @@ export interface Context {
    * Sends a message. The network may lose, delay, duplicate or reorder it. A node can also send
    * messages to itself.
    */
-  send(to: NodeId, message: Data): void;
+  send(to: NodeId, message: Message): void;
   /**
    * Sets a timer. Setting a timer with the same name again replaces it. `delayMs` is measured by
    * this node's own clock.

@@ -95,6 +95,8 @@ export interface LocalStoreOptions {
   readonly hasClock: boolean;
   /** True: the order in which a node filled a Map or Set is part of its state. */
   readonly hasOrder?: boolean;
+  /** True: the self-test repeats every step, not only a sample. */
+  readonly testsAllSteps?: boolean;
   /** Constant result of `random()`. */
   readonly dice: number;
 }
@@ -275,7 +277,8 @@ export class LocalStore {
     const { id, isException } = transition;
     // A copy may lack private fields, and then throws where the original would not. So verify
     // exceptions.
-    const isTested = isException || id < SELF_TEST_FIRST_STEPS || id % SELF_TEST_INTERVAL === 0;
+    const isTested = isException || id < SELF_TEST_FIRST_STEPS || id % SELF_TEST_INTERVAL === 0 ||
+      this.#options.testsAllSteps;
     if (this.#options.canCopy && isTested) this.#selfTest(local, inputId, transition);
     this.#reordered.testStep(local, inputId);
     return transition;

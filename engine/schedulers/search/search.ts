@@ -174,13 +174,13 @@ class BreadthFirstSearch implements SuccessorReceiver {
 }
 
 /** Result of `computeDigest`. Returning an object would allocate memory in every step. */
-const digest = new Int32Array(2);
+export const digest = new Int32Array(2);
 
 /**
  * Computes a 64-bit digest of a state, as two halves. Both multiply and rotate each word, and end
  * with the finalizer of MurmurHash3.
  */
-function computeDigest(words: Int32Array, length: number): void {
+export function computeDigest(words: Int32Array, length: number): void {
   let low = 0x9e3779b9 | 0;
   let high = 0x85ebca6b ^ length;
   for (let index = 0; index < length; index++) {

@@ -68,6 +68,7 @@ export interface SpaceOptions {
   /** True: the order in which a node filled a Map or Set is part of its state. */
   readonly hasOrder?: boolean;
   readonly hasMonitorOrder?: boolean;
+  readonly testsAllSteps?: boolean;
   readonly dice: number;
 }
 
@@ -84,7 +85,7 @@ export const STEP_KIND = {
 const KIND_BITS = 3;
 const EFFECT_COUNT_BITS = 5;
 /** Maximum number of effects before a crash inside a handler that fits into an action's number. */
-const ENCODED_EFFECTS_MAX = (1 << EFFECT_COUNT_BITS) - 2;
+export const ENCODED_EFFECTS_MAX = (1 << EFFECT_COUNT_BITS) - 2;
 
 /**
  * Decodes an action: kind, number of effects before a crash (-1 for none), and a message, timer or
@@ -206,6 +207,11 @@ export class Space {
     this.#monitorsOffset = nodes.length;
     this.#boundsOffset = nodes.length + 1;
     this.#messagesOffset = this.#boundsOffset + BOUND_OFFSET.count;
+  }
+
+  /** Position of the first message in a row. */
+  get messagesOffset(): number {
+    return this.#messagesOffset;
   }
 
   /** True if some states differ only by the names of their nodes. */
