@@ -14,7 +14,7 @@ export function formatCatalog(
 ): string {
   const type = kind === "mutant" ? "Mutants" : "Variants";
   return `${HIDDEN_LINE}
-import type { ${type} } from "@/lib/${kind}.ts";
+import type { ${type} } from "@/engine/mod.ts";
 
 export default {
 ${Object.entries(programs).map(([name, program]) => formatCatalogEntry(name, program)).join("\n")}

@@ -24,7 +24,7 @@ export function scaffoldExercise(slug: string): Record<string, string> {
 }
 
 const createExerciseFile = (title: string) =>
-  `import type { Exercise } from "@/lib/exercise.ts";
+  `import type { Exercise } from "@/engine/mod.ts";
 
 export default {
   title: "${title}",
@@ -164,9 +164,9 @@ const MUTANTS: Mutants = {
   ),
 };
 
-const EXAMPLES_TEMPLATE = `import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Scenario, Suite } from "@/engine/suite.ts";
-import type { Moment, Monitor, Node, Observation, Violation } from "@/engine/types.ts";
+const EXAMPLES_TEMPLATE =
+  `import { type Node, type Scenario, scriptedPlan, type Suite } from "@/engine/mod.ts";
+import type { Moment, Monitor, Observation, Violation } from "@/engine/mod.ts";
 
 export const EXPORTS = { Node: "class" } as const;
 
@@ -251,7 +251,7 @@ export const suite: Suite = {
 `;
 
 const GRADER_TEMPLATE = `${HIDDEN_LINE}
-import type { Suite } from "@/engine/suite.ts";
+import type { Suite } from "@/engine/mod.ts";
 import {
   doubled,
   oneGreets,

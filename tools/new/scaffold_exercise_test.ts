@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { scanImports } from "@/tests/tidy/scan_imports.ts";
 import { checkExerciseFiles } from "../check/exercise_folders.ts";
 import { scaffoldExercise } from "./scaffold_exercise.ts";
 
@@ -11,4 +12,12 @@ Deno.test("scaffoldExercise() creates a valid exercise", async () => {
   const [mutants, variants] = [await load("mutants"), await load("variants")];
 
   assert.deepEqual(checkExerciseFiles({ slug: "say-hello", files, mutants, variants }), []);
+});
+
+Deno.test("a new exercise imports only engine/mod.ts and its own files", () => {
+  const imports = Object.values(scaffoldExercise("say-hello")).flatMap(scanImports)
+    .map(({ specifier }) => specifier);
+
+  const others = imports.filter((path) => !/^(?:\.|@\/exercises\/say-hello)\//.test(path));
+  assert.deepEqual(new Set(others), new Set(["@/engine/mod.ts"]));
 });
