@@ -5,6 +5,7 @@ import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { VERSION } from "@/server/version.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { bundleCommands } from "./pack/bundle_commands.ts";
+import { bundleEngine } from "./pack/bundle_engine.ts";
 import { formatReleaseNotes } from "./pack/release_notes.ts";
 import releases from "./pack/releases.json" with { type: "json" };
 import { describeStaleScores } from "./score/find_stale_scores.ts";
@@ -85,9 +86,10 @@ async function createPackage(folder: string | undefined): Promise<void> {
     // Leave out the command that only runs in a checkout of the source.
     .filter((path) => path !== "tools/check.ts");
   await bundleCommands(ROOT, [...commandPaths, "tools/permissions.ts"]);
-  await stopBundler();
   // Copy the files to a new folder, since _fresh also contains files of earlier builds.
   const packageFolder = folder ?? await Deno.makeTempDir({ prefix: "truthlab-" });
+  if (folder === undefined) await bundleEngine(ROOT, packageFolder);
+  await stopBundler();
   const childBundlePath = (await buildChildBundle(ROOT)).slice(ROOT.length + 1);
   const paths = [...PROGRAM_FILES, childBundlePath, ...await listScoreSetupFiles()];
   for (const path of paths) await copyToPackage(path, packageFolder);

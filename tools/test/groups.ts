@@ -24,7 +24,7 @@ export interface TestGroup {
   readonly sharesResources?: boolean;
 }
 
-const { bubblewrap, prlimit, pkill, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
+const { bubblewrap, prlimit, pkill, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
 const SANDBOX_TOOLS = [bubblewrap, prlimit];
 
 /** All groups, fastest first, in the order in which they run. */
@@ -66,6 +66,12 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     folders: ["tests/hostile"],
     permissions: createBundlingPermissions,
     programs: SANDBOX_TOOLS,
+  },
+  {
+    name: "package",
+    folders: ["tests/package"],
+    permissions: createBundlingPermissions,
+    programs: [node],
   },
   {
     name: "releases",

@@ -16,6 +16,7 @@ export const TEST_PROGRAMS = {
   bubblewrap: { names: ["bwrap"], debianPackages: ["bubblewrap"], isOptional: true },
   prlimit: { names: ["prlimit"], debianPackages: ["util-linux"], isOptional: true },
   pkill: { names: ["pkill"], debianPackages: ["procps"] },
+  node: { names: ["node"], debianPackages: ["nodejs"] },
   chromium: {
     // The build without a window takes half the CPU time for each page.
     names: ["chromium-headless-shell", "chromium", "chromium-browser"]
