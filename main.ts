@@ -1,14 +1,14 @@
 import type { App } from "fresh";
-import type { State } from "@/server/access/state.ts";
-import { createApp } from "@/server/app.ts";
+import type { State } from "@/server/site/state.ts";
+import { createApp } from "@/server/site/app.ts";
 import { listSections } from "@/server/chapter/sections.ts";
-import { WARM_UP_REQUEST } from "@/server/http/log_requests.ts";
-import { openServices } from "@/server/open_services.ts";
-import { exitOnError } from "@/server/start_error.ts";
+import { WARM_UP_REQUEST } from "@/server/site/log_requests.ts";
+import { openServices } from "@/server/site/open_services.ts";
+import { exitOnError } from "@/lib/start_error.ts";
 import { startScoreSender } from "@/server/lti/send_scores.ts";
-import { startMailSender } from "@/server/mail/send_notifications.ts";
-import { readSettings } from "@/server/settings.ts";
-import { refuseArguments, serve } from "@/server/serve.ts";
+import { startMailSender } from "@/server/notifications/send_notifications.ts";
+import { readSettings } from "@/server/site/settings.ts";
+import { refuseArguments, serve } from "@/server/site/serve.ts";
 
 const settings = await exitOnError(() => {
   refuseArguments(Deno.args);

@@ -1,1 +1,1 @@
-export { ErrorPage as default } from "@/server/pages/ErrorPage.tsx";
+export { ErrorPage as default } from "@/server/site/ErrorPage.tsx";

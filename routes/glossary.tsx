@@ -1,8 +1,8 @@
 import { page } from "fresh";
 import { InlineHtml } from "@/components/Html.tsx";
 import { listSections, listTerms } from "@/server/chapter/sections.ts";
-import { define } from "@/server/define.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+import { define } from "@/server/site/define.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET() {

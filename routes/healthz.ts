@@ -1,4 +1,4 @@
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /** Health check: 200 if the server can accept and grade submissions, otherwise 503. */

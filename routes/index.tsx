@@ -3,9 +3,9 @@ import { page } from "fresh";
 import { ButtonLink } from "@/components/Button.tsx";
 import { FailureExample, failureExample } from "@/components/FailureExample.tsx";
 import { HeroFigure } from "@/components/HeroFigure.tsx";
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 import StartReading from "@/islands/StartReading.tsx";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+import { PageHead } from "@/server/site/PageHead.tsx";
 import { listSections } from "@/server/chapter/sections.ts";
 
 export const handler = define.handlers({

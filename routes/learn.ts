@@ -1,8 +1,8 @@
 import { packTar } from "modern-tar";
 import { ROOT } from "@/lib/root.ts";
-import { relyingPartyOf } from "@/server/access/relying_party.ts";
-import { define } from "@/server/define.ts";
-import { VERSION } from "@/server/version.ts";
+import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { define } from "@/server/site/define.ts";
+import { VERSION } from "@/server/site/version.ts";
 
 export const config = { routeOverride: "/learn.tgz" };
 

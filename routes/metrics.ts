@@ -1,4 +1,4 @@
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 
 /** Returns metrics for Prometheus. */
 export const handler = define.handlers(async (ctx) => {

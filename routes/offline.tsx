@@ -1,6 +1,6 @@
 import { Head } from "fresh/runtime";
 import { ButtonLink } from "@/components/Button.tsx";
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 
 /** Page that the browser shows without a network, if the requested page is not in its cache. */
 export default define.page(() => (

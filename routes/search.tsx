@@ -4,7 +4,7 @@ import { Button } from "@/components/Button.tsx";
 import { SearchHitText } from "@/components/SearchHitText.tsx";
 import { findHits } from "@/lib/search.ts";
 import { loadSearchIndex } from "@/server/chapter/search_index.ts";
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 
 /** Maximum length of a query. The rest is ignored. */
 const QUERY_CHARS_MAX = 200;

@@ -1,9 +1,12 @@
 import { HttpError } from "fresh";
-import { createTestStudent } from "@/db/cohorts/student_views.ts";
-import { createFieldReader } from "@/server/access/cohort.ts";
-import { listVisibleCohorts } from "@/server/access/staff_scope.ts";
-import { endStudentView, startStudentView } from "@/server/access/student_view.ts";
-import { define } from "@/server/define.ts";
+import {
+  createTestStudent,
+  endStudentView,
+  startStudentView,
+} from "@/server/classes/student_view.ts";
+import { createFieldReader } from "@/server/classes/load_cohort.ts";
+import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /** Lets a staff member see a cohort's exercises as a student does, or ends that view. */

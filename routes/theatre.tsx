@@ -1,6 +1,6 @@
 import { Head } from "fresh/runtime";
 import SharedTraceViewer from "@/islands/SharedTraceViewer.tsx";
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 
 export default define.page(() => (
   <div class="trace-page">

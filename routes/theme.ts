@@ -1,7 +1,7 @@
 import { serialize } from "hono/utils/cookie";
 import { HttpError } from "fresh";
-import { define } from "@/server/define.ts";
-import { parseLocalPath } from "@/server/access/parse_local_path.ts";
+import { define } from "@/server/site/define.ts";
+import { parseLocalPath } from "@/server/http/parse_local_path.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
 export const handler = define.handlers({

@@ -2,7 +2,7 @@
  * Runs the benchmarks of `tools/bench/benchmarks` and of every exercise, each in its own process,
  * so that they do not influence each other. See `deno task bench --help`.
  */
-import { listExerciseSlugs } from "@/grading/exercises.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { hashFiles } from "@/lib/hash_files.ts";
 import type { Benchmark } from "./bench/benchmark.ts";
 import type { Extent } from "./bench/benchmark_exercise.ts";

@@ -1,5 +1,5 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
-import { openGrader } from "@/grading/grader.ts";
+import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { checkSections } from "./check/check_sections.ts";
 import { checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
 import {

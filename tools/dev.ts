@@ -1,6 +1,6 @@
 import process from "node:process";
-import { exitOnError } from "@/server/start_error.ts";
-import { readSettings } from "@/server/settings.ts";
+import { exitOnError } from "@/lib/start_error.ts";
+import { readSettings } from "@/server/site/settings.ts";
 import { build, type SourceHashes } from "./build/build.ts";
 import { servePages } from "./dev/serve_pages.ts";
 import { readPermissions, startSite } from "./dev/start_site.ts";

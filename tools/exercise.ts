@@ -2,7 +2,7 @@
  * Writes an exercise to a folder of the learner's choice, and runs its public checks whenever the
  * learner saves the program. See `deno task exercise --help`.
  */
-import { listExerciseSlugs } from "@/grading/exercises.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { ROOT } from "@/lib/root.ts";
 import { LEARNER_PROGRAM_FILE, readExerciseFiles } from "./exercise/exercise_files.ts";
 import { createCheckCommand } from "./exercise/public_checks.ts";

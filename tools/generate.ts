@@ -1,10 +1,10 @@
 /**
  * Fills the database with a large class, for trying out the site. See `deno task generate --help`.
  */
-import { openDatabase } from "@/db/site/open_database.ts";
-import { openGrader } from "@/grading/grader.ts";
-import { prepareDataDir } from "@/server/serve.ts";
-import { readSettings } from "@/server/settings.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { openGrader } from "@/server/submissions/grader/grader.ts";
+import { prepareDataDir } from "@/server/site/serve.ts";
+import { readSettings } from "@/server/site/settings.ts";
 import { readExerciseFolders } from "./check/exercise_folders.ts";
 import { gradePrograms, listTestPrograms } from "./check/grade_programs.ts";
 import { generateClass, type GradedMutant } from "./generate/generate_class.ts";

@@ -2,11 +2,11 @@
  * Grades a file from the command line, in the same sandbox as the site. Needs no server and no
  * database. See `deno task grade --help`.
  */
-import { listExercises } from "@/grading/exercises.ts";
-import { GradingAbortedError, openGrader } from "@/grading/grader.ts";
-import { RequestError } from "@/grading/request_error.ts";
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
-import { readBooleanSetting } from "@/server/settings.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
+import { GradingAbortedError, openGrader } from "@/server/submissions/grader/grader.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
+import { readBooleanSetting } from "@/server/site/settings.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
 import { formatVerdict } from "./grade/format_verdict.ts";
 import { readProgram } from "./grade/read_program.ts";

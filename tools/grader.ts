@@ -2,13 +2,13 @@
  * Grades submissions from the queue, in addition to a site that uses the same database. See `deno
  * task grader --help`.
  */
-import { createRateLimiter } from "@/auth/rate_limiter.ts";
-import { openDatabase } from "@/db/site/open_database.ts";
-import { startGradingService } from "@/grading/grading_service.ts";
-import { createGradingOptions, readSettings } from "@/server/settings.ts";
-import { exitOnError } from "@/server/start_error.ts";
-import { prepareDataDir } from "@/server/serve.ts";
-import { setLogDestination, writeLog } from "@/server/write_log.ts";
+import { createRateLimiter } from "@/server/http/rate_limiter.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { startGradingService } from "@/server/submissions/grading_service.ts";
+import { createGradingOptions, readSettings } from "@/server/site/settings.ts";
+import { exitOnError } from "@/lib/start_error.ts";
+import { prepareDataDir } from "@/server/site/serve.ts";
+import { setLogDestination, writeLog } from "@/server/site/write_log.ts";
 import { runCommand } from "./terminal/run_command.ts";
 
 const HELP = `Grades submissions without serving pages, for sites with several processes.

@@ -1,7 +1,7 @@
 /** Hunts for gaps and false alarms in graders. See `deno task hunt --help`. */
 import "@/sandbox/inner/lockdown.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { HIDDEN_SUITE_SEED } from "@/grading/grader.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { Survivors } from "@/lib/survivors.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { type ExerciseFolders, readExerciseFolders } from "./check/exercise_folders.ts";

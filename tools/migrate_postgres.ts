@@ -1,8 +1,8 @@
 /** Moves a SQLite database to PostgreSQL. See `deno task migrate:postgres --help`. */
-import { lockDatabase } from "@/db/site/lock_database.ts";
-import { DATABASE_MOVED_FILE, markDatabaseMoved } from "@/db/site/moved_database.ts";
-import { openDatabase } from "@/db/site/open_database.ts";
-import { readSettings } from "@/server/settings.ts";
+import { lockDatabase } from "@/server/db/lock_database.ts";
+import { DATABASE_MOVED_FILE, markDatabaseMoved } from "@/server/db/moved_database.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { readSettings } from "@/server/site/settings.ts";
 import { copyTables, MigrationError } from "./migrate/copy_tables.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";

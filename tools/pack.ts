@@ -1,8 +1,8 @@
-import { listExerciseSlugs } from "@/grading/exercises.ts";
-import { readScoreSetups } from "@/grading/score_setup.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { readScoreSetups } from "@/server/submissions/grader_score/score_setup.ts";
 import { ROOT } from "@/lib/root.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
-import { VERSION } from "@/server/version.ts";
+import { VERSION } from "@/server/site/version.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { bundleCommands } from "./pack/bundle_commands.ts";
 import { bundleEngine } from "./pack/bundle_engine.ts";
@@ -16,7 +16,7 @@ const HELP = `Makes truthlab-VERSION.tgz, a package that npm installs.
   deno task pack [--to FOLDER]
 
 The package contains release notes, from the subjects of the commits since the last version in
-tools/pack/releases.json. No package is made while grading/score.json is out of date.
+tools/pack/releases.json. No package is made while server/submissions/grader_score/score.json is out of date.
 
   --to FOLDER  write the built program to a new folder instead, without its source. The
                score may be out of date, or lack exercises
@@ -40,7 +40,7 @@ const PROGRAM_FILES = [
   "engine",
   "exercises",
   "graders",
-  "grading/score.json",
+  "server/submissions/grader_score/score.json",
   "lib",
   "routes",
   "sandbox",
@@ -55,17 +55,13 @@ const PROGRAM_FILES = [
 
 /** Source files. With them, hosts can add exercises and build the site again. */
 const SOURCE_FILES = [
-  "auth",
   "components",
   "content",
-  "db",
   "fresh",
-  "grading",
   "islands",
   "main.ts",
   "puzzles",
   "server",
-  "tests/tidy",
   "tools",
 ];
 

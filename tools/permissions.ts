@@ -6,7 +6,7 @@
  * Deno would query the registry at each start.
  */
 import { ROOT } from "@/lib/root.ts";
-import { readSettings, type Settings } from "@/server/settings.ts";
+import { readSettings, type Settings } from "@/server/site/settings.ts";
 import { findOnPath } from "./test/find_on_path.ts";
 import { findPostgresFolder } from "./test/start_postgres.ts";
 
@@ -147,7 +147,13 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
     const [, , , run] = await PERMISSIONS.grade();
     const read = `--allow-read=${PROJECT_FOLDER},${Deno.execPath()}`;
     const env = `--allow-env=${ESBUILD_VARIABLES.join()}`;
-    return ["--cached-only", read, "--allow-write=grading/score.json", env, run];
+    return [
+      "--cached-only",
+      read,
+      "--allow-write=server/submissions/grader_score/score.json",
+      env,
+      run,
+    ];
   },
 
   /** No network and no other programs. The data folder and the backup can be in any folder. */

@@ -10,8 +10,8 @@ import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { toShiviz } from "@/engine/counterexamples/shiviz.ts";
 import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
 import type { Counterexample } from "@/engine/types.ts";
-import { listExerciseSlugs } from "@/grading/exercises.ts";
-import { hashGraders } from "@/grading/hash_graders.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { hashGraders } from "@/server/submissions/grader/hash_graders.ts";
 import { sha256 } from "@/lib/hash_files.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import {

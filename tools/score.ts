@@ -3,15 +3,15 @@
  * verdict with the expected one. See `deno task score --help`.
  */
 import process from "node:process";
-import { openGrader } from "@/grading/grader.ts";
+import { openGrader } from "@/server/submissions/grader/grader.ts";
 import {
   type GraderScore,
   hashScoredFiles,
   type ScoreHashes,
   sumGraderScores,
   writeGraderScores,
-} from "@/grading/score.ts";
-import { readPinnedDenoVersion } from "@/grading/score_setup.ts";
+} from "@/server/submissions/grader_score/score.ts";
+import { readPinnedDenoVersion } from "@/server/submissions/grader_score/score_setup.ts";
 import { readExerciseFolders } from "./check/exercise_folders.ts";
 import {
   type GradedProgram,
@@ -38,7 +38,7 @@ const HELP =
   --json    print the scores as JSON, and nothing else
   --sample  grade only some programs of each exercise; different ones after each change to a grader
   --stale   only exercises whose stored score is missing, out of date, or has a wrong verdict
-  --write   store the scores in grading/score.json, which the site shows at /about/grader. Each is
+  --write   store the scores in server/submissions/grader_score/score.json, which the site shows at /about/grader. Each is
             stored as soon as it is complete, so --stale continues an interrupted run
 
 Wrong programs must fail, and fail the check that they name; starters must fail;

@@ -3,9 +3,9 @@
  * submit --help`.
  */
 import process from "node:process";
-import { listExercises } from "@/grading/exercises.ts";
-import { RequestError } from "@/grading/request_error.ts";
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { describeGradingStatus } from "@/islands/live/describe_grading_status.ts";
 import type { GradingStatus } from "@/islands/live/follow_submission.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";

@@ -1,8 +1,11 @@
 /** Creates a new instructor token. The old one becomes invalid, and its sessions end. */
-import { createInstructorToken, readInstructorTokenHash } from "@/auth/instructor_token.ts";
-import { prepareDataDir } from "@/server/serve.ts";
-import { readSettings } from "@/server/settings.ts";
-import { StartError } from "@/server/start_error.ts";
+import {
+  createInstructorToken,
+  readInstructorTokenHash,
+} from "@/server/accounts/instructor_token.ts";
+import { prepareDataDir } from "@/server/site/serve.ts";
+import { readSettings } from "@/server/site/settings.ts";
+import { StartError } from "@/lib/start_error.ts";
 import { runCommand } from "./terminal/run_command.ts";
 
 const HELP = `Creates and prints a new instructor's token. The previous one stops working.

@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
-import { createFirstInstructorToken, isInstructorToken } from "@/auth/instructor_token.ts";
+import {
+  createFirstInstructorToken,
+  isInstructorToken,
+} from "@/server/accounts/instructor_token.ts";
 
 /** Runs `deno task token` with a data folder, and returns its result. */
 async function runTokenCommand(dataDir: string) {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import typescript from "typescript";
-import { listExerciseSlugs } from "@/grading/exercises.ts";
-import { readVariants } from "@/grading/read_variants.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { readVariants } from "@/server/submissions/solutions/read_variants.ts";
 import { readTypeScriptLibrary } from "@/tools/build/bundle_type_checker.ts";
 import { createEditorLanguageService, joinWrappedLines } from "./create_editor_language_service.ts";
 import { SANDBOX_GLOBAL_TYPES } from "./globals.ts";

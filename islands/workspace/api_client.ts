@@ -172,7 +172,7 @@ export async function readAttempt(id: string, options: ApiOptions = {}): Promise
 }
 
 /**
- * Replays the run of a submission's failed check on the server: see `grading/replays.ts`.
+ * Replays the run of a submission's failed check on the server: see `server/submissions/grader/replays.ts`.
  *
  * @throws ApiError
  */

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listExerciseSlugs } from "@/grading/exercises.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { formatProgram, PROGRAM_LINE_LENGTH_MAX } from "./format_program.ts";
 
 Deno.test("formatProgram() formats the code, and keeps the cursor at its place in the text", async () => {

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { page } from "fresh";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { ROOT } from "@/lib/root.ts";
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 import {
   hashScoredFiles,
   type PartOfTotal,
@@ -10,9 +10,9 @@ import {
   type ScoreHashes,
   type StoredGraderScore,
   sumGraderScores,
-} from "@/grading/score.ts";
-import { UNSEEN_ROUNDS } from "@/grading/unseen_programs.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+} from "@/server/submissions/grader_score/score.ts";
+import { UNSEEN_ROUNDS } from "@/server/submissions/grader_score/unseen_programs.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
 
 /** Hashes of the sources, computed once, since the sources do not change while the site runs. */
 let currentHashes: ReturnType<typeof hashScoredFiles> | undefined;

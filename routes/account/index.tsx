@@ -1,49 +1,48 @@
 import { Fragment } from "preact";
 import { type Context, page } from "fresh";
 import { Head } from "fresh/runtime";
+import { type AuthError, INVALID_JOIN_CODE_ERROR } from "@/server/accounts/accounts.ts";
 import {
-  type AuthError,
   checkLearnerName,
-  INVALID_JOIN_CODE_ERROR,
   LEARNER_NAME_LENGTH_MAX,
   normalizeName,
-} from "@/auth/accounts.ts";
-import { describeBrowser } from "@/auth/describe_browser.ts";
-import type { UnusedResetLink } from "@/auth/reset_links.ts";
-import type { Learner } from "@/auth/sessions.ts";
+} from "@/server/learners/learner_name.ts";
+import { describeBrowser } from "@/server/accounts/describe_browser.ts";
+import type { UnusedResetLink } from "@/server/accounts/reset_links.ts";
+import type { Learner } from "@/server/learners/request_context.ts";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
+  countIdentities,
   deleteReplacedDraft,
   findPasswordOfLearner,
   listReplacedDrafts,
-} from "@/db/learners/credentials.ts";
-import { renameLearner } from "@/db/learners/learners.ts";
-import { countIdentities } from "@/db/learners/identities.ts";
+} from "@/server/accounts/credentials.ts";
+import { renameLearner } from "@/server/learners/learners.ts";
 import {
   claimRosterEntriesByEmail,
   joinCohort,
   listCohortsOfLearner,
-} from "@/db/cohorts/members.ts";
+} from "@/server/classes/roster/members.ts";
 import {
   pickRosterName,
   readRosterSearch,
   type RosterSearch,
-} from "@/db/cohorts/pick_roster_name.ts";
-import { listPasskeys } from "@/db/learners/passkeys.ts";
-import type { PasskeyTable, ReplacedDraftTable } from "@/db/schema.ts";
-import { listSessions } from "@/db/learners/sessions.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/classes/roster/pick_roster_name.ts";
+import { listPasskeys } from "@/server/accounts/passkeys.ts";
+import type { PasskeyTable, ReplacedDraftTable } from "@/server/db/schema.ts";
+import { listSessions } from "@/server/accounts/session_queries.ts";
+import { define } from "@/server/site/define.ts";
 import PasskeyButton from "@/islands/PasskeyButton.tsx";
 import {
   headersOfAuthError,
   readClientAddress,
   statusOfAuthError,
-} from "@/server/access/auth_errors.ts";
+} from "@/server/accounts/auth_errors.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
-import type { State } from "@/server/access/state.ts";
-import { errorOfField } from "@/server/pages/PasswordFields.tsx";
+import type { State } from "@/server/site/state.ts";
+import { errorOfField } from "@/server/accounts/PasswordFields.tsx";
 
 interface PageData {
   readonly learner: Learner;

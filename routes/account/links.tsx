@@ -4,8 +4,8 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
 import { RevokedList } from "@/components/RevokedList.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
-import { listRevocations } from "@/db/learners/revocations.ts";
-import { define } from "@/server/define.ts";
+import { listRevocations } from "@/server/accounts/revocations.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -1,6 +1,6 @@
 import { HttpError } from "fresh";
-import { deletePasskey } from "@/db/learners/passkeys.ts";
-import { define } from "@/server/define.ts";
+import { deletePasskey } from "@/server/accounts/passkeys.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
 export const handler = define.handlers({

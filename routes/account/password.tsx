@@ -1,19 +1,19 @@
 import { type Context, page } from "fresh";
 import { Head } from "fresh/runtime";
-import type { AuthError } from "@/auth/accounts.ts";
+import type { AuthError } from "@/server/accounts/accounts.ts";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
-import { findPasswordOfLearner } from "@/db/learners/credentials.ts";
+import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import {
   headersOfAuthError,
   readClientAddress,
   statusOfAuthError,
-} from "@/server/access/auth_errors.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/accounts/auth_errors.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
-import { EmailField, errorOfField, NewPasswordField } from "@/server/pages/PasswordFields.tsx";
+import { EmailField, errorOfField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
 
 interface PageData {
   readonly email: string;

@@ -1,20 +1,20 @@
 import { type Context, page } from "fresh";
 import { Head } from "fresh/runtime";
-import type { AuthError } from "@/auth/accounts.ts";
+import type { AuthError } from "@/server/accounts/accounts.ts";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
-import { findPasswordOfLearner } from "@/db/learners/credentials.ts";
+import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import ResetCode from "@/islands/ResetCode.tsx";
 import {
   headersOfAuthError,
   readClientAddress,
   statusOfAuthError,
-} from "@/server/access/auth_errors.ts";
-import { signInAndRedirect } from "@/server/access/sign_in.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/accounts/auth_errors.ts";
+import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
-import { EmailField, NewPasswordField } from "@/server/pages/PasswordFields.tsx";
+import { EmailField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
 
 interface PageData {
   /** The account that the code belongs to, once it has been checked. */

@@ -1,6 +1,6 @@
 import { page } from "fresh";
 import { Head } from "fresh/runtime";
-import type { AuthError } from "@/auth/accounts.ts";
+import type { AuthError } from "@/server/accounts/accounts.ts";
 import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
@@ -9,14 +9,14 @@ import {
   headersOfAuthError,
   readClientAddress,
   statusOfAuthError,
-} from "@/server/access/auth_errors.ts";
+} from "@/server/accounts/auth_errors.ts";
 import {
   readReturnPath,
   readSignInPageProps,
   signInAndRedirect,
   type SignInPageProps,
-} from "@/server/access/sign_in.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/accounts/sign_in.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
 interface PageData extends SignInPageProps {

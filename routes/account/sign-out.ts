@@ -1,4 +1,4 @@
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /** Ends the session of this browser. */

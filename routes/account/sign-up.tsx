@@ -1,6 +1,7 @@
 import { type Context, page } from "fresh";
 import { Head } from "fresh/runtime";
-import { type AuthError, LEARNER_NAME_LENGTH_MAX } from "@/auth/accounts.ts";
+import type { AuthError } from "@/server/accounts/accounts.ts";
+import { LEARNER_NAME_LENGTH_MAX } from "@/server/learners/learner_name.ts";
 import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
@@ -9,17 +10,17 @@ import {
   headersOfAuthError,
   readClientAddress,
   statusOfAuthError,
-} from "@/server/access/auth_errors.ts";
+} from "@/server/accounts/auth_errors.ts";
 import {
   readReturnPath,
   readSignInPageProps,
   signInAndRedirect,
   type SignInPageProps,
-} from "@/server/access/sign_in.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/accounts/sign_in.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
-import { EmailField, errorOfField, NewPasswordField } from "@/server/pages/PasswordFields.tsx";
+import { EmailField, errorOfField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
 
 interface PageData extends SignInPageProps {
   readonly name: string;

@@ -1,16 +1,16 @@
 import { type Context, page } from "fresh";
 import { Head } from "fresh/runtime";
-import { type AccessToken, TOKEN_NAME_LENGTH_MAX } from "@/auth/access_tokens.ts";
+import { type AccessToken, TOKEN_NAME_LENGTH_MAX } from "@/server/accounts/access_tokens.ts";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
 import { RevokedList } from "@/components/RevokedList.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
-import { listRevocations, type Revocation } from "@/db/learners/revocations.ts";
+import { listRevocations, type Revocation } from "@/server/accounts/revocations.ts";
 import { formatLearnCommand } from "@/lib/learn_command.ts";
-import { ensureLearner } from "@/server/access/ensure_learner.ts";
-import { relyingPartyOf } from "@/server/access/relying_party.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
+import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
 interface PageData {

@@ -1,18 +1,18 @@
 import { HttpError } from "fresh";
 import type { Counterexample } from "@/engine/types.ts";
-import { toPublicCounterexample } from "@/grading/public_submission.ts";
-import { decodeSource } from "@/grading/request_error.ts";
-import type { NewShare } from "@/grading/shares.ts";
-import { validateCounterexample } from "@/grading/validate_counterexample.ts";
-import { whyNotShareable } from "@/grading/why_not_shareable.ts";
+import { toPublicCounterexample } from "@/server/submissions/public_submission.ts";
+import { decodeSource } from "@/server/submissions/decode_source.ts";
+import type { NewShare } from "@/server/submissions/shares/shares.ts";
+import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
+import { whyNotShareable } from "@/server/submissions/shares/why_not_shareable.ts";
 import {
   encodeSharedRun,
   type SharedRun,
   unpackSharedRun,
 } from "@/islands/trace_viewer/share_link.ts";
 import { sha256 } from "@/lib/hash_files.ts";
-import { ensureLearner } from "@/server/access/ensure_learner.ts";
-import { define } from "@/server/define.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
+import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 
 /** Maximum length of a property's description, and of a monitor's message. */

@@ -3,11 +3,11 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import BreakLab from "@/islands/BreakLab.tsx";
 import { BREAK_TASKS, type BreakTask, isBreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
 import { listSections } from "@/server/chapter/sections.ts";
-import { define } from "@/server/define.ts";
-import { BREAK_SOLUTIONS } from "@/server/lab/solutions.ts";
-import { readEarlierTaskResults } from "@/server/lab/earlier_task_results.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
-import { TaskIntro } from "@/server/pages/TaskIntro.tsx";
+import { define } from "@/server/site/define.ts";
+import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
+import { readEarlierTaskResults } from "@/server/practice/earlier_task_results.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
+import { TaskIntro } from "@/server/practice/TaskIntro.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

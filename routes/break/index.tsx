@@ -1,9 +1,9 @@
 import { page } from "fresh";
 import { BREAK_TASKS, type BreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
-import { define } from "@/server/define.ts";
-import { findDailyTask, formatDay, formatUtcDate } from "@/server/lab/daily_task.ts";
-import { BREAK_SOLUTIONS, findFewestSteps } from "@/server/lab/solutions.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+import { define } from "@/server/site/define.ts";
+import { findDailyTask, formatDay, formatUtcDate } from "@/server/practice/daily_task.ts";
+import { BREAK_SOLUTIONS, findFewestSteps } from "@/server/practice/solutions.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

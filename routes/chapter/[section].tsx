@@ -4,16 +4,21 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Chevron } from "@/components/Chevron.tsx";
 import { PreviousNextLinks } from "@/components/PreviousNextLinks.tsx";
 import { SectionLinks } from "@/components/SectionLinks.tsx";
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 import PartContents from "@/islands/PartContents.tsx";
 import ReadMark from "@/islands/ReadMark.tsx";
 import WelcomeBack from "@/islands/WelcomeBack.tsx";
-import type { ExerciseEntry } from "@/grading/exercises.ts";
+import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { CitedSources } from "@/components/CitedSources.tsx";
 import { GlossaryCards } from "@/components/GlossaryCards.tsx";
-import { groupSectionsByPart, type SectionGroup } from "@/server/chapter/group_parts.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
-import { listSections, listTerms, type Section } from "@/server/chapter/sections.ts";
+import {
+  groupSectionsByPart,
+  listSections,
+  listTerms,
+  type Section,
+  type SectionGroup,
+} from "@/server/chapter/sections.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

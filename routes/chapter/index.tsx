@@ -1,10 +1,9 @@
 import { page } from "fresh";
 import ChapterContents from "@/islands/ChapterContents.tsx";
 import WelcomeBack from "@/islands/WelcomeBack.tsx";
-import { groupSectionsByPart } from "@/server/chapter/group_parts.ts";
-import { listSections } from "@/server/chapter/sections.ts";
-import { define } from "@/server/define.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+import { groupSectionsByPart, listSections } from "@/server/chapter/sections.ts";
+import { define } from "@/server/site/define.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET() {

@@ -3,10 +3,14 @@ import { page } from "fresh";
 import { Head } from "fresh/runtime";
 import { InlineHtml } from "@/components/Html.tsx";
 import { CitedSources } from "@/components/CitedSources.tsx";
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 import type { Term } from "@/lib/section.ts";
-import { groupSectionsByPart } from "@/server/chapter/group_parts.ts";
-import { listPrintedSections, listTerms, type Section } from "@/server/chapter/sections.ts";
+import {
+  groupSectionsByPart,
+  listPrintedSections,
+  listTerms,
+  type Section,
+} from "@/server/chapter/sections.ts";
 
 export const handler = define.handlers({
   async GET() {

@@ -1,18 +1,21 @@
 import { HttpError, page } from "fresh";
 import { renderToString } from "preact-render-to-string";
-import { listCohortsOfLearner } from "@/db/cohorts/members.ts";
-import { listUnreadNotifications, markNotificationsRead } from "@/db/learners/notifications.ts";
-import { listLostPasses } from "@/db/regrades/regrades.ts";
-import { relyingPartyOf } from "@/server/access/relying_party.ts";
-import { define } from "@/server/define.ts";
-import { readOpenedHints } from "@/grading/hints.ts";
-import { readSolutionAccess } from "@/grading/solution_access.ts";
+import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
+import {
+  listUnreadNotifications,
+  markNotificationsRead,
+} from "@/server/notifications/notifications.ts";
+import { listLostPasses } from "@/server/submissions/regrades/regrades.ts";
+import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { define } from "@/server/site/define.ts";
+import { listOpenedHints } from "@/server/exercises/hints.ts";
+import { readSolutionAccess } from "@/server/submissions/solutions/solution_access.ts";
 import Workspace from "@/islands/Workspace.tsx";
-import { chooseDisplayedVerdict } from "@/server/pages/Attempts.tsx";
-import { ExerciseTask } from "@/server/pages/ExerciseTask.tsx";
-import { readCohortNotes } from "@/server/pages/cohort_notes.ts";
-import { renderHints } from "@/server/pages/hints.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
+import { ExerciseTask } from "@/server/submissions/ExerciseTask.tsx";
+import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
+import { renderHints } from "@/server/exercises/render_hints.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
 import { listSections, loadExerciseReadme } from "@/server/chapter/sections.ts";
 
 export const handler = define.handlers({
@@ -42,7 +45,7 @@ export const handler = define.handlers({
         .map(({ slug, title }) => ({ slug, title })),
       hints: await renderHints(
         exercise.slug,
-        learner === undefined ? [] : await readOpenedHints(db, learner.id, exercise.slug),
+        learner === undefined ? [] : await listOpenedHints(db, learner.id, exercise.slug),
       ),
       solution: learner === undefined
         ? undefined

@@ -1,17 +1,17 @@
 import { page } from "fresh";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
-import { listCohortRules } from "@/db/cohorts/cohort_rules.ts";
-import { listUnreadNotifications } from "@/db/learners/notifications.ts";
-import { listActiveManualGrades } from "@/db/submissions/manual_grades.ts";
-import type { NotificationTable } from "@/db/schema.ts";
-import type { ExerciseEntry } from "@/grading/exercises.ts";
+import { listCohortRules } from "@/server/classes/cohort_rules.ts";
+import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
+import { listActiveManualGrades } from "@/server/classes/grades/manual_grades.ts";
+import type { NotificationTable } from "@/server/db/schema.ts";
+import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { OWN_PROGRAM_QUERY_VALUE } from "@/islands/raft_lab/lab.ts";
-import { isLate } from "@/lib/due_time.ts";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
 import { UNITS } from "@/lib/exercise.ts";
-import { formatInTimeZone } from "@/lib/zoned_time.ts";
-import { define } from "@/server/define.ts";
-import { findBestVerdict } from "@/server/pages/Attempts.tsx";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+import { formatInTimeZone } from "@/server/classes/due_times/zoned_time.ts";
+import { define } from "@/server/site/define.ts";
+import { findBestVerdict } from "@/server/submissions/Attempts.tsx";
+import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -4,9 +4,9 @@ import {
   listMistakeGroupsForVisitor,
   type MistakeResult,
   readMistakeResults,
-} from "@/server/access/mistake_access.ts";
-import { define } from "@/server/define.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+} from "@/server/practice/mistake_access.ts";
+import { define } from "@/server/site/define.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -2,16 +2,16 @@ import { HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
 import { Chevron } from "@/components/Chevron.tsx";
 import { SourceCode } from "@/components/SourceCode.tsx";
-import { whyNotShareable } from "@/grading/why_not_shareable.ts";
+import { whyNotShareable } from "@/server/submissions/shares/why_not_shareable.ts";
 import RaftLab from "@/islands/RaftLab.tsx";
 import { parseLabQuery } from "@/islands/raft_lab/lab.ts";
 import { SHARED_PROGRAM_KEY } from "@/islands/raft_lab/use_lab.ts";
-import { isStaffOfLearner } from "@/server/access/staff_scope.ts";
-import { define } from "@/server/define.ts";
-import { ignoresWrites } from "@/server/lab/runs_in_lab.ts";
-import { RevokeSharedLink } from "@/server/pages/RevokeSharedLink.tsx";
-import { PageHead } from "@/server/pages/PageHead.tsx";
-import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/pages/shared_link.ts";
+import { isStaffOfLearner } from "@/server/classes/cohort_staff.ts";
+import { define } from "@/server/site/define.ts";
+import { ignoresWrites } from "@/server/practice/runs_in_lab.ts";
+import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
+import { PageHead } from "@/server/site/PageHead.tsx";
+import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
 
 export const handler = define.handlers({
   /** Shows a learner's program in the lab to anyone with the link. */

@@ -1,5 +1,5 @@
-import { describeSiteForCanvas } from "@/auth/lti/registrations.ts";
-import { define } from "@/server/define.ts";
+import { describeSiteForCanvas } from "@/server/lti/registrations.ts";
+import { define } from "@/server/site/define.ts";
 import { ltiToolUrlsOf, platformsOf } from "@/server/lti/platform_context.ts";
 
 export const handler = define.handlers({

@@ -1,4 +1,4 @@
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 import { platformsOf } from "@/server/lti/platform_context.ts";
 
 export const handler = define.handlers({

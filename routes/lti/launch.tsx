@@ -1,6 +1,6 @@
 import { HttpError, page } from "fresh";
-import { signInAndRedirect } from "@/server/access/sign_in.ts";
-import { define } from "@/server/define.ts";
+import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { admitLtiLaunch } from "@/server/lti/admit_lti_launch.ts";
 import { isSameBrowser } from "@/server/lti/browser_cookie.ts";

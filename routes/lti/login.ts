@@ -1,6 +1,6 @@
 import type { Context } from "fresh";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { ensureBrowserId } from "@/server/lti/browser_cookie.ts";
 import {

@@ -1,7 +1,7 @@
 import { HttpError } from "fresh";
-import { signInAndRedirect } from "@/server/access/sign_in.ts";
-import { findLearner } from "@/db/learners/learners.ts";
-import { define } from "@/server/define.ts";
+import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
+import { findLearner } from "@/server/learners/learners.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { LAUNCH_TICKET_PURPOSE } from "@/server/lti/OpenInWindowPage.tsx";
 

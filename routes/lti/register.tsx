@@ -1,11 +1,11 @@
 import { type Context, HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
-import { registerAtPlatform, type RegistrationRequest } from "@/auth/lti/registrations.ts";
+import { registerAtPlatform, type RegistrationRequest } from "@/server/lti/registrations.ts";
 import { Button } from "@/components/Button.tsx";
-import { addPlatform } from "@/db/lti/platforms.ts";
+import { addPlatform } from "@/server/lti/platforms.ts";
 import FinishRegistration from "@/islands/FinishRegistration.tsx";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { OTHER_KEYS_MESSAGE, REGISTRATION_TICKET_PURPOSE } from "@/server/lti/registration_link.ts";
 import {
   convertPlatformErrors,

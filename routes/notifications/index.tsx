@@ -8,10 +8,10 @@ import {
   listNotifications,
   markNotificationsRead,
   type StoredNotification,
-} from "@/db/learners/notifications.ts";
-import { readMailPreference, storeMailPreference } from "@/db/learners/mail_queue.ts";
-import { createFieldReader } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/notifications/notifications.ts";
+import { readMailPreference, storeMailPreference } from "@/server/notifications/mail_queue.ts";
+import { createFieldReader } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
 
 const NOTIFICATIONS_PATH = "/notifications";
 /** Maximum number of notifications shown. */

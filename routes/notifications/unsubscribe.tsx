@@ -2,10 +2,10 @@ import { type Context, HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
 import { AccountPage } from "@/components/AccountPage.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
-import { readMailPreference, storeMailPreference } from "@/db/learners/mail_queue.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
-import { readUnsubscribeLink } from "@/server/mail/unsubscribe_link.ts";
+import { readMailPreference, storeMailPreference } from "@/server/notifications/mail_queue.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
+import { readUnsubscribeLink } from "@/server/notifications/unsubscribe_link.ts";
 
 const NO_STORE = { headers: { "Cache-Control": "no-store" } };
 

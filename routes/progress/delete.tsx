@@ -3,11 +3,11 @@ import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
-import { deleteLearner } from "@/db/learners/learner_record.ts";
+import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import ForgetBrowser from "@/islands/ForgetBrowser.tsx";
 import { NOBODY } from "@/lib/page_owner.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
 /** Text that the learner must type to confirm. */

@@ -1,6 +1,6 @@
 import { HttpError } from "fresh";
-import { writeLearnerExport } from "@/grading/learner_export.ts";
-import { define } from "@/server/define.ts";
+import { writeLearnerExport } from "@/server/accounts/learner_export.ts";
+import { define } from "@/server/site/define.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
 
 export const handler = define.handlers({

@@ -2,14 +2,16 @@ import { page } from "fresh";
 import { Head } from "fresh/runtime";
 import { ButtonLink } from "@/components/Button.tsx";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
-import { type ExerciseProgress, listExerciseProgress } from "@/db/submissions/exercise_progress.ts";
-import type { ExerciseEntry } from "@/grading/exercises.ts";
+import {
+  type ExerciseProgress,
+  formatDuration,
+  listExerciseProgress,
+} from "@/server/submissions/exercise_progress.ts";
+import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import ChapterProgress from "@/islands/ChapterProgress.tsx";
 import { UNITS } from "@/lib/exercise.ts";
-import { groupSectionsByPart } from "@/server/chapter/group_parts.ts";
-import { listSections } from "@/server/chapter/sections.ts";
-import { define } from "@/server/define.ts";
-import { formatDuration } from "@/server/pages/format_duration.ts";
+import { groupSectionsByPart, listSections } from "@/server/chapter/sections.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {

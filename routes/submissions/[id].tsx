@@ -1,13 +1,13 @@
 import { page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { SubmissionReport } from "@/components/SubmissionReport.tsx";
-import { markNotificationsRead } from "@/db/learners/notifications.ts";
-import { listPastVerdicts } from "@/db/regrades/regrades.ts";
-import { listComments } from "@/db/submissions/comments.ts";
+import { markNotificationsRead } from "@/server/notifications/notifications.ts";
+import { listPastVerdicts } from "@/server/submissions/regrades/regrades.ts";
+import { listComments } from "@/server/submissions/comments.ts";
 import LiveSubmission from "@/islands/LiveSubmission.tsx";
-import { loadSubmissionForDisplay } from "@/server/access/load_submission.ts";
-import { define } from "@/server/define.ts";
-import { chooseDisplayedVerdict, PendingRefresh } from "@/server/pages/Attempts.tsx";
+import { loadSubmissionForDisplay } from "@/server/submissions/load_submission.ts";
+import { define } from "@/server/site/define.ts";
+import { chooseDisplayedVerdict, PendingRefresh } from "@/server/submissions/Attempts.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -1,10 +1,10 @@
 import { HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
 import SharedTraceViewer from "@/islands/SharedTraceViewer.tsx";
-import { define } from "@/server/define.ts";
-import { RevokeSharedLink } from "@/server/pages/RevokeSharedLink.tsx";
-import { PageHead } from "@/server/pages/PageHead.tsx";
-import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/pages/shared_link.ts";
+import { define } from "@/server/site/define.ts";
+import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
+import { PageHead } from "@/server/site/PageHead.tsx";
+import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
 
 export const handler = define.handlers({
   /** Shows a shared run to anyone with the link. */

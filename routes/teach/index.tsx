@@ -2,9 +2,9 @@ import { page } from "fresh";
 import { Head } from "fresh/runtime";
 import { ButtonLink } from "@/components/Button.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
-import type { StoredCohort } from "@/db/cohorts/cohorts.ts";
-import { listVisibleCohorts } from "@/server/access/staff_scope.ts";
-import { define } from "@/server/define.ts";
+import type { StoredCohort } from "@/server/classes/cohorts.ts";
+import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import { define } from "@/server/site/define.ts";
 import { isAtLeast } from "@/lib/roles.ts";
 
 export const handler = define.handlers({

@@ -9,10 +9,10 @@ import {
   changeRole,
   listAccounts,
   type RoleRefusal,
-} from "@/db/learners/accounts.ts";
+} from "@/server/accounts/account_queries.ts";
 import { type Role, ROLES } from "@/lib/roles.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
 /** Maximum number of accounts listed; search finds the others. */

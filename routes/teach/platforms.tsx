@@ -1,10 +1,10 @@
 import { type Context, HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
 import { StaffNav } from "@/components/StaffNav.tsx";
-import { addPlatform, listPlatforms, removePlatform } from "@/db/lti/platforms.ts";
-import { actorIdOf, createFieldReader } from "@/server/access/cohort.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import { addPlatform, listPlatforms, removePlatform } from "@/server/lti/platforms.ts";
+import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import {
   EMPTY_PLATFORM_DRAFT,
   type PlatformDraft,

@@ -1,6 +1,6 @@
 import { HttpError } from "fresh";
-import { hasNullCharacterError } from "@/db/site/has_null_character_error.ts";
-import { findStorageFault } from "@/db/site/storage_fault.ts";
+import { hasNullCharacterError } from "@/server/db/database_error.ts";
+import { findStorageFault } from "@/server/db/storage_fault.ts";
 
 /** Returns the status code for an error. */
 export function statusOfError(error: unknown): number {

@@ -1,4 +1,4 @@
-import { RequestError } from "@/grading/request_error.ts";
+import { RequestError } from "./request_error.ts";
 
 /**
  * Interval between heartbeats, shorter than the timeouts of proxies. Pages use them to detect a

@@ -1,10 +1,9 @@
 import { type Context } from "fresh";
 import { Head } from "fresh/runtime";
-import { type CourseLink, signCourseLinks } from "@/auth/lti/deep_linking.ts";
-import type { LtiLaunch } from "@/auth/lti/launches.ts";
+import { type CourseLink, signCourseLinks } from "./deep_linking.ts";
+import type { LtiLaunch } from "./launches.ts";
 import { Button } from "@/components/Button.tsx";
-import type { State } from "../access/state.ts";
-import { ltiToolUrlsOf, platformsOf } from "./platform_context.ts";
+import { type LtiContext, ltiToolUrlsOf, platformsOf } from "./platform_context.ts";
 
 /** A link that an instructor can add to a course, with the signed message that adds it. */
 interface LinkChoice {
@@ -27,7 +26,7 @@ export interface LinkPageProps {
 
 /** Prepares the signed messages that add links to a course. */
 export async function signLinkChoices(
-  ctx: Context<State>,
+  ctx: LtiContext,
   launch: LtiLaunch,
 ): Promise<LinkPageProps> {
   const { key, client } = platformsOf(ctx);

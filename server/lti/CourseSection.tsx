@@ -1,11 +1,11 @@
-import { type Context, HttpError } from "fresh";
+import { HttpError } from "fresh";
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
-import { filterCohortsOfInstructor } from "@/db/cohorts/cohort_instructors.ts";
-import { listCohorts, type StoredCohort } from "@/db/cohorts/cohorts.ts";
-import { type CohortCourse, listCourses, moveCoursesToCohort } from "@/db/lti/courses.ts";
-import { actorIdOf } from "../access/cohort.ts";
-import type { State } from "../access/state.ts";
+import { filterCohortsOfInstructor } from "@/server/classes/cohort_instructors.ts";
+import { listCohorts, type StoredCohort } from "@/server/classes/cohorts.ts";
+import { type CohortCourse, listCourses, moveCoursesToCohort } from "./courses.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import type { LtiContext } from "./platform_context.ts";
 
 /**
  * The courses of learning platforms whose links open a cohort, and other cohorts that they could
@@ -17,7 +17,7 @@ export interface CourseChoice {
 }
 
 export async function readCourseChoice(
-  ctx: Context<State>,
+  ctx: LtiContext,
   cohortId: string,
 ): Promise<CourseChoice> {
   const { db } = ctx.state.services;
@@ -35,7 +35,7 @@ export async function readCourseChoice(
 
 /** Lets the cohort's courses open another cohort instead. Returns the path of its page. */
 export async function moveCoursesToOtherCohort(
-  ctx: Context<State>,
+  ctx: LtiContext,
   cohortId: string,
   newCohortId: string,
 ): Promise<string> {

@@ -1,6 +1,6 @@
-import { listCourses } from "@/db/lti/courses.ts";
-import { listUnsentScores, type UnsentScore } from "@/db/lti/scores.ts";
-import type { Database } from "@/db/schema.ts";
+import { listCourses } from "./courses.ts";
+import { listUnsentScores, type UnsentScore } from "./scores.ts";
+import type { Database } from "@/server/db/schema.ts";
 
 /** The gradebook of a cohort's course. */
 export interface CourseGradebook {

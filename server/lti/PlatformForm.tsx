@@ -1,8 +1,8 @@
-import type { PlatformClient } from "@/auth/lti/platform_client.ts";
-import type { LtiToolUrls } from "@/auth/lti/registrations.ts";
+import type { PlatformClient } from "./platform_client.ts";
+import type { LtiToolUrls } from "./registrations.ts";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
-import type { NewPlatform } from "@/db/lti/platforms.ts";
+import type { NewPlatform } from "./platforms.ts";
 
 type FieldName = keyof NewPlatform;
 

@@ -1,10 +1,10 @@
-import { type Context, HttpError } from "fresh";
-import type { SignedInLearner } from "@/auth/accounts.ts";
-import type { LtiLaunch } from "@/auth/lti/launches.ts";
-import { type CohortSettings, listCohorts } from "@/db/cohorts/cohorts.ts";
-import { enterCourse } from "@/db/lti/enter_course.ts";
-import type { State } from "../access/state.ts";
-import { DEFAULT_COHORT_DRAFT } from "../pages/CohortForm.tsx";
+import { HttpError } from "fresh";
+import type { SignedInLearner } from "@/server/accounts/accounts.ts";
+import type { LtiLaunch } from "./launches.ts";
+import { type CohortSettings, listCohorts } from "@/server/classes/cohorts.ts";
+import { enterCourse } from "./enter_course.ts";
+import type { LtiContext } from "./platform_context.ts";
+import { DEFAULT_COHORT_DRAFT } from "@/server/classes/CohortForm.tsx";
 
 /** A person who came from a learning platform, and the page to open for them. */
 export interface AdmittedPerson {
@@ -23,7 +23,7 @@ const COHORT_NAME_LENGTH_MAX = 80;
  * @throws HttpError if no instructor has opened the site from this course.
  */
 export async function admitLtiLaunch(
-  ctx: Context<State>,
+  ctx: LtiContext,
   launch: LtiLaunch,
 ): Promise<AdmittedPerson> {
   const { db, grading } = ctx.state.services;
@@ -79,7 +79,7 @@ const COURSE_NOT_OPENED_MESSAGE =
  * Finds the account by platform and person, or creates one. Never uses the account that is signed
  * in to the browser, and never an e-mail address.
  */
-async function findAccount(ctx: Context<State>, launch: LtiLaunch): Promise<SignedInLearner> {
+async function findAccount(ctx: LtiContext, launch: LtiLaunch): Promise<SignedInLearner> {
   const { accounts, sessions } = ctx.state.services;
   const { learner } = await sessions.newLearner(ctx.req);
   // The prefix separates platforms from the OpenID Connect provider, which can have the same
@@ -95,7 +95,7 @@ async function findAccount(ctx: Context<State>, launch: LtiLaunch): Promise<Sign
 }
 
 /** Returns the settings of a new cohort, with the time zone of the newest existing one. */
-async function createCohortSettings(ctx: Context<State>, title: string): Promise<CohortSettings> {
+async function createCohortSettings(ctx: LtiContext, title: string): Promise<CohortSettings> {
   const [newest] = await listCohorts(ctx.state.services.db);
   const { values } = DEFAULT_COHORT_DRAFT;
   return {

@@ -1,13 +1,12 @@
-import type { Context } from "fresh";
-import { createCookieJar } from "@/auth/cookies.ts";
-import type { State } from "../access/state.ts";
+import { createCookieJar } from "@/server/http/cookies.ts";
+import type { LtiContext } from "./platform_context.ts";
 
 /** Name of the cookie that identifies a browser while it signs in through a learning platform. */
 const BROWSER_COOKIE = "platform-login";
 const COOKIE_LIFETIME_SECONDS = 10 * 60;
 
 /** Returns an id for the browser, and the Set-Cookie header that stores it. */
-export function ensureBrowserId(ctx: Context<State>): { browserId: string; cookie: string } {
+export function ensureBrowserId(ctx: LtiContext): { browserId: string; cookie: string } {
   const cookies = createCookieJar(ctx.state.services.clientInfo.isSecure);
   // Keep an id that exists: another tab may be signing in with it.
   const browserId = cookies.read(ctx.req, BROWSER_COOKIE) ?? crypto.randomUUID();
@@ -16,7 +15,7 @@ export function ensureBrowserId(ctx: Context<State>): { browserId: string; cooki
 }
 
 /** Returns whether the request comes from the browser with this id. */
-export function isSameBrowser({ req, state }: Context<State>, browserId: string): boolean {
+export function isSameBrowser({ req, state }: LtiContext, browserId: string): boolean {
   return createCookieJar(state.services.clientInfo.isSecure).read(req, BROWSER_COOKIE) ===
     browserId;
 }

@@ -1,11 +1,9 @@
-import type { Context } from "fresh";
-import { readCourseRole } from "@/auth/lti/claims.ts";
-import { importRoster } from "@/db/cohorts/roster.ts";
-import { listCourses } from "@/db/lti/courses.ts";
-import { findPlatformById } from "@/db/lti/platforms.ts";
-import { actorIdOf } from "../access/cohort.ts";
-import type { State } from "../access/state.ts";
-import { convertPlatformErrors, platformsOf } from "./platform_context.ts";
+import { readCourseRole } from "./claims.ts";
+import { importRoster } from "@/server/classes/roster/roster.ts";
+import { listCourses } from "./courses.ts";
+import { findPlatformById } from "./platforms.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import { convertPlatformErrors, type LtiContext, platformsOf } from "./platform_context.ts";
 
 /**
  * Adds the students of the cohort's courses to its roster.
@@ -14,7 +12,7 @@ import { convertPlatformErrors, platformsOf } from "./platform_context.ts";
  * @throws HttpError if a platform does not answer.
  */
 export async function importParticipants(
-  ctx: Context<State>,
+  ctx: LtiContext,
   cohortId: string,
 ): Promise<number> {
   const { services } = platformsOf(ctx);

@@ -1,22 +1,28 @@
-import { type Context, HttpError } from "fresh";
-import type { PlatformIntegration } from "@/auth/lti/platform_integration.ts";
-import { createLtiToolUrls } from "@/auth/lti/registrations.ts";
-import { relyingPartyOf } from "../access/relying_party.ts";
-import type { State } from "../access/state.ts";
+import { HttpError } from "fresh";
+import type { PlatformIntegration } from "./platform_integration.ts";
+import { createLtiToolUrls } from "./registrations.ts";
+import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import type { RequestContext } from "@/server/learners/request_context.ts";
+import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
+import type { AccountServices } from "@/server/accounts/account_context.ts";
+
+export type LtiContext = RequestContext<
+  AccountServices & { readonly grading: ExerciseCatalog; readonly platforms?: PlatformIntegration }
+>;
 
 /**
  * Returns the site's integration with learning platforms.
  *
  * @throws HttpError 404 if the settings name none.
  */
-export function platformsOf({ state }: Context<State>): PlatformIntegration {
+export function platformsOf({ state }: LtiContext): PlatformIntegration {
   const { platforms } = state.services;
   if (platforms === undefined) throw new HttpError(404);
   return platforms;
 }
 
 /** Returns the site's URLs that learning platforms need. */
-export function ltiToolUrlsOf(ctx: Context<State>) {
+export function ltiToolUrlsOf(ctx: LtiContext) {
   return createLtiToolUrls(relyingPartyOf(ctx).origin);
 }
 
@@ -27,7 +33,7 @@ export function ltiToolUrlsOf(ctx: Context<State>) {
  * @throws HttpError 400.
  */
 export async function convertPlatformErrors<Result>(
-  { state: { services } }: Context<State>,
+  { state: { services } }: LtiContext,
   message: string,
   work: () => Promise<Result>,
 ): Promise<Result> {

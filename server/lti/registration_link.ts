@@ -1,6 +1,5 @@
-import type { Context } from "fresh";
-import { actorIdOf } from "../access/cohort.ts";
-import type { State } from "../access/state.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import type { LtiContext } from "./platform_context.ts";
 
 /** Purpose of the signed tickets in registration links. */
 export const REGISTRATION_TICKET_PURPOSE = "platform-registration";
@@ -13,7 +12,7 @@ export const OTHER_KEYS_MESSAGE =
   "Remove it first, if you are sure that both are the same platform.";
 
 /** Returns the path of a link that connects one learning platform. */
-export async function makeRegistrationLink(ctx: Context<State>): Promise<string> {
+export async function makeRegistrationLink(ctx: LtiContext): Promise<string> {
   const fields = { actor: actorIdOf(ctx) };
   const invitation = await ctx.state.services.tickets.issueText(
     REGISTRATION_TICKET_PURPOSE,

@@ -1,6 +1,6 @@
-import type { PlatformIntegration } from "@/auth/lti/platform_integration.ts";
-import { storeLineItem } from "@/db/lti/courses.ts";
-import { findPlatformById } from "@/db/lti/platforms.ts";
+import type { PlatformIntegration } from "./platform_integration.ts";
+import { storeLineItem } from "./courses.ts";
+import { findPlatformById } from "./platforms.ts";
 import {
   listUnsentScores,
   markScoreSent,
@@ -8,18 +8,20 @@ import {
   recordSendingFailure,
   reserveScore,
   type UnsentScore,
-} from "@/db/lti/scores.ts";
-import type { Services } from "../access/state.ts";
+} from "./scores.ts";
+import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
+import type { CommonServices } from "@/server/learners/request_context.ts";
 
 /**
- * Sends scores to the gradebooks of learning platforms until it is closed. `auth/lti/services.ts`
+ * Sends scores to the gradebooks of learning platforms until it is closed. `server/lti/services.ts`
  * writes the messages.
  */
 export interface ScoreSender {
   close(): Promise<void>;
 }
 
-type SenderOptions = Pick<Services, "db" | "grading" | "log"> & {
+type SenderOptions = Pick<CommonServices, "db" | "log"> & {
+  readonly grading: ExerciseCatalog;
   readonly platforms: Pick<PlatformIntegration, "services">;
 };
 

@@ -1,8 +1,8 @@
 /** The files in `deploy/`, and the examples of docs/hosting.md. */
 import assert from "node:assert/strict";
 import { parse } from "yaml";
-import { LTI_KEY_FILE } from "@/auth/lti/lti_key.ts";
-import { SIGNING_KEY_FILE } from "@/auth/signer.ts";
+import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
+import { SIGNING_KEY_FILE } from "@/server/http/signer.ts";
 import { toUrlPattern } from "@/fresh/fs_routes.ts";
 import { BODY_BYTES_MAX } from "@/server/http/read_body.ts";
 

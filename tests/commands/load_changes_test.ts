@@ -25,7 +25,7 @@ Deno.test("deno task dev loads a changed component, and restarts for a changed s
 
   await save("components/SiteFooter.tsx");
   await output.find(/^loaded$/m);
-  await save("auth/accounts.ts");
+  await save("server/accounts/accounts.ts");
   await output.find(/^restart$/m);
 
   await changes.close();

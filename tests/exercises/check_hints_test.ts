@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listExercises } from "@/grading/exercises.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 import type { Suite } from "@/engine/suite.ts";
 
 async function readCheckNames(path: string): Promise<string[]> {

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
-import { HIDDEN_SUITE_SEED } from "@/grading/grader.ts";
-import { listExercises } from "@/grading/exercises.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 
 /**
  * Returns the checks that a learner's monitor fails if it always reports the same. `undefined`

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { openGrader } from "@/grading/grader.ts";
-import { removeVerdictTimes } from "@/grading/verdict.ts";
+import { openGrader } from "@/server/submissions/grader/grader.ts";
+import { removeVerdictTimes } from "@/server/submissions/grader/verdict.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 
 // One exercise is enough: the grader compares each failed check with that of a second process.

@@ -2,7 +2,7 @@ import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { HIDDEN_SUITE_SEED } from "@/grading/grader.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
 for await (const { name: slug, isDirectory } of Deno.readDir("graders")) {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { openDatabase } from "@/db/site/open_database.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 import { Random } from "@/engine/world/random.ts";
-import { openGrader } from "@/grading/grader.ts";
-import { removeVerdictTimes, type SubmissionVerdict } from "@/grading/verdict.ts";
+import { openGrader } from "@/server/submissions/grader/grader.ts";
+import { removeVerdictTimes, type SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { createTestStorage } from "../support/storage/test_storage.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import type { Database } from "@/db/schema.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import type { Database } from "@/server/db/schema.ts";
 import { storeOldVerdicts } from "@/tests/server/store_old_verdicts.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";

@@ -1,10 +1,14 @@
 import assert from "node:assert/strict";
 import { sql } from "kysely";
-import { openDatabase } from "@/db/site/open_database.ts";
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
-import { saveDraft } from "@/db/submissions/drafts.ts";
-import type { Database } from "@/db/schema.ts";
-import { findSubmission, listNewestSubmissions } from "@/db/submissions/submissions.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
+import { saveDraft } from "@/server/submissions/drafts.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { findSubmission, listNewestSubmissions } from "@/server/submissions/submissions.ts";
 import { withDatabase } from "../support/storage/test_storage.ts";
 import { copyTables } from "@/tools/migrate/copy_tables.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { Kysely, sql } from "kysely";
-import { createPostgresDialect } from "@/db/site/postgres_database.ts";
+import { createPostgresDialect } from "@/server/db/postgres_database.ts";
 import { statusOfError } from "@/server/http/describe_error.ts";
 import { createTestStorage } from "../support/storage/test_storage.ts";
 

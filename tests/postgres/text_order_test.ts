@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { sql } from "kysely";
 import pg from "pg";
-import { openDatabase } from "@/db/site/open_database.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import type { Database } from "@/db/schema.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import type { Database } from "@/server/db/schema.ts";
 
 const AT = "2026-11-25T00:00:00.000Z";
 

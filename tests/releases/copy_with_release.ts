@@ -1,5 +1,5 @@
 import { unpackTar } from "modern-tar";
-import { listProject } from "@/tests/tidy/list_sources.ts";
+import { listProject } from "@/tools/sources/list_sources.ts";
 
 const EXERCISE_FILE = /^(?:exercises|graders|solutions)\//;
 

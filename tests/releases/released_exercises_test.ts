@@ -7,7 +7,7 @@
  * Then list its exports: see `list_exports.ts`.
  */
 import assert from "node:assert/strict";
-import { listExerciseSlugs } from "@/grading/exercises.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { listFiles } from "@/lib/hash_files.ts";
 import releases from "@/tools/pack/releases.json" with { type: "json" };
 import { findEsbuildBinary } from "@/tools/permissions.ts";

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { COHORT_TABS } from "@/components/CohortHeader.tsx";
 import { STAFF_TABS } from "@/components/StaffNav.tsx";
-import { createCohort } from "@/db/cohorts/cohorts.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
+import { createCohort } from "@/server/classes/cohorts.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { methodsOf, type Route } from "@/fresh/segments.ts";
 import { isAtLeast, type Role, ROLES } from "@/lib/roles.ts";
 import {
@@ -11,8 +11,8 @@ import {
   isCohortRoute,
   ROUTE_ACCESS,
   type RouteAudience,
-} from "@/server/access/access.ts";
-import type { State } from "@/server/access/state.ts";
+} from "@/server/site/access.ts";
+import type { State } from "@/server/site/state.ts";
 import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import {
   createRoutePath,

@@ -1,10 +1,15 @@
 /** Signing up, in and out, on the complete site with a real database. */
 import assert from "node:assert/strict";
-import { createRateLimiter } from "@/auth/rate_limiter.ts";
-import { createSignInLimiter } from "@/auth/sign_in_limiter.ts";
-import { saveDraft } from "@/db/submissions/drafts.ts";
-import { archiveCohort, createCohort, findCohort, renewJoinCode } from "@/db/cohorts/cohorts.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
+import { createRateLimiter } from "@/server/http/rate_limiter.ts";
+import { createSignInLimiter } from "@/server/accounts/accounts.ts";
+import { saveDraft } from "@/server/submissions/drafts.ts";
+import {
+  archiveCohort,
+  createCohort,
+  findCohort,
+  renewJoinCode,
+} from "@/server/classes/cohorts.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { makeAuthenticator } from "../server/make_authenticator.ts";
 import {
   FAKE_EXERCISE,

@@ -1,11 +1,15 @@
 /** Instructors and assistants of a learning platform's course, on a site with other cohorts. */
 import assert from "node:assert/strict";
-import { changeRole } from "@/db/learners/accounts.ts";
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
-import { listNewestSubmissions } from "@/db/submissions/submissions.ts";
-import { beginRegrade } from "@/grading/regrades/regrade.ts";
+import { changeRole } from "@/server/accounts/account_queries.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
+import { listNewestSubmissions } from "@/server/submissions/submissions.ts";
+import { beginRegrade } from "@/server/submissions/regrades/regrade.ts";
 import type { Role } from "@/lib/roles.ts";
-import { isCohortRoute } from "@/server/access/access.ts";
+import { isCohortRoute } from "@/server/site/access.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import { createRoutePath, SITE_ROUTES } from "../server/visitors.ts";
 import { enterTestCourse } from "../support/storage/enter_test_course.ts";

@@ -4,9 +4,9 @@ import {
   createCohort,
   findCohort,
   setCohortExercise,
-} from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
+} from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 
 const SETTINGS: CohortSettings = {

@@ -1,7 +1,7 @@
 /** "Find it": who may read which program, and judging answers. */
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { listMistakeGroups } from "@/grading/mistakes.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { listMistakeGroups } from "@/server/practice/mistakes.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 

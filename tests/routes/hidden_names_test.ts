@@ -1,9 +1,9 @@
 /** If a cohort hides the names of checks, no response to its learners contains one. */
 import assert from "node:assert/strict";
-import { createCohort, findCohort } from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import type { GradingService } from "@/grading/grading_service.ts";
+import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import type { GradingService } from "@/server/submissions/grading_service.ts";
 import { FAKE_EXERCISE, withFakeSite } from "../server/with_fake_site.ts";
 
 const NAMES = /secret-order|secret-merge/;

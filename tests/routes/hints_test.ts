@@ -1,7 +1,7 @@
 /** Hints are shown one at a time and recorded, with and without JavaScript. */
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { listOpenedHints } from "@/db/submissions/hints.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { FAKE_EXERCISE, withFakeSite } from "../server/with_fake_site.ts";
 
 const URL_OF_HINTS = `/api/exercises/${FAKE_EXERCISE.slug}/hints`;

@@ -1,9 +1,9 @@
 /** Events and drafts of a learner's pages, and the data that they must not contain. */
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import type { Submission } from "@/grading/grading_service.ts";
-import { RequestError } from "@/grading/request_error.ts";
-import type { ProgressFollower } from "@/grading/submission_progress_hub.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import type { Submission } from "@/server/submissions/grading_service.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import type { ProgressFollower } from "@/server/submissions/queue/submission_progress_hub.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 
 const DRAFT = `/api/exercises/${FAKE_EXERCISE.slug}/draft`;

@@ -1,7 +1,7 @@
 /** The metrics for Prometheus, and who may read them. */
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { createMetrics } from "@/server/metrics.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { createMetrics } from "@/server/site/metrics.ts";
 import {
   createFakeGrading,
   type FakeSite,

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
-import { createCohort, findCohort, setCohortExercise } from "@/db/cohorts/cohorts.ts";
-import { giveExtension } from "@/db/cohorts/extensions.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import { addComment, listComments, removeComment } from "@/db/submissions/comments.ts";
-import { setManualGrade } from "@/db/submissions/manual_grades.ts";
-import { enqueueSubmission } from "@/db/submissions/queue.ts";
+import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
+import { giveExtension } from "@/server/classes/due_times/extensions.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { addComment, listComments, removeComment } from "@/server/submissions/comments.ts";
+import { setManualGrade } from "@/server/classes/grades/manual_grades.ts";
+import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 const SLUG = FAKE_EXERCISE.slug;

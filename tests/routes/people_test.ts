@@ -1,8 +1,8 @@
 /** Only owners can change roles, and there is always an owner. */
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { type CohortSettings, createCohort } from "@/db/cohorts/cohorts.ts";
-import { insertLearnerIfMissing, promoteToAccount } from "@/db/learners/learners.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { type CohortSettings, createCohort } from "@/server/classes/cohorts.ts";
+import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import type { Role } from "@/lib/roles.ts";
 import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 

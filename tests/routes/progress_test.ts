@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { insertLearnerIfMissing, promoteToAccount } from "@/db/learners/learners.ts";
-import { saveDraft } from "@/db/submissions/drafts.ts";
+import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
+import { saveDraft } from "@/server/submissions/drafts.ts";
 import { type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 const AT = "2026-11-25T00:00:00.000Z";

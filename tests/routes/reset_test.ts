@@ -1,9 +1,9 @@
 /** Reset links for learners who cannot sign in, and revoking links and tokens on their behalf. */
 import assert from "node:assert/strict";
-import { createCohort, findCohort } from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { findPasswordOfLearner } from "@/db/learners/credentials.ts";
-import { insertLearnerIfMissing, promoteToAccount } from "@/db/learners/learners.ts";
+import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
+import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { type Role, ROLES } from "@/lib/roles.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { encodeBase64Url } from "hono/utils/encode";
-import { SHARE_LENGTH_MAX } from "@/grading/shares.ts";
+import { SHARE_LENGTH_MAX } from "@/server/submissions/shares/shares.ts";
 import {
   decodeSharedRun,
   encodeSharedRun,

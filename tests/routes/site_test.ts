@@ -1,7 +1,7 @@
 /** The complete site, without a socket. Requires `deno task build`. */
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import type { Submission } from "@/grading/grading_service.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import type { Submission } from "@/server/submissions/grading_service.ts";
 import { FAKE_EXERCISE, withFakeSite } from "../server/with_fake_site.ts";
 
 const json = (value: unknown): RequestInit => ({

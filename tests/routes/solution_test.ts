@@ -1,7 +1,7 @@
 /** The page with the solution, and who may open it. */
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { readSolutions } from "@/grading/read_solutions.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { readSolutions } from "@/server/submissions/solutions/read_solutions.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";

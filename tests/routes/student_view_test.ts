@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { listAnnouncements, sendAnnouncement } from "@/db/cohorts/announcements.ts";
-import { createCohort, setCohortExercise } from "@/db/cohorts/cohorts.ts";
-import { listMembers } from "@/db/cohorts/members.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { listAnnouncements, sendAnnouncement } from "@/server/classes/announcements.ts";
+import { createCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
+import { listMembers } from "@/server/classes/roster/members.ts";
 import { FAKE_EXERCISE, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 const SLUG = FAKE_EXERCISE.slug;

@@ -1,7 +1,7 @@
 /** Backups of a running site, and of one that is killed meanwhile. */
 import assert from "node:assert/strict";
-import { openDatabase } from "@/db/site/open_database.ts";
-import { enqueueSubmission } from "@/db/submissions/queue.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { createTaskCommand, runTask } from "./run_task.ts";
 import { startSite, type TestSite } from "./start_site.ts";
 

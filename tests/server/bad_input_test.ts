@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { Submission } from "@/grading/grading_service.ts";
+import type { Submission } from "@/server/submissions/grading_service.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { startSite, type TestSite } from "./start_site.ts";
 

@@ -1,4 +1,8 @@
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import type { FakeSite } from "./with_fake_site.ts";
 

@@ -1,6 +1,6 @@
 /** Signing in with an OpenID Connect provider, on a real site with the permissions of its task. */
 import assert from "node:assert/strict";
-import { createSignInProvider } from "@/auth/provider.ts";
+import { createSignInProvider } from "@/server/accounts/provider.ts";
 import { createBrowserClient } from "./create_browser_client.ts";
 import { startProvider } from "./start_provider.ts";
 import { startSite } from "./start_site.ts";

@@ -1,6 +1,6 @@
 /** Error messages for operators if the site cannot start or store data. */
 import assert from "node:assert/strict";
-import { DATABASE_FILE } from "@/db/site/open_database.ts";
+import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { type CommandWrapper, startSite, type TestSite } from "@/tests/server/start_site.ts";
 

@@ -1,5 +1,9 @@
-import { openDatabase } from "@/db/site/open_database.ts";
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
 
 export interface OldVerdict {
   readonly id: string;

@@ -1,9 +1,9 @@
 /** All kinds of visitors and all routes, for tests that combine them. */
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { loadRoutes } from "@/fresh/fs_routes.ts";
 import { createRouteSegment } from "@/fresh/segments.ts";
 import { type Role, ROLES } from "@/lib/roles.ts";
-import type { State } from "@/server/access/state.ts";
+import type { State } from "@/server/site/state.ts";
 import { FAKE_EXERCISE, type FakeSite, METRICS_TOKEN } from "./with_fake_site.ts";
 
 /** All routes of the site. */

@@ -1,21 +1,21 @@
-import { createApp } from "@/server/app.ts";
-import { createAccessTokenService } from "@/auth/access_tokens.ts";
-import { createAccountService } from "@/auth/accounts.ts";
-import { createClientInfo } from "@/auth/client_info.ts";
-import { createRateLimiter } from "@/auth/rate_limiter.ts";
-import { createAnonymousLearnerLimiter } from "@/auth/anonymous_learner_limiter.ts";
-import { createPasskeyService } from "@/auth/passkeys.ts";
-import { createResetLinkService } from "@/auth/reset_links.ts";
-import { createSessionService, type SessionService } from "@/auth/sessions.ts";
-import { createTicketService } from "@/auth/tickets.ts";
-import { openDatabase } from "@/db/site/open_database.ts";
+import { createApp } from "@/server/site/app.ts";
+import { createAccessTokenService } from "@/server/accounts/access_tokens.ts";
+import { createAccountService } from "@/server/accounts/accounts.ts";
+import { createClientInfo } from "@/server/http/client_info.ts";
+import { createRateLimiter } from "@/server/http/rate_limiter.ts";
+import { createAnonymousLearnerLimiter } from "@/server/accounts/anonymous_learner_limiter.ts";
+import { createPasskeyService } from "@/server/accounts/passkeys.ts";
+import { createResetLinkService } from "@/server/accounts/reset_links.ts";
+import { createSessionService, type SessionService } from "@/server/accounts/sessions.ts";
+import { createTicketService } from "@/server/http/tickets.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "../support/storage/test_storage.ts";
-import type { Database } from "@/db/schema.ts";
-import type { GradingService, Submission } from "@/grading/grading_service.ts";
-import { RequestError } from "@/grading/request_error.ts";
-import { createShareService } from "@/grading/shares.ts";
-import { createTaskRunService } from "@/grading/task_runs.ts";
-import { createMetrics } from "@/server/metrics.ts";
+import type { Database } from "@/server/db/schema.ts";
+import type { GradingService, Submission } from "@/server/submissions/grading_service.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import { createShareService } from "@/server/submissions/shares/shares.ts";
+import { createTaskRunService } from "@/server/practice/task_runs.ts";
+import { createMetrics } from "@/server/site/metrics.ts";
 
 const HOST = "http://localhost:8000";
 /** The current time for all rate limits, which never advances. */

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listProject, listSources, readSource } from "./list_sources.ts";
+import { listProject, listSources, readSource } from "@/tools/sources/list_sources.ts";
 
 const COMMENTS_AND_TITLES =
   /\/\*[\s\S]*?\*\/|(?<![:"'`])\/\/.*|Deno\.test\(\s*(?:"[^"\n]*"|`[^`]*`)/g;

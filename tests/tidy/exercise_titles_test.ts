@@ -1,5 +1,5 @@
 import { deepEqual, ok } from "node:assert/strict";
-import { listExercises } from "@/grading/exercises.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 
 Deno.test("the chapter's tables of exercises name them by their titles", async () => {
   const titles = new Map((await listExercises(Deno.cwd())).map(({ slug, title }) => [slug, title]));

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listProject } from "./list_sources.ts";
+import { listProject } from "@/tools/sources/list_sources.ts";
 
 /** A text in every hidden file, which no file for browsers may contain. */
 const SENTINEL = ["truthlab", "hidden", "7f3a"].join("-");

@@ -1,4 +1,4 @@
-import { scanImports } from "./scan_imports.ts";
+import { type ImportTarget, resolveImport, scanImports } from "@/tools/sources/scan_imports.ts";
 
 /** The allowed imports of a folder, in addition to its own files. */
 interface Rule {
@@ -12,6 +12,62 @@ interface Rule {
 
 /** Stands for the project's root in the table. */
 const ROOT = "(root)";
+
+const SITE_FOLDERS = [
+  "components",
+  "content",
+  "engine",
+  "exercises",
+  "fresh",
+  "islands",
+  "lib",
+  "server",
+];
+const ONLY_SUBMISSIONS = "only server/submissions reaches graders, solutions and the sandbox";
+
+/**
+ * The subjects of `server/`, lowest first, each with the files that it offers to the others. A
+ * subject imports only lower ones, so there is no cycle. `site` and the routes put the subjects
+ * together, and may use all their files.
+ */
+const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
+  db: "all",
+  http: "all",
+  audit: ["audit.ts"],
+  chapter: ["sections.ts"],
+  learners: "all",
+  exercises: ["exercises.ts"],
+  notifications: ["notifications.ts"],
+  classes: [
+    "CohortForm.tsx",
+    "cohort_instructors.ts",
+    "cohort_rules.ts",
+    "cohort_staff.ts",
+    "cohorts.ts",
+    "load_cohort.ts",
+    "due_times/due_time.ts",
+    "grades/matrix.ts",
+    "grades/standings.ts",
+    "grades/summarize_attempts.ts",
+    "roster/join_code.ts",
+    "roster/members.ts",
+    "roster/roster.ts",
+  ],
+  submissions: [
+    "grading_service.ts",
+    "public_submission.ts",
+    "grader/validate_counterexample.ts",
+    "queue/queue.ts",
+    "regrades/verdict_counts.ts",
+    "shares/shares.ts",
+    "solutions/solution_access.ts",
+  ],
+  archives: [],
+  practice: ["task_runs.ts"],
+  accounts: ["account_context.ts", "account_queries.ts", "accounts.ts", "passkeys.ts"],
+  lti: [],
+  site: [],
+};
 
 const RULES: Readonly<Record<string, Rule>> = {
   lib: { may: [], packages: [], because: "lib is at the bottom" },
@@ -49,12 +105,6 @@ const RULES: Readonly<Record<string, Rule>> = {
     may: ["engine", "lib"],
     because: "the compartment runs in the browser too",
   },
-  db: { may: ["lib"], because: "storage knows nothing of what it stores" },
-  auth: { may: ["lib", "db"], because: "who somebody is depends on storage alone" },
-  grading: {
-    may: ["lib", "engine", "exercises", "graders", "solutions", "sandbox", "db", "auth"],
-    because: "grading is where they meet, and knows no page",
-  },
   fresh: { may: ["lib"], because: "it stands in for a library" },
   components: {
     may: ["lib", "fresh", "type engine", "engine/counterexamples/fold_events.ts"],
@@ -65,16 +115,12 @@ const RULES: Readonly<Record<string, Rule>> = {
     because: "an island is sent to the browser",
   },
   content: { may: [], because: "a section names figures by tag and sources by key" },
-  server: {
-    may: ["auth", "components", "content", "db", "engine", "exercises", "fresh", "grading"]
-      .concat("islands", "lib"),
-    because: "the server knows no URL, and reaches solutions and graders through grading alone",
+  server: { may: SITE_FOLDERS, because: ONLY_SUBMISSIONS },
+  "server/submissions": {
+    may: [...SITE_FOLDERS, "graders", "solutions", "sandbox"],
+    because: "a subject knows no route",
   },
-  routes: {
-    may: ["auth", "components", "content", "db", "engine", "exercises", "fresh", "grading"]
-      .concat("islands", "lib", "server"),
-    because: "pages reach solutions, graders and the sandbox through grading alone",
-  },
+  routes: { may: SITE_FOLDERS, because: ONLY_SUBMISSIONS },
   [ROOT]: { may: ["fresh", "server"], because: "main.ts only starts the server" },
   tools: { may: ["*"], because: "" },
   tests: { may: ["*"], because: "" },
@@ -102,9 +148,11 @@ export function findForbidden(
   });
 }
 
-type Target = { readonly path: string } | { readonly package: string };
-
-function findComplaint(path: string, target: Target, isTypeOnly: boolean): string | undefined {
+function findComplaint(
+  path: string,
+  target: ImportTarget,
+  isTypeOnly: boolean,
+): string | undefined {
   const home = folderOf(path);
   const rule = RULES[home];
   if (rule === undefined) {
@@ -119,15 +167,39 @@ function findComplaint(path: string, target: Target, isTypeOnly: boolean): strin
   const targetFolder = folderOf(target.path);
   if (SLUG_FOLDERS.includes(home) && SLUG_FOLDERS.includes(targetFolder)) {
     const inherits = path.startsWith("graders/raft-") && INHERITED_GRADERS.test(target.path);
-    if (slugOf(path) !== slugOf(target.path) && !inherits) {
-      return `${slugOf(path)} may not import ${slugOf(target.path)}, since ${rule.because}`;
+    if (subfolderOf(path) !== subfolderOf(target.path) && !inherits) {
+      return `${subfolderOf(path)} may not import ${
+        subfolderOf(target.path)
+      }, since ${rule.because}`;
     }
   }
-  if (home === targetFolder || rule.may[0] === "*" || isTest(path)) return undefined;
-  if (path === "server/version.ts" && target.path === "deno.json") return undefined;
+  if (rule.may[0] === "*" || isTest(path)) return undefined;
+  if (path.startsWith("server/") && target.path.startsWith("server/")) {
+    return findSubjectComplaint(path, target.path);
+  }
+  if (home === targetFolder) return undefined;
+  if (path === "server/site/version.ts" && target.path === "deno.json") return undefined;
   if (NEVER_IMPORTED.includes(targetFolder)) return `nobody imports ${targetFolder}`;
   if (mayImport(rule, target.path, isTypeOnly)) return undefined;
   return `${home} may import ${listOf(rule.may)}, since ${rule.because}`;
+}
+
+function findSubjectComplaint(path: string, targetPath: string): string | undefined {
+  const [own, other] = [path, targetPath].map(subfolderOf);
+  const names = Object.keys(SUBJECTS);
+  const unknown = [own, other].find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    return `${unknown} is no subject: add it to tests/tidy/import_table.ts`;
+  }
+  if (own === other || own === "site") return undefined;
+  if (names.indexOf(other) > names.indexOf(own)) {
+    return `${own} may import only the subjects below it, since there must be no cycle`;
+  }
+  const offered = SUBJECTS[other];
+  if (offered === "all" || offered.includes(targetPath.slice(`server/${other}/`.length))) {
+    return undefined;
+  }
+  return `${other} offers ${listOf(offered)} to other subjects`;
 }
 
 function mayImport(rule: Rule, path: string, isTypeOnly: boolean): boolean {
@@ -149,31 +221,13 @@ function listOf(may: readonly string[]): string {
   return may.length === 0 ? "nothing" : may.join(", ");
 }
 
-function slugOf(path: string): string {
+function subfolderOf(path: string): string {
   return path.split("/")[1];
 }
 
 function folderOf(path: string): string {
-  const inner = ["lib/judging", "sandbox/inner"].find((folder) => path.startsWith(`${folder}/`));
+  const inner = Object.keys(RULES).find((name) =>
+    name.includes("/") && path.startsWith(`${name}/`)
+  );
   return inner ?? (path.includes("/") ? path.split("/")[0] : ROOT);
-}
-
-/**
- * Returns the file or package that a specifier refers to. `packages` are the imports of deno.json.
- */
-export function resolveImport(
-  path: string,
-  specifier: string,
-  packages: Readonly<Record<string, string>>,
-): Target {
-  const local = Object.hasOwn(packages, specifier) ? packages[specifier] : undefined;
-  if (local?.startsWith("./")) return { path: local.slice(2) };
-  if (specifier.startsWith("@/")) return { path: specifier.slice(2) };
-  if (!specifier.startsWith(".")) return { package: specifier };
-  const parts = path.split("/").slice(0, -1);
-  for (const part of specifier.split("/")) {
-    if (part === "..") parts.pop();
-    else if (part !== ".") parts.push(part);
-  }
-  return { path: parts.join("/") };
 }

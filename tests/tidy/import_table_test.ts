@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { findForbidden } from "./import_table.ts";
-import { listSources, readSource } from "./list_sources.ts";
+import { listSources, readSource } from "@/tools/sources/list_sources.ts";
 
 Deno.test("all imports follow the import table", async () => {
   const { imports } = JSON.parse(await Deno.readTextFile("deno.json"));
@@ -14,12 +14,12 @@ Deno.test("all imports follow the import table", async () => {
 });
 
 Deno.test("findForbidden() names the file, the import and the rule", () => {
-  const complaints = findForbidden("engine/a.ts", 'import "x";\nimport "@/db/schema.ts";\n');
+  const complaints = findForbidden("engine/a.ts", 'import "x";\nimport "@/server/db/schema.ts";\n');
 
   assert.deepEqual(complaints, [
     "engine/a.ts:1 imports x: engine may not import packages, since the engine is pure and the " +
     "same in both homes",
-    "engine/a.ts:2 imports @/db/schema.ts: engine may import lib, since the engine is pure and " +
+    "engine/a.ts:2 imports @/server/db/schema.ts: engine may import lib, since the engine is pure and " +
     "the same in both homes",
   ]);
 });
@@ -61,6 +61,25 @@ Deno.test("findForbidden() lets only Raft graders import an earlier Raft's grade
 
 Deno.test("findForbidden() rejects imports of tests and tools", () => {
   for (const path of ["tests/a.ts", "tools/a.ts"]) {
-    assert.equal(findForbidden("grading/a.ts", `import "@/${path}";`).length, 1);
+    assert.equal(findForbidden("server/submissions/a.ts", `import "@/${path}";`).length, 1);
   }
+});
+
+Deno.test("findForbidden() lets only submissions reach graders, solutions and the sandbox", () => {
+  for (const hidden of ["graders/a/grader.ts", "solutions/a/solution.ts", "sandbox/child.ts"]) {
+    assert.deepEqual(findForbidden("server/submissions/a.ts", `import "@/${hidden}";`), []);
+    for (const home of ["server/classes/a.ts", "server/site/a.ts"]) {
+      assert.match(findForbidden(home, `import "@/${hidden}";`)[0], /only server\/submissions/);
+    }
+  }
+});
+
+Deno.test("findForbidden() lets a subject import only what lower subjects offer, also as types", () => {
+  const complain = (subject: string, target: string) =>
+    findForbidden(`server/${subject}/a.ts`, `import type { A } from "@/server/${target}";`).join();
+
+  assert.equal(complain("submissions", "classes/cohort_rules.ts"), "");
+  assert.match(complain("classes", "submissions/grading_service.ts"), /no cycle/);
+  assert.match(complain("submissions", "classes/due_times/extensions.ts"), /classes offers/);
+  assert.match(complain("shop", "db/schema.ts"), /shop is no subject/);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { UNHASHED_EXERCISE_FILES } from "@/grading/hash_graders.ts";
-import { isExerciseProgram, listSources, readSource } from "./list_sources.ts";
-import { scanImports } from "./scan_imports.ts";
+import { UNHASHED_EXERCISE_FILES } from "@/server/submissions/grader/hash_graders.ts";
+import { isExerciseProgram, listSources, readSource } from "@/tools/sources/list_sources.ts";
+import { scanImports } from "@/tools/sources/scan_imports.ts";
 
 /** Files that run in a grading process or affect the verdict. */
 const JUDGING = /^(?:engine|exercises|graders|lib\/judging|sandbox)\/(?!.*_test\.ts$)/;

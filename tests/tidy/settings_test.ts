@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readSettings } from "@/server/settings.ts";
+import { readSettings } from "@/server/site/settings.ts";
 import { SETTINGS_VARIABLES } from "@/tools/permissions.ts";
 
 /**

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listProject, listSources, readSource } from "./list_sources.ts";
+import { listProject, listSources, readSource } from "@/tools/sources/list_sources.ts";
 import { measureFunctions } from "./measure_functions.ts";
 
 /** Maximum length of a function in lines, exclusive. */
@@ -110,10 +110,10 @@ Deno.test("only commands print to the console", async () => {
 
 Deno.test("all transactions use inTransaction()", async () => {
   const complaints = await findComplaints((path, source) =>
-    path === "db/site/in_transaction.ts" || path.startsWith("tests/tidy/") ? [] : linesWith(
+    path === "server/db/in_transaction.ts" || path.startsWith("tests/tidy/") ? [] : linesWith(
       source,
       /\.(?:transaction|startTransaction)\(/,
-      (line) => `${path}:${line}: use inTransaction() of db/site/in_transaction.ts`,
+      (line) => `${path}:${line}: use inTransaction() of server/db/in_transaction.ts`,
     )
   );
 
@@ -122,8 +122,8 @@ Deno.test("all transactions use inTransaction()", async () => {
 
 /** Tests of SQLite's file or query plans. */
 const SQLITE_TESTS = [
-  "db/site/full_disk_test.ts",
-  "db/site/open_database_test.ts",
+  "server/db/full_disk_test.ts",
+  "server/db/open_database_test.ts",
   "tests/postgres/copy_tables_test.ts",
   "tests/server/backup_test.ts",
   "tools/backup/backup_test.ts",
@@ -146,7 +146,7 @@ Deno.test("routes write no SQL, so their tests run on one database", async () =>
     !path.startsWith("routes/") || path.endsWith("_test.ts") ? [] : linesWith(
       source,
       /\b(?:selectFrom|insertInto|updateTable|deleteFrom)\(|\bsql[.`]/,
-      (line) => `${path}:${line}: move the query to db/`,
+      (line) => `${path}:${line}: move the query to its subject in server/`,
     )
   );
 

@@ -1,12 +1,15 @@
 import assert from "node:assert/strict";
 import { packTar, unpackTar } from "modern-tar";
 import { sql } from "kysely";
-import { createInstructorToken, INSTRUCTOR_TOKEN_FILE } from "@/auth/instructor_token.ts";
-import { openSigner, SIGNING_KEY_FILE } from "@/auth/signer.ts";
-import { markDatabaseMoved } from "@/db/site/moved_database.ts";
-import { DATABASE_FILE, openDatabase } from "@/db/site/open_database.ts";
-import { enqueueSubmission } from "@/db/submissions/queue.ts";
-import { findSubmission } from "@/db/submissions/submissions.ts";
+import {
+  createInstructorToken,
+  INSTRUCTOR_TOKEN_FILE,
+} from "@/server/accounts/instructor_token.ts";
+import { openSigner, SIGNING_KEY_FILE } from "@/server/http/signer.ts";
+import { markDatabaseMoved } from "@/server/db/moved_database.ts";
+import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
+import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
+import { findSubmission } from "@/server/submissions/submissions.ts";
 import { makeBackup } from "./make_backup.ts";
 import { restoreBackup } from "./restore_backup.ts";
 

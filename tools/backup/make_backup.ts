@@ -1,8 +1,8 @@
 import { dirname } from "node:path";
-import { copyDatabase } from "@/db/site/copy_database.ts";
-import { DATABASE_FILE } from "@/db/site/open_database.ts";
+import { copyDatabase } from "@/server/db/copy_database.ts";
+import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { BackupError } from "./backup_error.ts";
-import { VERSION } from "@/server/version.ts";
+import { VERSION } from "@/server/site/version.ts";
 import { BACKUP_FORMAT_VERSION, type BackupManifest, DATA_FOLDER_FILES } from "./manifest.ts";
 import { checksumFile, packBackup } from "./pack_backup.ts";
 

@@ -1,4 +1,4 @@
-import { readSettings, type Settings } from "@/server/settings.ts";
+import { readSettings, type Settings } from "@/server/site/settings.ts";
 import { BackupError } from "./backup_error.ts";
 
 /**

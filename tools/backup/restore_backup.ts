@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
-import { lockDatabase } from "@/db/site/lock_database.ts";
-import { DATABASE_FILE, openDatabase } from "@/db/site/open_database.ts";
+import { lockDatabase } from "@/server/db/lock_database.ts";
+import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { BackupError } from "./backup_error.ts";
 import { flushFolderToDisk } from "./make_backup.ts";
 import { type BackupManifest, DATA_FOLDER_FILES } from "./manifest.ts";

@@ -1,5 +1,5 @@
 import { createTarDecoder, type ParsedTarEntry } from "modern-tar";
-import { DATABASE_FILE } from "@/db/site/open_database.ts";
+import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { BackupError } from "./backup_error.ts";
 import {
   BACKUP_FORMAT_VERSION,

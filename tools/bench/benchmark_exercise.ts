@@ -1,7 +1,7 @@
-import { listExercises } from "@/grading/exercises.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 import type { Exercise } from "@/lib/exercise.ts";
-import { type Grader, openGrader } from "@/grading/grader.ts";
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { readExerciseFolders } from "../check/exercise_folders.ts";
 import { listTestPrograms, type TestProgram } from "../check/grade_programs.ts";
 import { ROOT } from "@/lib/root.ts";

@@ -6,8 +6,8 @@ import { pathToFileURL } from "node:url";
 
 const [slug] = Deno.args;
 const { openGrader } = await import(
-  pathToFileURL("grading/grader.ts").href
-) as typeof import("@/grading/grader.ts");
+  pathToFileURL("server/submissions/grader/grader.ts").href
+) as typeof import("@/server/submissions/grader/grader.ts");
 const grader = await openGrader({ root: Deno.cwd() });
 const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
 const { verdict } = await grader.grade(slug, source, {

@@ -1,5 +1,5 @@
 import type { Plugin } from "esbuild";
-import { listExercises } from "@/grading/exercises.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 import { readExerciseFiles } from "../exercise/exercise_files.ts";
 import type { BuildStep } from "./build.ts";
 import { bundleForBrowser } from "./bundle.ts";
@@ -22,13 +22,13 @@ export const bundleLearnCommand: BuildStep = {
     "islands/raft_lab",
     "islands/run",
     ...["exercise", "grade", "learn", "submit", "terminal"].map((name) => `tools/${name}`),
-    "auth/new_token.ts",
+    "server/accounts/new_token.ts",
     "components/describe_event.ts",
-    "grading/request_error.ts",
+    "server/http/request_error.ts",
     "islands/live/describe_grading_status.ts",
     "islands/live/listen_to_events.ts",
-    "server/start_error.ts",
-    "server/version.ts",
+    "server/submissions/decode_source.ts",
+    "server/site/version.ts",
   ],
 
   async run(root) {

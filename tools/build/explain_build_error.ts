@@ -1,4 +1,4 @@
-import { StartError } from "@/server/start_error.ts";
+import { StartError } from "@/lib/start_error.ts";
 
 /** Turns errors that the user can fix into a one-line message. */
 export function explainBuildError(error: unknown): never {

@@ -1,4 +1,4 @@
-import { listSources } from "@/tests/tidy/list_sources.ts";
+import { listSources } from "../sources/list_sources.ts";
 import type { TestProgram } from "./grade_programs.ts";
 
 /** Type-checks the project's source, without tests and learners' programs. */

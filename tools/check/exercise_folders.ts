@@ -1,4 +1,4 @@
-import { scanImports } from "@/tests/tidy/scan_imports.ts";
+import { scanImports } from "../sources/scan_imports.ts";
 import type { Exercise } from "@/lib/exercise.ts";
 import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
 import type { Mutant, Mutants } from "@/lib/mutant.ts";

@@ -1,6 +1,6 @@
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
-import { type Grader, GradingAbortedError } from "@/grading/grader.ts";
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+import { type Grader, GradingAbortedError } from "@/server/submissions/grader/grader.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { ProgramError } from "@/lib/apply_edits.ts";
 import { buildMutants, locateMutant } from "../mutants/build_mutants.ts";
 import { buildVariants, listCorrectPrograms } from "../mutants/correct_programs.ts";

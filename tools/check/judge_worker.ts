@@ -6,7 +6,7 @@ import "@/sandbox/inner/lockdown.ts";
 import { NO_EXCEPTION, runSuite } from "@/engine/run_suite.ts";
 import type { Sample, Suite } from "@/engine/suite.ts";
 import { GuestError } from "@/engine/world/guest.ts";
-import { HIDDEN_SUITE_SEED } from "@/grading/grader.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { checkVerdict, type TestProgram } from "./grade_programs.ts";
 

@@ -5,7 +5,7 @@
 import "@/sandbox/inner/lockdown.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError } from "@/engine/world/guest.ts";
-import { HIDDEN_SUITE_SEED } from "@/grading/grader.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { findSearchProblems } from "./find_search_problems.ts";
 import type { TestProgram } from "./grade_programs.ts";

@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
 import process from "node:process";
 import { createInterface } from "node:readline";
-import type { Services } from "@/server/access/state.ts";
+import type { Services } from "@/server/site/state.ts";
 
 const ROOT_URL = new URL("../../", import.meta.url).href;
 const CONTENT_URL = `${ROOT_URL}_fresh/content/`;
@@ -23,7 +23,7 @@ const CONTENT_READERS = [SECTIONS_MODULE, `${ROOT_URL}server/chapter/search_inde
  */
 const IMPORT_MODULE = `${ROOT_URL}lib/import_file.ts`;
 /** Modules that only a restart can replace, since they open connections or change Preact. */
-const MODULES_NEEDING_RESTART = /\/(?:fresh\/\w+|server\/(?:open_services|serve))\.ts$/;
+const MODULES_NEEDING_RESTART = /\/(?:fresh\/\w+|server\/site\/(?:open_services|serve))\.ts$/;
 
 const importersByUrl = new Map<string, Set<string>>();
 const versionsByUrl = new Map<string, number>();
@@ -56,7 +56,7 @@ let currentHandler: Deno.ServeHandler;
 
 /** Loads the routes. If a module is broken, rejects and keeps the previous routes. */
 async function loadApp(services: Services): Promise<void> {
-  const { createApp } = await import("@/server/app.ts");
+  const { createApp } = await import("@/server/site/app.ts");
   const newHandler = createApp(services).handler() as Deno.ServeHandler;
   const response = await newHandler(new Request("http://localhost/"), {} as Deno.ServeHandlerInfo);
   await response.body?.cancel();
@@ -95,10 +95,10 @@ async function followChanges(services: Services): Promise<void> {
   process.exit();
 }
 
-const { readSettings } = await import("@/server/settings.ts");
-const { openServices } = await import("@/server/open_services.ts");
-const { serve } = await import("@/server/serve.ts");
-const { exitOnError } = await import("@/server/start_error.ts");
+const { readSettings } = await import("@/server/site/settings.ts");
+const { openServices } = await import("@/server/site/open_services.ts");
+const { serve } = await import("@/server/site/serve.ts");
+const { exitOnError } = await import("@/lib/start_error.ts");
 
 await exitOnError(async () => {
   const settings = readSettings();

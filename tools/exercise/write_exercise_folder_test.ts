@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listExerciseSlugs } from "@/grading/exercises.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { readExerciseFiles } from "./exercise_files.ts";
 import { writeExerciseFolder } from "./write_exercise_folder.ts";
 

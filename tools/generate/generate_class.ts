@@ -1,20 +1,20 @@
-import { generateLearnerName } from "@/auth/learner_name.ts";
-import { createCohort, findCohort, setCohortExercise } from "@/db/cohorts/cohorts.ts";
-import { refreshStandings } from "@/db/cohorts/standings.ts";
+import { generateLearnerName } from "@/server/learners/learner_name.ts";
+import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
+import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import type {
   Database,
   FailedCheckTable,
   LearnerTable,
   SubmissionTable,
   VerdictTable,
-} from "@/db/schema.ts";
-import { inTransaction } from "@/db/site/in_transaction.ts";
-import { refreshVerdictCounts } from "@/db/submissions/verdict_counts.ts";
+} from "@/server/db/schema.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import { Random } from "@/engine/world/random.ts";
-import { listExercises } from "@/grading/exercises.ts";
-import { listFailedChecks } from "@/grading/list_failed_checks.ts";
-import { readSuiteSummary, type SuiteSummary } from "@/grading/suite_summary.ts";
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
+import { listFailedChecks } from "@/server/submissions/grader/list_failed_checks.ts";
+import { readSuiteSummary, type SuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { drawAttempts, type DrawnAttempt, drawSubmissionCounts } from "./draw_attempts.ts";
 
 /** A graded mutant. Its verdict contains real counterexamples. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { readCohortMatrix } from "@/db/cohorts/matrix.ts";
-import type { Database } from "@/db/schema.ts";
-import { openDatabase } from "@/db/site/open_database.ts";
+import { readCohortMatrix } from "@/server/classes/grades/matrix.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 import { hashText } from "@/engine/world/random.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { generateClass } from "./generate_class.ts";

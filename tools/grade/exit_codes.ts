@@ -1,4 +1,4 @@
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 
 /** Exit codes of commands that grade, by verdict. */
 export const VERDICT_EXIT_CODES: Readonly<Record<SubmissionVerdict["verdict"], number>> = {

@@ -1,7 +1,7 @@
 import { describeEvent, type Phrase } from "@/components/describe_event.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 
 /**

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { formatChecks, formatVerdict } from "./format_verdict.ts";
 
 const counterexample: Counterexample = {

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { decodeSource } from "@/grading/request_error.ts";
+import { decodeSource } from "@/server/submissions/decode_source.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 
 /**

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { describeGradingStatus } from "@/islands/live/describe_grading_status.ts";
-import { RequestError } from "@/grading/request_error.ts";
+import { RequestError } from "@/server/http/request_error.ts";
 import { formatLearnCommand } from "@/lib/learn_command.ts";
 import { type ExerciseFiles, LEARNER_PROGRAM_FILE } from "../exercise/exercise_files.ts";
 import type { CheckCommand } from "../exercise/start_public_checks.ts";

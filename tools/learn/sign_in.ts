@@ -2,7 +2,7 @@ import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { homedir, hostname } from "node:os";
 import { dirname } from "node:path";
 import process from "node:process";
-import { createAccessToken, createConfirmationCode } from "@/auth/new_token.ts";
+import { createAccessToken, createConfirmationCode } from "@/server/accounts/new_token.ts";
 import { sha256 } from "@/lib/hash_files.ts";
 import { SUBMIT_EXIT_CODES, SubmitError } from "../submit/submit_error.ts";
 

@@ -1,6 +1,6 @@
 import { type Kysely, sql } from "kysely";
-import type { Database } from "@/db/schema.ts";
-import { inTransaction } from "@/db/site/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
 
 /** Explains in one line why the database was not moved to PostgreSQL. */
 export class MigrationError extends Error {

@@ -6,7 +6,7 @@ import { encodeActions } from "@/islands/raft_lab/timed_actions.ts";
 import { simulateCluster } from "@/islands/run/record_cluster.ts";
 import { shortenRun, type ViolatingRun } from "@/islands/run/shorten_run.ts";
 import type { RaftMistake } from "@/lib/raft_mistake.ts";
-import { loadTaskProgram } from "@/server/lab/daily_task.ts";
+import { loadTaskProgram } from "@/server/practice/daily_task.ts";
 
 const TRIES_MAX = 3_000;
 /** The search ends early if it finds a run with at most this number of actions. */

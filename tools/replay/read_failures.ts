@@ -1,5 +1,5 @@
 import { type Counterexample, TRACE_VERSION } from "@/engine/types.ts";
-import { validateCounterexample } from "@/grading/validate_counterexample.ts";
+import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
 
 /** Explains where and why a file does not contain valid counterexamples. */
 export class ReplayFileError extends Error {

@@ -1,4 +1,8 @@
-import { hashScoredFiles, readGraderScores, type ScoreHashes } from "@/grading/score.ts";
+import {
+  hashScoredFiles,
+  readGraderScores,
+  type ScoreHashes,
+} from "@/server/submissions/grader_score/score.ts";
 import { isPerfectScore } from "./score_exercise.ts";
 
 /**
@@ -26,7 +30,7 @@ export async function describeStaleScores(root: string): Promise<string | undefi
   const lines = [...Map.groupBy(reasons.keys(), (slug) => reasons.get(slug))]
     .map(([reason, slugs]) => `  ${reason}: ${slugs.join(", ")}`);
   return [
-    "grading/score.json is out of date.",
+    "server/submissions/grader_score/score.json is out of date.",
     ...lines,
     "Run `deno task score --write --stale`, and commit the file.",
   ].join("\n");

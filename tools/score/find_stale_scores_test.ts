@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
-import { type GraderScore, hashScoredFiles, writeGraderScores } from "@/grading/score.ts";
-import { readScoreSetups } from "@/grading/score_setup.ts";
+import {
+  type GraderScore,
+  hashScoredFiles,
+  writeGraderScores,
+} from "@/server/submissions/grader_score/score.ts";
+import { readScoreSetups } from "@/server/submissions/grader_score/score_setup.ts";
 import { listFiles } from "@/lib/hash_files.ts";
 import { ROOT } from "@/lib/root.ts";
 import { describeStaleScores } from "./find_stale_scores.ts";
@@ -11,7 +15,7 @@ type Edit = readonly [path: string, search: string | RegExp, replacement: string
 
 /** Changes that can change a verdict, but are not part of the hashes that verdicts contain. */
 const SETUP_CHANGES: Readonly<Record<string, Edit>> = {
-  "the seed": ["grading/grader.ts", /(?<=HIDDEN_SUITE_SEED = )/, "1"],
+  "the seed": ["server/submissions/grader/grader.ts", /(?<=HIDDEN_SUITE_SEED = )/, "1"],
   "the CPU limit": ["sandbox/limits.ts", /(?<=cpuSeconds: )(?=\d)/, "1"],
   "the child process": ["sandbox/child_main.ts", /$/, "export {};\n"],
   "how edits are applied": ["lib/apply_edits.ts", /$/, "export {};\n"],
@@ -29,7 +33,7 @@ const HARMLESS_CHANGES: Readonly<Record<string, Edit>> = {
   "another package": ["deno.lock", /(?<="(?:npm:)?preact@)/g, "1"],
   "the project's version": ["package.json", /(?<="version": ")/, "1"],
   "a task": ["deno.json", /(?<="bench": ")/, "true && "],
-  "the queue": ["grading/worker.ts", /$/, "export {};\n"],
+  "the queue": ["server/submissions/queue/worker.ts", /$/, "export {};\n"],
 };
 
 /** Copies what one exercise's score depends on to a folder, and stores a current score there. */
@@ -39,7 +43,13 @@ async function withScoredCopy(body: (root: string) => Promise<void>): Promise<vo
     const { files } = (await readScoreSetups(ROOT, [SLUG])).get(SLUG)!;
     const folders = ["exercises", "graders", "solutions"].map((name) => `${name}/${SLUG}`);
     const paths = await listFiles(ROOT, ["engine", "sandbox/inner", ...folders]);
-    paths.push(...files.keys(), "grading/worker.ts", "deno.json", "deno.lock", "package.json");
+    paths.push(
+      ...files.keys(),
+      "server/submissions/queue/worker.ts",
+      "deno.json",
+      "deno.lock",
+      "package.json",
+    );
     for (const path of paths) {
       await Deno.mkdir(`${root}/${path}`.replace(/[^/]+$/, ""), { recursive: true });
       await Deno.copyFile(`${ROOT}/${path}`, `${root}/${path}`);

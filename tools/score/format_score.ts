@@ -1,4 +1,8 @@
-import { type GraderScore, type PartOfTotal, sumGraderScores } from "@/grading/score.ts";
+import {
+  type GraderScore,
+  type PartOfTotal,
+  sumGraderScores,
+} from "@/server/submissions/grader_score/score.ts";
 
 type ScoreRow = Omit<GraderScore, "slug" | "date" | "hashes">;
 

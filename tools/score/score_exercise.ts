@@ -1,4 +1,8 @@
-import type { GraderScore, PartOfTotal, ScoreHashes } from "@/grading/score.ts";
+import type {
+  GraderScore,
+  PartOfTotal,
+  ScoreHashes,
+} from "@/server/submissions/grader_score/score.ts";
 import {
   checkCounterexample,
   type GradedProgram,

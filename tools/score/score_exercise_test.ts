@@ -1,5 +1,5 @@
 import { deepEqual, equal } from "node:assert/strict";
-import { sumGraderScores } from "@/grading/score.ts";
+import { sumGraderScores } from "@/server/submissions/grader_score/score.ts";
 import type { GradedProgram, TestProgram } from "../check/grade_programs.ts";
 import { formatScores } from "./format_score.ts";
 import { samplePrograms } from "./sample_programs.ts";

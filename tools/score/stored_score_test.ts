@@ -1,7 +1,11 @@
-/** The figures in the README are true only if `grading/score.json` is current. */
+/** The figures in the README are true only if `server/submissions/grader_score/score.json` is current. */
 import assert from "node:assert/strict";
-import { hashScoredFiles, readGraderScores, sumGraderScores } from "@/grading/score.ts";
-import { UNSEEN_ROUNDS } from "@/grading/unseen_programs.ts";
+import {
+  hashScoredFiles,
+  readGraderScores,
+  sumGraderScores,
+} from "@/server/submissions/grader_score/score.ts";
+import { UNSEEN_ROUNDS } from "@/server/submissions/grader_score/unseen_programs.ts";
 import { ROOT } from "@/lib/root.ts";
 import { describeStaleScores } from "./find_stale_scores.ts";
 

@@ -1,4 +1,4 @@
-import { TOKEN_PREFIX } from "@/auth/new_token.ts";
+import { TOKEN_PREFIX } from "@/server/accounts/new_token.ts";
 import { SUBMIT_EXIT_CODES, SubmitError } from "./submit_error.ts";
 
 /** Environment variable with the token, used if no file is given. */

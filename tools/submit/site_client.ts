@@ -1,4 +1,4 @@
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingStatus } from "@/islands/live/follow_submission.ts";
 import { EVENT_SILENCE_MS_MAX } from "@/islands/live/listen_to_events.ts";
 import type { SubmissionProgress } from "@/lib/submission_progress.ts";

@@ -1,6 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
-import { isErrorForOperator } from "@/server/start_error.ts";
-import { VERSION } from "@/server/version.ts";
+import { isErrorForOperator } from "@/lib/start_error.ts";
+import { VERSION } from "@/server/site/version.ts";
 import { escapeControlCharacters } from "./escape_control_characters.ts";
 import { EXIT_USAGE, UsageError } from "./usage_error.ts";
 

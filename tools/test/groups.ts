@@ -42,7 +42,7 @@ export const TEST_GROUPS: readonly TestGroup[] = [
   },
   {
     name: "storage",
-    folders: ["db", "auth", "fresh", "server", "tests/routes"],
+    folders: ["fresh", "server", "tests/routes"],
     permissions: ({ tempDir }) => [
       `--allow-read=.,${tempDir}`,
       `--allow-write=${tempDir}`,
@@ -51,7 +51,7 @@ export const TEST_GROUPS: readonly TestGroup[] = [
   },
   {
     name: "sandbox",
-    folders: ["sandbox", "grading", "tools"],
+    folders: ["sandbox", "server/submissions", "server/archives", "tools"],
     permissions: createGradingPermissions,
     programs: SANDBOX_TOOLS,
   },

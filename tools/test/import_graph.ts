@@ -1,6 +1,5 @@
-import { resolveImport } from "@/tests/tidy/import_table.ts";
-import { listProject, readSource } from "@/tests/tidy/list_sources.ts";
-import { scanImports } from "@/tests/tidy/scan_imports.ts";
+import { resolveImport, scanImports } from "../sources/scan_imports.ts";
+import { listProject, readSource } from "../sources/list_sources.ts";
 
 /** For each TypeScript file, the project's files that it imports at run time. */
 export type ImportGraph = ReadonlyMap<string, readonly string[]>;

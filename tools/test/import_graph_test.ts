@@ -11,7 +11,7 @@ Deno.test("readImportGraph() contains runtime imports, and no type imports", asy
   const graph = await readImportGraph();
 
   const ownImports = graph.get("tools/test/import_graph.ts") ?? [];
-  ok(ownImports.includes("tests/tidy/scan_imports.ts"), ownImports.join());
-  const examine = graph.get("grading/verify_verdict.ts") ?? [];
+  ok(ownImports.includes("tools/sources/scan_imports.ts"), ownImports.join());
+  const examine = graph.get("server/submissions/grader/verify_verdict.ts") ?? [];
   ok(!examine.includes("sandbox/protocol.ts"), examine.join());
 });

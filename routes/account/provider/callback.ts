@@ -1,12 +1,12 @@
 import { HttpError } from "fresh";
-import { limitSignInAttempts } from "@/server/access/auth_errors.ts";
+import { limitSignInAttempts } from "@/server/accounts/auth_errors.ts";
 import {
   accountIdOf,
   convertProviderErrors,
   providerCallbackUrl,
-} from "@/server/access/provider.ts";
-import { signInAndRedirect } from "@/server/access/sign_in.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/accounts/provider.ts";
+import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /** Finishes signing in, when the OpenID Connect provider has sent the browser back. */

@@ -3,9 +3,9 @@ import {
   accountIdOf,
   convertProviderErrors,
   providerCallbackUrl,
-} from "@/server/access/provider.ts";
-import { readReturnPath } from "@/server/access/sign_in.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/accounts/provider.ts";
+import { readReturnPath } from "@/server/accounts/sign_in.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /**

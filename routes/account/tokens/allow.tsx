@@ -1,9 +1,9 @@
 import { HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
-import { createConfirmationCode, TOKEN_HASH_PATTERN } from "@/auth/new_token.ts";
+import { createConfirmationCode, TOKEN_HASH_PATTERN } from "@/server/accounts/new_token.ts";
 import { Button } from "@/components/Button.tsx";
-import { ensureLearner } from "@/server/access/ensure_learner.ts";
-import { define } from "@/server/define.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
 /** A program's request to submit in the learner's name. */

@@ -1,9 +1,10 @@
 import { HttpError } from "fresh";
 import { isBreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
-import { define } from "@/server/define.ts";
-import { judgeTaskRun } from "@/server/lab/judge_run.ts";
-import { BREAK_SOLUTIONS } from "@/server/lab/solutions.ts";
-import { judgeSubmittedRun } from "@/server/lab/judge_submitted_run.ts";
+import { define } from "@/server/site/define.ts";
+import { judgeTaskRun } from "@/server/practice/judge_run.ts";
+import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
+import { judgeSubmittedRun } from "@/server/practice/judge_submitted_run.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
 
 export const handler = define.handlers({
   /**
@@ -14,10 +15,7 @@ export const handler = define.handlers({
     const { task } = ctx.params;
     if (!isBreakTaskName(task)) throw new HttpError(404, "There is no such task.");
     const countStepsToFailure = (actions: string) => judgeTaskRun(task, actions);
-    return await judgeSubmittedRun(ctx, {
-      name: task,
-      countStepsToFailure,
-      ...BREAK_SOLUTIONS[task],
-    });
+    const judgedTask = { name: task, countStepsToFailure, ...BREAK_SOLUTIONS[task] };
+    return await judgeSubmittedRun(ctx, judgedTask, () => ensureLearner(ctx));
   },
 });

@@ -1,8 +1,8 @@
 import { HttpError } from "fresh";
-import { limitSignInAttempts, toRequestError } from "@/server/access/auth_errors.ts";
-import { relyingPartyOf } from "@/server/access/relying_party.ts";
-import { signInLearner } from "@/server/access/sign_in.ts";
-import { define } from "@/server/define.ts";
+import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
+import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { signInLearner } from "@/server/accounts/sign_in.ts";
+import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 
 export const handler = define.handlers({

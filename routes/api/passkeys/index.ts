@@ -1,11 +1,11 @@
 import { HttpError } from "fresh";
-import { describeBrowser } from "@/auth/describe_browser.ts";
-import type { Learner } from "@/auth/sessions.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { limitSignInAttempts, toRequestError } from "@/server/access/auth_errors.ts";
-import { relyingPartyOf } from "@/server/access/relying_party.ts";
-import { signInLearner } from "@/server/access/sign_in.ts";
-import { define } from "@/server/define.ts";
+import { describeBrowser } from "@/server/accounts/describe_browser.ts";
+import type { Learner } from "@/server/learners/request_context.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
+import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { signInLearner } from "@/server/accounts/sign_in.ts";
+import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 
 export const handler = define.handlers({

@@ -1,16 +1,12 @@
 import { type Context, HttpError } from "fresh";
-import {
-  checkLearnerName,
-  EMAIL_LENGTH_MAX,
-  INVALID_JOIN_CODE_ERROR,
-  normalizeName,
-} from "@/auth/accounts.ts";
-import type { Learner } from "@/auth/sessions.ts";
-import { findCohortByCode } from "@/db/cohorts/members.ts";
-import { limitSignInAttempts, toRequestError } from "@/server/access/auth_errors.ts";
-import { relyingPartyOf } from "@/server/access/relying_party.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import { EMAIL_LENGTH_MAX, INVALID_JOIN_CODE_ERROR } from "@/server/accounts/accounts.ts";
+import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.ts";
+import type { Learner } from "@/server/learners/request_context.ts";
+import { findCohortByCode } from "@/server/classes/roster/members.ts";
+import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
+import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 
 export const handler = define.handlers({

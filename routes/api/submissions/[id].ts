@@ -1,5 +1,5 @@
-import { loadSubmissionForDisplay } from "@/server/access/load_submission.ts";
-import { define } from "@/server/define.ts";
+import { loadSubmissionForDisplay } from "@/server/submissions/load_submission.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /** Returns a submission to its learner or to staff. */

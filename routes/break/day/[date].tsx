@@ -1,11 +1,11 @@
 import { page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import DailyLab from "@/islands/DailyLab.tsx";
-import { define } from "@/server/define.ts";
-import { formatDay, loadDailyTask } from "@/server/lab/daily_task.ts";
-import { readEarlierTaskResults } from "@/server/lab/earlier_task_results.ts";
-import { PageHead } from "@/server/pages/PageHead.tsx";
-import { TaskIntro } from "@/server/pages/TaskIntro.tsx";
+import { define } from "@/server/site/define.ts";
+import { formatDay, loadDailyTask } from "@/server/practice/daily_task.ts";
+import { readEarlierTaskResults } from "@/server/practice/earlier_task_results.ts";
+import { PageHead } from "@/server/site/PageHead.tsx";
+import { TaskIntro } from "@/server/practice/TaskIntro.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -4,11 +4,14 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
 import { LineDiff } from "@/components/LineDiff.tsx";
 import { SourceCode } from "@/components/SourceCode.tsx";
-import type { Attempt, Submission } from "@/grading/grading_service.ts";
-import { type ExerciseSolutions, readSolutions } from "@/grading/read_solutions.ts";
-import { readVisitorSolutionAccess } from "@/server/access/solution_access.ts";
-import { define } from "@/server/define.ts";
-import { chooseDisplayedVerdict } from "@/server/pages/Attempts.tsx";
+import type { Attempt, Submission } from "@/server/submissions/grading_service.ts";
+import {
+  type ExerciseSolutions,
+  readSolutions,
+} from "@/server/submissions/solutions/read_solutions.ts";
+import { readVisitorSolutionAccess } from "@/server/submissions/solutions/solution_access.ts";
+import { define } from "@/server/site/define.ts";
+import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 
 export const handler = define.handlers({
   /**

@@ -1,19 +1,19 @@
 import { type Context, HttpError, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import type { MistakeGroup, MistakeTask } from "@/lib/mistake_task.ts";
-import { ensureLearner } from "@/server/access/ensure_learner.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
 import {
   listMistakeGroupsForVisitor,
   type MistakeResult,
   mistakeResultName,
   readMistakeResults,
-} from "@/server/access/mistake_access.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/practice/mistake_access.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
-import { MistakeAnswer } from "@/server/pages/find/MistakeAnswer.tsx";
-import { MistakeForm, type WrongAnswer } from "@/server/pages/find/MistakeForm.tsx";
-import { PageHead } from "@/server/pages/PageHead.tsx";
+import { MistakeAnswer } from "@/server/practice/MistakeAnswer.tsx";
+import { MistakeForm, type WrongAnswer } from "@/server/practice/MistakeForm.tsx";
+import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   /** Shows the program, or the answer if the learner has found the mistake. */

@@ -1,7 +1,7 @@
 import { page } from "fresh";
-import { loadSubmissionForDisplay } from "@/server/access/load_submission.ts";
-import { define } from "@/server/define.ts";
-import { findFailedCheck, TraceViewerPage } from "@/server/pages/TraceViewerPage.tsx";
+import { loadSubmissionForDisplay } from "@/server/submissions/load_submission.ts";
+import { define } from "@/server/site/define.ts";
+import { findFailedCheck, TraceViewerPage } from "@/server/submissions/TraceViewerPage.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -5,18 +5,19 @@ import { SelectField, TextField } from "@/components/Field.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
+  type AuditedObject,
   type AuditFilter,
   listAudit,
   listAuditPages,
   recordAudit,
+  resolveAuditNames,
   type StoredAuditEntry,
-} from "@/db/site/audit.ts";
-import { AUDIT_ACTIONS, isAuditAction } from "@/db/site/audit_actions.ts";
-import { type AuditedObject, resolveAuditNames } from "@/db/site/resolve_audit_names.ts";
-import { actorIdOf } from "@/server/access/cohort.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
-import { writeAuditCsv } from "@/server/formats/audit_csv.ts";
+} from "@/server/audit/audit.ts";
+import { AUDIT_ACTIONS, isAuditAction } from "@/server/audit/audit_actions.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
+import { writeAuditCsv } from "@/server/audit/audit_csv.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
 
 const PAGE_SIZE = 50;

@@ -2,10 +2,10 @@ import { page } from "fresh";
 import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
-import { importCohortArchive } from "@/grading/archive/import_cohort_archive.ts";
-import { RequestError } from "@/grading/request_error.ts";
-import { actorIdOf } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
+import { importCohortArchive } from "@/server/archives/import_cohort_archive.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
 import { readForm } from "@/server/http/read_body.ts";
 
 /**

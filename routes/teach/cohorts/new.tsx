@@ -2,11 +2,15 @@ import { page } from "fresh";
 import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
-import { createCohort, listCohorts } from "@/db/cohorts/cohorts.ts";
+import { createCohort, listCohorts } from "@/server/classes/cohorts.ts";
 import ProposeTimeZone from "@/islands/ProposeTimeZone.tsx";
-import { actorIdOf, createFieldReader } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
-import { CohortFields, DEFAULT_COHORT_DRAFT, readCohortForm } from "@/server/pages/CohortForm.tsx";
+import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
+import {
+  CohortFields,
+  DEFAULT_COHORT_DRAFT,
+  readCohortForm,
+} from "@/server/classes/CohortForm.tsx";
 
 export const handler = define.handlers({
   /**

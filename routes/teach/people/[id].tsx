@@ -1,16 +1,14 @@
 import { type Context, HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
-import { listCohortsOfLearner } from "@/db/cohorts/members.ts";
-import { findPasswordOfLearner } from "@/db/learners/credentials.ts";
-import { countIdentities } from "@/db/learners/identities.ts";
-import type { StoredLearner } from "@/db/learners/learners.ts";
-import { listPasskeys } from "@/db/learners/passkeys.ts";
-import { actorIdOf } from "@/server/access/cohort.ts";
-import { findManagedLearner } from "@/server/access/find_managed_learner.ts";
-import { relyingPartyOf } from "@/server/access/relying_party.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
+import { countIdentities, findPasswordOfLearner } from "@/server/accounts/credentials.ts";
+import type { StoredLearner } from "@/server/learners/learners.ts";
+import { listPasskeys, relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import { findManagedLearner } from "@/server/accounts/find_managed_learner.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import {
   AccessTokenSection,
@@ -21,7 +19,7 @@ import {
   type RevokeDraft,
   SharedLinkSection,
   SignInMethodSection,
-} from "@/server/pages/PersonPage.tsx";
+} from "@/server/accounts/PersonPage.tsx";
 
 const NOT_ALLOWED_MESSAGE =
   "There is no such person, or you may not manage them: instructors can manage the learners of " +

@@ -11,23 +11,25 @@ import {
   type RegradedSubmission,
   resumeRegrade,
   type StoredRegrade,
-} from "@/db/regrades/regrades.ts";
-import { approveRegrade } from "@/grading/regrades/regrade.ts";
-import { findRegradableLearners } from "@/grading/regrades/find_regradable_learners.ts";
-import type { SubmissionVerdict } from "@/grading/verdict.ts";
+} from "@/server/submissions/regrades/regrades.ts";
+import { approveRegrade } from "@/server/submissions/regrades/regrade.ts";
+import {
+  findRegradableLearners,
+  findVisibleRegrade,
+} from "@/server/submissions/regrades/find_visible_regrade.ts";
+import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import LiveRegrade from "@/islands/LiveRegrade.tsx";
 import { REGRADE_POLICIES, VERDICT_CHANGES, type VerdictChange } from "@/lib/verdict_change.ts";
-import { actorIdOf } from "@/server/access/cohort.ts";
-import { findVisibleRegrade } from "@/server/access/find_visible_regrade.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import {
   describeRegradeProgress,
   REGRADE_POLICY_TEXTS,
   REGRADE_SCOPE_TEXTS,
   VERDICT_CHANGE_TEXTS,
-} from "@/server/pages/regrade_texts.ts";
+} from "@/server/submissions/regrades/regrade_texts.ts";
 
 const PAGE_SIZE = 25;
 

@@ -4,28 +4,31 @@ import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
-import { filterCohortsOfInstructor } from "@/db/cohorts/cohort_instructors.ts";
-import { listCohortExercises, listCohorts, type StoredCohort } from "@/db/cohorts/cohorts.ts";
+import { filterCohortsOfInstructor } from "@/server/classes/cohort_instructors.ts";
+import { listCohortExercises, listCohorts, type StoredCohort } from "@/server/classes/cohorts.ts";
 import {
   listOpenRegrades,
   listRegrades,
   type OpenRegrade,
   type StoredRegrade,
-} from "@/db/regrades/regrades.ts";
+} from "@/server/submissions/regrades/regrades.ts";
 import {
   countStaleVerdicts,
   type GraderVersion,
   type RegradableLearners,
   type StaleVerdictCounts,
-} from "@/db/regrades/stale_verdicts.ts";
-import { beginRegrade } from "@/grading/regrades/regrade.ts";
-import { findRegradableLearners } from "@/grading/regrades/find_regradable_learners.ts";
-import { actorIdOf } from "@/server/access/cohort.ts";
-import { isSiteStaff } from "@/server/access/staff_scope.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/submissions/regrades/stale_verdicts.ts";
+import { beginRegrade } from "@/server/submissions/regrades/regrade.ts";
+import { findRegradableLearners } from "@/server/submissions/regrades/find_visible_regrade.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
-import { describeRegradeProgress, REGRADE_SCOPE_TEXTS } from "@/server/pages/regrade_texts.ts";
+import {
+  describeRegradeProgress,
+  REGRADE_SCOPE_TEXTS,
+} from "@/server/submissions/regrades/regrade_texts.ts";
 
 /** An exercise, with the number of verdicts that an earlier version of its grader has given. */
 interface ExerciseRow extends StaleVerdictCounts {

@@ -3,10 +3,13 @@ import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
-import { SIMILARITY_MIN } from "@/grading/similarity/find_similar_pairs.ts";
-import { GUARANTEE_THRESHOLD, NOISE_THRESHOLD } from "@/grading/similarity/winnow.ts";
-import { define } from "@/server/define.ts";
-import { findSimilarPrograms, type SimilarityReport } from "@/server/pages/similarity.ts";
+import { SIMILARITY_MIN } from "@/server/submissions/similarity/find_similar_pairs.ts";
+import { GUARANTEE_THRESHOLD, NOISE_THRESHOLD } from "@/server/submissions/similarity/winnow.ts";
+import { define } from "@/server/site/define.ts";
+import {
+  findSimilarPrograms,
+  type SimilarityReport,
+} from "@/server/submissions/similarity/read_similarity.ts";
 
 const PAIRS_SHOWN_MAX = 100;
 

@@ -2,10 +2,13 @@ import { HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { SourceWithMatches } from "@/components/SourceWithMatches.tsx";
-import type { FinalProgram } from "@/db/submissions/final_programs.ts";
-import { findSharedLines, type SharedLines } from "@/grading/similarity/compare_programs.ts";
-import { define } from "@/server/define.ts";
-import { findSimilarPrograms } from "@/server/pages/similarity.ts";
+import type { FinalProgram } from "@/server/submissions/similarity/final_programs.ts";
+import {
+  findSharedLines,
+  type SharedLines,
+} from "@/server/submissions/similarity/compare_programs.ts";
+import { define } from "@/server/site/define.ts";
+import { findSimilarPrograms } from "@/server/submissions/similarity/read_similarity.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {

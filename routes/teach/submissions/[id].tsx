@@ -3,25 +3,29 @@ import { type Context, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { HintsSeen } from "@/components/HintsSeen.tsx";
 import { SubmissionReport } from "@/components/SubmissionReport.tsx";
-import { listCohortsOfLearner } from "@/db/cohorts/members.ts";
-import { listPastVerdicts } from "@/db/regrades/regrades.ts";
-import { addComment, listComments, removeComment } from "@/db/submissions/comments.ts";
-import { define } from "@/server/define.ts";
-import { readOpenedHints } from "@/grading/hints.ts";
-import type { Submission } from "@/grading/grading_service.ts";
-import { chooseDisplayedVerdict, PendingRefresh } from "@/server/pages/Attempts.tsx";
-import { actorIdOf, createFieldReader } from "@/server/access/cohort.ts";
-import { loadFullSubmission } from "@/server/access/load_submission.ts";
-import { hasRandomName, STAFF_NAME_FIELD, storeStaffName } from "@/server/access/staff_name.ts";
+import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
+import { listPastVerdicts } from "@/server/submissions/regrades/regrades.ts";
+import { addComment, listComments, removeComment } from "@/server/submissions/comments.ts";
+import { define } from "@/server/site/define.ts";
+import { listOpenedHints } from "@/server/exercises/hints.ts";
+import type { Submission } from "@/server/submissions/grading_service.ts";
+import { chooseDisplayedVerdict, PendingRefresh } from "@/server/submissions/Attempts.tsx";
+import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
+import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import {
+  hasRandomName,
+  STAFF_NAME_FIELD,
+  storeStaffName,
+} from "@/server/learners/StaffNameField.tsx";
 import {
   type CommentDraft,
   CommentForm,
   CommentList,
   LineCommentForm,
   readCommentForm,
-} from "@/server/pages/CommentForm.tsx";
-import { listVisibleCohorts } from "@/server/access/staff_scope.ts";
-import type { State } from "@/server/access/state.ts";
+} from "@/server/submissions/CommentForm.tsx";
+import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import type { State } from "@/server/site/state.ts";
 
 export const handler = define.handlers({
   GET: async (ctx) => page(await loadSubmissionPage(ctx)),
@@ -55,7 +59,7 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
   const { db, grading } = ctx.state.services;
   const submission = await loadFullSubmission(ctx);
   const exercise = await grading.exercise(submission.slug);
-  const hints = await readOpenedHints(db, submission.learnerId, submission.slug);
+  const hints = await listOpenedHints(db, submission.learnerId, submission.slug);
   const comments = await listComments(db, submission.id);
   const past = await listPastVerdicts(db, submission.id);
   const visibleIds = new Set((await listVisibleCohorts(ctx)).map(({ id }) => id));

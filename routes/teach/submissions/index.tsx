@@ -3,10 +3,10 @@ import { Head } from "fresh/runtime";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { VerdictLabel } from "@/components/VerdictLabel.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
-import type { Attempt } from "@/grading/grading_service.ts";
-import { isSiteStaff } from "@/server/access/staff_scope.ts";
-import { define } from "@/server/define.ts";
-import { chooseDisplayedVerdict } from "@/server/pages/Attempts.tsx";
+import type { Attempt } from "@/server/submissions/grading_service.ts";
+import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
+import { define } from "@/server/site/define.ts";
+import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 
 const PAGE_SIZE = 50;
 

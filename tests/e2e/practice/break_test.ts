@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
-import { formatUtcDate, loadDailyTask } from "@/server/lab/daily_task.ts";
+import { formatUtcDate, loadDailyTask } from "@/server/practice/daily_task.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { scrollToFigure } from "../open_figure.ts";
 import { stepUntil } from "../play_scene.ts";

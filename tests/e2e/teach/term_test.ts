@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { parse } from "csv-parse/sync";
 import type { Page } from "playwright-core";
-import { refreshStandings } from "@/db/cohorts/standings.ts";
-import { openDatabase } from "@/db/site/open_database.ts";
-import { refreshVerdictCounts } from "@/db/submissions/verdict_counts.ts";
+import { refreshStandings } from "@/server/classes/grades/standings.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import { createBrowserClient } from "@/tests/server/create_browser_client.ts";
 import { createPlatformLauncher } from "@/tests/server/create_platform_launcher.ts";
 import { type PlatformPerson, startPlatform } from "@/tests/server/start_platform.ts";

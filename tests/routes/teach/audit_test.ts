@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { createCohort } from "@/db/cohorts/cohorts.ts";
-import { listAudit, recordAudit, recordAudits } from "@/db/site/audit.ts";
-import { enqueueSubmission } from "@/db/submissions/queue.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { createCohort } from "@/server/classes/cohorts.ts";
+import { listAudit, recordAudit, recordAudits } from "@/server/audit/audit.ts";
+import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 /** Returns the page for an instructor. */

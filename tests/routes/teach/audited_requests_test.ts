@@ -1,19 +1,23 @@
 /** Every route under /teach that changes something logs it. */
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { findCohort, listCohorts } from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { listRoster } from "@/db/cohorts/roster.ts";
-import { insertLearnerIfMissing, promoteToAccount } from "@/db/learners/learners.ts";
-import { finishRegradeJob, leaseRegradeJob } from "@/db/regrades/regrade_queue.ts";
-import { listAudit } from "@/db/site/audit.ts";
-import { AUDIT_ACTIONS, type AuditAction } from "@/db/site/audit_actions.ts";
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { findCohort, listCohorts } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { listRoster } from "@/server/classes/roster/roster.ts";
+import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
+import { finishRegradeJob, leaseRegradeJob } from "@/server/submissions/regrades/regrade_queue.ts";
+import { listAudit } from "@/server/audit/audit.ts";
+import { AUDIT_ACTIONS, type AuditAction } from "@/server/audit/audit_actions.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
 import { loadRoutes } from "@/fresh/fs_routes.ts";
 import { createRouteSegment, methodsOf } from "@/fresh/segments.ts";
-import type { State } from "@/server/access/state.ts";
+import type { State } from "@/server/site/state.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
-import { listSources, readSource } from "@/tests/tidy/list_sources.ts";
+import { listSources, readSource } from "@/tools/sources/list_sources.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 
 const { slug } = FAKE_EXERCISE;
@@ -200,7 +204,7 @@ Deno.test("the list above covers all routes under /teach that can change somethi
 
 Deno.test("every action of the audit log is recorded somewhere", async () => {
   const recording = (await listSources()).filter((path) =>
-    /^(?:auth|db|grading|routes)\//.test(path) && !/_test\.tsx?$|audit_actions\.ts$/.test(path)
+    /^(?:server|routes)\//.test(path) && !/_test\.tsx?$|audit_actions\.ts$/.test(path)
   );
   const text = (await Promise.all(recording.map((path) => readSource(path)))).join("\n");
 

@@ -1,14 +1,22 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { findCohort, listCohorts } from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { listAudit } from "@/db/site/audit.ts";
-import { listRoster } from "@/db/cohorts/roster.ts";
-import { findLearner, insertLearnerIfMissing, promoteToAccount } from "@/db/learners/learners.ts";
-import { listUnreadNotifications } from "@/db/learners/notifications.ts";
-import { listComments } from "@/db/submissions/comments.ts";
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
-import { recordOpenedHint } from "@/grading/hints.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { findCohort, listCohorts } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { listAudit } from "@/server/audit/audit.ts";
+import { listRoster } from "@/server/classes/roster/roster.ts";
+import {
+  findLearner,
+  insertLearnerIfMissing,
+  promoteToAccount,
+} from "@/server/learners/learners.ts";
+import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
+import { listComments } from "@/server/submissions/comments.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
+import { recordOpenedHint } from "@/server/exercises/hints.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 /** A site with one cohort, and functions that send requests as its instructor. */

@@ -1,16 +1,20 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import {
   type CohortSettings,
   createCohort,
   findCohort,
   listCohortExercises,
   setCohortExercise,
-} from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
-import { listGrades } from "@/db/submissions/grades.ts";
+} from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
+import { listGrades } from "@/server/classes/grades/grades.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 const SLUG = FAKE_EXERCISE.slug;

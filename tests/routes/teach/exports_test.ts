@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { createCohort, findCohort, listCohorts } from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import { listAudit } from "@/db/site/audit.ts";
-import { setManualGrade } from "@/db/submissions/manual_grades.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { createCohort, findCohort, listCohorts } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { listAudit } from "@/server/audit/audit.ts";
+import { setManualGrade } from "@/server/classes/grades/manual_grades.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 /** Creates a cohort with one member, whose name looks like a formula. */

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { createCohort, findCohort, setCohortExercise } from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { importRoster, listRoster } from "@/db/cohorts/roster.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { FAKE_EXERCISE, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 const SLUG = FAKE_EXERCISE.slug;

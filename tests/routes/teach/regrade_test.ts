@@ -1,11 +1,15 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { createCohort, findCohort } from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import { finishRegradeJob, leaseRegradeJob } from "@/db/regrades/regrade_queue.ts";
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
-import { applyNextVerdicts } from "@/grading/regrades/regrade.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { finishRegradeJob, leaseRegradeJob } from "@/server/submissions/regrades/regrade_queue.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
+import { applyNextVerdicts } from "@/server/submissions/regrades/regrade.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 

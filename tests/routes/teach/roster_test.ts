@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { createCohort, findCohort } from "@/db/cohorts/cohorts.ts";
-import { insertLearnerIfMissing, promoteToAccount } from "@/db/learners/learners.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { setPassword } from "@/db/learners/credentials.ts";
-import { inTransaction } from "@/db/site/in_transaction.ts";
-import { enqueueSubmission } from "@/db/submissions/queue.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
+import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { setPassword } from "@/server/accounts/credentials.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 /** The roster pages of a cohort, with functions that send requests as its instructor. */

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/auth/instructor_token.ts";
-import { enqueueSubmission, leaseSubmission, storeVerdict } from "@/db/submissions/queue.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 
 const SOURCE = await Deno.readTextFile("solutions/vector-clock/solution.ts");

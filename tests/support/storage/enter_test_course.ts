@@ -1,7 +1,7 @@
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import { type CourseVisitor, enterCourse } from "@/db/lti/enter_course.ts";
-import { addPlatform, listPlatforms } from "@/db/lti/platforms.ts";
-import type { Database } from "@/db/schema.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { type CourseVisitor, enterCourse } from "@/server/lti/enter_course.ts";
+import { addPlatform, listPlatforms } from "@/server/lti/platforms.ts";
+import type { Database } from "@/server/db/schema.ts";
 
 const SETTINGS = {
   ...{ timeZone: "UTC", lateRule: "mark", latePercent: 0 } as const,

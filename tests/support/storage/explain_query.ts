@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from "kysely";
-import type { Database } from "@/db/schema.ts";
-import { inTransaction, isPostgres } from "@/db/site/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
 
 /** Returns the database's plan for a query, which names the indexes that it uses. */
 export async function explainQuery(db: Database, query: RawBuilder<unknown>): Promise<string> {

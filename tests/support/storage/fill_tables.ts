@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from "kysely";
-import type { Database } from "@/db/schema.ts";
-import { isPostgres } from "@/db/site/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { isPostgres } from "@/server/db/in_transaction.ts";
 
 /** Number of learners. Some are in a cohort, and every second one has a submission. */
 const LEARNERS = 20_000;

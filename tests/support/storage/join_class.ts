@@ -1,7 +1,7 @@
-import { createCohort, findCohort, setCohortExercise } from "@/db/cohorts/cohorts.ts";
-import { joinCohort } from "@/db/cohorts/members.ts";
-import { insertLearnerIfMissing } from "@/db/learners/learners.ts";
-import type { Database, SolutionAccessRule } from "@/db/schema.ts";
+import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import type { Database, SolutionAccessRule } from "@/server/db/schema.ts";
 
 /** The exercise of a new class, and when its solution opens. */
 export interface ClassExercise {

@@ -1,6 +1,6 @@
 import type { Client } from "pg";
-import type { Database } from "@/db/schema.ts";
-import { openDatabase } from "@/db/site/open_database.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 
 /** Storage for the data of one test. */
 export interface TestStorage {

@@ -1,4 +1,4 @@
-import { comparePrograms } from "@/grading/similarity/compare_programs.ts";
+import { comparePrograms } from "@/server/submissions/similarity/compare_programs.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms } from "@/tools/check/grade_programs.ts";
 import { type Benchmark, measureMs } from "../benchmark.ts";

@@ -1,5 +1,5 @@
 import { generateClass } from "../../generate/generate_class.ts";
-import { openDatabase } from "@/db/site/open_database.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { type Benchmark, measureMs, median } from "../benchmark.ts";
 

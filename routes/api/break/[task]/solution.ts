@@ -1,7 +1,7 @@
 import { HttpError } from "fresh";
 import { isBreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
-import { define } from "@/server/define.ts";
-import { BREAK_SOLUTIONS } from "@/server/lab/solutions.ts";
+import { define } from "@/server/site/define.ts";
+import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
 
 export const handler = define.handlers({
   /** Returns the solution of a "Break it" task for learners who are stuck: `{ mistake, run }`. */

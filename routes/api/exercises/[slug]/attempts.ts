@@ -1,4 +1,4 @@
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /** Lists the learner's attempts at the exercise, newest first, with their results. */

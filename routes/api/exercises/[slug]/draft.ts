@@ -1,7 +1,7 @@
 import { type Context, HttpError } from "fresh";
-import { ensureLearner } from "@/server/access/ensure_learner.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 
 const EMPTY_DRAFT = { source: "", version: 0, updatedAt: null };

@@ -1,11 +1,11 @@
 import { type Context, HttpError } from "fresh";
-import { recordOpenedHint } from "@/grading/hints.ts";
-import { ensureLearner } from "@/server/access/ensure_learner.ts";
-import type { State } from "@/server/access/state.ts";
+import { recordOpenedHint } from "@/server/exercises/hints.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
+import type { State } from "@/server/site/state.ts";
 import { loadExerciseHints } from "@/server/chapter/sections.ts";
-import { define } from "@/server/define.ts";
+import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm, readJsonBody, readMediaType } from "@/server/http/read_body.ts";
-import { renderHints } from "@/server/pages/hints.ts";
+import { renderHints } from "@/server/exercises/render_hints.ts";
 
 export const handler = define.handlers({
   /**

@@ -1,13 +1,13 @@
 import type { Context } from "fresh";
-import { HIDDEN_CHECK_PROMISE } from "@/grading/public_submission.ts";
+import { HIDDEN_CHECK_PROMISE } from "@/server/submissions/public_submission.ts";
 import type { SubmissionProgress } from "@/lib/submission_progress.ts";
 import {
   findCheckNamesRule,
   loadFullSubmission,
   loadSubmissionForDisplay,
-} from "@/server/access/load_submission.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/submissions/load_submission.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import { createEventStream, type EventSender } from "@/server/http/event_stream.ts";
 
 export const handler = define.handlers({

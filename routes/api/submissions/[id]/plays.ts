@@ -1,7 +1,7 @@
-import { HIDDEN_CHECK_PROMISE, resolveCheckName } from "@/grading/public_submission.ts";
-import type { ReplayAnswer } from "@/grading/replays.ts";
-import { findCheckNamesRule, loadFullSubmission } from "@/server/access/load_submission.ts";
-import { define } from "@/server/define.ts";
+import { HIDDEN_CHECK_PROMISE, resolveCheckName } from "@/server/submissions/public_submission.ts";
+import type { ReplayAnswer } from "@/server/submissions/grader/replays.ts";
+import { findCheckNamesRule, loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 
 /** Maximum size of a request, which contains a program and the schedule of a long run. */

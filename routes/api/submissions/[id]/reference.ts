@@ -1,6 +1,6 @@
-import { resolveCheckName } from "@/grading/public_submission.ts";
-import { loadFullSubmission } from "@/server/access/load_submission.ts";
-import { define } from "@/server/define.ts";
+import { resolveCheckName } from "@/server/submissions/public_submission.ts";
+import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /**

@@ -12,19 +12,23 @@ import {
   removeAnnouncement,
   sendAnnouncement,
   type StoredAnnouncement,
-} from "@/db/cohorts/announcements.ts";
-import { formatInTimeZone } from "@/lib/zoned_time.ts";
+} from "@/server/classes/announcements.ts";
+import { formatInTimeZone } from "@/server/classes/due_times/zoned_time.ts";
 import {
   actorIdOf,
   type CohortExerciseEntry,
   createFieldReader,
   listCohortExerciseEntries,
   loadCohort,
-} from "@/server/access/cohort.ts";
-import { hasRandomName, STAFF_NAME_FIELD, storeStaffName } from "@/server/access/staff_name.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
-import { StaffNameField } from "@/server/pages/StaffNameField.tsx";
+} from "@/server/classes/load_cohort.ts";
+import {
+  hasRandomName,
+  STAFF_NAME_FIELD,
+  StaffNameField,
+  storeStaffName,
+} from "@/server/learners/StaffNameField.tsx";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 
 const TITLE_LENGTH_MAX = 120;
 const TEXT_LENGTH_MAX = 5_000;

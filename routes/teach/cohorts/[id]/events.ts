@@ -1,5 +1,5 @@
-import { loadCohort } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
+import { loadCohort } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
 import { createEventStream } from "@/server/http/event_stream.ts";
 
 export const handler = define.handlers({

@@ -2,30 +2,29 @@ import { type Context, page } from "fresh";
 import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
-import { giveExtension, removeExtension } from "@/db/cohorts/extensions.ts";
-import { listExtensions } from "@/db/cohorts/list_extensions.ts";
-import type { LoweredScore } from "@/db/cohorts/lowered_scores.ts";
-import { listPeople } from "@/db/cohorts/list_people.ts";
-import type { Database } from "@/db/schema.ts";
-import type { Extension } from "@/lib/learner_due_time.ts";
+import { giveExtension, removeExtension } from "@/server/classes/due_times/extensions.ts";
+import { type Extension, listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
+import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
+import { listPeople } from "@/server/classes/roster/list_people.ts";
+import type { Database } from "@/server/db/schema.ts";
 import {
   actorIdOf,
   createFieldReader,
   listCohortExerciseEntries,
   loadCohort,
-} from "@/server/access/cohort.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/classes/load_cohort.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import {
   EMPTY_EXTENSION_DRAFT,
   type ExtensionDraft,
   ExtensionFields,
   type NamedPerson,
   readExtensionForm,
-} from "@/server/pages/ExtensionForm.tsx";
-import { ExtensionList } from "@/server/pages/ExtensionList.tsx";
-import { ExtensionPreview } from "@/server/pages/ExtensionPreview.tsx";
-import { ConfirmLoweredScores, tryCohortChange } from "@/server/pages/LoweredScores.tsx";
+} from "@/server/classes/due_times/ExtensionForm.tsx";
+import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
+import { ExtensionPreview } from "@/server/classes/due_times/ExtensionPreview.tsx";
+import { ConfirmLoweredScores, tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
 
 export const handler = define.handlers({
   /**

@@ -3,14 +3,14 @@ import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
-import { countFailedScores } from "@/db/lti/scores.ts";
+import { countFailedScores } from "@/server/lti/scores.ts";
 import Matrix from "@/islands/Matrix.tsx";
 import { type MatrixView, PROGRESS, STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
-import { loadCohort } from "@/server/access/cohort.ts";
-import { relyingPartyOf } from "@/server/access/relying_party.ts";
-import { define } from "@/server/define.ts";
+import { loadCohort } from "@/server/classes/load_cohort.ts";
+import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { define } from "@/server/site/define.ts";
 import { describeFailedScores, FAILED_SCORES_SHOWN_MAX } from "@/server/lti/Gradebook.tsx";
-import { readMatrixView } from "@/server/pages/read_matrix_view.ts";
+import { readMatrixView } from "@/server/classes/grades/read_matrix_view.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -1,6 +1,6 @@
-import { loadCohort } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
-import { readMatrixView } from "@/server/pages/read_matrix_view.ts";
+import { loadCohort } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
+import { readMatrixView } from "@/server/classes/grades/read_matrix_view.ts";
 
 export const handler = define.handlers({
   /**

@@ -10,32 +10,36 @@ import {
   listPossibleInstructors,
   removeCohortInstructor,
   type StaffMember,
-} from "@/db/cohorts/cohort_instructors.ts";
+} from "@/server/classes/cohort_instructors.ts";
 import {
   archiveCohort,
   changeCohort,
   type CohortSettings,
   type StoredCohort,
-} from "@/db/cohorts/cohorts.ts";
-import type { LoweredScore } from "@/db/cohorts/lowered_scores.ts";
-import { isLate } from "@/lib/due_time.ts";
-import { formatInTimeZone, isTimeZone, keepClockTime } from "@/lib/zoned_time.ts";
+} from "@/server/classes/cohorts.ts";
+import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
+import {
+  formatInTimeZone,
+  isTimeZone,
+  keepClockTime,
+} from "@/server/classes/due_times/zoned_time.ts";
 import {
   actorIdOf,
   createFieldReader,
   listCohortExerciseEntries,
   loadCohort,
-} from "@/server/access/cohort.ts";
-import { isSiteStaff } from "@/server/access/staff_scope.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/classes/load_cohort.ts";
+import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import {
   CourseSection,
   moveCoursesToOtherCohort,
   readCourseChoice,
 } from "@/server/lti/CourseSection.tsx";
-import { type CohortDraft, CohortFields, readCohortForm } from "@/server/pages/CohortForm.tsx";
-import { ConfirmLoweredScores, tryCohortChange } from "@/server/pages/LoweredScores.tsx";
+import { type CohortDraft, CohortFields, readCohortForm } from "@/server/classes/CohortForm.tsx";
+import { ConfirmLoweredScores, tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

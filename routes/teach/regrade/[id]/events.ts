@@ -1,5 +1,5 @@
-import { findVisibleRegrade } from "@/server/access/find_visible_regrade.ts";
-import { define } from "@/server/define.ts";
+import { findVisibleRegrade } from "@/server/submissions/regrades/find_visible_regrade.ts";
+import { define } from "@/server/site/define.ts";
 import { createEventStream } from "@/server/http/event_stream.ts";
 
 export const handler = define.handlers({

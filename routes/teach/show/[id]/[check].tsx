@@ -2,8 +2,8 @@ import { HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
 import type { CheckResult } from "@/engine/types.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
-import { loadFullSubmission } from "@/server/access/load_submission.ts";
-import { define } from "@/server/define.ts";
+import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   /** Shows a counterexample in class, without the learner's name. */

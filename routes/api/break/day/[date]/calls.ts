@@ -1,9 +1,9 @@
 import { HttpError } from "fresh";
-import { ensureLearner } from "@/server/access/ensure_learner.ts";
-import { define } from "@/server/define.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
+import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
-import { loadDailyTask } from "@/server/lab/daily_task.ts";
-import { recordDailyRun } from "@/server/lab/judge_run.ts";
+import { loadDailyTask } from "@/server/practice/daily_task.ts";
+import { recordDailyRun } from "@/server/practice/judge_run.ts";
 
 export const handler = define.handlers({
   /**

@@ -1,7 +1,8 @@
-import { define } from "@/server/define.ts";
-import { loadDailyTask } from "@/server/lab/daily_task.ts";
-import { judgeDailyRun } from "@/server/lab/judge_run.ts";
-import { judgeSubmittedRun } from "@/server/lab/judge_submitted_run.ts";
+import { define } from "@/server/site/define.ts";
+import { loadDailyTask } from "@/server/practice/daily_task.ts";
+import { judgeDailyRun } from "@/server/practice/judge_run.ts";
+import { judgeSubmittedRun } from "@/server/practice/judge_submitted_run.ts";
+import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
 
 export const handler = define.handlers({
   /**
@@ -11,6 +12,6 @@ export const handler = define.handlers({
   async POST(ctx) {
     const task = await loadDailyTask(ctx.params.date);
     const countStepsToFailure = (actions: string) => judgeDailyRun(task, actions);
-    return await judgeSubmittedRun(ctx, { ...task, countStepsToFailure });
+    return await judgeSubmittedRun(ctx, { ...task, countStepsToFailure }, () => ensureLearner(ctx));
   },
 });

@@ -1,5 +1,5 @@
-import { define } from "@/server/define.ts";
-import { loadDailyTask } from "@/server/lab/daily_task.ts";
+import { define } from "@/server/site/define.ts";
+import { loadDailyTask } from "@/server/practice/daily_task.ts";
 
 export const handler = define.handlers({
   /** Returns the solution of a day's task for learners who are stuck: `{ mistake, run }`. */

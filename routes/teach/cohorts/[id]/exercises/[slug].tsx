@@ -6,23 +6,21 @@ import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { FailureTable } from "@/components/FailureTable.tsx";
 import {
   countFailuresByDay,
+  countFailuresByPeriod,
+  countLearnersByAttempts,
+  countLearnersByTime,
   type FailureGroup,
   listExerciseStandings,
   listFailureGroups,
   listStuckLearners,
   type StuckLearner,
-} from "@/db/submissions/exercise_stats.ts";
-import { describeCounterexampleShape } from "@/grading/counterexample_shape.ts";
+} from "@/server/classes/grades/exercise_stats.ts";
+import { describeCounterexampleShape } from "@/server/submissions/grader/counterexample_shape.ts";
 import { STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
-import { formatInTimeZone } from "@/lib/zoned_time.ts";
-import { listCohortExerciseEntries, loadCohort } from "@/server/access/cohort.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
-import {
-  countFailuresByPeriod,
-  countLearnersByAttempts,
-  countLearnersByTime,
-} from "@/server/pages/exercise_stats.ts";
+import { formatInTimeZone } from "@/server/classes/due_times/zoned_time.ts";
+import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 
 const STUCK_LEARNERS_SHOWN_MAX = 30;
 const FAILURE_GROUPS_SHOWN_MAX = 20;

@@ -3,24 +3,24 @@ import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { TextField } from "@/components/Field.tsx";
-import { changeCohortExercises, type StoredCohort } from "@/db/cohorts/cohorts.ts";
-import type { LoweredScore } from "@/db/cohorts/lowered_scores.ts";
-import { countMembersByProgress } from "@/db/cohorts/matrix.ts";
+import { changeCohortExercises, type StoredCohort } from "@/server/classes/cohorts.ts";
+import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
+import { countMembersByProgress } from "@/server/classes/grades/matrix.ts";
 import OtherTimeZone from "@/islands/OtherTimeZone.tsx";
 import TickAll from "@/islands/TickAll.tsx";
 import WeeklyTimes from "@/islands/WeeklyTimes.tsx";
-import { toLocalTime } from "@/lib/zoned_time.ts";
+import { toLocalTime } from "@/server/classes/due_times/zoned_time.ts";
 import {
   actorIdOf,
   type CohortExerciseEntry,
   createFieldReader,
   listCohortExerciseEntries,
   loadCohort,
-} from "@/server/access/cohort.ts";
-import { listVisibleCohorts } from "@/server/access/staff_scope.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
-import { CopyTimesForm, readCopiedTimes } from "@/server/pages/CopyTimesForm.tsx";
+} from "@/server/classes/load_cohort.ts";
+import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
+import { CopyTimesForm, readCopiedTimes } from "@/server/classes/due_times/CopyTimesForm.tsx";
 import {
   type ExerciseTimes,
   findTimeChanges,
@@ -28,8 +28,8 @@ import {
   readChangedTimes,
   readSingleExerciseTimes,
   UNUSED_EXERCISE_TIMES,
-} from "@/server/pages/exercise_times.ts";
-import { ConfirmLoweredScores, tryCohortChange } from "@/server/pages/LoweredScores.tsx";
+} from "@/server/classes/due_times/exercise_times.ts";
+import { ConfirmLoweredScores, tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -1,7 +1,7 @@
-import { recordAudit } from "@/db/site/audit.ts";
-import { writeCohortArchive } from "@/grading/archive/write_cohort_archive.ts";
-import { actorIdOf, loadCohort } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { writeCohortArchive } from "@/server/archives/write_cohort_archive.ts";
+import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
 
 export const handler = define.handlers({

@@ -1,12 +1,15 @@
 import { HttpError } from "fresh";
-import { listPeople } from "@/db/cohorts/list_people.ts";
-import { recordAudit } from "@/db/site/audit.ts";
-import { type Grade, listGradePages } from "@/db/submissions/grades.ts";
-import { actorIdOf, listCohortExerciseEntries, loadCohort } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
-import { GRADEBOOK_FORMATS, gradeKey, writeGradebookCsv } from "@/server/formats/gradebook_csv.ts";
-import { writeGradesCsv } from "@/server/formats/grades_csv.ts";
-import { writeGradesJson } from "@/server/formats/grades_json.ts";
+import { listPeople } from "@/server/classes/roster/list_people.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { type Grade, listGradePages, writeGradesJson } from "@/server/classes/grades/grades.ts";
+import { actorIdOf, listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
+import {
+  GRADEBOOK_FORMATS,
+  gradeKey,
+  writeGradebookCsv,
+} from "@/server/classes/grades/gradebook_csv.ts";
+import { writeGradesCsv } from "@/server/classes/grades/grades_csv.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
 
 /** Value of the field `exercise` that selects all exercises with a due time. */

@@ -3,11 +3,11 @@ import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
-import { listPeople } from "@/db/cohorts/list_people.ts";
-import { listCohortExerciseEntries, loadCohort } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
+import { listPeople } from "@/server/classes/roster/list_people.ts";
+import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
 import { GradebookSection, readCourseGradebook } from "@/server/lti/Gradebook.tsx";
-import { chooseMoodleIdentifier } from "@/server/formats/gradebook_csv.ts";
+import { chooseMoodleIdentifier } from "@/server/classes/grades/gradebook_csv.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -1,30 +1,32 @@
 import { type Context, HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
-import { canManageAccount } from "@/auth/reset_links.ts";
+import { canManageAccount } from "@/server/accounts/reset_links.ts";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { HintsSeen } from "@/components/HintsSeen.tsx";
-import type { StoredCohort } from "@/db/cohorts/cohorts.ts";
-import { listExtensions } from "@/db/cohorts/list_extensions.ts";
-import { isMember } from "@/db/cohorts/members.ts";
-import { findLearner } from "@/db/learners/learners.ts";
+import type { StoredCohort } from "@/server/classes/cohorts.ts";
+import { learnerDueTime, listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
+import { isMember } from "@/server/classes/roster/members.ts";
+import { findLearner } from "@/server/learners/learners.ts";
 import {
   listManualGrades,
   setManualGrade,
   withdrawManualGrade,
-} from "@/db/submissions/manual_grades.ts";
-import { listStandingsOfLearner, listSubmissionTimeline } from "@/db/submissions/timeline.ts";
+} from "@/server/classes/grades/manual_grades.ts";
+import {
+  listStandingsOfLearner,
+  listSubmissionTimeline,
+} from "@/server/classes/grades/timeline.ts";
 import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
-import { learnerDueTime } from "@/lib/learner_due_time.ts";
-import { readOpenedHints } from "@/grading/hints.ts";
+import { listOpenedHints } from "@/server/exercises/hints.ts";
 import {
   actorIdOf,
   type CohortExerciseEntry,
   createFieldReader,
   listCohortExerciseEntries,
   loadCohort,
-} from "@/server/access/cohort.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
+} from "@/server/classes/load_cohort.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
 import {
   AttemptTimeline,
   ExerciseTabs,
@@ -32,7 +34,7 @@ import {
   LearnerDueTime,
   ManualGrades,
   readGradeForm,
-} from "@/server/pages/LearnerPage.tsx";
+} from "@/server/classes/grades/LearnerPage.tsx";
 
 const PAGE_SIZE = 20;
 
@@ -82,7 +84,7 @@ async function loadLearnerPage(ctx: Context<State>, cohort: StoredCohort, draft?
   // Read one more attempt than the page shows. The oldest one shown is compared with it, and the
   // page links to older ones if it exists.
   const [hints, attempts, overrides, extensions] = await Promise.all([
-    readOpenedHints(db, learner.id, slug),
+    listOpenedHints(db, learner.id, slug),
     listSubmissionTimeline(db, {
       learnerId: learner.id,
       slug,

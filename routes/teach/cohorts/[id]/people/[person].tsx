@@ -1,25 +1,25 @@
 import { type Context, HttpError, page } from "fresh";
 import { Head } from "fresh/runtime";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
-import { nameKey } from "@/db/cohorts/name_key.ts";
+import { nameKey } from "@/server/classes/roster/match_people.ts";
 import {
   changeRosterEntry,
   mergePeople,
   type PersonKey,
   removePerson,
   separateAccount,
-} from "@/db/cohorts/roster_entries.ts";
-import { listPeople, type Person, personKey } from "@/db/cohorts/list_people.ts";
-import { actorIdOf, createFieldReader, loadCohort } from "@/server/access/cohort.ts";
-import type { State } from "@/server/access/state.ts";
-import { define } from "@/server/define.ts";
-import { findDuplicateError, findEntryError } from "@/server/rosters/find_entry_error.ts";
+} from "@/server/classes/roster/roster_entries.ts";
+import { listPeople, type Person, personKey } from "@/server/classes/roster/list_people.ts";
+import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
+import type { State } from "@/server/site/state.ts";
+import { define } from "@/server/site/define.ts";
+import { findDuplicateError, findEntryError } from "@/server/classes/roster/find_entry_error.ts";
 import {
   MergePeopleForm,
   RemovePersonForm,
   RosterEntryForm,
   SeparateAccountForm,
-} from "@/server/rosters/PersonForms.tsx";
+} from "@/server/classes/roster/PersonForms.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -1,9 +1,8 @@
-import { define } from "@/server/define.ts";
-import { listPeople } from "@/db/cohorts/list_people.ts";
-import { recordAudit } from "@/db/site/audit.ts";
-import { actorIdOf, loadCohort } from "@/server/access/cohort.ts";
+import { define } from "@/server/site/define.ts";
+import { listPeople, writeRoster } from "@/server/classes/roster/list_people.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
-import { writeRoster } from "@/server/rosters/write_roster.ts";
 
 export const handler = define.handlers({
   /** Downloads the roster. Recorded in the audit log. */

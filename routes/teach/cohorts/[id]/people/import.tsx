@@ -2,18 +2,24 @@ import { page } from "fresh";
 import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
-import { importRoster, type PlannedRosterEntry, planRosterImport } from "@/db/cohorts/roster.ts";
-import { define } from "@/server/define.ts";
-import { actorIdOf, loadCohort } from "@/server/access/cohort.ts";
-import { readForm } from "@/server/http/read_body.ts";
-import { decodeUtf8 } from "@/server/http/read_body.ts";
+import {
+  importRoster,
+  type PlannedRosterEntry,
+  planRosterImport,
+} from "@/server/classes/roster/roster.ts";
+import { define } from "@/server/site/define.ts";
+import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
+import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import {
   decodeFileFromText,
   encodeFileAsText,
   ROSTER_BYTES_MAX,
-} from "@/server/rosters/pack_file.ts";
-import { readRoster, type RosterFile } from "@/server/rosters/read_roster.ts";
-import { readRosterChoices, RosterChoicesForm } from "@/server/rosters/RosterChoicesForm.tsx";
+} from "@/server/classes/roster/pack_file.ts";
+import { readRoster, type RosterFile } from "@/server/classes/roster/read_roster.ts";
+import {
+  readRosterChoices,
+  RosterChoicesForm,
+} from "@/server/classes/roster/RosterChoicesForm.tsx";
 
 /** Maximum number of skipped lines and mistakes in the preview. The rest is only counted. */
 const LINES_SHOWN_MAX = 50;

@@ -3,17 +3,17 @@ import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
-import { renewJoinCode, type StoredCohort } from "@/db/cohorts/cohorts.ts";
-import { findDuplicatePeople } from "@/db/cohorts/match_members.ts";
-import { removeMember } from "@/db/cohorts/members.ts";
-import { mergePeople } from "@/db/cohorts/roster_entries.ts";
-import { listCourses } from "@/db/lti/courses.ts";
-import { listPeople, type Person, personKey } from "@/db/cohorts/list_people.ts";
+import { renewJoinCode, type StoredCohort } from "@/server/classes/cohorts.ts";
+import { findDuplicatePeople } from "@/server/classes/roster/match_members.ts";
+import { removeMember } from "@/server/classes/roster/members.ts";
+import { mergePeople } from "@/server/classes/roster/roster_entries.ts";
+import { listCourses } from "@/server/lti/courses.ts";
+import { listPeople, type Person, personKey } from "@/server/classes/roster/list_people.ts";
 import CopyAddress from "@/islands/CopyAddress.tsx";
-import { actorIdOf, createFieldReader, loadCohort } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
+import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
 import { importParticipants } from "@/server/lti/import_participants.ts";
-import { DuplicatesForm } from "@/server/rosters/DuplicatesForm.tsx";
+import { DuplicatesForm } from "@/server/classes/roster/DuplicatesForm.tsx";
 
 const PAGE_SIZE = 100;
 

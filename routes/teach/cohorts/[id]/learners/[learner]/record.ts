@@ -1,9 +1,9 @@
 import { HttpError } from "fresh";
-import { isMember } from "@/db/cohorts/members.ts";
-import { recordAudit } from "@/db/site/audit.ts";
-import { writeLearnerExport } from "@/grading/learner_export.ts";
-import { actorIdOf, loadCohort } from "@/server/access/cohort.ts";
-import { define } from "@/server/define.ts";
+import { isMember } from "@/server/classes/roster/members.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { writeLearnerExport } from "@/server/accounts/learner_export.ts";
+import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
+import { define } from "@/server/site/define.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
 
 /** Tables with data that is private to the learner, such as sign-in methods. */

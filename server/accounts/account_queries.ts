@@ -1,0 +1,144 @@
+import { isAtLeast, type Role } from "@/lib/roles.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { containsText } from "@/server/db/contains_text.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { StoredLearner } from "@/server/learners/learners.ts";
+import { deleteSessionsOfLearner } from "./session_queries.ts";
+
+/** An account, as owners see it. */
+export interface Account {
+  readonly id: string;
+  readonly name: string;
+  readonly role: Role;
+  /** Role outside the person's own cohorts, if it is lower than `role`. */
+  readonly site_role: Role | null;
+  readonly email: string | null;
+  readonly account_since: string | null;
+}
+
+/** Lists accounts whose name or e-mail address contains a text. Owners come first. */
+export async function listAccounts(
+  db: Database,
+  { text, limit }: { readonly text: string; readonly limit: number },
+): Promise<Account[]> {
+  const searchText = text.trim();
+  return await db.selectFrom("learners")
+    .leftJoin("passwords", "passwords.learner_id", "learners.id")
+    .where("learners.account_since", "is not", null)
+    .$if(
+      searchText !== "",
+      (query) =>
+        query.where((each) =>
+          each.or([
+            containsText("learners.name", searchText),
+            containsText("passwords.email", searchText),
+          ])
+        ),
+    )
+    .orderBy((each) =>
+      each.case("learners.role")
+        .when("owner").then(0).when("instructor").then(1).when("assistant").then(2).else(3).end()
+    )
+    .orderBy("learners.name")
+    .orderBy("learners.id")
+    .limit(limit)
+    .select(["learners.id", "learners.name", "learners.role", "learners.site_role"])
+    .select("learners.account_since")
+    .select("passwords.email")
+    .execute();
+}
+
+/** Reason why a role was not changed. "no sign-in method": the person could not sign in again. */
+export type RoleRefusal = "no sign-in method" | "last owner" | "unknown";
+
+/**
+ * Changes a role and ends the person's sessions: the new role starts at the next sign-in. People
+ * who cannot sign in again keep their role, so there is always an owner.
+ */
+export async function changeRole(
+  db: Database,
+  { learnerId, role, actorId }: {
+    readonly learnerId: string;
+    readonly role: Role;
+    readonly actorId: string;
+  },
+): Promise<RoleRefusal | undefined> {
+  return await inTransaction(db, async (transaction) => {
+    const account = await transaction.selectFrom("learners").where("id", "=", learnerId)
+      .select(["role", "site_role", "account_since"]).executeTakeFirst();
+    if (account === undefined || account.account_since === null) return "unknown";
+    if (account.role === role && account.site_role === null) return undefined;
+    if (account.role === "owner" && await countOwners(transaction) === 1) return "last owner";
+    if (role !== "learner" && !await canSignIn(transaction, learnerId)) return "no sign-in method";
+    await transaction.updateTable("learners").set({ role, site_role: null })
+      .where("id", "=", learnerId).execute();
+    // Also end the roles that the person got from courses of learning platforms.
+    await transaction.deleteFrom("cohort_assistants").where("learner_id", "=", learnerId).execute();
+    await deleteSessionsOfLearner(transaction, learnerId);
+    const detail = { from: account.role, to: role };
+    await recordAudit(transaction, { actorId, action: "role.change", subject: learnerId, detail });
+    return undefined;
+  });
+}
+
+/**
+ * Gives a person at least this role in their own cohorts, as part of a transaction. Their role on
+ * the whole site stays the same. A new role ends their sessions, like `changeRole`.
+ */
+export async function raiseCohortRole(
+  transaction: Database,
+  learnerId: string,
+  role: Role,
+  reason: string,
+): Promise<Role> {
+  const account = await transaction.selectFrom("learners").where("id", "=", learnerId)
+    .select(["role", "site_role"]).executeTakeFirstOrThrow();
+  if (isAtLeast(account.role, role)) return account.role;
+  await transaction.updateTable("learners")
+    .set({ role, site_role: account.site_role ?? account.role })
+    .where("id", "=", learnerId).execute();
+  // The person may have been an instructor of cohorts before. The new role must not give them
+  // access to those again.
+  await transaction.deleteFrom("cohort_instructors").where("learner_id", "=", learnerId).execute();
+  await deleteSessionsOfLearner(transaction, learnerId);
+  const detail = { from: account.role, to: role, reason };
+  const entry = { actorId: learnerId, action: "role.change", subject: learnerId, detail } as const;
+  await recordAudit(transaction, entry);
+  return role;
+}
+
+async function countOwners(db: Database): Promise<number> {
+  const { count } = await db.selectFrom("learners").where("role", "=", "owner")
+    .select((each) => each.fn.countAll().as("count")).executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+/**
+ * Finds an owner with no password, passkey or linked identity. Only the instructor's token can open
+ * this account in another browser. If there are several, returns the first one.
+ */
+export async function findOwnerWithoutCredentials(
+  db: Database,
+): Promise<StoredLearner | undefined> {
+  return await db.selectFrom("learners")
+    .where("role", "=", "owner")
+    .where("account_since", "is not", null)
+    .where("id", "not in", db.selectFrom("passwords").select("learner_id"))
+    .where("id", "not in", db.selectFrom("passkeys").select("learner_id"))
+    .where("id", "not in", db.selectFrom("identities").select("learner_id"))
+    .orderBy("account_since")
+    .orderBy("id")
+    .select(["id", "name", "role", "account_since"])
+    .executeTakeFirst();
+}
+
+/** Returns whether the learner has a password, a passkey or a linked identity. */
+async function canSignIn(db: Database, learnerId: string): Promise<boolean> {
+  for (const table of ["passwords", "passkeys", "identities"] as const) {
+    const credential = await db.selectFrom(table).where("learner_id", "=", learnerId)
+      .select("learner_id").limit(1).executeTakeFirst();
+    if (credential !== undefined) return true;
+  }
+  return false;
+}

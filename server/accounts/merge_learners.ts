@@ -1,0 +1,145 @@
+import { newId } from "@/lib/new_id.ts";
+import { refreshStandings } from "@/server/classes/grades/standings.ts";
+import type { Database, DraftTable, Schema } from "@/server/db/schema.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
+import { listTaskRuns, storeTaskRun } from "@/server/practice/task_runs.ts";
+
+/**
+ * Tables whose rows move from the anonymous learner to the account. They cannot conflict with the
+ * account's rows.
+ */
+const MOVED_TABLES = [
+  "submissions",
+  "failures",
+  "overrides",
+  "extensions",
+  "notifications",
+  "roster",
+  "set_aside",
+  "hints",
+  "shares",
+] as const satisfies readonly (keyof Schema)[];
+
+/**
+ * Tables in which both learners may have the same row, with the column that identifies it. The
+ * account's row wins.
+ */
+const MOVED_UNLESS_DUPLICATE = { memberships: "cohort_id" } as const satisfies Partial<
+  Record<keyof Schema, string>
+>;
+
+/**
+ * Tables whose rows are deleted: data that only accounts have, data computed from other tables, and
+ * tokens, since a previous user of the browser may have created one, which would give access to the
+ * account.
+ */
+const DELETED_TABLES = [
+  "sessions",
+  "standings",
+  "gradings",
+  "tokens",
+  "student_views",
+  // `mergeLearners` copies runs that are better than the account's.
+  "task_runs",
+] as const satisfies readonly (keyof Schema)[];
+
+/** All tables that a merge handles. A test compares them with the schema. */
+export const MERGED_TABLES: readonly string[] = [
+  ...MOVED_TABLES,
+  ...Object.keys(MOVED_UNLESS_DUPLICATE),
+  ...DELETED_TABLES,
+  "drafts",
+  // These tables have rows for accounts only, and only anonymous learners are merged into others.
+  "passwords",
+  "passkeys",
+  "identities",
+  "reset_links",
+  "cohort_instructors",
+  "cohort_assistants",
+  "sent_scores",
+];
+
+/**
+ * Moves everything from an anonymous learner to an account: submissions with verdicts, drafts,
+ * memberships. If both have a draft of an exercise, the latest one stays the draft and the other is
+ * kept as an old version. Deletes the anonymous learner.
+ */
+export async function mergeLearners(db: Database, fromId: string, intoId: string): Promise<void> {
+  if (fromId === intoId) return;
+  await inTransaction(db, async (transaction) => {
+    const anonymousLearner = await transaction.selectFrom("learners")
+      .where("id", "=", fromId)
+      .select("account_since")
+      .executeTakeFirst();
+    // The learner stored nothing, or has an account.
+    if (anonymousLearner === undefined || anonymousLearner.account_since !== null) return;
+    await mergeDrafts(transaction, fromId, intoId);
+    for (const run of await listTaskRuns(transaction, fromId)) {
+      await storeTaskRun(transaction, { ...run, learner_id: intoId });
+    }
+    for (const table of MOVED_TABLES) {
+      await transaction.updateTable(table).set({ learner_id: intoId })
+        .where("learner_id", "=", fromId).execute();
+    }
+    await moveUnlessDuplicate(transaction, fromId, intoId);
+    for (const table of DELETED_TABLES) {
+      await transaction.deleteFrom(table).where("learner_id", "=", fromId).execute();
+    }
+    await transaction.deleteFrom("learners").where("id", "=", fromId).execute();
+    await refreshVerdictCounts(transaction, { learnerId: intoId });
+    await refreshStandings(transaction, { learnerId: intoId });
+  });
+}
+
+async function moveUnlessDuplicate(db: Database, fromId: string, intoId: string): Promise<void> {
+  const { memberships } = MOVED_UNLESS_DUPLICATE;
+  await db.deleteFrom("memberships").where("learner_id", "=", fromId)
+    .where(
+      memberships,
+      "in",
+      db.selectFrom("memberships").where("learner_id", "=", intoId).select(memberships),
+    )
+    .execute();
+  await db.updateTable("memberships").set({ learner_id: intoId }).where("learner_id", "=", fromId)
+    .execute();
+}
+
+async function mergeDrafts(db: Database, fromId: string, intoId: string): Promise<void> {
+  const movedDrafts = await listDrafts(db, fromId);
+  const accountDrafts = new Map((await listDrafts(db, intoId)).map((draft) => [draft.slug, draft]));
+  for (const draft of movedDrafts) {
+    const accountDraft = accountDrafts.get(draft.slug);
+    const newest = accountDraft === undefined || draft.updated_at > accountDraft.updated_at
+      ? draft
+      : accountDraft;
+    const olderDraft = newest === draft ? accountDraft : draft;
+    // Use a higher version than any that a page has loaded, so that pages notice the change.
+    const version = Math.max(draft.version, accountDraft?.version ?? 0) + 1;
+    const { source, updated_at } = newest;
+    const mergedDraft = { source, updated_at, version };
+    await db.insertInto("drafts")
+      .values({ learner_id: intoId, slug: draft.slug, ...mergedDraft })
+      .onConflict((conflict) => conflict.columns(["learner_id", "slug"]).doUpdateSet(mergedDraft))
+      .execute();
+    if (olderDraft !== undefined && olderDraft.source !== source) {
+      await storeReplacedDraft(db, intoId, olderDraft);
+    }
+  }
+  await db.deleteFrom("drafts").where("learner_id", "=", fromId).execute();
+}
+
+async function listDrafts(db: Database, learnerId: string): Promise<DraftTable[]> {
+  return await db.selectFrom("drafts").where("learner_id", "=", learnerId).selectAll().execute();
+}
+
+async function storeReplacedDraft(
+  db: Database,
+  learnerId: string,
+  draft: DraftTable,
+): Promise<void> {
+  const { slug, source, updated_at } = draft;
+  await db.insertInto("set_aside")
+    .values({ id: newId(), learner_id: learnerId, slug, source, updated_at })
+    .execute();
+}

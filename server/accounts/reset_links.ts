@@ -1,0 +1,208 @@
+import { encodeBase64Url } from "hono/utils/encode";
+import { setPassword } from "./credentials.ts";
+import { findLearner, type StoredLearner } from "@/server/learners/learners.ts";
+import { deleteSessionsOfLearner } from "./session_queries.ts";
+import type { Database, ResetLinkTable } from "@/server/db/schema.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import { sha256 } from "@/lib/hash_files.ts";
+import { isAtLeast, type Role } from "@/lib/roles.ts";
+import {
+  type AuthError,
+  checkNewPassword,
+  EMAIL_TAKEN_ERROR,
+  normalizeEmail,
+  type SignedInLearner,
+} from "./accounts.ts";
+import { hashPassword } from "./password_hash.ts";
+
+/** Lifetime of a reset link. */
+export const RESET_LINK_HOURS = 24;
+/** Size of the secret: 192 random bits. A multiple of three bytes needs no base64 padding. */
+const SECRET_BYTES = 24;
+
+/** A reset link that has not been used yet, as staff see it. Its secret is shown only once. */
+export interface UnusedResetLink {
+  readonly authorName: string | null;
+  /** ISO 8601, UTC. */
+  readonly createdAt: string;
+  readonly expiresAt: string;
+}
+
+/**
+ * Manages reset links for people who can no longer sign in. The site sends no e-mail about
+ * passwords, so a staff member creates a link and hands it over.
+ */
+export interface ResetLinkService {
+  /**
+   * Returns the secret of a new link, or undefined if there is no such account. An earlier link
+   * becomes invalid.
+   */
+  make(learnerId: string, actorId: string): Promise<string | undefined>;
+  find(learnerId: string): Promise<UnusedResetLink | undefined>;
+  revoke(learnerId: string, actorId: string): Promise<void>;
+  /** Returns the account that a secret belongs to, without using the link up. */
+  findAccount(secret: string): Promise<StoredLearner | AuthError>;
+  /**
+   * Uses a link, which works only once: signs in the holder and ends all other sessions of the
+   * account. Without a new password, the old one stays valid.
+   */
+  use(secret: string, credentials?: NewCredentials): Promise<SignedInLearner | AuthError>;
+}
+
+export interface NewCredentials {
+  readonly email: string;
+  readonly password: string;
+}
+
+/**
+ * Returns whether a staff member may create a reset link for an account, or revoke its tokens and
+ * shared links. Instructors may only do so for learners: a reset link for an owner's account would
+ * make them an owner.
+ */
+export function canManageAccount(staffRole: Role, accountRole: Role): boolean {
+  return staffRole === "owner" ||
+    (isAtLeast(staffRole, "instructor") && accountRole === "learner");
+}
+
+export function createResetLinkService(
+  db: Database,
+  now: () => number = Date.now,
+): ResetLinkService {
+  const findValidLink = async (store: Database, secret: string) => {
+    const link = await findResetLink(store, await sha256(secret.trim()));
+    return link !== undefined && isValidLink(link, now()) ? link : undefined;
+  };
+  return {
+    make: (learnerId, actorId) => createResetLink(db, { learnerId, actorId, nowMs: now() }),
+
+    async find(learnerId) {
+      const link = await findResetLinkOfLearner(db, learnerId);
+      if (link === undefined || Date.parse(link.expires_at) <= now()) return undefined;
+      return { authorName: link.author, createdAt: link.created_at, expiresAt: link.expires_at };
+    },
+
+    async revoke(learnerId, actorId) {
+      await inTransaction(db, async (transaction) => {
+        if (!await deleteResetLink(transaction, learnerId)) return;
+        await recordAudit(transaction, { actorId, action: "reset.revoke", subject: learnerId });
+      });
+    },
+
+    findAccount: async (secret) => (await findValidLink(db, secret))?.learner ?? INVALID_LINK_ERROR,
+
+    async use(secret, credentials) {
+      const authError = credentials && checkNewPassword(credentials);
+      if (authError !== undefined) return authError;
+      // Check the secret first: hashing a password is expensive, and must not be available to
+      // guessers.
+      if (await findValidLink(db, secret) === undefined) return INVALID_LINK_ERROR;
+      const hash = credentials && await hashPassword(credentials.password);
+      const email = normalizeEmail(credentials?.email ?? "");
+      return await inTransaction(db, async (transaction) => {
+        const link = await findValidLink(transaction, secret);
+        if (link === undefined) return INVALID_LINK_ERROR;
+        const { learner: { id, role }, author } = link;
+        if (hash !== undefined) {
+          const row = { learner_id: id, email, hash, changed_at: new Date(now()).toISOString() };
+          if (!await setPassword(transaction, row)) return EMAIL_TAKEN_ERROR;
+        }
+        await deleteResetLink(transaction, id);
+        await deleteSessionsOfLearner(transaction, id);
+        const detail = { "made by": author.name, password: hash === undefined ? "kept" : "new" };
+        await recordAudit(transaction, { actorId: id, action: "reset.use", subject: id, detail });
+        return { id, role };
+      });
+    },
+  };
+}
+
+const INVALID_LINK_ERROR: AuthError = {
+  message: "This link is incomplete or no longer valid. Ask for a new one. Each link works once, " +
+    `within ${RESET_LINK_HOURS} hours.`,
+};
+
+/**
+ * Returns whether a reset link can still be used. It also becomes invalid if its creator loses the
+ * permission to create it.
+ */
+function isValidLink({ learner, author, expiresAt }: StoredResetLink, nowMs: number): boolean {
+  return Date.parse(expiresAt) > nowMs && canManageAccount(author.role, learner.role);
+}
+
+async function createResetLink(
+  db: Database,
+  { learnerId, actorId, nowMs }: { learnerId: string; actorId: string; nowMs: number },
+): Promise<string | undefined> {
+  const random = crypto.getRandomValues(new Uint8Array(SECRET_BYTES));
+  const secret = encodeBase64Url(random.buffer);
+  const expiresAt = new Date(nowMs + RESET_LINK_HOURS * 3_600_000).toISOString();
+  const times = { created_at: new Date(nowMs).toISOString(), expires_at: expiresAt };
+  const link = { learner_id: learnerId, hash: await sha256(secret), author_id: actorId, ...times };
+  return await inTransaction(db, async (transaction) => {
+    const learner = await findLearner(transaction, learnerId);
+    if (learner === undefined || learner.account_since === null) return undefined;
+    await storeResetLink(transaction, link);
+    await recordAudit(transaction, { actorId, action: "reset.make", subject: learnerId });
+    return secret;
+  });
+}
+
+/** Stores a reset link, which replaces the learner's previous one. Deletes expired links. */
+export async function storeResetLink(db: Database, link: ResetLinkTable): Promise<void> {
+  const { learner_id, ...rest } = link;
+  await db.deleteFrom("reset_links").where("expires_at", "<=", link.created_at).execute();
+  await db.insertInto("reset_links")
+    .values({ learner_id, ...rest })
+    .onConflict((conflict) => conflict.column("learner_id").doUpdateSet(rest))
+    .execute();
+}
+
+export interface StoredResetLink {
+  readonly learner: StoredLearner;
+  readonly author: { readonly name: string; readonly role: Role };
+  readonly expiresAt: string;
+}
+
+/**
+ * Finds the account and creator of a reset link by its hash. Undefined if the creator's account no
+ * longer exists.
+ */
+export async function findResetLink(
+  db: Database,
+  hash: string,
+): Promise<StoredResetLink | undefined> {
+  const row = await db.selectFrom("reset_links")
+    .innerJoin("learners", "learners.id", "reset_links.learner_id")
+    .innerJoin("learners as author", "author.id", "reset_links.author_id")
+    .where("reset_links.hash", "=", hash)
+    .select(["learners.id", "learners.name", "learners.role", "learners.account_since"])
+    .select("author.name as authorName")
+    .select((each) => each.fn.coalesce("author.site_role", "author.role").as("authorRole"))
+    .select("reset_links.expires_at as expiresAt")
+    .executeTakeFirst();
+  if (row === undefined) return undefined;
+  const { authorName, authorRole, expiresAt, ...learner } = row;
+  return { learner, author: { name: authorName, role: authorRole }, expiresAt };
+}
+
+/** Returns a learner's reset link, with its creator's name. */
+export async function findResetLinkOfLearner(
+  db: Database,
+  learnerId: string,
+): Promise<ResetLinkTable & { author: string | null } | undefined> {
+  return await db.selectFrom("reset_links")
+    .leftJoin("learners", "learners.id", "reset_links.author_id")
+    .where("reset_links.learner_id", "=", learnerId)
+    .selectAll("reset_links")
+    .select("learners.name as author")
+    .executeTakeFirst();
+}
+
+/** Deletes a learner's reset link. Returns whether there was one. */
+export async function deleteResetLink(db: Database, learnerId: string): Promise<boolean> {
+  const { numDeletedRows } = await db.deleteFrom("reset_links")
+    .where("learner_id", "=", learnerId)
+    .executeTakeFirst();
+  return numDeletedRows > 0n;
+}

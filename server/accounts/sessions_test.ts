@@ -1,0 +1,282 @@
+import assert from "node:assert/strict";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { listSessions } from "./session_queries.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
+import type { Database } from "@/server/db/schema.ts";
+import {
+  createFirstInstructorToken,
+  createInstructorToken,
+  isInstructorToken,
+} from "./instructor_token.ts";
+import { createSessionService, SESSIONS_PER_LEARNER_MAX, type SessionService } from "./sessions.ts";
+
+interface SessionTest {
+  readonly sessions: SessionService;
+  readonly db: Database;
+  readonly dataDir: string;
+  nowMs: number;
+}
+
+async function withSessions(body: (context: SessionTest) => Promise<void>): Promise<void> {
+  const scratch = await createTestStorage();
+  const { dataDir, url } = scratch;
+  const db = await openDatabase(dataDir, url);
+  try {
+    const sessions = await createSessionService({ db, dataDir, now: () => context.nowMs });
+    const context: SessionTest = { sessions, db, dataDir, nowMs: 1_000_000 };
+    await body(context);
+  } finally {
+    await db.destroy();
+    await scratch.remove();
+  }
+}
+
+function request(cookie?: string, url = "http://localhost/"): Request {
+  const headers = new Headers();
+  if (cookie !== undefined) headers.set("cookie", cookie.split(";")[0]);
+  return new Request(url, { headers });
+}
+
+Deno.test("SessionService.newLearner() sets a cookie that identifies the new learner", () =>
+  withSessions(async ({ sessions }) => {
+    const { learner, cookie } = await sessions.newLearner(request());
+
+    assert.deepEqual(await sessions.learner(request(cookie)), learner);
+    assert.match(learner.name, /^[A-Z]\w+ [A-Z]\w+ \d\d$/);
+    assert.match(cookie, /HttpOnly/);
+    assert.match(cookie, /SameSite=Lax/);
+    assert(!cookie.includes("Secure"));
+  }));
+
+Deno.test("SessionService.newLearner() makes no id that looks like a formula or an option", () =>
+  withSessions(async ({ sessions }) => {
+    for (let count = 0; count < 1_000; count++) {
+      assert.match((await sessions.newLearner(request())).learner.id, /^\w[\w-]{19}$/);
+    }
+  }));
+
+Deno.test("SessionService.newLearner() sets a secure __Host- cookie over HTTPS", () =>
+  withSessions(async ({ sessions }) => {
+    const url = "https://localhost/";
+    const { learner, cookie } = await sessions.newLearner(request(undefined, url));
+
+    assert.match(cookie, /^__Host-learner=.*; Secure/);
+    assert.deepEqual(await sessions.learner(request(cookie, url)), learner);
+  }));
+
+Deno.test("SessionService.learner() accepts a session from before HTTPS until it ends", () =>
+  withSessions(async ({ sessions, db }) => {
+    await insertLearnerIfMissing(db, { id: "ada", name: "Ada", createdAt: "" });
+    const newSession = { learnerId: "ada", role: "learner", means: "password" } as const;
+    const cookie = await sessions.signIn(request(), newSession);
+    const laterRequest = request(cookie, "https://localhost/");
+
+    assert.match(cookie, /^session=/);
+    assert.equal((await sessions.learner(laterRequest))?.id, "ada");
+    assert.match(await sessions.signOut(laterRequest), /^session=; Max-Age=0/);
+    assert.equal(await sessions.learner(laterRequest), undefined);
+  }));
+
+Deno.test("SessionService.learner() returns nobody if the cookie is missing or forged", () =>
+  withSessions(async ({ sessions }) => {
+    const { cookie } = await sessions.newLearner(request());
+    const forged = cookie.replace("learner%3A", "learner%3Ax");
+
+    assert.equal(await sessions.learner(request()), undefined);
+    assert.equal(await sessions.learner(request(forged)), undefined);
+    assert.equal(await sessions.learner(request("learner=%")), undefined);
+  }));
+
+Deno.test("SessionService.signInAsOwner() makes a visitor an owner only if the token is right", () =>
+  withSessions(async ({ sessions, dataDir }) => {
+    const token = await createInstructorToken(dataDir);
+
+    const cookies = await sessions.signInAsOwner(request(), ` ${token}\n`);
+
+    const owner = await sessions.learner(request(cookies![0]));
+    assert.equal(owner?.role, "owner");
+    assert.equal(owner?.hasAccount, true);
+    assert.equal(await sessions.signInAsOwner(request(), `${token}x`), undefined);
+    assert.equal(await sessions.signInAsOwner(request(), ""), undefined);
+  }));
+
+Deno.test("SessionService.signInAsOwner() makes the browser's current learner the owner", () =>
+  withSessions(async ({ sessions, dataDir }) => {
+    const token = await createInstructorToken(dataDir);
+    const { learner, cookie } = await sessions.newLearner(request());
+
+    const [session, ...others] = (await sessions.signInAsOwner(request(cookie), token))!;
+
+    assert.deepEqual(others, []);
+    assert.equal((await sessions.learner(request(session)))?.id, learner.id);
+    assert.equal(
+      await sessions.learner(request(cookie)),
+      undefined,
+      "the old cookie opens nothing",
+    );
+  }));
+
+Deno.test("SessionService.signInAsOwner() returns to the owner's account after a sign-out, but not if it lost its role", () =>
+  withSessions(async ({ sessions, dataDir, db }) => {
+    const token = await createInstructorToken(dataDir);
+    const { learner, cookie } = await sessions.newLearner(request());
+    const [session] = (await sessions.signInAsOwner(request(cookie), token))!;
+    await sessions.signOut(request(session));
+
+    const [secondSession] = (await sessions.signInAsOwner(request(cookie), token))!;
+    await sessions.signOut(request(secondSession));
+    await db.updateTable("learners").set({ role: "learner" }).execute();
+    const [another] = (await sessions.signInAsOwner(request(cookie), token))!;
+
+    assert.equal((await sessions.learner(request(another)))?.role, "owner");
+    assert.notEqual((await sessions.learner(request(another)))?.id, learner.id);
+    const { role } = await db.selectFrom("learners").where("id", "=", learner.id)
+      .select("role").executeTakeFirstOrThrow();
+    assert.equal(role, "learner");
+  }));
+
+Deno.test("SessionService.signInAsOwner() opens the same account in every browser, until it has a password", () =>
+  withSessions(async ({ sessions, dataDir, db }) => {
+    const token = await createInstructorToken(dataDir);
+    const open = async (cookie?: string) => {
+      const cookies = (await sessions.signInAsOwner(request(cookie), token))!;
+      return { cookies, owner: (await sessions.learner(request(cookies[0])))! };
+    };
+    const { owner } = await open();
+
+    const other = await sessions.newLearner(request());
+    await insertLearnerIfMissing(db, { ...other.learner, createdAt: "" });
+    const draft = { slug: "raft-kv", source: "let a;", version: 1, updated_at: "2026" };
+    await db.insertInto("drafts").values({ ...draft, learner_id: other.learner.id }).execute();
+    const again = await open(other.cookie);
+    assert.equal(again.owner.id, owner.id);
+    assert.match(again.cookies[1], /^learner=; Max-Age=0;/);
+    const { learner_id } = await db.selectFrom("drafts").select("learner_id")
+      .executeTakeFirstOrThrow();
+    assert.equal(learner_id, owner.id, "the browser's work moves to the account");
+
+    const password = { learner_id: owner.id, email: "ada@example.org", hash: "", changed_at: "" };
+    await db.insertInto("passwords").values(password).execute();
+    const second = await open();
+    assert.notEqual(second.owner.id, owner.id);
+    assert.equal((await open()).owner.id, second.owner.id);
+  }));
+
+Deno.test("SessionService.learner() ends an owner's session after 12 hours, and when the token changes", () =>
+  withSessions(async (context) => {
+    const { sessions, dataDir } = context;
+    const token = await createInstructorToken(dataDir);
+    const [cookie] = (await sessions.signInAsOwner(request(), token))!;
+
+    context.nowMs += 13 * 3600 * 1000;
+    assert.equal(await sessions.learner(request(cookie)), undefined);
+
+    context.nowMs = 1_000_000;
+    assert.equal((await sessions.learner(request(cookie)))?.role, "owner");
+    await createInstructorToken(dataDir);
+    assert.equal(await sessions.learner(request(cookie)), undefined);
+  }));
+
+Deno.test("SessionService.signIn() starts a new session and ends the previous one", () =>
+  withSessions(async ({ sessions, db }) => {
+    await insertLearnerIfMissing(db, { id: "ada", name: "Ada", createdAt: "" });
+    const newSession = { learnerId: "ada", role: "learner", means: "password" } as const;
+    const first = await sessions.signIn(request(), newSession);
+
+    const secondCookie = await sessions.signIn(request(first), newSession);
+
+    assert.notEqual(first, secondCookie);
+    assert.equal(await sessions.learner(request(first)), undefined);
+    assert.equal((await sessions.learner(request(secondCookie)))?.name, "Ada");
+  }));
+
+Deno.test("SessionService.signOut() ends the session and deletes its cookie", () =>
+  withSessions(async ({ sessions, db }) => {
+    await insertLearnerIfMissing(db, { id: "ada", name: "Ada", createdAt: "" });
+    const newSession = { learnerId: "ada", role: "learner", means: "password" } as const;
+    const cookie = await sessions.signIn(request(), newSession);
+
+    const after = await sessions.signOut(request(cookie));
+
+    assert.match(after, /^session=; Max-Age=0;/);
+    assert.equal(await sessions.learner(request(cookie)), undefined);
+  }));
+
+Deno.test("the database does not contain the secrets of session cookies", () =>
+  withSessions(async ({ sessions, db }) => {
+    await insertLearnerIfMissing(db, { id: "ada", name: "Ada", createdAt: "" });
+    const newSession = { learnerId: "ada", role: "learner", means: "password" } as const;
+    const cookie = await sessions.signIn(request(), newSession);
+
+    const rows = JSON.stringify(await db.selectFrom("sessions").selectAll().execute());
+
+    const [, secret] = cookie.split(";")[0].split("=");
+    assert.equal(secret.length, 44);
+    assert(!rows.includes(secret));
+  }));
+
+Deno.test("SessionService.learner() updates the time of last use at most every few minutes", () =>
+  withSessions(async (context) => {
+    const { sessions, db } = context;
+    await insertLearnerIfMissing(db, { id: "ada", name: "Ada", createdAt: "" });
+    const newSession = { learnerId: "ada", role: "learner", means: "password" } as const;
+    const cookie = await sessions.signIn(request(), newSession);
+    const usedMs = async () => {
+      await sessions.learner(request(cookie));
+      const { used_at } = await db.selectFrom("sessions").select("used_at")
+        .executeTakeFirstOrThrow();
+      return Date.parse(used_at);
+    };
+
+    context.nowMs += 60_000;
+    assert.equal(await usedMs(), 1_000_000);
+    context.nowMs += 600_000;
+    assert.equal(await usedMs(), 1_660_000);
+  }));
+
+Deno.test("createInstructorToken() stores only the hash, in a file that only the owner can read", () =>
+  withSessions(async ({ dataDir }) => {
+    const token = await createInstructorToken(dataDir);
+
+    const storedHash = await Deno.readTextFile(`${dataDir}/instructor.sha256`);
+
+    assert(!storedHash.includes(token));
+    assert.match(storedHash, /^[0-9a-f]{64}$/);
+    assert.equal((await Deno.stat(`${dataDir}/instructor.sha256`)).mode! & 0o777, 0o600);
+  }));
+
+Deno.test("createFirstInstructorToken() returns a token to only one of several concurrent callers", () =>
+  withSessions(async ({ dataDir }) => {
+    const tokens = await Promise.all(
+      Array.from({ length: 5 }, () => createFirstInstructorToken(dataDir)),
+    );
+
+    const [token, ...others] = tokens.filter((each) => each !== undefined);
+    assert.deepEqual(others, []);
+    assert(await isInstructorToken(dataDir, token));
+    assert.equal(await createFirstInstructorToken(dataDir), undefined);
+    const files = (await Array.fromAsync(Deno.readDir(dataDir))).map(({ name }) => name);
+    assert.deepEqual(files.filter((name) => name.startsWith("instructor")), ["instructor.sha256"]);
+  }));
+
+Deno.test("SessionService.signIn() deletes a learner's oldest session if there are too many", () =>
+  withSessions(async (context) => {
+    const { sessions, db } = context;
+    for (const id of ["ada", "bob"]) {
+      await insertLearnerIfMissing(db, { id, name: id, createdAt: "" });
+    }
+    const signIn = (learnerId: string) =>
+      sessions.signIn(request(), { learnerId, role: "learner", means: "password" });
+    const [other, first] = [await signIn("bob"), await signIn("ada")];
+    let last = first;
+    for (let count = 0; count < SESSIONS_PER_LEARNER_MAX; count++) {
+      context.nowMs += 1_000;
+      last = await signIn("ada");
+    }
+
+    assert.equal((await listSessions(db, "ada")).length, SESSIONS_PER_LEARNER_MAX);
+    assert.equal(await sessions.learner(request(first)), undefined);
+    assert.equal((await sessions.learner(request(last)))?.id, "ada");
+    assert.equal((await sessions.learner(request(other)))?.id, "bob");
+  }));

@@ -1,0 +1,374 @@
+import { Ajv, type ErrorObject, type ValidateFunction } from "ajv";
+import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
+import type { VerdictKind } from "@/lib/verdict_change.ts";
+import type {
+  AnnouncementTable,
+  CohortTable,
+  HiddenNamesRule,
+  LateRule,
+  ManualGradeTable,
+  SolutionAccessRule,
+} from "@/server/db/schema.ts";
+import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
+
+/**
+ * A line of a cohort's archive. The archive is gzipped JSON, with one object per line: the cohort,
+ * its exercises, its members, its roster entries, submissions with their verdicts, manual grades,
+ * extensions, announcements, and a last line with a checksum of all bytes before it. Ids are only
+ * valid within the file. Times are ISO 8601 in UTC.
+ */
+export type ArchiveLine =
+  | CohortLine
+  | { readonly kind: "exercise"; slug: string; opensAt: string | null; dueAt: string | null }
+  | { readonly kind: "member"; id: string; name: string; joinedAt: string }
+  | RosterLine
+  | SubmissionLine
+  | ManualGradeLine
+  | ExtensionLine
+  | AnnouncementLine
+  | EndLine;
+
+/** Name and version of the archive's format. An import rejects other versions. */
+export const COHORT_ARCHIVE_FORMAT = "truthlab-cohort";
+export const COHORT_ARCHIVE_VERSION = 1;
+
+export interface CohortLine {
+  readonly kind: "cohort";
+  readonly format: typeof COHORT_ARCHIVE_FORMAT;
+  readonly version: typeof COHORT_ARCHIVE_VERSION;
+  readonly exportedAt: string;
+  readonly name: CohortTable["name"];
+  readonly timeZone: string;
+  readonly lateRule: LateRule;
+  readonly latePercent: number;
+  readonly hiddenNames: HiddenNamesRule;
+  readonly solutionsOpen: SolutionAccessRule;
+  /**
+   * Time at which the cohort stopped accepting late work; null if it still accepts it, or never
+   * did. `latePercentBefore` is the percentage that it deducted per late day until then.
+   */
+  readonly lateRefusedSince?: string | null;
+  readonly latePercentBefore?: number | null;
+}
+
+export interface RosterLine {
+  readonly kind: "place";
+  readonly name: string;
+  readonly email: string | null;
+  readonly studentNumber?: string | null;
+  /** Id of the member; null if the person has not joined. */
+  readonly member: string | null;
+  readonly addedAt: string;
+}
+
+interface ArchivedVerdict {
+  readonly verdict: VerdictKind;
+  readonly score: number;
+  /** The verdict's stored JSON, byte for byte. It contains the hashes of grader and engine. */
+  readonly json: string;
+  readonly createdAt: string;
+}
+
+export interface SubmissionLine {
+  readonly kind: "submission";
+  readonly id: string;
+  /** Id of the member. */
+  readonly member: string;
+  readonly slug: string;
+  readonly source: string;
+  readonly createdAt: string;
+  readonly verdict: ArchivedVerdict & {
+    readonly graderHash: string;
+    readonly engineHash: string;
+    readonly failures: readonly { readonly check: string; readonly shape: string }[];
+  };
+  /** Verdicts that regrades have replaced, oldest first. */
+  readonly past: readonly (ArchivedVerdict & {
+    readonly replacedAt: string;
+    readonly reason: string;
+  })[];
+  readonly remarks: readonly {
+    readonly line: number;
+    readonly text: string;
+    readonly createdAt: string;
+  }[];
+}
+
+export interface ManualGradeLine {
+  readonly kind: "override";
+  /** Id of the member. */
+  readonly member: string;
+  readonly slug: string;
+  readonly state: ManualGradeTable["state"];
+  readonly score: number;
+  readonly reason: string;
+  readonly createdAt: string;
+  readonly withdrawnAt: string | null;
+}
+
+/**
+ * An extension: more time for a member to do an exercise. Archives from before Truthlab 1.2 have
+ * none.
+ */
+export interface ExtensionLine {
+  readonly kind: "extension";
+  /** Id of the member. */
+  readonly member: string;
+  readonly slug: string;
+  readonly days: number | null;
+  readonly percent: number | null;
+  readonly dueAt: string | null;
+  readonly reason: string;
+  readonly createdAt: string;
+}
+
+/** An announcement to the cohort's members. Archives from before Truthlab 1.2 have none. */
+export interface AnnouncementLine {
+  readonly kind: "announcement";
+  readonly audience: AnnouncementTable["audience"];
+  readonly slug: string | null;
+  readonly title: string;
+  readonly text: string;
+  readonly createdAt: string;
+}
+
+export interface EndLine {
+  readonly kind: "end";
+  /** Number of preceding lines. */
+  readonly lines: number;
+  readonly sha256: string;
+}
+
+type JsonSchema = Readonly<Record<string, unknown>>;
+
+type FieldSchemas = Readonly<Record<string, JsonSchema>>;
+
+/** Returns the schema of an object with these fields, and no others. */
+function objectSchema(fields: FieldSchemas, optional: FieldSchemas = {}): JsonSchema {
+  const properties = { ...fields, ...optional };
+  return {
+    ...{ type: "object", properties, required: Object.keys(fields), additionalProperties: false },
+  };
+}
+
+const textSchema = (maxLength: number): JsonSchema => ({ type: "string", maxLength });
+const nullableSchema = (shape: JsonSchema): JsonSchema => ({ anyOf: [shape, { type: "null" }] });
+const choiceSchema = (...values: unknown[]): JsonSchema => ({ enum: values });
+const listSchema = (items: JsonSchema, maxItems: number): JsonSchema => ({
+  type: "array",
+  items,
+  maxItems,
+});
+
+const TIME_SCHEMA: JsonSchema = {
+  type: "string",
+  format: "moment",
+  pattern: "^20\\d\\d-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z$",
+};
+const SCORE_SCHEMA: JsonSchema = { type: "integer", minimum: 0, maximum: 100 };
+const SLUG_SCHEMA: JsonSchema = { type: "string", pattern: "^[a-z0-9-]{1,64}$" };
+const ID_SCHEMA = textSchema(200);
+const HASH_SCHEMA = textSchema(200);
+const REASON_SCHEMA = textSchema(4_000);
+const COUNT_SCHEMA: JsonSchema = { type: "integer", minimum: 0 };
+const VERDICT_FIELDS = {
+  verdict: choiceSchema("passed", "failed", "ran out", "not gradable", "our fault"),
+  score: SCORE_SCHEMA,
+  json: textSchema(32 * 1024 * 1024),
+  createdAt: TIME_SCHEMA,
+};
+
+const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
+  cohort: {
+    format: choiceSchema(COHORT_ARCHIVE_FORMAT),
+    version: choiceSchema(COHORT_ARCHIVE_VERSION),
+    exportedAt: TIME_SCHEMA,
+    name: { ...textSchema(200), minLength: 1 },
+    timeZone: textSchema(100),
+    lateRule: choiceSchema("mark", "percent", "refuse"),
+    latePercent: SCORE_SCHEMA,
+    hiddenNames: choiceSchema("none", "failed", "all"),
+    solutionsOpen: choiceSchema("passed", "due", "passed and due", "never"),
+  },
+  exercise: {
+    slug: SLUG_SCHEMA,
+    opensAt: nullableSchema(TIME_SCHEMA),
+    dueAt: nullableSchema(TIME_SCHEMA),
+  },
+  member: { id: ID_SCHEMA, name: { ...textSchema(200), minLength: 1 }, joinedAt: TIME_SCHEMA },
+  place: {
+    name: textSchema(200),
+    email: nullableSchema(textSchema(200)),
+    member: nullableSchema(ID_SCHEMA),
+    addedAt: TIME_SCHEMA,
+  },
+  submission: {
+    id: ID_SCHEMA,
+    member: ID_SCHEMA,
+    slug: SLUG_SCHEMA,
+    source: textSchema(SOURCE_BYTES_MAX),
+    createdAt: TIME_SCHEMA,
+    verdict: objectSchema({
+      ...VERDICT_FIELDS,
+      graderHash: HASH_SCHEMA,
+      engineHash: HASH_SCHEMA,
+      failures: listSchema(
+        objectSchema({ check: textSchema(200), shape: textSchema(1_000) }),
+        1_000,
+      ),
+    }),
+    past: listSchema(
+      objectSchema({ ...VERDICT_FIELDS, replacedAt: TIME_SCHEMA, reason: REASON_SCHEMA }),
+      1_000,
+    ),
+    remarks: listSchema(
+      objectSchema({ line: COUNT_SCHEMA, text: textSchema(20_000), createdAt: TIME_SCHEMA }),
+      10_000,
+    ),
+  },
+  override: {
+    member: ID_SCHEMA,
+    slug: SLUG_SCHEMA,
+    state: choiceSchema("passed", "failed"),
+    score: SCORE_SCHEMA,
+    reason: REASON_SCHEMA,
+    createdAt: TIME_SCHEMA,
+    withdrawnAt: nullableSchema(TIME_SCHEMA),
+  },
+  extension: {
+    member: ID_SCHEMA,
+    slug: { anyOf: [SLUG_SCHEMA, choiceSchema("")] },
+    days: nullableSchema(COUNT_SCHEMA),
+    percent: nullableSchema(COUNT_SCHEMA),
+    dueAt: nullableSchema(TIME_SCHEMA),
+    reason: REASON_SCHEMA,
+    createdAt: TIME_SCHEMA,
+  },
+  announcement: {
+    audience: choiceSchema("all", "stuck"),
+    slug: nullableSchema(SLUG_SCHEMA),
+    title: textSchema(200),
+    text: textSchema(20_000),
+    createdAt: TIME_SCHEMA,
+  },
+  end: { lines: COUNT_SCHEMA, sha256: { type: "string", pattern: "^[0-9a-f]{64}$" } },
+};
+
+/** Schemas of fields that archives from before Truthlab 1.2 do not have. */
+const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> = {
+  cohort: {
+    lateRefusedSince: nullableSchema(TIME_SCHEMA),
+    latePercentBefore: nullableSchema(SCORE_SCHEMA),
+  },
+  place: { studentNumber: nullableSchema(textSchema(200)) },
+};
+
+/** Schema of the fields of a verdict's JSON that pages use. Other fields are allowed. */
+const VERDICT_JSON_SCHEMA: JsonSchema = {
+  type: "object",
+  required: ["version", "slug", "verdict", "reason", "score", "checks", "hashes", "seeds", "stats"],
+  properties: {
+    version: choiceSchema(1),
+    slug: SLUG_SCHEMA,
+    reason: { type: "string" },
+    checks: {
+      type: "array",
+      items: {
+        type: "object",
+        required: ["name", "promise", "verdict", "message", "counterexample"],
+        properties: {
+          name: textSchema(200),
+          promise: { type: "string" },
+          verdict: choiceSchema("passed", "failed", "ran out", "not run"),
+          message: { type: "string" },
+          counterexample: { type: ["object", "null"] },
+        },
+      },
+    },
+    hashes: {
+      type: "object",
+      required: ["submission", "grader", "engine"],
+      properties: { submission: HASH_SCHEMA, grader: HASH_SCHEMA, engine: HASH_SCHEMA },
+    },
+    seeds: { type: "array", items: { type: "number" } },
+    stats: {
+      type: "object",
+      required: ["schedules", "events", "states", "milliseconds"],
+      additionalProperties: true,
+    },
+  },
+};
+
+interface VerdictJson {
+  readonly verdict: VerdictKind;
+  readonly score: number;
+  readonly checks: readonly { readonly name: string; readonly counterexample: object | null }[];
+}
+
+interface Validators {
+  readonly isVerdictJson: ValidateFunction<VerdictJson>;
+  readonly byKind: ReadonlyMap<string, ValidateFunction<ArchiveLine>>;
+}
+
+let validators: Validators | undefined;
+
+/** Returns the validators. Compiles them when they are first needed, since that takes long. */
+function getValidators(): Validators {
+  return validators ??= compileValidators();
+}
+
+function compileValidators(): Validators {
+  const ajv = new Ajv({ allowUnionTypes: true });
+  ajv.addFormat("moment", (text: string) => !Number.isNaN(Date.parse(text)));
+  const byKind = Object.entries(FIELDS_BY_KIND).map(([kind, shape]) => {
+    const fields = { kind: choiceSchema(kind), ...shape };
+    return [
+      kind,
+      ajv.compile<ArchiveLine>(objectSchema(fields, OPTIONAL_FIELDS_BY_KIND[kind])),
+    ] as const;
+  });
+  return { isVerdictJson: ajv.compile<VerdictJson>(VERDICT_JSON_SCHEMA), byKind: new Map(byKind) };
+}
+
+/** Validates an archive line. Returns an error message, or undefined if valid. */
+export function findArchiveLineError(value: unknown): string | undefined {
+  const kind = (value as { kind?: unknown } | null)?.kind;
+  const validate = typeof kind === "string" ? getValidators().byKind.get(kind) : undefined;
+  if (validate === undefined) return "this version does not support lines of this kind";
+  if (!validate(value)) return describeErrors(validate.errors, kind as string);
+  return value.kind === "submission" ? findVerdictError(value) : undefined;
+}
+
+/**
+ * Checks that the archived fields of a verdict match its JSON. Returns an error message, or
+ * undefined if they do.
+ */
+function findVerdictError({ verdict, past }: SubmissionLine): string | undefined {
+  const { isVerdictJson } = getValidators();
+  for (const archivedVerdict of [verdict, ...past]) {
+    const verdictJson = tryParse(archivedVerdict.json);
+    if (!isVerdictJson(verdictJson)) return describeErrors(isVerdictJson.errors, "the verdict");
+    if (
+      verdictJson.verdict !== archivedVerdict.verdict || verdictJson.score !== archivedVerdict.score
+    ) {
+      return "the verdict does not match its JSON";
+    }
+    for (const { name, counterexample } of verdictJson.checks) {
+      const error = counterexample === null ? undefined : validateCounterexample(counterexample);
+      if (error !== undefined) return `the counterexample of ${name}: ${error}`;
+    }
+  }
+}
+
+function describeErrors(errors: ErrorObject[] | null | undefined, what: string): string {
+  const [{ instancePath, message }] = errors!;
+  return `${instancePath || what} ${message}`;
+}
+
+function tryParse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

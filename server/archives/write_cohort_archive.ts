@@ -1,0 +1,219 @@
+import { createHash } from "node:crypto";
+import type { StoredCohort } from "@/server/classes/cohorts.ts";
+import type { Database } from "@/server/db/schema.ts";
+import {
+  type ArchiveLine,
+  COHORT_ARCHIVE_FORMAT,
+  COHORT_ARCHIVE_VERSION,
+  type SubmissionLine,
+} from "./archive_line.ts";
+
+/** Maximum number of submissions in memory at the same time. */
+const SUBMISSIONS_PER_PAGE = 25;
+
+/**
+ * Returns a cohort's archive as a stream of gzipped bytes. The archive is created while the stream
+ * is read.
+ */
+export function writeCohortArchive(db: Database, cohort: StoredCohort): ReadableStream<Uint8Array> {
+  const bytes = ReadableStream.from(encodeLines(listLines(db, cohort)));
+  return bytes.pipeThrough(new CompressionStream("gzip"));
+}
+
+async function* encodeLines(
+  lines: AsyncIterable<ArchiveLine>,
+): AsyncGenerator<Uint8Array<ArrayBuffer>> {
+  const encoder = new TextEncoder();
+  const hash = createHash("sha256");
+  let lineCount = 0;
+  for await (const line of lines) {
+    const bytes = encoder.encode(`${JSON.stringify(line)}\n`);
+    hash.update(bytes);
+    lineCount++;
+    yield bytes;
+  }
+  const end: ArchiveLine = { kind: "end", lines: lineCount, sha256: hash.digest("hex") };
+  yield encoder.encode(`${JSON.stringify(end)}\n`);
+}
+
+async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<ArchiveLine> {
+  const { id } = cohort;
+  yield {
+    kind: "cohort",
+    format: COHORT_ARCHIVE_FORMAT,
+    version: COHORT_ARCHIVE_VERSION,
+    exportedAt: new Date().toISOString(),
+    name: cohort.name,
+    timeZone: cohort.time_zone,
+    lateRule: cohort.late_rule,
+    latePercent: cohort.late_percent,
+    hiddenNames: cohort.hidden_names,
+    solutionsOpen: cohort.solutions_open,
+    lateRefusedSince: cohort.late_refused_since,
+    latePercentBefore: cohort.late_percent_before,
+  };
+  yield* await listExercises(db, id);
+  const members = await listMembers(db, id);
+  yield* members;
+  yield* await listRosterEntries(db, id);
+  // Query submissions member by member, since that uses an index.
+  for (const member of members) {
+    for (let lastId = "";;) {
+      const page = await listSubmissions(db, {
+        cohortId: id,
+        learnerId: member.id,
+        afterId: lastId,
+      });
+      yield* page;
+      if (page.length < SUBMISSIONS_PER_PAGE) break;
+      lastId = page.at(-1)!.id;
+    }
+  }
+  yield* await listManualGradeLines(db, id);
+  yield* await listExtensions(db, id);
+  yield* await listAnnouncements(db, id);
+}
+
+async function listExercises(db: Database, cohortId: string): Promise<ArchiveLine[]> {
+  const rows = await db.selectFrom("cohort_exercises")
+    .where("cohort_id", "=", cohortId)
+    .orderBy("slug")
+    .select(["slug", "opens_at as opensAt", "due_at as dueAt"])
+    .execute();
+  return rows.map((row) => ({ kind: "exercise", ...row }));
+}
+
+async function listMembers(db: Database, cohortId: string) {
+  const rows = await db.selectFrom("memberships")
+    .innerJoin("learners", "learners.id", "memberships.learner_id")
+    .where("cohort_id", "=", cohortId)
+    .orderBy("joined_at")
+    .orderBy("learners.name")
+    .select(["learners.id", "learners.name", "joined_at as joinedAt"])
+    .execute();
+  return rows.map((row) => ({ kind: "member" as const, ...row }));
+}
+
+async function listRosterEntries(db: Database, cohortId: string): Promise<ArchiveLine[]> {
+  const rows = await db.selectFrom("roster")
+    // Left join: the member of a roster entry may have left the cohort.
+    .leftJoin("memberships", (join) =>
+      join.onRef("memberships.cohort_id", "=", "roster.cohort_id")
+        .onRef("memberships.learner_id", "=", "roster.learner_id"))
+    .where("roster.cohort_id", "=", cohortId)
+    .orderBy("roster.id")
+    .select(["name", "email", "student_number as studentNumber"])
+    .select(["memberships.learner_id as member", "added_at as addedAt"])
+    .execute();
+  return rows.map((row) => ({ kind: "place", ...row }));
+}
+
+async function listManualGradeLines(db: Database, cohortId: string): Promise<ArchiveLine[]> {
+  const rows = await db.selectFrom("overrides")
+    .innerJoin(
+      "memberships",
+      (join) =>
+        join.onRef("memberships.cohort_id", "=", "overrides.cohort_id")
+          .onRef("memberships.learner_id", "=", "overrides.learner_id"),
+    )
+    .where("overrides.cohort_id", "=", cohortId)
+    .orderBy("overrides.id")
+    .select([
+      ...["overrides.learner_id as member", "slug", "state", "score", "reason"] as const,
+      ...["created_at as createdAt", "withdrawn_at as withdrawnAt"] as const,
+    ])
+    .execute();
+  return rows.map((row) => ({ kind: "override", ...row }));
+}
+
+async function listExtensions(db: Database, cohortId: string): Promise<ArchiveLine[]> {
+  const rows = await db.selectFrom("extensions")
+    .innerJoin(
+      "memberships",
+      (join) =>
+        join.onRef("memberships.cohort_id", "=", "extensions.cohort_id")
+          .onRef("memberships.learner_id", "=", "extensions.learner_id"),
+    )
+    .where("extensions.cohort_id", "=", cohortId)
+    .orderBy("extensions.id")
+    .select(["memberships.learner_id as member", "slug", "days", "percent", "due_at as dueAt"])
+    .select(["reason", "created_at as createdAt"])
+    .execute();
+  return rows.map((row) => ({ kind: "extension", ...row }));
+}
+
+async function listAnnouncements(db: Database, cohortId: string): Promise<ArchiveLine[]> {
+  const rows = await db.selectFrom("announcements")
+    .where("cohort_id", "=", cohortId)
+    .orderBy("id")
+    .select(["audience", "slug", "title", "text", "created_at as createdAt"])
+    .execute();
+  return rows.map((row) => ({ kind: "announcement", ...row }));
+}
+
+/** Lists a member's graded submissions to the cohort's exercises. */
+async function listSubmissions(
+  db: Database,
+  { cohortId, learnerId, afterId }: {
+    readonly cohortId: string;
+    readonly learnerId: string;
+    readonly afterId: string;
+  },
+): Promise<SubmissionLine[]> {
+  const rows = await db.selectFrom("submissions")
+    .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
+    .where("submissions.learner_id", "=", learnerId)
+    .where(
+      "submissions.slug",
+      "in",
+      (each) =>
+        each.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId).select("slug"),
+    )
+    .where("submissions.id", ">", afterId)
+    .orderBy("submissions.id")
+    .limit(SUBMISSIONS_PER_PAGE)
+    .select([
+      ...["submissions.id", "submissions.learner_id as member", "submissions.slug"] as const,
+      ...["submissions.source", "submissions.created_at as createdAt"] as const,
+      ...["verdicts.verdict", "verdicts.score", "verdicts.json"] as const,
+      "verdicts.created_at as judgedAt",
+      ...["verdicts.grader_hash as graderHash", "verdicts.engine_hash as engineHash"] as const,
+    ])
+    .execute();
+  const parts = await readSubmissionParts(db, rows.map(({ id }) => id));
+  return rows.map(({ id, member, slug, source, createdAt, judgedAt, ...verdict }) => ({
+    ...{ kind: "submission", id, member, slug, source, createdAt },
+    verdict: { ...verdict, createdAt: judgedAt, failures: parts.failures.get(id) ?? [] },
+    past: parts.past.get(id) ?? [],
+    remarks: parts.remarks.get(id) ?? [],
+  }));
+}
+
+/** Reads the failed checks, earlier verdicts and comments of some submissions. */
+async function readSubmissionParts(db: Database, ids: readonly string[]) {
+  if (ids.length === 0) return { failures: new Map(), past: new Map(), remarks: new Map() };
+  const [failures, pastVerdicts, remarks] = await Promise.all([
+    db.selectFrom("failures").where("submission_id", "in", ids).orderBy("place")
+      .select(["submission_id as of", "check_name as check", "shape"]).execute(),
+    db.selectFrom("verdict_history").where("submission_id", "in", ids).orderBy("id")
+      .select(["submission_id as of", "verdict", "score", "json", "reason"])
+      .select(["created_at as createdAt", "replaced_at as replacedAt"]).execute(),
+    db.selectFrom("remarks").where("submission_id", "in", ids).orderBy("id")
+      .select(["submission_id as of", "line", "text", "created_at as createdAt"]).execute(),
+  ]);
+  return {
+    failures: groupBySubmission(failures),
+    past: groupBySubmission(pastVerdicts),
+    remarks: groupBySubmission(remarks),
+  };
+}
+
+function groupBySubmission<Row extends { of: string }>(
+  rows: readonly Row[],
+): Map<string, Omit<Row, "of">[]> {
+  const rowsBySubmission = new Map<string, Omit<Row, "of">[]>();
+  for (const { of, ...row } of rows) {
+    rowsBySubmission.set(of, [...rowsBySubmission.get(of) ?? [], row]);
+  }
+  return rowsBySubmission;
+}

@@ -1,0 +1,177 @@
+import { newId } from "@/lib/new_id.ts";
+import type { AuditTable, Database } from "@/server/db/schema.ts";
+import type { AuditAction } from "./audit_actions.ts";
+import { containsText } from "@/server/db/contains_text.ts";
+
+/** A new entry for the audit log. */
+export interface AuditEntry {
+  /** Account that performed the action. */
+  readonly actorId: string;
+  readonly action: AuditAction;
+  /** Id of the affected person or object: a learner, a submission, a cohort, `cohort/slug`. */
+  readonly subject: string;
+  /**
+   * Old and new value as `from` and `to`, the reason as `reason`, and further details. Never a
+   * secret such as a password, token or join code.
+   */
+  readonly detail?: AuditDetail;
+}
+
+/** The staff member who revokes a learner's token or shared link, and the reason. */
+export interface StaffRevocation {
+  readonly actorId: string;
+  readonly reason: string;
+}
+
+export type AuditDetail = Readonly<Record<string, string | number | boolean | null | undefined>>;
+
+/**
+ * Records an action that changed a grade, a role or a cohort. Call it in the same transaction as
+ * the change, so that neither is stored without the other.
+ */
+export async function recordAudit(db: Database, entry: AuditEntry): Promise<void> {
+  await recordAudits(db, [entry]);
+}
+
+/** PostgreSQL and SQLite limit the number of parameters per statement. Each row needs six. */
+const ROWS_PER_INSERT = 500;
+
+export async function recordAudits(db: Database, entries: readonly AuditEntry[]): Promise<void> {
+  const createdAt = new Date().toISOString();
+  const rows = entries.map(({ actorId, action, subject, detail = {} }): AuditTable => ({
+    id: newId(),
+    created_at: createdAt,
+    actor_id: actorId,
+    action,
+    subject,
+    detail: JSON.stringify(detail),
+  }));
+  for (let start = 0; start < rows.length; start += ROWS_PER_INSERT) {
+    await db.insertInto("audit").values(rows.slice(start, start + ROWS_PER_INSERT)).execute();
+  }
+}
+
+/** An entry of the audit log, with the actor's name if known. */
+export interface StoredAuditEntry {
+  readonly id: string;
+  readonly createdAt: string;
+  readonly actorId: string;
+  readonly actorName: string | null;
+  readonly action: string;
+  readonly subject: string;
+  readonly subjectName: string | null;
+  readonly detail: AuditDetail;
+}
+
+export interface AuditFilter {
+  readonly action?: AuditAction;
+  /**
+   * Person to search for: the actor, the subject, or the author of the subject. An id or part of a
+   * name.
+   */
+  readonly person?: string;
+  /** Earliest time, included. ISO 8601, UTC. */
+  readonly since?: string;
+  /** Latest time, excluded. ISO 8601, UTC. */
+  readonly until?: string;
+  /** Only entries older than the one with this id. */
+  readonly before?: string;
+  readonly limit: number;
+}
+
+/** Lists entries of the audit log, newest first. */
+export async function listAudit(db: Database, filter: AuditFilter): Promise<StoredAuditEntry[]> {
+  const { action, person, since, until, before, limit } = filter;
+  const rows = await db.selectFrom("audit")
+    .leftJoin("learners as actor", "actor.id", "audit.actor_id")
+    .leftJoin("learners as target", "target.id", "audit.subject")
+    .$if(action !== undefined, (query) => query.where("audit.action", "=", action!))
+    .$if(since !== undefined, (query) => query.where("audit.created_at", ">=", since!))
+    .$if(until !== undefined, (query) => query.where("audit.created_at", "<", until!))
+    .$if(before !== undefined, (query) => query.where("audit.id", "<", before!))
+    .$if(person !== undefined, (query) =>
+      query.where((each) =>
+        each.or([
+          each("audit.actor_id", "=", person!),
+          each("audit.subject", "=", person!),
+          containsText("actor.name", person!),
+          containsText("target.name", person!),
+          each.exists(
+            each.selectFrom("submissions")
+              .innerJoin("learners as author", "author.id", "submissions.learner_id")
+              .whereRef("submissions.id", "=", "audit.subject")
+              .where((one) =>
+                one.or([
+                  one("author.id", "=", person!),
+                  containsText("author.name", person!),
+                ])
+              )
+              .select("submissions.id"),
+          ),
+        ])
+      ))
+    .orderBy("audit.id", "desc")
+    .limit(limit)
+    .select([
+      "audit.id",
+      "audit.created_at as createdAt",
+      "audit.actor_id as actorId",
+      "actor.name as actorName",
+      "audit.action",
+      "audit.subject",
+      "target.name as subjectName",
+      "audit.detail",
+    ])
+    .execute();
+  return rows.map(({ detail, ...row }) => ({ ...row, detail: JSON.parse(detail) }));
+}
+
+const ENTRIES_PER_PAGE = 500;
+
+/** Yields all matching entries, newest first. Reads them page by page, since there can be many. */
+export async function* listAuditPages(
+  db: Database,
+  filter: Omit<AuditFilter, "limit" | "before">,
+): AsyncGenerator<StoredAuditEntry[]> {
+  let lastEntryId: string | undefined;
+  for (;;) {
+    const page = await listAudit(db, { ...filter, before: lastEntryId, limit: ENTRIES_PER_PAGE });
+    if (page.length > 0) yield page;
+    if (page.length < ENTRIES_PER_PAGE) return;
+    lastEntryId = page.at(-1)!.id;
+  }
+}
+
+/** An object that an id in the audit log refers to, other than an account. */
+export type AuditedObject =
+  | { readonly kind: "cohort" | "roster entry"; readonly name: string }
+  /** For a submission, `name` is the name of its learner. */
+  | { readonly kind: "submission"; readonly name: string; readonly slug: string }
+  | { readonly kind: "regrade"; readonly slug: string };
+
+/**
+ * Finds the cohorts, roster entries, submissions and regrades that some ids refer to. Omits deleted
+ * ones.
+ */
+export async function resolveAuditNames(
+  db: Database,
+  ids: readonly string[],
+): Promise<ReadonlyMap<string, AuditedObject>> {
+  if (ids.length === 0) return new Map();
+  const [cohorts, entries, submissions, regrades] = await Promise.all([
+    db.selectFrom("cohorts").where("id", "in", ids).select(["id", "name"]).execute(),
+    db.selectFrom("roster").where("id", "in", ids).select(["id", "name"]).execute(),
+    db.selectFrom("submissions")
+      .innerJoin("learners", "learners.id", "submissions.learner_id")
+      .where("submissions.id", "in", ids)
+      .select(["submissions.id", "learners.name", "submissions.slug"])
+      .execute(),
+    db.selectFrom("regrades").where("id", "in", ids).select(["id", "slug"]).execute(),
+  ]);
+  return new Map<string, AuditedObject>([
+    ...cohorts.map(({ id, name }) => [id, { kind: "cohort", name }] as const),
+    ...entries.map(({ id, name }) => [id, { kind: "roster entry", name }] as const),
+    ...submissions.map(({ id, ...rest }) => [id, { kind: "submission", ...rest }] as const),
+    ...regrades.map(({ id, slug }) => [id, { kind: "regrade", slug }] as const),
+  ]);
+}

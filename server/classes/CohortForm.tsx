@@ -1,0 +1,149 @@
+import { SelectField, TextField } from "@/components/Field.tsx";
+import type { CohortSettings } from "./cohorts.ts";
+import { isTimeZone } from "./due_times/zoned_time.ts";
+
+const LATE_RULE_TEXTS = {
+  mark: "Accept them, and mark them as late",
+  percent: "Accept them, and deduct a percentage for each late day",
+  refuse: "Refuse them",
+};
+const HIDDEN_NAMES_TEXTS = {
+  all: "All checks",
+  failed: "Failed checks",
+  none: "None",
+};
+const SOLUTIONS_OPEN_TEXTS = {
+  passed: "After passing",
+  due: "After the due time",
+  "passed and due": "After passing and the due time",
+  never: "Never",
+};
+
+/** Submitted values of the form for a cohort's settings, and error messages by field. */
+export interface CohortDraft {
+  readonly values: Readonly<Record<keyof CohortSettings, string>>;
+  readonly errors: Readonly<Partial<Record<keyof CohortSettings, string>>>;
+}
+
+export const DEFAULT_COHORT_DRAFT: CohortDraft = {
+  values: {
+    name: "",
+    timeZone: "UTC",
+    lateRule: "mark",
+    latePercent: "10",
+    hiddenNames: "all",
+    solutionsOpen: "passed and due",
+  },
+  errors: {},
+};
+
+const COHORT_NAME_LENGTH_MAX = 80;
+
+/** Reads the form. Returns either the settings to store, or the form with error messages. */
+export function readCohortForm(
+  readField: (name: string) => string,
+): { settings: CohortSettings } | { draft: CohortDraft } {
+  const names = Object.keys(DEFAULT_COHORT_DRAFT.values) as (keyof CohortSettings)[];
+  const values = Object.fromEntries(
+    names.map((name) => [name, readField(name)]),
+  ) as CohortDraft["values"];
+  const { name, timeZone, lateRule, latePercent, hiddenNames, solutionsOpen } = values;
+  const percent = Number(latePercent);
+  const errors: Record<string, string> = {};
+  if (name === "" || name.length > COHORT_NAME_LENGTH_MAX) {
+    errors.name = `Enter a name of at most ${COHORT_NAME_LENGTH_MAX} characters.`;
+  }
+  if (!isTimeZone(timeZone)) {
+    errors.timeZone = `"${timeZone}" is not a time zone: use a name like Europe/Berlin.`;
+  }
+  if (!Object.hasOwn(LATE_RULE_TEXTS, lateRule)) errors.lateRule = "Choose one.";
+  if (!/^\d{1,3}$/.test(latePercent) || percent < 1 || percent > 100) {
+    errors.latePercent = "Enter a whole number from 1 to 100.";
+  }
+  if (!Object.hasOwn(HIDDEN_NAMES_TEXTS, hiddenNames)) errors.hiddenNames = "Choose one.";
+  if (!Object.hasOwn(SOLUTIONS_OPEN_TEXTS, solutionsOpen)) errors.solutionsOpen = "Choose one.";
+  if (Object.keys(errors).length > 0) return { draft: { values, errors } };
+  return { settings: { ...values, latePercent: percent } as CohortSettings };
+}
+
+/** Renders the form fields for a cohort's settings. */
+export function CohortFields({ draft: { values, errors } }: { draft: CohortDraft }) {
+  const textProps = (name: keyof CohortSettings) => ({
+    name,
+    value: values[name],
+    error: errors[name],
+    required: true,
+  });
+  const choiceProps = (name: keyof CohortSettings) => ({ name, value: values[name] });
+  return (
+    <div class="grid gap-5">
+      <TextField label="Name" maxLength={COHORT_NAME_LENGTH_MAX} {...textProps("name")} />
+      <div>
+        <TextField
+          label="Time zone"
+          list="time-zones"
+          hint="For example Europe/Berlin. Opening and due times keep their clock time when you change it."
+          {...textProps("timeZone")}
+        />
+        <TimeZones />
+      </div>
+      <div class="grid items-start gap-5 sm:grid-cols-[1fr_11rem]">
+        <ChoiceField
+          label="Late submissions"
+          choices={LATE_RULE_TEXTS}
+          {...choiceProps("lateRule")}
+        />
+        <TextField
+          label="Percent per day"
+          type="number"
+          min={1}
+          max={100}
+          {...textProps("latePercent")}
+        />
+      </div>
+      <div>
+        <ChoiceField
+          label="Names of hidden checks that learners see"
+          choices={HIDDEN_NAMES_TEXTS}
+          {...choiceProps("hiddenNames")}
+        />
+        <p class="mt-1.5 text-sm text-muted">
+          Learners always see the explanation of a failure and the run that shows it.
+        </p>
+      </div>
+      <div>
+        <ChoiceField
+          label="Solutions open"
+          choices={SOLUTIONS_OPEN_TEXTS}
+          {...choiceProps("solutionsOpen")}
+        />
+        <p class="mt-1.5 text-sm text-muted">
+          Without a due time, solutions only open with “After passing”.
+        </p>
+      </div>
+    </div>
+  );
+}
+
+function TimeZones() {
+  return (
+    <datalist id="time-zones">
+      {Intl.supportedValuesOf("timeZone").map((zone) => <option key={zone} value={zone} />)}
+    </datalist>
+  );
+}
+
+function ChoiceField({ label, name, value, choices }: {
+  label: string;
+  name: string;
+  value: string;
+  choices: Readonly<Record<string, string>>;
+}) {
+  return (
+    <SelectField label={label} name={name}>
+      {Object.entries(choices).map(([key, text]) => (
+        <option key={key} value={key} selected={key === value}>{text}</option>
+      ))}
+    </SelectField>
+  );
+}

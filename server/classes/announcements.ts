@@ -1,0 +1,164 @@
+import { STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
+import { newId } from "@/lib/new_id.ts";
+import { notifyLearners } from "@/server/notifications/notifications.ts";
+import type { AnnouncementTable, Database } from "@/server/db/schema.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+
+/** Selects the members of a cohort who get an announcement. */
+export type AnnouncementAudience = Pick<AnnouncementTable, "audience" | "slug">;
+
+export type NewAnnouncement = AnnouncementAudience & Pick<AnnouncementTable, "title" | "text">;
+
+/** Page that shows announcements. */
+const NOTIFICATIONS_PATH = "/notifications";
+
+/** Sends an announcement to members of a cohort. */
+export async function sendAnnouncement(
+  db: Database,
+  cohortId: string,
+  announcement: NewAnnouncement,
+  actorId: string,
+): Promise<void> {
+  const { title, audience, slug } = announcement;
+  await inTransaction(db, async (transaction) => {
+    const id = newId();
+    const learnerIds = await listAnnouncementRecipients(transaction, cohortId, announcement);
+    await transaction.insertInto("announcements")
+      .values({
+        ...{ id, cohort_id: cohortId, ...announcement },
+        ...{ author_id: actorId, created_at: new Date().toISOString() },
+      })
+      .execute();
+    await notifyLearners(transaction, learnerIds, {
+      ...{
+        kind: "announcement",
+        slug: null,
+        path: NOTIFICATIONS_PATH,
+        text: title,
+        cohortId,
+        announcementId: id,
+      },
+    });
+    await recordAudit(transaction, {
+      ...{ actorId, action: "announcement.send", subject: cohortId },
+      detail: { title, to: audience, exercise: slug, learners: learnerIds.length },
+    });
+  });
+}
+
+/** Returns the members who would get an announcement now. */
+export async function listAnnouncementRecipients(
+  db: Database,
+  cohortId: string,
+  { audience, slug }: AnnouncementAudience,
+): Promise<string[]> {
+  if (audience === "all") {
+    const members = await db.selectFrom("memberships").where("cohort_id", "=", cohortId)
+      .select("learner_id").execute();
+    return members.map(({ learner_id }) => learner_id);
+  }
+  const stuckMembers = await db.selectFrom("standings")
+    .where("cohort_id", "=", cohortId)
+    .where("state", "<>", "passed")
+    .where("failing_run", ">=", STUCK_AFTER_SUBMISSIONS)
+    .$if(slug !== null, (query) => query.where("slug", "=", slug!))
+    .select("learner_id").distinct().execute();
+  return stuckMembers.map(({ learner_id }) => learner_id);
+}
+
+/** Deletes an announcement, also for learners who have read it. E-mails stay sent. */
+export async function removeAnnouncement(
+  db: Database,
+  cohortId: string,
+  id: string,
+  actorId: string,
+): Promise<void> {
+  await inTransaction(db, async (transaction) => {
+    const announcement = await transaction.selectFrom("announcements")
+      .where("cohort_id", "=", cohortId)
+      .where("id", "=", id)
+      .select("title")
+      .executeTakeFirst();
+    if (announcement === undefined) return;
+    await transaction.deleteFrom("notifications").where("announcement_id", "=", id).execute();
+    await transaction.deleteFrom("announcements").where("id", "=", id).execute();
+    const detail = { title: announcement.title };
+    const entry = { actorId, action: "announcement.remove", subject: cohortId, detail } as const;
+    await recordAudit(transaction, entry);
+  });
+}
+
+/** An announcement with its author, and the number of learners who got and read it. */
+export type StoredAnnouncement = AnnouncementTable & {
+  readonly author: string | null;
+  readonly learners: number;
+  readonly readers: number;
+};
+
+/** Lists the announcements of a cohort, newest first. */
+export async function listAnnouncements(
+  db: Database,
+  cohortId: string,
+): Promise<StoredAnnouncement[]> {
+  const rows = await db.selectFrom("announcements")
+    .leftJoin("learners", "learners.id", "announcements.author_id")
+    .where("announcements.cohort_id", "=", cohortId)
+    .orderBy("announcements.id", "desc")
+    .selectAll("announcements")
+    .select("learners.name as author")
+    .select((each) => {
+      const notifications = each.selectFrom("notifications")
+        .whereRef("notifications.announcement_id", "=", "announcements.id")
+        // Leave out the test students of staff.
+        .where("learner_id", "not in", db.selectFrom("student_views").select("learner_id"))
+        .select(({ fn }) => fn.countAll().as("count"));
+      return [
+        notifications.as("learners"),
+        notifications.where("notifications.read_at", "is not", null).as("readers"),
+      ];
+    })
+    .execute();
+  return rows.map((row) => ({
+    ...row,
+    learners: Number(row.learners),
+    readers: Number(row.readers),
+  }));
+}
+
+/**
+ * Notifies a learner of a cohort's announcements to everybody that they have not received yet, such
+ * as those sent before they joined.
+ */
+export async function deliverAnnouncements(
+  transaction: Database,
+  cohortId: string,
+  learnerId: string,
+): Promise<void> {
+  const missedAnnouncements = await transaction.selectFrom("announcements")
+    .where("cohort_id", "=", cohortId)
+    .where("audience", "=", "all")
+    .where(
+      "id",
+      "not in",
+      transaction.selectFrom("notifications")
+        .where("learner_id", "=", learnerId)
+        .where("announcement_id", "is not", null)
+        .select("announcement_id"),
+    )
+    .orderBy("id")
+    .select(["id", "title"])
+    .execute();
+  for (const { id, title } of missedAnnouncements) {
+    await notifyLearners(transaction, [learnerId], {
+      ...{
+        kind: "announcement",
+        slug: null,
+        path: NOTIFICATIONS_PATH,
+        text: title,
+        cohortId,
+        announcementId: id,
+      },
+    });
+  }
+}

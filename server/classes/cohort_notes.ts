@@ -1,0 +1,57 @@
+import type { CohortNote, ManualGradeNote } from "@/components/CohortNotes.tsx";
+import { type CohortRule, listCohortRules, listLateScores } from "./cohort_rules.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { listActiveManualGrades } from "./grades/manual_grades.ts";
+import { formatInTimeZone } from "./due_times/zoned_time.ts";
+
+/**
+ * Describes when an exercise opens and is due in each of the learner's cohorts, and how late work
+ * counts. Also returns the learner's manual grades for the exercise.
+ */
+export async function readCohortNotes(
+  db: Database,
+  learnerId: string,
+  slug: string,
+): Promise<{ notes: CohortNote[]; grades: ManualGradeNote[] }> {
+  const [rules, manualGrades, lateScores] = await Promise.all([
+    listCohortRules(db, learnerId, slug),
+    listActiveManualGrades(db, learnerId),
+    listLateScores(db, learnerId, slug),
+  ]);
+  const notes = rules.map((rule) => ({
+    cohort: rule.cohortName,
+    times: describeTimes(rule).concat(describeLateScore(lateScores.get(rule.cohortId))),
+  }));
+  return {
+    notes: notes.filter(({ times }) => times.length > 0),
+    grades: manualGrades.filter((grade) => grade.slug === slug)
+      .map(({ cohort, state, score, reason }) => ({ cohort, state, score, reason })),
+  };
+}
+
+function describeTimes(rule: CohortRule): string[] {
+  const { opensAt, dueAt, lateRule, latePercent, timeZone, extensionReasons } = rule;
+  const lateRuleText = {
+    mark: "Later submissions are marked as late.",
+    percent: `Each started day after that reduces the score by ${latePercent}%.`,
+    refuse: "Later submissions are refused.",
+  }[lateRule];
+  return [
+    ...opensAt === null ? [] : [`open from ${formatInTimeZone(opensAt, timeZone)}.`],
+    ...dueAt === null ? [] : [
+      `${opensAt === null ? "due" : "Due"} ${formatInTimeZone(dueAt, timeZone)}.`,
+      ...extensionReasons.length === 0
+        ? []
+        : [`This is your own due time: ${withoutPeriod(extensionReasons.join("; "))}.`],
+      lateRuleText,
+    ],
+  ];
+}
+
+function withoutPeriod(text: string): string {
+  return text.replace(/\.\s*$/, "");
+}
+
+function describeLateScore(score: number | undefined): string[] {
+  return score === undefined ? [] : [`Your best submission was late, and counts ${score} of 100.`];
+}

@@ -1,0 +1,199 @@
+/**
+ * Checks that pages of large cohorts use indexes, and never scan a large table. Looks at the query
+ * plans of both databases, with realistic tables and statistics.
+ */
+import assert from "node:assert/strict";
+import { CompiledQuery } from "kysely";
+import { writeCohortArchive } from "@/server/archives/write_cohort_archive.ts";
+import { FILLED_COHORT, fillTables } from "@/tests/support/storage/fill_tables.ts";
+import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import {
+  countStaleVerdicts,
+  type GraderVersion,
+  type RegradableLearners,
+  selectStaleSubmissions,
+} from "@/server/submissions/regrades/stale_verdicts.ts";
+import { isInCohortOfStaff } from "./cohort_staff.ts";
+import { findCohort } from "./cohorts.ts";
+import { listExerciseProgress } from "@/server/submissions/exercise_progress.ts";
+import {
+  countFailuresByDay,
+  listExerciseStandings,
+  listFailureGroups,
+  listStuckLearners,
+} from "./grades/exercise_stats.ts";
+import { listGrades } from "./grades/grades.ts";
+import { listOpenedHints } from "@/server/exercises/hints.ts";
+import { countMembersByProgress, readCohortMatrix, readCohortRevision } from "./grades/matrix.ts";
+import { listMembers } from "./roster/members.ts";
+import { listManualGrades } from "./grades/manual_grades.ts";
+import {
+  countVerdictChanges,
+  findRegrade,
+  listLostPasses,
+  listPastVerdicts,
+  listRegradeResults,
+  listRegrades,
+  readRegradeProgress,
+} from "@/server/submissions/regrades/regrades.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { listFinalPrograms } from "@/server/submissions/similarity/final_programs.ts";
+import { refreshStandings } from "./grades/standings.ts";
+import { listNewestSubmissions } from "@/server/submissions/submissions.ts";
+import { listStandingsOfLearner, listSubmissionTimeline } from "./grades/timeline.ts";
+import { isPostgres } from "@/server/db/in_transaction.ts";
+
+/** Tables that grow with every submission, dry run or cohort. */
+const LARGE_TABLES = ["submissions", "verdicts", "failures", "standings", "memberships", "learners"]
+  .concat("gradings", "regrade_jobs", "verdict_history");
+
+/** Runs some queries, and returns their SQL statements. */
+async function recordStatements(
+  db: Database,
+  body: (db: Database) => Promise<unknown>,
+): Promise<CompiledQuery[]> {
+  const recordingDb = db.withPlugin({
+    transformQuery: ({ node }) => node,
+    transformResult: ({ result }) => Promise.resolve(result),
+  });
+  const executor = recordingDb.getExecutor();
+  const compile = executor.compileQuery.bind(executor);
+  const statements = new Map<string, CompiledQuery>();
+  executor.compileQuery = (node, id) => {
+    const compiled = compile(node, id);
+    statements.set(compiled.sql, compiled);
+    return compiled;
+  };
+  await body(recordingDb);
+  return [...statements.values()];
+}
+
+/** Returns the tables that a statement scans completely, by rows or by an index. */
+async function findScans(db: Database, statement: CompiledQuery): Promise<string[]> {
+  const explain = isPostgres(db) ? "explain (format json)" : "explain query plan";
+  const query = CompiledQuery.raw(`${explain} ${statement.sql}`, [...statement.parameters]);
+  const { rows } = await db.executeQuery<Record<string, unknown>>(query);
+  const scanned = isPostgres(db)
+    ? listNodes((rows[0]["QUERY PLAN"] as { Plan: PlanNode }[])[0].Plan).filter(isFullScan)
+      .map((node) => node["Relation Name"]!)
+    : rows.flatMap(({ detail }) => String(detail).match(/^SCAN (\w+)/)?.[1] ?? []);
+  return scanned.filter((table) => LARGE_TABLES.includes(table));
+}
+
+/** Part of PostgreSQL's plans (https://www.postgresql.org/docs/15/using-explain.html). */
+interface PlanNode {
+  readonly "Node Type": string;
+  readonly "Relation Name"?: string;
+  readonly "Index Cond"?: string;
+  readonly Plans?: readonly PlanNode[];
+}
+
+function listNodes(node: PlanNode): PlanNode[] {
+  return [node, ...(node.Plans ?? []).flatMap(listNodes)];
+}
+
+function isFullScan(node: PlanNode): boolean {
+  const type = node["Node Type"];
+  return type === "Seq Scan" || (/^Index (?:Only )?Scan/.test(type) && !("Index Cond" in node));
+}
+
+const MATRIX = { sort: "name", isDescending: false, offset: 0, limit: 50 };
+const POINTS = { "vector-clock": 10, gcounter: 10 };
+const { cohort, learner, regrade } = FILLED_COHORT;
+const slug = "gcounter";
+const NOW: GraderVersion = { slug, graderHash: "g2", engineHash: "e" };
+const COHORT: RegradableLearners = { cohortId: cohort, instructorId: "l1" };
+const EVERYBODY: RegradableLearners = { cohortId: null, instructorId: null };
+const of = { cohortId: cohort, learnerId: learner, slug };
+
+type RunQuery = (db: Database) => Promise<unknown>;
+
+const selectForRegrade = (scope: "all" | "latest" | "best"): RunQuery => (db) =>
+  selectStaleSubmissions(db, NOW, { scope, learners: COHORT }).select("submissions.id").execute();
+
+const QUERIES: Readonly<Record<string, RunQuery>> = {
+  "the matrix": (db) => readCohortMatrix(db, cohort, MATRIX, POINTS),
+  "the matrix by points": (db) =>
+    readCohortMatrix(db, cohort, { ...MATRIX, sort: "points" }, POINTS),
+  "the matrix by an exercise": (db) =>
+    readCohortMatrix(db, cohort, { ...MATRIX, sort: slug }, POINTS),
+  "who is stuck, in the matrix": (db) =>
+    readCohortMatrix(db, cohort, { ...MATRIX, progress: "stuck", name: "a" }, POINTS),
+  "who has not begun": (db) =>
+    readCohortMatrix(db, cohort, { ...MATRIX, progress: "not begun" }, POINTS),
+  "how many have passed": (db) => countMembersByProgress(db, cohort),
+  "whether something has changed": (db) => readCohortRevision(db, cohort),
+  "the cohort": (db) => findCohort(db, cohort),
+  "its members": (db) => listMembers(db, cohort),
+  "failures by day": (db) => countFailuresByDay(db, cohort, slug),
+  "failures by shape": (db) => listFailureGroups(db, cohort, slug, 20),
+  "an exercise's standings": (db) => listExerciseStandings(db, cohort, slug),
+  "who is stuck": (db) => listStuckLearners(db, cohort, slug, 20),
+  "a learner's way": (db) => listSubmissionTimeline(db, { learnerId: learner, slug, limit: 20 }),
+  "a learner's standings": (db) => listStandingsOfLearner(db, cohort, learner),
+  "a learner's grades by hand": (db) => listManualGrades(db, of),
+  "a learner's hints": (db) => listOpenedHints(db, learner, slug),
+  "a learner's progress": (db) => listExerciseProgress(db, learner),
+  "a verdict's standing": (db) => refreshStandings(db, { learnerId: learner, slug }),
+  "the newest submissions": (db) => listNewestSubmissions(db, { limit: 20, before: "s120000" }),
+  "the newest submissions in an instructor's cohorts": (db) =>
+    listNewestSubmissions(db, { limit: 20, staffId: learner }),
+  "whether somebody teaches a learner": (db) => isInCohortOfStaff(db, learner, "eve"),
+  "grades": (db) => listGrades(db, cohort),
+  "grades of an exercise": (db) => listGrades(db, cohort, slug),
+  "the archive": async (db) => {
+    const archive = writeCohortArchive(db, (await findCohort(db, cohort))!);
+    for await (const _ of archive) { /* The archive's content has its own tests. */ }
+  },
+  "a cohort's programs": (db) => listFinalPrograms(db, { slug, which: "latest", cohortId: cohort }),
+  "what is old in a cohort": (db) => countStaleVerdicts(db, [NOW], COHORT),
+  "what a trial of a cohort takes": selectForRegrade("all"),
+  "each one's latest": selectForRegrade("latest"),
+  "each one's best": selectForRegrade("best"),
+  "all regrades": (db) => listRegrades(db, { limit: 5 }),
+  "a regrade": (db) => findRegrade(db, regrade),
+  "how far it is": (db) => readRegradeProgress(db, regrade),
+  "what it changes": (db) => countVerdictChanges(db, regrade),
+  "both verdicts": (db) =>
+    listRegradeResults(db, regrade, { change: "higher", after: "", limit: 25 }),
+  "a submission's past": (db) => listPastVerdicts(db, "s100007"),
+  "lost passes": (db) => listLostPasses(db, learner, slug),
+};
+
+/** Queries that may scan whole tables, which have only one small row for each learner. */
+const QUERIES_THAT_SCAN: Readonly<Record<string, readonly [RunQuery, readonly string[]]>> = {
+  "what is old of everybody": [(db) => countStaleVerdicts(db, [NOW], EVERYBODY), ["gradings"]],
+};
+
+Deno.test("no query of a cohort page scans a large table", () =>
+  withDatabase(async (db) => {
+    await fillTables(db);
+    const queries = { ...QUERIES, ...QUERIES_THAT_SCAN };
+    const complaints: string[] = [];
+    for (const [name, query] of Object.entries(queries)) {
+      const [run, allowed] = Array.isArray(query) ? query : [query, []];
+      const statements = await recordStatements(db, run);
+      assert.ok(statements.length > 0, name);
+
+      for (const statement of statements) {
+        const scans = (await findScans(db, statement)).filter((table) => !allowed.includes(table));
+        if (scans.length > 0) {
+          complaints.push(`${name} reads all of ${scans.join()}: ${statement.sql}`);
+        }
+      }
+    }
+    assert.deepEqual(complaints, []);
+  }));
+
+Deno.test("findScans() reports queries that scan a large table", () =>
+  withDatabase(async (db) => {
+    const bySource: RunQuery = (db) =>
+      db.selectFrom("submissions").where("source", "=", "x").select("id").execute();
+    const allIds: RunQuery = (db) =>
+      db.selectFrom("submissions").select("id").orderBy("id").execute();
+
+    for (const query of [bySource, allIds]) {
+      const [statement] = await recordStatements(db, query);
+      assert.deepEqual(await findScans(db, statement), ["submissions"]);
+    }
+  }));

@@ -1,0 +1,189 @@
+import { learnerDueTime, listExtensions } from "./due_times/learner_due_time.ts";
+import type { Database, HiddenNamesRule, SolutionAccessRule } from "@/server/db/schema.ts";
+import { isLate } from "./due_times/due_time.ts";
+import { formatInTimeZone } from "./due_times/zoned_time.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+
+/**
+ * Describes when an exercise opens and is due in one of the learner's cohorts, and how late work
+ * counts.
+ */
+export interface CohortRule {
+  readonly cohortId: string;
+  readonly cohortName: string;
+  readonly slug: string;
+  readonly timeZone: string;
+  readonly opensAt: string | null;
+  /** When the exercise is due for the learner, including extensions. */
+  readonly dueAt: string | null;
+  /** Reasons of the extensions, if it is due later for the learner than for the cohort. */
+  readonly extensionReasons: readonly string[];
+  readonly lateRule: "mark" | "percent" | "refuse";
+  readonly latePercent: number;
+  readonly hiddenNames: HiddenNamesRule;
+  readonly solutionsOpen: SolutionAccessRule;
+}
+
+/**
+ * Returns a learner's late scores for an exercise, by cohort. Leaves out cohorts in which the score
+ * comes from work on time.
+ */
+export async function listLateScores(
+  db: Database,
+  learnerId: string,
+  slug: string,
+): Promise<ReadonlyMap<string, number>> {
+  const rows = await db.selectFrom("memberships")
+    .innerJoin(
+      "standings",
+      (join) =>
+        join.onRef("standings.cohort_id", "=", "memberships.cohort_id")
+          .onRef("standings.learner_id", "=", "memberships.learner_id"),
+    )
+    .where("memberships.learner_id", "=", learnerId)
+    .where("standings.slug", "=", slug)
+    .where("standings.is_late", "=", 1)
+    .select(["standings.cohort_id", "standings.score"])
+    .execute();
+  return new Map(rows.map(({ cohort_id, score }) => [cohort_id, score]));
+}
+
+/**
+ * Returns the rules for one or several exercises in each of the learner's cohorts, except for
+ * archived ones. A staff member's test student gets the rules of a member.
+ */
+export async function listCohortRules(
+  db: Database,
+  learnerId: string,
+  slugs: string | readonly string[],
+): Promise<CohortRule[]> {
+  const rows = await db.selectFrom("cohorts")
+    .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "cohorts.id")
+    .where(
+      "cohorts.id",
+      "in",
+      db.selectFrom("memberships").where("learner_id", "=", learnerId).select("cohort_id")
+        .unionAll(
+          db.selectFrom("student_views").where("learner_id", "=", learnerId).select("cohort_id"),
+        ),
+    )
+    .where("cohort_exercises.slug", "in", [slugs].flat())
+    .where("cohorts.archived_at", "is", null)
+    .orderBy("cohorts.id")
+    .select([
+      "cohorts.id as cohortId",
+      "cohorts.name as cohortName",
+      "cohort_exercises.slug",
+      "time_zone as timeZone",
+      "opens_at as opensAt",
+      "due_at as dueAt",
+      "late_rule as lateRule",
+      "late_percent as latePercent",
+      "hidden_names as hiddenNames",
+      "solutions_open as solutionsOpen",
+    ])
+    .execute();
+  if (rows.length === 0) return [];
+  const extensions = await listExtensions(db, { learnerId });
+  return rows.map((rule) => {
+    const { cohortId, slug, timeZone, opensAt, dueAt } = rule;
+    const ownExtensions = extensions.filter((each) =>
+      each.cohort_id === cohortId && ["", slug].includes(each.slug)
+    );
+    const ownDueAt = learnerDueTime(
+      { slug, opens_at: opensAt, due_at: dueAt },
+      timeZone,
+      ownExtensions,
+    );
+    const extensionReasons = ownDueAt === dueAt ? [] : ownExtensions.map(({ reason }) => reason);
+    return { ...rule, dueAt: ownDueAt, extensionReasons };
+  });
+}
+
+/**
+ * Returns when the solutions of one or several exercises open, for each cohort that includes them
+ * and is not archived. An exercise counts as due when it is due for every member.
+ */
+export async function listSolutionRules(
+  db: Database,
+  slugs: string | readonly string[],
+): Promise<Pick<CohortRule, "cohortId" | "slug" | "solutionsOpen" | "dueAt">[]> {
+  const rows = await db.selectFrom("cohort_exercises")
+    .innerJoin("cohorts", "cohorts.id", "cohort_exercises.cohort_id")
+    .where("cohort_exercises.slug", "in", [slugs].flat())
+    .where("cohorts.archived_at", "is", null)
+    .orderBy("cohorts.id")
+    .select(["cohorts.id", "time_zone", "slug", "opens_at", "due_at", "solutions_open"])
+    .execute();
+  if (rows.length === 0) return [];
+  const extensions = await db.selectFrom("extensions")
+    .where("cohort_id", "in", [...new Set(rows.map(({ id }) => id))])
+    .where("learner_id", "is not", null)
+    .orderBy("id")
+    .selectAll()
+    .execute();
+  const extensionsByMember = Map.groupBy(
+    extensions,
+    (each) => `${each.cohort_id} ${each.learner_id}`,
+  );
+  return rows.map(({ id, time_zone, solutions_open, ...exercise }) => {
+    const memberDueTimes = [...extensionsByMember.values()].filter(([{ cohort_id }]) =>
+      cohort_id === id
+    )
+      .map((extensions) => learnerDueTime(exercise, time_zone, extensions));
+    const dueAt = memberDueTimes.toSorted().at(-1) ?? exercise.due_at;
+    return { cohortId: id, slug: exercise.slug, solutionsOpen: solutions_open, dueAt };
+  });
+}
+
+const RULES_STRICTEST_FIRST: readonly HiddenNamesRule[] = ["none", "failed", "all"];
+
+/**
+ * Returns which names of hidden checks a learner may see. If their cohorts differ, the strictest
+ * setting applies.
+ */
+export async function findHiddenNamesRule(
+  db: Database,
+  learnerId: string,
+  slug: string,
+): Promise<HiddenNamesRule> {
+  const rules = await listCohortRules(db, learnerId, slug);
+  return RULES_STRICTEST_FIRST.find((names) =>
+    rules.some(({ hiddenNames }) => hiddenNames === names)
+  ) ??
+    "all";
+}
+
+/**
+ * Rejects a submission if the exercise is closed in every cohort in which the learner does it:
+ * before it opens, or after its due date if late submissions are not accepted.
+ *
+ * @throws RequestError 403 with the opening date or the due date.
+ */
+export async function assertSubmissionsOpen(
+  db: Database,
+  { learnerId, slug }: { readonly learnerId: string; readonly slug: string },
+  nowMs: number = Date.now(),
+): Promise<void> {
+  const rules = await listCohortRules(db, learnerId, slug);
+  const reasons = rules.map((rule) => describeClosedExercise(rule, nowMs));
+  const [reason] = reasons;
+  if (reason === undefined || reasons.includes(undefined)) return;
+  throw new RequestError(403, reason.code, reason.message);
+}
+
+function describeClosedExercise(rule: CohortRule, nowMs: number) {
+  const { opensAt, dueAt, lateRule, timeZone, cohortName } = rule;
+  if (opensAt !== null && nowMs < Date.parse(opensAt)) {
+    const when = formatInTimeZone(opensAt, timeZone);
+    return { code: "not-open", message: `In ${cohortName} this exercise opens ${when}.` };
+  }
+  if (dueAt !== null && lateRule === "refuse" && isLate(nowMs, dueAt)) {
+    const when = formatInTimeZone(dueAt, timeZone);
+    return {
+      code: "too-late",
+      message: `In ${cohortName} this exercise was due ${when}. Late submissions are not accepted.`,
+    };
+  }
+  return undefined;
+}

@@ -1,0 +1,282 @@
+import { newId } from "@/lib/new_id.ts";
+import { keepClockTime } from "./due_times/zoned_time.ts";
+import type {
+  CohortExerciseTable,
+  CohortTable,
+  Database,
+  HiddenNamesRule,
+  LateRule,
+  SolutionAccessRule,
+} from "@/server/db/schema.ts";
+import { type AuditDetail, recordAudit } from "@/server/audit/audit.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import { storeInstructor } from "./cohort_instructors.ts";
+import { listExtensions } from "./due_times/learner_due_time.ts";
+import { createJoinCode } from "./roster/join_code.ts";
+import { type CohortChangeOptions, runCohortChange } from "./run_cohort_change.ts";
+import { refreshStandings } from "./grades/standings.ts";
+
+/** Settings of a cohort that instructors can change. */
+export interface CohortSettings {
+  readonly name: string;
+  /** IANA name of the time zone. */
+  readonly timeZone: string;
+  readonly lateRule: LateRule;
+  readonly latePercent: number;
+  readonly hiddenNames: HiddenNamesRule;
+  readonly solutionsOpen: SolutionAccessRule;
+}
+
+export interface StoredCohort extends CohortTable {
+  /** Number of members. */
+  readonly members: number;
+}
+
+/** Creates a cohort with the given exercises, which have no opening or due times yet. */
+export async function createCohort(
+  db: Database,
+  settings: CohortSettings,
+  creation: { readonly actorId: string; readonly slugs: readonly string[] },
+): Promise<string> {
+  return await inTransaction(db, (transaction) => storeCohort(transaction, settings, creation));
+}
+
+/** Like `createCohort`, but as part of a transaction. */
+export async function storeCohort(
+  transaction: Database,
+  settings: CohortSettings,
+  creation: { readonly actorId: string; readonly slugs: readonly string[] },
+): Promise<string> {
+  const id = newId();
+  await transaction.insertInto("cohorts")
+    .values({
+      id,
+      ...toCohortColumns(settings),
+      join_code: createJoinCode(),
+      created_at: new Date().toISOString(),
+      archived_at: null,
+    })
+    .execute();
+  await storeInstructor(transaction, id, creation.actorId);
+  const exercises = creation.slugs.map((slug) => ({
+    ...{ cohort_id: id, slug, opens_at: null, due_at: null },
+  }));
+  if (exercises.length > 0) {
+    await transaction.insertInto("cohort_exercises").values(exercises).execute();
+  }
+  const detail = { name: settings.name };
+  const entry = {
+    actorId: creation.actorId,
+    action: "cohort.create",
+    subject: id,
+    detail,
+  } as const;
+  await recordAudit(transaction, entry);
+  return id;
+}
+
+/**
+ * Changes a cohort's settings. In a new time zone, opening and due times keep their local time. If
+ * the cohort stops accepting late work, work that it accepted before keeps its score. Other scores
+ * are recomputed.
+ */
+export async function changeCohort(
+  db: Database,
+  id: string,
+  settings: CohortSettings,
+  { actorId, nowMs = Date.now(), ...options }: CohortChangeOptions & { readonly nowMs?: number },
+): Promise<void> {
+  await runCohortChange(db, id, options, async (transaction) => {
+    const previousCohort = await transaction.selectFrom("cohorts").where("id", "=", id).selectAll()
+      .executeTakeFirstOrThrow();
+    const columns = toCohortColumns(settings);
+    await transaction.updateTable("cohorts")
+      .set({ ...columns, ...previousLateRuleColumns(previousCohort, settings, nowMs) })
+      .where("id", "=", id)
+      .execute();
+    if (settings.timeZone !== previousCohort.time_zone) {
+      await keepLocalTimes(transaction, id, {
+        from: previousCohort.time_zone,
+        to: settings.timeZone,
+      });
+    }
+    const detail = Object.fromEntries(
+      Object.entries(columns)
+        .filter(([name, value]) => previousCohort[name as keyof CohortTable] !== value)
+        .map(([name, value]) => [name, `${previousCohort[name as keyof CohortTable]} → ${value}`]),
+    );
+    await recordAudit(transaction, { actorId, action: "cohort.change", subject: id, detail });
+    if (["late_rule", "late_percent", "time_zone"].some((name) => name in detail)) {
+      await refreshStandings(transaction, { cohortId: id });
+    }
+  });
+}
+
+/**
+ * Returns columns that preserve the previous late rule, if the cohort stops accepting late work.
+ */
+function previousLateRuleColumns(
+  before: CohortTable,
+  { lateRule }: CohortSettings,
+  nowMs: number,
+): Partial<CohortTable> {
+  if (lateRule !== "refuse") return { late_refused_since: null, late_percent_before: null };
+  if (before.late_rule === "refuse") return {};
+  return {
+    late_refused_since: new Date(nowMs).toISOString(),
+    late_percent_before: before.late_rule === "percent" ? before.late_percent : 0,
+  };
+}
+
+async function keepLocalTimes(
+  db: Database,
+  cohortId: string,
+  zones: { readonly from: string; readonly to: string },
+): Promise<void> {
+  const keepLocalTime = (iso: string | null) => iso === null ? null : keepClockTime(iso, zones);
+  for (const { id, due_at } of await listExtensions(db, { cohortId })) {
+    if (due_at === null) continue;
+    await db.updateTable("extensions").set({ due_at: keepLocalTime(due_at) }).where("id", "=", id)
+      .execute();
+  }
+  for (const { slug, opens_at, due_at } of await listCohortExercises(db, cohortId)) {
+    await db.updateTable("cohort_exercises")
+      .set({ opens_at: keepLocalTime(opens_at), due_at: keepLocalTime(due_at) })
+      .where("cohort_id", "=", cohortId)
+      .where("slug", "=", slug)
+      .execute();
+  }
+}
+
+function toCohortColumns(settings: CohortSettings) {
+  return {
+    name: settings.name,
+    time_zone: settings.timeZone,
+    late_rule: settings.lateRule,
+    late_percent: settings.latePercent,
+    hidden_names: settings.hiddenNames,
+    solutions_open: settings.solutionsOpen,
+  };
+}
+
+/** Archives a cohort or restores it. Nothing is deleted. */
+export async function archiveCohort(
+  db: Database,
+  id: string,
+  archive: { readonly isArchived: boolean; readonly actorId: string },
+): Promise<void> {
+  const { isArchived, actorId } = archive;
+  await inTransaction(db, async (transaction) => {
+    await transaction.updateTable("cohorts")
+      .set({ archived_at: isArchived ? new Date().toISOString() : null })
+      .where("id", "=", id)
+      .execute();
+    const action = isArchived ? "cohort.archive" : "cohort.unarchive";
+    await recordAudit(transaction, { actorId, action, subject: id });
+  });
+}
+
+/** Creates a new join code. The old one becomes invalid. */
+export async function renewJoinCode(db: Database, id: string, actorId: string): Promise<void> {
+  await inTransaction(db, async (transaction) => {
+    await transaction.updateTable("cohorts")
+      .set({ join_code: createJoinCode() })
+      .where("id", "=", id)
+      .execute();
+    await recordAudit(transaction, { actorId, action: "cohort.code", subject: id });
+  });
+}
+
+export async function findCohort(db: Database, id: string): Promise<StoredCohort | undefined> {
+  return await selectCohorts(db).where("cohorts.id", "=", id).executeTakeFirst() as
+    | StoredCohort
+    | undefined;
+}
+
+/** Lists all cohorts, newest first. Archived ones come last. */
+export async function listCohorts(db: Database): Promise<StoredCohort[]> {
+  const rows = await selectCohorts(db).orderBy("cohorts.id", "desc").execute() as StoredCohort[];
+  const rankOf = ({ archived_at }: StoredCohort) => archived_at === null ? 0 : 1;
+  return rows.toSorted((one, other) => rankOf(one) - rankOf(other));
+}
+
+function selectCohorts(db: Database) {
+  return db.selectFrom("cohorts")
+    .selectAll("cohorts")
+    .select((each) =>
+      each.selectFrom("memberships")
+        .whereRef("memberships.cohort_id", "=", "cohorts.id")
+        .select(({ fn }) => fn.countAll<number>().as("count"))
+        .as("members")
+    );
+}
+
+/** Returns the exercises of a cohort, by slug. */
+export async function listCohortExercises(
+  db: Database,
+  cohortId: string,
+): Promise<CohortExerciseTable[]> {
+  return await db.selectFrom("cohort_exercises")
+    .where("cohort_id", "=", cohortId)
+    .orderBy("slug")
+    .selectAll()
+    .execute();
+}
+
+/** An exercise of a cohort with its opening and due times: ISO 8601 in UTC, or null. */
+export type CohortExercise = CohortExerciseTable;
+
+/** Changes to the exercises of a cohort. */
+export interface CohortExerciseChanges {
+  /** Exercises to add, or to give new times. */
+  readonly set: readonly CohortExercise[];
+  /** Slugs of exercises to remove. */
+  readonly removed: readonly string[];
+}
+
+/**
+ * Changes the exercises of a cohort, in one transaction. Recomputes late scores. Submissions to a
+ * removed exercise are kept.
+ */
+export async function changeCohortExercises(
+  db: Database,
+  cohortId: string,
+  { set: changedExercises, removed }: CohortExerciseChanges,
+  { actorId, ...options }: CohortChangeOptions,
+): Promise<void> {
+  const recordExerciseChange = async (transaction: Database, slug: string, detail: AuditDetail) => {
+    const subject = `${cohortId}/${slug}`;
+    await recordAudit(transaction, { actorId, action: "cohort.exercise", subject, detail });
+    await refreshStandings(transaction, { cohortId, slug });
+  };
+  await runCohortChange(db, cohortId, options, async (transaction) => {
+    for (const exercise of changedExercises) {
+      const { slug, opens_at, due_at } = exercise;
+      await transaction.insertInto("cohort_exercises")
+        .values(exercise)
+        .onConflict((conflict) =>
+          conflict.columns(["cohort_id", "slug"]).doUpdateSet({ opens_at, due_at })
+        )
+        .execute();
+      await recordExerciseChange(transaction, slug, { opens: opens_at, due: due_at });
+    }
+    for (const slug of removed) {
+      await transaction.deleteFrom("cohort_exercises")
+        .where("cohort_id", "=", cohortId)
+        .where("slug", "=", slug)
+        .execute();
+      await recordExerciseChange(transaction, slug, { removed: true });
+    }
+  });
+}
+
+/** Adds an exercise to a cohort, or changes its times. Recomputes late scores. */
+export async function setCohortExercise(
+  db: Database,
+  exercise: CohortExercise,
+  actorId: string,
+): Promise<void> {
+  await changeCohortExercises(db, exercise.cohort_id, { set: [exercise], removed: [] }, {
+    actorId,
+  });
+}

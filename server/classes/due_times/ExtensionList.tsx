@@ -1,0 +1,127 @@
+import { Button } from "@/components/Button.tsx";
+import type { StoredCohort } from "../cohorts.ts";
+import type { ExtensionTable } from "@/server/db/schema.ts";
+import { learnerDueTime } from "./learner_due_time.ts";
+import { formatInTimeZone } from "./zoned_time.ts";
+import type { CohortExerciseEntry } from "../load_cohort.ts";
+import { compareDueTimes, DueTimeChanges } from "./DueTimeChanges.tsx";
+import { describeExtension, type NamedPerson } from "./ExtensionForm.tsx";
+
+export function isExtensionOfPerson(
+  { learner_id, entry_id }: ExtensionTable,
+  { id }: NamedPerson,
+): boolean {
+  return (learner_id ?? entry_id) === id;
+}
+
+/** Lists the extensions of a cohort by person. */
+export function ExtensionList({ cohort, people, extensions, exercises, mayChange, isSaved }: {
+  cohort: StoredCohort;
+  people: readonly NamedPerson[];
+  extensions: readonly ExtensionTable[];
+  exercises: readonly CohortExerciseEntry[];
+  mayChange: boolean;
+  /** True if the newest extension was just saved. The page then shows its due times. */
+  isSaved: boolean;
+}) {
+  const shownRows = people.flatMap((person) =>
+    extensions.filter((extension) => isExtensionOfPerson(extension, person))
+      .map((extension) => ({ person, extension }))
+  );
+  return (
+    <section>
+      <h2 class="text-2xl font-semibold tracking-tight">Extensions</h2>
+      {shownRows.length === 0 && (
+        <p class="mt-4 text-muted">Everybody has the due times of the cohort.</p>
+      )}
+      <ul class="mt-5 text-[0.9375rem]">
+        {shownRows.map(({ person, extension }) => (
+          <ExtensionEntry
+            key={extension.id}
+            {...{ cohort, exercises, person, extension, mayChange }}
+            personExtensions={extensions.filter((each) => isExtensionOfPerson(each, person))}
+            isOpen={isSaved && extension === extensions.at(-1)}
+          />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function ExtensionEntry(
+  { cohort, exercises, person, extension, personExtensions, mayChange, isOpen }: {
+    cohort: StoredCohort;
+    exercises: readonly CohortExerciseEntry[];
+    person: NamedPerson;
+    extension: ExtensionTable;
+    /** All extensions of the person, which add up. */
+    personExtensions: readonly ExtensionTable[];
+    mayChange: boolean;
+    /** True if the list of the person's due times is open at first. */
+    isOpen: boolean;
+  },
+) {
+  const { id, slug, reason } = extension;
+  const exercise = exercises.find((each) => each.slug === slug);
+  const dueAt = exercise && learnerDueTime(exercise, cohort.time_zone, personExtensions);
+  return (
+    <li class="flex items-start gap-4 border-t border-line py-3">
+      <div class="min-w-0 flex-1">
+        <p class="break-words font-semibold">
+          {person.hasJoined
+            ? (
+              <a
+                href={`/teach/cohorts/${cohort.id}/learners/${encodeURIComponent(person.id)}`}
+                class="hover:text-accent"
+              >
+                {person.name}
+              </a>
+            )
+            : `${person.name} (not joined yet)`}
+        </p>
+        <p>
+          {`${exercise?.title ?? (slug || "All exercises")}: `}
+          {describeExtension(extension, cohort.time_zone)}
+          {dueAt && extension.due_at === null &&
+            `, until ${formatInTimeZone(dueAt, cohort.time_zone)}`}
+        </p>
+        <p class="break-words text-muted">{reason}</p>
+        {slug === "" && (
+          <OwnDueTimes
+            {...{ cohort, exercises }}
+            extensions={personExtensions}
+            isOpen={isOpen}
+          />
+        )}
+      </div>
+      {mayChange && (
+        <form method="post">
+          <Button
+            kind="secondary"
+            name="remove"
+            value={id}
+            aria-label={`Remove the extension of ${person.name}`}
+          >
+            Remove
+          </Button>
+        </form>
+      )}
+    </li>
+  );
+}
+
+/** A person's due times, where they differ from those of the cohort. */
+function OwnDueTimes({ cohort, exercises, extensions, isOpen }: {
+  cohort: StoredCohort;
+  exercises: readonly CohortExerciseEntry[];
+  extensions: readonly ExtensionTable[];
+  isOpen: boolean;
+}) {
+  const extensionChange = { before: [], after: extensions };
+  return (
+    <details open={isOpen} class="mt-1">
+      <summary class="font-medium text-accent">Due times</summary>
+      <DueTimeChanges changes={compareDueTimes(exercises, cohort.time_zone, extensionChange)} />
+    </details>
+  );
+}

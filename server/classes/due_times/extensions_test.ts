@@ -1,0 +1,164 @@
+import assert from "node:assert/strict";
+import { assertSubmissionsOpen, listCohortRules } from "../cohort_rules.ts";
+import { readSolutionAccess } from "@/server/submissions/solutions/solution_access.ts";
+import { type Extension, listExtensions } from "./learner_due_time.ts";
+import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { listGrades } from "../grades/grades.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
+import { changeCohort, createCohort, findCohort, setCohortExercise } from "../cohorts.ts";
+import { giveExtension, removeExtension } from "./extensions.ts";
+import { LoweredScoresError } from "../grades/lowered_scores.ts";
+import { joinCohort } from "../roster/members.ts";
+import { importRoster, listRoster } from "../roster/roster.ts";
+import { mergePeople } from "../roster/roster_entries.ts";
+
+const SLUG = "gcounter";
+const SETTINGS = {
+  name: "Autumn",
+  timeZone: "Europe/Berlin",
+  lateRule: "refuse",
+  latePercent: 10,
+  hiddenNames: "all",
+  solutionsOpen: "due",
+} as const;
+const TWO_DAYS: Extension = { slug: SLUG, days: 2, percent: null, due_at: null };
+const BY_EVE = { actorId: "eve" };
+
+const on = (day: number, time = "12:00") => `2026-11-${day}T${time}:00.000Z`;
+
+/**
+ * Provides a cohort that refuses late work, with an exercise due on 20 November, and with Ada and
+ * Bob.
+ */
+async function inCohort(body: (db: Database, id: string) => Promise<void>): Promise<void> {
+  await withDatabase(async (db) => {
+    const id = await createCohort(db, SETTINGS, { actorId: "eve", slugs: [] });
+    const exercise = { cohort_id: id, slug: SLUG, opens_at: null, due_at: on(20) };
+    await setCohortExercise(db, exercise, "eve");
+    for (const learnerId of ["ada", "bob"]) {
+      await insertLearnerIfMissing(db, { id: learnerId, name: learnerId, createdAt: on(10) });
+      await joinCohort(db, (await findCohort(db, id))!.join_code, learnerId);
+    }
+    await body(db, id);
+  });
+}
+
+async function pass(db: Database, learnerId: string, createdAt: string): Promise<void> {
+  const id = `${learnerId}-${createdAt}`;
+  await enqueueSubmission(db, {
+    id,
+    learnerId,
+    learnerName: "",
+    slug: SLUG,
+    source: "",
+    createdAt,
+  });
+  await leaseSubmission(db, { workerId: "w", nowMs: 0, untilMs: 1 });
+  const verdict = { verdict: "passed", score: 100, json: "{}", createdAt, failures: [] } as const;
+  await storeVerdict(db, id, "w", verdict);
+}
+
+Deno.test("an extension applies to submitting, scores, exports and solutions of its learner", () =>
+  inCohort(async (db, id) => {
+    await giveExtension(db, id, { ...TWO_DAYS, learnerIds: ["ada"], reason: "Ill" }, BY_EVE);
+    for (const learnerId of ["ada", "bob"]) await pass(db, learnerId, on(21));
+
+    const grades = await listGrades(db, id);
+    assert.deepEqual(
+      grades.map(({ learnerId, score, isLate, dueAt }) => [learnerId, score, isLate, dueAt]),
+      [["ada", 100, false, on(22)], ["bob", 0, true, on(20)]],
+    );
+    const [rule] = await listCohortRules(db, "ada", SLUG);
+    assert.deepEqual([rule.dueAt, rule.extensionReasons], [on(22), ["Ill"]]);
+    const nowMs = Date.parse(on(21));
+    await assertSubmissionsOpen(db, { learnerId: "ada", slug: SLUG }, nowMs);
+    await assert.rejects(assertSubmissionsOpen(db, { learnerId: "bob", slug: SLUG }, nowMs));
+    const isOpen = async (learnerId: string) =>
+      (await readSolutionAccess(db, { learnerId, slug: SLUG }, nowMs)).isOpen;
+    // Otherwise, Ada could sign out to see the solution before she submits.
+    assert.deepEqual(
+      [await isOpen("ada"), await isOpen("bob"), await isOpen("visitor")],
+      [false, true, false],
+    );
+  }));
+
+Deno.test("a new extension replaces the old one, and lowers scores only if that is confirmed", () =>
+  inCohort(async (db, id) => {
+    const learnerIds = ["ada", "bob"];
+    await giveExtension(db, id, { ...TWO_DAYS, learnerIds, reason: "Strike" }, BY_EVE);
+    await pass(db, "ada", on(22, "11:00"));
+    const score = async () => (await listGrades(db, id))[0].score;
+
+    const shorter = { ...TWO_DAYS, days: 1, learnerIds: ["ada"], reason: "Ill" };
+    const withoutLowering = { ...BY_EVE, mayLowerScores: false };
+    await assert.rejects(giveExtension(db, id, shorter, withoutLowering), LoweredScoresError);
+    const [first] = await listExtensions(db, { cohortId: id, learnerId: "ada" });
+    await assert.rejects(removeExtension(db, id, first.id, withoutLowering), LoweredScoresError);
+    assert.equal(await score(), 100);
+
+    await giveExtension(db, id, shorter, BY_EVE);
+    const adasExtensions = await listExtensions(db, { cohortId: id, learnerId: "ada" });
+    assert.deepEqual(adasExtensions.map(({ days }) => days), [1]);
+    assert.equal(await score(), 0);
+  }));
+
+Deno.test("an extension for people who have not joined holds once they do", () =>
+  inCohort(async (db, id) => {
+    const names = ["Cyd", "Dan Reed"];
+    await importRoster(db, id, names.map((name) => ({ name, email: null })), "eve");
+    const entryIds = (await listRoster(db, id)).filter(({ name }) => names.includes(name))
+      .map((entry) => entry.id);
+    const extension = { ...TWO_DAYS, learnerIds: [], entryIds, reason: "Ill" };
+    await giveExtension(db, id, { ...extension, days: 9 }, BY_EVE);
+    // The second extension replaces the first one.
+    await giveExtension(db, id, extension, BY_EVE);
+    const join = async (learnerId: string, name: string) => {
+      await insertLearnerIfMissing(db, { id: learnerId, name, createdAt: on(10) });
+      await pass(db, learnerId, on(21));
+      await joinCohort(db, (await findCohort(db, id))!.join_code, learnerId);
+    };
+    const scoreOf = async (learnerId: string) =>
+      (await listGrades(db, id)).find((grade) => grade.learnerId === learnerId)!.score;
+
+    await join("cyd", "Cyd");
+    await join("dan", "Danny");
+    assert.deepEqual([await scoreOf("cyd"), await scoreOf("dan")], [100, 0]);
+    assert.equal((await listCohortRules(db, "cyd", SLUG))[0].dueAt, on(22));
+
+    // Danny's name differs from the roster's, so an instructor confirms that he is Dan Reed.
+    const [entryId] = entryIds.filter((_, index) => names[index] === "Dan Reed");
+    const people = [{ entryId, learnerId: null }, { entryId: null, learnerId: "dan" }] as const;
+    await mergePeople(db, id, people, "eve");
+    assert.equal(await scoreOf("dan"), 100);
+  }));
+
+Deno.test("claiming an extension never shortens the one that a member already has", () =>
+  inCohort(async (db, id) => {
+    await giveExtension(db, id, { ...TWO_DAYS, learnerIds: ["ada"], reason: "Ill" }, BY_EVE);
+    await importRoster(db, id, [{ name: "A. Lovelace", email: null }], "eve");
+    const [entry] = await listRoster(db, id);
+    const shorter = { ...TWO_DAYS, days: 1, learnerIds: [], entryIds: [entry.id], reason: "Ill" };
+    await giveExtension(db, id, shorter, BY_EVE);
+
+    const people = [{ entryId: entry.id, learnerId: null }, { entryId: null, learnerId: "ada" }];
+    await mergePeople(db, id, [people[0], people[1]], "eve");
+
+    const extensions = await listExtensions(db, { cohortId: id });
+    assert.deepEqual(extensions.map(({ learner_id, days }) => [learner_id, days]), [["ada", 2]]);
+  }));
+
+Deno.test("an extended due time keeps its clock time in a new time zone", () =>
+  inCohort(async (db, id) => {
+    const extension = { ...TWO_DAYS, days: null, due_at: on(25), learnerIds: ["ada"] };
+    await giveExtension(db, id, { ...extension, reason: "Ill" }, BY_EVE);
+
+    await changeCohort(db, id, { ...SETTINGS, timeZone: "America/New_York" }, BY_EVE);
+
+    assert.equal((await listCohortRules(db, "ada", SLUG))[0].dueAt, on(25, "18:00"));
+  }));

@@ -1,0 +1,40 @@
+import { countLateDays } from "./due_time.ts";
+import type { LateRule } from "@/server/db/schema.ts";
+
+/** Describes when an exercise is due, and how late work counts. */
+export interface LateWorkTerms {
+  readonly dueAt: string | null;
+  /** IANA name of the time zone that defines late days. */
+  readonly timeZone: string;
+  readonly rule: LateRule;
+  /** Percentage deducted per late day, for the rule "percent". */
+  readonly percent: number;
+  /** Rule for late work that was submitted before the cohort stopped accepting it. */
+  readonly acceptedBefore?: { readonly until: string; readonly percent: number };
+}
+
+/** Returns the score after deductions for each late day that has begun. */
+export function computeLateScore(
+  { createdAt, score }: { readonly createdAt: string; readonly score: number | null },
+  terms: LateWorkTerms,
+): { score: number; isLate: boolean } {
+  const { dueAt, timeZone } = terms;
+  const lateDays = dueAt === null ? 0 : countLateDays(createdAt, dueAt, timeZone);
+  if (lateDays === 0) return { score: score ?? 0, isLate: false };
+  const remainingShare = Math.max(
+    0,
+    1 - (lateDays * deductionPercentPerDay(createdAt, terms)) / 100,
+  );
+  return { score: Math.round((score ?? 0) * remainingShare), isLate: true };
+}
+
+function deductionPercentPerDay(
+  createdAt: string,
+  { rule, percent, acceptedBefore }: LateWorkTerms,
+): number {
+  if (rule === "mark") return 0;
+  if (rule === "percent") return percent;
+  return acceptedBefore !== undefined && createdAt < acceptedBefore.until
+    ? acceptedBefore.percent
+    : 100;
+}

@@ -1,0 +1,208 @@
+import { STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
+import type { Database, StandingTable } from "@/server/db/schema.ts";
+import type { FailureRow } from "@/components/FailureTable.tsx";
+
+/** Number of failures of a check on one day (UTC). */
+export interface DailyFailures {
+  readonly day: string;
+  readonly check: string;
+  readonly count: number;
+}
+
+export async function countFailuresByDay(
+  db: Database,
+  cohortId: string,
+  slug: string,
+): Promise<DailyFailures[]> {
+  const rows = await selectFailures(db, cohortId, slug)
+    .select((each) => [
+      each.fn<string>("substr", ["failures.created_at", each.lit(1), each.lit(10)]).as("day"),
+      "check_name as check",
+      each.fn.countAll().as("count"),
+    ])
+    .groupBy((each) => [
+      each.fn<string>("substr", ["failures.created_at", each.lit(1), each.lit(10)]),
+      "check_name",
+    ])
+    .execute();
+  return rows.map(({ count, ...row }) => ({ ...row, count: Number(count) }));
+}
+
+/** Submissions that fail the same check in a similar way. */
+export interface FailureGroup {
+  readonly check: string;
+  /** Hash of the counterexample's shape: see `hashCounterexampleShape`. */
+  readonly shape: string;
+  readonly submissions: number;
+  readonly learners: number;
+  /** Id of the newest of these submissions. */
+  readonly example: string;
+}
+
+/** Lists the failures that affect the most learners. */
+export async function listFailureGroups(
+  db: Database,
+  cohortId: string,
+  slug: string,
+  limit: number,
+): Promise<FailureGroup[]> {
+  const rows = await selectFailures(db, cohortId, slug)
+    .where("shape", "<>", "")
+    .groupBy(["check_name", "shape"])
+    .select((each) => [
+      "check_name as check",
+      "shape",
+      each.fn.countAll().as("submissions"),
+      each.fn.count("failures.learner_id").distinct().as("learners"),
+      each.fn.max("submission_id").as("example"),
+    ])
+    .orderBy("learners", "desc")
+    .orderBy("submissions", "desc")
+    .orderBy("check_name")
+    .limit(limit)
+    .execute();
+  return rows.map((row) => ({
+    ...row,
+    submissions: Number(row.submissions),
+    learners: Number(row.learners),
+  }));
+}
+
+function selectFailures(db: Database, cohortId: string, slug: string) {
+  return db.selectFrom("memberships")
+    .innerJoin("failures", "failures.learner_id", "memberships.learner_id")
+    .where("memberships.cohort_id", "=", cohortId)
+    .where("failures.slug", "=", slug);
+}
+
+export type ExerciseStanding =
+  & Pick<StandingTable, "learner_id" | "state" | "attempts" | "attempts_to_pass">
+  & Pick<StandingTable, "first_at" | "last_at" | "passed_at" | "failing_check" | "failing_run">;
+
+/** Returns the progress of each member who has started the exercise. */
+export async function listExerciseStandings(
+  db: Database,
+  cohortId: string,
+  slug: string,
+): Promise<ExerciseStanding[]> {
+  return await db.selectFrom("standings")
+    .where("cohort_id", "=", cohortId)
+    .where("slug", "=", slug)
+    .select(["learner_id", "state", "attempts", "attempts_to_pass", "first_at", "last_at"])
+    .select(["passed_at", "failing_check", "failing_run"])
+    .execute();
+}
+
+/** A learner who repeatedly fails the same check. */
+export interface StuckLearner {
+  readonly id: string;
+  readonly name: string;
+  readonly check: string;
+  /** Number of failures of this check in a row. */
+  readonly run: number;
+  readonly lastAt: string;
+}
+
+/** Lists the learners with the most failures in a row. */
+export async function listStuckLearners(
+  db: Database,
+  cohortId: string,
+  slug: string,
+  limit: number,
+): Promise<StuckLearner[]> {
+  return await db.selectFrom("standings")
+    .innerJoin("learners", "learners.id", "standings.learner_id")
+    .where("cohort_id", "=", cohortId)
+    .where("slug", "=", slug)
+    .where("state", "<>", "passed")
+    .where("failing_run", ">=", STUCK_AFTER_SUBMISSIONS)
+    .where("failing_check", "is not", null)
+    .orderBy("failing_run", "desc")
+    .orderBy("learners.name")
+    .limit(limit)
+    .select(["learners.id", "learners.name", "failing_run as run", "last_at as lastAt"])
+    .select((each) => each.ref("failing_check").$notNull().as("check"))
+    .execute();
+}
+
+type Bars = { label: string; value: number }[];
+
+/** Groups learners by the number of submissions until their first pass. */
+export function countLearnersByAttempts(standings: readonly ExerciseStanding[]): Bars {
+  return countByGroup(
+    standings.flatMap(({ attempts_to_pass }) => attempts_to_pass === null ? [] : attempts_to_pass),
+    [
+      ...[["1", 1], ["2", 2], ["3", 3], ["4 or 5", 5], ["6 to 10", 10]] as [string, number][],
+      ...[["11 to 20", 20], ["21 to 50", 50], ["More", Infinity]] as [string, number][],
+    ],
+  );
+}
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+
+/** Groups learners by the time between their first submission and their first pass. */
+export function countLearnersByTime(standings: readonly ExerciseStanding[]): Bars {
+  return countByGroup(
+    standings.flatMap(({ first_at, passed_at }) =>
+      passed_at === null ? [] : Date.parse(passed_at) - Date.parse(first_at)
+    ),
+    [
+      ["First attempt", 0],
+      ["Up to 15 minutes", 15 * MINUTE_MS],
+      ["1 hour", HOUR_MS],
+      ["4 hours", 4 * HOUR_MS],
+      ["1 day", DAY_MS],
+      ["3 days", 3 * DAY_MS],
+      ["1 week", 7 * DAY_MS],
+      ["Longer", Infinity],
+    ],
+  );
+}
+
+/** Counts the values in each group. A group is given as its label and its largest value. */
+function countByGroup(
+  values: readonly number[],
+  groups: readonly (readonly [string, number])[],
+): Bars {
+  const bars = groups.map(([label]) => ({ label, value: 0 }));
+  for (const value of values) bars[groups.findIndex(([, max]) => value <= max)].value++;
+  return bars;
+}
+
+/** Maximum number of columns that show single days. For longer periods, each column is a week. */
+const DAY_COLUMNS_MAX = 31;
+
+/**
+ * Returns the failures of each check by day, or by week for long periods. The check that failed
+ * most often comes first.
+ */
+export function countFailuresByPeriod(
+  failures: readonly DailyFailures[],
+): { rows: FailureRow[]; periods: string[] } {
+  if (failures.length === 0) return { rows: [], periods: [] };
+  const days = failures.map(({ day }) => Date.parse(day) / DAY_MS);
+  const [firstDay, lastDay] = [
+    days.reduce((a, b) => Math.min(a, b)),
+    days.reduce((a, b) => Math.max(a, b)),
+  ];
+  const daysPerColumn = lastDay - firstDay < DAY_COLUMNS_MAX ? 1 : 7;
+  const columnCount = Math.floor((lastDay - firstDay) / daysPerColumn) + 1;
+  const periods = Array.from(
+    { length: columnCount },
+    (_, index) => new Date((firstDay + index * daysPerColumn) * DAY_MS).toISOString().slice(0, 10),
+  );
+  const countsByCheck = new Map<string, number[]>();
+  failures.forEach(({ check, count }, index) => {
+    const counts = countsByCheck.get(check) ?? new Array<number>(columnCount).fill(0);
+    counts[Math.floor((days[index] - firstDay) / daysPerColumn)] += count;
+    countsByCheck.set(check, counts);
+  });
+  const rows = [...countsByCheck].map(([check, counts]) => ({
+    check,
+    counts,
+    total: counts.reduce((sum, count) => sum + count, 0),
+  }));
+  return { rows: rows.sort((one, other) => other.total - one.total), periods };
+}

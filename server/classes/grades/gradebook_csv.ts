@@ -1,0 +1,128 @@
+import { stringify } from "csv-stringify/sync";
+import type { Person } from "../roster/list_people.ts";
+import type { Grade } from "./grades.ts";
+import { isLate } from "../due_times/due_time.ts";
+import { SCORE_MAX } from "@/lib/score_max.ts";
+import { escapeFormulas } from "@/server/http/escape_formulas.ts";
+
+/** File formats for grades: those that Canvas and Moodle import, and a generic table. */
+export const GRADEBOOK_FORMATS = ["canvas", "moodle", "table"] as const;
+export type GradebookFormat = typeof GRADEBOOK_FORMATS[number];
+
+/** Field that identifies a person in a gradebook. */
+type Identifier = "studentNumber" | "email";
+
+export interface GradebookData {
+  readonly people: readonly Person[];
+  readonly exercises: readonly {
+    readonly slug: string;
+    readonly title: string;
+    readonly due_at: string | null;
+  }[];
+  /** True if missing work counts as 0 once it is due. Otherwise its cell is empty. */
+  readonly countsMissingAsZero: boolean;
+  /** Grades of the members, by learner and exercise: see `gradeKey`. */
+  readonly grades: ReadonlyMap<string, Grade>;
+}
+
+/** Writes one row per person and one column per exercise, as the gradebook imports them. */
+export function writeGradebookCsv(gradebook: GradebookFormat, data: GradebookData): string {
+  const rows = ROW_WRITERS[gradebook](data);
+  return stringify(rows, {
+    bom: true,
+    // Escape all texts, since learners choose their names. Only "-" must stay as it is.
+    cast: {
+      string: (value) => ({
+        value: escapeFormulas(value),
+        escape_formulas: value !== MOODLE_NO_GRADE,
+      }),
+    },
+    record_delimiter: "\r\n",
+  });
+}
+
+export function gradeKey(learnerId: string, slug: string): string {
+  return `${learnerId} ${slug}`;
+}
+
+/** Returns the score to export for a grade; undefined if nothing has been graded. */
+export function findScoreToReport(
+  grade: Pick<Grade, "state" | "score"> | undefined,
+): number | undefined {
+  if (grade === undefined || grade.state === "not begun" || grade.state === "queued") {
+    return undefined;
+  }
+  return grade.state === "our fault" && grade.score === 0 ? undefined : grade.score;
+}
+
+/**
+ * Chooses whether Moodle finds people by e-mail address or student number: the one that more people
+ * have. An import compares only one column. If a row has an empty cell there, Moodle gives its
+ * grades to the person of the row above, so these people are left out.
+ */
+export function chooseMoodleIdentifier(people: readonly Person[]): {
+  readonly identifier: Identifier;
+  readonly peopleWithoutIt: readonly Person[];
+} {
+  const listPeopleWithout = (identifier: Identifier) =>
+    people.filter((person) => !person[identifier]);
+  const [peopleWithoutEmail, peopleWithoutNumber] = [
+    listPeopleWithout("email"),
+    listPeopleWithout("studentNumber"),
+  ];
+  return peopleWithoutEmail.length <= peopleWithoutNumber.length
+    ? { identifier: "email", peopleWithoutIt: peopleWithoutEmail }
+    : { identifier: "studentNumber", peopleWithoutIt: peopleWithoutNumber };
+}
+
+type Cell = string | number | null | undefined;
+
+/** Stands for "no grade" in Moodle, which reads an empty cell as 0 in a new column. */
+const MOODLE_NO_GRADE = "-";
+
+const ROW_WRITERS: Readonly<Record<GradebookFormat, (data: GradebookData) => Cell[][]>> = {
+  /**
+   * Canvas finds people by its own id, otherwise by SIS id, login, and name. The second row has the
+   * maximum scores.
+   */
+  canvas: (data) => [
+    ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", ...listTitles(data)],
+    ["    Points Possible", "", "", "", "", ...data.exercises.map(() => SCORE_MAX)],
+    ...data.people.map((person) => [
+      ...[person.name, "", person.studentNumber, person.email, ""],
+      ...listScores(data, person),
+    ]),
+  ],
+  moodle(data) {
+    const { identifier, peopleWithoutIt } = chooseMoodleIdentifier(data.people);
+    return [
+      ["Full name", identifier === "email" ? "Email address" : "ID number", ...listTitles(data)],
+      ...data.people.filter((person) => !peopleWithoutIt.includes(person)).map((person) => [
+        ...[person.name, person[identifier]],
+        ...listScores(data, person).map((score) => score ?? MOODLE_NO_GRADE),
+      ]),
+    ];
+  },
+  table: (data) => [
+    ["Name", "Email address", "Student number", ...listTitles(data)],
+    ...data.people.map((person) => [
+      ...[person.name, person.email, person.studentNumber],
+      ...listScores(data, person),
+    ]),
+  ],
+};
+
+function listTitles({ exercises }: GradebookData): string[] {
+  return exercises.map(({ title }) => title);
+}
+
+function listScores(data: GradebookData, { member }: Person): Cell[] {
+  return data.exercises.map(({ slug, due_at }) => {
+    const grade = member === null ? undefined : data.grades.get(gradeKey(member.id, slug));
+    // `grade.dueAt` includes the member's extension.
+    const dueAt = grade === undefined ? due_at : grade.dueAt;
+    const isMissing = grade === undefined || grade.state === "not begun";
+    const isOverdue = dueAt !== null && isLate(Date.now(), dueAt);
+    return isMissing && isOverdue && data.countsMissingAsZero ? 0 : findScoreToReport(grade);
+  });
+}

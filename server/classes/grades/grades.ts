@@ -1,0 +1,124 @@
+import { listMembers } from "../roster/members.ts";
+import { learnerDueTime, listExtensionsByMember } from "../due_times/learner_due_time.ts";
+import type { Database, StandingState } from "@/server/db/schema.ts";
+
+/** A member's result in an exercise. */
+export interface Grade {
+  readonly learnerId: string;
+  readonly learnerName: string;
+  readonly slug: string;
+  /** "not begun" if nothing was submitted. */
+  readonly state: StandingState | "not begun";
+  /** From 0 to 100, after deductions for late work, or the manual grade. */
+  readonly score: number;
+  readonly isLate: boolean;
+  readonly attempts: number;
+  readonly firstAt: string | null;
+  readonly lastAt: string | null;
+  readonly passedAt: string | null;
+  /** Time at which the exercise is due for this member, including extensions. */
+  readonly dueAt: string | null;
+  readonly isByHand: boolean;
+  /** The reason for a manual grade. */
+  readonly reason: string | null;
+}
+
+/** Number of members per query. Limits memory, and the time that other requests wait. */
+const MEMBERS_PER_PAGE = 100;
+
+/** Returns a grade for every member and every exercise of a cohort, or for one exercise. */
+export async function listGrades(db: Database, cohortId: string, slug?: string): Promise<Grade[]> {
+  const pages: Grade[][] = [];
+  for await (const page of listGradePages(db, cohortId, slug)) pages.push(page);
+  return pages.flat();
+}
+
+/** Like `listGrades`, but yields pages of a few members each. */
+export async function* listGradePages(
+  db: Database,
+  cohortId: string,
+  slug?: string,
+): AsyncGenerator<Grade[]> {
+  const ids = (await listMembers(db, cohortId)).map(({ id }) => id);
+  for (let start = 0; start < ids.length; start += MEMBERS_PER_PAGE) {
+    yield await readGrades(db, {
+      cohortId,
+      slug,
+      learnerIds: ids.slice(start, start + MEMBERS_PER_PAGE),
+    });
+  }
+}
+
+async function readGrades(
+  db: Database,
+  { cohortId, slug, learnerIds }: {
+    readonly cohortId: string;
+    readonly slug?: string;
+    readonly learnerIds: readonly string[];
+  },
+): Promise<Grade[]> {
+  const extensions = await listExtensionsByMember(db, cohortId);
+  const rows = await db.selectFrom("memberships")
+    .innerJoin("learners", "learners.id", "memberships.learner_id")
+    .innerJoin("cohorts", "cohorts.id", "memberships.cohort_id")
+    .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "memberships.cohort_id")
+    .leftJoin("standings", (join) =>
+      join.onRef("standings.cohort_id", "=", "memberships.cohort_id")
+        .onRef("standings.learner_id", "=", "memberships.learner_id")
+        .onRef("standings.slug", "=", "cohort_exercises.slug"))
+    .leftJoin("overrides", "overrides.id", "standings.override_id")
+    .where("memberships.cohort_id", "=", cohortId)
+    .where("memberships.learner_id", "in", learnerIds)
+    .$if(slug !== undefined, (query) => query.where("cohort_exercises.slug", "=", slug!))
+    .orderBy("learners.name")
+    .orderBy("learners.id")
+    .orderBy("cohort_exercises.slug")
+    .select([
+      "learners.id as learnerId",
+      "learners.name as learnerName",
+      "cohort_exercises.slug",
+      "standings.state",
+      "standings.score",
+      "standings.is_late as late",
+      "standings.attempts",
+      "standings.first_at as firstAt",
+      "standings.last_at as lastAt",
+      "standings.passed_at as passedAt",
+      "cohort_exercises.opens_at",
+      "cohort_exercises.due_at",
+      "cohorts.time_zone",
+      "overrides.id as overrideId",
+      "overrides.reason",
+    ])
+    .execute();
+  return rows.map(({ state, score, late, attempts, overrideId, reason, ...rest }) => {
+    const { opens_at, due_at, time_zone, ...row } = rest;
+    const exercise = { slug: row.slug, opens_at, due_at };
+    return {
+      ...row,
+      state: state ?? "not begun",
+      score: score ?? 0,
+      isLate: late === 1,
+      attempts: attempts ?? 0,
+      dueAt: learnerDueTime(exercise, time_zone, extensions.get(row.learnerId) ?? []),
+      isByHand: overrideId !== null,
+      reason,
+    };
+  });
+}
+
+/** Writes a JSON object with a cohort and its grades, one grade per line. */
+export async function* writeGradesJson(
+  cohort: { readonly id: string; readonly name: string; readonly timeZone: string },
+  pages: AsyncIterable<readonly Grade[]>,
+): AsyncGenerator<string> {
+  yield `{\n"version": 1,\n"cohort": ${JSON.stringify(cohort)},\n"grades": [`;
+  let isFirst = true;
+  for await (const grades of pages) {
+    const lines = grades.map((grade) => `\n${JSON.stringify(grade)}`).join();
+    if (lines === "") continue;
+    yield isFirst ? lines : `,${lines}`;
+    isFirst = false;
+  }
+  yield "\n]\n}\n";
+}

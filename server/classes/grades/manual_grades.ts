@@ -1,0 +1,157 @@
+import { newId } from "@/lib/new_id.ts";
+import { refreshStandings } from "./standings.ts";
+import { notifyLearners } from "@/server/notifications/notifications.ts";
+import type { Database, ManualGradeTable } from "@/server/db/schema.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+
+/** Identifies a manual grade. */
+export interface ManualGradeKey {
+  readonly cohortId: string;
+  readonly learnerId: string;
+  readonly slug: string;
+}
+
+export interface NewManualGrade {
+  readonly state: "passed" | "failed";
+  /** Score from 0 to 100. */
+  readonly score: number;
+  readonly reason: string;
+  readonly actorId: string;
+}
+
+/** Sets a manual grade, which replaces the grader's score until it is withdrawn. */
+export async function setManualGrade(
+  db: Database,
+  key: ManualGradeKey,
+  grade: NewManualGrade,
+): Promise<void> {
+  const { cohortId, learnerId, slug } = key;
+  const { state, score, reason, actorId } = grade;
+  await inTransaction(db, async (transaction) => {
+    const previousGrade = await describeGrade(transaction, key);
+    await endManualGrades(transaction, key);
+    await transaction.insertInto("overrides")
+      .values({
+        id: newId(),
+        cohort_id: cohortId,
+        learner_id: learnerId,
+        slug,
+        state,
+        score,
+        reason,
+        author_id: actorId,
+        created_at: new Date().toISOString(),
+        withdrawn_at: null,
+      })
+      .execute();
+    await refreshStandings(transaction, key);
+    await notifyOfGrade(transaction, key, `Grade set by hand: ${state}, ${score} of 100`);
+    await recordAudit(transaction, {
+      actorId,
+      action: "grade.override",
+      subject: learnerId,
+      detail: {
+        cohort: cohortId,
+        exercise: slug,
+        from: previousGrade,
+        to: `${state} ${score}`,
+        reason,
+      },
+    });
+  });
+}
+
+/**
+ * Withdraws a manual grade and restores the grader's score. The grade and its reason stay in the
+ * history.
+ */
+export async function withdrawManualGrade(
+  db: Database,
+  key: ManualGradeKey,
+  actorId: string,
+): Promise<void> {
+  await inTransaction(db, async (transaction) => {
+    const previousGrade = await describeGrade(transaction, key);
+    if (await endManualGrades(transaction, key) === 0) return;
+    await refreshStandings(transaction, key);
+    const newGrade = await describeGrade(transaction, key);
+    await notifyOfGrade(transaction, key, "The grader's score counts again");
+    await recordAudit(transaction, {
+      actorId,
+      action: "grade.withdraw",
+      subject: key.learnerId,
+      detail: { cohort: key.cohortId, exercise: key.slug, from: previousGrade, to: newGrade },
+    });
+  });
+}
+
+async function notifyOfGrade(db: Database, key: ManualGradeKey, text: string): Promise<void> {
+  const { cohortId, learnerId, slug } = key;
+  const path = `/exercises/${slug}`;
+  await notifyLearners(db, [learnerId], { kind: "grade", cohortId, slug, path, text });
+}
+
+async function endManualGrades(
+  db: Database,
+  { cohortId, learnerId, slug }: ManualGradeKey,
+): Promise<number> {
+  const { numUpdatedRows } = await db.updateTable("overrides")
+    .set({ withdrawn_at: new Date().toISOString() })
+    .where("learner_id", "=", learnerId)
+    .where("slug", "=", slug)
+    .where("cohort_id", "=", cohortId)
+    .where("withdrawn_at", "is", null)
+    .executeTakeFirst();
+  return Number(numUpdatedRows);
+}
+
+async function describeGrade(
+  db: Database,
+  { cohortId, learnerId, slug }: ManualGradeKey,
+): Promise<string> {
+  const standing = await db.selectFrom("standings")
+    .where("cohort_id", "=", cohortId)
+    .where("learner_id", "=", learnerId)
+    .where("slug", "=", slug)
+    .select(["state", "score"])
+    .executeTakeFirst();
+  return standing === undefined ? "none" : `${standing.state} ${standing.score}`;
+}
+
+export type StoredManualGrade = ManualGradeTable & { readonly author: string | null };
+
+/** Lists a learner's manual grades in a cohort, newest first, including withdrawn ones. */
+export async function listManualGrades(
+  db: Database,
+  key: ManualGradeKey,
+): Promise<StoredManualGrade[]> {
+  return await selectManualGrades(db)
+    .where("overrides.learner_id", "=", key.learnerId)
+    .where("overrides.slug", "=", key.slug)
+    .where("overrides.cohort_id", "=", key.cohortId)
+    .orderBy("overrides.id", "desc")
+    .execute();
+}
+
+/** Lists a learner's current manual grades, with the names of the cohorts. */
+export async function listActiveManualGrades(
+  db: Database,
+  learnerId: string,
+): Promise<(ManualGradeTable & { cohort: string })[]> {
+  return await db.selectFrom("overrides")
+    .innerJoin("cohorts", "cohorts.id", "overrides.cohort_id")
+    .where("overrides.learner_id", "=", learnerId)
+    .where("overrides.withdrawn_at", "is", null)
+    .orderBy("overrides.id")
+    .selectAll("overrides")
+    .select("cohorts.name as cohort")
+    .execute();
+}
+
+function selectManualGrades(db: Database) {
+  return db.selectFrom("overrides")
+    .leftJoin("learners", "learners.id", "overrides.author_id")
+    .selectAll("overrides")
+    .select("learners.name as author");
+}

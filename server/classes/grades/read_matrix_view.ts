@@ -1,0 +1,115 @@
+import type { StoredCohort } from "../cohorts.ts";
+import {
+  countMembersByProgress,
+  readCohortMatrix,
+  readCohortRevision,
+  type StoredMatrixRow,
+} from "./matrix.ts";
+import {
+  type MatrixFilter,
+  type MatrixRow,
+  type MatrixView,
+  PROGRESS,
+  SORTS,
+  STUCK_AFTER_SUBMISSIONS,
+} from "@/lib/matrix_view.ts";
+import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
+
+const PAGE_SIZE = 50;
+/** Maximum page number, since databases reject very large offsets. */
+const PAGE_NUMBER_MAX = 1_000_000;
+
+/**
+ * Loads one page of a cohort's matrix: learners, with their results in each exercise. The URL
+ * selects the page.
+ */
+export async function readMatrixView(
+  ctx: CohortContext,
+  cohort: StoredCohort,
+): Promise<MatrixView> {
+  const { db } = ctx.state.services;
+  // Read the revision before the rows. If a result changes in between, the page then loads it once
+  // more instead of missing it.
+  const revision = await readCohortRevision(db, cohort.id);
+  const exercises = await listCohortExerciseEntries(ctx, cohort.id);
+  const filter = readFilter(ctx.url.searchParams, exercises.map(({ slug }) => slug));
+  const requestedPage = Math.floor(Number(ctx.url.searchParams.get("page"))) || 1;
+  const page = Math.min(PAGE_NUMBER_MAX, Math.max(1, requestedPage));
+  const query = {
+    sort: filter.sort,
+    isDescending: filter.order === "desc",
+    ...filter.q !== "" && { name: filter.q },
+    ...filter.progress !== "" && { progress: filter.progress },
+    ...filter.exercise !== "" && { slug: filter.exercise },
+    offset: (page - 1) * PAGE_SIZE,
+    limit: PAGE_SIZE,
+  };
+  const points = Object.fromEntries(exercises.map((each) => [each.slug, each.points]));
+  const [{ rows, total }, progress] = await Promise.all([
+    readCohortMatrix(db, cohort.id, query, points),
+    countMembersByProgress(db, cohort.id),
+  ]);
+  const timeFormat = createTimeFormat(cohort.time_zone);
+  return {
+    cohortId: cohort.id,
+    revision,
+    exercises: exercises.map(({ slug, title }) => ({
+      slug,
+      title,
+      passed: progress.get(slug)?.passed ?? 0,
+      stuck: progress.get(slug)?.stuck ?? 0,
+    })),
+    rows: rows.map((row) => toRow(row, timeFormat)),
+    total,
+    members: Number(cohort.members),
+    page,
+    pages: Math.max(1, Math.ceil(total / PAGE_SIZE)),
+    asked: filter,
+  };
+}
+
+function readFilter(params: URLSearchParams, slugs: readonly string[]): MatrixFilter {
+  const read = (name: string) => (params.get(name) ?? "").trim();
+  const readOneOf = <Text extends string>(name: string, texts: readonly Text[]) =>
+    texts.find((text) => text === read(name)) ?? "";
+  return {
+    sort: readOneOf("sort", [...SORTS, ...slugs]) || "name",
+    order: readOneOf("order", ["asc", "desc"]) || "asc",
+    q: read("q").slice(0, 80),
+    exercise: readOneOf("exercise", slugs),
+    progress: readOneOf("progress", PROGRESS),
+  };
+}
+
+function createTimeFormat(timeZone: string): Intl.DateTimeFormat {
+  return new Intl.DateTimeFormat("en-GB", {
+    day: "numeric",
+    month: "short",
+    hour: "2-digit",
+    minute: "2-digit",
+    timeZone,
+  });
+}
+
+function toRow(row: StoredMatrixRow, timeFormat: Intl.DateTimeFormat): MatrixRow {
+  const { id, name, points, passed, attempts, lastAt, cells } = row;
+  return {
+    id,
+    name,
+    points,
+    passed,
+    attempts,
+    lastText: lastAt === null ? "" : timeFormat.format(new Date(lastAt)),
+    cells: cells.map((cell) => ({
+      slug: cell.slug,
+      state: cell.state,
+      score: cell.score,
+      attempts: cell.attempts,
+      isLate: cell.is_late === 1,
+      isByHand: cell.isByHand,
+      ...cell.failing_run >= STUCK_AFTER_SUBMISSIONS && cell.state !== "passed" &&
+        cell.failing_check !== null &&
+        { stuckAt: cell.failing_check },
+    })),
+  };
+}

@@ -1,0 +1,57 @@
+import { HttpError } from "fresh";
+import { findCohort, listCohortExercises, type StoredCohort } from "./cohorts.ts";
+import type { CohortExerciseTable } from "@/server/db/schema.ts";
+import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
+import type { RequestContext } from "@/server/learners/request_context.ts";
+import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
+
+export type CohortContext = RequestContext<{ readonly grading: ExerciseCatalog }>;
+
+/**
+ * Loads the cohort of the URL.
+ *
+ * @throws HttpError 404 if not found.
+ */
+export async function loadCohort(ctx: CohortContext): Promise<StoredCohort> {
+  const cohort = await findCohort(ctx.state.services.db, ctx.params.id);
+  if (cohort === undefined) throw new HttpError(404, "There is no such cohort.");
+  return cohort;
+}
+
+/**
+ * Returns the id of the signed-in account, for the audit log. Only call it in routes that `ROUTE_ACCESS`
+ * closes to visitors without an account.
+ */
+export function actorIdOf(ctx: CohortContext): string {
+  return ctx.state.learner!.id;
+}
+
+export interface CohortExerciseEntry extends CohortExerciseTable {
+  readonly title: string;
+  readonly points: number;
+}
+
+/** Returns the exercises of a cohort, in the order of the course. */
+export async function listCohortExerciseEntries(
+  ctx: CohortContext,
+  cohortId: string,
+): Promise<CohortExerciseEntry[]> {
+  const { db, grading } = ctx.state.services;
+  const [exercises, cohortExercises] = await Promise.all([
+    grading.exercises(),
+    listCohortExercises(db, cohortId),
+  ]);
+  return exercises.flatMap(({ slug, title, points }) => {
+    const entry = cohortExercises.find((exercise) => exercise.slug === slug);
+    return entry === undefined ? [] : [{ ...entry, title, points }];
+  });
+}
+
+/**
+ * Reads a posted form. Returns a function that returns the trimmed text of a field, or "" if the
+ * form does not have it.
+ */
+export async function createFieldReader(request: Request): Promise<(name: string) => string> {
+  const form = await readForm(request);
+  return (name) => decodeUtf8(form.get(name)).trim();
+}

@@ -1,0 +1,111 @@
+import { Button } from "@/components/Button.tsx";
+import { SelectField, TextField } from "@/components/Field.tsx";
+import type { RosterEntry } from "./roster.ts";
+import { type Person, personKey } from "./list_people.ts";
+import type { RosterEntryError } from "./find_entry_error.ts";
+
+/** Submitted values of a form about a person, and error messages by field. */
+interface RosterEntryDraft {
+  readonly entry: RosterEntry;
+  readonly error: RosterEntryError;
+}
+
+/** Form to edit a roster entry. */
+export function RosterEntryForm(
+  { person, draft }: { person: Person; draft: RosterEntryDraft | undefined },
+) {
+  const { name, email, studentNumber } = draft?.entry ?? person;
+  const errorOf = (field: keyof RosterEntry) =>
+    draft?.error.field === field ? draft.error.message : undefined;
+  return (
+    <form method="post">
+      <div class="grid items-start gap-5 sm:grid-cols-2">
+        <div class="sm:col-span-2">
+          <TextField label="Name" name="name" value={name} error={errorOf("name")} required />
+        </div>
+        <TextField label="E-mail" name="email" value={email ?? ""} error={errorOf("email")} />
+        <TextField
+          label="Student number"
+          name="studentNumber"
+          value={studentNumber ?? ""}
+          error={errorOf("studentNumber")}
+        />
+      </div>
+      <p class="mt-3 text-sm text-muted">
+        {person.member === null
+          ? "Not joined yet."
+          : `Joined as ${person.member.name}. Learners change that name themselves.`}
+      </p>
+      <div class="mt-5">
+        <Button name="action" value="change">Save</Button>
+      </div>
+    </form>
+  );
+}
+
+/** Form to merge this person with another entry for the same person. */
+export function MergePeopleForm({ others }: { others: readonly Person[] }) {
+  return (
+    <form method="post">
+      <h2 class="text-xl font-semibold tracking-tight">Listed twice?</h2>
+      <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
+        Merge this person with another row. What this row has stays, and the other row fills in what
+        is missing.
+      </p>
+      <div class="mt-4 flex flex-wrap items-end gap-3">
+        <div class="min-w-0 flex-1 basis-64">
+          <SelectField label="The same person" name="other" required>
+            <option value="">Choose a person</option>
+            {others.map((other) => (
+              <option key={personKey(other)} value={personKey(other)}>
+                {describePerson(other)}
+              </option>
+            ))}
+          </SelectField>
+        </div>
+        <Button kind="secondary" name="action" value="merge">Merge</Button>
+      </div>
+    </form>
+  );
+}
+
+function describePerson({ name, email, studentNumber, member }: Person): string {
+  const joined = member === null ? "not joined" : "joined";
+  return [name, email ?? studentNumber, joined].filter(Boolean).join(", ");
+}
+
+/** Form to separate a roster entry from the wrong account. */
+export function SeparateAccountForm({ account }: { account: string }) {
+  return (
+    <form method="post">
+      <h2 class="text-xl font-semibold tracking-tight">Somebody else's account?</h2>
+      <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
+        {`If ${account} is not this person, separate the two. Both stay on the list, and this person ` +
+          "can still join."}
+      </p>
+      <div class="mt-4">
+        <Button kind="secondary" name="action" value="separate">Separate</Button>
+      </div>
+    </form>
+  );
+}
+
+/** Form to remove a person from the roster and the cohort. */
+export function RemovePersonForm({ isMember }: { isMember: boolean }) {
+  return (
+    <form method="post">
+      <h2 class="text-xl font-semibold tracking-tight">Remove</h2>
+      <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
+        {isMember
+          ? "This person leaves the cohort and keeps everything they submitted. They can join again " +
+            "with the code."
+          : "This person can still join with the code."}
+      </p>
+      <div class="mt-4">
+        <Button kind="danger" name="action" value="remove">
+          {isMember ? "Remove from the cohort" : "Remove from the roster"}
+        </Button>
+      </div>
+    </form>
+  );
+}

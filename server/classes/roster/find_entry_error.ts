@@ -1,0 +1,65 @@
+import type { RosterEntry } from "./roster.ts";
+import { isEmail } from "./find_columns.ts";
+
+const FIELD_LENGTH_MAX = 120;
+
+/** An error message, and the field of the form that it belongs to. */
+export interface RosterEntryError {
+  readonly field: keyof RosterEntry;
+  readonly message: string;
+}
+
+/**
+ * Returns an error message if another roster entry has the same e-mail address or student number.
+ */
+export function findDuplicateError(
+  entry: RosterEntry,
+  others: readonly RosterEntry[],
+): RosterEntryError | undefined {
+  for (const field of ["studentNumber", "email"] as const) {
+    const value = entry[field]?.toLowerCase();
+    const entryWithSameValue = value &&
+      others.find((other) => other[field]?.toLowerCase() === value);
+    if (entryWithSameValue) {
+      return {
+        field,
+        message: `${entryWithSameValue.name} has ${TAKEN_FIELD_TEXTS[field]} already.`,
+      };
+    }
+  }
+}
+
+const TAKEN_FIELD_TEXTS = { studentNumber: "this student number", email: "this e-mail address" };
+
+/** Returns an error message if a roster entry is invalid. */
+export function findEntryError(entry: RosterEntry): RosterEntryError | undefined {
+  const { name, email, studentNumber } = entry;
+  if (name === "") return { field: "name", message: "The name is missing." };
+  for (const field of ["name", "email", "studentNumber"] as const) {
+    if ((entry[field]?.length ?? 0) > FIELD_LENGTH_MAX) {
+      return {
+        field,
+        message: `${FIELD_TEXTS[field]} can have at most ${FIELD_LENGTH_MAX} characters.`,
+      };
+    }
+  }
+  if (/\p{Cc}|\ufffd/u.test(name)) {
+    return { field: "name", message: `The name "${name}" contains a damaged character.` };
+  }
+  if (!/\p{L}/u.test(name)) return { field: "name", message: `"${name}" is not a name.` };
+  if (email !== null && !isEmail(email)) {
+    return { field: "email", message: `"${email}" is not an e-mail address.` };
+  }
+  if (/^\d[.,]\d+E\+\d+$/i.test(studentNumber ?? "")) {
+    const message =
+      `A spreadsheet has rounded the student number to ${studentNumber}: format that ` +
+      "column as text, and save the file again.";
+    return { field: "studentNumber", message };
+  }
+}
+
+const FIELD_TEXTS = {
+  name: "The name",
+  email: "The e-mail address",
+  studentNumber: "The student number",
+};

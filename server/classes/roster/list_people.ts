@@ -1,0 +1,84 @@
+import type { Database } from "@/server/db/schema.ts";
+import { listMembers } from "./members.ts";
+import { listRoster } from "./roster.ts";
+import { stringify } from "csv-stringify/sync";
+import { escapeFormulas } from "@/server/http/escape_formulas.ts";
+
+/** A person who is a member of a cohort, on its roster, or both. */
+export interface Person {
+  /** Name on the roster; the learner's own name if they are not on it. */
+  readonly name: string;
+  readonly email: string | null;
+  readonly studentNumber: string | null;
+  /** Id of the roster entry; null for a member without one. */
+  readonly entryId: string | null;
+  /** Null if the person has not joined. */
+  readonly member: { readonly id: string; readonly name: string; readonly joinedAt: string } | null;
+}
+
+/** Returns a person's id within a cohort: that of the roster entry, or otherwise of the member. */
+export function personKey({ entryId, member }: Pick<Person, "entryId" | "member">): string {
+  return entryId ?? member!.id;
+}
+
+/** Lists all people of a cohort, sorted by name. */
+export async function listPeople(db: Database, cohortId: string): Promise<Person[]> {
+  const [entries, members] = await Promise.all([
+    listRoster(db, cohortId),
+    listMembers(db, cohortId),
+  ]);
+  const membersById = new Map(members.map((member) => [member.id, member]));
+  const memberIdsOnRoster = new Set(entries.map(({ learner_id }) => learner_id));
+  const people: Person[] = [
+    ...entries.map(({ id, name, email, student_number, learner_id }) => ({
+      name,
+      email,
+      studentNumber: student_number,
+      entryId: id,
+      member: membersById.get(learner_id ?? "") ?? null,
+    })),
+    ...members.filter(({ id }) => !memberIdsOnRoster.has(id))
+      .map((member) => ({
+        name: member.name,
+        email: null,
+        studentNumber: null,
+        entryId: null,
+        member,
+      })),
+  ];
+  const collator = new Intl.Collator("en");
+  return people.toSorted((one, other) => collator.compare(one.name, other.name));
+}
+
+/** A member of a cohort, or a person on the roster who has not joined. */
+export interface RosterCsvRow {
+  readonly name: string;
+  readonly email: string | null;
+  readonly studentNumber: string | null;
+  readonly accountName: string | null;
+  readonly joinedAt: string | null;
+}
+
+/**
+ * Writes a roster as CSV. Escapes formulas, since learners choose their own names
+ * (https://owasp.org/www-community/attacks/CSV_Injection).
+ */
+export function writeRoster(rows: readonly RosterCsvRow[]): string {
+  return stringify(
+    rows.map(({ name, email, accountName, joinedAt, studentNumber }) => [
+      name,
+      email,
+      accountName,
+      joinedAt,
+      studentNumber,
+    ]),
+    {
+      header: true,
+      columns: ["name", "email", "shown as", "joined", "student number"],
+      bom: true,
+      cast: { string: escapeFormulas },
+      escape_formulas: true,
+      record_delimiter: "\r\n",
+    },
+  );
+}

@@ -1,0 +1,101 @@
+/** Identifying data of a person, from a roster or an account. */
+export interface IdentifyingData {
+  readonly name: string;
+  readonly email: string | null;
+  readonly studentNumber?: string | null;
+}
+
+/**
+ * A match for a person: the known person who is probably the same, and the data that both have in
+ * common.
+ */
+export interface PersonMatch<Known> {
+  readonly known: Known;
+  readonly matchedBy: "student number" | "e-mail address" | "name";
+}
+
+/**
+ * Matches people with known ones: by student number, otherwise by e-mail address, otherwise by
+ * name. A person with several candidates gets no match.
+ *
+ * @param cannotBeSame returns true if two people with the same name cannot be the same person.
+ */
+export function matchPeople<Person extends IdentifyingData, Known extends IdentifyingData>(
+  people: readonly Person[],
+  known: readonly Known[],
+  cannotBeSame: (person: Person, other: Known) => boolean = haveDifferentStudentNumbers,
+): Map<Person, PersonMatch<Known>> {
+  const matches = new Map<Person, PersonMatch<Known>>();
+  const matchedKnownPeople = new Set<Known>();
+  const matchBy = (
+    by: PersonMatch<Known>["matchedBy"],
+    keyOf: (person: IdentifyingData) => string | undefined,
+  ) => {
+    const unmatchedKnown = groupBy(known.filter((each) => !matchedKnownPeople.has(each)), keyOf);
+    const unmatchedPeople = groupBy(people.filter((each) => !matches.has(each)), keyOf);
+    for (const [key, [person, ...others]] of unmatchedPeople) {
+      const [other, ...more] = unmatchedKnown.get(key) ?? [];
+      if (other === undefined || others.length + more.length > 0) continue;
+      if (by === "name" && cannotBeSame(person, other)) continue;
+      matches.set(person, { known: other, matchedBy: by });
+      matchedKnownPeople.add(other);
+    }
+  };
+  matchBy("student number", ({ studentNumber }) => studentNumber?.toLowerCase());
+  matchBy("e-mail address", ({ email }) => email?.toLowerCase());
+  matchBy("name", ({ name }) => nameKey(name));
+  return matches;
+}
+
+/** Returns whether both people have student numbers, and these differ. */
+export function haveDifferentStudentNumbers(
+  person: IdentifyingData,
+  other: IdentifyingData,
+): boolean {
+  return areDifferent(person.studentNumber, other.studentNumber);
+}
+
+/** Returns whether two roster entries have different student numbers or addresses. */
+export function areDifferentRosterEntries(
+  person: IdentifyingData,
+  other: IdentifyingData,
+): boolean {
+  return haveDifferentStudentNumbers(person, other) || areDifferent(person.email, other.email);
+}
+
+function areDifferent(one: string | null | undefined, other: string | null | undefined): boolean {
+  return !!one && !!other && one.toLowerCase() !== other.toLowerCase();
+}
+
+function groupBy<Person>(
+  people: readonly Person[],
+  keyOf: (person: Person) => string | undefined,
+): Map<string, Person[]> {
+  const groups = new Map<string, Person[]>();
+  for (const person of people) {
+    const key = keyOf(person);
+    if (key === undefined) continue;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [person]);
+    else group.push(person);
+  }
+  return groups;
+}
+
+/**
+ * Normalizes a name, so that a roster's spelling matches a learner's: "WEISS, Jörg" and "Jörg Weiß"
+ * have the same key, and so do O'Neill and O’Neill. Accents count.
+ */
+export function nameKey(name: string): string {
+  const [last, first, ...rest] = name.split(",");
+  const orderedName = first === undefined || rest.length > 0 ? name : `${first} ${last}`;
+  return orderedName
+    .replace(/[\u2018\u2019\u02bc\u02b9\u2032\u00b4`]/g, "'")
+    .replace(/[\u2010-\u2015\u2212]/g, "-")
+    .normalize("NFKC")
+    // Upper case turns ß into SS.
+    .toUpperCase()
+    .toLowerCase()
+    .replace(/\s+/g, " ")
+    .trim();
+}

@@ -1,0 +1,179 @@
+import { newId } from "@/lib/new_id.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import type { Database, RosterTable } from "@/server/db/schema.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import { transferRosterExtensions } from "../due_times/transfer_roster_extensions.ts";
+import {
+  areDifferentRosterEntries,
+  matchPeople,
+  nameKey,
+  type PersonMatch,
+} from "./match_people.ts";
+import { matchMembers, type RosterRow, toRosterRow, type UnlistedMember } from "./match_members.ts";
+import type { MemberKey } from "./members.ts";
+
+/** A person as listed on a roster. */
+export interface RosterEntry {
+  readonly name: string;
+  readonly email: string | null;
+  readonly studentNumber?: string | null;
+}
+
+/** Planned change of the roster for one person in an imported file. */
+export interface PlannedRosterEntry {
+  readonly entry: RosterEntry;
+  /**
+   * Kind of change. "filled in": the person is on the roster, and gets a missing address or student
+   * number.
+   */
+  readonly change: "new" | "filled in" | "unchanged";
+  /** Name of the person on the roster, if the file has another name. */
+  readonly knownName?: string;
+  /** The member who claimed this entry, if any. */
+  readonly joined?: { readonly name: string; readonly by: PersonMatch<unknown>["matchedBy"] };
+}
+
+interface ImportPlan {
+  readonly entries: readonly PlannedRosterEntry[];
+  /** New roster entries. */
+  readonly added: readonly RosterRow[];
+  /** Existing entries with the missing data that the file adds. */
+  readonly filledIn: readonly RosterRow[];
+  /** Members who are probably a person on the roster, by the id of the roster entry. */
+  readonly joined: ReadonlyMap<string, PersonMatch<UnlistedMember>>;
+}
+
+/** Returns what an import would change, without changing anything. */
+export async function planRosterImport(
+  db: Database,
+  cohortId: string,
+  entries: readonly RosterEntry[],
+): Promise<readonly PlannedRosterEntry[]> {
+  return (await createImportPlan(db, cohortId, entries)).entries;
+}
+
+/** Databases limit the number of parameters per statement. Each row needs seven. */
+const ROWS_PER_INSERT = 500;
+
+/**
+ * Adds people to the roster. Existing entries get missing data. Members who joined before are
+ * matched with their entry, so that nobody is listed twice.
+ *
+ * @returns the number of new entries.
+ */
+export async function importRoster(
+  db: Database,
+  cohortId: string,
+  entries: readonly RosterEntry[],
+  actorId: string,
+): Promise<number> {
+  return await inTransaction(db, async (transaction) => {
+    const { added, filledIn, joined } = await createImportPlan(transaction, cohortId, entries);
+    const addedAt = new Date().toISOString();
+    const rows = added.map(({ id, name, email, studentNumber }): RosterTable => ({
+      id,
+      cohort_id: cohortId,
+      name,
+      email,
+      student_number: studentNumber ?? null,
+      learner_id: joined.get(id)?.known.id ?? null,
+      added_at: addedAt,
+    }));
+    for (let start = 0; start < rows.length; start += ROWS_PER_INSERT) {
+      await transaction.insertInto("roster").values(rows.slice(start, start + ROWS_PER_INSERT))
+        .execute();
+    }
+    for (const { id, email, studentNumber } of filledIn) {
+      await transaction.updateTable("roster").where("id", "=", id)
+        .set({ email, student_number: studentNumber }).execute();
+    }
+    const newIds = new Set(rows.map(({ id }) => id));
+    for (const [id, { known }] of joined) {
+      if (newIds.has(id)) continue;
+      await transaction.updateTable("roster").where("id", "=", id)
+        .set({ learner_id: known.id }).execute();
+    }
+    await transferRosterExtensions(transaction, cohortId);
+    const detail = { people: rows.length };
+    await recordAudit(transaction, { actorId, action: "roster.import", subject: cohortId, detail });
+    return rows.length;
+  });
+}
+
+async function createImportPlan(
+  db: Database,
+  cohortId: string,
+  entries: readonly RosterEntry[],
+): Promise<ImportPlan> {
+  const rows = (await listRoster(db, cohortId)).map(toRosterRow);
+  const matches = matchPeople(entries, rows, areDifferentRosterEntries);
+  const plannedEntries = entries.map((entry) => {
+    const row = matches.get(entry)?.known;
+    if (row === undefined) {
+      return { entry, change: "new", row: { ...entry, id: newId(), learnerId: null } } as const;
+    }
+    const email = row.email ?? entry.email;
+    const studentNumber = row.studentNumber ?? entry.studentNumber;
+    const isUnchanged = email === row.email && studentNumber === row.studentNumber;
+    const change = isUnchanged ? "unchanged" : "filled in";
+    return { entry, change, row: { ...row, email, studentNumber } } as const;
+  });
+  const importedRows = new Map(plannedEntries.map(({ row }) => [row.id, row]));
+  const allRows = new Map<string, RosterRow>([
+    ...rows.map((row) => [row.id, row] as const),
+    ...importedRows,
+  ]);
+  const joined = await matchMembers(db, cohortId, [...allRows.values()]);
+  return {
+    entries: plannedEntries.map(({ entry, change, row }) => {
+      const match = joined.get(row.id);
+      return {
+        ...{ entry, change },
+        ...nameKey(row.name) !== nameKey(entry.name) && { knownName: row.name },
+        joined: match && { name: match.known.name, by: match.matchedBy },
+      };
+    }),
+    added: plannedEntries.filter(({ change }) => change === "new").map(({ row }) => row),
+    filledIn: plannedEntries.filter(({ change }) => change === "filled in").map(({ row }) => row),
+    // Leave out people who are not in the file.
+    joined: new Map([...joined].filter(([id]) => importedRows.has(id))),
+  };
+}
+
+/** Lists all entries of a cohort's roster, sorted by name. */
+export async function listRoster(db: Database, cohortId: string): Promise<RosterTable[]> {
+  return await db.selectFrom("roster")
+    .where("cohort_id", "=", cohortId)
+    .orderBy("name")
+    .orderBy("id")
+    .selectAll()
+    .execute();
+}
+
+/**
+ * Links a member to the roster entry that matches their data at a learning platform, and adds
+ * missing data to it. Adds an entry if there is none. Part of a transaction.
+ */
+export async function placeOnRoster(
+  transaction: Database,
+  { cohortId, learnerId }: MemberKey,
+  entry: RosterEntry,
+): Promise<void> {
+  const rows = (await listRoster(transaction, cohortId)).map(toRosterRow);
+  const unclaimedEntries = rows.filter((row) => row.learnerId === null);
+  const existingEntry = rows.find((row) => row.learnerId === learnerId) ??
+    matchPeople([entry], unclaimedEntries, areDifferentRosterEntries).get(entry)?.known;
+  const data = {
+    name: existingEntry?.name ?? entry.name,
+    email: existingEntry?.email ?? entry.email,
+    student_number: existingEntry?.studentNumber ?? entry.studentNumber ?? null,
+    learner_id: learnerId,
+  };
+  if (existingEntry !== undefined) {
+    await transaction.updateTable("roster").set(data).where("id", "=", existingEntry.id).execute();
+    await transferRosterExtensions(transaction, cohortId);
+    return;
+  }
+  const row = { ...data, id: newId(), cohort_id: cohortId, added_at: new Date().toISOString() };
+  await transaction.insertInto("roster").values(row).execute();
+}

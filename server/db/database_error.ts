@@ -1,0 +1,57 @@
+/** Explains in one line why the database cannot be used, and what to do. */
+export class DatabaseError extends Error {
+  override name = "DatabaseError";
+}
+
+/**
+ * Advice for operators, by system error code or PostgreSQL error code (PostgreSQL documentation,
+ * appendix A).
+ */
+const ADVICE_BY_ERROR_CODE: Readonly<Record<string, string>> = {
+  ECONNREFUSED: "no server answers there: start it, or correct DATABASE_URL",
+  ENOTFOUND: "there is no such host: correct DATABASE_URL",
+  ETIMEDOUT: "it does not answer in time: check the network",
+  "28P01": "the password is wrong: correct DATABASE_URL",
+  "28000": "it rejects this user: check its pg_hba.conf",
+  "3D000": "this database does not exist: create an empty one",
+  "42501": "this user cannot create tables: make it the owner of the database",
+  "53300": "it has too many connections: increase its max_connections",
+};
+
+/**
+ * Explains in one line why a PostgreSQL database cannot be used, without revealing its password.
+ */
+export function describeDatabaseError(error: unknown, url: string): string {
+  const { code, message } = findFirstError(error);
+  const reason = ADVICE_BY_ERROR_CODE[code ?? ""] ?? message ?? String(error);
+  return `Cannot use the database ${removeUrlSecrets(url)}: ${reason}`;
+}
+
+/**
+ * Returns the first error of a failed connection. If a host has several addresses, there is one for
+ * each of them.
+ */
+function findFirstError(error: unknown): { code?: string; message?: string } {
+  const first = error instanceof AggregateError ? error.errors[0] : error;
+  return (first ?? {}) as { code?: string; message?: string };
+}
+
+/** Removes the password and the options from a database URL. */
+export function removeUrlSecrets(url: string): string {
+  const { username, host, pathname } = new URL(url);
+  return `postgres://${username === "" ? "" : `${username}@`}${host}${pathname}`;
+}
+
+/**
+ * PostgreSQL's error code for a character that its texts cannot contain, such as NUL (PostgreSQL
+ * documentation, appendix A).
+ */
+const CHARACTER_NOT_IN_REPERTOIRE = "22021";
+
+/**
+ * Returns whether a database error was caused by a character in the request that texts cannot
+ * contain.
+ */
+export function hasNullCharacterError(error: unknown): boolean {
+  return (error as { code?: unknown } | null)?.code === CHARACTER_NOT_IN_REPERTOIRE;
+}

@@ -1,0 +1,117 @@
+import { Kysely, sql, type SqliteDatabase } from "kysely";
+import type { Database } from "./schema.ts";
+import { DatabaseError, describeDatabaseError } from "./database_error.ts";
+import { migrate } from "./migrate.ts";
+import { assertDatabaseNotMoved } from "./moved_database.ts";
+import { AtomicSqliteDialect, openSqlite, SQLITE_BUSY_MS_MAX } from "./sqlite_database.ts";
+
+/** Name of the database file in the data folder. */
+export const DATABASE_FILE = "truthlab.sqlite";
+
+/**
+ * Opens a database and applies missing migrations. Uses the PostgreSQL server at `url`, or the file
+ * in the data folder, which is created if it is missing.
+ *
+ * @throws DatabaseError with a one-line message for the operator.
+ */
+export async function openDatabase(dataDir: string, url?: string): Promise<Database> {
+  return url === undefined ? await openSqliteDatabase(dataDir) : await openPostgresDatabase(url);
+}
+
+async function openPostgresDatabase(url: string): Promise<Database> {
+  // Loaded only if needed: most sites use SQLite.
+  const { createPostgresDialect } = await import("./postgres_database.ts");
+  const db: Database = new Kysely({ dialect: createPostgresDialect(url) });
+  try {
+    await checkPostgresVersion(db);
+    await migrate(db as unknown as Kysely<never>);
+    return db;
+  } catch (error) {
+    await db.destroy();
+    if (error instanceof DatabaseError) throw error;
+    throw new DatabaseError(describeDatabaseError(error, url), { cause: error });
+  }
+}
+
+/**
+ * Minimum major version of PostgreSQL. Older ones lack features that the site uses, or no longer
+ * get security fixes.
+ */
+const POSTGRES_VERSION_MIN = 15;
+
+async function checkPostgresVersion(db: Database): Promise<void> {
+  const { rows } = await sql<{ version: string }>`
+    select current_setting('server_version') as version`.execute(db);
+  if (parseInt(rows[0].version) >= POSTGRES_VERSION_MIN) return;
+  throw new DatabaseError(
+    `The database server has PostgreSQL ${rows[0].version}: use ${POSTGRES_VERSION_MIN} or later`,
+  );
+}
+
+async function openSqliteDatabase(dataDir: string): Promise<Database> {
+  await assertDatabaseNotMoved(dataDir);
+  const path = `${dataDir}/${DATABASE_FILE}`;
+  let db: Database | undefined;
+  try {
+    createPrivateFile(path);
+    const database = openSqlite(path);
+    checkDatabaseHealth(database);
+    db = new Kysely({ dialect: new AtomicSqliteDialect({ database }) });
+    setBusyTimeout(database, MIGRATION_MS_MAX);
+    await migrate(db as unknown as Kysely<never>);
+    setBusyTimeout(database, SQLITE_BUSY_MS_MAX);
+    return db;
+  } catch (error) {
+    await db?.destroy();
+    throw describeSqliteError(error, path);
+  }
+}
+
+/**
+ * Creates the database file readable by its owner only, since it contains addresses and password
+ * hashes. SQLite's other files get the same mode. An existing file keeps its mode.
+ */
+function createPrivateFile(path: string): void {
+  try {
+    Deno.openSync(path, { write: true, createNew: true, mode: 0o600 }).close();
+  } catch {
+    // The file exists, or cannot be created: SQLite will report the reason.
+  }
+}
+
+/** Maximum time to wait at start for another process's migration of a large class. */
+const MIGRATION_MS_MAX = 120_000;
+
+function setBusyTimeout(database: SqliteDatabase, ms: number): void {
+  database.prepare(`pragma busy_timeout = ${ms}`).all([]);
+}
+
+/** Checks for damage at start, so that the operator sees it and not a learner. */
+function checkDatabaseHealth(database: SqliteDatabase): void {
+  const [result] = database.prepare("pragma quick_check(1)").all([]) as { quick_check: string }[];
+  if (result.quick_check === "ok") return;
+  throw new DatabaseError("The database is damaged: restore the last backup");
+}
+
+/** Explanations of SQLite's error messages (https://sqlite.org/rescode.html), with advice. */
+const SQLITE_ERROR_REASONS: Readonly<Record<string, string>> = {
+  "database is locked": "another process keeps it locked: stop that process",
+  "attempt to write a readonly database":
+    "it cannot be written: give this user write permission, or set DATA_DIR to another folder",
+  "disk I/O error": "the disk reports an error: check the disk, then restore the last backup",
+  "database disk image is malformed": "it is damaged: restore the last backup",
+  "database or disk is full": "the disk is full: free some space",
+  "unable to open database file":
+    "it cannot be opened: set DATA_DIR to a folder that can be written",
+  "file is not a database": "it is not a database: move it away, or restore the last backup",
+};
+
+function describeSqliteError(error: unknown, path: string): Error {
+  if (error instanceof DatabaseError) {
+    return new DatabaseError(`${error.message} (${path})`, { cause: error });
+  }
+  const message = error instanceof Error ? error.message : String(error);
+  const knownMessage = Object.keys(SQLITE_ERROR_REASONS).find((words) => message.startsWith(words));
+  const reason = knownMessage === undefined ? message : SQLITE_ERROR_REASONS[knownMessage];
+  return new DatabaseError(`Cannot use the database ${path}: ${reason}`, { cause: error });
+}

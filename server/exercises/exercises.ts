@@ -1,0 +1,58 @@
+import { type Exercise, UNITS } from "@/lib/exercise.ts";
+import { importFile } from "@/lib/import_file.ts";
+import { splitHints } from "@/lib/split_hints.ts";
+
+export type ExerciseEntry = Exercise & { readonly slug: string };
+
+/** An exercise with the texts that its pages need, except for the compiled instructions. */
+export interface ExercisePage extends ExerciseEntry {
+  /** Hints as Markdown. The last one nearly gives the solution away. */
+  readonly hints: readonly string[];
+  readonly starter: string;
+  /** Text of `api.ts`, which has the types for the learner's program. */
+  readonly api: string;
+}
+
+/** The exercises of a site, in the order of the course. */
+export interface ExerciseCatalog {
+  exercises(): Promise<ExerciseEntry[]>;
+  exercise(slug: string): Promise<ExercisePage | undefined>;
+}
+
+/** Returns all exercises in the folder `exercises/`, in the order of the course. */
+export async function listExercises(root: string): Promise<ExerciseEntry[]> {
+  const entries: ExerciseEntry[] = [];
+  for (const slug of await listExerciseSlugs(root)) entries.push(await readEntry(root, slug));
+  return entries.sort((one, other) =>
+    UNITS.indexOf(one.unit) - UNITS.indexOf(other.unit) || one.order - other.order
+  );
+}
+
+/** Lists the folders in `exercises/`, sorted by name. */
+export async function listExerciseSlugs(root: string): Promise<string[]> {
+  const slugs: string[] = [];
+  for await (const folder of Deno.readDir(`${root}/exercises`)) {
+    if (folder.isDirectory) slugs.push(folder.name);
+  }
+  return slugs.sort();
+}
+
+/** Returns an exercise with the texts for its page, or undefined if there is no such exercise. */
+export async function readExercise(root: string, slug: string): Promise<ExercisePage | undefined> {
+  // Check the slug against the list before using it in a path.
+  if (!(await listExerciseSlugs(root)).includes(slug)) return undefined;
+  const read = (name: string) => Deno.readTextFile(`${root}/exercises/${slug}/${name}`);
+  const [entry, hints, starter, api] = await Promise.all([
+    readEntry(root, slug),
+    read("hints.md"),
+    read("starter.ts"),
+    read("api.ts"),
+  ]);
+  return { ...entry, hints: splitHints(hints), starter, api };
+}
+
+async function readEntry(root: string, slug: string): Promise<ExerciseEntry> {
+  const path = `${root}/exercises/${slug}/exercise.ts`;
+  const module = await importFile(path) as { default: Exercise };
+  return { ...module.default, slug };
+}

@@ -1,0 +1,58 @@
+import type { Context } from "fresh";
+import type { Role } from "@/lib/roles.ts";
+import type { Database, SignInMethod } from "@/server/db/schema.ts";
+import type { ClientInfo } from "@/server/http/client_info.ts";
+import type { TicketService } from "@/server/http/tickets.ts";
+
+/**
+ * A request as a subject sees it. A subject names only the services that it uses, so it cannot reach
+ * a higher subject through the request. `Pick` drops the private fields of Fresh's class, which
+ * would demand the exact state of the site.
+ */
+export type RequestContext<Services = unknown> = Pick<
+  Context<RequestState<Services>>,
+  keyof Context<unknown>
+>;
+
+/** Services that every subject may use. */
+export interface CommonServices {
+  readonly db: Database;
+  readonly clientInfo: ClientInfo;
+  readonly tickets: TicketService;
+  /** Writes a structured line to the log. */
+  readonly log: (line: Record<string, unknown>) => void;
+}
+
+/** Says who is asking. Middlewares add it to each request as `ctx.state`. */
+export interface RequestState<Services> {
+  services: CommonServices & Services;
+  /** From a session, a learner cookie or a token. Undefined until a learner is needed. */
+  learner: Learner | undefined;
+  /**
+   * Id of the learner for whom this page is rendered: see `lib/page_owner.ts`. Undefined until
+   * loaded.
+   */
+  pageOwnerId?: string;
+  /** Set while a staff member sees the site as a student of this cohort. */
+  studentView?: { readonly cohortId: string; readonly cohortName: string };
+  /** True for assistants, instructors and owners. */
+  isStaff: boolean;
+  /** True for owners, and for instructors except in the cohorts of others. */
+  isInstructor: boolean;
+}
+
+/** A learner or staff member. An anonymous learner is known only by a signed cookie. */
+export interface Learner {
+  readonly id: string;
+  readonly name: string;
+  /** Highest role of the learner, which may apply in some cohorts only. */
+  readonly role: Role;
+  /** Role outside the learner's own cohorts, if it is lower than `role`. */
+  readonly siteRole?: Role;
+  /** False for anonymous learners, known by a signed cookie only. */
+  readonly hasAccount: boolean;
+  /** Id of the session that sent the request, for learners with an account. */
+  readonly sessionId?: string;
+  /** Sign-in method of that session. */
+  readonly means?: SignInMethod;
+}

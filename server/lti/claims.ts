@@ -1,0 +1,167 @@
+import type { Role } from "@/lib/roles.ts";
+import { PlatformError } from "./platform_client.ts";
+
+/**
+ * Content of a message from a learning platform. The platform sends one when somebody opens a link
+ * to the site in a course, or when an instructor adds such a link.
+ */
+export interface LaunchClaims {
+  readonly type: "LtiResourceLinkRequest" | "LtiDeepLinkingRequest";
+  readonly deploymentId: string;
+  /** The person's id at the platform. */
+  readonly subject: string;
+  /** The person's name; undefined if the platform does not send it. */
+  readonly name: string | undefined;
+  readonly email: string | undefined;
+  readonly studentNumber: string | undefined;
+  readonly role: Exclude<Role, "owner">;
+  readonly course: { readonly id: string; readonly title: string } | undefined;
+  /** URL of the link that was opened. */
+  readonly targetUrl: string;
+  /** URLs of the course's gradebook; undefined if the site may not send scores. */
+  readonly gradebook: {
+    /** URL of the column that belongs to the link. */
+    readonly lineItemUrl: string | undefined;
+    /** URL of all columns, if the site may add some. */
+    readonly lineItemsUrl: string | undefined;
+  } | undefined;
+  /** URL of the course's participants. */
+  readonly membersUrl: string | undefined;
+  /**
+   * Details for adding links to a course (LTI Deep Linking 2.0); undefined if the instructor is not
+   * adding any.
+   */
+  readonly deepLinking: {
+    readonly returnUrl: string;
+    readonly acceptsMultipleLinks: boolean;
+    /** Opaque data from the platform. The answer must return it unchanged. */
+    readonly data: string | undefined;
+  } | undefined;
+}
+
+type JsonObject = Readonly<Record<string, unknown>>;
+
+const LTI_CLAIM_PREFIX = "https://purl.imsglobal.org/spec/lti/claim/";
+const GRADEBOOK_CLAIM = "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint";
+const MEMBERS_CLAIM = "https://purl.imsglobal.org/spec/lti-nrps/claim/namesroleservice";
+const DEEP_LINKING_CLAIM = "https://purl.imsglobal.org/spec/lti-dl/claim/deep_linking_settings";
+const MESSAGE_TYPES = ["LtiResourceLinkRequest", "LtiDeepLinkingRequest"] as const;
+
+/**
+ * Reads the claims of a verified message (LTI Core 1.3, section 5).
+ *
+ * @throws PlatformError if a required claim is missing.
+ */
+export function readLaunchClaims(payload: JsonObject): LaunchClaims {
+  const type = MESSAGE_TYPES.find((each) => each === payload[`${LTI_CLAIM_PREFIX}message_type`]);
+  if (type === undefined || payload[`${LTI_CLAIM_PREFIX}version`] !== "1.3.0") {
+    throw new PlatformError(`Unknown message: ${payload[`${LTI_CLAIM_PREFIX}message_type`]}`);
+  }
+  const context = readJsonObject(payload, `${LTI_CLAIM_PREFIX}context`);
+  const courseId = readJsonText(context, "id");
+  return {
+    type,
+    deploymentId: readRequiredText(payload, `${LTI_CLAIM_PREFIX}deployment_id`),
+    subject: readRequiredText(payload, "sub"),
+    name: readJsonText(payload, "name") ?? joinNames(payload),
+    email: readJsonText(payload, "email"),
+    studentNumber: readJsonText(
+      readJsonObject(payload, `${LTI_CLAIM_PREFIX}lis`),
+      "person_sourcedid",
+    ),
+    role: readCourseRole(readJsonTextList(payload, `${LTI_CLAIM_PREFIX}roles`)),
+    course: courseId === undefined ? undefined : {
+      id: courseId,
+      title: readJsonText(context, "title") ?? readJsonText(context, "label") ?? "Course",
+    },
+    targetUrl: readJsonText(payload, `${LTI_CLAIM_PREFIX}target_link_uri`) ?? "",
+    gradebook: readGradebook(readJsonObject(payload, GRADEBOOK_CLAIM)),
+    membersUrl: readJsonText(readJsonObject(payload, MEMBERS_CLAIM), "context_memberships_url"),
+    deepLinking: type === "LtiDeepLinkingRequest"
+      ? readDeepLinking(readJsonObject(payload, DEEP_LINKING_CLAIM))
+      : undefined,
+  };
+}
+
+function readGradebook(endpoint: JsonObject | undefined): LaunchClaims["gradebook"] {
+  const scopes = readJsonTextList(endpoint, "scope");
+  if (!scopes.includes(SCORE_SCOPE)) return undefined;
+  return {
+    lineItemUrl: readJsonText(endpoint, "lineitem"),
+    lineItemsUrl: scopes.includes(LINE_ITEM_SCOPE)
+      ? readJsonText(endpoint, "lineitems")
+      : undefined,
+  };
+}
+
+function readDeepLinking(settings: JsonObject | undefined): LaunchClaims["deepLinking"] {
+  return {
+    returnUrl: readRequiredText(settings ?? {}, "deep_link_return_url"),
+    acceptsMultipleLinks: settings?.accept_multiple === true,
+    data: readJsonText(settings, "data"),
+  };
+}
+
+const COURSE_ROLE_PREFIX = "http://purl.imsglobal.org/vocab/lis/v2/membership";
+
+/**
+ * Returns the role in the course. Roles in the institution do not count: a professor can be the
+ * student of another course. Platforms may shorten roles in the course, such as `Instructor`.
+ */
+export function readCourseRole(roles: readonly string[]): LaunchClaims["role"] {
+  const hasRole = (role: string) =>
+    roles.includes(role) || roles.includes(`${COURSE_ROLE_PREFIX}#${role}`);
+  const isAssistant = hasRole("TeachingAssistant") ||
+    roles.includes(`${COURSE_ROLE_PREFIX}/Instructor#TeachingAssistant`);
+  if (isAssistant) return "assistant";
+  return hasRole("Instructor") || hasRole("Administrator") ? "instructor" : "learner";
+}
+
+function joinNames(payload: JsonObject): string | undefined {
+  const names = [readJsonText(payload, "given_name"), readJsonText(payload, "family_name")];
+  return names.filter((name) => name !== undefined).join(" ") || undefined;
+}
+
+function readRequiredText(object: JsonObject, name: string): string {
+  const text = readJsonText(object, name);
+  if (text === undefined) throw new PlatformError(`The message has no ${name}`);
+  return text;
+}
+
+/**
+ * Returns a text field of a JSON object, or undefined if the field is missing, empty or not a text.
+ */
+export function readJsonText(object: JsonObject | undefined, name: string): string | undefined {
+  const value = object?.[name];
+  // Remove NUL characters, which databases reject.
+  const text = typeof value === "string" ? value.replaceAll("\0", "").trim() : "";
+  return text === "" ? undefined : text;
+}
+
+export function readJsonTextList(object: JsonObject | undefined, name: string): string[] {
+  const value = object?.[name];
+  return Array.isArray(value) ? value.filter((each) => typeof each === "string") : [];
+}
+
+export function readJsonObject(
+  object: JsonObject | undefined,
+  name: string,
+): JsonObject | undefined {
+  const value = object?.[name];
+  return typeof value === "object" && value !== null && !Array.isArray(value)
+    ? value as JsonObject
+    : undefined;
+}
+
+const GRADEBOOK_SCOPE_PREFIX = "https://purl.imsglobal.org/spec/lti-ags/scope/";
+
+/** Permission to create and list columns of a platform's gradebook. */
+export const LINE_ITEM_SCOPE = `${GRADEBOOK_SCOPE_PREFIX}lineitem`;
+/** Permission to send scores to a platform's gradebook. */
+export const SCORE_SCOPE = `${GRADEBOOK_SCOPE_PREFIX}score`;
+/** Permission to list the participants of a platform's course. */
+export const MEMBERS_SCOPE =
+  "https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly";
+
+/** All permissions that the site asks platforms for. */
+export const LTI_SCOPES: readonly string[] = [LINE_ITEM_SCOPE, SCORE_SCOPE, MEMBERS_SCOPE];

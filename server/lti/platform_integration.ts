@@ -1,0 +1,49 @@
+import type { Database } from "@/server/db/schema.ts";
+import type { TicketService } from "@/server/http/tickets.ts";
+import { createLtiLaunchService, type LtiLaunchService } from "./launches.ts";
+import { createPlatformClient, type PlatformClient } from "./platform_client.ts";
+import { createPlatformServices, type PlatformServices } from "./services.ts";
+import { type LtiKey, openLtiKey } from "./lti_key.ts";
+
+/**
+ * The site's connection to learning platforms. Their courses can open the site (LTI 1.3 Advantage).
+ */
+export interface PlatformIntegration {
+  /** Origins of the platforms, which may show the site's LTI pages in a frame. */
+  readonly origins: readonly string[];
+  readonly key: LtiKey;
+  readonly client: PlatformClient;
+  readonly launches: LtiLaunchService;
+  readonly services: PlatformServices;
+}
+
+/**
+ * Creates the site's integration with learning platforms, and its signing key on the first start.
+ *
+ * @param hosts `HOST:PORT` of each host that the site may contact.
+ */
+export async function createPlatformIntegration({ db, dataDir, tickets, hosts }: {
+  readonly db: Database;
+  readonly dataDir: string;
+  readonly tickets: TicketService;
+  readonly hosts: readonly string[];
+}): Promise<PlatformIntegration> {
+  const client = createPlatformClient(hosts);
+  const key = await openLtiKey(dataDir);
+  return {
+    origins: hosts.map(originOfHost),
+    key,
+    client,
+    launches: createLtiLaunchService({ db, tickets, client }),
+    services: createPlatformServices({ key, client }),
+  };
+}
+
+/**
+ * Returns the origin of a host, such as `https://canvas.example.org`. Uses HTTP for hosts on this
+ * machine, and HTTPS for all others.
+ */
+function originOfHost(host: string): string {
+  const isLocal = /^(?:127\.0\.0\.1|localhost|\[::1\]):/.test(host);
+  return `${isLocal ? "http" : "https"}://${host.replace(/:443$/, "")}`;
+}

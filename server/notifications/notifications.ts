@@ -1,0 +1,114 @@
+import { newId } from "@/lib/new_id.ts";
+import type { Database, NotificationTable } from "@/server/db/schema.ts";
+
+/** A notification for one or more learners. */
+export interface NewNotification
+  extends Pick<NotificationTable, "kind" | "slug" | "path" | "text"> {
+  /** Id of the cohort that it is about; null if it is not about a single one. */
+  readonly cohortId: string | null;
+  readonly announcementId?: string;
+  /** Id of the notification, if there is a single learner. Default: a new id. */
+  readonly id?: string;
+}
+
+/** Kinds of notifications that replace earlier unread ones of the same kind and exercise. */
+const REPLACING_KINDS: readonly NotificationTable["kind"][] = ["due", "grade"];
+/** Databases limit the number of parameters per statement. Each row needs eleven. */
+const ROWS_PER_INSERT = 500;
+/** Time to wait before sending an e-mail, so that it can contain several notifications. */
+const MAIL_DELAY_MS = 2 * 60_000;
+
+/** Notifies learners. Call it in the transaction of the change that they should know about. */
+export async function notifyLearners(
+  db: Database,
+  learnerIds: readonly string[],
+  { id, cohortId, announcementId, ...notification }: NewNotification,
+): Promise<void> {
+  const { kind, slug } = notification;
+  const nowMs = Date.now();
+  for (let start = 0; start < learnerIds.length; start += ROWS_PER_INSERT) {
+    const batch = learnerIds.slice(start, start + ROWS_PER_INSERT);
+    if (REPLACING_KINDS.includes(kind)) {
+      await db.deleteFrom("notifications")
+        .where("learner_id", "in", batch)
+        .where("kind", "=", kind)
+        .where("slug", "=", slug)
+        .where("read_at", "is", null)
+        .execute();
+    }
+    const rows = batch.map((learnerId): NotificationTable => ({
+      id: id ?? newId(),
+      learner_id: learnerId,
+      ...notification,
+      cohort_id: cohortId,
+      announcement_id: announcementId ?? null,
+      created_at: new Date(nowMs).toISOString(),
+      read_at: null,
+      mail_after: new Date(nowMs + MAIL_DELAY_MS).toISOString(),
+    }));
+    await db.insertInto("notifications").values(rows).execute();
+  }
+}
+
+export async function countUnreadNotifications(db: Database, learnerId: string): Promise<number> {
+  const { count } = await db.selectFrom("notifications")
+    .where("learner_id", "=", learnerId)
+    .where("read_at", "is", null)
+    .select(({ fn }) => fn.countAll().as("count"))
+    .executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+/** Lists a learner's unread notifications, newest first. */
+export async function listUnreadNotifications(
+  db: Database,
+  learnerId: string,
+): Promise<NotificationTable[]> {
+  return await db.selectFrom("notifications")
+    .where("learner_id", "=", learnerId)
+    .where("read_at", "is", null)
+    .orderBy("id", "desc")
+    .selectAll()
+    .execute();
+}
+
+/** A notification with its announcement, if it has one. */
+export type StoredNotification = NotificationTable & {
+  readonly announcement: string | null;
+  readonly author: string | null;
+};
+
+/** Lists a learner's newest notifications, newest first. */
+export async function listNotifications(
+  db: Database,
+  learnerId: string,
+  limit: number,
+): Promise<StoredNotification[]> {
+  return await db.selectFrom("notifications")
+    .leftJoin("announcements", "announcements.id", "notifications.announcement_id")
+    .leftJoin("learners", "learners.id", "announcements.author_id")
+    .where("notifications.learner_id", "=", learnerId)
+    .orderBy("notifications.id", "desc")
+    .limit(limit)
+    .selectAll("notifications")
+    .select(["announcements.text as announcement", "learners.name as author"])
+    .execute();
+}
+
+/**
+ * Marks notifications as read.
+ *
+ * @param path only those that this page shows. Default: all.
+ */
+export async function markNotificationsRead(
+  db: Database,
+  learnerId: string,
+  path?: string,
+): Promise<void> {
+  await db.updateTable("notifications")
+    .set({ read_at: new Date().toISOString() })
+    .where("learner_id", "=", learnerId)
+    .where("read_at", "is", null)
+    .$if(path !== undefined, (query) => query.where("path", "=", path!))
+    .execute();
+}

@@ -1,0 +1,37 @@
+import { HttpError } from "fresh";
+import type { Learner } from "@/server/learners/request_context.ts";
+import type { PracticeContext } from "./task_runs.ts";
+import { readJsonBody } from "@/server/http/read_body.ts";
+import { type BreakSolution, findFewestSteps } from "./solutions.ts";
+
+/** A "Break it" task with its solution, for judging a learner's run. */
+interface JudgedTask extends BreakSolution {
+  /** Name under which results are stored. */
+  readonly name: string;
+  /** Returns the number of actions until a property broke; undefined if none did. */
+  readonly countStepsToFailure: (actions: string) => number | undefined;
+}
+
+/**
+ * Judges and stores the run in a request's body, `{ actions }`. The response explains the mistake,
+ * and compares numbers of steps: of this run, of the learner's best (`own`), and of the best of all
+ * known runs with this one (`fewest`) and before it (`previous`).
+ */
+export async function judgeSubmittedRun(
+  ctx: PracticeContext,
+  { name, countStepsToFailure, run, mistake }: JudgedTask,
+  ensureLearner: () => Promise<{ learner: Learner; headers: Headers }>,
+): Promise<Response> {
+  const { taskRuns } = ctx.state.services;
+  const { actions } = await readJsonBody(ctx.req);
+  const { learner, headers } = await ensureLearner();
+  await taskRuns.countRequest(learner.id);
+  const steps = countStepsToFailure(String(actions));
+  if (steps === undefined) throw new HttpError(422, "No property breaks in this run.");
+  const previous = findFewestSteps({ name, run }, await taskRuns.records());
+  await taskRuns.add(learner, { task: name, steps, actions: String(actions) });
+  const ownSteps = (await taskRuns.list(learner.id)).find(({ task }) => task === name)!.steps;
+  const fewest = Math.min(steps, previous);
+  headers.set("Cache-Control", "no-store");
+  return ctx.json({ steps, own: ownSteps, fewest, previous, mistake }, { headers });
+}

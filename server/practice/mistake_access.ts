@@ -1,0 +1,50 @@
+import {
+  readVisitorSolutionAccessBySlug,
+  type SolutionAccess,
+} from "@/server/submissions/solutions/solution_access.ts";
+import { listMistakeGroups } from "./mistakes.ts";
+import type { MistakeGroup } from "@/lib/mistake_task.ts";
+import type { PracticeContext } from "./task_runs.ts";
+
+/** Prefix for the names of "Find it" tasks, since the same table has the results of "Break it". */
+const FIND_IT_PREFIX = "find/";
+
+/** A program of "Find it" with its tasks, and whether the visitor may read it. */
+export interface ListedMistakeGroup extends MistakeGroup {
+  readonly access: SolutionAccess;
+}
+
+/**
+ * Returns all programs of "Find it", and whether the current visitor may read them. A program that
+ * is an exercise's solution with one mistake opens together with the solution.
+ */
+export async function listMistakeGroupsForVisitor(
+  state: PracticeContext["state"],
+): Promise<readonly ListedMistakeGroup[]> {
+  const groups = await listMistakeGroups();
+  const slugs = groups.filter(({ kind }) => kind === "exercise").map(({ slug }) => slug);
+  const access = await readVisitorSolutionAccessBySlug(state, slugs);
+  return groups.map((group) => ({ ...group, access: access.get(group.slug) ?? { isOpen: true } }));
+}
+
+/** Result of a "Find it" task: "shown" if the learner asked for the answer. */
+export type MistakeResult = "found" | "shown";
+
+/** Returns the name under which the result of a "Find it" task is stored. */
+export function mistakeResultName({ slug }: Pick<MistakeGroup, "slug">, mutant: string): string {
+  return `${FIND_IT_PREFIX}${slug}/${mutant}`;
+}
+
+/** Returns the current learner's results, by slug and mutant: `SLUG/MUTANT`. */
+export async function readMistakeResults(
+  { learner, services }: PracticeContext["state"],
+): Promise<ReadonlyMap<string, MistakeResult>> {
+  const results = learner === undefined ? [] : await services.taskRuns.list(learner.id);
+  return new Map(
+    results.flatMap(({ task, actions }) =>
+      task.startsWith(FIND_IT_PREFIX)
+        ? [[task.slice(FIND_IT_PREFIX.length), actions as MistakeResult]]
+        : []
+    ),
+  );
+}

@@ -1,0 +1,243 @@
+import { type Context, HttpError, type Middleware } from "fresh";
+import { isCohortAssistant } from "@/server/classes/cohort_staff.ts";
+import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
+import { isAtLeast, type Role, siteRoleOf } from "@/lib/roles.ts";
+import type { State } from "./state.ts";
+import { createHash, timingSafeEqual } from "node:crypto";
+
+/**
+ * The visitors who may use a route.
+ * - `anyone`
+ * - `own`: the owner of the page's data, as checked by the handler, and staff
+ * - `account`: signed-in users
+ * - a role: users who have it, or a higher one, on the site or in at least one cohort
+ * - `site instructor`: users who are instructors of the whole site, or its owner
+ * - `metrics`: site instructors, and requests with METRICS_TOKEN
+ */
+export type RouteAudience =
+  | "anyone"
+  | "own"
+  | "account"
+  | Exclude<Role, "learner">
+  | "site instructor"
+  | "metrics";
+
+/**
+ * Access rule of a route: one audience, or different ones for reading and writing. GET and HEAD
+ * count as reading, all other methods as writing.
+ */
+type AccessRule = RouteAudience | { readonly read: RouteAudience; readonly write: RouteAudience };
+
+/** Access rules for all routes. A route that is missing here answers 404, and a test reports it. */
+export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
+  "/": "anyone",
+  "/about/grader": "anyone",
+  "/account": "account",
+  "/account/passkeys": "account",
+  "/account/password": "account",
+  "/account/provider": "anyone",
+  "/account/provider/callback": "anyone",
+  "/account/reset": "anyone",
+  "/account/sessions": "account",
+  "/account/sign-in": "anyone",
+  "/account/sign-out": "anyone",
+  "/account/sign-up": "anyone",
+  "/account/links": "own",
+  "/account/tokens": "anyone",
+  "/account/tokens/allow": "anyone",
+  "/api/break/:task": "anyone",
+  "/api/break/:task/solution": "anyone",
+  "/api/break/day/:date": "anyone",
+  "/api/break/day/:date/calls": "anyone",
+  "/api/break/day/:date/solution": "anyone",
+  "/api/exercises/:slug/attempts": "own",
+  "/api/exercises/:slug/draft": "own",
+  "/api/exercises/:slug/hints": "own",
+  "/api/owner": "anyone",
+  "/api/shares": "anyone",
+  "/api/passkeys": "anyone",
+  "/api/passkeys/enter": "anyone",
+  "/api/passkeys/options": "anyone",
+  "/api/submissions": "anyone",
+  "/api/submissions/:id": "own",
+  "/api/submissions/:id/events": "own",
+  "/api/submissions/:id/plays": "own",
+  "/api/submissions/:id/reference": "own",
+  "/break": "anyone",
+  "/break/:task": "anyone",
+  "/break/day/:date": "anyone",
+  "/chapter": "anyone",
+  "/chapter/:section": "anyone",
+  "/chapter/print": "anyone",
+  "/exercises": "anyone",
+  "/exercises/:slug": "anyone",
+  "/exercises/:slug/solution": "own",
+  "/find": "anyone",
+  "/find/:slug/:number": "anyone",
+  "/glossary": "anyone",
+  "/healthz": "anyone",
+  "/lab": "anyone",
+  "/lab/:id": "anyone",
+  "/learn.tgz": "anyone",
+  "/lti/canvas": "anyone",
+  "/lti/keys": "anyone",
+  "/lti/launch": "anyone",
+  "/lti/login": "anyone",
+  "/lti/open": "anyone",
+  "/lti/register": "anyone",
+  "/metrics": "metrics",
+  "/notifications": "own",
+  "/notifications/unsubscribe": "anyone",
+  "/offline": "anyone",
+  "/progress": "anyone",
+  "/progress/delete": "own",
+  "/progress/export": "own",
+  "/search": "anyone",
+  "/student-view": "anyone",
+  "/submissions/:id": "own",
+  "/submissions/:id/:check": "own",
+  "/t/:id": { read: "anyone", write: "own" },
+  "/teach": "assistant",
+  "/teach/audit": "site instructor",
+  "/teach/cohorts/:id": "assistant",
+  "/teach/cohorts/:id/announcements": { read: "assistant", write: "instructor" },
+  "/teach/cohorts/:id/events": "assistant",
+  "/teach/cohorts/:id/exercises": { read: "assistant", write: "instructor" },
+  "/teach/cohorts/:id/exercises/:slug": "assistant",
+  "/teach/cohorts/:id/extensions": { read: "assistant", write: "instructor" },
+  "/teach/cohorts/:id/exports": "instructor",
+  "/teach/cohorts/:id/exports/archive": "instructor",
+  "/teach/cohorts/:id/exports/grades": "instructor",
+  "/teach/cohorts/:id/learners/:learner/record": "site instructor",
+  "/teach/cohorts/:id/learners/:learner": { read: "assistant", write: "instructor" },
+  "/teach/cohorts/:id/matrix": "assistant",
+  "/teach/cohorts/:id/people": { read: "assistant", write: "instructor" },
+  "/teach/cohorts/:id/people/:person": "instructor",
+  "/teach/cohorts/:id/people/export": "instructor",
+  "/teach/cohorts/:id/people/import": "instructor",
+  "/teach/cohorts/:id/settings": "instructor",
+  "/teach/cohorts/import": "instructor",
+  "/teach/cohorts/new": "instructor",
+  "/teach/open": "anyone",
+  "/teach/platforms": "owner",
+  "/teach/people": "owner",
+  "/teach/people/:id": "site instructor",
+  "/teach/regrade": "instructor",
+  "/teach/regrade/:id": "instructor",
+  "/teach/regrade/:id/events": "instructor",
+  "/teach/similar": "instructor",
+  "/teach/similar/pair": "instructor",
+  "/teach/show/:id/:check": "assistant",
+  "/teach/submissions": "assistant",
+  "/teach/submissions/:id": "assistant",
+  "/teach/submissions/:id/:check": "assistant",
+  "/theatre": "anyone",
+  "/theme": "anyone",
+};
+
+/** Rejects requests that `ROUTE_ACCESS` does not allow. */
+export const enforceAccess: Middleware<State> = async (ctx) => {
+  // Let the 404 handler answer paths that match no route.
+  if (ctx.route === null) return await ctx.next();
+  if (isCohortRoute(ctx.route)) await applyCohortRole(ctx);
+  const audience = findAudience(ctx.route, ctx.req.method);
+  return audience !== undefined && isInAudience(audience, ctx)
+    ? await ctx.next()
+    : rejectVisitor(audience, ctx);
+};
+
+/** Returns whether a route belongs to a single cohort, whose id is in the URL. */
+export function isCohortRoute(route: string): boolean {
+  return /^\/teach\/cohorts\/:id(?:\/|$)/.test(route);
+}
+
+/**
+ * Gives staff the role that they have in the cohort of the URL. Instructors of the site only count
+ * as assistants in cohorts that others teach.
+ *
+ * @throws HttpError 404 if their role does not apply to this cohort.
+ */
+async function applyCohortRole({ params, state }: Context<State>): Promise<void> {
+  const { learner, services: { db } } = state;
+  if (learner?.role !== "instructor" && learner?.role !== "assistant") return;
+  const isInstructor = learner.role === "instructor";
+  const instructors = isInstructor ? await listCohortInstructors(db, params.id) : [];
+  if (instructors.some(({ id }) => id === learner.id)) return;
+  const isVisible = isAtLeast(siteRoleOf(learner), "assistant") ||
+    await isCohortAssistant(db, params.id, learner.id);
+  if (!isVisible) throw new HttpError(404, NOT_ON_STAFF_MESSAGE);
+  if (!isInstructor) return;
+  state.learner = { ...learner, role: "assistant" };
+  state.isInstructor = false;
+  state.otherInstructorNames = instructors.map(({ name }) => name);
+}
+
+/** Looks up who may call a method of a route; undefined if the table has no such route. */
+export function findAudience(route: string, method: string): RouteAudience | undefined {
+  const access = Object.hasOwn(ROUTE_ACCESS, route) ? ROUTE_ACCESS[route] : undefined;
+  if (access === undefined || typeof access === "string") return access;
+  return method === "GET" || method === "HEAD" ? access.read : access.write;
+}
+
+function isInAudience(audience: RouteAudience, { req, state }: Context<State>): boolean {
+  const { learner, services } = state;
+  switch (audience) {
+    case "anyone":
+    case "own":
+      return true;
+    case "account":
+      return learner?.hasAccount === true;
+    case "metrics":
+      return isSiteInstructor(learner) || hasBearerToken(req, services.metricsToken);
+    case "site instructor":
+      return isSiteInstructor(learner);
+    default:
+      return learner !== undefined && isAtLeast(learner.role, audience);
+  }
+}
+
+function isSiteInstructor(learner: State["learner"]): boolean {
+  return learner !== undefined && isAtLeast(siteRoleOf(learner), "instructor");
+}
+
+/** Redirects anonymous visitors to the sign-in page, and rejects everyone else. */
+function rejectVisitor(audience: RouteAudience | undefined, ctx: Context<State>): Response {
+  // Do not reveal that the page exists.
+  if (audience === undefined || audience === "metrics") throw new HttpError(404);
+  const { req, url, state } = ctx;
+  const isPage = req.method === "GET" && !url.pathname.startsWith("/api/");
+  if (isPage && audience === "account") {
+    const from = encodeURIComponent(url.pathname + url.search);
+    return ctx.redirect(`/account/sign-in?from=${from}`, 303);
+  }
+  if (isPage && !state.isStaff) return ctx.redirect("/teach/open", 303);
+  if (state.otherInstructorNames !== undefined) throw new HttpError(403, OTHER_INSTRUCTORS_MESSAGE);
+  if (audience === "account") throw new HttpError(403, "Sign in to do this.");
+  if (audience === "site instructor" && state.isInstructor) {
+    throw new HttpError(403, NO_SITE_ROLE_MESSAGE);
+  }
+  const role = audience.replace("site ", "");
+  throw new HttpError(403, `You need at least the role of ${role} to do this.`);
+}
+
+const NOT_ON_STAFF_MESSAGE = "There is no such cohort, or you are not on its staff.";
+const NO_SITE_ROLE_MESSAGE =
+  "You need at least the role of instructor on the whole site to do this. Yours " +
+  "comes from a course. An owner can change it.";
+
+const OTHER_INSTRUCTORS_MESSAGE =
+  "Only instructors of this cohort and owners can do this. They can add you in the " +
+  "cohort's settings.";
+
+/** Returns whether the request contains this token: `Authorization: Bearer TOKEN` (RFC 6750). */
+export function hasBearerToken(request: Request, token: string | undefined): boolean {
+  const [, sentToken] = request.headers.get("authorization")?.match(/^bearer +(\S+)$/i) ?? [];
+  if (token === undefined || sentToken === undefined) return false;
+  // Comparing hashes takes constant time, so it reveals neither the token's length nor a correct
+  // prefix.
+  return timingSafeEqual(digest(sentToken), digest(token));
+}
+
+function digest(text: string): Uint8Array {
+  return createHash("sha256").update(text).digest();
+}

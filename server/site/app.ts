@@ -1,0 +1,55 @@
+import { App, csp, csrf, type Middleware, staticFiles, trailingSlashes } from "fresh";
+import { enforceAccess } from "./access.ts";
+import { createPageOwnerId, rejectPagesOfOtherAccounts, reportPageOwner } from "./page_owner.ts";
+import type { Services, State } from "./state.ts";
+import { errorPages } from "./ErrorPage.tsx";
+import { isPlatformPage } from "./platform_pages.ts";
+import { logRequests } from "./log_requests.ts";
+import { securityHeaders } from "./security_headers.ts";
+import { UNSUBSCRIBE_PATH } from "@/server/notifications/unsubscribe_link.ts";
+import { parse } from "hono/utils/cookie";
+import { isAtLeast } from "@/lib/roles.ts";
+import { authenticateToken } from "@/server/accounts/access_tokens.ts";
+import { readStudentView } from "@/server/classes/student_view.ts";
+
+/** Creates the site: middlewares for all requests, then the routes. */
+export function createApp(services: Services): App<State> {
+  return new App<State>()
+    .use(logRequests(services), securityHeaders, csp({ useNonce: true }))
+    .use(reportPageOwner, errorPages, staticFiles(), csrf({ origin: isAllowedOrigin }))
+    .use(trailingSlashes("never"), identifyLearner, rejectPagesOfOtherAccounts, enforceAccess)
+    .fsRoutes();
+}
+
+/**
+ * Accepts forms from this site. The LTI pages and the page that stops e-mail accept them from every
+ * origin, since learning platforms and webmail post to them; they check a signature instead.
+ */
+function isAllowedOrigin(origin: string, ctx: { readonly url: URL }): boolean {
+  return isOwnHost(origin, ctx) || isPlatformPage(ctx.url) || ctx.url.pathname === UNSUBSCRIBE_PATH;
+}
+
+/**
+ * Compares only hosts: behind a proxy with TLS, the scheme of the request differs from the
+ * origin's.
+ */
+function isOwnHost(origin: string, ctx: { readonly url: URL }): boolean {
+  return URL.canParse(origin) && new URL(origin).host === ctx.url.host;
+}
+
+/** Identifies the learner behind a request, by a token or cookies, and reads the color scheme. */
+export const identifyLearner: Middleware<State> = async (ctx) => {
+  const { sessions } = ctx.state.services;
+  const user = await authenticateToken(ctx) ?? await sessions.learner(ctx.req);
+  const studentView = await readStudentView(ctx, user);
+  const learner = studentView?.student ?? user;
+  ctx.state.studentView = studentView?.view;
+  const { role = "learner" } = learner ?? {};
+  ctx.state.learner = learner;
+  ctx.state.pageOwnerId = await createPageOwnerId(learner);
+  ctx.state.isStaff = isAtLeast(role, "assistant");
+  ctx.state.isInstructor = isAtLeast(role, "instructor");
+  const { theme } = parse(ctx.req.headers.get("cookie") ?? "", "theme");
+  ctx.state.theme = theme === "light" || theme === "dark" ? theme : undefined;
+  return await ctx.next();
+};

@@ -1,0 +1,65 @@
+import { createAccessTokenService } from "@/server/accounts/access_tokens.ts";
+import { createAccountService } from "@/server/accounts/accounts.ts";
+import { createAnonymousLearnerLimiter } from "@/server/accounts/anonymous_learner_limiter.ts";
+import { createClientInfo } from "@/server/http/client_info.ts";
+import { createPasskeyService } from "@/server/accounts/passkeys.ts";
+import { createSignInProvider } from "@/server/accounts/provider.ts";
+import { createRateLimiter } from "@/server/http/rate_limiter.ts";
+import { createResetLinkService } from "@/server/accounts/reset_links.ts";
+import { createSessionService } from "@/server/accounts/sessions.ts";
+import { createTicketService } from "@/server/http/tickets.ts";
+import { createPlatformIntegration } from "@/server/lti/platform_integration.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { startGradingService } from "@/server/submissions/grading_service.ts";
+import { createShareService } from "@/server/submissions/shares/shares.ts";
+import { createTaskRunService } from "@/server/practice/task_runs.ts";
+import type { Services } from "./state.ts";
+import { createMetrics } from "./metrics.ts";
+import { createGradingOptions, type Settings } from "./settings.ts";
+import { prepareDataDir } from "./serve.ts";
+import { setLogDestination, writeLog } from "./write_log.ts";
+
+/** Opens the services of the site: database, grading, accounts and sessions. */
+export async function openServices(settings: Settings): Promise<Services> {
+  const { dataDir, metricsToken, platformHosts: hosts } = settings;
+  setLogDestination(settings.logFile);
+  const metrics = createMetrics();
+  const log = (line: Record<string, unknown>) => [metrics.countLogLine(line), writeLog(line)];
+  await prepareDataDir(dataDir);
+  const db = await openDatabase(dataDir, settings.databaseUrl);
+  const limits = createRateLimiter({ db, dataDir });
+  const clientInfo = createClientInfo(settings.trustsProxy, () => log(PROXY_IGNORED_LOG_LINE));
+  const { isSecure } = clientInfo;
+  const tickets = await createTicketService({ db, dataDir, isSecure });
+  const grading = await startGradingService({ ...createGradingOptions(settings), db, limits, log });
+  return {
+    db,
+    grading,
+    sendsMail: settings.mail !== undefined,
+    shares: createShareService(db, limits),
+    taskRuns: createTaskRunService(db, limits),
+    clientInfo,
+    sessions: await createSessionService({ db, dataDir, isSecure }),
+    anonymousLearnerLimiter: createAnonymousLearnerLimiter({ db, limits }),
+    accounts: createAccountService(db, limits),
+    passkeys: createPasskeyService(db),
+    provider: settings.provider && createSignInProvider(settings.provider, log),
+    platforms: hosts.length === 0
+      ? undefined
+      : await createPlatformIntegration({ db, dataDir, tickets, hosts }),
+    tickets,
+    resetLinks: createResetLinkService(db),
+    tokens: createAccessTokenService(db, limits),
+    metrics,
+    metricsToken,
+    log,
+  };
+}
+
+/** Warning about headers of a proxy. Logged only once, since any client can send such headers. */
+const PROXY_IGNORED_LOG_LINE = {
+  level: "warn",
+  event: "proxy-ignored",
+  reason: "A request came with X-Forwarded-For. If the site is behind a proxy, set " +
+    "TRUST_PROXY=1. Otherwise all visitors share the proxy's address and rate limits",
+};

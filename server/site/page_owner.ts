@@ -1,0 +1,62 @@
+import type { Middleware } from "fresh";
+import type { Learner } from "@/server/learners/request_context.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import { sha256 } from "@/lib/hash_files.ts";
+import {
+  compareOwners,
+  NOBODY,
+  OPEN_TO_ANY_PAGE,
+  OWNER_HEADER,
+  OWNER_PARAMETER,
+  type Ownership,
+} from "@/lib/page_owner.ts";
+import type { State } from "./state.ts";
+
+/**
+ * Returns an id for a learner, which the pages loaded for them send with every request. The site
+ * can then reject pages that were loaded for somebody else. Does not reveal the learner's own id.
+ */
+export async function createPageOwnerId(learner: Learner | undefined): Promise<string> {
+  if (learner === undefined) return NOBODY;
+  const hash = await sha256(`owner ${learner.id}`);
+  return `${learner.hasAccount ? "account" : "visitor"}-${hash.slice(0, 16)}`;
+}
+
+/**
+ * Lets an open page notice that somebody else has signed in. If a request has the header with the
+ * page's owner, the response has the same header with the current learner. Errors have the header,
+ * too.
+ */
+export const reportPageOwner: Middleware<State> = async (ctx) => {
+  const response = await ctx.next();
+  const { pageOwnerId, learner } = ctx.state;
+  // Read `learner` only now: the handler may have created one.
+  if (pageOwnerId !== undefined && ctx.req.headers.has(OWNER_HEADER)) {
+    response.headers.set(OWNER_HEADER, await createPageOwnerId(learner));
+  }
+  return response;
+};
+
+/**
+ * Rejects requests from a page that was loaded for another account than the one signed in now.
+ * Accepts requests without a page owner, which programs and older pages send.
+ */
+export const rejectPagesOfOtherAccounts: Middleware<State> = async (ctx) => {
+  const { req, url, state, route } = ctx;
+  const sentOwnerId = req.headers.get(OWNER_HEADER) ??
+    (req.method === "POST" ? url.searchParams.get(OWNER_PARAMETER) : null);
+  // Remove the parameter, since handlers redirect to the URL of the request.
+  url.searchParams.delete(OWNER_PARAMETER);
+  if (sentOwnerId === null || OPEN_TO_ANY_PAGE.includes(route ?? "")) return await ctx.next();
+  const ownership = compareOwners(sentOwnerId, state.pageOwnerId ?? NOBODY);
+  if (ownership !== "own") {
+    throw new RequestError(409, ownership, MESSAGES_FOR_OTHER_PAGES[ownership]);
+  }
+  return await ctx.next();
+};
+
+const MESSAGES_FOR_OTHER_PAGES: Record<Exclude<Ownership, "own">, string> = {
+  "signed-out": "You are signed out, so nothing was saved. Sign in again, then repeat this.",
+  "other-account": "This page belongs to an account that is no longer signed in, so nothing was " +
+    "saved. Sign in to that account again, then repeat this.",
+};

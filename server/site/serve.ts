@@ -1,0 +1,131 @@
+/** Start and graceful stop of the site, for `main.ts`. */
+import { createFirstInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { removeUrlSecrets } from "@/server/db/database_error.ts";
+import type { GradingService } from "@/server/submissions/grading_service.ts";
+import type { Settings } from "./settings.ts";
+import { StartError } from "@/lib/start_error.ts";
+import { formatStartForLog, formatStartForTerminal } from "./start_message.ts";
+import { VERSION } from "./version.ts";
+
+const HELP_TEXT = `Serves the site until Ctrl-C, and prints its address.
+
+  deno task start
+
+It has no arguments. Set PORT, DATA_DIR and the other variables listed in docs/hosting.md.`;
+
+/** Rejects arguments, since the site would ignore them: settings are environment variables. */
+export function refuseArguments([first]: readonly string[]): void {
+  if (first === undefined) return;
+  if (!["--help", "-h", "--version"].includes(first)) {
+    throw new StartError(`The site takes no arguments such as "${first}": see --help`);
+  }
+  console.log(first === "--version" ? `Truthlab ${VERSION}` : HELP_TEXT);
+  Deno.exit(0);
+}
+
+/** Creates the data folder if it is missing, and checks that it is writable. */
+export async function prepareDataDir(dataDir: string): Promise<void> {
+  const probePath = `${dataDir}/.probe-${crypto.randomUUID()}`;
+  try {
+    await Deno.mkdir(dataDir, { recursive: true, mode: 0o700 });
+    await Deno.writeTextFile(probePath, "");
+    await Deno.remove(probePath);
+  } catch (error) {
+    throw new StartError(
+      `Cannot write to the data folder ${dataDir}: set DATA_DIR to a writable folder`,
+      { cause: error },
+    );
+  }
+}
+
+/** Serves until the process gets a signal, then completes running requests. */
+export async function serve(
+  handler: Deno.ServeHandler,
+  options: Settings & {
+    readonly grading: Pick<
+      GradingService,
+      "sandboxLayers" | "sandboxAdvice" | "endSubscriptions" | "close"
+    >;
+  },
+): Promise<void> {
+  const { hostname, port, dataDir, databaseUrl, grading } = options;
+  const server = await closeIfOpeningFails(grading, () => listen(handler, { hostname, port }));
+  let isStopping = false;
+  const stop = () => {
+    if (isStopping) Deno.exit(130);
+    isStopping = true;
+    // End event streams, which would otherwise stay open forever.
+    grading.endSubscriptions();
+    server.shutdown();
+  };
+  // Register signal handlers before the start message, since its reader may send a signal at once.
+  for (const signal of ["SIGINT", "SIGTERM"] as const) Deno.addSignalListener(signal, stop);
+  // Only the first start can show the token. After that, only its hash is stored.
+  const token = await createFirstInstructorToken(dataDir);
+  const facts = {
+    ...grading,
+    url: formatServerUrl(server),
+    localUrl: isReachableAsLocalhost(server) ? `http://localhost:${server.addr.port}/` : undefined,
+    token,
+    database: databaseUrl && removeUrlSecrets(databaseUrl),
+    dataDir,
+  };
+  const text = Deno.stdout.isTerminal() ? formatStartForTerminal(facts) : formatStartForLog(facts);
+  // Not `console.log`, whose output OpenTelemetry may send elsewhere: the token is only for this
+  // terminal.
+  await Deno.stdout.write(new TextEncoder().encode(text));
+  await server.finished;
+  await grading.close();
+  for (const signal of ["SIGINT", "SIGTERM"] as const) Deno.removeSignalListener(signal, stop);
+}
+
+/**
+ * Starts the server with `open`. If that fails, for example because the port is taken, closes the
+ * grading service, which is already running.
+ */
+async function closeIfOpeningFails<Result>(
+  grading: Pick<GradingService, "close">,
+  open: () => Result,
+): Promise<Result> {
+  try {
+    return open();
+  } catch (error) {
+    await grading.close();
+    throw error;
+  }
+}
+
+function listen(
+  handler: Deno.ServeHandler,
+  options: { hostname: string; port: number },
+): Deno.HttpServer<Deno.NetAddr> {
+  const { hostname, port } = options;
+  try {
+    return Deno.serve({ ...options, automaticCompression: true, onListen: () => {} }, handler);
+  } catch (error) {
+    if (error instanceof Deno.errors.AddrInUse) {
+      throw new StartError(
+        `Port ${port} is in use: stop the program that uses it, or set PORT to another one`,
+      );
+    }
+    if (error instanceof Deno.errors.PermissionDenied) {
+      throw new StartError(
+        `Not allowed to listen on ${hostname}:${port}: set PORT to 1024 or higher`,
+      );
+    }
+    throw new StartError(
+      `Cannot listen on ${hostname}:${port}: set HOST to an address of this machine`,
+      { cause: error },
+    );
+  }
+}
+
+/** Returns whether the site is reachable as localhost. Browsers reject passkeys at IP addresses. */
+function isReachableAsLocalhost({ addr }: Deno.HttpServer<Deno.NetAddr>): boolean {
+  return ["127.0.0.1", "::1", "0.0.0.0", "::"].includes(addr.hostname);
+}
+
+function formatServerUrl(server: Deno.HttpServer<Deno.NetAddr>): string {
+  const { hostname, port } = server.addr;
+  return `http://${hostname.includes(":") ? `[${hostname}]` : hostname}:${port}/`;
+}

@@ -1,0 +1,33 @@
+import type { AccountServices } from "@/server/accounts/account_context.ts";
+import type { CommonServices, RequestState } from "@/server/learners/request_context.ts";
+import type { PlatformIntegration } from "@/server/lti/platform_integration.ts";
+import type { TaskRunService } from "@/server/practice/task_runs.ts";
+import type { GradingService } from "@/server/submissions/grading_service.ts";
+import type { Metrics } from "./metrics.ts";
+
+/** Services that are opened once at start and available to every request. */
+export interface Services extends CommonServices, AccountServices {
+  readonly grading: GradingService;
+  /** Learning platforms, if the settings name any. */
+  readonly platforms?: PlatformIntegration;
+  readonly taskRuns: TaskRunService;
+  readonly metrics: Metrics;
+  /** True if learners can get notifications by e-mail. */
+  readonly sendsMail: boolean;
+  /** If set, allows reading the metrics without a session. */
+  readonly metricsToken?: string;
+}
+
+/** Data that middlewares add to a request for its handler and page: `ctx.state`. */
+export interface State extends RequestState<Services> {
+  /** Identifies the request in the log and on error pages. */
+  requestId: string;
+  /**
+   * Names of the cohort's instructors, if the current user is an instructor but not one of them.
+   */
+  otherInstructorNames?: readonly string[];
+  /** Color scheme that the reader has chosen. Undefined: follow the system. */
+  theme: ColorTheme | undefined;
+}
+
+export type ColorTheme = "light" | "dark";

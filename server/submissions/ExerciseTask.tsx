@@ -1,0 +1,103 @@
+import type { FunctionComponent } from "preact";
+import { type CohortNote, CohortNotes, type ManualGradeNote } from "@/components/CohortNotes.tsx";
+import {
+  type ExerciseNotification,
+  ExerciseNotifications,
+} from "@/components/ExerciseNotifications.tsx";
+import { type RegradeFailure, RegradeFailures } from "@/components/RegradeFailures.tsx";
+import { SectionLinks } from "@/components/SectionLinks.tsx";
+import type { SolutionAccess } from "./solutions/solution_access.ts";
+import { formatLearnCommand } from "@/lib/learn_command.ts";
+import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
+
+export interface ExerciseTaskProps {
+  readonly exercise: ExerciseEntry;
+  /** Origin of the site, as this visitor's browser sees it. */
+  readonly origin: string;
+  readonly Readme: FunctionComponent | undefined;
+  /** Sections of the chapter that explain the exercise. */
+  readonly explainedIn: readonly { readonly slug: string; readonly title: string }[];
+  readonly cohortNotes: {
+    readonly notes: readonly CohortNote[];
+    readonly grades: readonly ManualGradeNote[];
+  };
+  readonly news: readonly ExerciseNotification[];
+  readonly regradeFailures: readonly RegradeFailure[];
+  readonly didPass: boolean;
+  readonly solution: SolutionAccess | undefined;
+}
+
+/** The task of an exercise, with the rules of the learner's cohorts. */
+export function ExerciseTask(props: ExerciseTaskProps) {
+  const { exercise, origin, Readme, explainedIn, cohortNotes, news, regradeFailures, didPass } =
+    props;
+  const { slug, unit, minutes, summary } = exercise;
+  return (
+    <>
+      <p class="font-serif text-xl leading-snug">{summary}</p>
+      <p class="mt-2 text-sm text-muted">
+        {unit}, about {minutes} minutes
+        {explainedIn.length > 0 && ". Explained in "}
+        <SectionLinks sections={explainedIn} />
+      </p>
+      <ExerciseNotifications currentPath={`/exercises/${slug}`} notifications={news} />
+      <CohortNotes {...cohortNotes} />
+      <RegradeFailures failures={regradeFailures} />
+      <div class="prose prose-small mt-5">
+        {Readme && <Readme />}
+      </div>
+      <SolutionNote {...{ slug, didPass }} access={props.solution} />
+      <OwnEditorHelp {...{ slug, origin }} />
+    </>
+  );
+}
+
+/** Links to the solution once the learner has passed, or says when the solution opens. */
+function SolutionNote({ slug, didPass, access }: {
+  slug: string;
+  didPass: boolean;
+  access: SolutionAccess | undefined;
+}) {
+  if (access === undefined || !(access.isOpen || didPass)) return null;
+  return (
+    <p class="mt-6 font-medium">
+      {access.isOpen
+        ? (
+          <a
+            href={`/exercises/${slug}/solution`}
+            class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
+          >
+            {didPass ? "You passed. See our solution" : "See our solution"}
+          </a>
+        )
+        : `You passed. You can compare your program with our solution later. ${access.reason}`}
+    </p>
+  );
+}
+
+/** Instructions for working in your own editor. */
+function OwnEditorHelp({ slug, origin }: { slug: string; origin: string }) {
+  const command = formatLearnCommand(origin);
+  return (
+    <details class="mt-6 border-t border-line">
+      <summary class="py-3 font-medium hover:text-accent">In your own editor</summary>
+      <div class="pb-4 text-[0.9375rem] leading-relaxed">
+        <p>
+          With Node 20 or later, this writes the exercise to a folder and runs the public checks
+          whenever you save:
+        </p>
+        <pre
+          class="code my-3 whitespace-pre-wrap"
+          tabindex={0}
+          aria-label="Start"
+        ><code>{`${command} ${slug}`}</code></pre>
+        <p>This submits your program:</p>
+        <pre
+          class="code my-3 whitespace-pre-wrap"
+          tabindex={0}
+          aria-label="Submit"
+        ><code>{`${command} submit ${slug}`}</code></pre>
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,57 @@
+import { HttpError } from "fresh";
+import { Head } from "fresh/runtime";
+import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import type { CheckResult, Counterexample } from "@/engine/types.ts";
+import type { GradingService, Submission } from "./grading_service.ts";
+import TraceViewer from "@/islands/TraceViewer.tsx";
+
+/** A failed check of a submission, with its counterexample. */
+export interface SubmissionFailure {
+  readonly title: string;
+  readonly submissionId: string;
+  readonly check: CheckResult & { readonly counterexample: Counterexample };
+}
+
+/**
+ * Finds the failed check in the URL.
+ *
+ * @throws HttpError 404 if there is no such failed check.
+ */
+export async function findFailedCheck(
+  grading: GradingService,
+  submission: Pick<Submission, "id" | "slug" | "verdict">,
+  name: string,
+): Promise<SubmissionFailure> {
+  const check = submission.verdict?.checks.find((each) => each.name === name);
+  if (check === undefined || check.counterexample === null) {
+    throw new HttpError(404, "This submission has no counterexample for this check.");
+  }
+  const exercise = await grading.exercise(submission.slug);
+  const { counterexample } = check;
+  const title = exercise?.title ?? submission.slug;
+  return { title, submissionId: submission.id, check: { ...check, counterexample } };
+}
+
+/** Page that shows a single counterexample. */
+export function TraceViewerPage({ failure: { title, submissionId, check }, trail }: {
+  failure: SubmissionFailure;
+  trail: readonly { readonly href: string; readonly label: string }[];
+}) {
+  return (
+    <div class="trace-page">
+      <Head>
+        <title>{`${check.promise} · ${title} · Truthlab`}</title>
+      </Head>
+      <div class="trace-page-head">
+        <Breadcrumbs trail={trail} />
+        <h1>{check.promise}</h1>
+      </div>
+      <TraceViewer
+        promise={check.promise}
+        message={check.message}
+        counterexample={check.counterexample}
+        submission={submissionId}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,68 @@
+import { newId } from "@/lib/new_id.ts";
+import { notifyLearners } from "@/server/notifications/notifications.ts";
+import type { CommentTable, Database } from "@/server/db/schema.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+
+export type StoredComment = CommentTable & { readonly author: string | null };
+
+/** Adds a comment to a line of a submission, and notifies the learner. */
+export async function addComment(
+  db: Database,
+  comment: Pick<CommentTable, "submission_id" | "line" | "text" | "author_id">,
+): Promise<void> {
+  await inTransaction(db, async (transaction) => {
+    const id = newId();
+    await transaction.insertInto("remarks")
+      .values({ id, ...comment, created_at: new Date().toISOString() })
+      .execute();
+    await recordAudit(transaction, {
+      actorId: comment.author_id,
+      action: "comment.add",
+      subject: comment.submission_id,
+      detail: { line: comment.line },
+    });
+    const { learner_id, slug } = await transaction.selectFrom("submissions")
+      .where("id", "=", comment.submission_id)
+      .select(["learner_id", "slug"])
+      .executeTakeFirstOrThrow();
+    // The notification has the comment's id, so that it can be deleted with it.
+    await notifyLearners(transaction, [learner_id], {
+      id,
+      kind: "comment",
+      cohortId: null,
+      slug,
+      path: `/submissions/${comment.submission_id}`,
+      text: `Comment on line ${comment.line}`,
+    });
+  });
+}
+
+export async function removeComment(
+  db: Database,
+  comment: { readonly id: string; readonly submissionId: string },
+  actorId: string,
+): Promise<void> {
+  await inTransaction(db, async (transaction) => {
+    const { numDeletedRows } = await transaction.deleteFrom("remarks")
+      .where("id", "=", comment.id)
+      .where("submission_id", "=", comment.submissionId)
+      .executeTakeFirst();
+    if (numDeletedRows === 0n) return;
+    await transaction.deleteFrom("notifications").where("id", "=", comment.id).execute();
+    const subject = comment.submissionId;
+    await recordAudit(transaction, { actorId, action: "comment.remove", subject });
+  });
+}
+
+/** Lists all comments on a submission, sorted by line. */
+export async function listComments(db: Database, submissionId: string): Promise<StoredComment[]> {
+  return await db.selectFrom("remarks")
+    .leftJoin("learners", "learners.id", "remarks.author_id")
+    .where("remarks.submission_id", "=", submissionId)
+    .orderBy("remarks.line")
+    .orderBy("remarks.id")
+    .selectAll("remarks")
+    .select("learners.name as author")
+    .execute();
+}

@@ -1,0 +1,48 @@
+import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+
+/**
+ * Decodes a submission.
+ *
+ * @throws RequestError if it is empty, too long, or not UTF-8.
+ */
+export function decodeSource(source: Uint8Array | string): string {
+  const text = decodeDraft(source);
+  if (text.trim() === "") {
+    throw new RequestError(422, "empty", "The file is empty. Write your program first.");
+  }
+  return text;
+}
+
+/**
+ * Decodes a draft, which may be empty.
+ *
+ * @throws RequestError if it is too long, or not UTF-8.
+ */
+export function decodeDraft(source: Uint8Array | string): string {
+  const bytes = typeof source === "string" ? new TextEncoder().encode(source) : source;
+  if (bytes.length > SOURCE_BYTES_MAX) {
+    const size = Math.ceil(bytes.length / 1024);
+    throw new RequestError(
+      413,
+      "too-large",
+      `The file has ${size} KiB. The limit is ${SOURCE_SIZE_MAX}.`,
+    );
+  }
+  const text = typeof source === "string" ? source : decodeText(bytes);
+  // Reject NUL characters: no program needs them, and databases cut the text there.
+  if (!text.isWellFormed() || text.includes("\0")) throw createInvalidTextError();
+  return text;
+}
+
+function decodeText(bytes: Uint8Array): string {
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    throw createInvalidTextError();
+  }
+}
+
+function createInvalidTextError(): RequestError {
+  return new RequestError(415, "not-utf-8", "The file is not text in UTF-8: save it as UTF-8.");
+}

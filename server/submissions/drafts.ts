@@ -1,0 +1,83 @@
+import { generateLearnerName } from "@/server/learners/learner_name.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import type { Database, DraftTable } from "@/server/db/schema.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+
+/** A learner's unfinished program. */
+export interface Draft {
+  readonly source: string;
+  /** Increases with each change. 0 if nothing was saved. */
+  readonly version: number;
+  /** ISO 8601, UTC. Null if nothing was saved. */
+  readonly updatedAt: string | null;
+}
+
+const EMPTY_DRAFT: Draft = { source: "", version: 0, updatedAt: null };
+
+export async function readDraft(db: Database, learnerId: string, slug: string): Promise<Draft> {
+  const storedDraft = await findDraft(db, learnerId, slug);
+  return storedDraft === undefined ? EMPTY_DRAFT : fromStoredDraft(storedDraft);
+}
+
+/**
+ * Stores a draft that was based on version `base`. If another page has saved a newer one, returns
+ * that instead.
+ */
+export async function writeDraft(
+  db: Database,
+  draft: { learnerId: string; slug: string; source: string; base: number | undefined },
+): Promise<Draft> {
+  const updatedAt = new Date().toISOString();
+  const name = await generateLearnerName(draft.learnerId);
+  await insertLearnerIfMissing(db, { id: draft.learnerId, name, createdAt: updatedAt });
+  return fromStoredDraft(await saveDraft(db, { ...draft, updatedAt }));
+}
+
+function fromStoredDraft({ source, version, updated_at }: StoredDraft): Draft {
+  return { source, version, updatedAt: updated_at };
+}
+
+export type StoredDraft = Pick<DraftTable, "source" | "version" | "updated_at">;
+
+export async function findDraft(
+  db: Database,
+  learnerId: string,
+  slug: string,
+): Promise<StoredDraft | undefined> {
+  return await db.selectFrom("drafts")
+    .where("learner_id", "=", learnerId)
+    .where("slug", "=", slug)
+    .select(["source", "version", "updated_at"])
+    .executeTakeFirst();
+}
+
+export interface NewDraft {
+  readonly learnerId: string;
+  readonly slug: string;
+  readonly source: string;
+  /**
+   * Version that the draft is based on; 0 for none. If undefined, the draft replaces any version.
+   */
+  readonly base?: number;
+  readonly updatedAt: string;
+}
+
+/**
+ * Stores a draft if the stored version is still the one that it is based on.
+ *
+ * @returns the stored draft, whose source differs if another page saved first.
+ */
+export async function saveDraft(db: Database, draft: NewDraft): Promise<StoredDraft> {
+  const { learnerId, slug, source, base, updatedAt } = draft;
+  return await inTransaction(db, async (transaction) => {
+    const storedDraft = await findDraft(transaction, learnerId, slug);
+    const version = storedDraft?.version ?? 0;
+    if (base !== undefined && base !== version && storedDraft !== undefined) return storedDraft;
+    const nextDraft = { source, version: version + 1, updated_at: updatedAt };
+    await transaction.insertInto("drafts")
+      .values({ learner_id: learnerId, slug, begun_at: updatedAt, ...nextDraft })
+      .onConflict((conflict) => conflict.columns(["learner_id", "slug"]).doUpdateSet(nextDraft))
+      .execute();
+    return nextDraft;
+  });
+}

@@ -1,0 +1,93 @@
+import type { Database, ManualGradeTable } from "@/server/db/schema.ts";
+import {
+  type GradedAttempt,
+  summarizeAttempts,
+} from "@/server/classes/grades/summarize_attempts.ts";
+
+/** A learner's progress in an exercise. */
+export interface ExerciseProgress {
+  readonly state: "not begun" | "draft" | "waiting" | "failed" | "passed";
+  readonly attempts: number;
+  /** Best score, of 100; null if nothing has been graded. */
+  readonly best: number | null;
+  /** Time from the first draft or attempt to the first that passed; null before that. */
+  readonly toPassMs: number | null;
+}
+
+type Attempt = GradedAttempt & { readonly slug: string };
+type Draft = { readonly slug: string; readonly begun_at: string | null };
+type Grade = Pick<ManualGradeTable, "id" | "slug" | "state" | "score" | "created_at">;
+
+/**
+ * Returns a learner's progress by exercise. Exercises without a draft, submission or grade are left
+ * out.
+ */
+export async function listExerciseProgress(
+  db: Database,
+  learnerId: string,
+): Promise<Map<string, ExerciseProgress>> {
+  const attempts = await db.selectFrom("submissions")
+    .leftJoin("verdicts", "verdicts.submission_id", "submissions.id")
+    .where("submissions.learner_id", "=", learnerId)
+    .orderBy("submissions.id")
+    .select(["submissions.slug", "submissions.created_at as createdAt"])
+    .select(["verdicts.verdict", "verdicts.score"])
+    .execute();
+  const drafts = await db.selectFrom("drafts").where("learner_id", "=", learnerId)
+    .select(["slug", "begun_at"]).execute();
+  const grades = await db.selectFrom("overrides").where("learner_id", "=", learnerId)
+    .where("withdrawn_at", "is", null)
+    .orderBy("id")
+    .select(["id", "slug", "state", "score", "created_at"]).execute();
+  const learnerRows = { attempts: attempts as unknown as Attempt[], drafts, grades };
+  const slugs = new Set([...attempts, ...drafts, ...grades].map(({ slug }) => slug));
+  return new Map([...slugs].map((slug) => [slug, computeExerciseProgress(slug, learnerRows)]));
+}
+
+/**
+ * Computes the progress in one exercise. Attempts and manual grades must be sorted, oldest first.
+ */
+export function computeExerciseProgress(slug: string, rows: {
+  readonly attempts: readonly Attempt[];
+  readonly drafts: readonly Draft[];
+  readonly grades: readonly Grade[];
+}): ExerciseProgress {
+  const attempts = rows.attempts.filter((each) => each.slug === slug);
+  const draft = rows.drafts.find((each) => each.slug === slug);
+  const grade = rows.grades.findLast((each) => each.slug === slug);
+  if (attempts.length === 0 && grade === undefined) {
+    return { state: "draft", attempts: 0, best: null, toPassMs: null };
+  }
+  const manualGrade = grade && { ...grade, createdAt: grade.created_at };
+  const summary = summarizeAttempts(attempts, TERMS_WITHOUT_COHORT, manualGrade);
+  const { state, score, first_at, passed_at } = summary;
+  const begunAt = [draft?.begun_at ?? first_at, first_at].sort()[0];
+  return {
+    state: state === "passed" ? "passed" : state === "queued" ? "waiting" : "failed",
+    attempts: attempts.length,
+    best: state === "queued" ? null : score,
+    toPassMs: passed_at === null ? null : Date.parse(passed_at) - Date.parse(begunAt),
+  };
+}
+
+/** Rules for late work of learners without a cohort: nothing is ever due. */
+const TERMS_WITHOUT_COHORT = { dueAt: null, timeZone: "UTC", rule: "mark", percent: 0 } as const;
+
+const MINUTE_MS = 60_000;
+const DURATION_UNITS = [
+  { name: "day", minutes: 24 * 60 },
+  { name: "hour", minutes: 60 },
+  { name: "minute", minutes: 1 },
+];
+
+/** Formats a duration in its two largest units: "2 days 3 hours". */
+export function formatDuration(ms: number): string {
+  let minutes = Math.round(ms / MINUTE_MS);
+  if (minutes < 1) return "under a minute";
+  const first = DURATION_UNITS.findIndex((unit) => minutes >= unit.minutes);
+  return DURATION_UNITS.slice(first, first + 2).flatMap((unit) => {
+    const count = Math.floor(minutes / unit.minutes);
+    minutes -= count * unit.minutes;
+    return count === 0 ? [] : [`${count} ${unit.name}${count === 1 ? "" : "s"}`];
+  }).join(" ");
+}

@@ -1,0 +1,186 @@
+import type { ReplayRequest, ReplayResult } from "@/engine/counterexamples/replay_request.ts";
+import { EVENTS_MAX } from "@/engine/counterexamples/events_shown.ts";
+import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
+import type { TraceEvent } from "@/engine/types.ts";
+import type { JobOutcome } from "@/sandbox/child.ts";
+import { readAction } from "@/sandbox/parse_child_message.ts";
+import {
+  choiceReader,
+  integerReader,
+  listReader,
+  objectReader,
+  optionalField,
+  ShapeError,
+  textReader,
+} from "@/sandbox/shapes.ts";
+import type { Submission } from "../grading_service.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import { decodeSource } from "../decode_source.ts";
+
+/** Maximum number of concurrent replays. They are short, and grading has priority. */
+const CONCURRENT_REPLAYS_MAX = 2;
+/** Maximum number of waiting replays. Further ones are rejected. */
+const WAITING_REPLAYS_MAX = 20;
+const RETRY_AFTER_SECONDS = 5;
+/** Maximum length of a schedule: longer than any counterexample, with room for branches. */
+const ACTIONS_MAX = 2 * EVENTS_MAX;
+const STEP_NUMBER_MAX = 10_000_000;
+
+/** Result of replaying a counterexample of a submission. */
+export type ReplayAnswer =
+  | ({ readonly kind: "played" } & ReplayResult)
+  /** The program cannot be loaded, or exceeded a limit. `reason` explains it to the learner. */
+  | { readonly kind: "not gradable" | "ran out"; readonly reason: string };
+
+/** A run of the reference solution with the schedule of a counterexample, without private state. */
+export interface ReferenceRun {
+  readonly events: readonly TraceEvent[];
+}
+
+/** Replays counterexamples of submissions in child processes. */
+export interface ReplayService {
+  /**
+   * Replays the counterexample of a failed check, or a branch of it. Uses the submitted program, or
+   * another one that the learner sends. Throws RequestError.
+   */
+  replay(
+    learnerId: string,
+    submission: ReplayedSubmission,
+    request: unknown,
+  ): Promise<ReplayAnswer>;
+  /**
+   * Replays the schedule with the exercise's solution, and returns only the observable events.
+   * Throws RequestError.
+   */
+  replaySolution(
+    learnerId: string,
+    submission: ReplayedSubmission,
+    check: string,
+  ): Promise<ReferenceRun>;
+}
+
+type ReplayedSubmission = Pick<Submission, "slug" | "source" | "verdict">;
+
+export interface ReplayServiceOptions {
+  readonly root: string;
+  /** Replays a schedule in a child process. */
+  readonly run: (slug: string, source: string, request: ReplayRequest) => Promise<JobOutcome>;
+  /**
+   * Counts a replay against the learner's rate limit. Throws RequestError if there are too many.
+   */
+  readonly countReplay: (learnerId: string) => Promise<void>;
+}
+
+export function createReplayService(
+  { root, run, countReplay }: ReplayServiceOptions,
+): ReplayService {
+  const runInQueue = createReplayQueue();
+  const findCounterexampleRef = ({ verdict }: ReplayedSubmission, name: string) => {
+    const counterexample = verdict?.checks.find((check) => check.name === name)?.counterexample;
+    if (counterexample === null || counterexample === undefined) {
+      throw new RequestError(
+        404,
+        "no-case",
+        "This submission has no counterexample for this check.",
+      );
+    }
+    const { check, plan, seed, schedule } = counterexample;
+    return { check, plan, seed, schedule };
+  };
+  return {
+    async replay(learnerId, submission, request) {
+      const { check, source = submission.source, schedule, ...rest } = readReplayRequest(request);
+      const storedRef = findCounterexampleRef(submission, check);
+      const fullRequest = {
+        ...rest,
+        claim: { ...storedRef, schedule: schedule ?? storedRef.schedule },
+      };
+      const program = decodeSource(source);
+      await countReplay(learnerId);
+      return toReplayAnswer(await runInQueue(() => run(submission.slug, program, fullRequest)));
+    },
+    async replaySolution(learnerId, submission, check) {
+      const claim = findCounterexampleRef(submission, check);
+      await countReplay(learnerId);
+      const source = await Deno.readTextFile(`${root}/solutions/${submission.slug}/solution.ts`);
+      const answer = toReplayAnswer(
+        await runInQueue(() => run(submission.slug, source, { claim })),
+      );
+      if (answer.kind !== "played" || answer.played === null) throw createReplayError();
+      return { events: answer.played.counterexample.trace.events.map(redactPrivateState) };
+    },
+  };
+}
+
+// ---- Request ----------------------------------------------------------------------------------
+
+const readStep = integerReader(0, STEP_NUMBER_MAX);
+const readFlag = choiceReader(true, false);
+const BRANCH_POINT_FIELDS = { step: readStep, isInstead: readFlag };
+
+const parseReplayRequest = objectReader({
+  check: textReader(200),
+  source: optionalField(textReader(1_000_000)),
+  schedule: optionalField(listReader(readAction, ACTIONS_MAX)),
+  turn: optionalField(objectReader(BRANCH_POINT_FIELDS)),
+  branching: optionalField(objectReader({
+    ...BRANCH_POINT_FIELDS,
+    choice: readAction,
+    then: choiceReader("rest", "calm", "nothing"),
+  })),
+  tellsLines: optionalField(readFlag),
+});
+
+function readReplayRequest(value: unknown): ReturnType<typeof parseReplayRequest> {
+  try {
+    return parseReplayRequest(value, "");
+  } catch (error) {
+    if (!(error instanceof ShapeError)) throw error;
+    throw new RequestError(
+      400,
+      "bad-play",
+      `This is not a valid replay request: ${error.message}.`,
+    );
+  }
+}
+
+// ---- Response ---------------------------------------------------------------------------------
+
+function toReplayAnswer(outcome: JobOutcome): ReplayAnswer {
+  switch (outcome.kind) {
+    case "played": {
+      const { kind, played, choices } = outcome;
+      return { kind, played, choices };
+    }
+    case "not gradable":
+    case "ran out":
+      return { kind: outcome.kind, reason: outcome.reason };
+    default:
+      throw createReplayError();
+  }
+}
+
+function createReplayError(): RequestError {
+  const message = "This run cannot be played at the moment: try again in a few seconds.";
+  return new RequestError(503, "not-played", message, RETRY_AFTER_SECONDS);
+}
+
+/** Creates a queue that runs `CONCURRENT_REPLAYS_MAX` tasks at the same time. */
+function createReplayQueue(): <Result>(work: () => Promise<Result>) => Promise<Result> {
+  const waitingReplays: (() => void)[] = [];
+  let runningCount = 0;
+  return async (work) => {
+    if (runningCount >= CONCURRENT_REPLAYS_MAX) {
+      if (waitingReplays.length >= WAITING_REPLAYS_MAX) throw createReplayError();
+      await new Promise<void>((resolve) => waitingReplays.push(resolve));
+    } else runningCount++;
+    try {
+      return await work();
+    } finally {
+      const startNext = waitingReplays.shift();
+      // Let the next waiting replay start, or free its place.
+      if (startNext === undefined) runningCount--;
+      else startNext();
+    }
+  };
+}

@@ -1,0 +1,156 @@
+import assert from "node:assert/strict";
+import type { Counterexample } from "@/engine/types.ts";
+import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
+import { openGrader } from "./grader.ts";
+import type { Submission } from "../grading_service.ts";
+import { createReplayService, type ReplayAnswer, type ReplayService } from "./replays.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+
+const SLUG = "raft-election";
+const root = Deno.cwd();
+const WRONG = await readMutant(SLUG, "forgets_vote_in_crash");
+const SOLUTION = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
+const CHECK = "one-vote-per-term";
+
+const grader = await openGrader({ root });
+const verdict = await grader.grade(SLUG, WRONG, { only: [CHECK] });
+const submission: Pick<Submission, "slug" | "source" | "verdict"> = {
+  slug: SLUG,
+  source: WRONG,
+  verdict,
+};
+const counterexample: Counterexample = verdict.checks.find(({ name }) => name === CHECK)!
+  .counterexample!;
+
+function createTestReplays(options: { countReplay?: () => Promise<void> } = {}): ReplayService {
+  return createReplayService({
+    root,
+    run: grader.replay,
+    countReplay: () => Promise.resolve(),
+    ...options,
+  });
+}
+
+function playedOf(answer: ReplayAnswer) {
+  assert.equal(answer.kind, "played");
+  return (answer as Extract<ReplayAnswer, { kind: "played" }>).played!;
+}
+
+Deno.test("replay() shows the failure of a hidden check, with the lines that ran", async () => {
+  const replayed = playedOf(
+    await createTestReplays().replay("ada", submission, { check: CHECK, tellsLines: true }),
+  );
+
+  assert.deepEqual(replayed.counterexample.trace.events, counterexample.trace.events);
+  assert.equal(replayed.judgements[0].failedAt, counterexample.culprit);
+  assert.ok(replayed.lines[counterexample.culprit].length > 0);
+});
+
+Deno.test("replay() continues from one of the choices that it returned", async () => {
+  const turn = { step: counterexample.culprit, isInstead: true };
+  const answer = await createTestReplays().replay("ada", submission, { check: CHECK, turn });
+  const { choices } = answer as Extract<ReplayAnswer, { kind: "played" }>;
+  const choice = choices!.find(({ kind }) => kind === "crash")!;
+
+  const branching = { ...turn, choice, then: "nothing" };
+  const replayed = playedOf(
+    await createTestReplays().replay("ada", submission, { check: CHECK, branching }),
+  );
+
+  const { trace } = replayed.counterexample;
+  assert.equal(trace.events[counterexample.culprit - 1].kind, "crash");
+  assert.equal(replayed.judgements[0].failedAt, undefined);
+});
+
+Deno.test("replay() accepts another program, and explains why one cannot run", async () => {
+  const mended = await createTestReplays().replay("ada", submission, {
+    check: CHECK,
+    source: SOLUTION,
+  });
+  const broken = await createTestReplays().replay("ada", submission, {
+    check: CHECK,
+    source: "const = 1;",
+  });
+  const endless = WRONG.replace("onStart(): void {", "onStart(): void { for (;;) {}");
+  const ran = await createTestReplays().replay("ada", submission, {
+    check: CHECK,
+    source: endless,
+  });
+
+  assert.equal(playedOf(mended).judgements[0].failedAt, undefined);
+  assert.equal(broken.kind, "not gradable");
+  assert.match((ran as { reason: string }).reason, /out of fuel/);
+});
+
+Deno.test("replay() rejects unknown cases and invalid requests before it starts a child process", async () => {
+  const invalidRequests: unknown[] = [
+    { check: "none" },
+    {},
+    { check: CHECK, schedule: [{ kind: "read", file: "/etc/passwd" }] },
+    { check: CHECK, turn: { step: -1, isInstead: true } },
+    { check: CHECK, source: "" },
+  ];
+  let replayCount = 0;
+  const counted = createTestReplays({ countReplay: () => Promise.resolve(void replayCount++) });
+
+  for (const request of invalidRequests) {
+    await assert.rejects(counted.replay("ada", submission, request), RequestError);
+  }
+  assert.equal(replayCount, 0);
+});
+
+Deno.test("replaySolution() shows how a correct program behaves, but not its code", async () => {
+  const { events } = await createTestReplays().replaySolution("ada", submission, CHECK);
+
+  assert.equal(events[0].kind, counterexample.trace.events[0].kind);
+  const kinds = new Set(events.flatMap(({ effects }) => effects.map(({ kind }) => kind)));
+  assert.deepEqual([...kinds], ["send"]);
+  assert.deepEqual(events.flatMap(({ changes }) => changes), []);
+  assert.doesNotMatch(JSON.stringify(events), /truthlab-hidden|class RaftNode|votedFor/);
+});
+
+Deno.test("replaySolution() and replay() only accept replays of the learner's own failures", async () => {
+  const countReplay = () => {
+    throw new RequestError(429, "too-many", "Later.", 1);
+  };
+
+  await assert.rejects(
+    createTestReplays({ countReplay }).replay("ada", submission, { check: CHECK }),
+    /Later/,
+  );
+  await assert.rejects(
+    createTestReplays({ countReplay }).replaySolution("ada", submission, CHECK),
+    /Later/,
+  );
+  await assert.rejects(createTestReplays().replaySolution("ada", submission, "none"), RequestError);
+});
+
+Deno.test("only a few replays run at once, and further requests get an error that says so", async () => {
+  let running = 0;
+  let runningMax = 0;
+  const release: (() => void)[] = [];
+  const { replay } = createReplayService({
+    root,
+    countReplay: () => Promise.resolve(),
+    async run() {
+      runningMax = Math.max(runningMax, ++running);
+      await new Promise<void>((resolve) => release.push(resolve));
+      running--;
+      return { nonce: "", kind: "played", played: null, choices: [] };
+    },
+  });
+  const replays = Array.from({ length: 23 }, () => replay("ada", submission, { check: CHECK }));
+
+  await assert.rejects(replays[22], /try again/);
+  let doneCount = 0;
+  const allDone = Promise.all(replays.slice(0, 22).map((one) => one.then(() => doneCount++)));
+  await waitUntil("all replays are done", () => {
+    for (const end of release.splice(0)) end();
+    return doneCount === 22;
+  });
+  await allDone;
+  assert.equal(runningMax, 2);
+});
+
+Deno.test.afterAll(() => grader.close());

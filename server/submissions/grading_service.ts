@@ -1,0 +1,379 @@
+import { generateLearnerName } from "@/server/learners/learner_name.ts";
+import type { RateLimiter } from "@/server/http/rate_limiter.ts";
+import { enqueueSubmission } from "./queue/queue.ts";
+import type { PeerConnection, PeerConnectionOptions } from "@/server/db/peer_connection.ts";
+import { readCohortRevision } from "@/server/classes/grades/matrix.ts";
+import type { GraderVersion } from "./regrades/stale_verdicts.ts";
+import { readRegradeProgress, type RegradeProgress } from "./regrades/regrades.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { findStorageFault } from "@/server/db/storage_fault.ts";
+import {
+  findSubmission,
+  listAttempts,
+  type ListedSubmission,
+  listNewestSubmissions,
+  type StoredSubmission,
+} from "./submissions.ts";
+import { newId } from "@/lib/new_id.ts";
+import { ROOT } from "@/lib/root.ts";
+import { startRegradeApplier } from "./regrades/apply_regrades.ts";
+import { assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
+import { type Draft, readDraft, writeDraft } from "./drafts.ts";
+import { type ExerciseCatalog, listExercises, readExercise } from "@/server/exercises/exercises.ts";
+import {
+  type GradingStats,
+  readGradingStats,
+  type Readiness,
+  readReadiness,
+} from "./queue/grading_stats.ts";
+import { type Grader, openGrader } from "./grader/grader.ts";
+import { type ProgressFollower, SubmissionProgressHub } from "./queue/submission_progress_hub.ts";
+import { createReplayService, type ReplayService } from "./grader/replays.ts";
+import {
+  createLearnerLimiter,
+  DEFAULT_LEARNER_RATES,
+  type LearnerLimiter,
+  type LearnerRates,
+} from "./rates.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import { decodeDraft, decodeSource } from "./decode_source.ts";
+import { handlePeerMessage, withChangeFeed, withPeerBroadcast } from "./queue/peer_messages.ts";
+import type { SubmissionVerdict } from "./grader/verdict.ts";
+import { ChangeFeed } from "./queue/change_feed.ts";
+import { startGradingWorkers } from "./queue/worker.ts";
+
+/** A submission with its verdict, once it has one. */
+export interface Submission {
+  readonly id: string;
+  readonly learnerId: string;
+  readonly learnerName: string;
+  readonly slug: string;
+  readonly source: string;
+  /** ISO 8601, UTC. */
+  readonly createdAt: string;
+  readonly state: "queued" | "running" | "done";
+  readonly verdict: SubmissionVerdict | null;
+}
+
+/** A submission in a list, with only the outcome of its verdict. */
+export interface Attempt extends Omit<Submission, "source" | "verdict"> {
+  readonly verdict: Pick<SubmissionVerdict, "verdict" | "score"> | null;
+  /** The first check that failed, if any. */
+  readonly failed?: string;
+  /** Number of comments. */
+  readonly comments: number;
+}
+
+export type { GradingStats };
+
+/** Everything that the site and the tools use for grading. */
+export interface GradingService extends ExerciseCatalog {
+  /**
+   * Stores a submission for grading. Once it resolves, the submission cannot be lost. Throws
+   * RequestError.
+   */
+  submit(learnerId: string, slug: string, source: Uint8Array | string): Promise<{ id: string }>;
+  submission(id: string): Promise<Submission | undefined>;
+  /**
+   * Calls back with a submission's progress, at once and after every change, until it is done.
+   * Calls `onEnd` if the site stops before that. Returns a function that ends the subscription.
+   */
+  follow(id: string, follower: ProgressFollower, onEnd: () => void): () => void;
+  /** Calls back with a cohort's revision, at once and after every change. */
+  followCohort(id: string, onRevision: (revision: string) => void, onEnd: () => void): () => void;
+  /**
+   * Calls back with the progress of a regrade, at once and after every change, even if another
+   * process runs it.
+   */
+  followRegrade(
+    id: string,
+    onProgress: (progress: RegradeProgress) => void,
+    onEnd: () => void,
+  ): () => void;
+  /** Ends all subscriptions, so that they do not keep the site from stopping. */
+  endSubscriptions(): void;
+  /** Returns the learner's latest draft for an exercise. */
+  draft(learnerId: string, slug: string): Promise<Draft>;
+  /**
+   * Saves a draft. If `base` is given, but another version has been stored since, saves nothing.
+   * Throws RequestError.
+   *
+   * @returns the stored draft, which differs if another page saved first.
+   */
+  saveDraft(
+    learnerId: string,
+    slug: string,
+    draft: { readonly source: string; readonly base?: number },
+  ): Promise<Draft>;
+  /** Replays a counterexample of a submission. */
+  readonly replay: ReplayService["replay"];
+  /** Replays a counterexample of a submission with the reference solution. */
+  readonly replaySolution: ReplayService["replaySolution"];
+  /**
+   * Lists a learner's submissions for an exercise, newest first. Omits the oldest if there are very
+   * many.
+   */
+  attempts(learnerId: string, slug: string): Promise<Attempt[]>;
+  /** Lists submissions of all learners, or of those in a staff member's cohorts, newest first. */
+  newest(options: { limit: number; before?: string; staffId?: string }): Promise<Attempt[]>;
+  /** Returns the current version of each exercise's grader. */
+  currentGraders(): readonly GraderVersion[];
+  /**
+   * Call this when there is work in the queue, or when a regrade has changed. Notifies other
+   * processes, too.
+   */
+  wake(): void;
+  /** Names of the sandbox's layers. */
+  readonly sandboxLayers: string;
+  /** Missing programs that the operator should install for the sandbox, if any. */
+  readonly sandboxAdvice?: string;
+  ready(): Promise<Readiness>;
+  stats(): Promise<GradingStats>;
+  /** Stops grading. Running submissions return to the queue, and the database stays open. */
+  close(): Promise<void>;
+}
+
+export interface GradingServiceOptions {
+  readonly db: Database;
+  readonly dataDir: string;
+  /** Rate limiter for submissions, drafts and replays. */
+  readonly limits: RateLimiter;
+  /** The project's folder. Default: the current folder. */
+  readonly root?: string;
+  readonly requiresOsSandbox?: boolean;
+  /** Number of submissions graded at the same time in this process; 0: other processes grade. */
+  readonly workers?: number;
+  /** Rate limits for learners. Default: `DEFAULT_LEARNER_RATES`. */
+  readonly rates?: LearnerRates;
+  /** Connects to other processes that share the database. Undefined if there can be none. */
+  readonly connectPeers?: (
+    onMessage: PeerConnectionOptions["onMessage"],
+  ) => Promise<PeerConnection>;
+  /** Structured logger. */
+  readonly log?: (line: Record<string, unknown>) => void;
+}
+
+/** Starts the grading workers, and returns the interface that the site uses. */
+export async function startGradingService(options: GradingServiceOptions): Promise<GradingService> {
+  const { db, dataDir, root = ROOT, workers = defaultWorkerCount(), log = () => {} } = options;
+  const { requiresOsSandbox, rates = DEFAULT_LEARNER_RATES } = options;
+  const grader = await openGrader({
+    root,
+    warmCount: workers,
+    niceness: CHILD_NICENESS,
+    requiresOsSandbox,
+    cacheDir: `${dataDir}/cache`,
+    log,
+  });
+  const hub = new SubmissionProgressHub({ db, log });
+  const cohortFeed = new ChangeFeed({ read: (id) => readCohortRevision(db, id), log });
+  const regradeFeed = new ChangeFeed({
+    read: async (id) => JSON.stringify(await readRegradeProgress(db, id)),
+    log,
+  });
+  const localHub = withChangeFeed(hub, regradeFeed);
+  const peers = await options.connectPeers?.((text) =>
+    handlePeerMessage(text, { hub: localHub, wake: () => gradingWorkers.wake() })
+  );
+  const sharedHub = withPeerBroadcast(localHub, peers);
+  const gradingWorkers = startGradingWorkers({
+    db,
+    grader,
+    hub: sharedHub,
+    workerCount: workers,
+    log,
+  });
+  const regradeApplier = startRegradeApplier({
+    db,
+    onProgress: () => regradeFeed.reportChange(),
+    log,
+  });
+  const limits = createLearnerLimiter(options.limits, rates);
+  const dependencies = { db, slugs: grader.slugs, limits, log };
+  const countReplay = (learnerId: string) =>
+    ignoreFullDisk(() => limits.countAction("plays", learnerId));
+  return {
+    ...createReadMethods(db, root),
+    ...createWriteMethods({
+      ...dependencies,
+      onStored: () => [gradingWorkers.wake(), sharedHub.reportChange()],
+    }),
+    ...createReplayService({ root, run: grader.replay, countReplay }),
+    sandboxLayers: grader.sandboxLayers,
+    sandboxAdvice: grader.sandboxAdvice,
+    currentGraders: () => listGraderVersions(grader),
+    wake: () => [gradingWorkers.wake(), regradeApplier.wake(), sharedHub.reportChange()],
+    follow: (id, follower, onEnd) => hub.follow(id, follower, onEnd),
+    followCohort: (id, onRevision, onEnd) => cohortFeed.follow(id, onRevision, onEnd),
+    followRegrade: (id, onProgress, onEnd) =>
+      regradeFeed.follow(id, (text) => onProgress(JSON.parse(text)), onEnd),
+    endSubscriptions: () => [hub, cohortFeed, regradeFeed].forEach((each) => each.close()),
+    ready: () => readReadiness(db, workers === 0 ? undefined : grader.fault()),
+    stats: () => readGradingStats({ db, hub, grader, dataDir }),
+    async close() {
+      [hub, cohortFeed, regradeFeed].forEach((each) => each.close());
+      await Promise.all([gradingWorkers.stop(), regradeApplier.stop()]);
+      await peers?.close();
+    },
+  };
+}
+
+function listGraderVersions({ slugs, hashes }: Pick<Grader, "slugs" | "hashes">): GraderVersion[] {
+  return slugs.map((slug) => ({
+    slug,
+    graderHash: hashes.graders.get(slug) ?? "",
+    engineHash: hashes.engine,
+  }));
+}
+
+/** Niceness of child processes: page requests have priority over grading. */
+const CHILD_NICENESS = 5;
+
+/**
+ * Returns the default number of workers: one per core, but at least two, since a single submission
+ * can occupy a worker for a while.
+ */
+function defaultWorkerCount(): number {
+  return Math.max(2, navigator.hardwareConcurrency);
+}
+
+interface WriteOptions {
+  readonly db: Database;
+  readonly slugs: readonly string[];
+  readonly limits: LearnerLimiter;
+  readonly log: (line: Record<string, unknown>) => void;
+  /** Called when a submission is stored. */
+  readonly onStored: () => void;
+}
+
+function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit" | "saveDraft"> {
+  const { db, slugs, limits, onStored } = options;
+  const assertExerciseExists = (slug: string) => {
+    if (slugs.includes(slug)) return;
+    throw new RequestError(404, "unknown-exercise", `There is no exercise named "${slug}".`);
+  };
+  return {
+    async submit(learnerId, slug, source) {
+      const text = decodeSource(source);
+      assertExerciseExists(slug);
+      await assertSubmissionsOpen(db, { learnerId, slug });
+      await rejectIfDiskFull(
+        options,
+        NOT_SUBMITTED_MESSAGE,
+        () => limits.countAction("submissions", learnerId),
+      );
+      const id = newId();
+      const name = await generateLearnerName(learnerId);
+      const createdAt = new Date().toISOString();
+      const submission = { id, learnerId, learnerName: name, slug, source: text, createdAt };
+      await rejectIfDiskFull(
+        options,
+        NOT_SUBMITTED_MESSAGE,
+        () => enqueueSubmission(db, submission),
+      );
+      onStored();
+      return { id };
+    },
+    async saveDraft(learnerId, slug, { source, base }) {
+      const text = decodeDraft(source);
+      assertExerciseExists(slug);
+      await rejectIfDiskFull(
+        options,
+        NOT_SAVED_MESSAGE,
+        () => limits.countAction("drafts", learnerId),
+      );
+      const draft = { learnerId, slug, source: text, base };
+      return await rejectIfDiskFull(options, NOT_SAVED_MESSAGE, () => writeDraft(db, draft));
+    },
+  };
+}
+
+const NOT_SUBMITTED_MESSAGE =
+  "The server cannot store data at the moment. Your submission was not stored, but your " +
+  "program is still here. Submit it again in a few minutes.";
+const NOT_SAVED_MESSAGE =
+  "The server cannot store data at the moment. This draft is only saved in your browser.";
+/** Time after which clients may retry if the disk is full. */
+const FULL_DISK_RETRY_SECONDS = 60;
+
+/**
+ * Runs a write. If the disk is full, logs it for the operator and throws a RequestError for the
+ * learner.
+ */
+async function rejectIfDiskFull<Result>(
+  { log }: Pick<WriteOptions, "log">,
+  message: string,
+  store: () => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await store();
+  } catch (error) {
+    const fault = findStorageFault(error);
+    if (fault === undefined) throw error;
+    log({ level: "error", event: "cannot-store", fault, error: String(error) });
+    throw new RequestError(503, `storage-${fault}`, message, FULL_DISK_RETRY_SECONDS);
+  }
+}
+
+/**
+ * Counts a replay against the rate limit. If the disk is full, allows it without counting, since the
+ * number of concurrent replays is limited anyway.
+ */
+async function ignoreFullDisk(count: () => Promise<void>): Promise<void> {
+  try {
+    await count();
+  } catch (error) {
+    if (findStorageFault(error) === undefined) throw error;
+  }
+}
+
+function createReadMethods(
+  db: Database,
+  root: string,
+): Pick<
+  GradingService,
+  "submission" | "attempts" | "draft" | "newest" | "exercises" | "exercise"
+> {
+  const toAttempts = (rows: readonly ListedSubmission[]) => rows.map(toAttempt);
+  return {
+    async submission(id) {
+      const row = await findSubmission(db, id);
+      return row === undefined ? undefined : toSubmission(row);
+    },
+    attempts: async (learnerId, slug) => toAttempts(await listAttempts(db, learnerId, slug)),
+    draft: (learnerId, slug) => readDraft(db, learnerId, slug),
+    newest: async (page) => toAttempts(await listNewestSubmissions(db, page)),
+    exercises: () => listExercises(root),
+    exercise: (slug) => readExercise(root, slug),
+  };
+}
+
+function toAttempt(row: ListedSubmission): Attempt {
+  const { id, slug, state, verdict, score } = row;
+  return {
+    id,
+    learnerId: row.learner_id,
+    learnerName: row.learner_name,
+    slug,
+    createdAt: row.created_at,
+    state,
+    verdict: verdict === null
+      ? null
+      : { verdict: verdict as SubmissionVerdict["verdict"], score: Number(score) },
+    ...row.failed !== null && { failed: row.failed },
+    comments: Number(row.comments),
+  };
+}
+
+function toSubmission(row: StoredSubmission): Submission {
+  return {
+    id: row.id,
+    learnerId: row.learner_id,
+    learnerName: row.learner_name,
+    slug: row.slug,
+    source: row.source,
+    createdAt: row.created_at,
+    state: row.state,
+    verdict: row.json === null ? null : JSON.parse(row.json) as SubmissionVerdict,
+  };
+}

@@ -1,0 +1,41 @@
+import { HttpError } from "fresh";
+import type { HiddenNamesRule } from "@/server/db/schema.ts";
+import { findHiddenNamesRule } from "@/server/classes/cohort_rules.ts";
+import type { GradingService, Submission } from "./grading_service.ts";
+import { type PublicSubmission, toPublicSubmission } from "./public_submission.ts";
+import { isStaffOfLearner } from "@/server/classes/cohort_staff.ts";
+import type { RequestContext } from "@/server/learners/request_context.ts";
+
+export type SubmissionContext = RequestContext<{ readonly grading: GradingService }>;
+
+/**
+ * Returns the submission in the URL, with the fields that its learner and staff may see.
+ *
+ * @throws HttpError 404 for everyone else, so that they cannot tell whether it exists.
+ */
+export async function loadSubmissionForDisplay(ctx: SubmissionContext): Promise<PublicSubmission> {
+  const submission = await loadFullSubmission(ctx);
+  return toPublicSubmission(submission, await findCheckNamesRule(ctx, submission));
+}
+
+/**
+ * Returns the submission in the URL with all stored fields. Some of them are hidden from learners.
+ *
+ * @throws HttpError 404 for everyone except the submission's learner and staff.
+ */
+export async function loadFullSubmission(ctx: SubmissionContext): Promise<Submission> {
+  const submission = await ctx.state.services.grading.submission(ctx.params.id);
+  const isOwn = submission !== undefined && submission.learnerId === ctx.state.learner?.id;
+  if (submission === undefined || !(isOwn || await isStaffOfLearner(ctx, submission.learnerId))) {
+    throw new HttpError(404, "There is no such submission, or it is not yours.");
+  }
+  return submission;
+}
+
+/** Returns the rule for which checks' names the current user may see. Staff see all of them. */
+export async function findCheckNamesRule(
+  { state }: SubmissionContext,
+  { learnerId, slug }: Pick<Submission, "learnerId" | "slug">,
+): Promise<HiddenNamesRule> {
+  return state.isStaff ? "all" : await findHiddenNamesRule(state.services.db, learnerId, slug);
+}

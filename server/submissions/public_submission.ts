@@ -1,0 +1,114 @@
+import type { CheckResult, Counterexample } from "@/engine/types.ts";
+import type { HiddenNamesRule } from "@/server/db/schema.ts";
+import type { Submission } from "./grading_service.ts";
+import type { SubmissionVerdict } from "./grader/verdict.ts";
+
+/** The fields of a submission that its learner may see. */
+export type PublicSubmission = Omit<Submission, "learnerId">;
+
+/**
+ * Returns the fields of a submission that a learner may see. An allowlist: new fields stay private
+ * until they are added here. All pages and JSON for learners use it. A counterexample shows the
+ * relevant part of a hidden schedule, since learners learn from it. Seeds and hashes let anyone
+ * with the repository repeat the grading; without the hidden suites they reveal nothing.
+ *
+ * @param names the checks whose names the learner's cohort shows: see `findHiddenNamesRule`.
+ */
+export function toPublicSubmission(
+  submission: Submission,
+  names: HiddenNamesRule,
+): PublicSubmission {
+  const { id, learnerName, slug, source, createdAt, state, verdict } = submission;
+  return {
+    id,
+    learnerName,
+    slug,
+    source,
+    createdAt,
+    state,
+    verdict: verdict === null ? null : toPublicVerdict(verdict, names),
+  };
+}
+
+function toPublicVerdict(verdict: SubmissionVerdict, names: HiddenNamesRule): SubmissionVerdict {
+  const { version, slug, reason, score, checks, hashes, seeds, stats } = verdict;
+  const { submission, grader, engine } = hashes;
+  const { schedules, events, states, milliseconds, times } = stats;
+  return {
+    version,
+    slug,
+    verdict: verdict.verdict,
+    reason,
+    score,
+    checks: checks.map((check, place) => {
+      const isNamed = names === "all" || (names === "failed" && check.verdict === "failed");
+      return isNamed ? toPublicCheck(check) : hideCheckName(toPublicCheck(check), place);
+    }),
+    hashes: { submission, grader, engine },
+    seeds,
+    stats: { schedules, events, states, milliseconds, ...times && { times: toPublicTimes(times) } },
+  };
+}
+
+/** Description of a check whose name is hidden. */
+export const HIDDEN_CHECK_PROMISE = "A hidden check.";
+
+/**
+ * Replaces the name of a check by its position. Keeps the explanation and the run, since learners
+ * learn from them.
+ */
+function hideCheckName(check: CheckResult, place: number): CheckResult {
+  const name = `hidden-${place + 1}`;
+  const { counterexample } = check;
+  return {
+    ...check,
+    name,
+    promise: HIDDEN_CHECK_PROMISE,
+    counterexample: counterexample === null ? null : { ...counterexample, check: name },
+  };
+}
+
+/** Returns the real name of a check, given the name that the learner sees. */
+export function resolveCheckName(
+  verdict: Pick<SubmissionVerdict, "checks"> | null,
+  shownName: string,
+): string {
+  const place = shownName.match(/^hidden-(\d{1,4})$/)?.[1];
+  return verdict?.checks[Number(place) - 1]?.name ?? shownName;
+}
+
+function toPublicTimes(times: NonNullable<SubmissionVerdict["stats"]["times"]>): typeof times {
+  const { start, prepare, run, shrink, confirm } = times;
+  return { start, prepare, run, shrink, confirm };
+}
+
+function toPublicCheck(check: CheckResult): CheckResult {
+  const { name, promise, verdict, message, counterexample, coverage } = check;
+  return {
+    name,
+    promise,
+    verdict,
+    message,
+    counterexample: counterexample === null ? null : toPublicCounterexample(counterexample),
+    coverage,
+  };
+}
+
+/** Returns the public fields of a counterexample. */
+export function toPublicCounterexample(counterexample: Counterexample): Counterexample {
+  const { check, plan, seed, schedule, program, trace, culprit, slice, doomedFrom, isDoomProved } =
+    counterexample;
+  const { version, slug, nodes, events } = trace;
+  return {
+    check,
+    plan,
+    seed,
+    schedule,
+    program,
+    trace: { version, slug, seed: trace.seed, nodes, events },
+    culprit,
+    slice,
+    ...doomedFrom === undefined ? {} : { doomedFrom },
+    ...isDoomProved ? { isDoomProved } : {},
+  };
+}

@@ -1,0 +1,111 @@
+import type { Database } from "@/server/db/schema.ts";
+import { countUngradedSubmissions, measureQueue } from "./queue.ts";
+import type { ChildCounts } from "@/sandbox/child_pool.ts";
+import type { Grader } from "../grader/grader.ts";
+import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
+import { sql } from "kysely";
+import { isPostgres } from "@/server/db/in_transaction.ts";
+import { DATABASE_FILE } from "@/server/db/open_database.ts";
+
+/** Current figures for operators. */
+export interface GradingStats extends StorageStats {
+  readonly queued: number;
+  readonly running: number;
+  /** Waiting time of the oldest queued submission in milliseconds; 0 if the queue is empty. */
+  readonly oldestWaitMs: number;
+  /** Number of pages that follow a submission. */
+  readonly followers: number;
+  readonly children: ChildCounts;
+}
+
+export async function readGradingStats(
+  { db, hub, grader, dataDir }: {
+    readonly db: Database;
+    readonly hub: Pick<SubmissionProgressHub, "size">;
+    readonly grader: Pick<Grader, "childCounts">;
+    readonly dataDir: string;
+  },
+): Promise<GradingStats> {
+  const [{ queued, running, oldestQueued }, storage] = await Promise.all([
+    measureQueue(db),
+    measureStorage(db, dataDir),
+  ]);
+  const oldestWaitMs = oldestQueued === null
+    ? 0
+    : Math.max(0, Date.now() - Date.parse(oldestQueued));
+  const children = grader.childCounts();
+  return {
+    queued,
+    running,
+    oldestWaitMs,
+    followers: hub.size,
+    children,
+    ...storage,
+  };
+}
+
+/** Result of a health check: whether submissions can be stored and graded, and if not, why. */
+export interface Readiness {
+  readonly ok: boolean;
+  /** Number of submissions without a verdict. */
+  readonly waiting: number;
+  /** The current fault, if any. */
+  readonly fault?: "cannot-store" | "cannot-grade";
+  /** Description of the fault, and how the operator can fix it. */
+  readonly reason?: string;
+}
+
+/**
+ * Checks that the database answers, and that child processes can start. `childFault` describes why
+ * they cannot start; undefined if they can.
+ */
+export async function readReadiness(
+  db: Database,
+  childFault: string | undefined,
+): Promise<Readiness> {
+  try {
+    const waiting = await countUngradedSubmissions(db);
+    if (childFault === undefined) return { ok: true, waiting };
+    return { ok: false, waiting, fault: "cannot-grade", reason: CANNOT_GRADE_ADVICE };
+  } catch {
+    const reason = "The database does not answer.";
+    return { ok: false, waiting: 0, fault: "cannot-store", reason };
+  }
+}
+
+const CANNOT_GRADE_ADVICE = "No child process can be started, so submissions wait in the queue. " +
+  'See "A child keeps dying" in docs/hosting.md.';
+
+export interface StorageStats {
+  readonly databaseBytes: number;
+  /** Size of the write-ahead log; 0 for PostgreSQL. */
+  readonly journalBytes: number;
+}
+
+/** Returns the size of the database. */
+export async function measureStorage(db: Database, dataDir: string): Promise<StorageStats> {
+  if (isPostgres(db)) {
+    const { rows } = await sql<{ bytes: number }>`
+      select pg_database_size(current_database()) as bytes`.execute(db);
+    return { databaseBytes: rows[0].bytes, journalBytes: 0 };
+  }
+  const path = `${dataDir}/${DATABASE_FILE}`;
+  const [databaseBytes, journalBytes] = await Promise.all([
+    readFileSize(path),
+    readFileSize(`${path}-wal`),
+  ]);
+  return { databaseBytes, journalBytes };
+}
+
+/**
+ * Returns the size of a file; 0 if it does not exist, like the write-ahead log before the first
+ * write.
+ */
+async function readFileSize(path: string): Promise<number> {
+  try {
+    return (await Deno.stat(path)).size;
+  } catch (error) {
+    if (error instanceof Deno.errors.NotFound) return 0;
+    throw error;
+  }
+}

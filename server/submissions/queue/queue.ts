@@ -1,0 +1,255 @@
+import { sql } from "kysely";
+import type { VerdictKind } from "@/lib/verdict_change.ts";
+import { refreshStandings } from "@/server/classes/grades/standings.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import type { Database, SubmissionTable } from "@/server/db/schema.ts";
+import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
+import { refreshVerdictCounts } from "../regrades/verdict_counts.ts";
+import { recordCrash, releaseLease, renewLease } from "./leases.ts";
+
+/**
+ * The state "done" as a literal in the SQL text. With a parameter, SQLite would not use the partial
+ * index.
+ */
+const DONE_STATE = sql.lit<"done">("done");
+
+export interface NewSubmission {
+  readonly id: string;
+  readonly learnerId: string;
+  readonly learnerName: string;
+  readonly slug: string;
+  readonly source: string;
+  readonly createdAt: string;
+}
+
+/**
+ * Stores a submission and adds it to the queue. Start-time fair queueing (Goyal, Vin and Cheng,
+ * SIGCOMM 1996): each further submission of a learner comes one turn later, so fifty submissions of
+ * one learner do not delay the first one of another.
+ */
+export async function enqueueSubmission(db: Database, submission: NewSubmission): Promise<void> {
+  const { id, learnerId, learnerName, slug, source, createdAt } = submission;
+  await inTransaction(db, async (transaction) => {
+    await insertLearnerIfMissing(transaction, { id: learnerId, name: learnerName, createdAt });
+    const { first, own } = await transaction.selectFrom("submissions")
+      .where("state", "<>", DONE_STATE)
+      .select((each) => [
+        each.fn.min("turn").as("first"),
+        each.fn.max("turn").filterWhere("learner_id", "=", learnerId).as("own"),
+      ])
+      .executeTakeFirstOrThrow();
+    const turn = Math.max(Number(first ?? 0), Number(own ?? -1) + 1);
+    await transaction.insertInto("submissions")
+      .values({
+        id,
+        learner_id: learnerId,
+        slug,
+        source,
+        created_at: createdAt,
+        state: "queued",
+        turn,
+        lease_owner: null,
+        lease_until_ms: null,
+        deaths: 0,
+      })
+      .execute();
+    await refreshStandings(transaction, { learnerId, slug });
+  });
+}
+
+/** A submission leased to a grader. */
+export type LeasedSubmission = Pick<SubmissionTable, "id" | "slug" | "source" | "deaths">;
+
+export interface Lease {
+  readonly workerId: string;
+  readonly nowMs: number;
+  readonly untilMs: number;
+}
+
+export interface LeaseOptions extends Lease {
+  /**
+   * Exercises that this grader knows. Default: all. During an upgrade, the site may accept
+   * submissions that an older grader process cannot grade.
+   */
+  readonly slugs?: readonly string[];
+}
+
+/**
+ * Leases the next submission: one that is waiting, or whose lease has expired. An expired lease
+ * resets the crash count: the whole grader process disappeared, which is not the program's fault.
+ */
+export async function leaseSubmission(
+  db: Database,
+  options: LeaseOptions,
+): Promise<LeasedSubmission | undefined> {
+  const { workerId, nowMs, untilMs, slugs } = options;
+  return await db.updateTable("submissions")
+    .set({
+      state: "running",
+      lease_owner: workerId,
+      lease_until_ms: untilMs,
+      deaths: sql<number>`case when state = 'running' then 0 else deaths end`,
+    })
+    .where(
+      "id",
+      "=",
+      (query) =>
+        query.selectFrom("submissions as waiting")
+          .where("waiting.state", "<>", DONE_STATE)
+          .where((each) =>
+            each.or([
+              each("waiting.state", "=", "queued"),
+              each("waiting.lease_until_ms", "<", nowMs),
+            ])
+          )
+          .$if(slugs !== undefined, (rows) => rows.where("waiting.slug", "in", slugs!))
+          .orderBy("waiting.turn")
+          .orderBy("waiting.id")
+          .limit(1)
+          .select("waiting.id")
+          // Skip rows that another process is leasing at the same time. SQLite has a single writer.
+          .$if(isPostgres(db), (rows) => rows.forUpdate().skipLocked()),
+    )
+    .returning(["id", "slug", "source", "deaths"])
+    .executeTakeFirst();
+}
+
+/** Extends a lease. Returns false if another grader has taken over. */
+export function renewSubmissionLease(
+  db: Database,
+  id: string,
+  lease: { readonly workerId: string; readonly untilMs: number },
+): Promise<boolean> {
+  return renewLease(db, "submissions", id, lease);
+}
+
+/** Puts a submission back into the queue, without a verdict. It keeps its turn. */
+export function releaseSubmission(db: Database, id: string, workerId: string): Promise<void> {
+  return releaseLease(db, "submissions", id, workerId);
+}
+
+export function recordSubmissionCrash(db: Database, id: string): Promise<void> {
+  return recordCrash(db, "submissions", id);
+}
+
+export interface NewVerdict {
+  readonly verdict: VerdictKind;
+  readonly score: number;
+  readonly json: string;
+  readonly createdAt: string;
+  /** Version of the grader that produced the verdict; unset for old verdicts. */
+  readonly graderHash?: string;
+  readonly engineHash?: string;
+  /** Failed checks, in the verdict's order. */
+  readonly failures?: readonly NewFailure[];
+}
+
+/** A failed check with the shape of its counterexample. */
+export interface NewFailure {
+  readonly check: string;
+  readonly shape: string;
+}
+
+/**
+ * Stores a verdict and removes the submission from the queue, in one transaction.
+ *
+ * @returns false if the lease was lost: the new grader stores the verdict.
+ */
+export async function storeVerdict(
+  db: Database,
+  id: string,
+  workerId: string,
+  verdict: NewVerdict,
+): Promise<boolean> {
+  return await inTransaction(db, async (transaction) => {
+    const { numUpdatedRows } = await transaction.updateTable("submissions")
+      .set({ state: "done", lease_owner: null, lease_until_ms: null })
+      .where("id", "=", id)
+      .where("state", "=", "running")
+      .where("lease_owner", "=", workerId)
+      .executeTakeFirst();
+    if (numUpdatedRows === 0n) return false;
+    const { createdAt, failures = [], graderHash, engineHash, ...rest } = verdict;
+    await transaction.insertInto("verdicts")
+      .values({
+        submission_id: id,
+        created_at: createdAt,
+        grader_hash: graderHash,
+        engine_hash: engineHash,
+        ...rest,
+      })
+      .execute();
+    await storeFailures(transaction, id, failures);
+    return true;
+  });
+}
+
+/**
+ * Stores the failed checks of a submission, and updates everything derived from its learner's
+ * verdicts. Call it in the transaction that changes the verdict.
+ */
+export async function storeFailures(
+  transaction: Database,
+  id: string,
+  failures: readonly NewFailure[],
+): Promise<void> {
+  const { learner_id, slug, created_at } = await transaction.selectFrom("submissions")
+    .where("id", "=", id)
+    .select(["learner_id", "slug", "created_at"])
+    .executeTakeFirstOrThrow();
+  await transaction.deleteFrom("failures").where("submission_id", "=", id).execute();
+  const rows = failures.map(({ check, shape }, place) => ({
+    submission_id: id,
+    check_name: check,
+    place,
+    shape,
+    slug,
+    learner_id,
+    created_at,
+  }));
+  if (rows.length > 0) await transaction.insertInto("failures").values(rows).execute();
+  await refreshVerdictCounts(transaction, { learnerId: learner_id, slug });
+  await refreshStandings(transaction, { learnerId: learner_id, slug });
+}
+
+/** Lists submissions that are waiting or being graded, by their position in the queue. */
+export async function listUngradedSubmissions(
+  db: Database,
+): Promise<readonly Pick<SubmissionTable, "id" | "state">[]> {
+  return await db.selectFrom("submissions")
+    .where("state", "<>", DONE_STATE)
+    .orderBy("turn")
+    .orderBy("id")
+    .select(["id", "state"])
+    .execute();
+}
+
+export interface QueueStats {
+  readonly queued: number;
+  readonly running: number;
+  /** Time at which the oldest waiting submission was stored; null if none is waiting. */
+  readonly oldestQueued: string | null;
+}
+
+/** Measures the length of the queue. */
+export async function measureQueue(db: Database): Promise<QueueStats> {
+  const { queued, all, oldest } = await db.selectFrom("submissions")
+    .where("state", "<>", DONE_STATE)
+    .select((each) => [
+      each.fn.countAll().as("all"),
+      each.fn.countAll().filterWhere("state", "=", "queued").as("queued"),
+      each.fn.min("created_at").filterWhere("state", "=", "queued").as("oldest"),
+    ])
+    .executeTakeFirstOrThrow();
+  const queuedCount = Number(queued);
+  return { queued: queuedCount, running: Number(all) - queuedCount, oldestQueued: oldest };
+}
+
+/** Counts submissions that wait or are being graded. */
+export async function countUngradedSubmissions(db: Database): Promise<number> {
+  const { count } = await db.selectFrom("submissions")
+    .where("state", "<>", DONE_STATE)
+    .select((each) => each.fn.countAll().as("count"))
+    .executeTakeFirstOrThrow();
+  return Number(count);
+}

@@ -1,0 +1,254 @@
+import type { Database } from "@/server/db/schema.ts";
+import type { LeasedSubmission } from "./queue.ts";
+import { type Grader, GradingAbortedError } from "../grader/grader.ts";
+import { listFailedChecks } from "../grader/list_failed_checks.ts";
+import { type JobQueue, REGRADE_QUEUE, SUBMISSION_QUEUE } from "./queues.ts";
+import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
+import type { SubmissionVerdict } from "../grader/verdict.ts";
+import type { GradingCpuMs } from "../grader/verify_verdict.ts";
+import { type Attributes, type Span, SpanStatusCode, trace } from "@opentelemetry/api";
+
+/** Lease time: after this, another worker takes over the submission. */
+const LEASE_MS = 6_000;
+const HEARTBEAT_MS = 2_000;
+/** Polling interval of an idle worker, for submissions whose lease has expired. */
+const POLL_MS = 1_000;
+/**
+ * Maximum number of child processes that a submission may crash. After that, it gets a verdict
+ * without grading.
+ */
+const CRASHES_MAX = 3;
+
+export interface WorkerOptions {
+  readonly db: Database;
+  readonly grader: Grader;
+  /** Notified when the state of a submission changes. */
+  readonly hub: Pick<SubmissionProgressHub, "report" | "forget" | "reportChange">;
+  readonly workerCount: number;
+  readonly log: (line: Record<string, unknown>) => void;
+}
+
+export interface GradingWorkers {
+  /** Call this after something was submitted. */
+  wake(): void;
+  /** Stops all workers. Running submissions return to the queue. */
+  stop(): Promise<void>;
+}
+
+/**
+ * Starts workers that grade the queue until they are stopped. When no learner is waiting, all but
+ * one worker grade dry runs of regrades; that one stays free for the next submission.
+ */
+export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
+  const { workerCount } = options;
+  const workers = Array.from({ length: workerCount }, (_, index) => {
+    const isForLearners = index === 0 && workerCount > 1;
+    return new Worker(
+      options,
+      isForLearners ? [SUBMISSION_QUEUE] : [SUBMISSION_QUEUE, REGRADE_QUEUE],
+    );
+  });
+  const loops = workers.map((worker) => worker.loop());
+  return {
+    wake: () => workers.forEach((worker) => worker.wake()),
+    async stop() {
+      workers.forEach((worker) => worker.stop());
+      await options.grader.close();
+      await Promise.all(loops);
+    },
+  };
+}
+
+/** The program that a worker is grading, and its queue. */
+interface CurrentJob extends LeasedSubmission {
+  readonly queue: JobQueue;
+}
+
+class Worker {
+  readonly #options: WorkerOptions;
+  /** Queues in order of priority. */
+  readonly #queues: readonly JobQueue[];
+  readonly #workerId = crypto.randomUUID();
+  #isStopping = false;
+  #hasWork = false;
+  #endWait: () => void = () => {};
+
+  constructor(options: WorkerOptions, queues: readonly JobQueue[]) {
+    this.#options = options;
+    this.#queues = queues;
+  }
+
+  wake(): void {
+    this.#hasWork = true;
+    this.#endWait();
+  }
+
+  stop(): void {
+    this.#isStopping = true;
+    this.wake();
+  }
+
+  async loop(): Promise<void> {
+    const { log } = this.#options;
+    // The last error, to log a repeated one only once.
+    let lastError = "";
+    while (!this.#isStopping) {
+      this.#hasWork = false;
+      try {
+        const job = await this.#claim();
+        if (job === undefined) await this.#wait();
+        else await this.#grade(job);
+        lastError = "";
+      } catch (error) {
+        // The database did not answer. Log it and try again.
+        if (String(error) !== lastError) {
+          lastError = String(error);
+          log({ level: "error", event: "worker-failed", error: lastError });
+        }
+        await this.#wait();
+      }
+    }
+  }
+
+  async #claim(): Promise<CurrentJob | undefined> {
+    const { db, grader: { slugs } } = this.#options;
+    for (const queue of this.#queues) {
+      const nowMs = Date.now();
+      const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
+      const leasedSubmission = await queue.claim(db, { ...lease, slugs });
+      if (leasedSubmission !== undefined) return { ...leasedSubmission, queue };
+    }
+  }
+
+  async #wait(): Promise<void> {
+    if (this.#hasWork) return;
+    await new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, POLL_MS);
+      this.#endWait = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+    });
+  }
+
+  async #grade(claimed: CurrentJob): Promise<void> {
+    const { db, grader, hub, log } = this.#options;
+    hub.reportChange();
+    const heartbeat = setInterval(() => {
+      const lease = { workerId: this.#workerId, untilMs: Date.now() + LEASE_MS };
+      claimed.queue.renew(db, claimed.id, lease).catch((error) =>
+        log({ level: "warn", event: "heartbeat-failed", error: String(error) })
+      );
+    }, HEARTBEAT_MS);
+    try {
+      const attributes = { "truthlab.exercise": claimed.slug, "truthlab.submission": claimed.id };
+      await withSpan("grade", attributes, async (span) => {
+        let cpuMs: GradingCpuMs | undefined;
+        const verdict = await grader.grade(claimed.slug, claimed.source, {
+          onProgress: (progress) => hub.report(claimed.id, progress),
+          onCpu: (times) => cpuMs = times,
+        });
+        span.setAttributes(createSpanAttributes(verdict));
+        await this.#store(claimed, verdict, cpuMs);
+      });
+    } catch (error) {
+      if (!(error instanceof GradingAbortedError)) throw error;
+      await this.#handleAbortedGrading(claimed, error);
+    } finally {
+      clearInterval(heartbeat);
+      hub.forget(claimed.id);
+    }
+  }
+
+  async #handleAbortedGrading(claimed: CurrentJob, reason: GradingAbortedError): Promise<void> {
+    const { db, grader, log } = this.#options;
+    const { kind, message } = reason;
+    const { queue } = claimed;
+    if (this.#isStopping || kind === "abandoned") {
+      return await queue.release(db, claimed.id, this.#workerId);
+    }
+    log({ level: "error", event: `child ${kind}`, submission: claimed.id, reason: message });
+    if (kind === "not started") {
+      // Release the submission, which is not at fault. It waits until this machine can start
+      // processes again.
+      await queue.release(db, claimed.id, this.#workerId);
+      return await this.#wait();
+    }
+    await queue.recordCrash(db, claimed.id);
+    if (claimed.deaths + 1 < CRASHES_MAX) {
+      return await queue.release(db, claimed.id, this.#workerId);
+    }
+    await this.#store(
+      claimed,
+      await grader.createUngradedVerdict(claimed.slug, claimed.source, GAVE_UP_MESSAGE),
+    );
+  }
+
+  async #store(
+    claimed: CurrentJob,
+    verdict: SubmissionVerdict,
+    cpuMs?: GradingCpuMs,
+  ): Promise<void> {
+    const { db, log } = this.#options;
+    const startMs = performance.now();
+    const isStored = await claimed.queue.finish(db, claimed.id, this.#workerId, {
+      verdict: verdict.verdict,
+      score: verdict.score,
+      json: JSON.stringify(verdict),
+      createdAt: new Date().toISOString(),
+      graderHash: verdict.hashes.grader,
+      engineHash: verdict.hashes.engine,
+      failures: await listFailedChecks(verdict),
+    });
+    log({
+      level: verdict.verdict === "our fault" ? "error" : "info",
+      event: isStored ? claimed.queue.event : "lease-lost",
+      submission: claimed.id,
+      slug: claimed.slug,
+      verdict: verdict.verdict,
+      milliseconds: verdict.stats.milliseconds,
+      times: { ...verdict.stats.times, store: Math.round(performance.now() - startMs) },
+      cpuMs,
+    });
+  }
+}
+
+/** Returns a span's attributes: the outcome, and the duration of each phase in milliseconds. */
+function createSpanAttributes(
+  { verdict, stats }: SubmissionVerdict,
+): Record<string, string | number> {
+  const phaseTimes = Object.entries(stats.times ?? {});
+  return {
+    "truthlab.verdict": verdict,
+    ...Object.fromEntries(phaseTimes.map(([part, ms]) => [`truthlab.${part}_ms`, ms])),
+  };
+}
+
+/**
+ * Reason that learners read after several crashes. If the grader itself fails, they read
+ * `GRADER_ERROR_MESSAGE` in `server/submissions/grader/grader.ts`.
+ */
+const GAVE_UP_MESSAGE =
+  `The grader crashed ${CRASHES_MAX} times on this program, for an unknown reason. ` +
+  "The instructors can see it.";
+
+/**
+ * Records duration and result of some work as an OpenTelemetry span. Deno exports spans if it runs
+ * with OTEL_DENO=true; otherwise this records nothing.
+ */
+export async function withSpan<Result>(
+  name: string,
+  attributes: Attributes,
+  work: (span: Span) => Promise<Result>,
+): Promise<Result> {
+  return await trace.getTracer("truthlab").startActiveSpan(name, { attributes }, async (span) => {
+    try {
+      return await work(span);
+    } catch (error) {
+      span.setStatus({ code: SpanStatusCode.ERROR, message: String(error) });
+      throw error;
+    } finally {
+      span.end();
+    }
+  });
+}

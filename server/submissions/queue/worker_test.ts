@@ -1,0 +1,210 @@
+import assert from "node:assert/strict";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
+import { enqueueSubmission, leaseSubmission } from "./queue.ts";
+import { createRegrade } from "../regrades/regrades.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { findSubmission } from "../submissions.ts";
+import { type Grader, GradingAbortedError } from "../grader/grader.ts";
+import type { SubmissionVerdict } from "../grader/verdict.ts";
+import { SubmissionProgressHub } from "./submission_progress_hub.ts";
+import { type GradingWorkers, startGradingWorkers } from "./worker.ts";
+
+type Line = Record<string, unknown>;
+
+/** A queue with a fake grader, and the log of its workers. */
+interface WorkerTest {
+  readonly db: Database;
+  submit(id: string): Promise<void>;
+  start(grade: Grader["grade"], count?: number): GradingWorkers;
+  /** Resolves with the first log line about an event, or the given number of them. */
+  logged(event: string, count?: number): Promise<Line>;
+}
+
+async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promise<void> {
+  const scratch = await createTestStorage();
+  const db = await openDatabase(scratch.dataDir, scratch.url);
+  const lines: Line[] = [];
+  let checkLines = () => {};
+  let workers: GradingWorkers | undefined;
+  const hub = new SubmissionProgressHub({ db, log: () => {} });
+  const logged = (event: string, count = 1) =>
+    new Promise<Line>((resolve) => {
+      checkLines = () => {
+        const matching = lines.filter((line) => line.event === event);
+        if (matching.length >= count) resolve(matching[count - 1]);
+      };
+      checkLines();
+    });
+  const log = (line: Line) => {
+    lines.push(line);
+    checkLines();
+  };
+  const start = (grade: Grader["grade"], count = 1) => {
+    const grader: Grader = {
+      sandboxLayers: "",
+      slugs: ["x"],
+      hashes: { engine: "", graders: new Map() },
+      grade,
+      replay: () => Promise.reject(new Error("Nothing is played here")),
+      createUngradedVerdict: (slug, _, reason) =>
+        Promise.resolve(verdictOf(slug, "not gradable", reason)),
+      childCounts: () => ({ started: 0, died: 0, notStarted: 0 }),
+      fault: () => undefined,
+      close: () => Promise.resolve(),
+    };
+    return workers = startGradingWorkers({ db, grader, hub, workerCount: count, log });
+  };
+  const submit = (id: string) =>
+    enqueueSubmission(db, {
+      id,
+      learnerId: "ada",
+      learnerName: "Ada",
+      slug: "x",
+      source: id,
+      createdAt: "",
+    });
+  try {
+    await body({ db, submit, start, logged });
+  } finally {
+    await workers?.stop();
+    await db.destroy();
+    await scratch.remove();
+  }
+}
+
+function verdictOf(
+  slug: string,
+  verdict: SubmissionVerdict["verdict"],
+  reason = "",
+): SubmissionVerdict {
+  return {
+    version: 1,
+    slug,
+    verdict,
+    reason,
+    score: 0,
+    checks: [],
+    hashes: { submission: "", grader: "", engine: "" },
+    seeds: [1],
+    stats: { schedules: 0, events: 0, states: 0, milliseconds: 0 },
+  };
+}
+
+Deno.test("startGradingWorkers() grades waiting submissions, and later ones", () =>
+  withWorkers(async ({ db, submit, start, logged }) => {
+    await submit("s1");
+    const workers = start((slug) => Promise.resolve(verdictOf(slug, "passed")));
+    await logged("graded");
+    await submit("s2");
+    workers.wake();
+    await logged("graded", 2);
+
+    for (const id of ["s1", "s2"]) {
+      const submission = await findSubmission(db, id);
+      assert.equal(submission?.state, "done");
+      assert.equal(JSON.parse(submission?.json ?? "null").verdict, "passed");
+    }
+  }));
+
+Deno.test("startGradingWorkers() gives up a submission after it has killed three child processes", () =>
+  withWorkers(async ({ db, submit, start, logged }) => {
+    let tries = 0;
+    await submit("s1");
+    start(() => {
+      tries++;
+      return Promise.reject(new GradingAbortedError("died", "exit code 1"));
+    });
+    await logged("graded");
+
+    const { verdict, reason } = JSON.parse((await findSubmission(db, "s1"))?.json ?? "null");
+    assert.equal(tries, 3);
+    assert.equal(verdict, "not gradable");
+    assert.match(reason, /crashed 3 times/);
+  }));
+
+Deno.test("startGradingWorkers() does not blame a submission if a child process cannot start", () =>
+  withWorkers(async ({ db, submit, start, logged }) => {
+    let tries = 0;
+    await submit("s1");
+    const workers = start((slug) => {
+      if (++tries <= 4) return Promise.reject(new GradingAbortedError("not started", "no memory"));
+      return Promise.resolve(verdictOf(slug, "passed"));
+    });
+    for (let count = 1; count <= 4; count++) {
+      await logged("child not started", count);
+      workers.wake();
+    }
+    await logged("graded");
+
+    assert.equal(JSON.parse((await findSubmission(db, "s1"))?.json ?? "null").verdict, "passed");
+  }));
+
+Deno.test("stop() releases the submissions that are being graded", () =>
+  withWorkers(async ({ db, submit, start }) => {
+    const { promise, reject } = Promise.withResolvers<SubmissionVerdict>();
+    const gradingStarted = Promise.withResolvers<void>();
+    await submit("s1");
+    const workers = start(() => {
+      gradingStarted.resolve();
+      return promise;
+    });
+    await gradingStarted.promise;
+    const stopped = workers.stop();
+    reject(new GradingAbortedError("abandoned", "closed"));
+    await stopped;
+
+    assert.equal((await findSubmission(db, "s1"))?.state, "queued");
+    assert.equal(
+      (await leaseSubmission(db, { workerId: "next", nowMs: 0, untilMs: 1 }))?.deaths,
+      0,
+    );
+  }));
+
+/** Grades two programs, and then starts a dry run with another grader. */
+async function beginDryRun({ db, submit, logged, start }: WorkerTest): Promise<void> {
+  await submit("t1");
+  await submit("t2");
+  const workers = start((slug) => Promise.resolve(verdictOf(slug, "passed")));
+  await logged("graded", 2);
+  await workers.stop();
+  const now = { slug: "x", graderHash: "new", engineHash: "new" };
+  const learners = { cohortId: null, instructorId: null };
+  const commonFields = { scope: "all", learners, actorId: "eve", createdAt: "" } as const;
+  assert.equal(await createRegrade(db, { ...now, ...commonFields, id: "r1" }), 2);
+}
+
+Deno.test("startGradingWorkers() runs dry runs only if no learner is waiting", () =>
+  withWorkers(async (context) => {
+    await beginDryRun(context);
+    await context.submit("s1");
+    const order: string[] = [];
+
+    context.start((slug, source) => {
+      order.push(source);
+      return Promise.resolve(verdictOf(slug, "passed"));
+    });
+
+    await context.logged("tried", 2);
+    assert.deepEqual(order, ["s1", "t1", "t2"]);
+  }));
+
+Deno.test("startGradingWorkers() keeps one worker free for learners during dry runs", () =>
+  withWorkers(async (context) => {
+    await beginDryRun(context);
+    let endDryRuns = () => {};
+    const dryRunsMayEnd = new Promise<void>((resolve) => endDryRuns = resolve);
+
+    const workers = context.start(async (slug, source) => {
+      if (source !== "s1") await dryRunsMayEnd;
+      return verdictOf(slug, "passed");
+    }, 2);
+    await context.submit("s1");
+    workers.wake();
+
+    // The dry runs end after this submission: if both workers took dry runs, this would wait
+    // forever.
+    await context.logged("graded", 3);
+    endDryRuns();
+    await context.logged("tried", 2);
+  }));

@@ -1,0 +1,186 @@
+/**
+ * Begins, approves and applies regrades. `isRegradable` in `server/submissions/regrades/stale_verdicts.ts` decides
+ * whose verdicts a regrade may change.
+ */
+import { hasApprovedRegrade, leaseApprovedRegrade } from "./regrade_queue.ts";
+import {
+  createRegrade,
+  listPendingVerdictChanges,
+  markRegradeApplied,
+  type PendingVerdictChange,
+  recordVerdictDecision,
+  type RegradeApproval,
+  replaceVerdict,
+  type StoredRegrade,
+  storeRegradeApproval,
+} from "./regrades.ts";
+import type { GraderVersion, RegradableLearners } from "./stale_verdicts.ts";
+import { notifyLearners } from "@/server/notifications/notifications.ts";
+import type { Database, RegradeTable } from "@/server/db/schema.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import { newId } from "@/lib/new_id.ts";
+import { compareVerdicts, isChangeAllowed, type Outcome } from "@/lib/verdict_change.ts";
+import { listFailedChecks } from "../grader/list_failed_checks.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import type { SubmissionVerdict } from "../grader/verdict.ts";
+
+/**
+ * Starts a dry run of the current grader on submissions graded by an older one. Verdicts do not
+ * change.
+ *
+ * @returns the regrade's id.
+ * @throws RequestError if there is nothing to regrade, or other dry runs cover all of it.
+ */
+export async function beginRegrade(
+  db: Database,
+  request: {
+    /** Current grader of the exercise. */
+    readonly grader: GraderVersion;
+    readonly scope: StoredRegrade["scope"];
+    readonly learners: RegradableLearners;
+    readonly actorId: string;
+  },
+): Promise<string> {
+  const { grader, scope, learners, actorId } = request;
+  const id = newId();
+  const createdAt = new Date().toISOString();
+  const submissionCount = await createRegrade(db, {
+    ...grader,
+    id,
+    scope,
+    learners,
+    actorId,
+    createdAt,
+  });
+  if (submissionCount === 0) {
+    throw new RequestError(409, "nothing-to-regrade", NOTHING_TO_REGRADE_MESSAGE);
+  }
+  return id;
+}
+
+const NOTHING_TO_REGRADE_MESSAGE =
+  "There is nothing to regrade: all verdicts are up to date, or in an earlier dry run that waits to be " +
+  "applied or cancelled.";
+
+/**
+ * Approves a dry run. `choice.policy` decides which of its new verdicts are applied.
+ * `applyNextVerdicts` applies them afterwards, a few at a time.
+ *
+ * @throws RequestError if the dry run is unfinished, or if scores may fall and there is no reason.
+ */
+export async function approveRegrade(
+  db: Database,
+  id: string,
+  choice: RegradeApproval,
+): Promise<void> {
+  if (choice.policy !== "never lower" && choice.reason.trim() === "") {
+    throw new RequestError(
+      422,
+      "reason-missing",
+      "Give a reason. Learners who lose points will read it.",
+    );
+  }
+  if (await storeRegradeApproval(db, id, choice)) return;
+  throw new RequestError(409, "not-tried", "This dry run is not finished, or was already applied.");
+}
+
+/** Maximum number of verdicts per transaction. */
+const VERDICTS_PER_TRANSACTION = 25;
+const TRANSACTION_MS_MAX = 50;
+/** Lease time: after this, another worker takes over the regrade. */
+const LEASE_MS = 6_000;
+
+/**
+ * Applies the next verdicts of an approved regrade, as its policy allows. Works in small batches,
+ * since other writers wait.
+ *
+ * @returns false if there is nothing to do, or another process works on it.
+ */
+export async function applyNextVerdicts(db: Database, workerId: string): Promise<boolean> {
+  if (!await hasApprovedRegrade(db)) return false;
+  return await inTransaction(db, async (transaction) => {
+    const nowMs = Date.now();
+    const regrade = await leaseApprovedRegrade(transaction, {
+      workerId,
+      nowMs,
+      untilMs: nowMs + LEASE_MS,
+    });
+    if (regrade === undefined) return false;
+    const changes = await listPendingVerdictChanges(
+      transaction,
+      regrade.id,
+      VERDICTS_PER_TRANSACTION,
+    );
+    if (changes.length === 0) {
+      await markRegradeApplied(transaction, regrade.id, new Date(nowMs).toISOString());
+    }
+    const endMs = performance.now() + TRANSACTION_MS_MAX;
+    for (const change of changes) {
+      await applyVerdictChange(transaction, regrade, change);
+      if (performance.now() > endMs) break;
+    }
+    return true;
+  });
+}
+
+async function applyVerdictChange(
+  transaction: Database,
+  regrade: RegradeTable,
+  pending: PendingVerdictChange,
+): Promise<void> {
+  const { id, submission_id, verdict, score, json, graded_at } = pending;
+  const oldVerdict = await transaction.selectFrom("verdicts")
+    .where("submission_id", "=", submission_id)
+    .select(["verdict", "score"])
+    .executeTakeFirstOrThrow();
+  const change = compareVerdicts(oldVerdict, { verdict, score });
+  const isAllowed = isChangeAllowed(change, regrade.policy!);
+  await recordVerdictDecision(transaction, id, {
+    change,
+    decision: isAllowed ? "applied" : "kept",
+    old: oldVerdict,
+  });
+  if (!isAllowed) return;
+  const newVerdict = JSON.parse(json) as SubmissionVerdict;
+  await replaceVerdict(transaction, {
+    submissionId: submission_id,
+    regradeId: regrade.id,
+    reason: regrade.reason,
+    verdict,
+    score,
+    json,
+    createdAt: graded_at,
+    failures: await listFailedChecks(newVerdict),
+    graderHash: newVerdict.hashes.grader,
+    engineHash: newVerdict.hashes.engine,
+  });
+  if (change === "same") return;
+  const { learner_id } = await transaction.selectFrom("submissions")
+    .where("id", "=", submission_id)
+    .select("learner_id")
+    .executeTakeFirstOrThrow();
+  await notifyLearners(transaction, [learner_id], {
+    kind: "grade",
+    cohortId: regrade.cohort_id,
+    slug: regrade.slug,
+    path: `/submissions/${submission_id}`,
+    text: `Graded again: ${formatOutcome({ verdict, score })}`,
+  });
+  await recordAudit(transaction, {
+    actorId: regrade.applied_by!,
+    action: "verdict.change",
+    subject: submission_id,
+    detail: {
+      from: formatOutcome(oldVerdict),
+      to: formatOutcome({ verdict, score }),
+      exercise: regrade.slug,
+      regrade: regrade.id,
+      reason: regrade.reason || undefined,
+    },
+  });
+}
+
+function formatOutcome({ verdict, score }: Outcome): string {
+  return `${verdict}, ${score} points`;
+}

@@ -1,0 +1,160 @@
+/**
+ * Two queues: submissions that a dry run has to grade, and approved regrades that have to be
+ * applied. `isRegradable` in `stale_verdicts.ts` decides whose verdicts a regrade may change.
+ */
+import { sql } from "kysely";
+import { compareVerdicts } from "@/lib/verdict_change.ts";
+import type { Lease, LeasedSubmission, LeaseOptions, NewVerdict } from "../queue/queue.ts";
+import { recordCrash, releaseLease, renewLease } from "../queue/leases.ts";
+import type { Database, RegradeTable } from "@/server/db/schema.ts";
+import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
+
+/**
+ * The state "done" as a literal in the SQL text. With a parameter, the database would not use the
+ * partial index.
+ */
+const DONE_STATE = sql.lit<"done">("done");
+
+/**
+ * Leases a job of a dry run, like `leaseSubmission` for submissions: one that is waiting, or whose
+ * lease has expired.
+ */
+export async function leaseRegradeJob(
+  db: Database,
+  options: LeaseOptions,
+): Promise<LeasedSubmission | undefined> {
+  const { workerId, nowMs, untilMs, slugs } = options;
+  const job = await db.updateTable("regrade_jobs")
+    .set({
+      state: "running",
+      lease_owner: workerId,
+      lease_until_ms: untilMs,
+      deaths: sql<number>`case when state = 'running' then 0 else deaths end`,
+    })
+    .where("id", "=", (query) =>
+      query.selectFrom("regrade_jobs as waiting")
+        .where("waiting.regrade_id", "in", (each) =>
+          each.selectFrom("regrades").where("state", "=", "running")
+            .$if(slugs !== undefined, (rows) =>
+              rows.where("slug", "in", slugs!))
+            .select("id"))
+        .where("waiting.state", "<>", DONE_STATE)
+        .where((each) =>
+          each.or([
+            each("waiting.state", "=", "queued"),
+            each("waiting.lease_until_ms", "<", nowMs),
+          ])
+        )
+        .orderBy("waiting.regrade_id")
+        .orderBy("waiting.id")
+        .limit(1)
+        .select("waiting.id")
+        .$if(isPostgres(db), (rows) =>
+          rows.forUpdate().skipLocked()))
+    .returning(["id", "submission_id", "deaths"])
+    .executeTakeFirst();
+  if (job === undefined) return undefined;
+  const program = await db.selectFrom("submissions")
+    .where("id", "=", job.submission_id)
+    .select(["slug", "source"])
+    .executeTakeFirstOrThrow();
+  return { id: job.id, deaths: job.deaths, ...program };
+}
+
+/** Extends the lease of a running job. Returns false if another grader has taken over. */
+export function renewRegradeLease(
+  db: Database,
+  id: string,
+  lease: { readonly workerId: string; readonly untilMs: number },
+): Promise<boolean> {
+  return renewLease(db, "regrade_jobs", id, lease);
+}
+
+/** Puts a job back into the queue, without a verdict. */
+export function releaseRegradeJob(db: Database, id: string, workerId: string): Promise<void> {
+  return releaseLease(db, "regrade_jobs", id, workerId);
+}
+
+export function recordRegradeCrash(db: Database, id: string): Promise<void> {
+  return recordCrash(db, "regrade_jobs", id);
+}
+
+/**
+ * Stores the verdict of a dry run. The current verdict does not change.
+ *
+ * @returns false if the lease was lost.
+ */
+export async function finishRegradeJob(
+  db: Database,
+  id: string,
+  workerId: string,
+  newVerdict: NewVerdict,
+): Promise<boolean> {
+  return await inTransaction(db, async (transaction) => {
+    const job = await transaction.selectFrom("regrade_jobs")
+      .where("id", "=", id)
+      .where("state", "=", "running")
+      .where("lease_owner", "=", workerId)
+      .select(["old_verdict as verdict", "old_score as score"])
+      .executeTakeFirst();
+    if (job === undefined) return false;
+    const { verdict, score, json, createdAt } = newVerdict;
+    await transaction.updateTable("regrade_jobs")
+      .set({
+        state: "done",
+        lease_owner: null,
+        lease_until_ms: null,
+        verdict,
+        score,
+        json,
+        graded_at: createdAt,
+        change: compareVerdicts(job, { verdict, score }),
+      })
+      .where("id", "=", id)
+      .execute();
+    return true;
+  });
+}
+
+/** Returns whether there is an approved regrade that has not been fully applied. */
+export async function hasApprovedRegrade(db: Database): Promise<boolean> {
+  const regrade = await db.selectFrom("regrades").where("state", "=", "applying").select("id")
+    .limit(1).executeTakeFirst();
+  return regrade !== undefined;
+}
+
+/**
+ * Leases the next regrade to apply: approved, unfinished, and not in use by a live process. Call it
+ * in the transaction that applies the next batch.
+ */
+export async function leaseApprovedRegrade(
+  transaction: Database,
+  lease: Lease,
+): Promise<RegradeTable | undefined> {
+  const { workerId, nowMs, untilMs } = lease;
+  return await transaction.updateTable("regrades")
+    .set({ lease_owner: workerId, lease_until_ms: untilMs })
+    .where("id", "=", (query) =>
+      query.selectFrom("regrades as waiting")
+        .where("waiting.state", "=", "applying")
+        .where((each) =>
+          each.or([
+            each("waiting.lease_owner", "is", null),
+            each("waiting.lease_owner", "=", workerId),
+            each("waiting.lease_until_ms", "<", nowMs),
+          ])
+        )
+        .orderBy("waiting.id")
+        .limit(1)
+        .select("waiting.id"))
+    .returningAll()
+    .executeTakeFirst();
+}
+
+/** Releases the regrades of a process, so that others can continue them. */
+export async function releaseApprovedRegrade(db: Database, workerId: string): Promise<void> {
+  await db.updateTable("regrades")
+    .set({ lease_owner: null, lease_until_ms: null })
+    .where("lease_owner", "=", workerId)
+    .execute();
+}

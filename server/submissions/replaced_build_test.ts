@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { basename, dirname } from "node:path";
+import { listFiles } from "@/lib/hash_files.ts";
+import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+import { openGrader } from "./grader/grader.ts";
+
+const SLUG = "lamport-clock";
+
+/** Copies all files of the project that a grader reads, including the build. */
+async function copyProject(): Promise<string> {
+  const root = await Deno.makeTempDir();
+  const bundle = `_fresh/${basename(await buildChildBundle(Deno.cwd()))}`;
+  const folders = ["engine", "sandbox", "exercises", "graders", "lib"];
+  for (const path of ["deno.json", bundle, ...await listFiles(Deno.cwd(), folders)]) {
+    await Deno.mkdir(dirname(`${root}/${path}`), { recursive: true });
+    await Deno.copyFile(path, `${root}/${path}`);
+  }
+  return root;
+}
+
+Deno.test("a grader keeps using its build while an upgrade replaces the files", async () => {
+  const root = await copyProject();
+  const grader = await openGrader({ root, warmCount: 1 });
+  try {
+    const file = `${root}/graders/${SLUG}/grader.ts`;
+    const check = `{ name: "new-check", promise: "", weight: 1 }`;
+    await Deno.writeTextFile(file, `export const suite = { checks: [${check}] };`);
+    const source = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
+
+    const { verdict, checks } = await grader.grade(SLUG, source);
+
+    assert.equal(verdict, "passed");
+    assert.ok(!checks.some(({ name }) => name === "new-check"));
+    await Deno.remove(`${root}/_fresh`, { recursive: true });
+    // The grader throws this error, after which workers return the submission to the queue. The
+    // first child process may have been started before the build was replaced.
+    await assert.rejects(grader.grade(SLUG, source), {
+      name: "GradingAbortedError",
+      kind: "not started",
+    });
+  } finally {
+    await grader.close();
+    await Deno.remove(root, { recursive: true });
+  }
+});

@@ -1,0 +1,40 @@
+import {
+  type CohortRule,
+  listCohortRules,
+  listSolutionRules,
+} from "@/server/classes/cohort_rules.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
+
+/**
+ * Returns why a learner may not share a program for an exercise, or undefined. Others in their
+ * cohorts may still work on it, and the program may be a solution.
+ */
+export async function whyNotShareable(
+  db: Database,
+  { learnerId, slug }: { readonly learnerId: string; readonly slug: string },
+  nowMs: number = Date.now(),
+): Promise<string | undefined> {
+  const cohortRules = await listCohortRules(db, learnerId, slug);
+  if (cohortRules.length === 0) return undefined;
+  // Use the cohort's rule without this learner's extension, since the exercise may be due later for
+  // others.
+  const rules = await listSolutionRules(db, slug);
+  return cohortRules.map(({ cohortId, cohortName }) =>
+    describeSharingRule(cohortName, rules.find((rule) => rule.cohortId === cohortId)!, nowMs)
+  ).find((reason) => reason !== undefined);
+}
+
+function describeSharingRule(
+  cohortName: string,
+  { solutionsOpen, dueAt }: Pick<CohortRule, "solutionsOpen" | "dueAt">,
+  nowMs: number,
+): string | undefined {
+  if (solutionsOpen === "never") {
+    return `In ${cohortName}, programs for this exercise cannot be shared.`;
+  }
+  const isOpen = dueAt === null ? solutionsOpen === "passed" : isLate(nowMs, dueAt);
+  return isOpen
+    ? undefined
+    : `In ${cohortName}, you can share your program after the due time of the exercise.`;
+}

@@ -1,0 +1,56 @@
+import { HttpError } from "fresh";
+import { type FinalProgram, listFinalPrograms, type SubmissionChoice } from "./final_programs.ts";
+import { comparePrograms, type ProgramComparison } from "./compare_programs.ts";
+import { isSiteStaff, listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import type { SubmissionContext } from "../load_submission.ts";
+
+/** The programs to compare with each other, as selected in the URL. */
+export interface SimilarityQuery {
+  readonly slug: string;
+  readonly which: SubmissionChoice;
+  /** Id of the cohort; empty for all learners. */
+  readonly cohort: string;
+}
+
+export interface SimilarityReport {
+  readonly query: SimilarityQuery;
+  readonly title: string;
+  readonly exercises: readonly { readonly slug: string; readonly title: string }[];
+  readonly cohorts: readonly { readonly id: string; readonly name: string }[];
+  /** True if the user may compare the programs of all learners. */
+  readonly mayCompareAll: boolean;
+  /** The compared programs, by the id of their submission. */
+  readonly programs: ReadonlyMap<string, FinalProgram>;
+  readonly comparison: ProgramComparison;
+}
+
+/** Compares the programs selected by the URL. Default: those of the first exercise. */
+export async function findSimilarPrograms(ctx: SubmissionContext): Promise<SimilarityReport> {
+  const { db, grading } = ctx.state.services;
+  const params = ctx.url.searchParams;
+  const [exercises, cohorts] = await Promise.all([grading.exercises(), listVisibleCohorts(ctx)]);
+  const slug = params.get("slug") || exercises[0].slug;
+  const exercise = await grading.exercise(slug);
+  const mayCompareAll = isSiteStaff(ctx);
+  const cohort = params.get("cohort") || (mayCompareAll ? "" : cohorts[0]?.id ?? "");
+  const mayCompareCohort = cohort === "" ? mayCompareAll : cohorts.some(({ id }) => id === cohort);
+  if (exercise === undefined || !mayCompareCohort) {
+    throw new HttpError(404, "There is no such exercise, or no such cohort.");
+  }
+  const query = {
+    slug,
+    cohort,
+    which: params.get("which") === "best" ? "best" : "latest",
+  } as const;
+  const cohortId = cohort === "" ? undefined : cohort;
+  const programs = await listFinalPrograms(db, { slug, which: query.which, cohortId });
+  return {
+    query,
+    title: exercise.title,
+    exercises,
+    cohorts,
+    mayCompareAll,
+    programs: new Map(programs.map((program) => [program.id, program])),
+    comparison: await comparePrograms(programs, [exercise.starter, exercise.api]),
+  };
+}

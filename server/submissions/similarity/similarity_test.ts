@@ -1,0 +1,209 @@
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import { comparePrograms, findSharedLines, tokenizeProgram } from "./compare_programs.ts";
+import { findSimilarPairs, fingerprintProgram } from "./find_similar_pairs.ts";
+import { matchPassages } from "./match_passages.ts";
+import { GUARANTEE_THRESHOLD, hashTokenRuns, NOISE_THRESHOLD, winnow } from "./winnow.ts";
+
+const SLUG = "vector-clock";
+const solution = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
+const NOTHING: ReadonlySet<number> = new Set();
+
+const kindsOf = (source: string) => tokenizeProgram(source).map(({ kind }) => kind);
+
+/** Generates tokens of only a few kinds, so that there are many chance matches. */
+const aRun = (length: { minLength?: number; maxLength?: number }) =>
+  fc.array(fc.constantFrom(..."abcdefgh"), length);
+
+Deno.test("tokenizeProgram() ignores names, literals, comments and layout", () => {
+  const source = `export function merge(a: Clock, b: Clock): Clock {
+  // The larger of both.
+  const out: Clock = { ...a };
+  for (const id of Object.keys(b)) out[id] = Math.max(out[id] ?? 0, b[id]);
+  return out;
+}
+`;
+  const copied = `export function join(left, right) {
+  const result = {...left}
+  for (const node of Object.keys(right))
+    result[node] = Math.max(result[node] ?? 7,
+      right[node]) /* taken over */
+  return result
+}`;
+
+  assert.deepEqual(kindsOf(copied), kindsOf(source));
+});
+
+Deno.test("tokenizeProgram() returns the line of each token", () => {
+  const lines = tokenizeProgram("type A = {\n  a: 1;\n};\nlet b: A;\nb = 1;\n").map(({ line }) =>
+    line
+  );
+
+  assert.deepEqual(lines, [4, 4, 5, 5, 5]);
+});
+
+Deno.test("winnow() always detects a shared run of the guaranteed length", () => {
+  fc.assert(
+    fc.property(
+      aRun({ minLength: GUARANTEE_THRESHOLD, maxLength: 40 }),
+      fc.tuple(aRun({ maxLength: 60 }), aRun({ maxLength: 60 })),
+      fc.tuple(aRun({ maxLength: 60 }), aRun({ maxLength: 60 })),
+      (run, [before, after], [otherBefore, otherAfter]) => {
+        const one = [...before, ...run, ...after];
+        const other = [...otherBefore, ...run, ...otherAfter];
+
+        const otherHashes = new Set(winnow(other).map(({ hash }) => hash));
+        assert.ok(winnow(one).some(({ hash }) => otherHashes.has(hash)));
+        assert.ok(matchPassages(one, other, NOTHING).length > 0);
+      },
+    ),
+  );
+});
+
+Deno.test("winnow() selects enough fingerprints for the guarantee", () => {
+  const createKinds = (name: string, count: number) =>
+    Array.from({ length: count }, (_, index) => `${name} ${index}`);
+  for (let round = 0; round < 200; round++) {
+    // The programs share only this run, which has the minimum length.
+    const run = createKinds(`shared ${round}`, GUARANTEE_THRESHOLD);
+    const one = winnow([...createKinds("one", 30), ...run, ...createKinds("later", 30)]);
+    const other = winnow([...createKinds("other", 30), ...run, ...createKinds("end", 30)]);
+
+    const otherHashes = new Set(other.map(({ hash }) => hash));
+    assert.ok(one.some(({ hash }) => otherHashes.has(hash)), `round ${round}`);
+  }
+  // If several hashes are equal, the last one is selected. So a file with one repeated token has
+  // few fingerprints.
+  assert.equal(
+    winnow(Array.from({ length: 40 }, () => "a"))[0].at,
+    GUARANTEE_THRESHOLD - NOISE_THRESHOLD,
+  );
+  assert.deepEqual(winnow(createKinds("short", NOISE_THRESHOLD - 1)), []);
+  assert.equal(winnow(createKinds("one run", NOISE_THRESHOLD)).length, 1);
+});
+
+Deno.test("matchPassages() ignores the given fingerprints", () => {
+  const kinds = Array.from({ length: 40 }, (_, index) => `${index}`);
+
+  assert.equal(matchPassages(kinds, kinds, NOTHING).length, 1);
+  assert.deepEqual(matchPassages(kinds, kinds, new Set(hashTokenRuns(kinds))), []);
+});
+
+Deno.test("matchPassages() returns only equal tokens, and each token once", () => {
+  // Generates tokens of only two kinds, so that many parts match by chance.
+  const aRepetitiveRun = fc.array(fc.constantFrom("a", "b"), { minLength: 40, maxLength: 80 });
+  fc.assert(fc.property(aRepetitiveRun, aRepetitiveRun, (one, other) => {
+    const passages = matchPassages(one, other, NOTHING);
+
+    const seenPositions = new Set<number>();
+    for (const passage of passages) {
+      assert.ok(passage.length >= NOISE_THRESHOLD);
+      for (let each = 0; each < passage.length; each++) {
+        assert.equal(one[passage.one + each], other[passage.other + each]);
+        assert.ok(!seenPositions.has(passage.one + each));
+        seenPositions.add(passage.one + each);
+      }
+    }
+  }));
+});
+
+Deno.test("matchPassages() matches a copy from the first token to the last", () => {
+  fc.assert(fc.property(aRun({ minLength: NOISE_THRESHOLD, maxLength: 200 }), (kinds) => {
+    const [passage, ...rest] = matchPassages(kinds, kinds, NOTHING);
+
+    assert.deepEqual(passage, { one: 0, other: 0, length: kinds.length });
+    assert.deepEqual(rest, []);
+  }));
+});
+
+Deno.test("matchPassages() handles a file with one token repeated thousands of times", () => {
+  const kinds = Array.from({ length: 5_000 }, () => "a");
+
+  assert.equal(matchPassages(kinds, kinds, NOTHING)[0].length, 5_000);
+});
+
+Deno.test("matchPassages() handles a file with two alternating tokens", () => {
+  const kinds = Array.from({ length: 20_000 }, (_, index) => index % 2 === 0 ? "name" : "+");
+
+  assert.equal(matchPassages(kinds, kinds, NOTHING)[0].length, 20_000);
+});
+
+Deno.test("findSimilarPairs() ranks a renamed copy first, and ignores the given code", () => {
+  const starter = kindsOf("export function start(a, b) { if (a > b) return a; return b + 1; }");
+  const copied = solution.replaceAll("merge", "unite").replaceAll("clock", "vector");
+  const programs = [
+    fingerprintProgram("original", kindsOf(solution)),
+    fingerprintProgram("copy", kindsOf(copied)),
+    fingerprintProgram("starter", [...starter]),
+    fingerprintProgram("starter too", [...starter]),
+    fingerprintProgram(
+      "own",
+      kindsOf("export class A { b() { while (true) { this.c.push([1]); } } }"),
+    ),
+  ];
+
+  const { pairs } = findSimilarPairs(programs, [starter]);
+
+  assert.deepEqual([pairs[0].one, pairs[0].other, pairs[0].similarity], ["original", "copy", 1]);
+  assert.ok(!pairs.some(({ one, other }) => one === "starter" && other === "starter too"));
+});
+
+Deno.test("findSimilarPairs() ignores code that most programs share, if there are enough programs", () => {
+  const custom = [..."abcdefghabcdefghhgfedcbahgfedcba"];
+  // Each program continues with its own tokens.
+  const make = (index: number) =>
+    fingerprintProgram(`p${index}`, [
+      ...custom,
+      ...Array.from({ length: 40 }, (_, each) => `${index} ${each}`),
+    ]);
+
+  const threePrograms = findSimilarPairs([make(1), make(2), make(3)], []);
+  const twelvePrograms = findSimilarPairs(
+    Array.from({ length: 12 }, (_, index) => make(index)),
+    [],
+  );
+
+  assert.equal(threePrograms.pairs.length, 3);
+  assert.equal(twelvePrograms.pairs.length, 0);
+});
+
+const LOOP = `export function sum(all: number[]) {
+  let total = 0;
+  for (const each of all) {
+    if (each > 0) total += each;
+    else total -= each;
+  }
+  return total;
+}
+`;
+
+Deno.test("comparePrograms() compares programs that parse, and lists the others", async () => {
+  const programs = [
+    { id: "one", source: LOOP },
+    { id: "two", source: LOOP.replaceAll("total", "result") },
+    { id: "torn", source: "export function (" },
+    { id: "other", source: "export const a = 1;" },
+  ];
+
+  const { pairs, compared, unreadable } = await comparePrograms(programs, []);
+
+  assert.deepEqual([compared, unreadable], [3, ["torn"]]);
+  assert.deepEqual(pairs.map(({ one, other, similarity }) => [one, other, similarity]), [[
+    "one",
+    "two",
+    1,
+  ]]);
+  assert.deepEqual((await comparePrograms(programs, [LOOP])).pairs, []);
+  // An invalid starter excludes nothing.
+  assert.equal((await comparePrograms(programs, ["export function ("])).pairs.length, 1);
+});
+
+Deno.test("findSharedLines() returns the matching lines of both programs", () => {
+  const copy = `// My own work.\nconst mine = 1;\n\n${LOOP.replaceAll("each", "one")}`;
+
+  const [lines, ...rest] = findSharedLines(LOOP, copy, NOTHING);
+
+  assert.deepEqual([lines.one, lines.other, rest], [[1, 8], [4, 11], []]);
+  assert.equal(lines.tokens, kindsOf(LOOP).length);
+  assert.deepEqual(findSharedLines(LOOP, "export function (", NOTHING), []);
+});

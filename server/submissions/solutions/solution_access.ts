@@ -1,0 +1,104 @@
+import {
+  type CohortRule,
+  listCohortRules,
+  listSolutionRules,
+} from "@/server/classes/cohort_rules.ts";
+import { listPassedExercises } from "../submissions.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
+import type { RequestContext } from "@/server/learners/request_context.ts";
+
+/** Says whether a learner may see an exercise's solution, and if not, why. */
+export type SolutionAccess =
+  | { readonly isOpen: true }
+  | { readonly isOpen: false; readonly reason: string };
+
+/**
+ * Rule for exercises that no cohort uses. `DEFAULT_COHORT_DRAFT` in `server/classes/CohortForm.tsx`
+ * has the rule of a new cohort.
+ */
+const RULE_WITHOUT_COHORT: SolutionRule = { solutionsOpen: "passed", dueAt: null };
+
+type SolutionRule = Pick<CohortRule, "solutionsOpen" | "dueAt">;
+
+/**
+ * Returns whether a learner may see the solution. All of their cohorts with this exercise must
+ * allow it. For learners without such a cohort, the rules of all cohorts apply: otherwise, members
+ * could sign out to see the solution. If no cohort uses the exercise, the learner must have passed
+ * it.
+ */
+export async function readSolutionAccess(
+  db: Database,
+  { learnerId, slug }: { readonly learnerId: string; readonly slug: string },
+  nowMs: number = Date.now(),
+): Promise<SolutionAccess> {
+  return (await readSolutionAccessBySlug(db, { learnerId, slugs: [slug] }, nowMs)).get(slug)!;
+}
+
+/**
+ * Like `readSolutionAccess`, for several exercises. The number of database queries does not grow with
+ * the number of exercises.
+ */
+export async function readSolutionAccessBySlug(
+  db: Database,
+  { learnerId, slugs }: { readonly learnerId: string; readonly slugs: readonly string[] },
+  nowMs: number = Date.now(),
+): Promise<ReadonlyMap<string, SolutionAccess>> {
+  if (slugs.length === 0) return new Map();
+  const cohortRules = await listCohortRules(db, learnerId, slugs);
+  const slugsWithoutCohort = slugs.filter((each) => !cohortRules.some(({ slug }) => slug === each));
+  const rules = [
+    ...cohortRules,
+    ...slugsWithoutCohort.length === 0 ? [] : await listSolutionRules(db, slugsWithoutCohort),
+  ];
+  const passedSlugs = await listPassedExercises(db, learnerId, slugs);
+  return new Map(slugs.map((slug) => {
+    const exerciseRules: readonly SolutionRule[] = rules.filter((rule) => rule.slug === slug);
+    const reason = (exerciseRules.length > 0 ? exerciseRules : [RULE_WITHOUT_COHORT])
+      .map((each) => describeClosedSolution(each, passedSlugs.has(slug), nowMs))
+      .find((each) => each !== undefined);
+    return [slug, reason === undefined ? { isOpen: true } : { isOpen: false, reason }];
+  }));
+}
+
+const NOT_PASSED_MESSAGE = "It opens when you have passed the exercise.";
+const NOT_DUE_MESSAGE = "It opens after the exercise's due time.";
+const NEVER_OPEN_MESSAGE = "The instructors do not publish it.";
+
+/**
+ * Returns why a cohort's rule keeps the solution closed, or undefined. Without a due date, "after
+ * the due date" never opens.
+ */
+function describeClosedSolution(
+  { solutionsOpen, dueAt }: SolutionRule,
+  didPass: boolean,
+  nowMs: number,
+) {
+  if (solutionsOpen === "never") return NEVER_OPEN_MESSAGE;
+  const isDue = dueAt !== null && isLate(nowMs, dueAt);
+  if (solutionsOpen !== "due" && !didPass) return NOT_PASSED_MESSAGE;
+  if (solutionsOpen !== "passed" && !isDue) return NOT_DUE_MESSAGE;
+  return undefined;
+}
+
+/** Returns whether the current visitor may see an exercise's solution, and if not, why. */
+export async function readVisitorSolutionAccess(
+  state: RequestContext["state"],
+  slug: string,
+): Promise<SolutionAccess> {
+  return (await readVisitorSolutionAccessBySlug(state, [slug])).get(slug)!;
+}
+
+/** Like `readVisitorSolutionAccess`, for several exercises. */
+export async function readVisitorSolutionAccessBySlug(
+  { isInstructor, learner, services }: RequestContext["state"],
+  slugs: readonly string[],
+): Promise<ReadonlyMap<string, SolutionAccess>> {
+  if (learner !== undefined && !isInstructor) {
+    return await readSolutionAccessBySlug(services.db, { learnerId: learner.id, slugs });
+  }
+  const access = isInstructor
+    ? { isOpen: true } as const
+    : { isOpen: false, reason: "It opens when you have passed the exercise." } as const;
+  return new Map(slugs.map((slug) => [slug, access]));
+}

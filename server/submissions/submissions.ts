@@ -1,0 +1,137 @@
+import type { SelectQueryBuilder } from "kysely";
+import type { VerdictKind } from "@/lib/verdict_change.ts";
+import { selectCohortIdsOfStaff } from "@/server/classes/cohort_staff.ts";
+import type { Database, Schema, SubmissionTable } from "@/server/db/schema.ts";
+
+/** A submission with its learner's name and its verdict, if it has one. */
+export interface StoredSubmission
+  extends Pick<SubmissionTable, "id" | "learner_id" | "slug" | "source" | "created_at" | "state"> {
+  readonly learner_name: string;
+  /** JSON of the verdict. */
+  readonly json: string | null;
+}
+
+export async function findSubmission(
+  db: Database,
+  id: string,
+): Promise<StoredSubmission | undefined> {
+  return await selectSubmissions(db).where("submissions.id", "=", id).executeTakeFirst();
+}
+
+/** A submission without source and verdict, which can be megabytes. Used in lists. */
+export interface ListedSubmission
+  extends Pick<SubmissionTable, "id" | "learner_id" | "slug" | "created_at" | "state"> {
+  readonly learner_name: string;
+  readonly verdict: VerdictKind | null;
+  readonly score: number | null;
+  /** The first check that failed. */
+  readonly failed: string | null;
+  /** Number of comments. */
+  readonly comments: number;
+}
+
+/** Maximum number of submissions in a list. */
+const ATTEMPTS_MAX = 1_000;
+
+/** Returns a learner's submissions to an exercise, newest first. */
+export async function listAttempts(
+  db: Database,
+  learnerId: string,
+  slug: string,
+): Promise<ListedSubmission[]> {
+  return await selectListedSubmissions(db)
+    .where("submissions.learner_id", "=", learnerId)
+    .where("submissions.slug", "=", slug)
+    .orderBy("submissions.id", "desc")
+    .limit(ATTEMPTS_MAX)
+    .execute();
+}
+
+/** Returns which of these exercises a learner has passed. */
+export async function listPassedExercises(
+  db: Database,
+  learnerId: string,
+  slugs: readonly string[],
+): Promise<ReadonlySet<string>> {
+  const rows = await db.selectFrom("submissions")
+    .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
+    .where("submissions.learner_id", "=", learnerId)
+    .where("submissions.slug", "in", slugs)
+    .where("verdicts.verdict", "=", "passed")
+    .select("submissions.slug")
+    .distinct()
+    .execute();
+  return new Set(rows.map(({ slug }) => slug));
+}
+
+/**
+ * Returns all learners' submissions, newest first.
+ *
+ * @param options `before`: only those before this one; `staffId`: only those of learners in this
+ * person's cohorts.
+ */
+export async function listNewestSubmissions(
+  db: Database,
+  options: { readonly limit: number; readonly before?: string; readonly staffId?: string },
+): Promise<ListedSubmission[]> {
+  const { limit, before, staffId } = options;
+  return await selectListedSubmissions(db)
+    .$if(before !== undefined, (query) => query.where("submissions.id", "<", before!))
+    .$if(staffId !== undefined, (query) =>
+      query.where(
+        "submissions.learner_id",
+        "in",
+        db.selectFrom("memberships")
+          .where("cohort_id", "in", selectCohortIdsOfStaff(db, staffId!))
+          .select("learner_id"),
+      ))
+    .orderBy("submissions.id", "desc")
+    .limit(limit)
+    .execute();
+}
+
+function selectListedSubmissions(db: Database): SelectQueryBuilder<
+  Schema & { submissions: SubmissionTable },
+  "submissions" | "learners",
+  ListedSubmission
+> {
+  return db.selectFrom("submissions")
+    .innerJoin("learners", "learners.id", "submissions.learner_id")
+    .leftJoin("verdicts", "verdicts.submission_id", "submissions.id")
+    .select([
+      "submissions.id",
+      "submissions.learner_id",
+      "submissions.slug",
+      "submissions.created_at",
+      "submissions.state",
+      "learners.name as learner_name",
+      "verdicts.verdict",
+      "verdicts.score",
+    ])
+    .select((each) => [
+      each.selectFrom("failures").whereRef("failures.submission_id", "=", "submissions.id")
+        .orderBy("failures.place").limit(1).select("failures.check_name").as("failed"),
+      each.selectFrom("remarks").whereRef("remarks.submission_id", "=", "submissions.id")
+        .select(({ fn }) => fn.countAll().as("count")).as("comments"),
+    ]) as never;
+}
+
+function selectSubmissions(db: Database): SelectQueryBuilder<
+  Schema & { submissions: SubmissionTable },
+  "submissions" | "learners",
+  StoredSubmission
+> {
+  return db.selectFrom("submissions")
+    .innerJoin("learners", "learners.id", "submissions.learner_id")
+    .leftJoin("verdicts", "verdicts.submission_id", "submissions.id")
+    .select([
+      "submissions.id",
+      "submissions.learner_id",
+      "submissions.slug",
+      "submissions.source",
+      "submissions.created_at",
+      "submissions.state",
+      "learners.name as learner_name",
+      "verdicts.json",
+    ]) as never;
+}
