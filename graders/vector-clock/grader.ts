@@ -673,6 +673,8 @@ export const suite: Suite = {
       plans: PLANS,
     },
     {
+      // A clock may share parts with an older one, as long as nobody can tell. So this check looks for
+      // clocks that change afterwards, not for the same object.
       name: "nothing-shared",
       promise: "What a function returns depends only on its arguments.",
       monitor: historyMonitor(checkSharedParts),

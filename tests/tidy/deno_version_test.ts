@@ -6,7 +6,7 @@ const VERSION_PATTERNS: Readonly<Record<string, RegExp>> = {
   ".ci/run": /DENO_VERSION=(\d+\.\d+\.\d+)/g,
   "deploy/Containerfile": /deno@(\d+\.\d+\.\d+)/g,
   "package.json": /"@deno\/[\w-]+": "(\d+\.\d+\.\d+)"/g,
-  "docs/development.md": /deno@(\d+\.\d+\.\d+)/g,
+  "CONTRIBUTING.md": /deno@(\d+\.\d+\.\d+)/g,
   "docs/hosting.md": /deno@(\d+\.\d+\.\d+)/g,
 };
 
