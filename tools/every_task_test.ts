@@ -1,7 +1,11 @@
 /** Every task of deno.json has a help text and is documented. */
 import assert from "node:assert/strict";
 
-const pages = ["README.md", ...Array.from(Deno.readDirSync("docs"), ({ name }) => `docs/${name}`)];
+const pages = [
+  "README.md",
+  "CONTRIBUTING.md",
+  ...Array.from(Deno.readDirSync("docs"), ({ name }) => `docs/${name}`),
+];
 const MANUAL = pages.filter((path) => path.endsWith(".md")).map((path) =>
   Deno.readTextFileSync(path)
 )
@@ -30,7 +34,7 @@ for (const [name, command] of Object.entries(tasks)) {
 
     assert.deepEqual([code, errorOutput], [0, ""]);
     assert.match(output, new RegExp(`^  .*deno task ${name}\\b`, "m"));
-    assert.ok(MANUAL.includes(`deno task ${name}`), "neither README.md nor docs/ mentions it");
+    assert.ok(MANUAL.includes(`deno task ${name}`), "no page of the manual mentions it");
   });
 
   Deno.test(`deno task ${name} rejects unknown options in one line`, async () => {

@@ -1,6 +1,6 @@
 /** Released paths and names keep working. `list_exports.ts` writes the list of each release. */
 import assert from "node:assert/strict";
-import { readSource } from "@/tests/tidy/list_sources.ts";
+import { readSource } from "@/tools/sources/list_sources.ts";
 import releases from "@/tools/pack/releases.json" with { type: "json" };
 
 /** Returns a statement that fails to compile or to load unless a module exports all its names. */

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listProject, listSources, readSource } from "./list_sources.ts";
+import { listProject, listSources, readSource } from "@/tools/sources/list_sources.ts";
 
 Deno.test("the project imports no deprecated path or name", async () => {
   const released: Record<string, string> = JSON.parse(await readSource("deno.json")).scopes["./"];

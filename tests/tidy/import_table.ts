@@ -121,7 +121,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     because: "a subject knows no route",
   },
   routes: { may: SITE_FOLDERS, because: ONLY_SUBMISSIONS },
-  [ROOT]: { may: ["fresh", "server"], because: "main.ts only starts the server" },
+  [ROOT]: { may: ["fresh", "lib", "server"], because: "main.ts only starts the server" },
   tools: { may: ["*"], because: "" },
   tests: { may: ["*"], because: "" },
 };

@@ -12,7 +12,7 @@ const LINES_MAX = 70;
 const KNOWN_LONG: Readonly<Record<string, number>> = {};
 
 /** Files that may print. */
-const PRINTING = /^tools\/|^main\.ts$|^server\/(?:serve|write_log)\.ts$/;
+const PRINTING = /^tools\/|^main\.ts$|^server\/site\/(?:serve|write_log)\.ts$/;
 
 /** Files are called `snake_case.ts` or `PascalCase.tsx`, except for routes. */
 const FILE_NAME = /^(?:[a-z0-9_]+(?:\.(?:entry|d))?\.ts|[A-Z][A-Za-z0-9]*\.tsx)$/;

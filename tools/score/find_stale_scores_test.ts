@@ -46,6 +46,7 @@ async function withScoredCopy(body: (root: string) => Promise<void>): Promise<vo
     paths.push(
       ...files.keys(),
       "server/submissions/queue/worker.ts",
+      "server/submissions/grader_score/score.json",
       "deno.json",
       "deno.lock",
       "package.json",
@@ -103,6 +104,6 @@ Deno.test("a missing score and a score with a wrong verdict are stale", () =>
     await storeScore(root, { count: 0, of: 1 });
     assert.match((await describeStaleScores(root))!, /wrong verdict: gcounter\n.*--write --stale/);
 
-    await Deno.remove(`${root}/grading/score.json`);
+    await Deno.remove(`${root}/server/submissions/grader_score/score.json`);
     assert.match((await describeStaleScores(root))!, /no score: gcounter\n/);
   }));

@@ -16,7 +16,7 @@ async function withExercises(
 ): Promise<void> {
   const root = await Deno.makeTempDir();
   try {
-    await Deno.mkdir(`${root}/grading`);
+    await Deno.mkdir(`${root}/server/submissions/grader_score`, { recursive: true });
     for (const slug of slugs) await Deno.mkdir(`${root}/exercises/${slug}`, { recursive: true });
     await body(root);
   } finally {
@@ -54,5 +54,10 @@ Deno.test("writeGraderScores() keeps the scores of other exercises, and deletes 
     const { scores } = await readGraderScores(root, new Map([["a", HASHES], ["gone", HASHES]]));
 
     deepEqual(scores.map(({ slug }) => slug), ["a"]);
-    equal((await Deno.readTextFile(`${root}/grading/score.json`)).includes('"b"'), true);
+    equal(
+      (await Deno.readTextFile(`${root}/server/submissions/grader_score/score.json`)).includes(
+        '"b"',
+      ),
+      true,
+    );
   }));
