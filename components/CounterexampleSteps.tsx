@@ -29,7 +29,8 @@ export function CounterexampleSteps({ counterexample, message, promise, logs = [
   const renderStep = (event: TraceEvent) => (
     <EventItem
       key={event.step}
-      {...{ event, failureLabel }}
+      event={event}
+      failureLabel={failureLabel}
       logs={logs[event.step] ?? []}
       onSelect={onSelectStep && (() => onSelectStep(event.step))}
       isCulprit={event.step === culprit}
@@ -98,7 +99,9 @@ function EventItem({ event, isCulprit, failureLabel, logs, onSelect }: {
     <CounterexampleStep
       step={event.step}
       node={event.node}
-      {...{ isCulprit, failureLabel, onSelect }}
+      isCulprit={isCulprit}
+      failureLabel={failureLabel}
+      onSelect={onSelect}
       effects={
         <>
           {effects.length > 0 && (

@@ -40,7 +40,7 @@ export function FailureTable({ rows, periods }: {
           The numbers
           <Chevron />
         </summary>
-        <FailureNumbers {...{ rows, periods }} />
+        <FailureNumbers rows={rows} periods={periods} />
       </details>
     </>
   );

@@ -34,10 +34,15 @@ export function SourceCode({ source, label, comments = [], commentFormState }: S
   const [before, after] = [lines.slice(0, lastLineBeforeForm), lines.slice(lastLineBeforeForm)];
   return (
     <>
-      <Lines {...{ label, isCommentable }} lines={before} />
+      <Lines label={label} isCommentable={isCommentable} lines={before} />
       {commentFormState?.line !== undefined && commentFormState.form}
       {after.length > 0 && (
-        <Lines {...{ isCommentable }} label={`${label}, continued`} lines={after} isContinued />
+        <Lines
+          isCommentable={isCommentable}
+          label={`${label}, continued`}
+          lines={after}
+          isContinued
+        />
       )}
     </>
   );

@@ -51,7 +51,12 @@ export function SubmissionReport(
   const { id, verdict, slug, source } = submission;
   return (
     <>
-      <ReportHeader {...{ submission, title, shownVerdict, isForStaff }} />
+      <ReportHeader
+        submission={submission}
+        title={title}
+        shownVerdict={shownVerdict}
+        isForStaff={isForStaff}
+      />
       <PastVerdicts past={past} />
       {verdict === null ? <div class="mt-8">{children ?? PENDING_TEXT}</div> : (
         <>

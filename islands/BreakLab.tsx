@@ -15,5 +15,5 @@ export default function BreakLab({ task, next, query }: {
   query: string;
 }) {
   const [lab] = useState(() => createTaskLabState(task, new URLSearchParams(query)));
-  return <TaskLab {...{ task, next, lab }} />;
+  return <TaskLab task={task} next={next} lab={lab} />;
 }

@@ -28,7 +28,7 @@ export default function DailyLab({ date, servers, next, query }: {
     recording.record([], setup.startMs ?? 0).then(() => setRecording(recording));
   }, []);
   if (recording === undefined) return <p role="status" class="lab-note">Starting the program</p>;
-  return <TaskLab task={`day/${date}`} {...{ next, lab, recording }} />;
+  return <TaskLab task={`day/${date}`} next={next} lab={lab} recording={recording} />;
 }
 
 function createServerClient(date: string): Pick<RunClient, "cluster"> {

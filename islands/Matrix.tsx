@@ -92,7 +92,7 @@ const WIDE_SCREEN_ONLY_CLASS = "hidden sm:table-cell";
 
 function ColumnHeads({ view: { asked: filter, exercises, cohortId } }: { view: MatrixView }) {
   const renderSortLink = (column: string, label: string) => (
-    <SortLink {...{ filter, cohortId, column, label }} />
+    <SortLink filter={filter} cohortId={cohortId} column={column} label={label} />
   );
   return (
     <thead class="border-b-2 border-ink">
@@ -124,7 +124,7 @@ function ColumnHeads({ view: { asked: filter, exercises, cohortId } }: { view: M
             class="min-w-[5.5rem] px-3 py-2.5 align-bottom font-semibold leading-tight"
           >
             {renderSortLink(exercise.slug, exercise.title)}
-            <ExerciseLink {...{ exercise, cohortId }} />
+            <ExerciseLink exercise={exercise} cohortId={cohortId} />
           </th>
         ))}
       </tr>
@@ -194,7 +194,7 @@ function Row({ row, view: { exercises, cohortId } }: { row: MatrixRow; view: Mat
         const cell = row.cells.find((each) => each.slug === slug);
         return (
           <td key={slug} class="px-1 py-1">
-            {cell && <Cell {...{ cell, title }} href={`${learnerUrl}?exercise=${slug}`} />}
+            {cell && <Cell cell={cell} title={title} href={`${learnerUrl}?exercise=${slug}`} />}
           </td>
         );
       })}

@@ -65,13 +65,14 @@ export default function RaftLab({ initialLab, exercises, shared }: {
           ((simulation, isBroken) =>
             isBroken && (
               <ShortestRun
-                {...{ lab: shown.lab, simulation }}
+                lab={shown.lab}
+                simulation={simulation}
                 program={shown.recordedProgram!.program}
               />
             ))}
       >
         <ServerCount lab={chosen} choose={choose} />
-        {shared === undefined && <ProgramChoice lab={chosen} {...{ own, choose }} />}
+        {shared === undefined && <ProgramChoice lab={chosen} own={own} choose={choose} />}
         {shared === undefined && shown.recordedProgram !== undefined && (
           <ShareProgram
             key={shown.recordedProgram.program.key}

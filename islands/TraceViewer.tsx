@@ -94,7 +94,13 @@ function Run(props: TraceViewerProps) {
       {branches.depth > 0 && <BranchBar key={branches.depth} branches={branches} />}
       <Branch
         key={`run ${branches.depth}`}
-        {...{ branches, replayer, submission, listPrograms, onLines, hint, isExample }}
+        branches={branches}
+        replayer={replayer}
+        submission={submission}
+        listPrograms={listPrograms}
+        onLines={onLines}
+        hint={hint}
+        isExample={isExample}
         isVisible={() => viewer.current !== null && viewer.current.getClientRects().length > 0}
       />
     </section>
@@ -112,26 +118,12 @@ interface BranchProps
 /** Shows one run: the original one, or a branch of it. */
 function Branch(props: BranchProps) {
   const { branches, replayer, submission, listPrograms, onLines, hint, isExample = false } = props;
-  const { run, depth, hasReturned } = branches;
+  const { run, depth } = branches;
   const { promise, message, counterexample, start } = run;
   const { trace: { events }, culprit } = counterexample;
   const shared = { promise, message, counterexample };
-  const selection = useSteps({
-    eventCount: events.length,
-    startRow: run.startRow,
-    startsPlaying: culprit === 0 && depth === 0 && !hasReturned,
-    isShown: (row) => view === "causes" || layout.isShown[row],
-    isVisible: props.isVisible,
-  });
-  const { row } = selection;
-  const { layout, view, causes, changeView, reveal } = useShownEvents(run, row);
-  const steps = {
-    ...selection,
-    go(to: number) {
-      if (view !== "causes") reveal(to, to + 1);
-      selection.go(to);
-    },
-  };
+  const { steps, layout, view, causes, changeView, reveal } = useBranchSteps(props);
+  const { row } = steps;
   const event = events[row];
   const messages = useMemo(() => collectMessages(counterexample.trace), [counterexample]);
   const lanes = useMemo(() => collectRoleLanes(counterexample, start), [counterexample, start]);
@@ -139,7 +131,7 @@ function Branch(props: BranchProps) {
     () => computeClusterState(counterexample, row + 1, start),
     [counterexample, row, start],
   );
-  const ranLines = useRanLines(run, event, { onLines, selection });
+  const ranLines = useRanLines(run, event, { onLines, selection: steps });
   const onKey = (key: KeyboardEvent) => handleKey(key, createKeyActions(steps, events.length));
   return (
     <>
@@ -153,7 +145,13 @@ function Branch(props: BranchProps) {
       <div class="trace-run">
         <SpaceTimeDiagram
           failureLabel={describeFailedEvent(shared)}
-          {...{ counterexample, messages, lanes, layout, causes, steps, onKey }}
+          counterexample={counterexample}
+          messages={messages}
+          lanes={lanes}
+          layout={layout}
+          causes={causes}
+          steps={steps}
+          onKey={onKey}
           logs={run.logs}
           nodes={state.nodes}
           isLoading={run.isLoading}
@@ -161,22 +159,50 @@ function Branch(props: BranchProps) {
         />
         {/* The space key presses the button that has the focus. */}
         <PlaybackControls
-          {...{ steps }}
+          steps={steps}
           eventCount={events.length}
           onKey={(key) => key.key !== " " && onKey(key)}
         >
           {events.length > UNFOLDED_EVENTS_MAX && <ViewChoice view={view} onChange={changeView} />}
           <CopyLink shared={shared} />
-          {culprit > 0 && !isExample && <SaveTest {...{ shared, submission }} />}
+          {culprit > 0 && !isExample && <SaveTest shared={shared} submission={submission} />}
         </PlaybackControls>
         <RunPanels
-          {...{ branches, replayer, submission, listPrograms, steps, messages, state, isExample }}
+          branches={branches}
+          replayer={replayer}
+          submission={submission}
+          listPrograms={listPrograms}
+          steps={steps}
+          messages={messages}
+          state={state}
+          isExample={isExample}
           ranLines={ranLines}
           showsLines={onLines === undefined}
         />
       </div>
     </>
   );
+}
+
+/** Stores the selected event and the shown events. Going to a hidden event shows it. */
+function useBranchSteps({ branches: { run, depth, hasReturned }, isVisible }: BranchProps) {
+  const { trace: { events }, culprit } = run.counterexample;
+  const selection = useSteps({
+    eventCount: events.length,
+    startRow: run.startRow,
+    startsPlaying: culprit === 0 && depth === 0 && !hasReturned,
+    isShown: (row) => view === "causes" || layout.isShown[row],
+    isVisible,
+  });
+  const { layout, view, causes, changeView, reveal } = useShownEvents(run, selection.row);
+  const steps = {
+    ...selection,
+    go(to: number) {
+      if (view !== "causes") reveal(to, to + 1);
+      selection.go(to);
+    },
+  };
+  return { steps, layout, view, causes, changeView, reveal };
 }
 
 function ViewChoice({ view, onChange }: { view: View; onChange: (view: View) => void }) {

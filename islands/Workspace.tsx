@@ -49,7 +49,7 @@ export default function Workspace(props: WorkspaceProps) {
     ),
   };
   const resultTabs = {
-    result: <Results {...{ slug, workspace, checkHints, next }} />,
+    result: <Results slug={slug} workspace={workspace} checkHints={checkHints} next={next} />,
     attempts: (
       <div class="px-5 py-5">
         <AttemptList attempts={workspace.attempts} />
@@ -64,7 +64,7 @@ export default function Workspace(props: WorkspaceProps) {
       data-full={panes.maximized}
       onKeyDown={(event) => isRunKey(event) && workspace.run()}
     >
-      <WorkspaceHead {...{ title, workspace, previous, next }} />
+      <WorkspaceHead title={title} workspace={workspace} previous={previous} next={next} />
       <PaneTabs panes={panes} layout="one" tabs={WORKSPACE_TABS} />
       <CodePane {...props} workspace={workspace} />
       <PaneEdge panes={panes} layout="two" edge="code" />

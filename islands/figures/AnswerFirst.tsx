@@ -144,8 +144,8 @@ export default function AnswerFirst() {
       <Links scene={scene} />
       {PHONES.map((name, node) => (
         <g key={name}>
-          <NodeDisk {...{ scene, node }} state="chats" isSquare action={null} />
-          <NodeClock {...{ scene, node }} at={{ x: SCENE_SETUP.places[node].x, y: 34 }} />
+          <NodeDisk scene={scene} node={node} state="chats" isSquare action={null} />
+          <NodeClock scene={scene} node={node} at={{ x: SCENE_SETUP.places[node].x, y: 34 }} />
         </g>
       ))}
       <Messages scene={scene} look={styleMessage} />

@@ -124,7 +124,7 @@ export default function BitFlip() {
     <SceneFrame id="figure-bit-flip" about={about} scene={scene} height={178}>
       <Links scene={scene} />
       <NodeDisk
-        {...{ scene }}
+        scene={scene}
         node={0}
         state={isStopped ? "stopped" : "pays"}
         note={isStopped ? "stopped" : ""}
@@ -132,7 +132,7 @@ export default function BitFlip() {
         action={null}
       />
       <NodeDisk
-        {...{ scene }}
+        scene={scene}
         node={1}
         state={`got ${receivedAmount ?? "nothing"}`}
         note={receivedAmount === undefined ? "" : `got ${receivedAmount}`}

@@ -78,7 +78,7 @@ export default function ChainSplit() {
           action={null}
         />
       ))}
-      {MINERS.map((id, index) => <Miner key={id} {...{ scene, id, index }} />)}
+      {MINERS.map((id, index) => <Miner key={id} scene={scene} id={id} index={index} />)}
     </SceneFrame>
   );
 }

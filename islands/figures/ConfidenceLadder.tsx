@@ -80,7 +80,9 @@ export default function ConfidenceLadder() {
         : (
           <ClaimBet
             key={claim.key}
-            {...{ claim, index, hasRun }}
+            claim={claim}
+            index={index}
+            hasRun={hasRun}
             bet={bets[claim.key] ?? {}}
             onFirstBet={(confidence) => {
               place(claim.key, "before", confidence);

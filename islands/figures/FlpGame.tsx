@@ -120,7 +120,8 @@ export default function FlpGame() {
       {listVotingNodes(world).map(({ opinion, hasCoin }, node) => (
         <NodeDisk
           key={node}
-          {...{ scene, node }}
+          scene={scene}
+          node={node}
           state={`says ${opinion}${hasCoin ? ", and has a coin" : ""}`}
           note={opinion}
           tone={OPINION_TONES[opinion]}

@@ -185,7 +185,7 @@ export default function GuestList() {
     <SceneFrame id="figure-guest-list" about={about} scene={scene} height={170}>
       <Links scene={scene} canCut />
       <Messages scene={scene} look={styleMessage} />
-      {PHONES.map((name, node) => <GuestCard key={name} {...{ scene, node }} />)}
+      {PHONES.map((name, node) => <GuestCard key={name} scene={scene} node={node} />)}
     </SceneFrame>
   );
 }

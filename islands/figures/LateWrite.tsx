@@ -141,7 +141,8 @@ function Worker({ scene, node }: { scene: Scene; node: number }) {
   const verb = isPaused ? "Wake" : "Pause";
   return (
     <NodeDisk
-      {...{ scene, node }}
+      scene={scene}
+      node={node}
       state={`${isPaused ? "paused" : "awake"}${
         token === undefined ? "" : `, works with ${token}`
       }`}
@@ -150,7 +151,7 @@ function Worker({ scene, node }: { scene: Scene; node: number }) {
       isFilled={token !== undefined && !isPaused}
       action={{ verb, onPress: () => act({ kind: isPaused ? "resume" : "pause", node }) }}
     >
-      <TimerArc {...{ scene, node }} name="work" maxMs={WORK_MS} />
+      <TimerArc scene={scene} node={node} name="work" maxMs={WORK_MS} />
       {isPaused && <text class="scene-aside" y={-NODE_RADIUS - 10}>z z z</text>}
     </NodeDisk>
   );

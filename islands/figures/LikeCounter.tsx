@@ -86,7 +86,7 @@ export default function LikeCounter() {
     <SceneFrame id="figure-like-counter" about={about} scene={scene} height={242}>
       <Links scene={scene} />
       <Messages scene={scene} look={styleMessage} />
-      {PHONES.map((id, node) => <Phone key={id} {...{ scene, node }} />)}
+      {PHONES.map((id, node) => <Phone key={id} scene={scene} node={node} />)}
       {goalIndex === 1 && (
         <Pill
           at={{ x: 296, y: 200 }}

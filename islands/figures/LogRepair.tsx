@@ -126,13 +126,14 @@ export default function LogRepair() {
       {world.nodes.map((id, node) => (
         <g key={id}>
           <RaftServer
-            {...{ scene, node }}
+            scene={scene}
+            node={node}
             action={world.isRunning(node)
               ? null
               : { verb: "Start", onPress: () => startFollower() }}
           />
           <Log
-            {...{ scene }}
+            scene={scene}
             name={id}
             entries={readLogEntries(world, id)}
             at={{ x: LOG_X + LOG_LENGTH * LOG_CELL_WIDTH / 2, y: places[node].y }}

@@ -224,7 +224,8 @@ export default function LongRepair() {
         return (
           <g key={id}>
             <NodeDisk
-              {...{ scene, node }}
+              scene={scene}
+              node={node}
               state={mode === "repair" ? "takes no writes" : mode}
               note={mode === "repair" ? "stopped" : mode}
               tone={mode === "primary" ? "accent" : mode === "repair" ? "bad" : "ink"}

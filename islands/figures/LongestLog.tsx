@@ -107,7 +107,8 @@ export default function LongestLog() {
         return (
           <g key={id}>
             <RaftServer
-              {...{ scene, node }}
+              scene={scene}
+              node={node}
               action={findLeader(world) === undefined &&
                   (goalIndex > 0 || id === NODE_WITH_LONGEST_LOG)
                 ? {
@@ -118,7 +119,7 @@ export default function LongestLog() {
                 : null}
             />
             <Log
-              {...{ scene }}
+              scene={scene}
               name={id}
               entries={readLogEntries(world, id)}
               at={node === 0 ? { x: x + 120, y } : { x, y: y + 52 }}

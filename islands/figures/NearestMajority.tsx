@@ -69,7 +69,7 @@ export default function NearestMajority() {
     <SceneFrame id="figure-nearest-majority" about={about} scene={scene} height={196}>
       <WorldMap scene={scene} />
       {REGIONS.map(({ name }, node) => (
-        <Region key={name} {...{ scene, node }} canFail={scene.simulation.goalIndex > 0} />
+        <Region key={name} scene={scene} node={node} canFail={scene.simulation.goalIndex > 0} />
       ))}
       <Stopwatch scene={scene} />
     </SceneFrame>

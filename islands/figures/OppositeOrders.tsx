@@ -220,7 +220,8 @@ export default function OppositeOrders() {
       {WRITERS.map((id, node) => (
         <NodeDisk
           key={id}
-          {...{ scene, node }}
+          scene={scene}
+          node={node}
           state={findWaitingWriter(world) === id ? "waits" : "posts"}
           note={findWaitingWriter(world) === id ? "waits" : ""}
           tone={node === 0 ? "accent" : "warn"}
@@ -261,7 +262,7 @@ function Reader({ scene, id }: { scene: Scene; id: string }) {
   const { posts } = findReader(world, id);
   return (
     <>
-      <NodeDisk {...{ scene, node }} state="reads" isSquare action={null} />
+      <NodeDisk scene={scene} node={node} state="reads" isSquare action={null} />
       <Log
         // Each round gets a new element. Otherwise, the last round's posts would dissolve as if
         // they were lost.

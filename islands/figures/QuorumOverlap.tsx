@@ -216,7 +216,7 @@ export default function QuorumOverlap() {
     <SceneFrame id="figure-quorum-overlap" about={about} scene={scene} height={262}>
       <Links scene={scene} pairs={COPY_IDS.map((_, index) => [0, index + 1])} />
       <NodeDisk
-        {...{ scene }}
+        scene={scene}
         node={0}
         state={result === undefined ? "at work" : `has read x=${result}`}
         note={result === undefined ? "" : `x=${result}`}
@@ -231,7 +231,7 @@ export default function QuorumOverlap() {
         return (
           <NodeDisk
             key={copy}
-            {...{ scene }}
+            scene={scene}
             node={index + 1}
             state={`x=${x}${isAsked ? ", asked" : ""}`}
             note={`x=${x}`}

@@ -170,7 +170,7 @@ export default function ShoppingList() {
     <SceneFrame id="figure-shopping-list" about={about} scene={scene} height={142}>
       <Links scene={scene} canCut />
       <Messages scene={scene} look={styleMessage} />
-      {PHONES.map((name, node) => <Phone key={name} {...{ scene, node }} />)}
+      {PHONES.map((name, node) => <Phone key={name} scene={scene} node={node} />)}
     </SceneFrame>
   );
 }

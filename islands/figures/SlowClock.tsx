@@ -149,7 +149,8 @@ function LeaseHolder({ scene, node }: { scene: Scene; node: number }) {
     : ["Slow it", "Slow down its clock"];
   return (
     <NodeDisk
-      {...{ scene, node }}
+      scene={scene}
+      node={node}
       state={`${token === undefined ? "waits" : `writes with ${token}`}${
         hasSlowClock(world, id) ? ", slow clock" : ""
       }`}

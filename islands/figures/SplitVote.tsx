@@ -105,7 +105,8 @@ export default function SplitVote() {
       {world.nodes.map((id, node) => (
         <RaftServer
           key={id}
-          {...{ scene, node }}
+          scene={scene}
+          node={node}
           action={world.isRunning(node)
             ? undefined
             : { verb: "Start", onPress: () => startServer(node) }}

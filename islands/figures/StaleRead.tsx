@@ -284,14 +284,15 @@ export default function StaleRead() {
       {SERVERS.map((id, node) => (
         <RaftServer
           key={id}
-          {...{ scene, node }}
+          scene={scene}
+          node={node}
           note={`x=${readServerValue(world, id)}`}
           size={SERVERS.length}
           action={null}
         />
       ))}
       <NodeDisk
-        {...{ scene }}
+        scene={scene}
         node={SERVERS.length}
         state={x === undefined ? "gets no answer" : `has read x=${x}`}
         note={`x=${x ?? "?"}`}

@@ -124,7 +124,13 @@ export default function ThreeGuarantees() {
         <g key={guarantee}>
           <text x={180} y={16 + ROW_HEIGHT * row} class="text-[13px]">{guarantee}</text>
           {PEOPLE.map((name, column) => (
-            <Phone key={name} {...{ scene, name, guarantee }} node={3 * row + column} />
+            <Phone
+              key={name}
+              scene={scene}
+              name={name}
+              guarantee={guarantee}
+              node={3 * row + column}
+            />
           ))}
         </g>
       ))}

@@ -99,7 +99,7 @@ export default function ThreeRules() {
       <BuyButtons scene={scene} />
       <Links scene={scene} pairs={SHOP_LINKS} canCut />
       <Messages scene={scene} look={styleMessage} />
-      {CONFLICT_RULES.map((rule) => <RuleRow key={rule} {...{ scene, rule }} />)}
+      {CONFLICT_RULES.map((rule) => <RuleRow key={rule} scene={scene} rule={rule} />)}
     </SceneFrame>
   );
 }

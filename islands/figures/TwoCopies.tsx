@@ -168,7 +168,8 @@ export default function TwoCopies() {
         return (
           <NodeDisk
             key={shop}
-            {...{ scene, node }}
+            scene={scene}
+            node={node}
             state={`its list says ${stockText}`}
             note={stockText}
             tone={lampCount < 0 ? "bad" : "ink"}

@@ -87,7 +87,7 @@ export default function TwoLeaders() {
     <SceneFrame id="figure-two-leaders" about={about} scene={scene} height={270}>
       <Links scene={scene} canCut />
       {SCENE_SETUP.nodes.map((id, node) => (
-        <RaftServer key={id} {...{ scene, node }} action={null} />
+        <RaftServer key={id} scene={scene} node={node} action={null} />
       ))}
       <Messages scene={scene} look={styleRaftMessage} hasLinkButtons />
     </SceneFrame>

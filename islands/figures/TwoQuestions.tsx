@@ -115,7 +115,7 @@ export default function TwoQuestions() {
         return (
           <NodeDisk
             key={id}
-            {...{ scene }}
+            scene={scene}
             node={index + 1}
             state={isLampInCart ? "has a lamp" : "has no lamp"}
             note={isLampInCart ? "lamp" : "Add"}

@@ -157,7 +157,7 @@ export default function UnknownOutcome() {
     <SceneFrame id="figure-unknown-outcome" about={about} scene={scene} height={162}>
       <Links scene={scene} />
       <NodeDisk
-        {...{ scene }}
+        scene={scene}
         node={0}
         state={isWaiting ? "waiting for an answer" : "drinking coffee"}
         note={isWaiting ? "paid?" : "paid"}
@@ -165,7 +165,7 @@ export default function UnknownOutcome() {
         action={null}
       />
       <NodeDisk
-        {...{ scene }}
+        scene={scene}
         node={1}
         state={checksForRepeats ? "checks for repeats" : "charges for every request"}
         note={checksForRepeats ? "checks" : goalIndex > 0 ? "Check" : ""}

@@ -210,7 +210,8 @@ export default function VersionCheck() {
         return (
           <NodeDisk
             key={id}
-            {...{ scene, node }}
+            scene={scene}
+            node={node}
             state={isWorking ? "is working" : "is waiting"}
             note={isWorking ? "working" : "Start"}
             tone={isWorking ? "muted" : "accent"}

@@ -134,7 +134,8 @@ export default function WrongPrice() {
         return (
           <g key={name}>
             <NodeDisk
-              {...{ scene, node }}
+              scene={scene}
+              node={node}
               state={`the lamp costs ${euros} euros`}
               note={`€${euros}`}
               tone={euros === WRONG_PRICE ? "bad" : "ink"}

@@ -52,7 +52,8 @@ export function LabScene(
             <ToolChoice
               isLive={scene.isHydrated}
               hasClocks={canChangeClocks(lab)}
-              {...{ tool, setTool }}
+              tool={tool}
+              setTool={setTool}
             />
             <ServerLogs key={setup} scene={scene} ignoresWrites={lab.ignoresWrites} />
             <p>
@@ -61,7 +62,7 @@ export function LabScene(
           </>
         }
         timeControl={!scene.prefersReducedMotion && (
-          <SpeedChoice isLive={scene.isHydrated} {...{ speed, setSpeed }} />
+          <SpeedChoice isLive={scene.isHydrated} speed={speed} setSpeed={setSpeed} />
         )}
         belowSidebar={<PropertyList world={scene.simulation.world} />}
         notice={notice}
@@ -97,7 +98,7 @@ function MendAll({ scene: { simulation: { world }, act } }: { scene: Scene }) {
   if (cutLinks.length === 0) return null;
   const mend = () => cutLinks.forEach((link) => act({ kind: "heal", ...link }));
   const text = "Mend all links";
-  return <Pill at={{ x: 50, y: 18 }} {...{ text }} label={text} width={92} onPress={mend} />;
+  return <Pill at={{ x: 50, y: 18 }} text={text} label={text} width={92} onPress={mend} />;
 }
 
 /** Raft's properties, which are checked after every event. */

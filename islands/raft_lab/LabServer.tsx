@@ -38,7 +38,9 @@ export function LabServer({ scene, node, tool }: { scene: Scene; node: number; t
   return (
     <g class={isPaused ? "scene-asleep" : ""}>
       <RaftServer
-        {...{ scene, node, secondNote }}
+        scene={scene}
+        node={node}
+        secondNote={secondNote}
         action={world.isRunning(node) ? actions[tool] : undefined}
       />
     </g>

@@ -28,7 +28,7 @@ export function ServerLogs({ scene, ignoresWrites }: { scene: Scene; ignoresWrit
           <g key={id}>
             <text class={`lab-name ${isLeader ? "tone-accent" : ""}`} x={16} y={y + 4}>{id}</text>
             <Log
-              {...{ scene }}
+              scene={scene}
               name={id}
               entries={readLogEntries(world, id)}
               at={{ x: 34 + ENTRIES_SHOWN_MAX * 15, y }}

@@ -24,7 +24,10 @@ export function TaskLab({ task, next, lab, recording }: Pick<DisplayedLab, "lab"
         isBroken
           ? (
             <SubmitRun
-              {...{ task, simulation, solutionRun, next }}
+              task={task}
+              simulation={simulation}
+              solutionRun={solutionRun}
+              next={next}
               linkedRun={lab.moment?.actions ?? []}
             />
           )

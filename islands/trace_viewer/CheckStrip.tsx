@@ -19,7 +19,7 @@ export function CheckStrip(
   const renderChecks = (judgements: readonly CheckOutcome[]) => (
     <ul class="mt-1.5 space-y-1.5">
       {judgements.map((judgement) => (
-        <CheckRow key={judgement.name} {...{ judgement, events, steps }} />
+        <CheckRow key={judgement.name} judgement={judgement} events={events} steps={steps} />
       ))}
     </ul>
   );

@@ -33,7 +33,7 @@ export function EventMark(props: EventMarkProps) {
         aria-current={isSelected ? "step" : undefined}
       >
         {isSelected && <circle class="trace-ring" cx={x} cy={y} r="13" />}
-        <MarkShape {...{ event, x, y }} />
+        <MarkShape event={event} x={x} y={y} />
       </g>
       {texts.map(({ text, cssClass, at, side }, index) => (
         <text

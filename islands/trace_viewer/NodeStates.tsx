@@ -118,7 +118,9 @@ function NodeState({ view, event, nowMs }: {
               <dt>{name}</dt>
               <dd>
                 {formatField(value)}
-                {change !== undefined && !isRestart && <PreviousValue {...{ name, change }} />}
+                {change !== undefined && !isRestart && (
+                  <PreviousValue name={name} change={change} />
+                )}
               </dd>
             </div>
           );

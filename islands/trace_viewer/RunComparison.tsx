@@ -42,7 +42,7 @@ export function RunComparison({ submission, counterexample }: ComparisonProps) {
     <section aria-label="Compared with a correct program">
       {correctEvents === undefined
         ? <p role="status" class="text-sm">{status}</p>
-        : <ComparisonTable {...{ counterexample, correctEvents }} />}
+        : <ComparisonTable counterexample={counterexample} correctEvents={correctEvents} />}
     </section>
   );
 }

@@ -52,7 +52,9 @@ export function RunPanels(props: RunPanelsProps) {
       content: run.isLoading ? <p class="text-sm text-muted">Loading the state…</p> : (
         <>
           <NodeStates
-            {...{ event, state, inFlight }}
+            event={event}
+            state={state}
+            inFlight={inFlight}
             currentNode={findCurrentNode(state, events, row)}
           >
             <StepDetails event={event} logs={logs[event.step] ?? []} />
@@ -65,20 +67,34 @@ export function RunPanels(props: RunPanelsProps) {
     },
     {
       label: "What if",
-      content: <WhatIf {...{ branches, replayer, event, listPrograms, steps }} />,
+      content: (
+        <WhatIf
+          branches={branches}
+          replayer={replayer}
+          event={event}
+          listPrograms={listPrograms}
+          steps={steps}
+        />
+      ),
     },
-    ...depth > 0 || culprit === 0 || isExample
-      ? []
-      : [{ label: "Compare runs", content: <RunComparison {...{ submission, counterexample }} /> }],
+    ...depth > 0 || culprit === 0 || isExample ? [] : [{
+      label: "Compare runs",
+      content: <RunComparison submission={submission} counterexample={counterexample} />,
+    }],
     {
       label: "Checks",
-      content: <CheckStrip {...{ judgements, events, steps }} isDemo={run.isDemo} />,
+      content: (
+        <CheckStrip judgements={judgements} events={events} steps={steps} isDemo={run.isDemo} />
+      ),
     },
     {
       label: "As text",
       content: (
         <CounterexampleSteps
-          {...{ counterexample, message, promise, logs }}
+          counterexample={counterexample}
+          message={message}
+          promise={promise}
+          logs={logs}
           onSelectStep={(step) => steps.go(step - 1)}
         />
       ),

@@ -37,9 +37,8 @@ export interface SpaceTimeDiagramProps extends PlacesOptions {
  * Space-time diagram of a run: time runs downwards, each node has a lane, and messages are arrows.
  */
 export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
-  const { counterexample, failureLabel, messages, lanes, causes, steps, nodes } = props;
+  const { counterexample, failureLabel, messages, causes, steps, nodes } = props;
   const { isLoading, unfold, onKey } = props;
-  const { culprit, trace: { events } } = counterexample;
   const { scroller, width, height, top, bottom } = useViewport();
   const { layout, heightMin, grid, texts, arrows } = usePlaces(props, width, height - BOTTOM_SPACE);
   const { pointed, point } = usePointedMessage(scroller);
@@ -58,34 +57,32 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
         class={`trace-scroller ${grid.width <= width ? "trace-fits" : ""}`}
         onKeyDown={onKey}
       >
-        <NodeHeads {...{ nodes, grid }} expectsLogs={isLoading && messages.some(mentionsLog)} />
+        <NodeHeads
+          nodes={nodes}
+          grid={grid}
+          expectsLogs={isLoading && messages.some(mentionsLog)}
+        />
         <svg
           width={grid.width}
           height={layout.height + BOTTOM_SPACE}
           role="group"
           aria-label="Events and messages"
         >
-          {visibleRows.map((diagramRow) => (
-            <RowBackground
-              key={diagramRow.from}
-              {...{ diagramRow, width: grid.width }}
-              step={events[diagramRow.from].step}
-              stepY={layout.eventYs[diagramRow.from]}
-              isSelected={diagramRow.from === steps.row}
-              isCulprit={events[diagramRow.from].step === culprit}
-              onSelect={() => steps.go(diagramRow.from)}
-            />
-          ))}
-          {lanes.sections.map((section) => (
-            <LaneLine key={`${section.node} ${section.from}`} {...{ section, grid, layout }} />
-          ))}
+          <Background {...props} visibleRows={visibleRows} layout={layout} grid={grid} />
           <Arrows
-            {...{ counterexample, messages, causes, steps }}
+            {...props}
             arrows={arrows.filter(({ from, to }) => isNearViewport(from.y, to.y))}
             onPoint={point}
           />
           <Events
-            {...{ counterexample, failureLabel, causes, steps, visibleRows, layout, grid, texts }}
+            counterexample={counterexample}
+            failureLabel={failureLabel}
+            causes={causes}
+            steps={steps}
+            visibleRows={visibleRows}
+            layout={layout}
+            grid={grid}
+            texts={texts}
             unfold={(diagramRow) => {
               unfold(diagramRow);
               // The pressed row, which had the focus, has disappeared. Keep the focus in the
@@ -98,7 +95,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
       </div>
       {pointed !== undefined && (
         <p class={`trace-pointed ${pointed.isLow ? "trace-pointed-above" : ""}`}>
-          {describeMessage(pointed.message, events)}
+          {describeMessage(pointed.message, counterexample.trace.events)}
         </p>
       )}
     </div>
@@ -166,6 +163,41 @@ function mentionsLog({ payload }: MessagePath): boolean {
   return lastLogIndex > 0 || prevLogIndex > 0;
 }
 
+interface BackgroundProps
+  extends Pick<SpaceTimeDiagramProps, "counterexample" | "lanes" | "steps" | "layout"> {
+  readonly visibleRows: readonly DiagramRow[];
+  readonly grid: LaneGrid;
+}
+
+/** The rows and lanes behind the arrows and events. */
+function Background({ counterexample, lanes, steps, layout, visibleRows, grid }: BackgroundProps) {
+  const { culprit, trace: { events } } = counterexample;
+  return (
+    <>
+      {visibleRows.map((diagramRow) => (
+        <RowBackground
+          key={diagramRow.from}
+          diagramRow={diagramRow}
+          width={grid.width}
+          step={events[diagramRow.from].step}
+          stepY={layout.eventYs[diagramRow.from]}
+          isSelected={diagramRow.from === steps.row}
+          isCulprit={events[diagramRow.from].step === culprit}
+          onSelect={() => steps.go(diagramRow.from)}
+        />
+      ))}
+      {lanes.sections.map((section) => (
+        <LaneLine
+          key={`${section.node} ${section.from}`}
+          section={section}
+          grid={grid}
+          layout={layout}
+        />
+      ))}
+    </>
+  );
+}
+
 interface ArrowsProps
   extends Pick<SpaceTimeDiagramProps, "counterexample" | "messages" | "causes" | "steps"> {
   readonly arrows: readonly PlacedArrow[];
@@ -188,7 +220,9 @@ function Arrows({ counterexample, messages, causes, steps, arrows, onPoint }: Ar
         return (
           <MessageArrow
             key={`${name} ${endRow}`}
-            {...{ ...arrow, isSelected, onPoint }}
+            {...arrow}
+            isSelected={isSelected}
+            onPoint={onPoint}
             color={colors.get(labelMessage(payload).family) ?? 0}
             fadeClass={chooseFadeClass(endRow ?? sentRow, {
               causes,
@@ -240,7 +274,8 @@ function Events(props: EventsProps) {
           return (
             <HiddenEventsRow
               key={row}
-              {...{ diagramRow, width }}
+              diagramRow={diagramRow}
+              width={width}
               unfold={() => unfold(diagramRow)}
             />
           );
@@ -256,7 +291,11 @@ function Events(props: EventsProps) {
           return (
             <NetworkEvent
               key={row}
-              {...{ event, width, x, y, ...selection }}
+              event={event}
+              width={width}
+              x={x}
+              y={y}
+              {...selection}
               label={labelNetworkEvent(events, row)}
               failureLabel={event.step === culprit ? failureLabel : ""}
             />
@@ -265,7 +304,9 @@ function Events(props: EventsProps) {
         return (
           <EventMark
             key={row}
-            {...{ event, y, ...selection }}
+            event={event}
+            y={y}
+            {...selection}
             x={grid.xOf(event.node)}
             texts={texts[row]}
             isCulprit={event.step === culprit}

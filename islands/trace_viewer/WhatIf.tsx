@@ -69,7 +69,8 @@ export function WhatIf({ branches, replayer, event, listPrograms, steps }: WhatI
       }}
     >
       <BranchPointSelect
-        {...{ turn, run }}
+        turn={turn}
+        run={run}
         onPick={(next) => {
           setInstead(next.isInstead);
           if (next.step === event.step) return;
@@ -78,15 +79,14 @@ export function WhatIf({ branches, replayer, event, listPrograms, steps }: WhatI
         }}
       />
       <ActionSelect
-        {...{ alternatives, choice, run, onPick: setPickedKey }}
+        alternatives={alternatives}
+        choice={choice}
+        run={run}
+        onPick={setPickedKey}
         replacedEvent={isInstead ? event : undefined}
         hasProgram={program !== undefined}
       />
-      <SelectBox label="Then" value={then} onPick={(value) => setThen(value as Continuation)}>
-        {Object.entries(CONTINUATION_LABELS).map(([key, label]) => (
-          <option key={key} value={key}>{label}</option>
-        ))}
-      </SelectBox>
+      <ContinuationSelect then={then} onPick={setThen} />
       {availablePrograms.length > 1 && (
         <SelectBox label="With" value={program.label} onPick={setLabel}>
           {availablePrograms.map((each) => (
@@ -138,6 +138,18 @@ function BranchPointSelect({ turn: { step, isInstead }, run: { counterexample },
           ))}
         </optgroup>
       )}
+    </SelectBox>
+  );
+}
+
+function ContinuationSelect(
+  { then, onPick }: { readonly then: Continuation; readonly onPick: (then: Continuation) => void },
+) {
+  return (
+    <SelectBox label="Then" value={then} onPick={(value) => onPick(value as Continuation)}>
+      {Object.entries(CONTINUATION_LABELS).map(([key, label]) => (
+        <option key={key} value={key}>{label}</option>
+      ))}
     </SelectBox>
   );
 }

@@ -114,7 +114,12 @@ function OpenableCheck(
       {isOpen && <JumpButton message={message} jump={jump} />}
       {isOpen && counterexample !== null && (
         <RunView
-          {...{ promise, message, counterexample, submission, readProgram, hint }}
+          promise={promise}
+          message={message}
+          counterexample={counterexample}
+          submission={submission}
+          readProgram={readProgram}
+          hint={hint}
           onLines={markLines}
         />
       )}

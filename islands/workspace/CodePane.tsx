@@ -64,7 +64,8 @@ export function CodePane({ workspace, slug, starter, apiSource, source }: CodePa
         <div class="flex items-center">
           {file.name === "program.ts" && (
             <ProgramTools
-              {...{ program, starter }}
+              program={program}
+              starter={starter}
               compare={() => setComparedKey("starter")}
             />
           )}
@@ -73,7 +74,11 @@ export function CodePane({ workspace, slug, starter, apiSource, source }: CodePa
       </div>
       {file.name === "api.ts" && <ApiFile text={apiSource} definition={file.definition} />}
       <ProgramFile
-        {...{ workspace, starter, source, comparedKey, setComparedKey }}
+        workspace={workspace}
+        starter={starter}
+        source={source}
+        comparedKey={comparedKey}
+        setComparedKey={setComparedKey}
         isHidden={file.name !== "program.ts"}
       />
       <ProgramNotes program={program} place={draftSync.place} />

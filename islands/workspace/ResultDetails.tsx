@@ -47,7 +47,9 @@ export function ResultDetails(props: ResultDetailsProps) {
           // learner asks for that.
           startsClosed={graded?.isEarlier ?? false}
           readProgram={read}
-          {...{ checkHints, jump, markLines }}
+          checkHints={checkHints}
+          jump={jump}
+          markLines={markLines}
         />
       )}
     </>

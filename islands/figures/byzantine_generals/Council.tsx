@@ -18,11 +18,11 @@ export function Council({ scene }: { scene: Scene }) {
     <>
       <Links scene={scene} />
       <Messages scene={scene} look={styleMessage} />
-      <NodeDisk {...{ scene }} node={0} state="the traitor" note="traitor" isSquare action={null} />
+      <NodeDisk scene={scene} node={0} state="the traitor" note="traitor" isSquare action={null} />
       {listGenerals(world).map(({ decision }, index) => (
         <NodeDisk
           key={index}
-          {...{ scene }}
+          scene={scene}
           node={index + 1}
           state={decision === undefined ? "has not decided" : `${decision}s`}
           note={decision === undefined ? "…" : `${decision}s`}

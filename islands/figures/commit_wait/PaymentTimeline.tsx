@@ -22,7 +22,7 @@ export function PaymentTimeline({ scene }: { scene: Scene }) {
       {BANKS.map((bank, node) => (
         <g key={bank}>
           <text class="text-[13px]" x={28} y={bankY(node) + 5}>{bank}</text>
-          <ErrorBar {...{ scene, node }} />
+          <ErrorBar scene={scene} node={node} />
         </g>
       ))}
       {payments.slice(-8).map((payment) => {

@@ -49,17 +49,17 @@ export function LockAndStorage({ scene, children }: {
     <>
       <Links scene={scene} pairs={[[0, 1], [0, 2], [1, 3], [2, 3]]} />
       <NodeDisk
-        {...{ scene }}
+        scene={scene}
         node={0}
         state={holder === undefined ? "free" : `held by ${holder}`}
         note={holder ?? "free"}
         action={null}
       >
-        <TimerArc {...{ scene }} node={0} name="lease" maxMs={LEASE_MS} />
+        <TimerArc scene={scene} node={0} name="lease" maxMs={LEASE_MS} />
       </NodeDisk>
       {children}
       <NodeDisk
-        {...{ scene }}
+        scene={scene}
         node={3}
         state={checksTokens ? "checks the numbers" : "stores every write"}
         note={checksTokens ? "checks" : goalIndex > 0 ? "Check" : ""}

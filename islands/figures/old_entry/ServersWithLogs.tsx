@@ -37,7 +37,7 @@ export function ServersWithLogs({ scene, logSize }: {
         const { x, y } = places[node];
         return (
           <g key={id}>
-            <RaftServer {...{ scene, node }} action={actionFor(node)} />
+            <RaftServer scene={scene} node={node} action={actionFor(node)} />
             <g
               transform={node === N1
                 ? `translate(${
@@ -46,7 +46,7 @@ export function ServersWithLogs({ scene, logSize }: {
                 : `translate(${x} ${y + 56}) scale(${LOG_SCALE})`}
             >
               <Log
-                {...{ scene }}
+                scene={scene}
                 name={id}
                 entries={readLogEntries(world, id)}
                 at={{ x: 0, y: 0 }}

@@ -27,7 +27,8 @@ export function Shops({ scene, lampAt }: { scene: Scene; lampAt: Place }) {
         return (
           <g key={id}>
             <RaftServer
-              {...{ scene, node }}
+              scene={scene}
+              node={node}
               size={shops.length}
               note={readRaftState(world, id)?.role === "leader" ? "leads" : ""}
               action={null}

@@ -64,7 +64,9 @@ export function FriendsDiagram({ scene, hasClocks }: {
         return (
           <EventDisk
             key={event.name}
-            {...{ scene, event, hasClocks }}
+            scene={scene}
+            event={event}
+            hasClocks={hasClocks}
             other={isPicked ? pair.find((each) => each !== event) : undefined}
             look={!isPicked
               ? "tone-ink"

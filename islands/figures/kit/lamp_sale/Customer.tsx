@@ -10,7 +10,8 @@ export function Customer({ scene, node }: { scene: Scene; node: number }) {
   const answer = readSaleAnswer(world, world.nodes[node]);
   return (
     <NodeDisk
-      {...{ scene, node }}
+      scene={scene}
+      node={node}
       state={answer === undefined ? "has bought nothing" : ANSWER_TEXTS[answer]}
       note={answer === undefined ? "Buy" : ANSWER_TEXTS[answer]}
       tone={answer === undefined ? "accent" : answer === "sold" ? "good" : "ink"}

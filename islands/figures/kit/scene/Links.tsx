@@ -69,7 +69,10 @@ function LinkToCut({ scene, from, to, buttonPosition }: LinkProps) {
   const isCut = scene.simulation.world.isCut(from, to);
   return (
     <LinkButton
-      {...{ scene, from, to, buttonPosition }}
+      scene={scene}
+      from={from}
+      to={to}
+      buttonPosition={buttonPosition}
       verb={isCut ? "Mend" : "Cut"}
       icon={isCut ? MEND_PATH : SCISSORS_PATH}
       linkClass={isCut ? "scene-cut" : ""}
@@ -83,7 +86,10 @@ function LinkToSlow({ scene, from, to, buttonPosition }: LinkProps) {
   const isSlow = scene.simulation.isLinkSlow(from, to);
   return (
     <LinkButton
-      {...{ scene, from, to, buttonPosition }}
+      scene={scene}
+      from={from}
+      to={to}
+      buttonPosition={buttonPosition}
       verb={isSlow ? "Speed up" : "Slow down"}
       icon={HOURGLASS_PATH}
       linkClass={isSlow ? "scene-slow" : ""}

@@ -66,7 +66,7 @@ export function Messages({ scene, look, hasLinkButtons = false }: {
           // A lost message gets a new element, which is no button. The focus then moves to the
           // nearest button.
           key={`${messageKey(each.message)} ${each.fadeProgress !== undefined}`}
-          {...{ scene }}
+          scene={scene}
           {...each}
           hasLabel={readableLabels.has(each)}
         />

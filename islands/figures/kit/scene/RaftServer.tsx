@@ -23,7 +23,8 @@ export function RaftServer({ scene, node, note, secondNote, size = scene.places.
   const role = state?.role;
   return (
     <NodeDisk
-      {...{ scene, node }}
+      scene={scene}
+      node={node}
       state={`${role} in term ${state?.term}`}
       note={note ?? `term ${state?.term}`}
       secondNote={secondNote}
@@ -32,7 +33,7 @@ export function RaftServer({ scene, node, note, secondNote, size = scene.places.
       action={action}
     >
       {role !== "leader" && (
-        <TimerArc {...{ scene, node }} name="election" maxMs={ELECTION_MS_MAX} />
+        <TimerArc scene={scene} node={node} name="election" maxMs={ELECTION_MS_MAX} />
       )}
       {role === "leader" && <Crown />}
       {role === "candidate" && (

@@ -45,9 +45,12 @@ export function SceneFrame(props: SceneFrameProps) {
   const { simulation, isHydrated, prefersReducedMotion } = scene;
   const focusProps = useFocusRestoration(scene.frame);
   const { captions } = simulation;
-  const textAlternative = useMemo(() => <SceneDescription {...{ about, simulation }} />, [
-    captions,
-  ]);
+  const textAlternative = useMemo(
+    () => <SceneDescription about={about} simulation={simulation} />,
+    [
+      captions,
+    ],
+  );
   return (
     <figure
       {...focusProps}

@@ -33,7 +33,7 @@ export function Timeline({ scene, children }: {
         )
         : (
           <IconButton
-            {...{ isHydrated }}
+            isHydrated={isHydrated}
             label={isPaused ? "Play" : "Pause"}
             path={isPaused ? PLAY_ICON_PATH : PAUSE_ICON_PATH}
             onClick={() => pause(!isPaused)}
@@ -66,7 +66,7 @@ export function Timeline({ scene, children }: {
       </div>
       {children}
       <IconButton
-        {...{ isHydrated }}
+        isHydrated={isHydrated}
         label="Start again"
         path={RESTART_ICON_PATH}
         isLine
