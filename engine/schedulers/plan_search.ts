@@ -20,7 +20,6 @@ import { search, type SearchLimits, type SearchResult } from "./search/search.ts
 import type { SearchBounds } from "./search/space.ts";
 import { Suspicions } from "./search/suspicions.ts";
 import type { PlannedCommand } from "./walk.ts";
-import type { Waypoint } from "./waypoint.ts";
 import { withSurvey } from "./with_survey.ts";
 
 /** Scenario and bounds of an exhaustive search. */
@@ -31,14 +30,10 @@ export interface SearchPlan extends SearchLimits {
   readonly commands?: readonly PlannedCommand[];
   /** A script that runs before the search, so that it can reach deep states. */
   readonly from?: ScenarioScript;
-  /**
-   * Waypoints to reach first, in order. A separate search, which starts at the previous waypoint,
-   * finds each of them. A bug that takes thirty steps is out of reach for a single search, but not
-   * from a waypoint. Only the first path found to each waypoint is followed.
-   */
-  readonly waypoints?: readonly Waypoint[];
-  /** @deprecated Use `waypoints`. */
-  readonly stages?: readonly Waypoint[];
+  /** @deprecated Has no effect. Use `from` to reach deep states. */
+  readonly waypoints?: readonly unknown[];
+  /** @deprecated Has no effect. Use `from` to reach deep states. */
+  readonly stages?: readonly unknown[];
   /** Symmetric nodes: no check and no program distinguishes them except by name. */
   readonly symmetricNodes?: readonly NodeId[];
   /** @deprecated Use `symmetricNodes`. */
@@ -75,15 +70,12 @@ export function planSearch(name: string, scenario: Scenario, plan: SearchPlan): 
   });
 }
 
-/** Maximum number of distinct states in the search for one waypoint. */
-const WAYPOINT_STATES_MAX = 100_000;
-
 /** The part of the run before the search. */
 interface SearchPrelude {
   readonly schedule: Schedule;
   /**
-   * End of the coverage line, such as `, from where n1 leads`. Empty if the search starts at the
-   * first step.
+   * End of the coverage line, such as `, from where the script ends`. Empty if the search
+   * starts at the first step.
    */
   readonly words: string;
   /** Why the search cannot start where it should: see `PlanResult.unfinished`. */
@@ -109,8 +101,8 @@ class SearchPlanRun {
   }
 
   run(): PlanResult {
-    const prelude = this.#reachWaypoints(this.#runPrelude());
-    const options = () => this.#createSearchOptions(prelude.schedule, this.#monitors, this.#plan);
+    const prelude = this.#runPrelude();
+    const options = () => this.#createSearchOptions(prelude.schedule);
     return exploreInFastestMode(
       options,
       (searchStart, mode) => this.#explore(searchStart, mode, prelude),
@@ -156,7 +148,6 @@ class SearchPlanRun {
     searchStart: SearchStart,
     monitors: readonly MonitorFactory[],
     limits: SearchLimits & Pick<SearchPlan, "commands">,
-    triesOtherSeeds = true,
   ): { result: SearchResult; suspicions: Suspicions } {
     const runContext = this.#runContext;
     const suspicions = new Suspicions({
@@ -165,7 +156,6 @@ class SearchPlanRun {
       searchStart,
       monitors,
       commands: limits.commands,
-      triesOtherSeeds,
     });
     const result = search(searchStart.space, searchStart.start, {
       ...limits,
@@ -177,16 +167,11 @@ class SearchPlanRun {
     return { result, suspicions };
   }
 
-  #createSearchOptions(
-    schedule: Schedule,
-    monitors: readonly MonitorFactory[],
-    limits: Pick<SearchPlan, "bounds" | "commands">,
-  ) {
+  #createSearchOptions(schedule: Schedule) {
     const runContext = this.#runContext;
     const scenario = this.#scenario;
-    const createdMonitors = monitors.map((monitor) => monitor(runContext, scenario));
-    const { dice, alike, symmetricNodes = alike, symmetry } = this.#plan;
-    const { bounds, commands } = limits;
+    const createdMonitors = this.#monitors.map((monitor) => monitor(runContext, scenario));
+    const { dice, alike, symmetricNodes = alike, symmetry, bounds, commands } = this.#plan;
     return {
       runContext,
       scenario,
@@ -225,37 +210,6 @@ class SearchPlanRun {
         unfinished: `its script stopped (${error.message}): fix the line, or end it with ?`,
       };
     }
-  }
-
-  #reachWaypoints(prelude: SearchPrelude): SearchPrelude {
-    const { waypoints = this.#plan.stages ?? [] } = this.#plan;
-    for (const waypoint of waypoints) {
-      const schedule = this.#reachWaypoint(prelude.schedule, waypoint);
-      if (schedule === undefined) {
-        const miss = `"${waypoint.words}" was not reached`;
-        const unfinished = prelude.unfinished ?? `${miss}: raise the limits of this waypoint`;
-        return { ...prelude, words: `${prelude.words} (${miss})`, unfinished };
-      }
-      prelude = { ...prelude, schedule, words: `, from where ${waypoint.words}` };
-    }
-    return prelude;
-  }
-
-  /**
-   * Returns a schedule that reaches the waypoint in the simulator. Returns undefined if the search
-   * finds none.
-   */
-  #reachWaypoint(schedule: Schedule, waypoint: Waypoint): Schedule | undefined {
-    const { limits, monitor } = waypoint;
-    const options = () => this.#createSearchOptions(schedule, [monitor], limits);
-    return exploreInFastestMode(options, (searchStart) => {
-      if (searchStart.hasThrown) return undefined;
-      if (searchStart.hasFailed[0]) return searchStart.before;
-      const { statesMax = WAYPOINT_STATES_MAX, commands } = limits;
-      // The run continues from this schedule, so it must keep its seed.
-      const { suspicions } = this.#search(searchStart, [monitor], { statesMax, commands }, false);
-      return suspicions.found[0]?.schedule;
-    });
   }
 
   #describe(result: SearchResult, mode: NodeCopyMode, words: string): string {

@@ -7,7 +7,6 @@ import { Random } from "../world/random.ts";
 import { trustedGuest } from "../world/trusted_guest.ts";
 import { planSearch } from "./plan_search.ts";
 import { scriptedPlan } from "./scripted_plan.ts";
-import { createWaypoint } from "./waypoint.ts";
 
 /** Reports a note named "bad". */
 class NoBadNote implements Monitor {
@@ -287,80 +286,12 @@ Deno.test("planSearch() ends partitions and pauses of the script, so that its fa
   equal(result.verdict, "failed");
 });
 
-// ---- Waypoints
-// -----------------------------------------------------------------------------------
+Deno.test("planSearch() accepts and ignores waypoints", () => {
+  const spawn = (context: Context) => new Torn(context);
 
-/**
- * Records a bad note at its fortieth tick if its neighbor has had ten, which is too deep for a
- * single search.
- */
-class Climber implements Node {
-  ticks = 0;
-  neighbor = 0;
-  constructor(readonly context: Context) {}
+  const result = check(spawn, { waypoints: [{ words: "n1 leads" }] });
 
-  onStart(): void {
-    this.context.setTimer("tick", 10);
-  }
-
-  onTimer(): void {
-    this.ticks++;
-    this.context.note("ticks", this.ticks);
-    this.context.setTimer("tick", 10);
-    if (this.ticks === 10) this.context.send(this.context.peers[0], "ten");
-    if (this.ticks === 40 && this.neighbor === 10) this.context.note("bad");
-  }
-
-  onMessage(): void {
-    this.neighbor = 10;
-    this.context.note("told");
-  }
-}
-
-const ticked = (node: NodeId, count: number) =>
-  createWaypoint(
-    `${node} has ticked ${count} times`,
-    (seen, moment) => seen.kind === "note" && seen.data === count && moment.node === node,
-    {
-      bounds: { timeouts: 10 },
-    },
-  );
-
-Deno.test("planSearch() reaches deep states through waypoints, and searches for each waypoint once", () => {
-  const spawn = (context: Context) => new Climber(context);
-  const waypoints = [
-    ticked("n1", 10),
-    createWaypoint("n2 has been told", (seen, { node }) => node === "n2" && isTold(seen), {
-      bounds: { timeouts: 0 },
-    }),
-    ticked("n2", 10),
-    ticked("n2", 5),
-    ...[20, 30, 37].map((count) => ticked("n2", count)),
-  ];
-
-  const result = check(spawn, { waypoints });
-  const direct = check(spawn, { bounds: { timeouts: 50 }, statesMax: 300 });
-
-  equal(result.verdict, "failed");
-  equal(direct.verdict, "passed");
-  match(direct.coverage, /not all/);
-});
-
-function isTold(seen: Observation): boolean {
-  return seen.kind === "note" && seen.label === "told";
-}
-
-Deno.test("planSearch() names the waypoint that it missed, and searches from the last one it reached", () => {
-  const result = check((context) => new Climber(context), {
-    waypoints: [ticked("n1", 2), ticked("n1", 100)],
-    bounds: { timeouts: 1 },
-  });
-
-  equal(result.verdict, "passed");
-  match(
-    result.coverage,
-    /^all 3 states .* from where n1 has ticked 2 times \("n1 has ticked 100 times" was not reached\)$/,
-  );
+  equal(result.coverage, check(spawn, {}).coverage);
 });
 
 Deno.test("planSearch() explores fewer states after another check has failed", () => {

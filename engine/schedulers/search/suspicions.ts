@@ -24,8 +24,6 @@ export interface SuspicionsOptions {
   /** The monitors of the search, in its order. */
   readonly monitors: readonly MonitorFactory[];
   readonly commands?: readonly PlannedCommand[];
-  /** True: a path that does not fail with the suite's seed is replayed with another one. */
-  readonly triesOtherSeeds: boolean;
 }
 
 /**
@@ -89,7 +87,7 @@ export class Suspicions {
       if (this.#fails({ seed, schedule }, create())) return { seed, schedule };
       if (factory !== undefined) this.#assertMonitorIsRight(factory, path.violation!, schedule);
       // The actions before the search fit only their own seed.
-      if (!this.#options.triesOtherSeeds || before.length > 0) return undefined;
+      if (before.length > 0) return undefined;
       const otherRun = { seed: deriveSeed(seed, "suspicion", attempt), schedule };
       return this.#fails(otherRun, create()) ? otherRun : undefined;
     } catch (error) {
