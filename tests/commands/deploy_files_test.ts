@@ -54,14 +54,14 @@ function findNginxLimit(path: string): number {
 }
 
 Deno.test("the documented nginx accepts every body that the site accepts", async () => {
-  const security = await Deno.readTextFile("SECURITY.md");
+  const limits = await Deno.readTextFile("docs/limits.md");
   const largeBodies = await listLargeBodies();
 
   assert.notEqual(largeBodies.length, 0);
   assert.ok(findNginxLimit("/api/submissions") * MEBIBYTE >= BODY_BYTES_MAX);
   for (const { path, mebibytes } of largeBodies) {
     assert.ok(findNginxLimit(path) >= mebibytes, `nginx must accept ${mebibytes} MiB at ${path}`);
-    assert.ok(security.includes(`| ${mebibytes} MiB within`), `SECURITY.md lacks ${path}`);
+    assert.ok(limits.includes(`| ${mebibytes} MiB within`), `docs/limits.md lacks ${path}`);
   }
 });
 
