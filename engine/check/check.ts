@@ -78,5 +78,6 @@ function createFailureError(protocol: Protocol, failure: FailingRun): Error {
   const diagram = formatTrace(trace, { culprit, rows: foldEvents({ trace, culprit }) }) +
     (isSettle && world.step > eventsMax ? "\n ..." : "");
   const text = [message, ...events.length > 0 ? [diagram] : [], fields].join("\n\n");
-  return new Error(text, protocol.thrown === undefined ? {} : { cause: protocol.thrown });
+  // The empty line separates the fields from the stack trace.
+  return new Error(`${text}\n`, protocol.thrown === undefined ? {} : { cause: protocol.thrown });
 }

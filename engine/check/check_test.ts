@@ -140,7 +140,7 @@ Deno.test("a property fails at the start, if it throws, and if it returns no boo
   const fails = (p: (nodes: Record<string, Starter>) => unknown, message: RegExp, faults = {}) =>
     assertBothThrow({ nodes, always: { p }, faults }, message);
 
-  fails(({ a }) => a.count > 0, /^At the start, "p" is false\.\n\na: {"count":0}$/);
+  fails(({ a }) => a.count > 0, /^At the start, "p" is false\.\n\na: {"count":0}\n$/);
   fails(() => {}, /"p" returned undefined instead of true or false/);
   fails(() => Promise.resolve(true), /"p" returned \[object Promise\]/);
   fails(({ b }) => !b?.count, /There is no node "b": the nodes are a/);

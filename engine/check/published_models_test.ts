@@ -23,7 +23,7 @@ Deno.test("two logical clocks reach 3 after two deliveries, as in Stateright", (
         nodes: { n0: Clock, n1: Clock },
         always: { "below 3": ({ n0, n1 }) => n0.time < 3 && n1.time < 3 },
       }),
-    { message: /^At step 2,.*-> n1>n0#1 1.*-> n0>n1#1 2.*n0: {"time":2}\nn1: {"time":3}$/s },
+    { message: /^At step 2,.*-> n1>n0#1 1.*-> n0>n1#1 2.*n0: {"time":2}\nn1: {"time":3}\n$/s },
   );
 });
 

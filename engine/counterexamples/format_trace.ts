@@ -72,7 +72,7 @@ function describeEvent(event: TraceEvent): string {
     case "drop":
       return `x ${message} is lost`;
     case "duplicate":
-      return `= ${message} is doubled`;
+      return `= ${message} is duplicated`;
     case "fire":
       return `! ${payload}`;
     case "command":

@@ -134,7 +134,7 @@ Deno.test("formatTrace() wraps long lines within their column, and marks events 
   equal(text.split("\n").every((line) => line.length <= 100), true);
   for (
     const part of [
-      "= n1>n2#1 is doubled",
+      "= n1>n2#1 is duplicated",
       "x n1>n2#1 is lost",
       "--- cut n1 > n2",
       "clock jumps by 5 ms",

@@ -127,7 +127,7 @@ function assertOutputs(text: string): void {
   const outputs = JSON.parse(/OUTPUTS (.*)/.exec(text)![1]);
   assert.match(outputs.pop(), /^At step 80, "below 40" is false\./);
   assert.equal(EXAMPLES.length, GUIDE.split("```ts").length - 1);
-  assert.deepEqual(outputs, EXAMPLES.map(({ output }) => output));
+  assert.deepEqual(outputs.map((output) => output.trimEnd()), EXAMPLES.map(({ output }) => output));
 }
 
 test("tsc accepts the guide's examples, and rejects wrong messages, fields and names", () => {
