@@ -1,20 +1,24 @@
 import type { ComponentChildren } from "preact";
 import { ButtonLink } from "./Button.tsx";
+import { Page } from "./Page.tsx";
 
 /** Layout of the sign-in, sign-up and password pages: one column with one form. */
-export function AccountPage({ title, introduction, children }: {
+export function AccountPage({ title, pageTitle = title, isUnlisted, introduction, children }: {
   title: string;
+  /** Title of the browser's tab. */
+  pageTitle?: string;
+  isUnlisted?: boolean;
   introduction?: string;
   children: ComponentChildren;
 }) {
   return (
-    <div class="mx-auto max-w-md px-4 py-14 sm:px-8 sm:py-20">
+    <Page title={pageTitle} isUnlisted={isUnlisted} width="max-w-md" padding="large">
       <h1 class="text-4xl font-semibold tracking-[-0.03em]">{title}</h1>
       {introduction !== undefined && (
         <p class="mt-4 font-serif text-lg leading-relaxed text-muted">{introduction}</p>
       )}
       <div class="mt-8">{children}</div>
-    </div>
+    </Page>
   );
 }
 

@@ -45,7 +45,14 @@ export default define.page(async ({ Component, state, url }) => {
             </main>
           </body>
         )
-        : <SiteBody {...{ Component, state, unreadCount }} path={url.pathname} />}
+        : (
+          <SiteBody
+            Component={Component}
+            state={state}
+            unreadCount={unreadCount}
+            path={url.pathname}
+          />
+        )}
     </html>
   );
 });

@@ -1,8 +1,8 @@
 import { page } from "fresh";
 import { InlineHtml } from "@/components/Html.tsx";
+import { Page } from "@/components/Page.tsx";
 import { listSections, listTerms } from "@/server/chapter/sections.ts";
 import { define } from "@/server/site/define.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET() {
@@ -12,11 +12,12 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { terms, titles } }) => (
-  <div class="mx-auto max-w-4xl px-4 py-14 sm:px-8 sm:py-20">
-    <PageHead
-      title="Glossary"
-      about="Terms of distributed systems, each in one sentence, with the section that explains it."
-    />
+  <Page
+    title="Glossary"
+    about="Terms of distributed systems, each in one sentence, with the section that explains it."
+    width="max-w-4xl"
+    padding="large"
+  >
     <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Glossary</h1>
     <p class="mt-5 max-w-[52ch] font-serif text-xl leading-relaxed text-muted">
       The terms of this course, each in one sentence. The chapter marks them with a dotted line
@@ -49,5 +50,5 @@ export default define.page<typeof handler>(({ data: { terms, titles } }) => (
         </div>
       ))}
     </dl>
-  </div>
+  </Page>
 ));

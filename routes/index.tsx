@@ -3,9 +3,9 @@ import { page } from "fresh";
 import { ButtonLink } from "@/components/Button.tsx";
 import { FailureExample, failureExample } from "@/components/FailureExample.tsx";
 import { HeroFigure } from "@/components/HeroFigure.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import { define } from "@/server/site/define.ts";
 import StartReading from "@/islands/StartReading.tsx";
-import { PageHead } from "@/server/site/PageHead.tsx";
 import { listSections } from "@/server/chapter/sections.ts";
 
 export const handler = define.handlers({
@@ -25,6 +25,7 @@ export default define.page<typeof handler>(({ data: { exercises, sections } }) =
   <>
     <PageHead
       title="Truthlab: how machines agree on what is true"
+      isWholeTitle
       about="An interactive course on distributed systems: read, push the figures around, write a Raft node, a CRDT or a clock in TypeScript, and watch a hostile simulator try to break it."
     />
     <Hero

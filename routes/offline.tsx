@@ -1,14 +1,11 @@
-import { Head } from "fresh/runtime";
 import { ButtonLink } from "@/components/Button.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import { define } from "@/server/site/define.ts";
 
 /** Page that the browser shows without a network, if the requested page is not in its cache. */
 export default define.page(() => (
   <div class="mx-auto grid max-w-3xl gap-8 px-4 py-20 sm:px-8 sm:py-28">
-    <Head>
-      <title>Not available offline · Truthlab</title>
-      <meta name="robots" content="noindex" />
-    </Head>
+    <PageHead title="Not available offline" isUnlisted />
     <div>
       <p class="font-mono text-sm text-accent">No network</p>
       <h1 class="mt-2 text-4xl font-semibold tracking-tight">This page is not available offline</h1>

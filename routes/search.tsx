@@ -1,6 +1,6 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
+import { Page } from "@/components/Page.tsx";
 import { SearchHitText } from "@/components/SearchHitText.tsx";
 import { findHits } from "@/lib/search.ts";
 import { loadSearchIndex } from "@/server/chapter/search_index.ts";
@@ -18,11 +18,12 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { query, hits } }) => (
-  <div class="mx-auto max-w-3xl px-4 py-14 sm:px-8 sm:py-20">
-    <Head>
-      <title>{`${query === "" ? "Search" : `Search: ${query}`} · Truthlab`}</title>
-      <meta name="robots" content="noindex" />
-    </Head>
+  <Page
+    title={query === "" ? "Search" : `Search: ${query}`}
+    isUnlisted
+    width="max-w-3xl"
+    padding="large"
+  >
     <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Search</h1>
     <form action="/search" role="search" class="mt-8 flex gap-3">
       <input
@@ -55,5 +56,5 @@ export default define.page<typeof handler>(({ data: { query, hits } }) => (
         ))}
       </ol>
     )}
-  </div>
+  </Page>
 ));

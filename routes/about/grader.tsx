@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { page } from "fresh";
+import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { ROOT } from "@/lib/root.ts";
 import { define } from "@/server/site/define.ts";
@@ -12,7 +13,6 @@ import {
   sumGraderScores,
 } from "@/server/submissions/grader_score/score.ts";
 import { UNSEEN_ROUNDS } from "@/server/submissions/grader_score/unseen_programs.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 /** Hashes of the sources, computed once, since the sources do not change while the site runs. */
 let currentHashes: ReturnType<typeof hashScoredFiles> | undefined;
@@ -38,11 +38,11 @@ type Total = ReturnType<typeof sumGraderScores>;
 type ScoredExercise = { readonly title: string; readonly score: StoredGraderScore };
 
 export default define.page<typeof handler>(({ data: { rows, total, unscored } }) => (
-  <div class="mx-auto max-w-[84rem] px-4 py-14 sm:px-8 sm:py-20">
-    <PageHead
-      title="How the grader is tested"
-      about="How many wrong programs the grader catches, and how many unusual but correct ones it accepts, for each exercise."
-    />
+  <Page
+    title="How the grader is tested"
+    about="How many wrong programs the grader catches, and how many unusual but correct ones it accepts, for each exercise."
+    padding="large"
+  >
     <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">How the grader is tested</h1>
     <p class="mt-5 max-w-[60ch] font-serif text-xl leading-relaxed text-muted">
       A grader must catch every mistake, and accept every correct program, however unusual. So every
@@ -58,7 +58,7 @@ export default define.page<typeof handler>(({ data: { rows, total, unscored } })
         <HashList rows={rows} />
       </>
     )}
-  </div>
+  </Page>
 ));
 
 /** Lists exercises with an outdated or missing score. */

@@ -1,6 +1,5 @@
 import { Fragment } from "preact";
 import { type Context, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { type AuthError, INVALID_JOIN_CODE_ERROR } from "@/server/accounts/accounts.ts";
 import {
   checkLearnerName,
@@ -12,6 +11,7 @@ import type { UnusedResetLink } from "@/server/accounts/reset_links.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
   countIdentities,
@@ -219,10 +219,7 @@ export default define.page<typeof handler>(({ data }) => {
   const { learner, email, passkeys, provider, sessions, replacedDrafts, resetLink } = data;
   const canSignInAgain = email !== undefined || passkeys.length > 0 || provider?.isLinked;
   return (
-    <div class="mx-auto max-w-3xl px-4 py-12 sm:px-8 sm:py-16">
-      <Head>
-        <title>Your account · Truthlab</title>
-      </Head>
+    <Page title="Your account" width="max-w-3xl" padding="medium">
       <div class="flex flex-wrap items-end justify-between gap-4">
         <div class="min-w-0">
           <h1 class="break-words text-4xl font-semibold tracking-[-0.03em]">{learner.name}</h1>
@@ -246,7 +243,7 @@ export default define.page<typeof handler>(({ data }) => {
       <SessionList sessions={sessions} />
       {learner.role === "owner" && <AccountsLink />}
       {replacedDrafts.length > 0 && <ReplacedDrafts drafts={replacedDrafts} />}
-    </div>
+    </Page>
   );
 });
 

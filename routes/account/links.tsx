@@ -1,7 +1,7 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
+import { Page } from "@/components/Page.tsx";
 import { RevokedList } from "@/components/RevokedList.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { listRevocations } from "@/server/accounts/revocations.ts";
@@ -20,10 +20,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { links, revoked } }) => (
-  <div class="mx-auto max-w-3xl px-4 py-10 sm:px-8 sm:py-14">
-    <Head>
-      <title>Shared links · Truthlab</title>
-    </Head>
+  <Page title="Shared links" width="max-w-3xl">
     <Breadcrumbs trail={[{ href: "/exercises", label: "Exercises" }]} />
     <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Shared links</h1>
     <p class="mt-4 max-w-[56ch] font-serif text-lg leading-relaxed text-muted">
@@ -64,5 +61,5 @@ export default define.page<typeof handler>(({ data: { links, revoked } }) => (
         </ul>
       )}
     <RevokedList title="Revoked by staff" items={revoked} />
-  </div>
+  </Page>
 ));

@@ -1,5 +1,4 @@
 import { type Context, page } from "fresh";
-import { Head } from "fresh/runtime";
 import type { AuthError } from "@/server/accounts/accounts.ts";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
@@ -69,14 +68,12 @@ export default define.page<typeof handler>(({ data }) => {
   const { email, hasPassword, needsOldPassword, authError } = data;
   return (
     <AccountPage
+      pageTitle="Password"
       title={hasPassword ? "Change the password" : "Choose a password"}
       introduction={hasPassword
         ? "This signs you out in all other browsers."
         : "With your e-mail address and a password you can sign in from anywhere."}
     >
-      <Head>
-        <title>Password · Truthlab</title>
-      </Head>
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (
           <p role="alert" class="font-medium text-bad">{authError.message}</p>

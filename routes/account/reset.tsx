@@ -1,5 +1,4 @@
 import { type Context, page } from "fresh";
-import { Head } from "fresh/runtime";
 import type { AuthError } from "@/server/accounts/accounts.ts";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
@@ -68,25 +67,21 @@ function showFormError(data: PageData & { readonly authError: AuthError }) {
   return page<PageData>(data, { status: statusOfAuthError(data.authError), headers });
 }
 
-export default define.page<typeof handler>(({ data: { account, authError }, state }) => (
-  <>
-    <Head>
-      <title>Reset link · Truthlab</title>
-      <meta name="robots" content="noindex" />
-    </Head>
-    {account === undefined ? <ResetCodeForm authError={authError} /> : (
-      <NewPasswordForms
-        {...account}
-        authError={authError}
-        otherAccountName={findOtherAccountName(account.name, state)}
-      />
-    )}
-  </>
-));
+export default define.page<typeof handler>(({ data: { account, authError }, state }) =>
+  account === undefined ? <ResetCodeForm authError={authError} /> : (
+    <NewPasswordForms
+      {...account}
+      authError={authError}
+      otherAccountName={findOtherAccountName(account.name, state)}
+    />
+  )
+);
 
 function ResetCodeForm({ authError }: { authError: AuthError | undefined }) {
   return (
     <AccountPage
+      pageTitle="Reset link"
+      isUnlisted
       title="Reset your password"
       introduction="You got a link that lets you sign in once. Continue to use it."
     >
@@ -123,6 +118,8 @@ function NewPasswordForms(
 ) {
   return (
     <AccountPage
+      pageTitle="Reset link"
+      isUnlisted
       title={`Reset the password of ${name}`}
       introduction="Choose a new password. This signs you out in all other browsers, and the link stops working."
     >

@@ -1,5 +1,4 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import type { AuthError } from "@/server/accounts/accounts.ts";
 import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
@@ -53,9 +52,6 @@ export default define.page<typeof handler>((
   { data: { email, authError, provider, query, returnPath } },
 ) => (
   <AccountPage title="Sign in">
-    <Head>
-      <title>Sign in · Truthlab</title>
-    </Head>
     <form method="post" class="space-y-5">
       <TextField
         label="E-mail address"

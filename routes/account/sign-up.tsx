@@ -1,5 +1,4 @@
 import { type Context, page } from "fresh";
-import { Head } from "fresh/runtime";
 import type { AuthError } from "@/server/accounts/accounts.ts";
 import { LEARNER_NAME_LENGTH_MAX } from "@/server/learners/learner_name.ts";
 import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/AccountPage.tsx";
@@ -87,9 +86,6 @@ export default define.page<typeof handler>(({ data }) => {
       title="Create account"
       introduction="Your work so far is kept, and available in every browser."
     >
-      <Head>
-        <title>Create account · Truthlab</title>
-      </Head>
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (
           <p role="alert" class="font-medium text-bad">{authError.message}</p>

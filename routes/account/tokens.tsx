@@ -1,8 +1,8 @@
 import { type Context, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { type AccessToken, TOKEN_NAME_LENGTH_MAX } from "@/server/accounts/access_tokens.ts";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
+import { Page } from "@/components/Page.tsx";
 import { RevokedList } from "@/components/RevokedList.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { listRevocations, type Revocation } from "@/server/accounts/revocations.ts";
@@ -71,10 +71,7 @@ async function loadTokensPage(ctx: Context<State>): Promise<PageData> {
 export default define.page<typeof handler>((
   { data: { tokens, revoked, origin, newToken, refusal }, state },
 ) => (
-  <div class="mx-auto max-w-3xl px-4 py-10 sm:px-8 sm:py-14">
-    <Head>
-      <title>Tokens · Truthlab</title>
-    </Head>
+  <Page title="Tokens" width="max-w-3xl">
     <Breadcrumbs trail={[{ href: "/exercises", label: "Exercises" }]} />
     <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Tokens</h1>
     <p class="mt-4 max-w-[56ch] font-serif text-lg leading-relaxed text-muted">
@@ -115,7 +112,7 @@ export default define.page<typeof handler>((
       <TokenList tokens={tokens} />
     </section>
     <RevokedList title="Revoked by staff" items={revoked} />
-  </div>
+  </Page>
 ));
 
 /** Shows a new token once, with instructions. */

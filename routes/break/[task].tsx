@@ -1,12 +1,12 @@
 import { HttpError, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import BreakLab from "@/islands/BreakLab.tsx";
 import { BREAK_TASKS, type BreakTask, isBreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { define } from "@/server/site/define.ts";
 import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
 import { readEarlierTaskResults } from "@/server/practice/earlier_task_results.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 import { TaskIntro } from "@/server/practice/TaskIntro.tsx";
 
 export const handler = define.handlers({
@@ -42,7 +42,7 @@ export default define.page<typeof handler>(({ data }) => {
           </a>.
         </p>
       </header>
-      <BreakLab {...{ task, next, query }} />
+      <BreakLab task={task} next={next} query={query} />
     </div>
   );
 });

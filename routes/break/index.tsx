@@ -1,9 +1,9 @@
 import { page } from "fresh";
+import { Page } from "@/components/Page.tsx";
 import { BREAK_TASKS, type BreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
 import { define } from "@/server/site/define.ts";
 import { findDailyTask, formatDay, formatUtcDate } from "@/server/practice/daily_task.ts";
 import { BREAK_SOLUTIONS, findFewestSteps } from "@/server/practice/solutions.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -36,11 +36,11 @@ export const handler = define.handlers({
 const CELL_CLASS = "border-b border-line py-3.5 pl-4 text-right tabular-nums";
 
 export default define.page<typeof handler>(({ data: { tasks } }) => (
-  <div class="mx-auto max-w-3xl px-4 py-10 sm:px-8 sm:py-14">
-    <PageHead
-      title="Break it"
-      about="Each task is a Raft with one mistake. Crash servers and cut links until a property breaks, with as few steps as you can."
-    />
+  <Page
+    title="Break it"
+    about="Each task is a Raft with one mistake. Crash servers and cut links until a property breaks, with as few steps as you can."
+    width="max-w-3xl"
+  >
     <h1 class="text-4xl font-semibold tracking-[-0.03em]">Break it</h1>
     <p class="mt-4 max-w-[56ch] font-serif text-lg leading-relaxed text-muted">
       Each of these clusters runs Raft with one mistake. Crash servers, cut links, send commands and
@@ -84,5 +84,5 @@ export default define.page<typeof handler>(({ data: { tasks } }) => (
       </a>{" "}
       lets you write that test yourself.
     </p>
-  </div>
+  </Page>
 ));

@@ -11,6 +11,7 @@ import WelcomeBack from "@/islands/WelcomeBack.tsx";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { CitedSources } from "@/components/CitedSources.tsx";
 import { GlossaryCards } from "@/components/GlossaryCards.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import {
   groupSectionsByPart,
   listSections,
@@ -18,7 +19,6 @@ import {
   type Section,
   type SectionGroup,
 } from "@/server/chapter/sections.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {

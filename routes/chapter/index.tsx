@@ -1,9 +1,9 @@
 import { page } from "fresh";
+import { Page } from "@/components/Page.tsx";
 import ChapterContents from "@/islands/ChapterContents.tsx";
 import WelcomeBack from "@/islands/WelcomeBack.tsx";
 import { groupSectionsByPart, listSections } from "@/server/chapter/sections.ts";
 import { define } from "@/server/site/define.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET() {
@@ -23,11 +23,12 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { parts } }) => (
-  <div class="mx-auto max-w-4xl px-4 py-14 sm:px-8 sm:py-20">
-    <PageHead
-      title="The chapter"
-      about="How machines agree on what is true, from two copies that disagree to choosing a guarantee: short sections, most of them with figures to try."
-    />
+  <Page
+    title="The chapter"
+    about="How machines agree on what is true, from two copies that disagree to choosing a guarantee: short sections, most of them with figures to try."
+    width="max-w-4xl"
+    padding="large"
+  >
     <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">The distribution of truth</h1>
     <p class="mt-5 max-w-[52ch] font-serif text-xl leading-relaxed text-muted">
       No machine sees everything, so machines have to agree on what is true. Each section explains
@@ -40,7 +41,7 @@ export default define.page<typeof handler>(({ data: { parts } }) => (
       <a href="/glossary" class={LINK_CLASS}>Glossary</a>
       <a href="/chapter/print" class={LINK_CLASS}>Print version</a>
     </p>
-  </div>
+  </Page>
 ));
 
 const LINK_CLASS = "underline decoration-line underline-offset-4 hover:decoration-accent";

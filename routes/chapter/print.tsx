@@ -1,8 +1,8 @@
 import { Fragment } from "preact";
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { InlineHtml } from "@/components/Html.tsx";
 import { CitedSources } from "@/components/CitedSources.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import { define } from "@/server/site/define.ts";
 import type { Term } from "@/lib/section.ts";
 import {
@@ -20,9 +20,7 @@ export const handler = define.handlers({
 
 export default define.page<typeof handler>(({ data: { sections, terms } }) => (
   <article class="printed mx-auto max-w-[44rem] px-4 py-14 sm:px-8 sm:py-20">
-    <Head>
-      <title>The whole chapter · Truthlab</title>
-    </Head>
+    <PageHead title="The whole chapter" />
     <header>
       <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">
         The distribution of truth

@@ -1,5 +1,6 @@
 import { HttpError, page } from "fresh";
 import { renderToString } from "preact-render-to-string";
+import { PageHead } from "@/components/Page.tsx";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
 import {
   listUnreadNotifications,
@@ -15,7 +16,6 @@ import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 import { ExerciseTask } from "@/server/submissions/ExerciseTask.tsx";
 import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
 import { renderHints } from "@/server/exercises/render_hints.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 import { listSections, loadExerciseReadme } from "@/server/chapter/sections.ts";
 
 export const handler = define.handlers({
@@ -84,10 +84,15 @@ export default define.page<typeof handler>(({ data }) => {
     <>
       <PageHead title={title} about={summary} />
       <Workspace
-        {...{ slug, title, starter, apiSource: api, checkHints, attempts }}
+        slug={slug}
+        title={title}
+        starter={starter}
+        apiSource={api}
+        checkHints={checkHints}
+        attempts={attempts}
         hints={{ ...hints, hasInstructor }}
         source={newestSource ?? starter}
-        taskHtml={renderToString(<ExerciseTask {...{ exercise, didPass, ...rest }} />)}
+        taskHtml={renderToString(<ExerciseTask exercise={exercise} didPass={didPass} {...rest} />)}
         previous={createExerciseLink(before)}
         next={createExerciseLink(after) ?? MORE_PRACTICE_LINK}
       />

@@ -1,4 +1,5 @@
 import { page } from "fresh";
+import { Page } from "@/components/Page.tsx";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
 import { listCohortRules } from "@/server/classes/cohort_rules.ts";
 import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
@@ -11,7 +12,6 @@ import { UNITS } from "@/lib/exercise.ts";
 import { formatInTimeZone } from "@/server/classes/due_times/zoned_time.ts";
 import { define } from "@/server/site/define.ts";
 import { findBestVerdict } from "@/server/submissions/Attempts.tsx";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -76,11 +76,12 @@ export default define.page<typeof handler>(({ data: { exercises } }) => {
     ? undefined
     : courseExercises.find(isInJudgeItUnit);
   return (
-    <div class="mx-auto max-w-4xl px-4 py-14 sm:px-8 sm:py-20">
-      <PageHead
-        title="Exercises"
-        about="Write clocks, replicated data types and Raft in TypeScript, in your browser. Hidden tests run your program under adversarial schedules, and show the shortest run that breaks it."
-      />
+    <Page
+      title="Exercises"
+      about="Write clocks, replicated data types and Raft in TypeScript, in your browser. Hidden tests run your program under adversarial schedules, and show the shortest run that breaks it."
+      width="max-w-4xl"
+      padding="large"
+    >
       <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Exercises</h1>
       <p class="mt-5 max-w-[52ch] font-serif text-xl leading-relaxed text-muted">
         Each exercise is one TypeScript file. Run the public checks in your browser as often as you
@@ -104,7 +105,7 @@ export default define.page<typeof handler>(({ data: { exercises } }) => {
       )}
       <PracticeLinks />
       {UNITS.map((unit) => <Unit key={unit} unit={unit} exercises={otherExercises} />)}
-    </div>
+    </Page>
   );
 });
 

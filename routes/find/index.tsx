@@ -1,4 +1,5 @@
 import { page } from "fresh";
+import { Page } from "@/components/Page.tsx";
 import {
   type ListedMistakeGroup,
   listMistakeGroupsForVisitor,
@@ -6,7 +7,6 @@ import {
   readMistakeResults,
 } from "@/server/practice/mistake_access.ts";
 import { define } from "@/server/site/define.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -23,11 +23,11 @@ export default define.page<typeof handler>(({ data: { groups } }) => {
   const allResults = groups.flatMap(({ results }) => results);
   const foundCount = allResults.filter((result) => result === "found").length;
   return (
-    <div class="mx-auto max-w-3xl px-4 py-10 sm:px-8 sm:py-14">
-      <PageHead
-        title="Find it"
-        about="Each program has one mistake. Mark the line, predict what goes wrong, and watch it happen."
-      />
+    <Page
+      title="Find it"
+      about="Each program has one mistake. Mark the line, predict what goes wrong, and watch it happen."
+      width="max-w-3xl"
+    >
       <h1 class="text-4xl font-semibold tracking-[-0.03em]">Find it</h1>
       <p class="mt-4 max-w-[56ch] font-serif text-lg leading-relaxed text-muted">
         Each of these programs has one mistake. Mark the line, and predict what will go wrong. Then
@@ -40,7 +40,7 @@ export default define.page<typeof handler>(({ data: { groups } }) => {
         ))}
       </ul>
       <ClosedGroups groups={groups} />
-    </div>
+    </Page>
   );
 });
 
@@ -54,7 +54,7 @@ function OpenGroup({ group: { slug, title, about, results } }: { group: ListedGr
     <li id={slug} class="scroll-mt-20 border-t border-line py-5">
       <h2 class="text-xl font-semibold tracking-tight">{title}</h2>
       <p class="mt-1 max-w-[60ch] text-muted">{about}</p>
-      <Tasks {...{ slug, title, results }} />
+      <Tasks slug={slug} title={title} results={results} />
     </li>
   );
 }

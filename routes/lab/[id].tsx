@@ -1,6 +1,6 @@
 import { HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Chevron } from "@/components/Chevron.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import { SourceCode } from "@/components/SourceCode.tsx";
 import { whyNotShareable } from "@/server/submissions/shares/why_not_shareable.ts";
 import RaftLab from "@/islands/RaftLab.tsx";
@@ -10,7 +10,6 @@ import { isStaffOfLearner } from "@/server/classes/cohort_staff.ts";
 import { define } from "@/server/site/define.ts";
 import { ignoresWrites } from "@/server/practice/runs_in_lab.ts";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
-import { PageHead } from "@/server/site/PageHead.tsx";
 import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
 
 export const handler = define.handlers({
@@ -42,10 +41,8 @@ export default define.page<typeof handler>(({ data: { link, lab } }) => (
     <PageHead
       title="Try to break this Raft"
       about="A learner's Raft program. Crash servers, cut links and lose messages until one of its properties breaks."
+      isUnlisted
     />
-    <Head>
-      <meta name="robots" content="noindex" />
-    </Head>
     <header>
       <h1>This is my Raft. Try to break it.</h1>
       <p>

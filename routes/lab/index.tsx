@@ -1,11 +1,11 @@
 import { page } from "fresh";
+import { PageHead } from "@/components/Page.tsx";
 import RaftLab from "@/islands/RaftLab.tsx";
 import { parseLabQuery } from "@/islands/raft_lab/lab.ts";
 import type { Attempt } from "@/server/submissions/grading_service.ts";
 import { define } from "@/server/site/define.ts";
 import { canRunInLab, ignoresWrites } from "@/server/practice/runs_in_lab.ts";
 import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 /** Maximum number of attempts to choose from, for each exercise. */
 const ATTEMPTS_OFFERED_MAX = 6;

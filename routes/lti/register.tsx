@@ -1,7 +1,7 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { registerAtPlatform, type RegistrationRequest } from "@/server/lti/registrations.ts";
 import { Button } from "@/components/Button.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import { addPlatform } from "@/server/lti/platforms.ts";
 import FinishRegistration from "@/islands/FinishRegistration.tsx";
 import type { State } from "@/server/site/state.ts";
@@ -73,9 +73,7 @@ const NOT_CONNECTED_MESSAGE =
 
 export default define.page<typeof handler>(({ data: { host, isDone } }) => (
   <div class="mx-auto max-w-xl px-5 py-10 sm:py-14">
-    <Head>
-      <title>Connect Truthlab</title>
-    </Head>
+    <PageHead title="Connect Truthlab" isWholeTitle />
     <h1 class="text-3xl font-semibold tracking-tight">
       {isDone ? "Truthlab is connected" : `Connect Truthlab with ${host}?`}
     </h1>

@@ -1,7 +1,7 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { LinkedText } from "@/components/LinkedText.tsx";
+import { Page } from "@/components/Page.tsx";
 import { createNotificationUrl } from "@/components/create_notification_url.ts";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
@@ -54,10 +54,7 @@ export default define.page<typeof handler>(({ data: { notifications, titles, wan
     read_at === null && path !== NOTIFICATIONS_PATH
   );
   return (
-    <div class="mx-auto max-w-3xl px-4 py-12 sm:px-8 sm:py-16">
-      <Head>
-        <title>Notifications · Truthlab</title>
-      </Head>
+    <Page title="Notifications" width="max-w-3xl" padding="medium">
       <div class="flex flex-wrap items-end justify-between gap-4">
         <h1 class="text-4xl font-semibold tracking-[-0.03em]">Notifications</h1>
         {hasUnread && (
@@ -93,7 +90,7 @@ export default define.page<typeof handler>(({ data: { notifications, titles, wan
           </Button>
         </form>
       )}
-    </div>
+    </Page>
   );
 });
 

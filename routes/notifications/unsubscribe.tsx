@@ -1,5 +1,4 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { AccountPage } from "@/components/AccountPage.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { readMailPreference, storeMailPreference } from "@/server/notifications/mail_queue.ts";
@@ -36,32 +35,30 @@ async function readLearnerId({ state, url }: Context<State>): Promise<string> {
   );
 }
 
-export default define.page<typeof handler>(({ data: { wantsMail } }) => (
-  <>
-    <Head>
-      <title>Stop e-mail · Truthlab</title>
-      <meta name="robots" content="noindex" />
-    </Head>
-    {wantsMail
-      ? (
-        <AccountPage
-          title="Stop e-mail?"
-          introduction="You will still see comments, grades, due times and announcements on this site."
-        >
-          <form method="post">
-            <Button class="w-full">Stop e-mail</Button>
-          </form>
-        </AccountPage>
-      )
-      : (
-        <AccountPage
-          title="E-mail is off"
-          introduction="This site sends you no more e-mail. To get it again, sign in and turn it on below your notifications."
-        >
-          <ButtonLink href="/notifications" kind="secondary" class="w-full">
-            Open notifications
-          </ButtonLink>
-        </AccountPage>
-      )}
-  </>
-));
+export default define.page<typeof handler>(({ data: { wantsMail } }) =>
+  wantsMail
+    ? (
+      <AccountPage
+        pageTitle="Stop e-mail"
+        isUnlisted
+        title="Stop e-mail?"
+        introduction="You will still see comments, grades, due times and announcements on this site."
+      >
+        <form method="post">
+          <Button class="w-full">Stop e-mail</Button>
+        </form>
+      </AccountPage>
+    )
+    : (
+      <AccountPage
+        pageTitle="Stop e-mail"
+        isUnlisted
+        title="E-mail is off"
+        introduction="This site sends you no more e-mail. To get it again, sign in and turn it on below your notifications."
+      >
+        <ButtonLink href="/notifications" kind="secondary" class="w-full">
+          Open notifications
+        </ButtonLink>
+      </AccountPage>
+    )
+);

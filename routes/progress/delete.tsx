@@ -1,8 +1,8 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import ForgetBrowser from "@/islands/ForgetBrowser.tsx";
 import { NOBODY } from "@/lib/page_owner.ts";
@@ -71,14 +71,11 @@ export default define.page<typeof handler>(({ data }) => <DeletePage {...data} /
 
 function DeletePage({ step, pageOwnerId = NOBODY }: PageData) {
   return (
-    <div class="mx-auto max-w-3xl px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`${step === "done" ? "Deleted" : "Delete your data"} · Truthlab`}</title>
-      </Head>
+    <Page title={step === "done" ? "Deleted" : "Delete your data"} width="max-w-3xl">
       {step === "done"
         ? <DataDeleted pageOwnerId={pageOwnerId} />
         : <ConfirmationForm isMistyped={step === "mistyped"} />}
-    </div>
+    </Page>
   );
 }
 

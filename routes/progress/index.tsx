@@ -1,6 +1,6 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { ButtonLink } from "@/components/Button.tsx";
+import { Page } from "@/components/Page.tsx";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
 import {
   type ExerciseProgress,
@@ -35,15 +35,14 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { exercises, parts }, state }) => (
-  <div class="mx-auto max-w-4xl px-4 py-14 sm:px-8 sm:py-20">
-    <Head>
-      <title>Progress · Truthlab</title>
-    </Head>
+  <Page title="Progress" width="max-w-4xl" padding="large">
     <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Progress</h1>
     <section class="mt-12">
       <h2 class="border-b-2 border-ink pb-3 text-2xl font-semibold tracking-tight">Exercises</h2>
       <p class="mt-3 max-w-[60ch] text-[0.9375rem] text-muted">
-        {formatPassedCount(exercises.map(({ progress }) => progress))}{" "}
+        {formatPassedCount(exercises.map(({ progress }) =>
+          progress
+        ))}{" "}
         Times run from your first saved draft or submission to the one that passed, including
         breaks.
       </p>
@@ -60,7 +59,7 @@ export default define.page<typeof handler>(({ data: { exercises, parts }, state 
       <ChapterProgress parts={parts} />
     </section>
     {state.learner !== undefined && <OwnDataSection isStaff={state.isStaff} />}
-  </div>
+  </Page>
 ));
 
 interface ExerciseRow {

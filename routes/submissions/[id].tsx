@@ -7,7 +7,7 @@ import { listComments } from "@/server/submissions/comments.ts";
 import LiveSubmission from "@/islands/LiveSubmission.tsx";
 import { loadSubmissionForDisplay } from "@/server/submissions/load_submission.ts";
 import { define } from "@/server/site/define.ts";
-import { chooseDisplayedVerdict, PendingRefresh } from "@/server/submissions/Attempts.tsx";
+import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -22,8 +22,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { submission, comments, past, title } }) => (
-  <div class="mx-auto max-w-4xl px-4 py-10 sm:px-8 sm:py-14">
-    <PendingRefresh verdict={chooseDisplayedVerdict(submission)} title={title} />
+  <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
     <Breadcrumbs
       trail={[
         { href: "/exercises", label: "Exercises" },
@@ -39,5 +38,5 @@ export default define.page<typeof handler>(({ data: { submission, comments, past
     >
       <LiveSubmission id={submission.id} state={submission.state} />
     </SubmissionReport>
-  </div>
+  </SubmissionPage>
 ));

@@ -1,9 +1,8 @@
 import { HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
+import { PageHead } from "@/components/Page.tsx";
 import SharedTraceViewer from "@/islands/SharedTraceViewer.tsx";
 import { define } from "@/server/site/define.ts";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
-import { PageHead } from "@/server/site/PageHead.tsx";
 import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
 
 export const handler = define.handlers({
@@ -31,10 +30,8 @@ export default define.page<typeof handler>(({ data: { link } }) => (
     <PageHead
       title="A run, step by step"
       about="A shared run of a distributed program: every message, timer and crash, up to the step where it fails."
+      isUnlisted
     />
-    <Head>
-      <meta name="robots" content="noindex" />
-    </Head>
     <div class="trace-page-head flex flex-wrap items-center justify-between gap-x-3">
       <p>A shared run, step by step</p>
       <RevokeSharedLink link={link} note="Anyone with this link can see it." />

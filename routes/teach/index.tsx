@@ -1,6 +1,6 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { ButtonLink } from "@/components/Button.tsx";
+import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
@@ -19,10 +19,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { cohorts, sandboxAdvice }, state }) => (
-  <div class="mx-auto max-w-[84rem] px-4 py-12 sm:px-8 sm:py-16">
-    <Head>
-      <title>Cohorts · Truthlab</title>
-    </Head>
+  <Page title="Cohorts" padding="medium">
     <StaffNav currentPath="/teach" user={state.learner!} />
     {sandboxAdvice && (
       <p class="mt-8 rounded-lg border-l-4 border-warn bg-panel px-4 py-3 text-[0.9375rem]">
@@ -54,7 +51,7 @@ export default define.page<typeof handler>(({ data: { cohorts, sandboxAdvice }, 
           {cohorts.map((cohort) => <Cohort key={cohort.id} cohort={cohort} />)}
         </ul>
       )}
-  </div>
+  </Page>
 ));
 
 function Cohort({ cohort }: { cohort: StoredCohort }) {

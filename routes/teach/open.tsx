@@ -1,6 +1,6 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import InstructorToken from "@/islands/InstructorToken.tsx";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
@@ -22,9 +22,7 @@ export const handler = define.handlers({
 
 export default define.page<typeof handler>(({ data, state: { learner } }) => (
   <div class="mx-auto max-w-lg px-4 py-20 sm:px-8">
-    <Head>
-      <title>For instructors · Truthlab</title>
-    </Head>
+    <PageHead title="For instructors" />
     <h1 class="text-4xl font-semibold tracking-[-0.03em]">For instructors</h1>
     {learner?.hasAccount
       ? (

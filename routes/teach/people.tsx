@@ -1,7 +1,7 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
@@ -75,10 +75,7 @@ async function loadAccountsPage({ url, state }: Context<State>): Promise<PageDat
 export default define.page<typeof handler>((
   { data: { accounts, searchText, ownId, refusal }, state },
 ) => (
-  <div class="mx-auto max-w-[84rem] px-4 py-12 sm:px-8 sm:py-16">
-    <Head>
-      <title>People and roles · Truthlab</title>
-    </Head>
+  <Page title="People and roles" padding="medium">
     <StaffNav currentPath="/teach/people" user={state.learner!} />
     <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">People and roles</h1>
     <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
@@ -104,7 +101,7 @@ export default define.page<typeof handler>((
     {accounts.length === ACCOUNTS_SHOWN_MAX && (
       <p class="mt-4 text-sm text-muted">There are more: search by name.</p>
     )}
-  </div>
+  </Page>
 ));
 
 function AccountItem({ account, isSelf }: { account: Account; isSelf: boolean }) {

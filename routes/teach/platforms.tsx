@@ -1,5 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
+import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { addPlatform, listPlatforms, removePlatform } from "@/server/lti/platforms.ts";
 import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
@@ -67,10 +67,7 @@ async function loadPlatformsPage(
 export default define.page<typeof handler>(({ data, state }) => {
   const { isOn, platforms, urls, link, draft } = data;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-12 sm:px-8 sm:py-16">
-      <Head>
-        <title>Learning platforms · Truthlab</title>
-      </Head>
+    <Page title="Learning platforms" padding="medium">
       <StaffNav currentPath="/teach/platforms" user={state.learner!} />
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Learning platforms</h1>
       <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
@@ -96,6 +93,6 @@ export default define.page<typeof handler>(({ data, state }) => {
             <code>moodle.example.org</code>, and restart the site.
           </p>
         )}
-    </div>
+    </Page>
   );
 });

@@ -1,8 +1,8 @@
 import { type Context } from "fresh";
-import { Head } from "fresh/runtime";
 import { type CourseLink, signCourseLinks } from "./deep_linking.ts";
 import type { LtiLaunch } from "./launches.ts";
 import { Button } from "@/components/Button.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import { type LtiContext, ltiToolUrlsOf, platformsOf } from "./platform_context.ts";
 
 /** A link that an instructor can add to a course, with the signed message that adds it. */
@@ -61,9 +61,7 @@ export async function signLinkChoices(
 export function ChooseLinkPage({ returnUrl, course, exercises, otherChoices }: LinkPageProps) {
   return (
     <div class="mx-auto max-w-2xl px-5 py-8">
-      <Head>
-        <title>Add Truthlab to your course</title>
-      </Head>
+      <PageHead title="Add Truthlab to your course" isWholeTitle />
       {course !== undefined && <p class="text-[0.9375rem] text-muted">{course}</p>}
       <h1 class="mt-1 text-3xl font-semibold tracking-tight">Add an exercise</h1>
       <LinkChoices choices={exercises} returnUrl={returnUrl} />

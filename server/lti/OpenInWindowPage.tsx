@@ -1,5 +1,5 @@
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
+import { PageHead } from "@/components/Page.tsx";
 
 /** Purpose of the signed tickets that sign in people who come from a learning platform. */
 export const LAUNCH_TICKET_PURPOSE = "platform-launch";
@@ -19,9 +19,7 @@ export interface OpenPageProps {
 export function OpenInWindowPage({ ticket, name, course, exercise }: OpenPageProps) {
   return (
     <div class="mx-auto max-w-xl px-5 py-10 sm:py-14">
-      <Head>
-        <title>Open Truthlab</title>
-      </Head>
+      <PageHead title="Open Truthlab" isWholeTitle />
       {course !== undefined && <p class="text-[0.9375rem] text-muted">{course}</p>}
       <h1 class="mt-1 text-3xl font-semibold tracking-tight">{exercise ?? "Truthlab"}</h1>
       <p class="mt-4 font-serif text-lg leading-relaxed">

@@ -69,7 +69,7 @@ export function MistakeForm({ group: { properties }, task, apiSource, wrong }: {
           <p role="alert" class="mb-4 font-medium text-bad">
             {wrong.line === 0 ? "Mark a line of the program first." : (
               <>
-                Line {wrong.line} is not the mistake<Hint {...{ task, line: wrong.line }} />
+                Line {wrong.line} is not the mistake<Hint task={task} line={wrong.line} />
               </>
             )}
           </p>

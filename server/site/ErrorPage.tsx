@@ -1,5 +1,5 @@
-import { Head } from "fresh/runtime";
 import { ButtonLink } from "@/components/Button.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import { define } from "./define.ts";
 import {
   codeOfError,
@@ -30,9 +30,7 @@ export const ErrorPage = define.page(({ error, state, url }) => {
     (status < 500 ? "Something went wrong" : "Server error");
   return (
     <div class="mx-auto grid max-w-3xl gap-8 px-4 py-20 sm:px-8 sm:py-28">
-      <Head>
-        <title>{`${title} · Truthlab`}</title>
-      </Head>
+      <PageHead title={title} />
       <LostMessage />
       <div>
         <p class="font-mono text-sm text-accent">Status {status}</p>

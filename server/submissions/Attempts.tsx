@@ -1,4 +1,5 @@
-import { Head } from "fresh/runtime";
+import type { ComponentChildren } from "preact";
+import { Page } from "@/components/Page.tsx";
 import { getVerdictText, type Verdict } from "@/components/VerdictLabel.tsx";
 import type { Attempt } from "./grading_service.ts";
 
@@ -24,20 +25,20 @@ export function findBestVerdict(attempts: readonly Attempt[]): Verdict | undefin
   return verdicts.includes("passed") ? "passed" : verdicts[0];
 }
 
-/**
- * Title of a submission's page, with the verdict. Until there is a verdict, the page also reloads
- * itself if JavaScript is off.
- */
-export function PendingRefresh({ verdict, title }: { verdict: Verdict; title: string }) {
+/** Frame of a submission's page. Until there is a verdict, it reloads itself without JavaScript. */
+export function SubmissionPage({ verdict, title, children }: {
+  verdict: Verdict;
+  title: string;
+  children: ComponentChildren;
+}) {
   const isPending = verdict === "queued" || verdict === "running";
   return (
-    <Head>
-      <title>{`${getVerdictText(verdict)}: ${title} · Truthlab`}</title>
-      {isPending && (
-        <noscript>
-          <meta http-equiv="refresh" content="2" />
-        </noscript>
-      )}
-    </Head>
+    <Page
+      title={`${getVerdictText(verdict)}: ${title}`}
+      width="max-w-4xl"
+      reloadSeconds={isPending ? 2 : undefined}
+    >
+      {children}
+    </Page>
   );
 }

@@ -46,8 +46,8 @@ export function ExerciseTask(props: ExerciseTaskProps) {
       <div class="prose prose-small mt-5">
         {Readme && <Readme />}
       </div>
-      <SolutionNote {...{ slug, didPass }} access={props.solution} />
-      <OwnEditorHelp {...{ slug, origin }} />
+      <SolutionNote slug={slug} didPass={didPass} access={props.solution} />
+      <OwnEditorHelp slug={slug} origin={origin} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { HttpError } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import type { GradingService, Submission } from "./grading_service.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
@@ -39,9 +39,7 @@ export function TraceViewerPage({ failure: { title, submissionId, check }, trail
 }) {
   return (
     <div class="trace-page">
-      <Head>
-        <title>{`${check.promise} · ${title} · Truthlab`}</title>
-      </Head>
+      <PageHead title={`${check.promise} · ${title}`} />
       <div class="trace-page-head">
         <Breadcrumbs trail={trail} />
         <h1>{check.promise}</h1>

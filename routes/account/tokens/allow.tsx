@@ -1,7 +1,7 @@
 import { HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { createConfirmationCode, TOKEN_HASH_PATTERN } from "@/server/accounts/new_token.ts";
 import { Button } from "@/components/Button.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
@@ -47,9 +47,7 @@ export default define.page<typeof handler>((
   { data: { name, hash, isAllowed, refusal }, state, url },
 ) => (
   <div class="mx-auto max-w-lg px-4 py-20 sm:px-8">
-    <Head>
-      <title>Connect your terminal · Truthlab</title>
-    </Head>
+    <PageHead title="Connect your terminal" />
     <h1 class="text-4xl font-semibold tracking-[-0.03em]">
       {isAllowed ? "Your terminal is connected" : "Connect your terminal"}
     </h1>

@@ -1,10 +1,10 @@
 import { page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import DailyLab from "@/islands/DailyLab.tsx";
 import { define } from "@/server/site/define.ts";
 import { formatDay, loadDailyTask } from "@/server/practice/daily_task.ts";
 import { readEarlierTaskResults } from "@/server/practice/earlier_task_results.ts";
-import { PageHead } from "@/server/site/PageHead.tsx";
 import { TaskIntro } from "@/server/practice/TaskIntro.tsx";
 
 export const handler = define.handlers({
@@ -29,6 +29,6 @@ export default define.page<typeof handler>(({ data: { date, servers, next, query
         <TaskIntro {...data} />
       </p>
     </header>
-    <DailyLab {...{ date, servers, next, query }} />
+    <DailyLab date={date} servers={servers} next={next} query={query} />
   </div>
 ));

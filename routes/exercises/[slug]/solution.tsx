@@ -1,8 +1,8 @@
 import { HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
 import { LineDiff } from "@/components/LineDiff.tsx";
+import { Page } from "@/components/Page.tsx";
 import { SourceCode } from "@/components/SourceCode.tsx";
 import type { Attempt, Submission } from "@/server/submissions/grading_service.ts";
 import {
@@ -41,10 +41,7 @@ export default define.page<typeof handler>(({ data }) => {
   const { slug, title, solutions, attempts, ownSubmission } = data;
   const { solution, variants } = solutions;
   return (
-    <div class="mx-auto max-w-4xl px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Solution: ${title} · Truthlab`}</title>
-      </Head>
+    <Page title={`Solution: ${title}`} width="max-w-4xl">
       <Breadcrumbs
         trail={[
           { href: "/exercises", label: "Exercises" },
@@ -65,7 +62,9 @@ export default define.page<typeof handler>(({ data }) => {
         <h2 class="mb-4 text-2xl font-semibold tracking-tight">Our solution</h2>
         <SourceCode source={solution.source} label="The solution" />
       </section>
-      {ownSubmission !== undefined && <AttemptDiff {...{ ownSubmission, attempts, solution }} />}
+      {ownSubmission !== undefined && (
+        <AttemptDiff ownSubmission={ownSubmission} attempts={attempts} solution={solution} />
+      )}
       <section class="mt-14">
         <h2 class="mb-4 text-2xl font-semibold tracking-tight">Also correct</h2>
         {variants.map(({ name, source }) => (
@@ -77,7 +76,7 @@ export default define.page<typeof handler>(({ data }) => {
           </details>
         ))}
       </section>
-    </div>
+    </Page>
   );
 });
 

@@ -1,5 +1,6 @@
 import { type Context, HttpError, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import { PageHead } from "@/components/Page.tsx";
 import type { MistakeGroup, MistakeTask } from "@/lib/mistake_task.ts";
 import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
 import {
@@ -13,7 +14,6 @@ import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { MistakeAnswer } from "@/server/practice/MistakeAnswer.tsx";
 import { MistakeForm, type WrongAnswer } from "@/server/practice/MistakeForm.tsx";
-import { PageHead } from "@/server/site/PageHead.tsx";
 
 export const handler = define.handlers({
   /** Shows the program, or the answer if the learner has found the mistake. */
@@ -122,10 +122,13 @@ export default define.page<typeof handler>(({ data }) => {
       </h1>
       <p class="mt-3 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">{about}</p>
       {result === undefined
-        ? <MistakeForm {...{ group, task, apiSource, wrong }} />
+        ? <MistakeForm group={group} task={task} apiSource={apiSource} wrong={wrong} />
         : (
           <MistakeAnswer
-            {...{ group, task, predictedProperty, nextPath }}
+            group={group}
+            task={task}
+            predictedProperty={predictedProperty}
+            nextPath={nextPath}
             isFound={result === "found"}
           />
         )}

@@ -1,7 +1,7 @@
 import { type Context, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
@@ -114,10 +114,7 @@ function createAuditUrl(query: AuditQuery): string {
 export default define.page<typeof handler>(({ data, state }) => {
   const { query, lines, names, olderUrl, newestUrl } = data;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>Audit log · Truthlab</title>
-      </Head>
+    <Page title="Audit log">
       <StaffNav currentPath="/teach/audit" user={state.learner!} />
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Audit log</h1>
       <p class="mt-4 max-w-[60ch] font-serif text-lg leading-relaxed text-muted">
@@ -132,7 +129,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         {newestUrl !== "" && <a href={newestUrl} class="hover:underline">Newest</a>}
         {olderUrl !== "" && <a href={olderUrl} class="ml-auto hover:underline">Older</a>}
       </nav>
-    </div>
+    </Page>
   );
 });
 

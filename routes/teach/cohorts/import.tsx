@@ -1,7 +1,7 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
+import { Page } from "@/components/Page.tsx";
 import { importCohortArchive } from "@/server/archives/import_cohort_archive.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
@@ -33,10 +33,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { error } }) => (
-  <div class="mx-auto max-w-3xl px-4 py-10 sm:px-8 sm:py-14">
-    <Head>
-      <title>Import a cohort · Truthlab</title>
-    </Head>
+  <Page title="Import a cohort" width="max-w-3xl">
     <Breadcrumbs trail={[{ href: "/teach", label: "Cohorts" }]} />
     <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Import a cohort</h1>
     <p class="mt-4 font-serif text-lg leading-relaxed text-muted">
@@ -65,5 +62,5 @@ export default define.page<typeof handler>(({ data: { error } }) => (
         <Button>Import</Button>
       </div>
     </form>
-  </div>
+  </Page>
 ));

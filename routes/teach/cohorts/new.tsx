@@ -1,7 +1,7 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
+import { Page } from "@/components/Page.tsx";
 import { createCohort, listCohorts } from "@/server/classes/cohorts.ts";
 import ProposeTimeZone from "@/islands/ProposeTimeZone.tsx";
 import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
@@ -42,10 +42,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { draft, isNew } }) => (
-  <div class="mx-auto max-w-2xl px-4 py-10 sm:px-8 sm:py-14">
-    <Head>
-      <title>New cohort · Truthlab</title>
-    </Head>
+  <Page title="New cohort" width="max-w-2xl">
     <Breadcrumbs trail={[{ href: "/teach", label: "Cohorts" }]} />
     <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">New cohort</h1>
     <form method="post" class="mt-8">
@@ -55,5 +52,5 @@ export default define.page<typeof handler>(({ data: { draft, isNew } }) => (
         <Button>Create cohort</Button>
       </div>
     </form>
-  </div>
+  </Page>
 ));

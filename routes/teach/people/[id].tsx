@@ -1,6 +1,6 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import { Page } from "@/components/Page.tsx";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
 import { countIdentities, findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import type { StoredLearner } from "@/server/learners/learners.ts";
@@ -104,17 +104,14 @@ export default define.page<typeof handler>(({ data, state }) => {
   const trail = [{ href: "/teach", label: "Cohorts" }];
   if (isOwner) trail.push({ href: "/teach/people", label: "People and roles" });
   return (
-    <div class="mx-auto max-w-3xl px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Account of ${person.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`Account of ${person.name}`} width="max-w-3xl">
       <Breadcrumbs trail={trail} />
       <h1 class="mt-6 break-words text-4xl font-semibold tracking-[-0.03em]">
         Account of {person.name}
       </h1>
-      <PersonCohorts {...{ cohorts, person }} />
+      <PersonCohorts cohorts={cohorts} person={person} />
       <SignInMethodSection person={person} signInMethods={signInMethods} />
-      <ResetLinkSection {...{ person, link, newLink }} />
+      <ResetLinkSection person={person} link={link} newLink={newLink} />
       <AccessTokenSection tokens={tokens} draft={draft} />
       <SharedLinkSection shares={shares} draft={draft} />
       <p class="mt-12 border-t border-line pt-6 text-[0.9375rem] text-muted">
@@ -126,6 +123,6 @@ export default define.page<typeof handler>(({ data, state }) => {
           audit log
         </a>.
       </p>
-    </div>
+    </Page>
   );
 });

@@ -1,7 +1,7 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
+import { Page } from "@/components/Page.tsx";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
@@ -137,15 +137,7 @@ export default define.page<typeof handler>(({ data }) => {
   const isInDryRun = state === "running" && tried < all;
   const isInProgress = isInDryRun || state === "applying";
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Regrade of ${title} · Truthlab`}</title>
-        {isInProgress && (
-          <noscript>
-            <meta http-equiv="refresh" content="3" />
-          </noscript>
-        )}
-      </Head>
+    <Page title={`Regrade of ${title}`} reloadSeconds={isInProgress ? 3 : undefined}>
       <Breadcrumbs
         trail={[{ href: "/teach", label: "Teach" }, { href: "/teach/regrade", label: "Regrade" }]}
       />
@@ -182,7 +174,7 @@ export default define.page<typeof handler>(({ data }) => {
         </>
       )}
       {state === "running" && !isInDryRun && mayDecide && <ApprovalForm counts={counts} />}
-    </div>
+    </Page>
   );
 });
 

@@ -1,7 +1,7 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { filterCohortsOfInstructor } from "@/server/classes/cohort_instructors.ts";
@@ -145,10 +145,7 @@ async function listRows(
 export default define.page<typeof handler>(({ data, state }) => {
   const { rows, titles, cohorts, learners, regrades } = data;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>Regrade · Truthlab</title>
-      </Head>
+    <Page title="Regrade">
       <StaffNav currentPath="/teach/regrade" user={state.learner!} />
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Regrade</h1>
       <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
@@ -178,7 +175,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           ? <p class="mt-3 text-[0.9375rem] text-muted">None yet.</p>
           : <Regrades regrades={regrades} titles={titles} />}
       </section>
-    </div>
+    </Page>
   );
 });
 

@@ -1,7 +1,7 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { SIMILARITY_MIN } from "@/server/submissions/similarity/find_similar_pairs.ts";
 import { GUARANTEE_THRESHOLD, NOISE_THRESHOLD } from "@/server/submissions/similarity/winnow.ts";
@@ -32,17 +32,19 @@ export const handler = define.handlers({
 export default define.page<typeof handler>(({ data, state }) => {
   const { query, exercises, cohorts, mayCompareAll, rows, counts } = data;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-12 sm:px-8 sm:py-16">
-      <Head>
-        <title>Similar programs · Truthlab</title>
-      </Head>
+    <Page title="Similar programs" padding="medium">
       <StaffNav currentPath="/teach/similar" user={state.learner!} />
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Similar programs</h1>
       <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
         A match is a hint, not a proof. Small exercises have similar solutions. Read both programs
         and talk to both learners before you draw a conclusion.
       </p>
-      <SimilarityFilterForm {...{ query, exercises, cohorts, mayCompareAll }} />
+      <SimilarityFilterForm
+        query={query}
+        exercises={exercises}
+        cohorts={cohorts}
+        mayCompareAll={mayCompareAll}
+      />
       <p class="mt-8 text-[0.9375rem]">
         {`${counts.compared.toLocaleString("en")} programs compared, ${
           counts.pairs === 1
@@ -54,7 +56,7 @@ export default define.page<typeof handler>(({ data, state }) => {
       </p>
       {rows.length > 0 && <SimilarPairs query={query} rows={rows} />}
       <MethodExplanation />
-    </div>
+    </Page>
   );
 });
 

@@ -1,6 +1,6 @@
 import { HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import { Page } from "@/components/Page.tsx";
 import { SourceWithMatches } from "@/components/SourceWithMatches.tsx";
 import type { FinalProgram } from "@/server/submissions/similarity/final_programs.ts";
 import {
@@ -26,10 +26,7 @@ export const handler = define.handlers({
 export default define.page<typeof handler>((
   { data: { query, title, one, other, shared } },
 ) => (
-  <div class="mx-auto max-w-[100rem] px-4 py-10 sm:px-8 sm:py-14">
-    <Head>
-      <title>{`${one.learnerName} and ${other.learnerName} · Truthlab`}</title>
-    </Head>
+  <Page title={`${one.learnerName} and ${other.learnerName}`} width="max-w-[100rem]">
     <Breadcrumbs
       trail={[
         { href: "/teach", label: "Teach" },
@@ -49,7 +46,7 @@ export default define.page<typeof handler>((
       <ProgramColumn side="one" program={one} shared={shared} />
       <ProgramColumn side="other" program={other} shared={shared} />
     </div>
-  </div>
+  </Page>
 ));
 
 function SharedPassages({ shared }: { shared: readonly SharedLines[] }) {

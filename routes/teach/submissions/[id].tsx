@@ -9,7 +9,7 @@ import { addComment, listComments, removeComment } from "@/server/submissions/co
 import { define } from "@/server/site/define.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import type { Submission } from "@/server/submissions/grading_service.ts";
-import { chooseDisplayedVerdict, PendingRefresh } from "@/server/submissions/Attempts.tsx";
+import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
 import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
 import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
 import {
@@ -80,8 +80,7 @@ export default define.page<typeof handler>(({ data }) => {
   const { submission, title, hints, comments, past, cohorts, form } = data;
   const { line } = form;
   return (
-    <div class="mx-auto max-w-4xl px-4 py-10 sm:px-8 sm:py-14">
-      <PendingRefresh verdict={chooseDisplayedVerdict(submission)} title={title} />
+    <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
       <Breadcrumbs trail={[{ href: "/teach/submissions", label: "Submissions" }]} />
       <LearnerLinks submission={submission} cohorts={cohorts} />
       <SubmissionReport
@@ -100,7 +99,7 @@ export default define.page<typeof handler>(({ data }) => {
         }
       />
       <HintsSeen hints={hints} submittedAt={submission.createdAt} />
-    </div>
+    </SubmissionPage>
   );
 });
 

@@ -1,5 +1,5 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
+import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { VerdictLabel } from "@/components/VerdictLabel.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
@@ -31,10 +31,7 @@ export const handler = define.handlers({
 export default define.page<typeof handler>(({ data, state }) => {
   const { submissions, titles, oldestShownId, isFirst } = data;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-12 sm:px-8 sm:py-16">
-      <Head>
-        <title>Submissions · Truthlab</title>
-      </Head>
+    <Page title="Submissions" padding="medium">
       <StaffNav currentPath="/teach/submissions" user={state.learner!} />
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Submissions</h1>
       {submissions.length === 0
@@ -74,7 +71,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           </a>
         )}
       </nav>
-    </div>
+    </Page>
   );
 });
 

@@ -100,7 +100,7 @@ export function ExtensionFields({ draft: { chosen, values, errors }, people, exe
   const textProps = (name: FieldName) => ({ name, value: values[name], error: errors[name] });
   return (
     <div class="grid gap-5">
-      <PersonChoice {...{ people, chosen }} error={errors.learners} />
+      <PersonChoice people={people} chosen={chosen} error={errors.learners} />
       <SelectField label="Exercise" name="slug">
         <option value="">All exercises</option>
         {exercises.map(({ slug, title }) => (

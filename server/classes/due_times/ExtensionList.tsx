@@ -38,7 +38,11 @@ export function ExtensionList({ cohort, people, extensions, exercises, mayChange
         {shownRows.map(({ person, extension }) => (
           <ExtensionEntry
             key={extension.id}
-            {...{ cohort, exercises, person, extension, mayChange }}
+            cohort={cohort}
+            exercises={exercises}
+            person={person}
+            extension={extension}
+            mayChange={mayChange}
             personExtensions={extensions.filter((each) => isExtensionOfPerson(each, person))}
             isOpen={isSaved && extension === extensions.at(-1)}
           />
@@ -88,7 +92,8 @@ function ExtensionEntry(
         <p class="break-words text-muted">{reason}</p>
         {slug === "" && (
           <OwnDueTimes
-            {...{ cohort, exercises }}
+            cohort={cohort}
+            exercises={exercises}
             extensions={personExtensions}
             isOpen={isOpen}
           />

@@ -224,7 +224,8 @@ export function AttemptTimeline(
         {shownAttempts.map((attempt, index) => (
           <Attempt
             key={attempt.id}
-            {...{ attempt, timeZone }}
+            attempt={attempt}
+            timeZone={timeZone}
             previousSource={attempts[index + 1]?.source}
             isLate={dueAt !== null && isLate(attempt.created_at, dueAt)}
           />
@@ -295,7 +296,7 @@ function ChangesSincePrevious(
     <details class="mt-2">
       <summary class="text-sm font-medium text-accent hover:underline">What changed</summary>
       <div class="mt-2">
-        <LineDiff {...{ before, after }} label={`What changed with attempt ${id}`} />
+        <LineDiff before={before} after={after} label={`What changed with attempt ${id}`} />
       </div>
     </details>
   );

@@ -1,9 +1,9 @@
 import { type Context, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { LinkedText } from "@/components/LinkedText.tsx";
+import { Page } from "@/components/Page.tsx";
 import {
   type AnnouncementAudience,
   listAnnouncementRecipients,
@@ -141,10 +141,7 @@ async function loadAnnouncementsPage(
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, exercises, groups, announcements, draft, isSent, sendsMail, isUnnamed } = data;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Announcements: ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`Announcements: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         currentTab="/announcements"
@@ -154,7 +151,13 @@ export default define.page<typeof handler>(({ data, state }) => {
       {isSent && <p role="status" class="mt-6 font-medium text-good">Sent.</p>}
       <div class="mt-8 grid gap-x-16 gap-y-12 lg:grid-cols-2">
         {state.isInstructor && (
-          <AnnouncementForm {...{ draft, groups, exercises, sendsMail, isUnnamed }} />
+          <AnnouncementForm
+            draft={draft}
+            groups={groups}
+            exercises={exercises}
+            sendsMail={sendsMail}
+            isUnnamed={isUnnamed}
+          />
         )}
         <section>
           <h2 class="text-2xl font-semibold tracking-tight">Sent</h2>
@@ -163,7 +166,8 @@ export default define.page<typeof handler>(({ data, state }) => {
             {announcements.map((announcement) => (
               <Announcement
                 key={announcement.id}
-                {...{ announcement, exercises }}
+                announcement={announcement}
+                exercises={exercises}
                 timeZone={cohort.time_zone}
                 mayRemove={state.isInstructor}
               />
@@ -171,7 +175,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           </ul>
         </section>
       </div>
-    </div>
+    </Page>
   );
 });
 

@@ -1,7 +1,7 @@
 import { type Context, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
+import { Page } from "@/components/Page.tsx";
 import { giveExtension, removeExtension } from "@/server/classes/due_times/extensions.ts";
 import { type Extension, listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
 import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
@@ -116,10 +116,7 @@ export default define.page<typeof handler>(({ data, state }) => {
     />
   );
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Extensions: ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`Extensions: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         currentTab="/extensions"
@@ -146,12 +143,15 @@ export default define.page<typeof handler>(({ data, state }) => {
               )
               : (
                 <form method="post" class="mt-5">
-                  <ExtensionFields {...{ draft, people, exercises }} />
+                  <ExtensionFields draft={draft} people={people} exercises={exercises} />
                   {removedId === undefined && confirmation}
                   {(lowered === undefined || removedId !== undefined) && <SubmitButtons />}
                   {preview && (
                     <ExtensionPreview
-                      {...{ cohort, extensions, exercises, preview }}
+                      cohort={cohort}
+                      extensions={extensions}
+                      exercises={exercises}
+                      preview={preview}
                       people={people.filter(({ id }) => draft.chosen.includes(id))}
                     />
                   )}
@@ -160,12 +160,15 @@ export default define.page<typeof handler>(({ data, state }) => {
           </section>
         )}
         <ExtensionList
-          {...{ cohort, people, extensions, exercises }}
+          cohort={cohort}
+          people={people}
+          extensions={extensions}
+          exercises={exercises}
           mayChange={state.isInstructor}
           isSaved={isSaved === true}
         />
       </div>
-    </div>
+    </Page>
   );
 });
 

@@ -1,8 +1,8 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { countFailedScores } from "@/server/lti/scores.ts";
 import Matrix from "@/islands/Matrix.tsx";
 import { type MatrixView, PROGRESS, STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
@@ -27,10 +27,7 @@ export const handler = define.handlers({
 export default define.page<typeof handler>((
   { data: { cohort, joinUrl, view, failedScores }, state },
 ) => (
-  <div class="mx-auto max-w-[96rem] px-4 py-10 sm:px-8 sm:py-14">
-    <Head>
-      <title>{`${cohort.name} · Truthlab`}</title>
-    </Head>
+  <Page title={cohort.name} width="max-w-[96rem]">
     <CohortHeader
       cohort={cohort}
       currentTab=""
@@ -66,7 +63,7 @@ export default define.page<typeof handler>((
           </ButtonLink>
         </p>
       )}
-  </div>
+  </Page>
 ));
 
 function MatrixFilterForm({ view: { asked, exercises } }: { view: MatrixView }) {

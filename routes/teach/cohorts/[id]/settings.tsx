@@ -1,8 +1,8 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import {
   addCohortInstructor,
   type CohortInstructor,
@@ -216,10 +216,7 @@ export default define.page<typeof handler>(({ data, state }) => {
   const { closingTitles, lowered, titles, course } = data;
   const owners = [...instructors, ...candidates].filter(({ role }) => role === "owner");
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Settings: ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`Settings: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         currentTab="/settings"
@@ -258,7 +255,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           <ArchiveForm cohort={cohort} />
         </div>
       </div>
-    </div>
+    </Page>
   );
 });
 

@@ -1,5 +1,5 @@
 import { HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
+import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult } from "@/engine/types.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
 import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
@@ -29,9 +29,7 @@ function removeProgram(check: CheckResult): CheckResult {
 
 export default define.page<typeof handler>(({ data: { id, check, title } }) => (
   <div class="trace-page">
-    <Head>
-      <title>{`${check.name}: ${title} · Truthlab`}</title>
-    </Head>
+    <PageHead title={`${check.name}: ${title}`} />
     <div class="trace-page-head">
       <p>{title}</p>
       <h1>{check.promise}</h1>

@@ -1,9 +1,9 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import type { ComponentChildren } from "preact";
 import { BarTable } from "@/components/BarTable.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { FailureTable } from "@/components/FailureTable.tsx";
+import { Page } from "@/components/Page.tsx";
 import {
   countFailuresByDay,
   countFailuresByPeriod,
@@ -69,10 +69,7 @@ export default define.page<typeof handler>(({ data, state }) => {
     each.state !== "passed" && each.failing_run >= STUCK_AFTER_SUBMISSIONS
   ).length;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`${exercise.title}: ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`${exercise.title}: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         title={exercise.title}
@@ -115,14 +112,15 @@ export default define.page<typeof handler>(({ data, state }) => {
         </StatisticsSection>
         <StatisticsSection title="Who is stuck">
           <StuckList
-            {...{ stuck, cohort }}
+            stuck={stuck}
+            cohort={cohort}
             stuckCount={stuckCount}
             slug={exercise.slug}
             mayWrite={state.isInstructor}
           />
         </StatisticsSection>
       </div>
-    </div>
+    </Page>
   );
 });
 

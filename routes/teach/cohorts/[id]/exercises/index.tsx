@@ -1,8 +1,8 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { TextField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { changeCohortExercises, type StoredCohort } from "@/server/classes/cohorts.ts";
 import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
 import { countMembersByProgress } from "@/server/classes/grades/matrix.ts";
@@ -124,7 +124,9 @@ export default define.page<typeof handler>(({ data, state }) => {
       {exercises.filter(({ entry }) => mayChange || entry !== undefined).map((exercise) => (
         <Exercise
           key={exercise.slug}
-          {...{ cohort, exercise, mayChange }}
+          cohort={cohort}
+          exercise={exercise}
+          mayChange={mayChange}
           progress={progress[exercise.slug]}
           unsavedTimes={unsavedTimes?.get(exercise.slug)}
         />
@@ -132,10 +134,7 @@ export default define.page<typeof handler>(({ data, state }) => {
     </ul>
   );
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Exercises: ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`Exercises: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         currentTab="/exercises"
@@ -179,7 +178,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           </>
         )
         : exerciseList}
-    </div>
+    </Page>
   );
 });
 
@@ -241,7 +240,7 @@ function Exercise({ cohort, exercise, progress, mayChange, unsavedTimes }: {
         )}
       </div>
       {mayChange
-        ? <TimeFields {...{ slug, title, times, stored }} />
+        ? <TimeFields slug={slug} title={title} times={times} stored={stored} />
         : (
           <p class="text-[0.9375rem] text-muted">
             {`Opens: ${times.opens.replace("T", " ") || "immediately"}. `}

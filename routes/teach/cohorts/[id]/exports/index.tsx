@@ -1,8 +1,8 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
+import { Page } from "@/components/Page.tsx";
 import { listPeople } from "@/server/classes/roster/list_people.ts";
 import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
 import { define } from "@/server/site/define.ts";
@@ -35,10 +35,7 @@ export default define.page<typeof handler>(({ data, state }) => {
     </SelectField>
   );
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Exports of ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`Exports of ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         title="Exports"
@@ -83,7 +80,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         </form>
       </section>
       <ArchiveSection cohortPath={cohortPath} />
-    </div>
+    </Page>
   );
 });
 

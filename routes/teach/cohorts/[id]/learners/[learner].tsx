@@ -1,8 +1,8 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { canManageAccount } from "@/server/accounts/reset_links.ts";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { HintsSeen } from "@/components/HintsSeen.tsx";
+import { Page } from "@/components/Page.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { learnerDueTime, listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
 import { isMember } from "@/server/classes/roster/members.ts";
@@ -133,10 +133,7 @@ export default define.page<typeof handler>(({ data, state }) => {
   const pageUrl = `/teach/cohorts/${cohort.id}/learners/${encodeURIComponent(learner.id)}`;
   const standing = standings.find(({ slug }) => slug === chosen?.slug);
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`${learner.name}: ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`${learner.name}: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         title={learner.name}
@@ -145,17 +142,23 @@ export default define.page<typeof handler>(({ data, state }) => {
         otherInstructorNames={state.otherInstructorNames}
       />
       <LearnerLinks
-        {...{ cohort, learner }}
+        cohort={cohort}
+        learner={learner}
         mayExport={isAtLeast(siteRoleOf(state.learner!), "instructor")}
         mayManage={canManageAccount(siteRoleOf(state.learner!), learner.role)}
       />
       <div class="mt-8 grid gap-x-12 gap-y-10 lg:grid-cols-[18rem_minmax(0,1fr)]">
-        <ExerciseTabs {...{ exercises, standings, pageUrl }} chosenSlug={chosen?.slug} />
+        <ExerciseTabs
+          exercises={exercises}
+          standings={standings}
+          pageUrl={pageUrl}
+          chosenSlug={chosen?.slug}
+        />
         {chosen && (
           <div class="min-w-0">
             <h2 class="mb-5 text-2xl font-semibold tracking-tight">{chosen.title}</h2>
             <LearnerDueTime
-              {...{ dueAt }}
+              dueAt={dueAt}
               exercise={chosen}
               timeZone={cohort.time_zone}
               extensionUrl={state.isInstructor
@@ -165,7 +168,9 @@ export default define.page<typeof handler>(({ data, state }) => {
                 : undefined}
             />
             <ManualGrades
-              {...{ overrides, draft, standing }}
+              overrides={overrides}
+              draft={draft}
+              standing={standing}
               slug={chosen.slug}
               timeZone={cohort.time_zone}
               mayGrade={state.isInstructor}
@@ -181,7 +186,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           </div>
         )}
       </div>
-    </div>
+    </Page>
   );
 });
 

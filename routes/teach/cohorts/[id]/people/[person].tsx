@@ -1,6 +1,6 @@
 import { type Context, HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
+import { Page } from "@/components/Page.tsx";
 import { nameKey } from "@/server/classes/roster/match_people.ts";
 import {
   changeRosterEntry,
@@ -105,10 +105,7 @@ function sortBySimilarity(others: readonly Person[], person: Person): Person[] {
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, person, others, draft } = data;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`${person.name}: ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`${person.name}: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         title={person.name}
@@ -124,6 +121,6 @@ export default define.page<typeof handler>(({ data, state }) => {
         )}
         <RemovePersonForm isMember={person.member !== null} />
       </div>
-    </div>
+    </Page>
   );
 });

@@ -1,7 +1,7 @@
 import { page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
+import { Page } from "@/components/Page.tsx";
 import {
   importRoster,
   type PlannedRosterEntry,
@@ -69,10 +69,7 @@ interface Preview {
 }
 
 export default define.page<typeof handler>(({ data: { cohort, preview, isEmpty }, state }) => (
-  <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-    <Head>
-      <title>{`Import a roster: ${cohort.name} · Truthlab`}</title>
-    </Head>
+  <Page title={`Import a roster: ${cohort.name}`}>
     <CohortHeader
       cohort={cohort}
       title="Import a roster"
@@ -85,7 +82,7 @@ export default define.page<typeof handler>(({ data: { cohort, preview, isEmpty }
         ? <ChooseFile isEmpty={isEmpty} />
         : <ImportPreview preview={preview} id={cohort.id} />}
     </div>
-  </div>
+  </Page>
 ));
 
 function ChooseFile({ isEmpty }: { isEmpty: boolean }) {

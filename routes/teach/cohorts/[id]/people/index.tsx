@@ -1,7 +1,7 @@
 import { HttpError, page } from "fresh";
-import { Head } from "fresh/runtime";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
+import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { renewJoinCode, type StoredCohort } from "@/server/classes/cohorts.ts";
 import { findDuplicatePeople } from "@/server/classes/roster/match_members.ts";
@@ -94,10 +94,7 @@ export default define.page<typeof handler>(({ data, state }) => {
   const mayChange = state.isInstructor;
   const rosterPath = `/teach/cohorts/${cohort.id}/people`;
   return (
-    <div class="mx-auto max-w-[84rem] px-4 py-10 sm:px-8 sm:py-14">
-      <Head>
-        <title>{`Roster: ${cohort.name} · Truthlab`}</title>
-      </Head>
+    <Page title={`Roster: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         currentTab="/people"
@@ -135,9 +132,11 @@ export default define.page<typeof handler>(({ data, state }) => {
             </p>
           )
           : <PeopleTable people={people} cohortId={cohort.id} mayChange={mayChange} />}
-        {pageCount > 1 && <PageLinks {...{ rosterPath, pageNumber, pageCount }} />}
+        {pageCount > 1 && (
+          <PageLinks rosterPath={rosterPath} pageNumber={pageNumber} pageCount={pageCount} />
+        )}
       </section>
-    </div>
+    </Page>
   );
 });
 
@@ -232,7 +231,9 @@ function PeopleTable({ people, cohortId, mayChange }: {
         {people.map((person) => (
           <PersonRow
             key={personKey(person)}
-            {...{ person, cohortId, mayChange }}
+            person={person}
+            cohortId={cohortId}
+            mayChange={mayChange}
           />
         ))}
       </tbody>
