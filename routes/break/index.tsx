@@ -15,12 +15,18 @@ export const handler = define.handlers({
     const daily = await findDailyTask(formatUtcDate());
     const tasks = [
       ...daily === undefined ? [] : [{
-        ...{ name: daily.name, path: `day/${daily.date}`, run: daily.run },
+        name: daily.name,
+        path: `day/${daily.date}`,
+        run: daily.run,
         title: `Task of the day: ${formatDay(daily.date)}`,
         about: "A Raft with a new mistake every day, the same for everybody.",
       }],
       ...Object.entries(BREAK_TASKS).map(([name, { title, about }]) => ({
-        ...{ name, path: name, title, about, run: BREAK_SOLUTIONS[name as BreakTaskName].run },
+        name,
+        path: name,
+        title,
+        about,
+        run: BREAK_SOLUTIONS[name as BreakTaskName].run,
       })),
     ];
     return page({

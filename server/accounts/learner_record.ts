@@ -121,7 +121,8 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   // Exported separately, by code that knows which fields of a verdict learners may see.
   submissions: { ...ROWS_OF_LEARNER, exportedColumns: [] },
   learners: {
-    ...{ by: "id", ...REMOVED_WITH_LEARNER },
+    by: "id",
+    ...REMOVED_WITH_LEARNER,
     exportedColumns: ["id", "name", "role", "created_at", "account_since", "wants_mail"],
   },
 };

@@ -146,9 +146,7 @@ type FieldSchemas = Readonly<Record<string, JsonSchema>>;
 /** Returns the schema of an object with these fields, and no others. */
 function objectSchema(fields: FieldSchemas, optional: FieldSchemas = {}): JsonSchema {
   const properties = { ...fields, ...optional };
-  return {
-    ...{ type: "object", properties, required: Object.keys(fields), additionalProperties: false },
-  };
+  return { type: "object", properties, required: Object.keys(fields), additionalProperties: false };
 }
 
 const textSchema = (maxLength: number): JsonSchema => ({ type: "string", maxLength });

@@ -67,7 +67,9 @@ export async function importCohortArchive(
     await storeInstructor(transaction, ids.cohortId, actorId);
     await refreshStandings(transaction, { cohortId: ids.cohortId });
     await recordAudit(transaction, {
-      ...{ actorId, action: "cohort.import", subject: ids.cohortId },
+      actorId,
+      action: "cohort.import",
+      subject: ids.cohortId,
       detail: { members: ids.members.size },
     });
   });
@@ -154,10 +156,16 @@ async function storeCohort(transaction: Database, line: CohortLine, id: string):
   const now = new Date().toISOString();
   await transaction.insertInto("cohorts")
     .values({
-      ...{ id, name: line.name, time_zone: line.timeZone, join_code: createJoinCode() },
-      ...{ created_at: now, archived_at: now },
-      ...{ late_rule: line.lateRule, late_percent: line.latePercent },
-      ...{ hidden_names: line.hiddenNames, solutions_open: line.solutionsOpen },
+      id,
+      name: line.name,
+      time_zone: line.timeZone,
+      join_code: createJoinCode(),
+      created_at: now,
+      archived_at: now,
+      late_rule: line.lateRule,
+      late_percent: line.latePercent,
+      hidden_names: line.hiddenNames,
+      solutions_open: line.solutionsOpen,
       late_refused_since: line.lateRefusedSince ?? null,
       late_percent_before: line.latePercentBefore ?? null,
     })
@@ -192,9 +200,16 @@ async function storeManualGrade(
   const { member, slug, state, score, reason, createdAt, withdrawnAt } = line;
   await transaction.insertInto("overrides")
     .values({
-      ...{ id: ids.createId(createdAt), cohort_id: ids.cohortId },
-      ...{ learner_id: ids.members.get(member)!, slug, state, score, reason },
-      ...{ author_id: IMPORTED_AUTHOR, created_at: createdAt, withdrawn_at: withdrawnAt },
+      id: ids.createId(createdAt),
+      cohort_id: ids.cohortId,
+      learner_id: ids.members.get(member)!,
+      slug,
+      state,
+      score,
+      reason,
+      author_id: IMPORTED_AUTHOR,
+      created_at: createdAt,
+      withdrawn_at: withdrawnAt,
     })
     .execute();
 }
@@ -207,9 +222,16 @@ async function storeExtension(
   const { member, slug, days, percent, dueAt, reason, createdAt } = line;
   await transaction.insertInto("extensions")
     .values({
-      ...{ id: ids.createId(createdAt), cohort_id: ids.cohortId },
-      ...{ learner_id: ids.members.get(member)!, slug, days, percent, due_at: dueAt, reason },
-      ...{ author_id: IMPORTED_AUTHOR, created_at: createdAt },
+      id: ids.createId(createdAt),
+      cohort_id: ids.cohortId,
+      learner_id: ids.members.get(member)!,
+      slug,
+      days,
+      percent,
+      due_at: dueAt,
+      reason,
+      author_id: IMPORTED_AUTHOR,
+      created_at: createdAt,
     })
     .execute();
 }
@@ -223,30 +245,50 @@ async function storeSubmission(
   const id = ids.createId(createdAt);
   await transaction.insertInto("submissions")
     .values({
-      ...{ id, learner_id: ids.members.get(member)!, slug, source, created_at: createdAt },
-      ...{ state: "done", turn: 0, lease_owner: null, lease_until_ms: null, deaths: 0 },
+      id,
+      learner_id: ids.members.get(member)!,
+      slug,
+      source,
+      created_at: createdAt,
+      state: "done",
+      turn: 0,
+      lease_owner: null,
+      lease_until_ms: null,
+      deaths: 0,
     })
     .execute();
   await transaction.insertInto("verdicts")
     .values({
-      ...{ submission_id: id, verdict: verdict.verdict, score: verdict.score, json: verdict.json },
-      ...{ created_at: verdict.createdAt },
-      ...{ grader_hash: verdict.graderHash, engine_hash: verdict.engineHash },
+      submission_id: id,
+      verdict: verdict.verdict,
+      score: verdict.score,
+      json: verdict.json,
+      created_at: verdict.createdAt,
+      grader_hash: verdict.graderHash,
+      engine_hash: verdict.engineHash,
     })
     .execute();
   for (const { createdAt, replacedAt, ...old } of past) {
     await transaction.insertInto("verdict_history")
       .values({
-        ...{ id: ids.createId(replacedAt), submission_id: id, ...old },
-        ...{ created_at: createdAt, replaced_at: replacedAt, regrade_id: IMPORTED_AUTHOR },
+        id: ids.createId(replacedAt),
+        submission_id: id,
+        ...old,
+        created_at: createdAt,
+        replaced_at: replacedAt,
+        regrade_id: IMPORTED_AUTHOR,
       })
       .execute();
   }
   for (const { line, text, createdAt } of remarks) {
     await transaction.insertInto("remarks")
       .values({
-        ...{ id: ids.createId(createdAt), submission_id: id, line, text },
-        ...{ author_id: IMPORTED_AUTHOR, created_at: createdAt },
+        id: ids.createId(createdAt),
+        submission_id: id,
+        line,
+        text,
+        author_id: IMPORTED_AUTHOR,
+        created_at: createdAt,
       })
       .execute();
   }

@@ -182,7 +182,12 @@ async function listSubmissions(
     .execute();
   const parts = await readSubmissionParts(db, rows.map(({ id }) => id));
   return rows.map(({ id, member, slug, source, createdAt, judgedAt, ...verdict }) => ({
-    ...{ kind: "submission", id, member, slug, source, createdAt },
+    kind: "submission",
+    id,
+    member,
+    slug,
+    source,
+    createdAt,
     verdict: { ...verdict, createdAt: judgedAt, failures: parts.failures.get(id) ?? [] },
     past: parts.past.get(id) ?? [],
     remarks: parts.remarks.get(id) ?? [],

@@ -26,22 +26,25 @@ export async function sendAnnouncement(
     const learnerIds = await listAnnouncementRecipients(transaction, cohortId, announcement);
     await transaction.insertInto("announcements")
       .values({
-        ...{ id, cohort_id: cohortId, ...announcement },
-        ...{ author_id: actorId, created_at: new Date().toISOString() },
+        id,
+        cohort_id: cohortId,
+        ...announcement,
+        author_id: actorId,
+        created_at: new Date().toISOString(),
       })
       .execute();
     await notifyLearners(transaction, learnerIds, {
-      ...{
-        kind: "announcement",
-        slug: null,
-        path: NOTIFICATIONS_PATH,
-        text: title,
-        cohortId,
-        announcementId: id,
-      },
+      kind: "announcement",
+      slug: null,
+      path: NOTIFICATIONS_PATH,
+      text: title,
+      cohortId,
+      announcementId: id,
     });
     await recordAudit(transaction, {
-      ...{ actorId, action: "announcement.send", subject: cohortId },
+      actorId,
+      action: "announcement.send",
+      subject: cohortId,
       detail: { title, to: audience, exercise: slug, learners: learnerIds.length },
     });
   });
@@ -151,14 +154,12 @@ export async function deliverAnnouncements(
     .execute();
   for (const { id, title } of missedAnnouncements) {
     await notifyLearners(transaction, [learnerId], {
-      ...{
-        kind: "announcement",
-        slug: null,
-        path: NOTIFICATIONS_PATH,
-        text: title,
-        cohortId,
-        announcementId: id,
-      },
+      kind: "announcement",
+      slug: null,
+      path: NOTIFICATIONS_PATH,
+      text: title,
+      cohortId,
+      announcementId: id,
     });
   }
 }

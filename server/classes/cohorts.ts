@@ -59,7 +59,10 @@ export async function storeCohort(
     .execute();
   await storeInstructor(transaction, id, creation.actorId);
   const exercises = creation.slugs.map((slug) => ({
-    ...{ cohort_id: id, slug, opens_at: null, due_at: null },
+    cohort_id: id,
+    slug,
+    opens_at: null,
+    due_at: null,
   }));
   if (exercises.length > 0) {
     await transaction.insertInto("cohort_exercises").values(exercises).execute();

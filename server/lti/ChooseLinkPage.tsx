@@ -34,10 +34,14 @@ export async function signLinkChoices(
   const { returnUrl, acceptsMultipleLinks } = launch.deepLinking!;
   const allExercises = await ctx.state.services.grading.exercises();
   const links = allExercises.map(({ slug, title }): CourseLink => ({
-    ...{ slug, title, url: `${origin}/exercises/${slug}` },
+    slug,
+    title,
+    url: `${origin}/exercises/${slug}`,
   }));
   const prepareChoice = async (title: string, note: string, chosen: readonly CourseLink[]) => ({
-    ...{ title, note, signedMessage: await signCourseLinks(key, launch, chosen) },
+    title,
+    note,
+    signedMessage: await signCourseLinks(key, launch, chosen),
   });
   const exerciseList = { title: "Truthlab", url: `${origin}/exercises` };
   return {

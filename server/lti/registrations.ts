@@ -150,7 +150,10 @@ function choosePlatformName(productFamily: string, issuer: string): string {
 export function describeSiteForCanvas(urls: LtiToolUrls): JsonObject {
   const placements = Object.entries(CANVAS_PLACEMENTS).flatMap(([type, names]) =>
     names.map((placement) => ({
-      ...{ placement, message_type: type, text: SITE_NAME, target_link_uri: urls.origin },
+      placement,
+      message_type: type,
+      text: SITE_NAME,
+      target_link_uri: urls.origin,
     }))
   );
   const platform = "canvas.instructure.com";
@@ -163,7 +166,10 @@ export function describeSiteForCanvas(urls: LtiToolUrls): JsonObject {
     public_jwk_url: urls.keys,
     scopes: LTI_SCOPES,
     extensions: [{
-      ...{ platform, settings, domain: new URL(urls.origin).host, privacy_level: "public" },
+      platform,
+      settings,
+      domain: new URL(urls.origin).host,
+      privacy_level: "public",
     }],
   };
 }

@@ -158,8 +158,14 @@ export async function reserveScore(
 ): Promise<boolean> {
   const reserved = await db.insertInto("sent_scores")
     .values({
-      ...{ cohort_id: cohortId, learner_id: learnerId, slug, score: null, sent_at: null },
-      ...{ error: null, failures: 0, next_try_at_ms: untilMs },
+      cohort_id: cohortId,
+      learner_id: learnerId,
+      slug,
+      score: null,
+      sent_at: null,
+      error: null,
+      failures: 0,
+      next_try_at_ms: untilMs,
     })
     .onConflict((conflict) =>
       conflict.columns(["cohort_id", "learner_id", "slug"])

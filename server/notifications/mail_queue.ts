@@ -52,7 +52,8 @@ export async function leaseNextMail(
       .where("id", "in", notifications.map(({ id }) => id))
       .execute();
     return {
-      ...{ learnerId: learner_id, leasedUntil: retryAt },
+      learnerId: learner_id,
+      leasedUntil: retryAt,
       ...await findRecipient(transaction, learner_id),
       notifications: await Promise.all(notifications.map(async (notification) => ({
         ...notification,

@@ -58,7 +58,11 @@ function readServerUrl(text: string): Omit<MailSettings, "from" | "siteUrl"> {
   const isSecure = url.protocol === "smtps:";
   const [user, password] = [url.username, url.password].map(decodeCredential);
   return {
-    ...{ hostname, port: Number(url.port) || (isSecure ? 465 : 587), isSecure, user, password },
+    hostname,
+    port: Number(url.port) || (isSecure ? 465 : 587),
+    isSecure,
+    user,
+    password,
     requiresTrustedTls: (isSecure || user !== undefined) && !isLoopback(hostname),
   };
 }

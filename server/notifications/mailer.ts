@@ -70,7 +70,10 @@ function compileMail(
   { from, siteUrl }: MailSettings,
 ) {
   return new MailComposer({
-    ...{ from, to, subject, text },
+    from,
+    to,
+    subject,
+    text,
     messageId: `<${id}@${new URL(siteUrl).hostname}>`,
     headers: {
       // RFC 3834: automatic replies should not answer.

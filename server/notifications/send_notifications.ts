@@ -53,7 +53,12 @@ export function startMailSender(
 ): MailSender {
   const [stop, abort] = [new AbortController(), new AbortController()];
   const options: NotificationMailOptions = {
-    ...{ db, tickets, log, now: Date.now, stopSignal: stop.signal, abortSignal: abort.signal },
+    db,
+    tickets,
+    log,
+    now: Date.now,
+    stopSignal: stop.signal,
+    abortSignal: abort.signal,
     send: createMailer(settings),
     siteUrl: settings.siteUrl,
     titles: async () =>

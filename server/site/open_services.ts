@@ -24,7 +24,10 @@ export async function openServices(settings: Settings): Promise<Services> {
   const { dataDir, metricsToken, platformHosts: hosts } = settings;
   setLogDestination(settings.logFile);
   const metrics = createMetrics();
-  const log = (line: Record<string, unknown>) => [metrics.countLogLine(line), writeLog(line)];
+  const log = (line: Record<string, unknown>) => {
+    metrics.countLogLine(line);
+    writeLog(line);
+  };
   await prepareDataDir(dataDir);
   const db = await openDatabase(dataDir, settings.databaseUrl);
   const limits = createRateLimiter({ db, dataDir });

@@ -22,7 +22,10 @@ export function readCommentForm(
   const [line, text] = [readField("line"), readField("text").replaceAll("\r\n", "\n")];
   const lineCount = source.replace(/\n$/, "").split("\n").length;
   const createDraftWithError = (error: string) => ({
-    ...{ line, text, error, signature: readField(STAFF_NAME_FIELD) },
+    line,
+    text,
+    error,
+    signature: readField(STAFF_NAME_FIELD),
   });
   if (!/^\d{1,6}$/.test(line) || Number(line) < 1 || Number(line) > lineCount) {
     return createDraftWithError(`Choose a line from 1 to ${lineCount}.`);

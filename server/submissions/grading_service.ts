@@ -155,11 +155,11 @@ export interface GradingServiceOptions {
 
 /** Starts the grading workers, and returns the interface that the site uses. */
 export async function startGradingService(options: GradingServiceOptions): Promise<GradingService> {
-  const { db, dataDir, root = ROOT, workers = defaultWorkerCount(), log = () => {} } = options;
-  const { requiresOsSandbox, rates = DEFAULT_LEARNER_RATES } = options;
+  const { db, dataDir, root = ROOT, requiresOsSandbox, log = () => {} } = options;
+  const { workers: workerCount = defaultWorkerCount(), rates = DEFAULT_LEARNER_RATES } = options;
   const grader = await openGrader({
     root,
-    warmCount: workers,
+    warmCount: workerCount,
     niceness: CHILD_NICENESS,
     requiresOsSandbox,
     cacheDir: `${dataDir}/cache`,
@@ -176,13 +176,7 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     handlePeerMessage(text, { hub: localHub, wake: () => gradingWorkers.wake() })
   );
   const sharedHub = withPeerBroadcast(localHub, peers);
-  const gradingWorkers = startGradingWorkers({
-    db,
-    grader,
-    hub: sharedHub,
-    workerCount: workers,
-    log,
-  });
+  const gradingWorkers = startGradingWorkers({ db, grader, hub: sharedHub, workerCount, log });
   const regradeApplier = startRegradeApplier({
     db,
     onProgress: () => regradeFeed.reportChange(),
@@ -196,19 +190,26 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     ...createReadMethods(db, root),
     ...createWriteMethods({
       ...dependencies,
-      onStored: () => [gradingWorkers.wake(), sharedHub.reportChange()],
+      onStored: () => {
+        gradingWorkers.wake();
+        sharedHub.reportChange();
+      },
     }),
     ...createReplayService({ root, run: grader.replay, countReplay }),
     sandboxLayers: grader.sandboxLayers,
     sandboxAdvice: grader.sandboxAdvice,
     currentGraders: () => listGraderVersions(grader),
-    wake: () => [gradingWorkers.wake(), regradeApplier.wake(), sharedHub.reportChange()],
+    wake: () => {
+      gradingWorkers.wake();
+      regradeApplier.wake();
+      sharedHub.reportChange();
+    },
     follow: (id, follower, onEnd) => hub.follow(id, follower, onEnd),
     followCohort: (id, onRevision, onEnd) => cohortFeed.follow(id, onRevision, onEnd),
     followRegrade: (id, onProgress, onEnd) =>
       regradeFeed.follow(id, (text) => onProgress(JSON.parse(text)), onEnd),
     endSubscriptions: () => [hub, cohortFeed, regradeFeed].forEach((each) => each.close()),
-    ready: () => readReadiness(db, workers === 0 ? undefined : grader.fault()),
+    ready: () => readReadiness(db, workerCount === 0 ? undefined : grader.fault()),
     stats: () => readGradingStats({ db, hub, grader, dataDir }),
     async close() {
       [hub, cohortFeed, regradeFeed].forEach((each) => each.close());

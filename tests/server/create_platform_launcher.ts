@@ -38,7 +38,9 @@ export function createPlatformLauncher(platform: TestPlatform) {
     headers: Readonly<Record<string, string>> = {},
   ): Promise<Response> => {
     const from = {
-      ...{ origin: platform.issuer, "sec-fetch-site": "cross-site", "sec-fetch-dest": "document" },
+      origin: platform.issuer,
+      "sec-fetch-site": "cross-site",
+      "sec-fetch-dest": "document",
       ...headers,
     };
     return visit(action, { method: "POST", headers: from, body: new URLSearchParams(fields) });

@@ -239,7 +239,10 @@ for (const [step, reply] of [["recipient", "recipient"], ["message", "queued"]] 
     withMail(async ({ db, dataDir, grading, server, settings, sendAll }) => {
       await makeMailDue(db);
       const isWaiting = Promise.withResolvers<void>();
-      server.replies[step] = () => (isWaiting.resolve(), "silence");
+      server.replies[step] = () => {
+        isWaiting.resolve();
+        return "silence";
+      };
       const tickets = await createTicketService({ db, dataDir, isSecure: () => true });
       const log = () => isWaiting.reject(new Error("The e-mail failed too early"));
       const sender = startMailSender({ db, grading, tickets, log }, settings);

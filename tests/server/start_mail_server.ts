@@ -60,7 +60,9 @@ export async function startMailServer(scheme: "smtp" | "smtps" = "smtp"): Promis
   await once(listener, "listening");
   const server: MailServer = {
     url: `${scheme}://127.0.0.1:${(listener.address() as AddressInfo).port}`,
-    ...{ received: [], commands: [], offersTls: true },
+    received: [],
+    commands: [],
+    offersTls: true,
     replies: { greeting: () => "greeting", recipient: () => "recipient", message: () => "queued" },
     async waitForMail(count) {
       const signal = AbortSignal.timeout(WAIT_MS_MAX);

@@ -136,7 +136,12 @@ export async function startPlatform(): Promise<TestPlatform> {
     stop: () => server.shutdown(),
   };
   const memory: PlatformState = {
-    ...{ self, keys, otherKeys, openings, tokens: new Map(), assertions: new Set() },
+    self,
+    keys,
+    otherKeys,
+    openings,
+    tokens: new Map(),
+    assertions: new Set(),
   };
   const routes: Routes = {
     ...registrationRoutes(memory),
@@ -272,7 +277,10 @@ async function verify(
   audience: string,
 ): Promise<JWTPayload> {
   const { payload } = await jwtVerify(token, createRemoteJWKSet(new URL(tool!.keysUrl)), {
-    ...{ issuer: CLIENT, audience, algorithms: ["RS256"], maxTokenAge: "2h" },
+    issuer: CLIENT,
+    audience,
+    algorithms: ["RS256"],
+    maxTokenAge: "2h",
     requiredClaims: ["iat", "exp", "jti"],
   });
   return payload;

@@ -148,7 +148,10 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
       taskRuns: createTaskRunService(db, limits),
       metrics,
       metricsToken: METRICS_TOKEN,
-      log: (line) => [metrics.countLogLine(line), log.push(line)],
+      log: (line) => {
+        metrics.countLogLine(line);
+        log.push(line);
+      },
     }).handler();
     const get = (path: string, init?: RequestInit) => handler(new Request(HOST + path, init));
     const post = (path: string, init: RequestInit) => get(path, { method: "POST", ...init });

@@ -153,6 +153,19 @@ Deno.test("routes write no SQL, so their tests run on one database", async () =>
   assert.deepEqual(complaints, []);
 });
 
+Deno.test("only the page frame writes titles", async () => {
+  const frames = ["components/Page.tsx", "routes/_app.tsx"];
+  const complaints = await findComplaints((path, source) =>
+    !/^(?:routes|server|components)\/.*\.tsx$/.test(path) || frames.includes(path) ? [] : linesWith(
+      source,
+      /· Truthlab|<Head>/,
+      (line) => `${path}:${line}: use Page or PageHead of components/Page.tsx`,
+    )
+  );
+
+  assert.deepEqual(complaints, []);
+});
+
 Deno.test("no file path is taken from a URL, in which a space is %20", async () => {
   const complaints = await findComplaints((path, source) =>
     linesWith(

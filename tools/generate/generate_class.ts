@@ -61,9 +61,11 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
   const settings = {
     name: `Generated from seed ${seed}`,
     timeZone: "Europe/Berlin",
-    ...{ lateRule: "percent", latePercent: 10, hiddenNames: "all" } as const,
-    ...{ solutionsOpen: "passed" } as const,
-  };
+    lateRule: "percent",
+    latePercent: 10,
+    hiddenNames: "all",
+    solutionsOpen: "passed",
+  } as const;
   const slugs = exercises.map(({ slug }) => slug);
   const actorId = "generate";
   const id = await createCohort(db, settings, { actorId, slugs });

@@ -82,7 +82,8 @@ async function openTask(
   if (access.isOpen) {
     const openTasks = groups.filter(({ access }) => access.isOpen).flatMap(({ slug, tasks }) =>
       tasks.map((each, index) => ({
-        ...{ task: each, path: `/find/${slug}/${index + 1}` },
+        task: each,
+        path: `/find/${slug}/${index + 1}`,
         isFinished: results.has(`${slug}/${each.mutant}`),
       }))
     );

@@ -40,7 +40,9 @@ export async function giveExtension(
         .values({
           id: newId(),
           cohort_id: cohortId,
-          ...{ learner_id: null, entry_id: null, [column]: id },
+          learner_id: null,
+          entry_id: null,
+          [column]: id,
           ...extension,
           author_id: actorId,
           created_at: new Date().toISOString(),

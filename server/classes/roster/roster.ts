@@ -128,7 +128,8 @@ async function createImportPlan(
     entries: plannedEntries.map(({ entry, change, row }) => {
       const match = joined.get(row.id);
       return {
-        ...{ entry, change },
+        entry,
+        change,
         ...nameKey(row.name) !== nameKey(entry.name) && { knownName: row.name },
         joined: match && { name: match.known.name, by: match.matchedBy },
       };

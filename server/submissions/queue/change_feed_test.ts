@@ -23,7 +23,10 @@ Deno.test("ChangeFeed sends the state of a cohort at the start and after each ch
     const received: string[] = [];
     const ended = Promise.withResolvers<void>();
     let nextMessage = Promise.withResolvers<void>();
-    feed.follow(id, (revision) => [received.push(revision), nextMessage.resolve()], ended.resolve);
+    feed.follow(id, (revision) => {
+      received.push(revision);
+      nextMessage.resolve();
+    }, ended.resolve);
     await nextMessage.promise;
     nextMessage = Promise.withResolvers();
 
@@ -53,7 +56,10 @@ Deno.test("ChangeFeed.reportChange() polls immediately, and sends a value only i
   });
   const received: string[] = [];
   let nextMessage = Promise.withResolvers<void>();
-  const leave = feed.follow("a", (text) => [received.push(text), nextMessage.resolve()], () => {});
+  const leave = feed.follow("a", (text) => {
+    received.push(text);
+    nextMessage.resolve();
+  }, () => {});
   await nextMessage.promise;
 
   nextMessage = Promise.withResolvers();

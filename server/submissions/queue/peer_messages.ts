@@ -46,8 +46,14 @@ export function withChangeFeed(
 ): ProgressReporter {
   return {
     report: (id, progress) => hub.report(id, progress),
-    forget: (id) => [hub.forget(id), feed.reportChange()],
-    reportChange: () => [hub.reportChange(), feed.reportChange()],
+    forget: (id) => {
+      hub.forget(id);
+      feed.reportChange();
+    },
+    reportChange: () => {
+      hub.reportChange();
+      feed.reportChange();
+    },
   };
 }
 

@@ -4,12 +4,21 @@ import { addPlatform, listPlatforms } from "@/server/lti/platforms.ts";
 import type { Database } from "@/server/db/schema.ts";
 
 const SETTINGS = {
-  ...{ timeZone: "UTC", lateRule: "mark", latePercent: 0 } as const,
-  ...{ hiddenNames: "all", solutionsOpen: "never" } as const,
-};
+  timeZone: "UTC",
+  lateRule: "mark",
+  latePercent: 0,
+  hiddenNames: "all",
+  solutionsOpen: "never",
+} as const;
 export const TEST_PLATFORM = {
-  ...{ name: "Moodle", issuer: "https://moodle.example", client_id: "1", deployment_id: null },
-  ...{ login_url: "a", token_url: "b", token_audience: null, keys_url: "https://keys.example" },
+  name: "Moodle",
+  issuer: "https://moodle.example",
+  client_id: "1",
+  deployment_id: null,
+  login_url: "a",
+  token_url: "b",
+  token_audience: null,
+  keys_url: "https://keys.example",
 };
 
 /**
@@ -35,8 +44,12 @@ export async function enterTestCourse(
   await addPlatform(db, TEST_PLATFORM, learnerId);
   const [{ id: platform_id }] = await listPlatforms(db);
   const course = {
-    ...{ platform_id, deployment_id: "1", context_id: title, title },
-    ...{ line_items_url: "https://moodle.example/items", members_url: null },
+    platform_id,
+    deployment_id: "1",
+    context_id: title,
+    title,
+    line_items_url: "https://moodle.example/items",
+    members_url: null,
   };
   const entry = { name: learnerId, email: null };
   const newCohort = { settings: { ...SETTINGS, name: title }, slugs: [slug] };

@@ -67,7 +67,8 @@ export const handler = define.handlers({
       return ctx.redirect(announcementsPath, 303);
     }
     const draft = {
-      ...{ to: readField("to"), title: readField("title") },
+      to: readField("to"),
+      title: readField("title"),
       text: readField("text").replaceAll("\r\n", "\n"),
       signature: readField(STAFF_NAME_FIELD),
     };

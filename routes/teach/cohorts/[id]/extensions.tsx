@@ -101,7 +101,9 @@ async function loadExtensionsPage(ctx: Context<State>, shown: PageState) {
 
 async function listNamedPeople(db: Database, cohortId: string): Promise<NamedPerson[]> {
   return (await listPeople(db, cohortId)).map(({ name, member, entryId }) => ({
-    ...{ id: member?.id ?? entryId!, name, hasJoined: member !== null },
+    id: member?.id ?? entryId!,
+    name,
+    hasJoined: member !== null,
   }));
 }
 

@@ -105,7 +105,9 @@ async function loadExercisesPage(ctx: Context<State>, cohort: StoredCohort, show
   const { db, grading } = ctx.state.services;
   const cohortExercises = await listCohortExerciseEntries(ctx, cohort.id);
   const exercises = (await grading.exercises()).map(({ slug, title }): ListedExercise => ({
-    ...{ slug, title, entry: cohortExercises.find((exercise) => exercise.slug === slug) },
+    slug,
+    title,
+    entry: cohortExercises.find((exercise) => exercise.slug === slug),
   }));
   const cohorts = (await listVisibleCohorts(ctx)).filter(({ id }) => id !== cohort.id);
   const progress = Object.fromEntries(await countMembersByProgress(db, cohort.id));
