@@ -8,6 +8,7 @@ import {
   readMessage,
 } from "@/exercises/raft-election/cluster.ts";
 import { LeaderAgreement } from "@/exercises/raft-election/leader_agreement.ts";
+import { LoneLeader } from "./lone_leader.ts";
 
 /**
  * Checks that a leader's heartbeats prevent elections, in runs without faults, once all nodes
@@ -17,7 +18,7 @@ import { LeaderAgreement } from "@/exercises/raft-election/leader_agreement.ts";
 export const STABLE_LEADER: ElectionProperty = {
   name: "keeps-leader",
   promise: "Without faults, a leader's heartbeats keep the other nodes from starting an election.",
-  watch: (scenario) => new StableLeader(scenario),
+  watch: (scenario) => scenario.nodes.length === 1 ? new LoneLeader() : new StableLeader(scenario),
 };
 
 const { electionMsMin } = RAFT_TIMING;
@@ -31,7 +32,7 @@ class StableLeader implements Monitor {
   /** By node: when it last received AppendEntries. */
   readonly lastHeartbeatsMs = new Map<NodeId, number>();
 
-  constructor(readonly scenario: ElectionScenario) {
+  constructor(scenario: ElectionScenario) {
     this.leaderAgreement = new LeaderAgreement(scenario);
   }
 
@@ -49,7 +50,7 @@ class StableLeader implements Monitor {
       this.lastHeartbeatsMs.set(moment.node, moment.timeMs);
     }
     this.leaderAgreement.observe(moment, observation);
-    this.hadAgreement = this.scenario.nodes.length > 1 && this.leaderAgreement.isComplete;
+    this.hadAgreement = this.leaderAgreement.isComplete;
   }
 
   private findSilence({ timeMs }: Moment): Violation | undefined {

@@ -601,6 +601,17 @@ const UNANSWERED_MAX = 2;`,
       "    return [request.lastLogTerm, request.lastLogIndex] >= [this.lastLogTerm(), this.log.length];",
     ]],
   },
+  lone_node_never_leads: {
+    fails: "keeps-leader",
+    why: "A candidate counts only when a vote arrives, so a node without peers never wins.",
+    edits: [[
+      `      });
+    }
+    this.countVotes();`,
+      `      });
+    }`,
+    ]],
+  },
   longer_log_wins: {
     fails: "up-to-date",
     why:
