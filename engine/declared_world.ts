@@ -1,4 +1,4 @@
-import type { Action } from "./types.ts";
+import type { Action, Roles } from "./types.ts";
 
 /**
  * The conditions under which an exercise's programs must work. The table of limits in its README,
@@ -6,6 +6,8 @@ import type { Action } from "./types.ts";
  */
 export interface DeclaredWorld {
   readonly nodes: ClusterSizes;
+  /** What runs call the nodes: `{ n1: "Bank", others: "Shop" }`. Default: only their ids. */
+  readonly roles?: Roles;
   /** The faults that may happen. All others never do. */
   readonly faults: readonly Fault[];
   /** Maximum duration of one crash, pause or partition. Default: `OUTAGE_MS_MAX`. */

@@ -208,6 +208,7 @@ class SuiteRun {
         plan,
         check,
         seed: shrunk.seed,
+        roles: this.#suite.world?.roles,
         run: shrunk,
       });
       return this.#fitIn({ ...report, coverage: describeCoverage(this.#coverageOf(check)) });

@@ -206,6 +206,8 @@ export interface Violation {
   readonly message: string;
   /** Steps mentioned in the message, in order. The last one is the step that broke the property. */
   readonly steps: readonly number[];
+  /** If answers contradict each other: the operations that show it, in the order of their calls. */
+  readonly operations?: readonly ClientOperation[];
 }
 
 /**
@@ -252,6 +254,10 @@ export interface TraceEvent {
   readonly threw?: string;
   /** True if the node crashed inside the handler, after the effects shown here. */
   readonly torn?: boolean;
+  /** If `torn`: the effects that the crash prevented, without the values of disk writes. */
+  readonly prevented?: readonly TraceEffect[];
+  /** If `torn`: true if writes that were not synced survived. Otherwise, the power failed. */
+  readonly keepsCache?: true;
 }
 
 export interface TraceEffect {
@@ -269,7 +275,27 @@ export interface Trace {
   readonly slug: string;
   readonly seed: number;
   readonly nodes: readonly NodeId[];
+  /** Absent if all nodes have the same role. Name a node with `nameNode`. */
+  readonly roles?: Roles;
   readonly events: readonly TraceEvent[];
+}
+
+/** The roles of nodes in a task, by id. `others` is the role of all nodes that are not listed. */
+export type Roles = Readonly<Record<NodeId | "others", string>>;
+
+/** A client's operation, from its command to its answer. */
+export interface ClientOperation {
+  /** The node that answered, or else the first one that the client asked. */
+  readonly node: NodeId;
+  /** The operation and its result: `read "Ana"`. */
+  readonly label: string;
+  readonly calledStep: number;
+  /** Absent if the operation is still open. */
+  readonly answeredStep?: number;
+  /** Step at which the client last sent the command again. */
+  readonly retryStep?: number;
+  /** True for the operation whose answer no order of the operations explains. */
+  readonly isCulprit?: true;
 }
 
 // ---- Verdicts ---------------------------------------------------------------------------------
@@ -298,6 +324,8 @@ export interface Counterexample {
   readonly doomedFrom?: number;
   /** True if a search tried everything that can follow that step, and every path failed. */
   readonly isDoomProved?: true;
+  /** The violation's operations, if it has any. */
+  readonly operations?: readonly ClientOperation[];
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   objectReader,
   optionalField,
   type Reader,
+  recordReader,
   textReader,
 } from "./shapes.ts";
 
@@ -108,7 +109,18 @@ const readEvent = objectReader({
   ),
   threw: optionalField(textReader(TEXT_LENGTH_MAX)),
   torn: optionalField(readFlag),
+  prevented: optionalField(listReader(readEffect, LIST_LENGTH_MAX)),
+  keepsCache: optionalField(choiceReader(true)),
 }) as Reader<TraceEvent>;
+
+const readOperation = objectReader({
+  node: readName,
+  label: textReader(TEXT_LENGTH_MAX),
+  calledStep: readStep,
+  answeredStep: optionalField(readStep),
+  retryStep: optionalField(readStep),
+  isCulprit: optionalField(choiceReader(true)),
+});
 
 const readCounterexample = objectReader({
   check: readName,
@@ -121,12 +133,14 @@ const readCounterexample = objectReader({
     slug: readName,
     seed: integerReader(0, UINT32_MAX),
     nodes: readIds,
+    roles: optionalField(recordReader(readName)),
     events: listReader(readEvent, LIST_LENGTH_MAX),
   }),
   culprit: readStep,
   slice: listReader(readStep, LIST_LENGTH_MAX),
   doomedFrom: optionalField(readStep),
   isDoomProved: optionalField(choiceReader(true)),
+  operations: optionalField(listReader(readOperation, 1_000)),
 }) as Reader<Counterexample>;
 
 const readCheck = objectReader({

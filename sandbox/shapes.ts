@@ -60,6 +60,16 @@ export function nullableReader<Value>(read: Reader<Value>): Reader<Value | null>
   return (value, path) => value === null ? null : read(value, path);
 }
 
+/** Reads an object with any keys, whose values all have the same shape. */
+export function recordReader<Value>(read: Reader<Value>): Reader<Readonly<Record<string, Value>>> {
+  return (value, path) => {
+    if (typeof value !== "object" || value === null || Array.isArray(value)) {
+      return throwShapeError(path, "an object");
+    }
+    return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, read(part, path)]));
+  };
+}
+
 /** A field that may be missing. */
 export interface OptionalField<Value> {
   readonly optional: Reader<Value>;

@@ -1,7 +1,7 @@
 import type { ScenarioReplay } from "../schedulers/run_scenario.ts";
 import { type Check, type Plan, type RunContext, scenarioOfRun } from "../suite.ts";
 import { type CheckResult, type Counterexample, TRACE_VERSION } from "../types.ts";
-import type { NodeId, TraceEvent, Violation } from "../types.ts";
+import type { NodeId, Roles, TraceEvent, Violation } from "../types.ts";
 import { abridgeEvents } from "./abridge_events.ts";
 import { causalSlice } from "./causal_slice.ts";
 import { findPointOfNoReturn } from "./find_point_of_no_return.ts";
@@ -17,13 +17,14 @@ export interface FailureReportOptions {
   readonly plan: Plan;
   readonly check: FailedCheck;
   readonly seed: number;
+  readonly roles?: Roles;
   /** The failing run and its violation. */
   readonly run: ScenarioReplay & { readonly violation: Violation };
 }
 
 /** Turns a failing run into a message for the learner and a counterexample that can be replayed. */
 export function buildFailureReport(options: FailureReportOptions): CheckResult {
-  const { runContext, plan, check, seed, run } = options;
+  const { runContext, plan, check, seed, roles, run } = options;
   const { schedule, violation, world } = run;
   const culpritStep = violation.steps.at(-1) ?? world.step;
   const events = run.events.slice(0, countEventsToShow(violation, world));
@@ -54,9 +55,11 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
     slice: causalSlice(events, violation.steps),
     ...(pointOfNoReturn === undefined ? {} : { doomedFrom: pointOfNoReturn.step }),
     ...(pointOfNoReturn?.isProved ? { isDoomProved: true } : {}),
+    ...violation.operations && { operations: violation.operations },
   };
   const trace = {
     ...counterexample.trace,
+    ...roles && { roles },
     events: abridgeEvents(counterexample, violation.message),
   };
   return {

@@ -281,6 +281,7 @@ function buildReplayedRun(
     slug: suite.slug,
     seed: claim.seed,
     nodes: world.nodes,
+    ...suite.world?.roles && { roles: suite.world.roles },
     events: run.events.slice(0, eventsMax),
   } as const;
   const events = abridgeEvents({ trace, culprit: failedAt ?? 0 }, judgements[0].message);
@@ -291,12 +292,15 @@ function buildReplayedRun(
     Array.from({ length: lineRecorder ? events.length + 1 : 0 }, (_, step) => items[step] ?? []);
   return {
     counterexample: {
-      ...claim,
+      check: claim.check,
+      plan: claim.plan,
+      seed: claim.seed,
       schedule: run.schedule,
       program: guest.source,
       trace: { ...trace, events },
       culprit: failedAt ?? 0,
       slice: violation === undefined ? [] : causalSlice(events, violation.steps),
+      ...violation?.operations && { operations: violation.operations },
     },
     judgements,
     lines: listPerStep(lineRecorder?.lines),

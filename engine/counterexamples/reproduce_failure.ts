@@ -46,6 +46,7 @@ export function reproduceFailure(
     plan,
     check,
     seed: claim.seed,
+    roles: suite.world?.roles,
     run: { ...run, violation },
   });
 }

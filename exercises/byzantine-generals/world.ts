@@ -3,6 +3,7 @@ import type { DeclaredWorld } from "@/engine/declared_world.ts";
 /** The traitor is the only fault. */
 export const WORLD = {
   nodes: { min: 4, usual: 4, max: 4 },
+  roles: { n1: "Commander", others: "Lieutenant" },
   faults: [],
   outageMsMax: 0,
   commands: { what: "orders to the commander", countMax: 1 },

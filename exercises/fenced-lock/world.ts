@@ -2,6 +2,7 @@ import type { DeclaredWorld } from "@/engine/declared_world.ts";
 
 export const WORLD = {
   nodes: { min: 3, usual: 4, max: 9, hasSparseIds: true },
+  roles: { n1: "Lock", n2: "Storage", others: "Worker" },
   faults: [
     "loss",
     "duplication",

@@ -4,6 +4,7 @@ import { WATCHED_FAULTS } from "@/lib/judging/watched_faults.ts";
 export const WORLD = {
   ...WATCHED_FAULTS,
   nodes: { min: 3, usual: 3, max: 3 },
+  roles: { others: "Phone" },
   commands: { what: "updates", countMax: 120 },
   values: {
     id: { what: "ids of updates", stem: "", isUnique: true, unusual: ["u1"] },

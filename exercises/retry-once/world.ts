@@ -5,6 +5,7 @@ export const SMALL_BACKLOG = 8;
 
 export const WORLD = {
   nodes: { min: 2, usual: 3, max: 9, hasSparseIds: true },
+  roles: { n1: "Bank", others: "Shop" },
   faults: ["loss", "duplication", "delay", "partition", "pause", "crash", "torn crash"],
   commands: { what: "orders", countMax: 400, backlogMax: 40 },
   values: {

@@ -5,6 +5,7 @@ export const SMALL_BACKLOG = 4;
 
 export const WORLD = {
   nodes: { min: 2, usual: 3, max: 9, hasSparseIds: true },
+  roles: { n1: "Coordinator", others: "Participant" },
   faults: ["loss", "duplication", "delay", "partition", "pause", "crash", "torn crash"],
   commands: { what: "transactions", countMax: 300, backlogMax: 40 },
   values: {
