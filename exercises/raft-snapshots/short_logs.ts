@@ -15,9 +15,10 @@ export const APPLIED_COMMANDS_MAX = 3;
 
 /** Checks that nodes delete applied commands from their disks and their fields. */
 export const shortLogs: MonitorFactory = ({ guest }, scenario) => {
-  const { lastSpawned } = scenario as Cluster;
-  return new ShortLogs((node) =>
-    callGuest(guest, () => findEntryCommands(guest, lastSpawned.get(node)))
+  const { lastSpawned, lags } = scenario as Cluster;
+  return new ShortLogs(
+    (node) => callGuest(guest, () => findEntryCommands(guest, lastSpawned.get(node))),
+    (node) => lags.get(node)!.commandCount,
   );
 };
 
@@ -39,7 +40,10 @@ class ShortLogs implements Monitor {
   lastCommandMs = 0;
   fairUntilMs = -1;
 
-  constructor(readonly readFields: (node: NodeId) => Data) {}
+  constructor(
+    readonly readFields: (node: NodeId) => Data,
+    readonly countSinceSnapshot: (node: NodeId) => number,
+  ) {}
 
   observe({ node, step, timeMs }: Moment, observation: Observation): undefined {
     switch (observation.kind) {
@@ -90,7 +94,8 @@ class ShortLogs implements Monitor {
     const { sent, applied } = this.lives.get(node)!;
     const commands = listCommands(content).filter((text) => sent.has(text) && applied.has(text));
     // Tolerate one more, since some programs keep the last entry that the snapshot includes.
-    if (commands.length <= APPLIED_COMMANDS_MAX + 1) return;
+    const spareCount = this.countSinceSnapshot(node) <= APPLIED_COMMANDS_MAX ? 1 : 0;
+    if (commands.length <= APPLIED_COMMANDS_MAX + spareCount) return;
     return {
       message: `All faults ended at step ${this.healedStep}. ${formatMs(DONE_WITHIN_MS)} after ` +
         `the last command, ${node} still had ${commands.length} applied commands ${place}, such ` +

@@ -3,6 +3,7 @@ import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
 import type { Scenario } from "@/engine/suite.ts";
 import type { Command, Context, Data, Node, NodeId, Observation } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
+import type { Exports } from "@/engine/world/guest.ts";
 import type { Random } from "@/engine/world/random.ts";
 import { ScriptedPeer } from "@/engine/world/scripted_peer.ts";
 
@@ -33,21 +34,35 @@ interface SnapshotContext extends Context {
   restore(index: number, state: Data): void;
 }
 
+/** How far a state machine is ahead of its last snapshot. */
+interface SnapshotLag {
+  /** Number of commands applied since the node last took or restored a snapshot. */
+  commandCount: number;
+}
+
 /** Adds an empty state machine to a node's context. */
-export function withStateMachine(context: Context): SnapshotContext {
+export function withStateMachine(
+  context: Context,
+  lag: SnapshotLag = { commandCount: 0 },
+): SnapshotContext {
   let state: Data = {};
   return Object.freeze({
     ...context,
     apply(index: number, command: Data) {
       context.apply(index, command);
       state = executeCommand(state as Variables, copyData(command));
+      if (command !== null) lag.commandCount++;
     },
-    snapshot: () => copyData(state),
+    snapshot() {
+      lag.commandCount = 0;
+      return copyData(state);
+    },
     restore(index: number, restored: Data) {
       if (!Number.isSafeInteger(index) || index < 1) {
         throw new RangeError("Cannot restore: the first argument must be a whole number from 1");
       }
       state = copyData(restored, "state");
+      lag.commandCount = 0;
       context.note(`${RESTORED_LABEL}${index}`, state);
     },
     note(label: string, data?: Data) {
@@ -59,24 +74,35 @@ export function withStateMachine(context: Context): SnapshotContext {
   });
 }
 
-export const spawn: Scenario["spawn"] = (context, program) =>
-  new (program.RaftNode as new (context: Context) => Node)(withStateMachine(context));
+export const spawn = (
+  context: Context,
+  program: Exports,
+  lag?: SnapshotLag,
+): Node => new (program.RaftNode as new (context: Context) => Node)(withStateMachine(context, lag));
 
 /** A cluster whose nodes run the learner's program, except for some scripted peers. */
 export interface Cluster extends Scenario {
   readonly scriptedPeers: readonly NodeId[];
   /** By id: the node that was created last. Read it only with `callGuest`. */
   readonly lastSpawned: ReadonlyMap<NodeId, Node>;
+  /** By id: the lag of that node. */
+  readonly lags: ReadonlyMap<NodeId, SnapshotLag>;
 }
 
 export function cluster(count: number, peers: readonly NodeId[] = []): Cluster {
   const lastSpawned = new Map<NodeId, Node>();
+  const lags = new Map<NodeId, SnapshotLag>();
   return {
     lastSpawned,
+    lags,
     scriptedPeers: peers,
     nodes: Array.from({ length: count }, (_, index) => `n${index + 1}`),
     spawn(context, program) {
-      const node = peers.includes(context.id) ? new ScriptedPeer(context) : spawn(context, program);
+      const lag = { commandCount: 0 };
+      lags.set(context.id, lag);
+      const node = peers.includes(context.id)
+        ? new ScriptedPeer(context)
+        : spawn(context, program, lag);
       lastSpawned.set(context.id, node);
       return node;
     },

@@ -66,6 +66,11 @@ export default {
     of: "variants/separate_keys_with_repair",
     edits: [["if (index > this.lastApplied) {", "if (index > this.snapshot.index) {"]],
   },
+  one_applied_entry_too_many: {
+    fails: "short-log",
+    why: "It takes a snapshot only after five entries, so an idle node may keep four.",
+    edits: [["const APPLIED_MAX = 3;", "const APPLIED_MAX = 4;"]],
+  },
   only_the_leader_compacts: {
     fails: "short-log",
     why: "Followers never take snapshots, so their logs grow.",
