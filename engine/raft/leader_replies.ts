@@ -38,8 +38,8 @@ class LeaderReplies implements Monitor {
       const isOwn = others.length === 0 && this.receivedIds.get(node)?.has(id);
       if (isOwn) this.appliedAt.set(id, { step, timeMs });
     } else if (observation.kind === "reply") {
-      if (isDone(observation.result)) this.repliedIds.add(observation.id);
-      else this.receivedIds.get(node)?.delete(observation.id);
+      if (!isDone(observation.result)) this.receivedIds.get(node)?.delete(observation.id);
+      else if (node === this.leader) this.repliedIds.add(observation.id);
     } else if (observation.kind === "crash") {
       if (node === this.leader) this.forgetCommands();
     } else if (observation.kind === "send") {

@@ -1105,6 +1105,14 @@ export default {
       ],
     ],
   },
+  only_followers_answer: {
+    fails: "answers-every-client",
+    why: "Followers answer the leader's clients, and the leader does not.",
+    edits: [[
+      `if (this.role === "leader" && command !== null)`,
+      `if (this.role !== "leader" && command !== null)`,
+    ]],
+  },
   overwrites_but_keeps_the_tail: {
     fails: "cuts-conflicts",
     why: "A follower overwrites conflicting entries in place and keeps the stale ones behind them.",
