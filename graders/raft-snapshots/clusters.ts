@@ -1,4 +1,5 @@
 // hidden: truthlab-hidden-7f3a
+import { RECOVERY_MS } from "@/engine/raft/clusters.ts";
 import { planRaftSwarm } from "@/engine/raft/raft_swarm.ts";
 import { elect, heartbeat } from "@/engine/raft/script_steps.ts";
 import type { ClientContext } from "@/engine/schedulers/plan_swarm.ts";
@@ -179,6 +180,14 @@ const DEAD_NODE_PLAN: Plan = scriptedPlan(
   "n3 never starts",
   cluster(3, ["n3"]),
   `${elect("n1", "n2")}${scriptManyCommands("n1", "n2", 1)}${scriptRecovery(["n1", "n2"])}`,
+);
+
+/** n2 leads right after it has applied five commands, and has nothing to commit in its term. */
+export const IDLE_LEADER_PLAN: Plan = scriptedPlan(
+  "five commands, a new leader, and no more commands",
+  threeNodeScenario,
+  `${ELECT_N1_SCRIPT}${scriptManyCommands("n1", "n2 n3", 1)}crash n1
+  ${elect("n2", "n3")}settle ${RECOVERY_MS}ms`,
 );
 
 /** n3 misses five commands. Then it hears only from n1, and nobody hears from it for a while. */

@@ -12,7 +12,7 @@ import {
 import { oneNodeScenario } from "@/exercises/raft-snapshots/state_machine.ts";
 import { APPLIED_COMMANDS_MAX, shortLogs } from "@/exercises/raft-snapshots/short_logs.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
-import { CLUSTER_PLANS, RECOVERY_PLANS, SWARM_PLAN } from "./clusters.ts";
+import { CLUSTER_PLANS, IDLE_LEADER_PLAN, RECOVERY_PLANS, SWARM_PLAN } from "./clusters.ts";
 import { inheritEarlierChecks } from "./inherit_earlier_checks.ts";
 import {
   OLD_LEADER_PLAN,
@@ -50,7 +50,7 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
     `An idle node has at most ${APPLIED_COMMANDS_MAX} applied commands in its log.`,
     shortLogs,
     3,
-    RECOVERY_PLANS,
+    [...RECOVERY_PLANS, IDLE_LEADER_PLAN],
   ),
   createCheck(
     "apply-in-order",

@@ -32,6 +32,18 @@ export default {
     this.context.save("snapshot", snapshot);`,
     ]],
   },
+  compacts_before_it_applies: {
+    fails: "short-log",
+    why: "It takes a snapshot only at the next commit, which an idle new leader never makes.",
+    edits: [
+      ["    if (this.lastApplied - this.snapshot.index > APPLIED_MAX) this.compact();\n", ""],
+      [
+        "    while (this.lastApplied < this.commitIndex) {",
+        `    if (this.lastApplied - this.snapshot.index > APPLIED_MAX) this.compact();
+    while (this.lastApplied < this.commitIndex) {`,
+      ],
+    ],
+  },
   never_compacts: {
     fails: "short-log",
     why: "It can install snapshots, but never takes one.",
