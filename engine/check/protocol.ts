@@ -1,6 +1,6 @@
 import type { RunContext, Scenario } from "../suite.ts";
 import type { Context, Node, NodeId } from "../types.ts";
-import { fieldsToJson } from "../world/to_json.ts";
+import { toJson } from "../world/to_json.ts";
 import { trustedGuest } from "../world/trusted_guest.ts";
 import type { Settings } from "./options.ts";
 
@@ -99,7 +99,7 @@ export class Protocol {
     return this.ids.map((id, index) => {
       const node = objects[index];
       if (node === undefined) return `${id} is down, so properties see it as undefined`;
-      const fields = JSON.stringify(fieldsToJson(node, (value) => this.#contexts.has(value)));
+      const fields = JSON.stringify(toJson(node, (value) => this.#contexts.has(value)));
       return `${id}: ${fields.replaceAll(':"undefined"', ":undefined")}`;
     }).join("\n");
   }

@@ -1,4 +1,5 @@
 import type { Counterexample, TraceEvent } from "../types.ts";
+import { UNDEFINED_TEXT } from "../world/to_json.ts";
 import { foldEvents } from "./fold_events.ts";
 
 /** Maximum length of a trace that stays complete, as JSON. */
@@ -30,12 +31,20 @@ export function abridgeEvents(
   });
 }
 
-/** Returns whether two events are the same, apart from values that either has lost by abridging. */
+/**
+ * Returns whether two events are the same, apart from values that either has lost by abridging, and
+ * from details that older traces lack.
+ */
 export function isSameEvent(one: TraceEvent, other: TraceEvent | undefined): boolean {
   if (other === undefined) return false;
-  const [oneText, otherText] = [JSON.stringify(one), JSON.stringify(other)];
-  return oneText === otherText || oneText === JSON.stringify(abridgeEvent(other)) ||
-    otherText === JSON.stringify(abridgeEvent(one));
+  const [oneText, otherText] = [formatEssentials(one), formatEssentials(other)];
+  return oneText === otherText || oneText === formatEssentials(abridgeEvent(other)) ||
+    otherText === formatEssentials(abridgeEvent(one));
+}
+
+/** Older traces do not describe a crash inside a handler, and have null for undefined. */
+function formatEssentials({ prevented: _, keepsCache: __, ...event }: TraceEvent): string {
+  return JSON.stringify(event, (_key, value) => value === UNDEFINED_TEXT ? null : value);
 }
 
 function abridgeEvent(event: TraceEvent): TraceEvent {

@@ -1,5 +1,6 @@
 import type { NodeId, Trace, TraceEffect, TraceEvent } from "../types.ts";
 import type { TraceRow } from "./fold_events.ts";
+import { nameNode } from "./name_node.ts";
 
 /** Maximum width of a diagram, in characters. */
 const WIDTH_MAX = 100;
@@ -25,11 +26,15 @@ export function formatTrace(
   options: { readonly culprit?: number; readonly rows?: readonly TraceRow[] } = {},
 ): string {
   const { nodes, events } = trace;
+  const names = nodes.map((id) => nameNode(trace, id));
   const width = Math.max(
     COLUMN_WIDTH_MIN,
+    ...names.map(({ length }) => length + 1),
     Math.floor((WIDTH_MAX - STEP_WIDTH) / (nodes.length || 1)),
   );
-  const lines = ["step  time".padEnd(STEP_WIDTH) + nodes.map((id) => id.padEnd(width)).join("")];
+  const lines = [
+    "step  time".padEnd(STEP_WIDTH) + names.map((name) => name.padEnd(width)).join(""),
+  ];
   for (const event of options.rows ?? events) {
     if (event.kind === "fold") {
       lines.push(`${" ...".padEnd(STEP_WIDTH)}${event.title}: ${event.summary}`);
@@ -52,10 +57,10 @@ function formatEvent(
   const column = Math.max(0, nodes.indexOf(node));
   const texts = [describeEvent(event), ...event.effects.map(describeEffect)];
   if (event.threw !== undefined) texts.push(`threw ${event.threw}`);
-  if (event.torn) texts.push("CRASH in the middle");
+  if (event.torn) texts.push(...describeCrash(event));
   const isLast = column === nodes.length - 1;
   // The last column may use the rest of the line; the others must not overlap the next one.
-  const textWidth = isLast ? WIDTH_MAX - STEP_WIDTH - column * width : width - 1;
+  const textWidth = Math.max(width - 1, isLast ? WIDTH_MAX - STEP_WIDTH - column * width : 0);
   return texts.flatMap((text) => wrapText(text, textWidth)).map((text, index) => {
     const before = "|".padEnd(width).repeat(column);
     const after = "|".padEnd(width).repeat(nodes.length - 1 - column);
@@ -89,6 +94,16 @@ function describeEvent(event: TraceEvent): string {
     default:
       return node === null ? kind : kind.toUpperCase();
   }
+}
+
+/** Describes a crash inside a handler, and what the handler would have done next. */
+function describeCrash({ prevented = [] }: TraceEvent): string[] {
+  const texts = prevented.map((effect) =>
+    effect.kind === "send"
+      ? `send to ${effect.to} ${formatJsonValue(effect.payload)}`
+      : describeEffect(effect)
+  );
+  return ["CRASH in the middle", ...texts.map((text) => `not done: ${text}`)];
 }
 
 function describeEffect(effect: TraceEffect): string {

@@ -8,7 +8,7 @@ import {
   type TraceEvent,
 } from "../types.ts";
 import { callGuest, type Guest, GuestExceptionError } from "./guest.ts";
-import { changesBetween, fieldsToJson, type Json, toJson } from "./to_json.ts";
+import { changesBetween, type Json, toJson } from "./to_json.ts";
 import type { PendingEvent, World } from "./world.ts";
 
 type EventDraft = { -readonly [Key in keyof TraceEvent]: TraceEvent[Key] } & {
@@ -143,6 +143,15 @@ export class Recorder {
     this.#draft?.effects.push(describeEffect(world, effect, sent));
   }
 
+  /** Called when a node crashes inside a handler, with the effects that do not happen. */
+  tear(world: World, effects: readonly Effect[]): void {
+    if (this.#draft === undefined) return;
+    this.#draft.prevented = effects.map((effect) =>
+      "key" in effect ? { kind: effect.kind, name: effect.key } : describeEffect(world, effect)
+    );
+    if (world.faults.tornKeepsCache) this.#draft.keepsCache = true;
+  }
+
   threw(message: string): void {
     if (this.#draft !== undefined) this.#draft.threw = message;
   }
@@ -207,7 +216,7 @@ export class Recorder {
 export function describeNode(guest: Guest, world: World, index: number): Json {
   const { node, context } = world.states[index].process;
   try {
-    return callGuest(guest, () => fieldsToJson(node ?? {}, (value) => value === context));
+    return callGuest(guest, () => toJson(node ?? {}, (value) => value === context));
   } catch (error) {
     // A getter of the program threw. Leave out this node's state.
     if (error instanceof GuestExceptionError) return {};
@@ -229,7 +238,7 @@ function describeMessage(world: World, message: PendingEvent): Partial<EventDraf
   return { from, message: name, payload: toJson(message.payload) };
 }
 
-function describeEffect(world: World, effect: Effect, sent: PendingEvent | undefined): TraceEffect {
+function describeEffect(world: World, effect: Effect, sent?: PendingEvent): TraceEffect {
   switch (effect.kind) {
     case "send": {
       const message = sent === undefined
@@ -251,6 +260,7 @@ function describeEffect(world: World, effect: Effect, sent: PendingEvent | undef
     case "reply":
       return { kind: "reply", name: effect.id, payload: toJson(effect.result) };
     case "note":
-      return { kind: "note", name: effect.label, payload: toJson(effect.data) };
+      // A note needs no data.
+      return { kind: "note", name: effect.label, payload: toJson(effect.data ?? null) };
   }
 }

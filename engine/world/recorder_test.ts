@@ -1,4 +1,5 @@
-import { deepEqual, equal } from "node:assert/strict";
+import { deepEqual, equal, match } from "node:assert/strict";
+import { isSameEvent } from "../counterexamples/abridge_events.ts";
 import { formatTrace } from "../counterexamples/format_trace.ts";
 import { runScript } from "../schedulers/script.ts";
 import { type Command, type Context, type Node, type NodeId, TRACE_VERSION } from "../types.ts";
@@ -38,7 +39,7 @@ class Everything implements Node {
   }
 }
 
-function record(script: string, eventsMax?: number) {
+function record(script: string, eventsMax?: number, faults = {}) {
   const guest = trustedGuest(() => ({}));
   const recorder = new Recorder(guest, { eventsMax });
   const world = new World({
@@ -46,6 +47,7 @@ function record(script: string, eventsMax?: number) {
     spawn: (context) => new Everything(context),
     guest,
     seed: 1,
+    faults,
     recorder,
   });
   runScript(world, script);
@@ -99,6 +101,40 @@ Deno.test("a crash removes the node's fields, and a restart adds them all again"
     { path: "term", before: null, after: 0 },
     { path: "log", before: null, after: [] },
   ]);
+});
+
+Deno.test("a crash inside a handler records the effects that it prevented", () => {
+  const { trace } = record("timeout n1, crash after 3");
+  const [{ effects, prevented = [], keepsCache }] = trace.events;
+
+  deepEqual(effects.map(({ kind }) => kind), ["send", "setTimer", "clearTimer"]);
+  deepEqual(prevented.map(({ kind }) => kind), ["save", "write", "sync", "apply", "reply", "note"]);
+  deepEqual(prevented[0], { kind: "save", name: "saved" });
+  equal(keepsCache, undefined);
+  match(formatTrace(trace), /no timer tick.*\n +CRASH.*\n +not done: save saved +\|/);
+});
+
+Deno.test("a crash inside a handler records whether the disk's cache survived", () => {
+  const { trace } = record("timeout n1, crash after 5", undefined, { tornKeepsCache: true });
+
+  equal(trace.events[0].keepsCache, true);
+});
+
+Deno.test("an event is the same as in an older trace, without details and with null", () => {
+  const { prevented, ...older } = record("timeout n1, crash after 1").trace.events[0];
+  const event = { ...older, prevented, payload: { outcome: "undefined" } };
+
+  equal(isSameEvent({ ...older, payload: { outcome: null } }, event), true);
+  equal(isSameEvent({ ...older, payload: { outcome: "abort" } }, event), false);
+});
+
+Deno.test("formatTrace() names each column by its role, and has room for nine", () => {
+  const { trace } = record("timeout n2");
+  const nodes = ["n1", "n3", "n4", "n5", "n6", "n7", "n8", "n9", "n2"];
+  const text = formatTrace({ ...trace, nodes, roles: { n1: "Bank", others: "Participant" } });
+
+  match(text, /^step +time +Bank n1 +Participant n3 Participant n4 /);
+  match(text, /\| +! tick\n/);
 });
 
 Deno.test("events of a settling phase are in the trace, but not in the schedule", () => {

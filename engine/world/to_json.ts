@@ -10,31 +10,25 @@ const PARTS_MAX = 64;
 /** Maximum number of characters of a text. */
 const TEXT_LENGTH_MAX = 400;
 
-interface Conversion {
-  /** Returns whether to leave out an object. */
-  readonly isHidden: (value: object) => boolean;
-  /** Replaces undefined, which JSON does not have. */
-  readonly undefinedAs: Json;
-}
+/** Stands for undefined, which JSON does not have. A learner who never wrote null must not see it. */
+export const UNDEFINED_TEXT = "undefined";
+
+/** Returns whether to leave out an object. */
+type IsHidden = (value: object) => boolean;
 
 /**
  * Converts a value to readable JSON for a trace: Map becomes an object or a list of pairs, Set a
  * list, bigint a number with an n. Values that are too deep or too long are cut and marked. Reads
  * the value's fields, so it must run under the guest's meter.
  */
-export function toJson(value: unknown, isHidden: (value: object) => boolean = () => false): Json {
-  return convert(value, { isHidden, undefinedAs: null }, 0);
+export function toJson(value: unknown, isHidden: IsHidden = () => false): Json {
+  return convert(value, isHidden, 0);
 }
 
-/**
- * Converts a node's fields like `toJson`, but without hidden objects. An undefined field becomes the
- * text "undefined", since a learner who never wrote null would look for it in vain.
- */
-export function fieldsToJson(node: object, isHidden: (value: object) => boolean): Json {
-  return convert(node, { isHidden, undefinedAs: "undefined" }, 0);
-}
+/** @deprecated Use `toJson`. */
+export const fieldsToJson = toJson;
 
-function convert(value: unknown, conversion: Conversion, depth: number): Json {
+function convert(value: unknown, isHidden: IsHidden, depth: number): Json {
   switch (typeof value) {
     case "string":
       return shortenText(value);
@@ -45,17 +39,17 @@ function convert(value: unknown, conversion: Conversion, depth: number): Json {
     case "bigint":
       return shortenText(`${value}n`);
     case "undefined":
-      return conversion.undefinedAs;
+      return UNDEFINED_TEXT;
     case "object":
       if (value === null) return null;
-      return depth >= DEPTH_MAX ? "…" : convertObject(value, conversion, depth + 1);
+      return depth >= DEPTH_MAX ? "…" : convertObject(value, isHidden, depth + 1);
     default:
       return `(${typeof value})`;
   }
 }
 
-function convertObject(value: object, conversion: Conversion, depth: number): Json {
-  const convertPart = (part: unknown) => convert(part, conversion, depth);
+function convertObject(value: object, isHidden: IsHidden, depth: number): Json {
+  const convertPart = (part: unknown) => convert(part, isHidden, depth);
   if (Array.isArray(value)) return convertList(value, convertPart);
   if (value instanceof Set) return convertList([...value], convertPart);
   if (value instanceof Map) {
@@ -65,7 +59,7 @@ function convertObject(value: object, conversion: Conversion, depth: number): Js
       : convertList(entries, convertPart);
   }
   const fields = Object.entries(value).filter(([, part]) =>
-    !(typeof part === "object" && part !== null && conversion.isHidden(part)) &&
+    !(typeof part === "object" && part !== null && isHidden(part)) &&
     typeof part !== "function"
   );
   return convertFields(fields, convertPart);

@@ -1,6 +1,6 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
 import fc from "fast-check";
-import { changesBetween, fieldsToJson, type Json, toJson } from "./to_json.ts";
+import { changesBetween, type Json, toJson } from "./to_json.ts";
 
 Deno.test("toJson() represents values that JSON does not have", () => {
   const shown = toJson({
@@ -17,7 +17,7 @@ Deno.test("toJson() represents values that JSON does not have", () => {
     pairs: [[1, "a"]],
     set: [1, 2],
     big: "10n",
-    odd: ["NaN", "-0", "Infinity", null],
+    odd: ["NaN", "-0", "Infinity", "undefined"],
   });
 });
 
@@ -36,10 +36,10 @@ Deno.test("toJson() shortens long and deep values, and marks the cut", () => {
   );
 });
 
-Deno.test("fieldsToJson() distinguishes undefined from null", () => {
+Deno.test("toJson() distinguishes undefined from null", () => {
   const node = { term: undefined, votedFor: null, nested: { a: undefined } };
 
-  deepEqual(fieldsToJson(node, () => false), {
+  deepEqual(toJson(node), {
     term: "undefined",
     votedFor: null,
     nested: { a: "undefined" },
@@ -51,7 +51,7 @@ Deno.test("toJson() leaves out hidden parts, and handles cycles and lone surroga
   const cycle: { self?: unknown } = {};
   cycle.self = cycle;
 
-  deepEqual(fieldsToJson({ context, a: 1 }, (value) => value === context), { a: 1 });
+  deepEqual(toJson({ context, a: 1 }, (value) => value === context), { a: 1 });
   ok(JSON.stringify(toJson(cycle)).includes("…"));
   equal(toJson("\ud800"), "\ufffd");
 });

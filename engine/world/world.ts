@@ -554,6 +554,7 @@ export class World {
       recorder?.effect(this, effect, sent);
       this.#observe(node, effect);
     }
+    if (torn !== undefined) recorder?.tear(this, effects.slice(count));
     if (effects.length > 0) process.effects = [];
   }
 

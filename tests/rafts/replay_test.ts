@@ -158,7 +158,9 @@ Deno.test("a trace lists causes before their effects", () => {
 // ---- Pinned hashes: if one changes, learners' stored replays no longer work ------------------
 
 async function hashOf(value: unknown): Promise<string> {
-  const bytes = new TextEncoder().encode(JSON.stringify(value));
+  // Replays ignore this field: see `isSameEvent`.
+  const text = JSON.stringify(value, (key, part) => key === "prevented" ? undefined : part);
+  const bytes = new TextEncoder().encode(text);
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
   return Array.from(digest.slice(0, 8), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
