@@ -3,7 +3,9 @@ import {
   type Model,
   type Operation,
 } from "../linearizability/check_linearizability.ts";
-import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { describeOperation, listOperationSteps } from "../linearizability/client_operations.ts";
+import type { ClientOperation, Command, Data, Moment, Monitor, NodeId } from "../types.ts";
+import type { Observation, Violation } from "../types.ts";
 import { canonicalText, formatValue } from "./canonical_text.ts";
 
 /** Outcome of an operation, according to the answer to its client. */
@@ -42,7 +44,7 @@ export function linearizable<State, Input, Output>(
   return new Linearizable(options);
 }
 
-/** Maximum number of writes that a message lists because they explain its values. */
+/** Number of further writes that a message lists. It has more if its reads returned more values. */
 const CONTEXT_SHOWN_MAX = 3;
 /** Maximum number of operations in a message. Of more, it lists the first and the last ones. */
 const OPERATIONS_SHOWN_MAX = 20;
@@ -89,26 +91,59 @@ class Linearizable<State, Input, Output> implements Monitor {
     const { model, stepsPerOperationMax } = this.options;
     const stepsMax = stepsPerOperationMax && stepsPerOperationMax * operations.length;
     const result = checkLinearizability(model, operations, stepsMax);
-    if (result.verdict !== "illegal") return;
-    const shownOperations = [...result.operations, ...result.context.slice(-CONTEXT_SHOWN_MAX)]
-      .sort((one, other) => one.calledAt - other.calledAt);
-    const skipped = shownOperations.splice(
+    return result.verdict === "illegal"
+      ? this.explain(result.operations, result.context)
+      : undefined;
+  }
+
+  private explain(
+    conflicting: readonly Operation<Input, Output>[],
+    context: readonly Operation<Input, Output>[],
+  ): Violation {
+    const writes = this.chooseWrites(conflicting, context);
+    const shown = [...conflicting, ...writes].sort((one, other) => one.calledAt - other.calledAt);
+    const skipped = shown.splice(
       OPERATIONS_SHOWN_MAX / 2,
-      Math.max(0, shownOperations.length - OPERATIONS_SHOWN_MAX),
+      Math.max(0, shown.length - OPERATIONS_SHOWN_MAX),
     );
-    const texts = shownOperations.map((each) => this.describe(each));
+    const texts = shown.map((each) => this.describe(each));
     if (skipped.length > 0) texts.splice(OPERATIONS_SHOWN_MAX / 2, 0, `${skipped.length} more`);
-    const steps = shownOperations.flatMap(({ id }) => {
-      const { calledStep, retryStep, returnedStep } = this.calls.get(id)!;
-      return [calledStep, retryStep, returnedStep].filter((step) => step >= 0);
-    });
-    const hiddenCount = result.context.length - CONTEXT_SHOWN_MAX;
+    // The history was legal until its last answer: see `minimizeViolation`.
+    const culpritAt = Math.max(...conflicting.map(({ returnedAt }) => returnedAt).filter(isFinite));
+    const operations = shown.map((each) => ({
+      ...this.toClientOperation(each),
+      ...each.returnedAt === culpritAt && { isCulprit: true as const },
+    }));
+    const hiddenCount = context.length - writes.length;
     return {
-      message: `No order of the operations explains these answers: ` +
-        `${texts.join("; ")}.` +
-        (hiddenCount > 0 ? ` Earlier writes that are not listed: ${hiddenCount}.` : ""),
-      steps: [...new Set(steps)].sort((one, other) => one - other),
+      message: `No order of the operations explains these answers: ${texts.join("; ")}.` +
+        (hiddenCount > 0 ? ` Other writes that are not listed: ${hiddenCount}.` : ""),
+      steps: listOperationSteps(operations),
+      operations,
     };
+  }
+
+  /** Chooses the writes to list: those of the values that were read, and then the latest ones. */
+  private chooseWrites(
+    conflicting: readonly Operation<Input, Output>[],
+    context: readonly Operation<Input, Output>[],
+  ): Operation<Input, Output>[] {
+    const { model } = this.options;
+    const reads = conflicting.filter(({ input, returnedAt }) =>
+      model.isRead(input) && returnedAt !== Infinity
+    );
+    const writes = new Set(
+      reads.flatMap((read) =>
+        context.findLast(({ input, calledAt }) =>
+          calledAt < read.returnedAt && model.isOverwrite(input) &&
+          model.allows(model.apply(model.initial, input), read.input, read.output as Output)
+        ) ?? []
+      ),
+    );
+    for (const write of context.toReversed()) {
+      if (writes.size < CONTEXT_SHOWN_MAX) writes.add(write);
+    }
+    return [...writes];
   }
 
   private recordCall(command: Command, node: NodeId, step: number): void {
@@ -159,19 +194,29 @@ class Linearizable<State, Input, Output> implements Monitor {
     this.calls.set(furtherId, { ...call, node, output, returnedAt, returnedStep: step });
   }
 
-  private describe({ id, client, input, output }: Operation<Input, Output>): string {
+  private toClientOperation({ id, input, output }: Operation<Input, Output>): ClientOperation {
     const { node, calledStep, retryStep, returnedStep } = this.calls.get(id)!;
-    const description = this.options.describe?.(input, output);
-    if (description !== undefined) {
-      return `${node} ${description} (` +
-        (returnedStep < 0
-          ? `asked at step ${calledStep}`
-          : `steps ${calledStep} to ${returnedStep}`) +
-        (retryStep < 0 ? ")" : `, sent again at step ${retryStep})`);
-    }
-    const asked = `${client} asked ${formatValue(canonicalText(input))} at step ${calledStep}`;
-    return returnedStep < 0
-      ? `${asked} without an answer`
-      : `${asked} and got ${formatValue(canonicalText(output))} at step ${returnedStep}`;
+    const answerText = returnedStep < 0 ? "" : `: ${formatData(output)}`;
+    return {
+      node,
+      label: this.options.describe?.(input, output) ?? formatData(input) + answerText,
+      calledStep,
+      ...returnedStep >= 0 && { answeredStep: returnedStep },
+      ...retryStep >= 0 && { retryStep },
+    };
   }
+
+  private describe(operation: Operation<Input, Output>): string {
+    const shown = this.toClientOperation(operation);
+    if (this.options.describe !== undefined) return describeOperation(shown);
+    const { client, input, output } = operation;
+    const asked = `${client} asked ${formatData(input)} at step ${shown.calledStep}`;
+    return shown.answeredStep === undefined
+      ? `${asked} without an answer`
+      : `${asked} and got ${formatData(output)} at step ${shown.answeredStep}`;
+  }
+}
+
+function formatData(data: Data): string {
+  return formatValue(canonicalText(data));
 }

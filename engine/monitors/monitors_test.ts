@@ -277,9 +277,28 @@ Deno.test("linearizable() names the write that a read saw, and its retries", () 
   assert.equal(
     violation?.message,
     "No order of the operations explains these answers: n1 did a write: undefined (asked at " +
-      "step 1, sent again at step 2); n1 did a read: 1 (steps 3 to 4); n1 did a read: null " +
+      "step 1, sent again at step 2, no answer); n1 did a read: 1 (steps 3 to 4); n1 did a read: null " +
       "(steps 5 to 6).",
   );
+});
+
+Deno.test("linearizable() returns the operations as data, with the write of each value", () => {
+  const describe = (input: { kind: string; value?: Data }, output: Data) =>
+    `${input.kind} ${input.value ?? output}`;
+  const write = (value: number) => command(`w${value}`, { kind: "write", value });
+  const cas = (to: number) => command(`c${to}`, { kind: "cas", from: 9, to });
+
+  const violation = watch(linearizable({ ...REGISTER, describe }), [
+    ...[write(1), cas(2), cas(3), cas(4)],
+    ...[command("r1", { kind: "read" }), reply("r1", 1)],
+    ...[command("r2", { kind: "read" }), reply("r2", null)],
+  ]);
+
+  assert.match(violation!.message, /: n1 write 1 \(asked at step 1, no answer\);/);
+  assert.deepEqual(violation!.operations![0], { node: "n1", label: "write 1", calledStep: 1 });
+  assert.deepEqual(violation!.operations!.filter(({ isCulprit }) => isCulprit), [
+    { node: "n1", label: "read null", calledStep: 7, answeredStep: 8, isCulprit: true },
+  ]);
 });
 
 Deno.test("linearizable() checks every answer to a read that was sent again", () => {

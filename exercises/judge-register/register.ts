@@ -1,5 +1,9 @@
+import {
+  describeOperation,
+  listOperationSteps,
+} from "@/engine/linearizability/client_operations.ts";
 import type { Scenario } from "@/engine/suite.ts";
-import type { Context, Moment, Node } from "@/engine/types.ts";
+import type { ClientOperation, Context, Moment, Node } from "@/engine/types.ts";
 import type { NodeId, Observation, Violation } from "@/engine/types.ts";
 import { compareWith, type CorrectMonitor } from "@/lib/judging/compare_reports.ts";
 import { spawnWatched } from "@/lib/judging/watch_run.ts";
@@ -66,7 +70,9 @@ class LinearizableSoFar implements CorrectMonitor {
     operation.answeredAt = now;
     operation.steps.push(step);
     const operations = [...this.operations.values()];
-    return findOrder(operations, INITIAL_VALUE) ? undefined : describeViolation(operations);
+    return findOrder(operations, INITIAL_VALUE)
+      ? undefined
+      : describeViolation(operations, operation);
   }
 
   explain(): string {
@@ -80,15 +86,23 @@ class LinearizableSoFar implements CorrectMonitor {
 }
 
 /** Lists all writes and all answered reads. A shrunk run has only those that matter. */
-function describeViolation(operations: readonly Operation[]): Violation {
-  const shown = operations.filter(({ written, answer }) => (written ?? answer) !== undefined);
-  const descriptions = shown.map(({ node, written, answer, steps: [called, answered] }) =>
-    `${node} ${written === undefined ? "read" : "wrote"} "${written ?? answer}" ` +
-    (answered === undefined ? `(asked at step ${called})` : `(steps ${called} to ${answered})`)
-  );
+function describeViolation(history: readonly Operation[], culprit: Operation): Violation {
+  const shown = history.filter(({ written, answer }) => (written ?? answer) !== undefined);
+  const operations = shown.map((operation): ClientOperation => {
+    const { node, written, answer, steps: [calledStep, answeredStep] } = operation;
+    return {
+      node,
+      label: `${written === undefined ? "read" : "wrote"} "${written ?? answer}"`,
+      calledStep,
+      ...answeredStep !== undefined && { answeredStep },
+      ...operation === culprit && { isCulprit: true },
+    };
+  });
+  const descriptions = operations.map(describeOperation);
   return {
     message: `No order of the operations explains these answers: ${descriptions.join("; ")}.`,
-    steps: [...new Set(shown.flatMap(({ steps }) => steps))].sort((one, other) => one - other),
+    steps: listOperationSteps(operations),
+    operations,
   };
 }
 

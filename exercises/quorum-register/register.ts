@@ -4,7 +4,7 @@ import { linearizable } from "@/engine/monitors/linearizable.ts";
 import { type CellInput, registerModel } from "@/engine/linearizability/model.ts";
 import type { Scenario } from "@/engine/suite.ts";
 import type { Command, Context, Data, Moment, Monitor, Node, NodeId } from "@/engine/types.ts";
-import type { Observation, Violation } from "@/engine/types.ts";
+import type { ClientOperation, Observation, Violation } from "@/engine/types.ts";
 import type { FaultProfile } from "@/engine/world/fault_profile.ts";
 import type { Request } from "./api.ts";
 import { WORLD } from "./world.ts";
@@ -116,6 +116,16 @@ class ReadMonitor implements Monitor {
     });
   }
 
+  /** Returns two calls that contradict each other, with the writes of the values that they read. */
+  listOperations(newerCall: Call, read: Call): ClientOperation[] {
+    const writes = [newerCall, read].flatMap(({ request, answer }) =>
+      request.op === "read" ? this.listWrites(answer).slice(-1) : []
+    );
+    return [...new Set([...writes, newerCall, read])]
+      .sort((one, other) => one.calledAt - other.calledAt)
+      .map((call) => ({ ...toClientOperation(call), ...call === read && { isCulprit: true } }));
+  }
+
   private recordCall({ id, body }: Command, node: NodeId, step: number): void {
     const request = body as Request;
     const call: Call = {
@@ -160,6 +170,7 @@ export function noStaleReads(): Monitor {
         `But ${missedWrite.node} had confirmed the newer value ${value} before, at step ` +
         `${missedWrite.answeredStep}.`,
       steps: listSteps(missedWrite, read),
+      operations: history.listOperations(missedWrite, read),
     };
   });
 }
@@ -174,6 +185,7 @@ export function noNewOldInversion(): Monitor {
         `${earlierRead.answeredStep}. ${read.node} answered a later read, which began at step ` +
         `${read.step}, with the older value ${quote(read.answer)}.`,
       steps: listSteps(earlierRead, read),
+      operations: history.listOperations(earlierRead, read),
     };
   });
 }
@@ -186,6 +198,11 @@ export function repliedCommandId(observation: Observation): string | undefined {
 function listSteps(...calls: readonly Call[]): number[] {
   const steps = calls.flatMap(({ step, answeredStep }) => [step, answeredStep]);
   return [...new Set(steps)].sort((one, other) => one - other);
+}
+
+function toClientOperation({ node, request, step, answeredStep, answer }: Call): ClientOperation {
+  const label = request.op === "write" ? `wrote ${quote(request.value)}` : `read ${quote(answer)}`;
+  return { node, label, calledStep: step, ...answeredStep >= 0 && { answeredStep } };
 }
 
 function quote(value: Data): string {

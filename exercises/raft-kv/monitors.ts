@@ -6,6 +6,7 @@ import { joinNames } from "@/engine/raft/leader_authority.ts";
 import { linearizable } from "@/engine/monitors/linearizable.ts";
 import type { MonitorFactory } from "@/engine/suite.ts";
 import type {
+  ClientOperation,
   Command as EngineCommand,
   Data,
   Moment,
@@ -17,6 +18,9 @@ import type {
 import type { Command, Put } from "./api.ts";
 import { ANSWERED_WITHIN_MS, type Cluster } from "./cluster.ts";
 import { ELECTION_TIMEOUT_MS, readSentMessage } from "./raft.ts";
+
+/** Maximum number of writes in the picture of a wrong read. */
+const WRITES_SHOWN_MAX = 8;
 
 /** A client's command, with the first answer to it. */
 interface Call {
@@ -31,6 +35,7 @@ interface Call {
   lastAskedAt: number;
   answeredAt: number;
   answeredStep: number;
+  /** Until the answer: the first node that was asked. */
   answeredBy: NodeId;
   answer: Data;
 }
@@ -46,7 +51,9 @@ class ReadMonitor implements Monitor {
   constructor(readonly checkRead: ReadChecker) {}
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
-    if (observation.kind === "command") this.recordCall(observation.command.body as Command, step);
+    if (observation.kind === "command") {
+      this.recordCall(observation.command.body as Command, node, step);
+    }
     if (observation.kind !== "reply") return;
     const call = this.calls.get(observation.id);
     if (call === undefined) return;
@@ -61,7 +68,7 @@ class ReadMonitor implements Monitor {
     return this.checkRead({ ...call, ...answer }, this.writesByKey.get(call.command.key) ?? []);
   }
 
-  private recordCall(command: Command, step: number): void {
+  private recordCall(command: Command, node: NodeId, step: number): void {
     const askedAt = ++this.logicalTime;
     const firstCall = this.calls.get(command.id);
     if (firstCall !== undefined) {
@@ -76,7 +83,7 @@ class ReadMonitor implements Monitor {
       lastAskedAt: askedAt,
       answeredAt: Infinity,
       answeredStep: -1,
-      answeredBy: "",
+      answeredBy: node,
       answer: undefined,
     };
     this.calls.set(command.id, call);
@@ -121,6 +128,28 @@ function listSteps(...steps: readonly number[]): number[] {
   return [...new Set(steps)].sort((one, other) => one - other);
 }
 
+/** Returns a wrong read with the last few writes that show why it is wrong. */
+function listOperations(writes: readonly Call[], read: Call): ClientOperation[] {
+  const calls = [...writes.slice(-WRITES_SHOWN_MAX), read];
+  return calls.sort((one, other) => one.askedAt - other.askedAt).map((call) => {
+    const { command, steps, answeredBy, answeredStep, answer } = call;
+    return {
+      node: answeredBy,
+      label: labelOperation(command, answer),
+      calledStep: steps[0],
+      ...answeredStep >= 0 && { answeredStep },
+      ...steps.length > 1 && { retryStep: steps.at(-1) },
+      ...call === read && { isCulprit: true },
+    };
+  });
+}
+
+function labelOperation(command: Command, answer: Data): string {
+  if (command.op === "put") return `set ${nameKey(command)} to ${command.value}`;
+  if (command.op === "add") return `added ${command.amount} to ${nameKey(command)}`;
+  return `read ${nameKey(command)} as ${formatValue(canonicalText(answer))}`;
+}
+
 function describeAnswer({ command, answeredBy, answeredStep, answer }: Call): string {
   return `At step ${answeredStep}, ${answeredBy} said that ${nameKey(command)} is ${answer}`;
 }
@@ -144,6 +173,7 @@ function checkAddedOnce(read: Call, adds: readonly Call[]): Violation | undefine
   return {
     message: `${describeAnswer(read)}, but clients had added only ${sum}.${retryText}`,
     steps: listSteps(...(retriedAdd ?? adds[0]).steps, read.answeredStep),
+    operations: listOperations(adds, read),
   };
 }
 
@@ -160,6 +190,7 @@ function checkPutOnce(read: Call, writes: readonly Call[]): Violation | undefine
       `that of ${describeCommand(retriedPut.command)}, which was done at step ` +
       `${retriedPut.answeredStep} and sent again at step ${retryStep}.`,
     steps: listSteps(retriedPut.answeredStep, missedPut.answeredStep, retryStep, read.answeredStep),
+    operations: listOperations([retriedPut, missedPut], read),
   };
 }
 
@@ -168,13 +199,19 @@ export function noStaleReads(): Monitor {
   return new ReadMonitor((read, writes) => {
     if (!isCounter(writes)) {
       const found = findMissedPut(read, writes);
-      return found && reportMissedWrite(read, found.missedPut);
+      return found && {
+        ...reportMissedWrite(read, found.missedPut),
+        operations: listOperations([...found.oldPuts, found.missedPut], read),
+      };
     }
     const adds = writes.filter(({ answeredAt }) => answeredAt < read.askedAt);
     const sum = sumAmounts(adds);
     if (adds.length === 0 || read.answer as number >= sum) return;
     const lastAdd = adds.reduce((one, other) => other.answeredAt > one.answeredAt ? other : one);
-    return reportMissedWrite(read, lastAdd, ` So ${nameKey(read.command)} was at least ${sum}.`);
+    return {
+      ...reportMissedWrite(read, lastAdd, ` So ${nameKey(read.command)} was at least ${sum}.`),
+      operations: listOperations(adds, read),
+    };
   });
 }
 
@@ -213,11 +250,7 @@ class LinearizableStore implements Monitor {
     stepsPerOperationMax: 500,
     readCommand: ({ body }) => body as Command,
     readAnswer: (output) => ({ kind: "done", output }),
-    describe: (command, answer) => {
-      if (command.op === "put") return `set ${nameKey(command)} to ${command.value}`;
-      if (command.op === "add") return `added ${command.amount} to ${nameKey(command)}`;
-      return `read ${nameKey(command)} as ${formatValue(canonicalText(answer))}`;
-    },
+    describe: labelOperation,
   });
 
   observe(moment: Moment, observation: Observation): Violation | undefined {

@@ -58,8 +58,8 @@ class ReportComparison implements Monitor {
   private describeMiss(reaction: string): Violation | undefined {
     if (this.isOver || this.violation === undefined) return;
     this.isOver = true;
-    const { message, steps } = this.violation;
-    return { message: `Missed: ${message} Your monitor ${reaction}.`, steps };
+    const message = `Missed: ${this.violation.message} Your monitor ${reaction}.`;
+    return { ...this.violation, message };
   }
 
   private describeFalseAlarm(node: NodeId, step: number, report: string): Violation {
