@@ -6,6 +6,7 @@ import {
   chargedOnce,
   CONFIRMED_WITHIN_MS,
   confirmedAfterCharge,
+  correctBooks,
   createPayment,
   everyOrderCharged,
   everyOrderConfirmed,
@@ -98,6 +99,13 @@ export const suite: Suite = {
       promise: "No order is forgotten after a crash.",
       monitor: everyOrderCharged,
       plans: [crashesPlan],
+    },
+    {
+      name: "right-lines",
+      promise:
+        "The bank charges only orders that were placed, and never changes a line of its books.",
+      monitor: correctBooks,
+      plans: [onePaymentPlan, crashesPlan],
     },
   ],
   demos: [

@@ -9,13 +9,17 @@ export default {
   points: 15,
   needs: [],
   checkHints: {
-    "charged": "The network may lose the request. When does your shop send it again?",
+    "charged":
+      "If the request stops coming, check that the shop keeps retrying at short intervals, also after its own restart. If it arrives, find out why the bank takes it for done. The bank may have crashed after it saved the order, but before `context.apply`.",
     "charged-once":
-      "A second request may be a retry of the first one. How can the bank tell it from a new order?",
+      "A request may be a retry, even much later or after a crash. Does the bank still recognize the order's number then? The chosen line must be on the disk before the order is charged, so that a retry gets the same line.",
     "confirmed":
-      "The bank's answer may get lost too. What does the bank say when the shop asks again?",
-    "paid-means-charged": "The shop may tell its customer only what the bank has told the shop.",
+      "The bank's answer may get lost, so it must answer a repeated request, too. If the shop crashed, look at the order of its calls: had it removed the order from its disk before `context.reply`? Replying twice is allowed.",
+    "paid-means-charged":
+      "The shop may confirm only the order that the bank's answer names. The bank may answer only after `context.apply`: if it crashed, an order can be on its disk without being in the books.",
     "survives-crashes":
-      "After a crash, a node knows only what it has saved. What must the shop and the bank remember, and when do they save it?",
+      "After a crash, a node has only what it saved, and no timers. Does the shop send its open orders again when it starts? Does the bank charge an order that it saved just before it crashed?",
+    "right-lines":
+      "If a line was used twice, the bank forgot that it was taken: a crash can come between `context.apply` and `context.save`, so which must be first? Otherwise, check that only the bank calls `context.apply`, with the order exactly as the customer placed it.",
   },
 } satisfies Exercise;
