@@ -10,13 +10,13 @@ export default {
   needs: [],
   checkHints: {
     "decides":
-      "The traitor may say nothing at all. How long does your lieutenant wait, and what does it assume then?",
+      "The traitor may say nothing at all, or never stop talking, so each round has to end at a fixed time. Does your lieutenant get to `obey` exactly once on every path? The others may still need its vote after it has decided.",
     "only-orders":
-      "An order may be missing. What does your lieutenant say to the others if it has heard nothing?",
+      'What does your lieutenant send or obey if it has heard nothing? The message must be the plain text `"attack"` or `"retreat"`, without an object around it.',
     "ic1":
-      "The commander may tell each lieutenant something else. What must they exchange, so that all of them count the same votes?",
+      "Compare the votes that the two loyal lieutenants counted. Each must count for itself exactly the order that it passed on to the others, even if the commander speaks late, twice or never. Silence must mean the same to all of them.",
     "ic2":
-      "A lieutenant may lie about the commander's order. Which votes are left if you do not trust a single general?",
+      "The traitor is a lieutenant here, so two of the three votes are right: your own, and the other loyal lieutenant's. Does your lieutenant wait long enough for that one, and count each general once? One lie must not outweigh the two.",
     "late-traitor":
       "An order that arrives late reaches some lieutenants in time, and others not. From when on does yours ignore the commander?",
   },

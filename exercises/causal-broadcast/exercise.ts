@@ -10,12 +10,18 @@ export default {
   needs: ["vector-clock"],
   checkHints: {
     "everybody-delivers":
-      "A post that is held back needs another look after each delivery. Does yours get one?",
+      "Find out whether the missing post was never sent, was dropped as a duplicate, or is still held back. If it is held back, compare what it waits for with what the node has delivered: having delivered more is fine. Each delivery can make other posts ready, so check all held posts again.",
     "once":
-      "Some messages arrive twice. How does a node know that it has already delivered a post?",
+      "A copy of a post may arrive much later, or while the first copy is still held back. How does your node recognize it in both cases? Check that an author does not deliver its own post a second time.",
     "order-of-writing":
-      "Messages overtake each other. What can a post carry, so that a receiver notices a missing earlier post of the same author?",
+      "Messages overtake each other, even on the same link. What does a post carry, so that a receiver notices that an earlier post of the same author is missing? It has to wait for that one, however long it takes.",
     "causes-first":
-      "A post must carry what its author had delivered before writing it. Deliver it only when your node has delivered as much.",
+      "Look at what the early post carried: does it cover everything that its author had delivered, from every node? Then look at the receiver: it must wait until it has delivered all of that, however long it takes.",
+    "only-posts":
+      "Pass `context.apply` the post exactly as it was in `command.body`, with its id and its whole text. Your own fields belong in the message around it.",
+    "numbered":
+      "The first argument of `context.apply` counts all deliveries of this node, whoever wrote the posts. It starts at 1.",
+    "no-exception":
+      "Read the error, and look at the line that threw it. If it comes from `context.apply`, check the place: the first delivery has place 1.",
   },
 } satisfies Exercise;

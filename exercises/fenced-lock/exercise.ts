@@ -10,16 +10,16 @@ export default {
   needs: [],
   checkHints: {
     "one-holder":
-      "The lock service must remember who has the lock, even after a crash. When may it forget that?",
+      "Find the step in which the first lease ended too early. Was it a release with an old token, a timer from an earlier lease, or a restart that forgot the holder? A lease lasts a full second from the moment at which its token is first sent, which may be after a restart.",
     "larger-tokens":
-      "The lock service may crash right after it has sent a token. How does it know the largest one when it starts again?",
+      "Every new lease needs a larger token, however the last one ended and whoever held it. If the lock service crashed, had it saved the token before it sent it? The clock is no source of tokens, because it can jump back.",
     "added":
-      "A worker may crash while it has the lock, and a message may get lost. What ends its lease, and what happens if it asks again?",
+      "Look at the request that the worker keeps repeating. If it is `acquire`, what should end the current lease, and does that still work after the lock service has restarted or while others keep asking? If it is a read or a write, check which tokens the storage accepts, and that it answers every request with that request's token.",
     "fenced":
-      "The storage must remember the largest token that it has seen. Does it look at the tokens of reads, too?",
+      "The storage must compare each write with the largest token that it has answered, from any worker, in a read or a write. Is that token on the disk before the answer is sent? A late write has to be refused, even if it looks like a duplicate.",
     "nothing-lost":
-      "A worker writes the file as it was when it read it. What may have happened between its read and its write?",
+      "Find the step in which the file went wrong. After a crash of the storage, check that it saves the lines and the token together, before it answers. Otherwise, check whether an older worker could still change the file after a newer one had read it.",
     "survives-crashes":
-      "After a crash, your nodes know only what they have saved. Save a promise before you make it.",
+      "The lock service may crash right after it has sent a token. Has it saved that token by then, and does `onStart` load it?",
   },
 } satisfies Exercise;

@@ -1,3 +1,4 @@
+import { CRDT_HINTS } from "@/lib/check_hints/crdt_hints.ts";
 import type { Exercise } from "@/lib/exercise.ts";
 
 export default {
@@ -9,13 +10,20 @@ export default {
   points: 10,
   needs: [],
   checkHints: {
+    ...CRDT_HINTS,
     "counts-alone":
-      "Which entry does `increment` change on a new replica, and what is `undefined + 1`?",
+      "Which entry does `increment` change on a new replica, and what is `undefined + 1`? If only large amounts go wrong, look for a bit operator or a typed array that cuts them to 32 bits.",
     "counts-all":
-      "States arrive late, twice and in any order. If you add counts, some are counted twice. Which count of each replica is the newest?",
+      "Compare the replica's state before and after the last merge. If the value is too small, the merge or `state()` has left out a count, perhaps of a replica that was new to it. If it is too large, something was counted twice: states arrive late, twice and in any order.",
     "converges":
       "Look at the names that only one of the two states has. Both replicas must end with the same counts.",
     "refuses":
-      "Check the amount before you change anything. `Number.isSafeInteger` refuses fractions, NaN and infinity.",
+      "Check the amount before you change anything, and throw a `RangeError`. `Number.isSafeInteger` rejects fractions, NaN and infinity, but not negative numbers.",
+    "monotone":
+      "An old state may arrive after a newer one. Which of the two counts does `merge` keep for each replica?",
+    "survives-restart":
+      "After a restart, a new object gets its own earlier count only through `merge`. Does `merge` take over that count, too, and does the next `increment` continue from it?",
+    "no-exception":
+      "Read the error, and look at the line that threw it. If it is your own `RangeError`, the check is too strict: 0 and `Number.MAX_SAFE_INTEGER` are valid amounts.",
   },
 } satisfies Exercise;

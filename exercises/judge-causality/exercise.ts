@@ -10,12 +10,22 @@ export default {
   needs: [],
   checkHints: {
     "answer-first":
-      "When n2 wrote the answer, its user had seen the question. Which posts had each author seen when she wrote?",
+      "When the answer was written, its author had seen the question. Does your monitor remember that for the post, and compare it with what this reader has seen?",
     "second-first":
       "A user has also seen what she wrote herself. Nobody may read her second post before the first.",
     "own-question":
-      "A post is never delivered to its author, but she knows it. Does your monitor remember that?",
+      "A node need not deliver a post to its author, but the author has still seen it. Does your monitor record that at the `broadcast`?",
     "concurrent":
       "Neither author had seen the other's post, so neither post comes first. Different nodes may deliver them in different orders. If you store a `Set` for each post, is it a copy?",
+    "read-later":
+      "The causes of a post are fixed when it is written. If you store the author's `Set` without copying it, it keeps growing with everything that the author reads later.",
+    "correct":
+      "Work out by hand what the author had seen when writing the post, including their own posts, and what the reader has seen. Then log what your monitor has for both. It must keep every post however old, and must tell `p1` from `p10`.",
+    "again":
+      "A node may deliver a post twice, or to its own author. Neither changes the causes of the post, and neither makes up for another post that is missing.",
+    "author-order":
+      "Users have also seen what they wrote themselves. An author's first post is therefore a cause of the second one.",
+    "two-causes":
+      "Everything that the author had seen is a cause, whoever wrote it. One missing cause is enough for a report, so check all of them.",
   },
 } satisfies Exercise;

@@ -17,5 +17,19 @@ export default {
       "Each shop counts its own orders, so two shops have an order 1. What identifies an order?",
     "not-charged":
       "When a shop confirms an order, the bank must have charged it before. Does your monitor look at the kind `confirm`?",
+    "same-price":
+      "Two orders may have the same price, and counting charges does not tell you which order was charged. An order is identified by its shop and its number.",
+    "retries":
+      "Follow the events of the one order in question: only a second `charge`, or a `confirm` before any `charge`, breaks a promise. Then log what your monitor has for that order. Orders are charged in any order and much later, some cost 0 cents, and shop `n2` with order 11 is not shop `n21` with order 1.",
+    "confirmed-again":
+      "A shop may confirm a charged order any number of times. A confirmation must not change which orders your monitor counts as charged, and neither must the charge of another order.",
+    "every-request":
+      "Requests may repeat, but charges may not. Does your monitor remember each order's first `charge`, and report the second one immediately?",
+    "after-a-crash":
+      "Your monitor does not see the crash, and does not need to. A second `charge` of the same order breaks the promise, whatever happened in between.",
+    "late-request":
+      "An order can be charged again long after it was confirmed. Does your monitor still remember the first charge then?",
+    "too-early":
+      "At each `confirm`, check that there has been a `charge` of this very order. An `order` or a `request` is not enough.",
   },
 } satisfies Exercise;

@@ -10,11 +10,28 @@ export default {
   needs: [],
   checkHints: {
     "one-node":
-      "In each method, is the new number larger than all numbers that this clock has used before?",
+      "In each method, does the clock store a number that is larger than all it has used before, even if the received timestamp is old? If the numbers look right, check that `compare` compares them as numbers, and not as text.",
     "one-message":
-      "The number in a message can be larger than yours. Which of the two must the receipt exceed?",
-    "no-ties": "Two nodes can reach the same number. What else differs between their timestamps?",
+      "The receipt needs a larger number than both the message and your own clock, so check the order in which you take the maximum and add 1. If the numbers look right, check that `compare` looks at them before the names.",
+    "no-ties":
+      "Two nodes can reach the same number. Does each timestamp have the name of the node that created it, and does `compare` use the whole name?",
     "same-is-same":
       "What does your compare return for two timestamps with equal numbers and nodes?",
+    "answers":
+      "`compare` must return a number on every path, and never `true`, `false`, `undefined` or NaN. You get NaN by subtracting names, or by counting up from `undefined`.",
+    "clock-condition":
+      "Follow the chain from the first event to the second, and find the step at which the timestamp does not grow. A receipt must move the clock past the received timestamp, however far ahead that is, and never back.",
+    "runs-on":
+      "This test has up to 70,000 events and 130 nodes. Look for a fixed size: a counter with few bits or digits, or a name that is shortened or hashed.",
+    "antisymmetric":
+      "Try your `compare` on the two timestamps in both orders. Each case that returns a negative number needs a mirror case that returns a positive one, especially when the times are equal.",
+    "transitive":
+      "Look at how `compare` orders each pair of the three timestamps. It must use the same rule for all pairs, including the rule that breaks ties.",
+    "remembers-nothing":
+      "Does `compare` read or write a variable outside itself? Everything that it needs must be in the two timestamps.",
+    "stamps-kept":
+      "Return a new object for each event. Neither `receive` nor `compare` may write to a timestamp that it gets.",
+    "clocks-apart":
+      "Look for a `static` field, or a variable outside the class. Each clock needs its own counter and its own name.",
   },
 } satisfies Exercise;

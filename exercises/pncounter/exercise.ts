@@ -1,3 +1,4 @@
+import { CRDT_HINTS } from "@/lib/check_hints/crdt_hints.ts";
 import type { Exercise } from "@/lib/exercise.ts";
 
 export default {
@@ -9,14 +10,20 @@ export default {
   points: 10,
   needs: ["gcounter"],
   checkHints: {
+    ...CRDT_HINTS,
     "counts-alone":
-      "Look at what `increment` and `decrement` change on a new replica, and at what the value is computed from.",
+      "Look at what `increment` and `decrement` change on a new replica, and at how `value` is computed. The result may be negative, and may need more than 32 bits.",
     "counts-all":
-      "Increments and decrements need counts of their own: only a count that never decreases can be merged by taking the larger one.",
+      "Compare the replica's state before and after the last merge: are both increments and decrements in `state()`, merged, and part of `value()`? Taking the larger of two numbers finds the newer one only if that number never goes down.",
     "below-zero":
       "Nothing may stop the value at 0. Look for a check that does, or for a count that decreases.",
-    "converges": "Look at the names that only one of the two states has, in both kinds of counts.",
+    "converges":
+      "Look at the names that only one of the two states has. Then check that `merge` can always tell which of two entries for one replica is newer, even after a decrement.",
     "refuses":
-      "Check the amount before you change anything. `Number.isSafeInteger` refuses fractions, NaN and infinity.",
+      "Check the amount in both `increment` and `decrement` before you change anything, and throw a `RangeError`. `Number.isSafeInteger` rejects fractions, NaN and infinity, but not negative numbers.",
+    "survives-restart":
+      "After a restart, a new object gets its own earlier updates only through `merge`. Does `merge` take over both its increments and its decrements, and does the next update continue from them?",
+    "no-exception":
+      "Read the error, and look at the line that threw it. If it is your own `RangeError`, the check is too strict: 0 and `Number.MAX_SAFE_INTEGER` are valid amounts, and the value may go below zero.",
   },
 } satisfies Exercise;

@@ -10,14 +10,16 @@ export default {
   needs: [],
   checkHints: {
     "answers":
-      "Follow a command from the client to the answer: does the leader append it, and reply once it is applied? And what does a retry of a finished command get?",
+      "If a write hangs, its entry may have been lost, so a retry must be appended again, or answered if it is already done. If a read hangs, a retry must ask the other nodes again. Check also that they confirm a leader of their own term, and that a majority including the leader is enough.",
     "once":
-      "A retry may reach another leader, which knows only what is in the log. Where must the store notice that it has already executed a command?",
+      "A command can be in the log twice, from two leaders and far apart. Which method sees both copies on every node? Even a repeated `put` does harm, because it undoes the writes in between.",
     "fresh-reads":
-      "Another node may lead already, and this one may not know it yet. Whom must it ask before it answers?",
+      "Only a leader may answer, after more than half of the nodes have confirmed its term since this read began. Can an older confirmation count, from another read, another term or before a crash? A new leader must also apply an entry of its own term before it looks up the value.",
     "reads-skip-the-log":
       "A read changes nothing, so there is nothing to replicate. How else can a leader find out that it still leads?",
     "one-copy":
-      "Read the run step by step: which command is missing in an answer, or counted twice?",
+      "Compare the wrong answer with the writes before it: which one is missing, or took effect twice? Values may change only in `onApply`, once for each id, for a `put` as well as an `add`. Every answer to a `get` needs a value, which is 0 for a new key.",
+    "no-exception":
+      "Read the error, and look at the line that threw it. The first entry of each leader is `null`, and `onApply` gets it, too.",
   },
 } satisfies Exercise;

@@ -9,13 +9,14 @@ export default {
   points: 20,
   needs: [],
   checkHints: {
-    "finishes": "Any message may get lost. Who sends what again, and until when?",
+    "finishes":
+      "Look at the node that never calls `context.reply`. If the outcome has not reached it, does the coordinator decide after a no, and keep sending until this node confirms the outcome itself, also after a restart? If it has saved the outcome, it may have crashed just before it carried it out.",
     "agree":
-      "When exactly is the outcome decided, and which nodes must not change their mind after that?",
+      "Only the coordinator decides, once, and it saves the outcome before it tells anybody. A participant that has said yes must wait, even after a crash or a long silence. Check also that no saved no, and no finished transaction, is later mistaken for a missing one.",
     "everybody-can":
-      "One participant that cannot carry out the transaction is enough to abort it. Has everyone been asked?",
+      "The coordinator needs a yes to this transaction from every participant: a duplicate, a confirmation or silence is not one. A participant saves its answer before it sends it, and then never calls `canCommit` for that transaction again.",
     "commits-if-possible":
-      "Nothing went wrong, and all participants can carry out the transaction. Why is it aborted?",
+      "Nothing was lost and nobody said no, so why was the transaction aborted? A vote may take minutes, so a timeout is no reason, and neither is another open transaction.",
     "survives-crashes":
       "What has a node promised by the time it crashes? It must have saved that before it sent anything.",
   },

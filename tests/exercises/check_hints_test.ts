@@ -1,19 +1,54 @@
 import assert from "node:assert/strict";
-import { listExercises } from "@/server/exercises/exercises.ts";
+import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
+import { findCheckHint } from "@/lib/check_hints/check_hints.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
+
+const SENTENCES_MAX = 3;
+
+const EXERCISES = await Promise.all(
+  (await listExercises(Deno.cwd())).map(async ({ slug, checkHints = {} }) => ({
+    slug,
+    checkHints,
+    checkNames: [
+      NO_EXCEPTION.name,
+      ...await readCheckNames(`@/exercises/${slug}/examples.ts`),
+      ...await readCheckNames(`@/graders/${slug}/grader.ts`),
+    ],
+  })),
+);
+
+const HINTS = EXERCISES.flatMap(({ slug, checkHints }) =>
+  Object.entries(checkHints).map(([name, text]) => ({ place: `${slug}: ${name}`, name, text }))
+);
 
 async function readCheckNames(path: string): Promise<string[]> {
   const { suite } = await import(path) as { suite: Suite };
   return suite.checks.map(({ name }) => name);
 }
 
-Deno.test("each public check has a hint, and each hint a check", async () => {
-  for (const { slug, checkHints = {} } of await listExercises(Deno.cwd())) {
-    const publicNames = await readCheckNames(`@/exercises/${slug}/examples.ts`);
-    const names = [...publicNames, ...await readCheckNames(`@/graders/${slug}/grader.ts`)];
-    const hinted = Object.keys(checkHints);
+Deno.test("every check, public or hidden, has a hint", () => {
+  const missing = EXERCISES.flatMap(({ slug, checkHints, checkNames }) =>
+    checkNames.filter((name) => !findCheckHint(checkHints, name)).map((name) => `${slug}: ${name}`)
+  );
 
-    assert.deepEqual(publicNames.filter((name) => !hinted.includes(name)), [], slug);
-    assert.deepEqual(hinted.filter((name) => !names.includes(name)), [], slug);
-  }
+  assert.deepEqual(missing, []);
+});
+
+Deno.test("every hint belongs to a check of its exercise, or of one that shares the hint", () => {
+  const unused = HINTS.filter(({ name, text }) =>
+    !EXERCISES.some(({ checkHints, checkNames }) =>
+      checkHints[name] === text && checkNames.includes(name)
+    )
+  );
+
+  assert.deepEqual(unused.map(({ place }) => place), []);
+});
+
+Deno.test("a hint has at most three sentences, and closes its backticks", () => {
+  const malformed = HINTS.filter(({ text }) =>
+    text.split(/[.?!] /).length > SENTENCES_MAX || text.split("`").length % 2 === 0
+  );
+
+  assert.deepEqual(malformed.map(({ place }) => place), []);
 });

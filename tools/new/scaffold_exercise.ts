@@ -34,6 +34,14 @@ export default {
   minutes: 15,
   points: 5,
   needs: [],
+  checkHints: {
+    "says-something": "Does \`onCommand\` send anything? \`context.peers\` has the other nodes.",
+    "says-it-once": "Count the messages to each peer. One is enough.",
+    "says-hello": "Compare your message with the one in the task, letter by letter.",
+    "reaches-everybody": "Which peer gets no message? Check where your loop starts and ends.",
+    "once": "Which peer gets two messages? Look for a second call of \`context.send\`.",
+    "only-hello": "Look at everything that you pass to \`context.send\`: only one word is allowed.",
+  },
 } satisfies Exercise;
 `;
 
@@ -56,7 +64,9 @@ const HINTS_TEMPLATE = `What does a node know about the others? Look at its cont
 
 ---
 
-\`for (const peer of this.context.peers) this.context.send(peer, "hello");\`
+\`\`\`ts
+for (const peer of this.context.peers) this.context.send(peer, "hello");
+\`\`\`
 `;
 
 const API_TEMPLATE = `/** The part of the simulator's context that this exercise needs. */

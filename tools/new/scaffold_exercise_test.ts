@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { scanImports } from "@/tests/tidy/scan_imports.ts";
+import { scanImports } from "../sources/scan_imports.ts";
 import { checkExerciseFiles } from "../check/exercise_folders.ts";
 import { scaffoldExercise } from "./scaffold_exercise.ts";
 
@@ -20,4 +20,15 @@ Deno.test("a new exercise imports only engine/mod.ts and its own files", () => {
 
   const others = imports.filter((path) => !/^(?:\.|@\/exercises\/say-hello)\//.test(path));
   assert.deepEqual(new Set(others), new Set(["@/engine/mod.ts"]));
+});
+
+Deno.test("a new exercise has a hint for each of its checks", async () => {
+  const files = scaffoldExercise("say-hello");
+  const metadata = encodeURIComponent(files["exercises/say-hello/exercise.ts"]);
+  const { checkHints = {} } = (await import(`data:text/typescript,${metadata}`)).default;
+
+  const suites = files["exercises/say-hello/examples.ts"] + files["graders/say-hello/grader.ts"];
+  const checkNames = [...suites.matchAll(/name: "(.+)",\s+promise:/g)].map(([, name]) => name);
+  assert.notDeepEqual(checkNames, []);
+  assert.deepEqual(Object.keys(checkHints), checkNames);
 });
