@@ -92,15 +92,22 @@ class Linearizable<State, Input, Output> implements Monitor {
     const stepsMax = stepsPerOperationMax && stepsPerOperationMax * operations.length;
     const result = checkLinearizability(model, operations, stepsMax);
     return result.verdict === "illegal"
-      ? this.explain(result.operations, result.context)
+      ? this.explain(result.operations, result.context, operations)
       : undefined;
   }
 
   private explain(
     conflicting: readonly Operation<Input, Output>[],
     context: readonly Operation<Input, Output>[],
+    history: readonly Operation<Input, Output>[],
   ): Violation {
-    const writes = this.chooseWrites(conflicting, context);
+    // If nobody wrote to the key that was read, its value may come from another key.
+    const hasOnlyReads = context.length === 0 &&
+      conflicting.every(({ input }) => this.options.model.isRead(input));
+    const writes = new Set(this.findWritesOfReads(conflicting, hasOnlyReads ? history : context));
+    for (const write of context.toReversed()) {
+      if (writes.size < CONTEXT_SHOWN_MAX) writes.add(write);
+    }
     const shown = [...conflicting, ...writes].sort((one, other) => one.calledAt - other.calledAt);
     const skipped = shown.splice(
       OPERATIONS_SHOWN_MAX / 2,
@@ -114,7 +121,7 @@ class Linearizable<State, Input, Output> implements Monitor {
       ...this.toClientOperation(each),
       ...each.returnedAt === culpritAt && { isCulprit: true as const },
     }));
-    const hiddenCount = context.length - writes.length;
+    const hiddenCount = context.length - writes.size;
     return {
       message: `No order of the operations explains these answers: ${texts.join("; ")}.` +
         (hiddenCount > 0 ? ` Other writes that are not listed: ${hiddenCount}.` : ""),
@@ -123,27 +130,19 @@ class Linearizable<State, Input, Output> implements Monitor {
     };
   }
 
-  /** Chooses the writes to list: those of the values that were read, and then the latest ones. */
-  private chooseWrites(
+  /** Returns for each read the last of the candidates that writes the value that it returned. */
+  private findWritesOfReads(
     conflicting: readonly Operation<Input, Output>[],
-    context: readonly Operation<Input, Output>[],
+    candidates: readonly Operation<Input, Output>[],
   ): Operation<Input, Output>[] {
     const { model } = this.options;
-    const reads = conflicting.filter(({ input, returnedAt }) =>
-      model.isRead(input) && returnedAt !== Infinity
-    );
-    const writes = new Set(
-      reads.flatMap((read) =>
-        context.findLast(({ input, calledAt }) =>
-          calledAt < read.returnedAt && model.isOverwrite(input) &&
-          model.allows(model.apply(model.initial, input), read.input, read.output as Output)
-        ) ?? []
-      ),
-    );
-    for (const write of context.toReversed()) {
-      if (writes.size < CONTEXT_SHOWN_MAX) writes.add(write);
-    }
-    return [...writes];
+    return conflicting.flatMap((read) => {
+      const isReadFrom = (state: State) => model.allows(state, read.input, read.output as Output);
+      if (!model.isRead(read.input) || isReadFrom(model.initial)) return [];
+      return candidates.findLast(({ input, calledAt }) =>
+        calledAt < read.returnedAt && isReadFrom(model.apply(model.initial, input))
+      ) ?? [];
+    });
   }
 
   private recordCall(command: Command, node: NodeId, step: number): void {

@@ -8,7 +8,12 @@ import { durability } from "./durability.ts";
 import { eventually } from "./eventually.ts";
 import { exactlyOnce } from "./exactly_once.ts";
 import { linearizable } from "./linearizable.ts";
-import { type CounterInput, counterModel, registerModel } from "../linearizability/model.ts";
+import {
+  type CounterInput,
+  counterModel,
+  keyValueModel,
+  registerModel,
+} from "../linearizability/model.ts";
 import { monotonicReads } from "./monotonic_reads.ts";
 
 interface Seen {
@@ -299,6 +304,16 @@ Deno.test("linearizable() returns the operations as data, with the write of each
   assert.deepEqual(violation!.operations!.filter(({ isCulprit }) => isCulprit), [
     { node: "n1", label: "read null", calledStep: 7, answeredStep: 8, isCulprit: true },
   ]);
+});
+
+Deno.test("linearizable() names a write to another key whose value a read returned", () => {
+  const violation = watch(linearizable({ ...REGISTER, model: keyValueModel() }), [
+    command("w", { kind: "write", key: "seats", value: 3 }),
+    command("r", { kind: "read", key: "likes" }),
+    reply("r", 3),
+  ]);
+
+  assert.match(violation!.message, /client-w asked .*seats.*; client-r asked .*likes/);
 });
 
 Deno.test("linearizable() checks every answer to a read that was sent again", () => {
