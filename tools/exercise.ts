@@ -2,7 +2,7 @@
  * Writes an exercise to a folder of the learner's choice, and runs its public checks whenever the
  * learner saves the program. See `deno task exercise --help`.
  */
-import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 import { ROOT } from "@/lib/root.ts";
 import { LEARNER_PROGRAM_FILE, readExerciseFiles } from "./exercise/exercise_files.ts";
 import { createCheckCommand } from "./exercise/public_checks.ts";
@@ -24,8 +24,10 @@ An existing ${LEARNER_PROGRAM_FILE} is kept.
 Exit code: 0 done, 1 the folder could not be written, ${EXIT_USAGE} wrong usage.`;
 
 async function writeExercise(slug: string, folder: string, isWatching: boolean): Promise<void> {
-  const slugs = await listExerciseSlugs(ROOT);
-  if (!slugs.includes(slug)) {
+  const exercises = await listExercises(ROOT);
+  const exercise = exercises.find((each) => each.slug === slug);
+  if (exercise === undefined) {
+    const slugs = exercises.map((each) => each.slug).sort();
     throw new UsageError(`There is no exercise "${slug}": choose one of ${slugs.join(", ")}`);
   }
   const { path, isNew } = await writeExerciseFolder(await readExerciseFiles(ROOT, slug), folder);
@@ -36,7 +38,12 @@ async function writeExercise(slug: string, folder: string, isWatching: boolean):
   );
   const submitCommand = `deno task submit ${slug} ${path} --server URL`;
   if (isWatching) {
-    await watchProgram({ path, command: createCheckCommand(slug), nextCommand: submitCommand });
+    await watchProgram({
+      path,
+      command: createCheckCommand(slug),
+      nextCommand: submitCommand,
+      checkHints: exercise.checkHints,
+    });
   } else {
     const watchCommand = `deno task exercise ${slug} ${folder} --watch`;
     console.log(`To run the checks on each save: ${watchCommand}`);

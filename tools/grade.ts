@@ -58,9 +58,11 @@ async function gradeFile({ slug, file, seed, isJson }: GradeArguments): Promise<
     const verdict = await grader.grade(slug, source, { seed }).catch(throwCrashError);
     const hasColor = Deno.stdout.isTerminal() && !Deno.noColor;
     console.log(
-      isJson
-        ? JSON.stringify(verdict, null, 2)
-        : formatVerdict(verdict, { title: exercise.title, hasColor }),
+      isJson ? JSON.stringify(verdict, null, 2) : formatVerdict(verdict, {
+        title: exercise.title,
+        checkHints: exercise.checkHints,
+        hasColor,
+      }),
     );
     return VERDICT_EXIT_CODES[verdict.verdict];
   } finally {

@@ -89,13 +89,14 @@ function showGradingStatus(waiting: GradingStatus): void {
  */
 async function formatResult(slug: string, verdict: SubmissionVerdict): Promise<string> {
   const exercises = await listExercises(ROOT);
-  const title = exercises.find((exercise) => exercise.slug === slug)?.title ?? slug;
+  const { title = slug, checkHints } = exercises.find((exercise) => exercise.slug === slug) ?? {};
   const escapedVerdict = JSON.parse(
     JSON.stringify(verdict),
     (_, value) => typeof value === "string" ? escapeControlCharacters(value) : value,
   );
   return formatVerdict(escapedVerdict, {
     title,
+    checkHints,
     hasColor: Deno.stdout.isTerminal() && !Deno.noColor,
   });
 }

@@ -43,10 +43,10 @@ export const bundleLearnCommand: BuildStep = {
       outExtension: { ".js": ".mjs" },
       platform: "node",
     });
-    const entries = await Promise.all(exercises.map(async ({ slug, title }) => {
-      // Hints stay on the site, where learners open them one at a time.
+    const entries = await Promise.all(exercises.map(async ({ slug, title, checkHints }) => {
+      // The general hints stay on the site, where learners open them one at a time.
       const { "hints.md": _, ...files } = await readExerciseFiles(root, slug);
-      return [slug, { title, files }];
+      return [slug, { title, files, checkHints }];
     }));
     const folder = `${root}/_fresh/learn`;
     await Deno.writeTextFile(

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import process from "node:process";
 import type { Stats } from "@/engine/types.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { formatChecks } from "../grade/format_verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
@@ -23,6 +24,7 @@ export interface WatchOptions {
   readonly command: CheckCommand;
   /** Command to suggest for a program that passes all public checks. */
   readonly nextCommand: string;
+  readonly checkHints?: CheckHints;
 }
 
 /** Runs the public checks now and after each save, forever. A new save stops the current run. */
@@ -43,16 +45,16 @@ export async function watchProgram(options: WatchOptions): Promise<never> {
 
 function startChecks(
   source: string,
-  { command, nextCommand: submitCommand }: WatchOptions,
+  options: WatchOptions,
 ): PublicCheckRun {
   const startMs = performance.now();
   showProgressLine("Running the public checks ...");
-  const run = startPublicChecks(command, source, (answer) => {
+  const run = startPublicChecks(options.command, source, (answer) => {
     if (answer.kind === "progress") showProgress(answer.stats);
   });
   run.outcome.then((outcome) => {
     if (outcome.kind !== "stopped") {
-      printResults(outcome, { next: submitCommand, tookMs: performance.now() - startMs });
+      printResults(outcome, performance.now() - startMs, options);
     }
   });
   return run;
@@ -68,7 +70,8 @@ function showProgress({ schedules, events }: Stats): void {
 
 function printResults(
   outcome: RunOutcome,
-  { next: submitCommand, tookMs }: { readonly next: string; readonly tookMs: number },
+  tookMs: number,
+  { nextCommand, checkHints }: WatchOptions,
 ): void {
   showProgressLine("");
   const time = new Date().toTimeString().slice(0, 8);
@@ -87,8 +90,8 @@ function printResults(
   if (unfinishedCheck !== undefined) {
     console.log(`  ${escapeControlCharacters(unfinishedCheck.message)}\n`);
   }
-  console.log(`${formatChecks(checks, process.stdout.isTTY === true)}\n`);
-  if (verdict === "passed") console.log(`To run the hidden checks: ${submitCommand}\n`);
+  console.log(`${formatChecks(checks, process.stdout.isTTY === true, checkHints)}\n`);
+  if (verdict === "passed") console.log(`To run the hidden checks: ${nextCommand}\n`);
 }
 
 function formatCount(number: number): string {

@@ -1,6 +1,7 @@
 import { describeEvent, type Phrase } from "@/components/describe_event.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
+import { type CheckHints, findCheckHint } from "@/lib/check_hints/check_hints.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 
@@ -24,6 +25,7 @@ type Paint = (text: string, color: Color) => string;
 export interface FormatOptions {
   readonly title: string;
   readonly hasColor: boolean;
+  readonly checkHints?: CheckHints;
 }
 
 /**
@@ -35,19 +37,25 @@ export function formatVerdict(verdict: SubmissionVerdict, options: FormatOptions
   const parts = [
     formatHeadline(verdict, options.title, paint),
     verdict.reason === "" ? "" : indentText(escapeControlCharacters(verdict.reason), "  "),
-    formatChecks(verdict.checks, options.hasColor),
+    formatChecks(verdict.checks, options.hasColor, options.checkHints),
     paint(formatFooter(verdict), "dim"),
   ];
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
 /** Formats checks for a terminal: a list of all, then the counterexample of each failed one. */
-export function formatChecks(checks: readonly CheckResult[], hasColor: boolean): string {
+export function formatChecks(
+  checks: readonly CheckResult[],
+  hasColor: boolean,
+  checkHints?: CheckHints,
+): string {
   const paint = createPaint(hasColor);
   const failed = checks.filter((check) => check.verdict === "failed");
   const parts = [
     formatCheckList(checks, paint),
-    ...failed.map((check) => formatFailure(check, paint)),
+    ...failed.flatMap((
+      check,
+    ) => [formatFailure(check, paint), formatHint(findCheckHint(checkHints, check.name), paint)]),
   ];
   return parts.filter((part) => part !== "").join("\n\n");
 }
@@ -110,6 +118,10 @@ function formatEvents(counterexample: Counterexample, message: string, paint: Pa
 
 function formatPhrase({ text, data }: Phrase): string {
   return escapeControlCharacters([text, data].filter((part) => part !== "").join(": "));
+}
+
+function formatHint(hint: string | undefined, paint: Paint): string {
+  return hint === undefined ? "" : `  ${paint("Hint:", "bold")} ${escapeControlCharacters(hint)}`;
 }
 
 function formatFooter(verdict: SubmissionVerdict): string {

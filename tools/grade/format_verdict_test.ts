@@ -100,3 +100,16 @@ Deno.test("formatChecks() prints repeated steps as one line", () => {
 
   assert.match(text, / 1 {2}n1 [^]*\n {4}Steps 2 to 99: like step 1, 98 more times\n {2}▸ 100 /);
 });
+
+Deno.test("formatVerdict() prints the hints of failed checks only", () => {
+  const checkHints = { "merge-commutative": "Swap the states.", "no-exception": "Read the error." };
+
+  const text = formatVerdict(verdictWith([passed, failed]), { ...options, checkHints });
+
+  assert.deepEqual(text.match(/Hint: .*/g), ["Hint: Swap the states."]);
+});
+
+Deno.test("formatChecks() has a hint for an exception, even if the exercise has none", () => {
+  assert.match(formatChecks([{ ...failed, name: "no-exception" }], false), /Hint: Read the error/);
+  assert.doesNotMatch(formatChecks([{ ...failed, name: "constructor" }], false), /Hint/);
+});

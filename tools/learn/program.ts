@@ -4,6 +4,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { describeGradingStatus } from "@/islands/live/describe_grading_status.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { formatLearnCommand } from "@/lib/learn_command.ts";
 import { type ExerciseFiles, LEARNER_PROGRAM_FILE } from "../exercise/exercise_files.ts";
 import type { CheckCommand } from "../exercise/start_public_checks.ts";
@@ -21,7 +22,10 @@ import { readSavedToken, signIn } from "./sign_in.ts";
 
 /** The exercises of the site, by slug. */
 type Exercises = Readonly<
-  Record<string, { readonly title: string; readonly files: ExerciseFiles }>
+  Record<
+    string,
+    { readonly title: string; readonly files: ExerciseFiles; readonly checkHints?: CheckHints }
+  >
 >;
 
 const SITE_URL = process.env.TRUTHLAB_SITE ?? new URL(import.meta.url).origin;
@@ -70,6 +74,7 @@ async function writeAndWatch(exercises: Exercises, slug: string, folder = slug):
   return await watchProgram({
     path,
     command: createCheckCommand(slug),
+    checkHints: exercises[slug].checkHints,
     nextCommand: `${COMMAND_NAME} submit ${slug} ${path}`,
   });
 }
@@ -96,8 +101,10 @@ async function submit(exercises: Exercises, slug: string, file: string): Promise
     (waiting) => showProgress(describeGradingStatus(waiting).title),
   );
   showProgress("");
-  const { title } = exercises[slug];
-  console.log(formatVerdict(verdict, { title, hasColor: process.stdout.isTTY === true }));
+  const { title, checkHints } = exercises[slug];
+  console.log(
+    formatVerdict(verdict, { title, checkHints, hasColor: process.stdout.isTTY === true }),
+  );
   console.log(`\n  ${SITE_URL}${stored.url}`);
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
