@@ -1,5 +1,7 @@
 import type { ComponentChildren } from "preact";
 import type { CheckResult } from "@/engine/types.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
+import { CheckHint } from "./CheckHint.tsx";
 import { Chevron } from "./Chevron.tsx";
 import { CounterexampleSteps } from "./CounterexampleSteps.tsx";
 import { describeCoverage } from "./describe_coverage.ts";
@@ -9,6 +11,7 @@ import { VerdictIcon } from "./VerdictLabel.tsx";
 
 export interface CheckListProps {
   readonly checks: readonly CheckResult[];
+  readonly checkHints?: CheckHints;
   /** Returns a link or button for replaying a check's counterexample. */
   readonly renderReplayLink: (check: CheckResult) => ComponentChildren;
 }
@@ -17,7 +20,7 @@ export interface CheckListProps {
  * All checks of a verdict, failed ones first. The first failed one is open and shows its
  * counterexample.
  */
-export function CheckList({ checks, renderReplayLink }: CheckListProps) {
+export function CheckList({ checks, checkHints, renderReplayLink }: CheckListProps) {
   return (
     <ul class="divide-y divide-line rounded-xl border border-line bg-panel">
       {sortChecks(checks).map((check, index) => (
@@ -40,6 +43,9 @@ export function CheckList({ checks, renderReplayLink }: CheckListProps) {
                 <p class="max-w-[65ch] whitespace-pre-line break-words font-serif text-lg leading-snug">
                   {describeFailure(check)}
                 </p>
+              )}
+              {check.verdict === "failed" && (
+                <CheckHint checkHints={checkHints} checkName={check.name} class="max-w-[65ch]" />
               )}
               {check.counterexample !== null && (
                 <>

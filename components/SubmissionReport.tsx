@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { CheckResult, Stats } from "@/engine/types.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { ButtonLink } from "./Button.tsx";
 import { CheckList } from "./CheckList.tsx";
 import { type PastVerdict, PastVerdicts } from "./PastVerdicts.tsx";
@@ -37,6 +38,7 @@ export function SubmissionReport(
   props: ReportProps & {
     /** Content to show until there is a verdict. */
     children?: ComponentChildren;
+    checkHints?: CheckHints;
     /** Comments on lines of the program. */
     comments?: readonly SourceComment[];
     /** Content below the program. */
@@ -72,6 +74,7 @@ export function SubmissionReport(
               </h2>
               <CheckList
                 checks={verdict.checks}
+                checkHints={props.checkHints}
                 renderReplayLink={({ name }) => (
                   <ButtonLink
                     href={`${isForStaff ? "/teach" : ""}/submissions/${id}/${name}`}

@@ -1,5 +1,6 @@
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { CheckHint } from "@/components/CheckHint.tsx";
 import { Chevron } from "@/components/Chevron.tsx";
 import { describeCoverage } from "@/components/describe_coverage.ts";
 import { describeFailure } from "@/components/describe_failure.ts";
@@ -91,9 +92,13 @@ function OpenableCheck(
   const { name, promise, verdict, message, counterexample, submission = props.submission } = check;
   // The result of a saved test has a name of its own, but its run names the check.
   const checkName = counterexample?.check ?? name;
-  const hint = verdict === "failed" && Object.hasOwn(checkHints, checkName)
-    ? <CheckHint text={checkHints[checkName]} />
-    : null;
+  const hint = verdict === "failed" && (
+    <CheckHint
+      checkHints={checkHints}
+      checkName={checkName}
+      class="shrink-0 border-b border-line px-4 py-1.5"
+    />
+  );
   return (
     <li id={`check-${name}`} class={isOpen ? "flex flex-1 flex-col" : ""}>
       <h2>
@@ -124,23 +129,6 @@ function OpenableCheck(
         />
       )}
     </li>
-  );
-}
-
-/**
- * A hint for a failed check, hidden until the learner opens it. Text between backticks is shown as
- * code.
- */
-function CheckHint({ text }: { text: string }) {
-  return (
-    <details class="shrink-0 border-b border-line px-4 py-1.5 text-[0.9375rem]">
-      <summary class="w-fit text-sm font-semibold text-accent">Hint</summary>
-      <p class="pb-1">
-        {text.split("`").map((part, index) =>
-          index % 2 === 0 ? part : <code key={index} class="text-[0.9em]">{part}</code>
-        )}
-      </p>
-    </details>
   );
 }
 

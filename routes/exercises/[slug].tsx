@@ -15,6 +15,8 @@ import Workspace from "@/islands/Workspace.tsx";
 import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 import { ExerciseTask } from "@/server/submissions/ExerciseTask.tsx";
 import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
+import { findHiddenNamesRule } from "@/server/classes/cohort_rules.ts";
+import { readPublicCheckHints } from "@/server/exercises/public_check_hints.ts";
 import { renderHints } from "@/server/exercises/render_hints.ts";
 import { listSections, loadExerciseReadme } from "@/server/chapter/sections.ts";
 
@@ -32,8 +34,12 @@ export const handler = define.handlers({
     if (learner && unreadNotifications.length > 0) {
       await markNotificationsRead(db, learner.id, ctx.url.pathname);
     }
+    const hidesChecks = learner !== undefined &&
+      await findHiddenNamesRule(db, learner.id, exercise.slug) !== "all";
     return page({
-      exercise,
+      exercise: hidesChecks
+        ? { ...exercise, checkHints: await readPublicCheckHints(exercise) }
+        : exercise,
       news: unreadNotifications.filter(({ slug }) => slug === exercise.slug)
         .map(({ id, kind, text, path }) => ({ id, kind, text, path })),
       before: exercises[index - 1],

@@ -17,11 +17,14 @@ export const handler = define.handlers({
     const exercise = await grading.exercise(submission.slug);
     const comments = await listComments(db, submission.id);
     const past = await listPastVerdicts(db, submission.id);
-    return page({ submission, comments, past, title: exercise?.title ?? submission.slug });
+    const { title = submission.slug, checkHints } = exercise ?? {};
+    return page({ submission, comments, past, title, checkHints });
   },
 });
 
-export default define.page<typeof handler>(({ data: { submission, comments, past, title } }) => (
+export default define.page<typeof handler>((
+  { data: { submission, comments, past, title, checkHints } },
+) => (
   <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
     <Breadcrumbs
       trail={[
@@ -33,6 +36,7 @@ export default define.page<typeof handler>(({ data: { submission, comments, past
       submission={submission}
       title={title}
       shownVerdict={chooseDisplayedVerdict(submission)}
+      checkHints={checkHints}
       comments={comments}
       past={past}
     >

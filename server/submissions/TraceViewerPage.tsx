@@ -1,7 +1,9 @@
 import { HttpError } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import { CheckHint } from "@/components/CheckHint.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { GradingService, Submission } from "./grading_service.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
 
@@ -9,6 +11,7 @@ import TraceViewer from "@/islands/TraceViewer.tsx";
 export interface SubmissionFailure {
   readonly title: string;
   readonly submissionId: string;
+  readonly checkHints?: CheckHints;
   readonly check: CheckResult & { readonly counterexample: Counterexample };
 }
 
@@ -29,11 +32,12 @@ export async function findFailedCheck(
   const exercise = await grading.exercise(submission.slug);
   const { counterexample } = check;
   const title = exercise?.title ?? submission.slug;
-  return { title, submissionId: submission.id, check: { ...check, counterexample } };
+  const checkHints = exercise?.checkHints;
+  return { title, checkHints, submissionId: submission.id, check: { ...check, counterexample } };
 }
 
 /** Page that shows a single counterexample. */
-export function TraceViewerPage({ failure: { title, submissionId, check }, trail }: {
+export function TraceViewerPage({ failure: { title, submissionId, checkHints, check }, trail }: {
   failure: SubmissionFailure;
   trail: readonly { readonly href: string; readonly label: string }[];
 }) {
@@ -43,6 +47,7 @@ export function TraceViewerPage({ failure: { title, submissionId, check }, trail
       <div class="trace-page-head">
         <Breadcrumbs trail={trail} />
         <h1>{check.promise}</h1>
+        <CheckHint checkHints={checkHints} checkName={check.name} class="max-w-[80ch]" />
       </div>
       <TraceViewer
         promise={check.promise}

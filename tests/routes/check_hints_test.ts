@@ -1,0 +1,91 @@
+/** The hints for failed checks on the pages of an exercise and of a submission. */
+import assert from "node:assert/strict";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/islands/trace_viewer/create_test_events.ts";
+import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import type { HiddenNamesRule } from "@/server/db/schema.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
+
+const { slug } = FAKE_EXERCISE;
+/** Only the first one belongs to a public check. */
+const CHECK_HINTS = {
+  "knows-equal": "Compare the counts.",
+  "merge-covers": "Keep every name.",
+  "runs-on": "Count the bits.",
+};
+const CHECK = { promise: "It holds.", message: "", coverage: "", counterexample: null };
+const VERDICT = {
+  version: 1,
+  slug,
+  verdict: "failed",
+  reason: "",
+  score: 50,
+  seeds: [1],
+  checks: [
+    { ...CHECK, name: "runs-on", verdict: "passed" },
+    {
+      ...CHECK,
+      name: "merge-covers",
+      verdict: "failed",
+      counterexample: createTestCounterexample([createTestEvent(1, { payload: "tick" })]),
+    },
+  ],
+  hashes: { submission: "", grader: "", engine: "" },
+  stats: { schedules: 1, events: 1, states: 1, milliseconds: 1 },
+};
+
+/** Creates a learner in a cohort, with a failed submission. Returns a reader of their pages. */
+async function createLearner(
+  { db, get, grading, sessions }: FakeSite,
+  hiddenNames: HiddenNamesRule,
+): Promise<(path: string) => Promise<string>> {
+  const { learner, cookie } = await sessions.newLearner(new Request("http://localhost:8000/"));
+  const id = await createCohort(
+    db,
+    {
+      name: "A",
+      timeZone: "UTC",
+      lateRule: "mark",
+      latePercent: 10,
+      hiddenNames,
+      solutionsOpen: "passed",
+    },
+    { actorId: "t", slugs: [slug] },
+  );
+  await insertLearnerIfMissing(db, { id: learner.id, name: "Ada", createdAt: "2026" });
+  await joinCohort(db, (await findCohort(db, id))!.join_code, learner.id);
+  await grading.submit(learner.id, slug, "");
+  Object.assign(grading.all[0], { state: "done", verdict: VERDICT });
+  const exercise = { ...await grading.exercise(slug), checkHints: CHECK_HINTS };
+  Object.assign(grading, { exercise: () => Promise.resolve(exercise) });
+  const headers = { cookie: cookie.split(";")[0] };
+  return async (path) => await (await get(path, { headers })).text();
+}
+
+Deno.test("a submission's pages show the hint of a failed check, and no other", () =>
+  withFakeSite(async (site) => {
+    const read = await createLearner(site, "all");
+
+    for (const path of ["/submissions/s1", "/submissions/s1/merge-covers"]) {
+      const html = await read(path);
+      assert.match(html, /Keep every name\./, path);
+      assert.doesNotMatch(html, /Count the bits\./, path);
+    }
+    assert.match(await read(`/exercises/${slug}`), /Keep every name\./);
+  }));
+
+Deno.test("hints do not reveal the checks whose names a cohort hides", () =>
+  withFakeSite(async (site) => {
+    const read = await createLearner(site, "none");
+
+    const workspace = await read(`/exercises/${slug}`);
+
+    assert.match(workspace, /Compare the counts\./);
+    for (const html of [workspace, await read("/submissions/s1")]) {
+      assert.doesNotMatch(html, /merge-covers|Keep every name/);
+    }
+  }));
