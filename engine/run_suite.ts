@@ -3,10 +3,15 @@ import { describeCoverage } from "./counterexamples/describe_coverage.ts";
 import { EVENTS_MAX } from "./counterexamples/events_shown.ts";
 import { shrink } from "./counterexamples/shrink.ts";
 import { sortPlansByCost } from "./schedulers/sort_plans_by_cost.ts";
+import { doesBasicWork } from "./scoring/does_basic_work.ts";
+import { findWorstOutcome } from "./scoring/find_worst_outcome.ts";
+import { scoreResults } from "./scoring/score_results.ts";
 import type { Check, FailingRun, Plan, PlanResult, RunContext, Sample, Suite } from "./suite.ts";
 import { scenarioOfRun } from "./suite.ts";
 import type { CheckResult, Outcome, Stats } from "./types.ts";
 import { type Guest, LimitExceededError } from "./world/guest.ts";
+
+export { summarizeResults } from "./scoring/summarize_results.ts";
 
 /** A check that every suite has: the program never throws an exception. */
 export const NO_EXCEPTION = {
@@ -53,8 +58,10 @@ export interface SuiteOptions {
 /** The outcome of a suite for one program. */
 export interface SuiteResult {
   readonly verdict: Outcome;
-  /** From 0 to 100: see `summarizeResults`. */
+  /** From 0 to 100: see `scoreResults`. */
   readonly score: number;
+  /** True if a program that did not pass gets through the simplest runs: see `Scoring`. */
+  readonly doesBasicWork?: boolean;
   /** The results of all checks, in the suite's order. */
   readonly checks: readonly CheckResult[];
   readonly stats: Stats;
@@ -107,9 +114,15 @@ class SuiteRun {
     this.#reportUndecided();
     const names = [NO_EXCEPTION.name, ...this.#checks.map((check) => check.name)];
     const checks = names.map((name) => this.#results.get(name)!);
-    const { passedByStarter, penalties } = this.#suite;
-    const total = summarizeResults(this.#checks, checks, passedByStarter, penalties);
-    return { ...total, checks, stats: this.#runContext.stats };
+    const { guest, seed, stats } = this.#runContext;
+    const asksForBasicWork = this.#suite.scoring !== undefined &&
+      findWorstOutcome(checks) !== "passed";
+    const results = {
+      checks,
+      ...asksForBasicWork && { doesBasicWork: doesBasicWork(this.#suite, guest, seed) },
+    };
+    const { verdict, score } = scoreResults({ ...this.#suite, checks: this.#checks }, results);
+    return { verdict, score, ...results, stats };
   }
 
   /**
@@ -297,56 +310,4 @@ function explainNotRun(stopped: CheckResult | undefined): string {
 
 function createRanOutResult(check: Check, message: string): CheckResult {
   return { ...createEmptyResult(check), verdict: "ran out", message };
-}
-
-/**
- * Computes verdict and score from the results of a suite's checks. The unchanged starter gets no
- * points: the score is the share of the other checks that passed, by weight. It falls in proportion
- * if a program no longer passes what the starter does, and by the penalty of each check that it does
- * not pass.
- */
-export function summarizeResults(
-  checks: readonly WeightedCheck[],
-  results: readonly Pick<CheckResult, "name" | "verdict">[],
-  passedByStarter: readonly string[] = [],
-  penalties: Readonly<Record<string, number>> = {},
-): Pick<SuiteResult, "verdict" | "score"> {
-  const passed = results.filter(({ verdict }) => verdict === "passed").map(({ name }) => name);
-  const scoredChecks = checks.filter(({ name }) => penalties[name] === undefined);
-  const isPassedByStarter = ({ name }: WeightedCheck) => passedByStarter.includes(name);
-  const [starterChecks, newChecks] = [
-    scoredChecks.filter(isPassedByStarter),
-    scoredChecks.filter((check) => !isPassedByStarter(check)),
-  ];
-  const appliedPenalties = checks.filter(({ name }) => !passed.includes(name))
-    .map(({ name }) => penalties[name] ?? 0);
-  const share = appliedPenalties.reduce(
-    (remainingShare, penalty) => remainingShare * (1 - penalty),
-    sharePassed(newChecks, passed) * sharePassed(starterChecks, passed),
-  );
-  return {
-    verdict: findWorstOutcome(results),
-    // Rounded down, so that only a perfect result gets 100. The product may be slightly too small.
-    score: checks.length === 0 ? 0 : Math.floor(100 * share + ROUNDING_ERROR_MAX),
-  };
-}
-
-type WeightedCheck = Pick<Check, "name" | "weight">;
-
-const ROUNDING_ERROR_MAX = 1e-9;
-
-/** Returns the share of passed checks by weight, or 1 if there are no checks. */
-function sharePassed(checks: readonly WeightedCheck[], passed: readonly string[]): number {
-  const sumWeights = (some: typeof checks) =>
-    some.reduce((total, { weight = 1 }) => total + weight, 0);
-  const totalWeight = sumWeights(checks);
-  return totalWeight === 0
-    ? 1
-    : sumWeights(checks.filter(({ name }) => passed.includes(name))) / totalWeight;
-}
-
-/** Returns the worst outcome: "failed", then "ran out", then "passed". */
-function findWorstOutcome(results: readonly Pick<CheckResult, "verdict">[]): Outcome {
-  if (results.some(({ verdict }) => verdict === "failed")) return "failed";
-  return results.some(({ verdict }) => verdict === "ran out") ? "ran out" : "passed";
 }

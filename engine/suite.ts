@@ -13,12 +13,13 @@ export interface Suite {
   /** Names that the learner's file must export, with their types. */
   readonly exports: Readonly<Record<string, "function" | "class">>;
   readonly checks: readonly Check[];
-  /** Names of the checks that the unchanged starter passes. They earn no points. */
+  /** What the checks mean for the score. Without it, the score is the share of passed checks. */
+  readonly scoring?: Scoring;
+  /** @deprecated Use `scoring`. Names of the checks that the starter passes, for no points. */
   readonly passedByStarter?: readonly string[];
   /**
-   * By name of a check: the share of its points that a program loses if it does not pass the check.
-   * With 0.5, it loses half. Such a check earns no points, whatever its weight. Use it for a main
-   * property that idle programs have, too.
+   * @deprecated Use `scoring`. By name of a check: the share of its points that a program loses if
+   * it does not pass the check. Such a check earns no points, whatever its weight.
    */
   readonly penalties?: Readonly<Record<string, number>>;
   /** The exercise's limits and faults. "What if" offers only these faults. Default: all. */
@@ -27,6 +28,18 @@ export interface Suite {
   readonly excludedFaults?: readonly ExcludableFault[];
   /** Runs to watch after a program has passed. */
   readonly demos?: readonly Demo[];
+}
+
+/** The part of the rule for points that depends on the exercise: see `awardPoints`. */
+export interface Scoring {
+  /**
+   * The simplest runs, by name of a check: the name of one of its plans. A program gets no points
+   * until it gets through all of them. The starter must fail one, and so must a program that does
+   * nothing. Only the runs of safety rules may have faults.
+   */
+  readonly basicWork: Readonly<Record<string, string>>;
+  /** Names of the checks that are main safety rules. */
+  readonly safetyRules: readonly string[] | "all";
 }
 
 export type ExcludableFault = Extract<Action["kind"], "crash" | "pause" | "drop" | "duplicate">;
@@ -45,7 +58,7 @@ export interface Check {
   readonly name: string;
   /** The property as a sentence: "Merging is commutative." */
   readonly promise: string;
-  /** Weight in the score. Default: 1. */
+  /** @deprecated Use the suite's `scoring`. Weight in the score of a suite without it. Default: 1. */
   readonly weight?: number;
   /**
    * Creates a monitor for one run of a plan. The monitor may call the program with `callGuest`, and

@@ -4,6 +4,7 @@ import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts"
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import { runSuite } from "@/engine/run_suite.ts";
+import { doesBasicWork } from "@/engine/scoring/does_basic_work.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import type { ChildJob, ChildMessage } from "./protocol.ts";
@@ -82,9 +83,11 @@ function gradeJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
     onCheck(reproduceFailure(suite, guest, { seed, claim }));
   }
   const result = runSuite(suite, guest, options);
+  const basicWork = confirm?.doesBasicWork && { doesBasicWork: doesBasicWork(suite, guest, seed) };
   const runMs = readTimeMs() - readyMs - shrinkMs;
   send("done", {
     ...result,
+    ...basicWork,
     cpuMs: readCpuMs(),
     times: { prepare: readyMs - startMs, run: runMs, shrink: shrinkMs },
   });

@@ -190,6 +190,7 @@ const ANSWER_READERS = {
     kind: choiceReader("done"),
     verdict: choiceReader("passed", "failed", "ran out"),
     score: integerReader(0, 100),
+    doesBasicWork: optionalField(choiceReader(true, false)),
     checks: listReader(readCheck, 1_000),
     stats: objectReader({ schedules: readCount, events: readCount, states: readCount }),
     cpuMs: readMilliseconds,

@@ -32,6 +32,8 @@ export interface ResultsToConfirm {
   readonly passed: readonly string[];
   /** The runs to repeat for the checks that passed. */
   readonly sample: Sample;
+  /** True if the program did not pass, but got through the simplest runs. */
+  readonly doesBasicWork?: boolean;
 }
 
 /** Time that a child process spent in each phase, in milliseconds. */
@@ -55,6 +57,7 @@ export type ChildMessage =
     readonly verdict: Outcome;
     /** From 0 to 100. */
     readonly score: number;
+    readonly doesBasicWork?: boolean;
     readonly checks: readonly CheckResult[];
     readonly stats: Stats;
     /** CPU time of the whole process so far, including all threads, in milliseconds. */

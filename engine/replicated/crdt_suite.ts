@@ -21,7 +21,7 @@ import { strongConvergence } from "./strong_convergence.ts";
 
 /** The parts of a suite that depend on the exercise. */
 export interface CrdtSuiteOptions<Body>
-  extends Pick<Suite, "slug" | "exports" | "passedByStarter"> {
+  extends Pick<Suite, "slug" | "exports" | "scoring" | "passedByStarter"> {
   /** With a world, the suite also tries many replicas and long histories. */
   readonly world?: ReplicaWorld;
   /** Draws the updates of these large tests. Default: `plans.draw`. */
@@ -67,7 +67,8 @@ export interface CommonChecks {
 
 /** Builds the hidden suite of a state-based replicated data type. */
 export function crdtSuite<Body>(type: DataType<Body>, options: CrdtSuiteOptions<Body>): Suite {
-  const { slug, exports, passedByStarter, world, swarm, spec: suiteSpec, checks } = options;
+  const { slug, exports, scoring, passedByStarter } = options;
+  const { world, swarm, spec: suiteSpec, checks } = options;
   const swarms = world && swarm
     ? [planReplicaSwarm(type, { world, work: swarm.work, updates: swarm.updates })]
     : [];
@@ -115,7 +116,7 @@ export function crdtSuite<Body>(type: DataType<Body>, options: CrdtSuiteOptions<
       ? withLargeHistories(check, { type, world, spec: suiteSpec, draw })
       : check
   );
-  return { slug, exports, world, passedByStarter, checks: [...exerciseChecks, ...laws] };
+  return { slug, exports, world, scoring, passedByStarter, checks: [...exerciseChecks, ...laws] };
 }
 
 /** Share of the updates that are invalid in the swarm that has any. */

@@ -80,14 +80,13 @@ export interface ElectionProperty {
 export function electionCheck(
   { name, promise, watch }: ElectionProperty,
   plans: readonly Plan[],
-  weight = 1,
 ): Check {
   const monitor = (_: unknown, scenario: Scenario) =>
     ignoreScriptedPeers(
       watch(scenario as ElectionScenario),
       (scenario as ElectionScenario).scriptedPeers,
     );
-  return { name, promise, weight, plans, monitor };
+  return { name, promise, plans, monitor };
 }
 
 /** Adapts a property of `RAFT_PROPERTIES`, which all Raft exercises share, to this exercise. */

@@ -78,29 +78,33 @@ const createCheck = (
   name: string,
   promise: string,
   monitor: Check["monitor"],
-  weight: number,
-): Check => ({ name, promise, weight, monitor, plans: PLANS });
+): Check => ({ name, promise, monitor, plans: PLANS });
 
 export const suite: Suite = {
   slug: "byzantine-generals",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: ["only-orders"],
+  scoring: {
+    basicWork: {
+      "decides": "all are loyal, and attack",
+      "ic2": "all are loyal, and attack",
+      "ic1": "attack, but n1 says retreat to n2, attack to n3, attack to n4",
+    },
+    safetyRules: ["ic1", "ic2"],
+  },
   // The results appear in this order, so the checks that help learners most come first.
   checks: [
-    createCheck("decides", "Every loyal lieutenant obeys one order.", everybodyDecides, 2),
+    createCheck("decides", "Every loyal lieutenant obeys one order.", everybodyDecides),
     createCheck(
       "only-orders",
       `Lieutenants say and obey only "attack" or "retreat".`,
       validOrders,
-      0.5,
     ),
     createCheck(
       "ic2",
       "IC2: if the commander is loyal, every loyal lieutenant obeys the order he sends.",
       commandersOrder,
-      2,
     ),
-    createCheck("ic1", "IC1: all loyal lieutenants obey the same order.", sameOrder, 6),
+    createCheck("ic1", "IC1: all loyal lieutenants obey the same order.", sameOrder),
   ],
 };

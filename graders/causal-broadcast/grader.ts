@@ -525,14 +525,19 @@ const createCheck = (
   name: string,
   promise: string,
   monitor: Check["monitor"],
-  weight = 1,
-): Check => ({ name, promise, weight, monitor, plans: [...PLANS, ...SEARCH_PLANS] });
+): Check => ({ name, promise, monitor, plans: [...PLANS, ...SEARCH_PLANS] });
 
 export const suite: Suite = {
   slug: "causal-broadcast",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: ["only-posts", "numbered", "everybody-delivers"],
+  scoring: {
+    basicWork: {
+      "everybody-delivers": "one post",
+      "order-of-writing": "the second post overtakes the first",
+    },
+    safetyRules: ["only-posts", "once", "order-of-writing", "causes-first"],
+  },
   // The results appear in this order, so the checks that help learners most come first.
   checks: [
     createCheck(
@@ -549,24 +554,20 @@ export const suite: Suite = {
       "once",
       "No node delivers a post twice.",
       () => exactlyOnce({ read: readDeliveredPostId, verb: "delivered" }),
-      2,
     ),
     createCheck(
       "order-of-writing",
       "Posts of one author are delivered in the order in which they were written.",
       fifoOrder,
-      2,
     ),
     createCheck(
       "causes-first",
       "A post is never delivered before one that its author had already seen.",
       causalOrder,
-      4,
     ),
     {
       name: "everybody-delivers",
       promise: "Every node delivers every post.",
-      weight: 3,
       monitor: everyPostDelivered,
       plans: PLANS,
     },

@@ -382,14 +382,19 @@ const createCheck = (
   name: string,
   promise: string,
   monitor: Check["monitor"],
-  weight: number,
-): Check => ({ name, promise, weight, monitor, plans: [SLOW_HOLDER_PLAN, ...PLANS] });
+): Check => ({ name, promise, monitor, plans: [SLOW_HOLDER_PLAN, ...PLANS] });
 
 export const suite: Suite = {
   slug: "fenced-lock",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: ["added"],
+  scoring: {
+    basicWork: {
+      "added": "one worker",
+      "one-holder": "two workers at once",
+    },
+    safetyRules: ["one-holder", "larger-tokens", "fenced", "nothing-lost"],
+  },
   // The results appear in this order, so the checks that help learners most come first.
   checks: [
     {
@@ -402,25 +407,21 @@ export const suite: Suite = {
       "one-holder",
       "While a worker's lease lasts, no other worker gets the lock.",
       withIdleCheck(LOCK_SERVICE_ID, oneHolder),
-      3,
     ),
     createCheck(
       "larger-tokens",
       "Each lease has a larger token than all leases before it.",
       withIdleCheck(LOCK_SERVICE_ID, largerTokens),
-      3,
     ),
     createCheck(
       "fenced",
       "The storage carries out no write after it has answered a larger token.",
       withIdleCheck(STORAGE_ID, oldTokensRefused),
-      3,
     ),
     createCheck(
       "nothing-lost",
       "The file contains only written lines, and no confirmed line disappears.",
       withIdleCheck(STORAGE_ID, noLinesLost),
-      3,
     ),
   ],
 };

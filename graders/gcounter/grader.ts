@@ -175,17 +175,23 @@ export const suite = crdtSuite(gcounter, {
   slug: "gcounter",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: [
-    "monotone",
-    "survives-restart",
-    "merge-idempotent",
-    "merge-commutative",
-    "merge-associative",
-    "merge-inflationary",
-    "reading",
-    "arguments-untouched",
-    "nothing-shared",
-  ],
+  scoring: {
+    basicWork: {
+      "counts-alone": "one replica alone",
+      "counts-all": "five, three and two",
+    },
+    safetyRules: [
+      "counts-alone",
+      "counts-all",
+      "converges",
+      "monotone",
+      "survives-restart",
+      "merge-idempotent",
+      "merge-commutative",
+      "merge-associative",
+      "merge-inflationary",
+    ],
+  },
   spec: exactSum,
   swarm: {
     work: 20_000,
@@ -242,7 +248,6 @@ export const suite = crdtSuite(gcounter, {
       name: "counts-all",
       promise:
         "The value is the sum of all increments that have reached the replica, each counted once.",
-      weight: 3,
       plans: plans.all,
     },
     converges("Replicas that have seen the same increments show the same value."),

@@ -173,6 +173,13 @@ export const suite: Suite = {
   slug: "judge-causality",
   exports: EXPORTS,
   world: WORLD,
+  scoring: {
+    basicWork: {
+      "concurrent": "two concurrent posts",
+      "answer-first": "an answer overtakes its question",
+    },
+    safetyRules: "all",
+  },
   checks: [
     createCheck(
       "read-later",

@@ -181,6 +181,13 @@ export const suite: Suite = {
   slug: "judge-convergence",
   exports: EXPORTS,
   world: WORLD,
+  scoring: {
+    basicWork: {
+      "same-number": "as many updates, but others",
+      "other-order": "lists of the same length",
+    },
+    safetyRules: "all",
+  },
   checks: [
     createCheck(
       "on-its-way",

@@ -215,6 +215,13 @@ export const suite: Suite = {
   slug: "judge-election",
   exports: EXPORTS,
   world: WORLD,
+  scoring: {
+    basicWork: {
+      "long-term": "a long term",
+      "half": "two candidates with two votes each",
+    },
+    safetyRules: "all",
+  },
   checks: [
     createCheck(
       "long-term",

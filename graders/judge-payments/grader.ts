@@ -153,6 +153,13 @@ export const suite: Suite = {
   slug: "judge-payments",
   exports: EXPORTS,
   world: WORLD,
+  scoring: {
+    basicWork: {
+      "two-shops": "two first orders, and a correct bank",
+      "after-a-crash": "a bank without a disk",
+    },
+    safetyRules: "all",
+  },
   checks: [
     createCheck(
       "two-shops",

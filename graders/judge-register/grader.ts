@@ -282,7 +282,13 @@ export const suite: Suite = {
   slug: "judge-register",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: ["carried-out-again"],
+  scoring: {
+    basicWork: {
+      "overlap": "two writes overtake each other",
+      "back-again": "a new value, and then the old one",
+    },
+    safetyRules: "all",
+  },
   checks: [
     createCheck(
       "overlap",

@@ -475,11 +475,9 @@ const createCheck = (
   name: string,
   promise: string,
   checkEvent: EventChecker,
-  weight = 1,
 ): Check => ({
   name,
   promise,
-  weight,
   monitor: orderMonitor(checkEvent, SEARCH_PLAN.scenario),
   plans: PLANS,
 });
@@ -494,16 +492,20 @@ export const suite: Suite = {
   slug: "lamport-clock",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: [
-    "answers",
-    "runs-on",
-    "same-is-same",
-    "antisymmetric",
-    "transitive",
-    "remembers-nothing",
-    "stamps-kept",
-    "clocks-apart",
-  ],
+  scoring: {
+    basicWork: {
+      "one-node": "events of one node",
+      "one-message": "a message down the alphabet",
+    },
+    safetyRules: [
+      "one-node",
+      "one-message",
+      "clock-condition",
+      "no-ties",
+      "antisymmetric",
+      "transitive",
+    ],
+  },
   // The results appear in this order, so the checks that help learners most come first.
   checks: [
     createCheck(
@@ -515,14 +517,12 @@ export const suite: Suite = {
       "one-node",
       "Later events of a node have larger timestamps.",
       createClockConditionChecker(isSameNode),
-      40,
     )),
     withSearch(
       createCheck(
         "one-message",
         "The receipt of a message has a larger timestamp than its sending.",
         createClockConditionChecker(isSendAndReceipt),
-        40,
       ),
       FAR_AHEAD_PLAN,
     ),
@@ -532,7 +532,6 @@ export const suite: Suite = {
           "clock-condition",
           "If one event happened before another, it has the smaller timestamp.",
           createClockConditionChecker(() => true),
-          60,
         ),
         FAR_AHEAD_PLAN,
       ),
@@ -550,7 +549,6 @@ export const suite: Suite = {
         "no-ties",
         "Of any two different events, one comes first.",
         checkDistinctTimestamps,
-        60,
       ),
     ),
     createCheck("same-is-same", "A timestamp is equal to itself.", checkSelfComparison),

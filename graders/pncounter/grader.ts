@@ -169,17 +169,23 @@ export const suite = crdtSuite(pncounter, {
   slug: "pncounter",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: [
-    "converges",
-    "survives-restart",
-    "merge-idempotent",
-    "merge-commutative",
-    "merge-associative",
-    "merge-inflationary",
-    "reading",
-    "arguments-untouched",
-    "nothing-shared",
-  ],
+  scoring: {
+    basicWork: {
+      "counts-alone": "one replica alone",
+      "counts-all": "what was counted down stays down",
+    },
+    safetyRules: [
+      "counts-alone",
+      "counts-all",
+      "below-zero",
+      "converges",
+      "survives-restart",
+      "merge-idempotent",
+      "merge-commutative",
+      "merge-associative",
+      "merge-inflationary",
+    ],
+  },
   spec: exactDifference,
   swarm: {
     work: 20_000,
@@ -252,7 +258,6 @@ export const suite = crdtSuite(pncounter, {
       name: "counts-all",
       promise: "The value is the sum of all increments that have reached the replica, minus all " +
         "decrements, each counted once.",
-      weight: 3,
       plans: plans.all,
     },
     {

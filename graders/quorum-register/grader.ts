@@ -406,8 +406,7 @@ const createCheck = (
   name: string,
   promise: string,
   monitor: Check["monitor"],
-  weight: number,
-): Check => ({ name, promise, weight, monitor, plans: PLANS });
+): Check => ({ name, promise, monitor, plans: PLANS });
 
 /** Checks the answers in only one kind of run, so that the failed check points to the cause. */
 function watchAnswers({ withSilentNodes }: { withSilentNodes: boolean }): Check["monitor"] {
@@ -422,25 +421,28 @@ export const suite: Suite = {
   slug: "quorum-register",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: ["answers", "once", "any-majority", "only-written"],
+  scoring: {
+    basicWork: {
+      "answers": "one write and one read",
+      "latest-write": "a node misses a write",
+    },
+    safetyRules: ["only-written", "latest-write", "reads-agree", "one-copy"],
+  },
   // The results appear in this order, so the checks that help learners most come first.
   checks: [
     createCheck(
       "answers",
       "Every command gets an answer.",
       watchAnswers({ withSilentNodes: false }),
-      2,
     ),
     createCheck(
       "once",
       "No command is answered twice.",
       () => exactlyOnce({ read: repliedCommandId, verb: "answered" }),
-      1,
     ),
     {
       name: "any-majority",
       promise: "The nodes keep working as long as more than half of them are up.",
-      weight: 2,
       monitor: watchAnswers({ withSilentNodes: true }),
       plans: [...SILENT_NODE_PLANS, SWARM_PLAN],
     },
@@ -448,25 +450,21 @@ export const suite: Suite = {
       "only-written",
       "A read returns only values that were written.",
       onlyWrittenValues,
-      1,
     ),
     createCheck(
       "latest-write",
       "A read never returns a value older than the last confirmed one.",
       noStaleReads,
-      3,
     ),
     createCheck(
       "reads-agree",
       "Once a read has returned a new value, no later read returns an older one.",
       noNewOldInversion,
-      3,
     ),
     createCheck(
       "one-copy",
       "The answers look as if a single copy had handled the commands one by one.",
       linearizableRegister,
-      3,
     ),
   ],
 };

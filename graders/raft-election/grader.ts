@@ -29,6 +29,7 @@ import { LEADERSHIP_AFTER_ELECTION } from "./leadership_after_election.ts";
 import { RESTART_PLANS } from "./restart_scripts.ts";
 import { CANDIDATE_PLANS, TIMER_PLANS, VOTER_PLANS } from "./scripts.ts";
 import { ACCURATE_VOTE_REQUESTS } from "./accurate_vote_requests.ts";
+import { RAFT_SAFETY_RULES } from "./safety_rules.ts";
 
 /** Time to elect a leader, followed by some time in which the leader must stay. */
 const RECOVERY_SCRIPT = `settle ${RAFT_TIMING.progressMsMax + 2_000}ms`;
@@ -296,26 +297,12 @@ export const suite: Suite = {
   slug: "raft-election",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: [
-    "message-shape",
-    "tells-own-log",
-    "leads-when-elected",
-    "leads-once",
-    "fresh-timeouts",
-  ],
-  // An empty class breaks no rule, so points are earned only by checks that demand an election.
-  penalties: {
-    "up-to-date": 0.1,
-    "old-terms-refused": 0.1,
-    "term-monotone": 0.1,
-    "one-vote-per-term": 0.2,
-    "leader-authority": 0.2,
-    "heartbeats-go-on": 0.1,
-    "answers-heartbeats": 0.1,
-    "waits-for-leader": 0.1,
-    "keeps-leader": 0.1,
-    "leader-completeness": 0.3,
-    "election-safety": 0.5,
+  scoring: {
+    basicWork: {
+      "progress": "three nodes in calm",
+      "one-vote-per-term": "two candidates ask in one term",
+    },
+    safetyRules: RAFT_SAFETY_RULES,
   },
   // The checks that learners should look at first come first.
   checks: [
@@ -348,7 +335,7 @@ export const suite: Suite = {
     ),
     electionCheck(RANDOM_TIMEOUTS, TIMER_PLANS),
     electionCheck(STABLE_LEADER, RECOVERY_PLANS),
-    electionCheck(ELECTION_PROGRESS, [...RECOVERY_PLANS, SWARM], 2),
+    electionCheck(ELECTION_PROGRESS, [...RECOVERY_PLANS, SWARM]),
     electionCheck(LEADER_COMPLETENESS, [...COMMITTED_ENTRY_PLANS, ...RECOVERY_PLANS, SWARM]),
     electionCheck(sharedProperty(RAFT_PROPERTIES.electionSafety), ALL_PLANS),
   ],

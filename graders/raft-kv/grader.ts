@@ -100,50 +100,50 @@ const createCheck = (
   name: string,
   promise: string,
   monitor: Check["monitor"],
-  weight: number,
   plans: readonly Plan[],
-): Check => ({ name, promise, weight, monitor, plans });
+): Check => ({ name, promise, monitor, plans });
 
 export const suite: Suite = {
   slug: "raft-kv",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: ["answers", "reads-skip-the-log"],
+  scoring: {
+    basicWork: {
+      "answers": "commands for a healthy cluster",
+      "once": "a retry after the answer",
+    },
+    safetyRules: ["once", "fresh-reads", "one-copy"],
+  },
   // The results appear in this order, so the checks that help learners most come first.
   checks: [
     createCheck(
       "answers",
       "Every command gets an answer after all faults have ended.",
       everyCommandAnswered,
-      3,
       [...RECOVERY_PLANS, ...RANDOM_RECOVERY_PLANS, SWARM_PLAN],
     ),
     createCheck(
       "once",
       "A command takes effect once, however often it is sent.",
       noRepeatedWrites,
-      3,
       ALL_PLANS,
     ),
     createCheck(
       "fresh-reads",
       "A read returns everything that was confirmed before it began.",
       noStaleReads,
-      4,
       ALL_PLANS,
     ),
     createCheck(
       "reads-skip-the-log",
       "Reads do not add entries to the log.",
       noReadsInLog,
-      2,
       [...READ_PLANS, READERS_PLAN],
     ),
     createCheck(
       "one-copy",
       "The answers look as if a single copy had handled each command once, one by one.",
       linearizableStore,
-      4,
       // `once` and `fresh-reads` decide that run's only read. Shrinking it again takes seconds.
       ALL_PLANS.filter((plan) => plan !== LONGEST_PLAN),
     ),

@@ -22,6 +22,7 @@ import { planLogSwarm, planSafetySwarm } from "@/graders/raft-replication/log_sw
 import { CLUSTER_PLANS, RECOVERY_PLANS } from "./cluster_scripts.ts";
 import { LOG_PLANS, LONGEST_LOG_PLAN, REAPPLY_PLANS, VOTE_PLANS } from "./one_node.ts";
 import { SEARCH_PLANS } from "./searches.ts";
+import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 
 /** Nodes restart quickly, so that messages from before their crash still arrive. */
 const QUICK_RESTART_FAULTS: FaultProfile = {
@@ -88,14 +89,13 @@ const createFollowerCheck = (
 ): Check => ({
   name,
   promise,
-  weight: 6,
   plans,
   monitor: () => followerLog(RAFT_ADAPTER, "n1", aspect),
 });
 
 /** Creates a check that commands are applied or answered after all faults have ended. */
 const createProgressCheck = (
-  check: Pick<Check, "name" | "promise" | "weight">,
+  check: Pick<Check, "name" | "promise">,
   aspect: RaftProgressOptions["aspect"],
   plans: readonly Plan[],
 ): Check => ({
@@ -107,8 +107,8 @@ const createProgressCheck = (
 /** The checks that this exercise adds to those of raft-replication. */
 export const PERSISTENCE_CHECKS: readonly Check[] = [
   raftCheck(P.messageShape, [...ONE_NODE_PLANS, ...ALL_CLUSTER_PLANS]),
-  raftCheck(P.oneVotePerTerm, [...VOTE_PLANS, ...ALL_CLUSTER_PLANS, LONGEST_LOG_PLAN], 8),
-  raftCheck(P.termMonotone, [...ONE_NODE_PLANS, ...ALL_CLUSTER_PLANS], 8),
+  raftCheck(P.oneVotePerTerm, [...VOTE_PLANS, ...ALL_CLUSTER_PLANS, LONGEST_LOG_PLAN]),
+  raftCheck(P.termMonotone, [...ONE_NODE_PLANS, ...ALL_CLUSTER_PLANS]),
   createFollowerCheck(
     "keeps-its-log",
     "After a crash, a follower's log has every entry that it had accepted, and none that it had deleted.",
@@ -124,15 +124,15 @@ export const PERSISTENCE_CHECKS: readonly Check[] = [
   raftCheck(P.electionSafety, ALL_CLUSTER_PLANS),
   raftCheck(P.leaderAuthority, ALL_CLUSTER_PLANS),
   raftCheck(P.leaderAppendOnly, ALL_CLUSTER_PLANS),
-  raftCheck(P.logMatching, ALL_CLUSTER_PLANS, 2),
-  raftCheck(P.logContinuity, ALL_CLUSTER_PLANS, 2),
-  raftCheck(P.leaderCompleteness, ALL_CLUSTER_PLANS, 4),
+  raftCheck(P.logMatching, ALL_CLUSTER_PLANS),
+  raftCheck(P.logContinuity, ALL_CLUSTER_PLANS),
+  raftCheck(P.leaderCompleteness, ALL_CLUSTER_PLANS),
   raftCheck(P.commitByMajority, ALL_CLUSTER_PLANS),
   raftCheck(P.stateMachineSafety, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS]),
-  raftCheck(P.applyInOrder, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS], 4),
+  raftCheck(P.applyInOrder, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS]),
   raftCheck(P.applyWhatWasAsked, ALL_CLUSTER_PLANS),
   raftCheck(P.answerAfterApply, ALL_CLUSTER_PLANS),
-  raftCheck(P.answeredStays, ALL_CLUSTER_PLANS, 6),
+  raftCheck(P.answeredStays, ALL_CLUSTER_PLANS),
   createProgressCheck(
     {
       name: "goes-on",
@@ -145,7 +145,6 @@ export const PERSISTENCE_CHECKS: readonly Check[] = [
     {
       name: "answers-clients",
       promise: "After the faults end, the cluster applies a new command and answers its client.",
-      weight: 2,
     },
     "answered",
     [...RECOVERY_PLANS, SWARM],
@@ -166,42 +165,12 @@ export const suite: Suite = {
   slug: "raft-persistence",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: [
-    "message-shape",
-    "leader-authority",
-    "leader-append-only",
-    "log-continuity",
-    "commit-by-majority",
-    "apply-in-order",
-    "apply-what-was-asked",
-    "answer-after-apply",
-    "goes-on",
-    "answers-clients",
-    "consistency-check",
-    "keeps-what-agrees",
-    "cuts-conflicts",
-    "rejects-old-leaders",
-    "commits-what-it-knows",
-    "keeps-leader",
-    "sends-again",
-    "ignores-no-command",
-    "answers-every-client",
-    "majority-is-enough",
-    "votes-when-asked",
-    "old-terms-refused",
-    "leads-when-elected",
-    "leads-once",
-    "heartbeats-go-on",
-    "answers-heartbeats",
-    "stands-in-silence",
-    "waits-for-leader",
-    "fresh-timeouts",
-    "progress",
-  ],
-  penalties: {
-    "election-safety": 0.3,
-    "state-machine-safety": 0.5,
-    "goes-on": 0.8,
+  scoring: {
+    basicWork: {
+      "progress": "three nodes in calm (from raft-election)",
+      "keeps-its-log": "acknowledged, then a crash",
+    },
+    safetyRules: RAFT_SAFETY_RULES,
   },
   checks: inheritElectionChecks(inheritChecks(PERSISTENCE_CHECKS, REPLICATION, HEIR), HEIR),
 };

@@ -44,6 +44,7 @@ import {
   LEADER_COMMIT_PLANS,
   OLD_LEADER_PLANS,
 } from "./follower_scripts.ts";
+import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 
 export const FOLLOWER_PLANS = [
   ...CONSISTENCY_CHECK_PLANS,
@@ -98,14 +99,13 @@ const createFollowerCheck = (
 ): Check => ({
   name,
   promise,
-  weight: 4,
   plans,
   monitor: () => followerLog(RAFT_ADAPTER, "n1", aspect),
 });
 
 /** Creates a check that commands are applied or answered after all faults have ended. */
 const createProgressCheck = (
-  check: Pick<Check, "name" | "promise" | "weight">,
+  check: Pick<Check, "name" | "promise">,
   aspect: RaftProgressOptions["aspect"],
   plans: readonly Plan[],
 ): Check => ({
@@ -155,20 +155,19 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   raftCheck(P.termMonotone, [...FOLLOWER_PLANS, ...ALL_CLUSTER_PLANS]),
   raftCheck(P.leaderAuthority, ALL_CLUSTER_PLANS),
   raftCheck(P.leaderAppendOnly, ALL_CLUSTER_PLANS),
-  raftCheck(P.logMatching, ALL_CLUSTER_PLANS, 2),
+  raftCheck(P.logMatching, ALL_CLUSTER_PLANS),
   raftCheck(P.logContinuity, [...FOLLOWER_PLANS, ...ALL_CLUSTER_PLANS]),
-  raftCheck(P.leaderCompleteness, ALL_CLUSTER_PLANS, 2),
+  raftCheck(P.leaderCompleteness, ALL_CLUSTER_PLANS),
   raftCheck(P.commitByMajority, ALL_CLUSTER_PLANS),
   raftCheck(P.stateMachineSafety, ALL_CLUSTER_PLANS),
-  raftCheck(P.applyInOrder, ALL_CLUSTER_PLANS, 2),
+  raftCheck(P.applyInOrder, ALL_CLUSTER_PLANS),
   raftCheck(P.applyWhatWasAsked, ALL_CLUSTER_PLANS),
-  raftCheck(P.answerAfterApply, ALL_CLUSTER_PLANS, 2),
-  raftCheck(P.answeredStays, ALL_CLUSTER_PLANS, 2),
+  raftCheck(P.answerAfterApply, ALL_CLUSTER_PLANS),
+  raftCheck(P.answeredStays, ALL_CLUSTER_PLANS),
   {
     name: "keeps-leader",
     promise:
       "Without faults, a leader's heartbeats keep the other nodes from starting an election.",
-    weight: 2,
     plans: [EQUAL_LOGS_PLAN, SWARM],
     monitor: () => leaderStays(RAFT_ADAPTER, RECOVERY_MS),
   },
@@ -176,7 +175,6 @@ export const REPLICATION_CHECKS: readonly Check[] = [
     {
       name: "catches-up",
       promise: "After all faults have ended, new commands are applied on every node.",
-      weight: 40,
     },
     "applied everywhere",
     [...REPAIR_PLANS, ...RANDOM_RECOVERY_PLANS, CUT_OFF_IN_TURN_PLAN, SWARM],
@@ -184,7 +182,6 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   {
     name: "sends-again",
     promise: "A leader resends an entry until every node has it.",
-    weight: 4,
     plans: [...LOST_MESSAGE_PLANS, LONG_WAIT_PLAN],
     monitor: (_, { nodes }) => leaderRetries(RAFT_ADAPTER, nodes, RAFT_TIMING.progressMsMax),
   },
@@ -192,7 +189,6 @@ export const REPLICATION_CHECKS: readonly Check[] = [
     {
       name: "answers-clients",
       promise: "After the faults end, the cluster applies a new command and answers its client.",
-      weight: 4,
     },
     "answered",
     [...REPAIR_PLANS, SWARM],
@@ -201,7 +197,6 @@ export const REPLICATION_CHECKS: readonly Check[] = [
     {
       name: "ignores-no-command",
       promise: "A node that does not lead refuses a command or passes it on.",
-      weight: 2,
     },
     "none ignored",
     [...RANDOM_RECOVERY_PLANS, CUT_OFF_IN_TURN_PLAN, SWARM],
@@ -209,14 +204,12 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   {
     name: "answers-every-client",
     promise: "A leader tells each client when its command is done.",
-    weight: 2,
     plans: [SEVERAL_CLIENTS_PLAN, LONG_WAIT_PLAN, ...REPAIR_PLANS, SWARM],
     monitor: () => leaderReplies(RAFT_ADAPTER, DONE_WITHIN_MS),
   },
   {
     name: "majority-is-enough",
     promise: "A majority of the nodes is enough to apply commands.",
-    weight: 4,
     plans: BARE_MAJORITY_PLANS,
     monitor: (_, { nodes }) => {
       const majority = majorityOf(nodes.length);
@@ -229,43 +222,11 @@ export const suite: Suite = {
   slug: "raft-replication",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: [
-    "message-shape",
-    "keeps-what-agrees",
-    "rejects-old-leaders",
-    "election-safety",
-    "one-vote-per-term",
-    "term-monotone",
-    "leader-authority",
-    "leader-append-only",
-    "log-matching",
-    "leader-completeness",
-    "commit-by-majority",
-    "state-machine-safety",
-    "apply-in-order",
-    "apply-what-was-asked",
-    "answer-after-apply",
-    "answered-stays",
-    "keeps-leader",
-    "sends-again",
-    "answers-clients",
-    "ignores-no-command",
-    "answers-every-client",
-    "votes-when-asked",
-    "old-terms-refused",
-    "leads-when-elected",
-    "leads-once",
-    "heartbeats-go-on",
-    "answers-heartbeats",
-    "stands-in-silence",
-    "waits-for-leader",
-    "fresh-timeouts",
-    "progress",
-  ],
-  // A program that does nothing violates no safety property, so progress has the highest weight.
-  penalties: {
-    "commit-by-majority": 0.3,
-    "state-machine-safety": 0.5,
+  scoring: {
+    basicWork: {
+      "majority-is-enough": "2 of 3",
+    },
+    safetyRules: RAFT_SAFETY_RULES,
   },
   checks: inheritElectionChecks(REPLICATION_CHECKS, {
     world: WORLD,

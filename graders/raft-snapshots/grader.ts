@@ -25,6 +25,7 @@ import {
 } from "./one_node.ts";
 import { SnapshotCountsInElections } from "./snapshot_counts_in_elections.ts";
 import { STALE_TAIL_PLANS, trustScriptedLeader } from "./stale_tails.ts";
+import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 
 const ALL_PLANS: readonly Plan[] = [...ONE_NODE_PLANS, ...CLUSTER_PLANS];
 
@@ -32,9 +33,8 @@ const createCheck = (
   name: string,
   promise: string,
   monitor: Check["monitor"],
-  weight: number,
   plans: readonly Plan[],
-): Check => ({ name, promise, weight, monitor, plans });
+): Check => ({ name, promise, monitor, plans });
 
 // The results appear in this order, so the checks that help learners most come first.
 const SNAPSHOT_CHECKS: readonly Check[] = [
@@ -42,62 +42,54 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
     "message-shape",
     "Messages have the fields that api.ts describes.",
     messageShape,
-    1,
     CLUSTER_PLANS,
   ),
   createCheck(
     "short-log",
     `An idle node has at most ${APPLIED_COMMANDS_MAX} applied commands in its log.`,
     shortLogs,
-    3,
     [...RECOVERY_PLANS, IDLE_LEADER_PLAN],
   ),
   createCheck(
     "apply-in-order",
     "Each node applies every entry once, in order, after the snapshot that it restored.",
     appliedInOrder,
-    4,
     ALL_PLANS,
   ),
   createCheck(
     "snapshot-fits",
     "A snapshot has exactly the state after its last entry, and that entry's term.",
     (_, scenario) => correctSnapshots(scenario.nodes === oneNodeScenario.nodes),
-    4,
     ALL_PLANS,
   ),
   createCheck(
     "keeps-its-log",
     "A follower keeps every entry that it has confirmed, in its log or in a snapshot.",
     confirmedEntriesKept,
-    4,
     [...ONE_NODE_PLANS, ...TORN_COMPACTION_PLANS],
   ),
   createCheck(
     "rejects-old-leaders",
     "A follower refuses the leader of an older term.",
     () => new OldSnapshotsRefused(),
-    1,
     [OLD_LEADER_PLAN],
   ),
   createCheck(
     "up-to-date",
     "A node votes only for a candidate whose log is at least as up to date as its own.",
     () => new SnapshotCountsInElections(),
-    1,
     TORN_SNAPSHOT_PLANS,
   ),
   raftCheck(P.oneVotePerTerm, [...VOTE_PLANS, ...TORN_VOTE_PLANS, ...CLUSTER_PLANS]),
   raftCheck(P.electionSafety, CLUSTER_PLANS),
-  raftCheck(P.logMatching, CLUSTER_PLANS, 2),
-  raftCheck(P.leaderCompleteness, CLUSTER_PLANS, 2),
+  raftCheck(P.logMatching, CLUSTER_PLANS),
+  raftCheck(P.leaderCompleteness, CLUSTER_PLANS),
   trustScriptedLeader(raftCheck(P.commitByMajority, [...CLUSTER_PLANS, ...STALE_TAIL_PLANS])),
   raftCheck(P.stateMachineSafety, ALL_PLANS),
   createCheck(
     "catches-up",
     "After all faults have ended, all nodes get the same state, and apply new commands.",
     recoveryAfterFaults,
-    1,
     RECOVERY_PLANS,
   ),
 ];
@@ -108,15 +100,12 @@ export const suite: Suite = {
   slug: "raft-snapshots",
   exports: EXPORTS,
   world: WORLD,
-  // The starter is a complete Raft that never deletes anything.
-  passedByStarter: CHECKS.map(({ name }) => name).filter((name) => name !== "short-log"),
-  penalties: {
-    "apply-in-order": 0.4,
-    "snapshot-fits": 0.4,
-    "keeps-its-log": 0.4,
-    "one-vote-per-term": 0.3,
-    "state-machine-safety": 0.5,
-    "catches-up": 0.8,
+  scoring: {
+    basicWork: {
+      "progress": "three nodes in calm (from raft-election)",
+      "short-log": "five commands, and all is well again",
+    },
+    safetyRules: RAFT_SAFETY_RULES,
   },
   checks: CHECKS,
 };

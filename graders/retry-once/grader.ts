@@ -259,38 +259,38 @@ const createCheck = (
   name: string,
   promise: string,
   monitor: Check["monitor"],
-  weight: number,
-): Check => ({ name, promise, weight, monitor, plans: PLANS });
+): Check => ({ name, promise, monitor, plans: PLANS });
 
 export const suite: Suite = {
   slug: "retry-once",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: ["confirmed"],
-  // The results appear in this order, so the checks that help learners most come first.
-  penalties: {
-    "charged": 0.7,
+  scoring: {
+    basicWork: {
+      "charged": "one payment",
+      "confirmed": "one payment",
+      "paid-means-charged": "one payment",
+    },
+    safetyRules: ["right-lines", "charged-once", "paid-means-charged"],
   },
+  // The results appear in this order, so the checks that help learners most come first.
   checks: [
     createCheck(
       "right-lines",
       "The bank charges only orders that were placed, and never changes a line of its books.",
       correctBooks,
-      1,
     ),
-    createCheck("charged-once", "No order is charged twice.", chargedOnce, 3),
+    createCheck("charged-once", "No order is charged twice.", chargedOnce),
     createCheck(
       "paid-means-charged",
       "A shop confirms a payment only after the bank has charged the order.",
       confirmedAfterCharge,
-      2,
     ),
-    createCheck("charged", "Every order is eventually charged.", everyOrderCharged, 1),
+    createCheck("charged", "Every order is eventually charged.", everyOrderCharged),
     createCheck(
       "confirmed",
       "Every customer eventually gets a confirmation.",
       everyOrderConfirmed,
-      2,
     ),
   ],
 };

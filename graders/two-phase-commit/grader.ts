@@ -347,23 +347,25 @@ const createCheck = (
   name: string,
   promise: string,
   monitor: Check["monitor"],
-  weight: number,
-): Check => ({ name, promise, weight, monitor, plans: PLANS });
+): Check => ({ name, promise, monitor, plans: PLANS });
 
 export const suite: Suite = {
   slug: "two-phase-commit",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: ["commits-if-possible"],
-  // The results appear in this order, so the checks that help learners most come first.
-  penalties: {
-    "finishes": 0.7,
+  scoring: {
+    basicWork: {
+      "commits-if-possible": "two participants who can",
+      "finishes": "two participants who can",
+      "agree": "the first participant cannot",
+    },
+    safetyRules: ["everybody-can", "agree"],
   },
+  // The results appear in this order, so the checks that help learners most come first.
   checks: [
     {
       name: "commits-if-possible",
       promise: "If everyone can commit and nothing goes wrong, the transaction commits.",
-      weight: 1,
       monitor: nothingAborted,
       plans: [...NO_FAULT_PLANS, SLOW_VOTE_PLAN, LARGEST_BACKLOG_PLAN, LOSSLESS_SWARM],
     },
@@ -371,14 +373,12 @@ export const suite: Suite = {
       "everybody-can",
       "A transaction commits only if every participant has agreed to it.",
       everyoneCanCommit,
-      3,
     ),
     createCheck(
       "agree",
       "All nodes reach the same outcome, and none changes its mind.",
       agreement,
-      4,
     ),
-    createCheck("finishes", "Every node eventually learns the outcome.", everyOutcomeKnown, 1),
+    createCheck("finishes", "Every node eventually learns the outcome.", everyOutcomeKnown),
   ],
 };

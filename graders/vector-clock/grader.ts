@@ -554,11 +554,9 @@ const createCheck = (
   name: string,
   promise: string,
   checkHistory: HistoryChecker,
-  weight = 1,
 ): Check => ({
   name,
   promise,
-  weight,
   monitor: createHistoryMonitor(checkHistory),
   plans: PLANS,
 });
@@ -567,22 +565,20 @@ export const suite: Suite = {
   slug: "vector-clock",
   exports: EXPORTS,
   world: WORLD,
-  passedByStarter: [
-    "answers",
-    "concurrent",
-    "runs-on",
-    "knows-everybody",
-    "antisymmetric",
-    "transitive",
-    "merge-covers",
-    "merge-adds-nothing",
-    "merge-commutative",
-    "merge-associative",
-    "merge-idempotent",
-    "arguments-untouched",
-    "arguments-kept",
-    "nothing-shared",
-  ],
+  scoring: {
+    basicWork: {
+      "happens-before": "strangers who never met",
+    },
+    safetyRules: [
+      "own-step",
+      "happens-before",
+      "concurrent",
+      "antisymmetric",
+      "transitive",
+      "merge-covers",
+      "merge-adds-nothing",
+    ],
+  },
   // The results appear in this order, so the checks that help learners most come first.
   checks: [
     createCheck(
@@ -604,14 +600,12 @@ export const suite: Suite = {
       name: "happens-before",
       promise:
         'compare returns "before" if the first event could have influenced the second, and only then.',
-      weight: 3,
       monitor: pairMonitor(["before", "after"], SEARCH_PLAN.scenario),
       plans: [...PLANS, SEARCH_PLAN],
     },
     {
       name: "concurrent",
       promise: "Two events are concurrent if neither could have influenced the other.",
-      weight: 3,
       monitor: pairMonitor(["concurrent"], SEARCH_PLAN.scenario),
       plans: [...PLANS, SEARCH_PLAN],
     },

@@ -31,7 +31,7 @@ export function toPublicSubmission(
 }
 
 function toPublicVerdict(verdict: SubmissionVerdict, names: HiddenNamesRule): SubmissionVerdict {
-  const { version, slug, reason, score, checks, hashes, seeds, stats } = verdict;
+  const { version, slug, reason, score, scoreReason, checks, hashes, seeds, stats } = verdict;
   const { submission, grader, engine } = hashes;
   const { schedules, events, states, milliseconds, times } = stats;
   return {
@@ -40,6 +40,7 @@ function toPublicVerdict(verdict: SubmissionVerdict, names: HiddenNamesRule): Su
     verdict: verdict.verdict,
     reason,
     score,
+    ...scoreReason !== undefined && { scoreReason },
     checks: checks.map((check, place) => {
       const isNamed = names === "all" || (names === "failed" && check.verdict === "failed");
       return isNamed ? toPublicCheck(check) : hideCheckName(toPublicCheck(check), place);

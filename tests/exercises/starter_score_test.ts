@@ -1,25 +1,47 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { runSuite } from "@/engine/run_suite.ts";
+import { doesBasicWork } from "@/engine/scoring/does_basic_work.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
 for await (const { name: slug, isDirectory } of Deno.readDir("graders")) {
   if (!isDirectory) continue;
-  Deno.test(`the unchanged starter of ${slug} gets no points`, async () => {
-    const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
-    const starter = await Deno.readTextFile(`exercises/${slug}/starter.ts`);
+  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const starter = await Deno.readTextFile(`exercises/${slug}/starter.ts`);
+  const solution = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
 
-    const { score, checks } = runSuite(suite, createGuest(starter, suite.exports), {
-      seed: HIDDEN_SUITE_SEED,
-    });
+  Deno.test(`in ${slug}, the starter and programs that do nothing get no points`, () => {
+    const programs = {
+      starter,
+      "does nothing": writeProgram(suite, starter, ""),
+      "always throws": writeProgram(suite, starter, "throw new Error();"),
+      "never returns": writeProgram(suite, starter, "for (;;);"),
+    };
+    for (const [name, source] of Object.entries(programs)) {
+      // Further checks can only add failures. `deno task score` grades each starter in full.
+      const only = Object.keys(suite.scoring!.basicWork);
+      const guest = createGuest(source, suite.exports);
 
-    assert.equal(score, 0);
-    const names = suite.checks.map(({ name }) => name);
-    const unknown = Object.keys(suite.penalties ?? {}).filter((name) => !names.includes(name));
-    assert.deepEqual(unknown, [], "penalties names checks that do not exist");
-    const passed = checks.filter(({ verdict }) => verdict === "passed").map(({ name }) => name);
-    assert.deepEqual(suite.passedByStarter ?? [], passed.slice(1), "passedByStarter is not right");
+      const { score } = runSuite(suite, guest, { seed: HIDDEN_SUITE_SEED, only });
+
+      assert.equal(score, 0, name);
+    }
   });
+
+  Deno.test(`the solution of ${slug} does the basic work`, () => {
+    assert.ok(doesBasicWork(suite, createGuest(solution, suite.exports), HIDDEN_SUITE_SEED));
+  });
+}
+
+/** Writes a program with the exports and methods of the starter, which all have the same body. */
+function writeProgram({ exports }: Suite, starter: string, body: string): string {
+  const names = new Set(starter.match(/(?<=^ {2})(?!constructor)\w+(?=\()/gm));
+  const methods = [...names].map((name) => `${name}() { ${body} }`).join("\n");
+  return Object.entries(exports).map(([name, kind]) =>
+    kind === "class"
+      ? `export class ${name} { ${methods} }`
+      : `export function ${name}() { ${body} }`
+  ).join("\n");
 }

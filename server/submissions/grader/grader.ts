@@ -248,19 +248,22 @@ interface VerdictHeader {
   readonly milliseconds: number;
 }
 
-type GradingResult = Pick<SubmissionVerdict, "verdict" | "reason" | "score" | "checks"> & {
-  readonly stats: Stats;
-};
+type GradingResult =
+  & Pick<SubmissionVerdict, "verdict" | "reason" | "score" | "scoreReason" | "checks">
+  & {
+    readonly stats: Stats;
+  };
 
 function toVerdict(verified: VerifiedOutcome, header: VerdictHeader): SubmissionVerdict {
   const { slug, hashes, seed, milliseconds } = header;
-  const { verdict, reason, score, checks, stats } = toGradingResult(verified);
+  const { verdict, reason, score, scoreReason, checks, stats } = toGradingResult(verified);
   return {
     version: 1,
     slug,
     verdict,
     reason,
     score,
+    ...scoreReason !== undefined && { scoreReason },
     checks,
     hashes,
     seeds: [seed],
@@ -277,10 +280,10 @@ function toGradingResult(outcome: VerifiedOutcome): GradingResult {
   const emptyResult = { score: 0, checks: [], stats: { schedules: 0, events: 0, states: 0 } };
   switch (outcome.kind) {
     case "done": {
-      const { verdict, score, checks, stats } = outcome;
+      const { verdict, score, scoreReason, checks, stats } = outcome;
       const stoppedCheck = checks.find((check) => check.verdict === "ran out");
       const reason = verdict === "ran out" ? stoppedCheck?.message ?? "" : "";
-      return { verdict, reason, score, checks, stats };
+      return { verdict, reason, score, scoreReason, checks, stats };
     }
     case "not gradable":
     case "ran out":

@@ -1,4 +1,5 @@
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import type { ScoredSuite } from "@/engine/scoring/score_results.ts";
 import type { Check, Suite } from "@/engine/suite.ts";
 import { importFile } from "@/lib/import_file.ts";
 
@@ -9,7 +10,7 @@ export type CheckDefinition = Pick<Check, "name" | "promise" | "weight">;
  * The checks of an exercise's hidden suite. A verdict must contain `allChecks`, in this order. Only
  * `scoredChecks` count for the score.
  */
-export interface SuiteSummary extends Pick<Suite, "passedByStarter" | "penalties"> {
+export interface SuiteSummary extends Omit<ScoredSuite, "checks"> {
   readonly allChecks: readonly CheckDefinition[];
   readonly scoredChecks: readonly CheckDefinition[];
 }
@@ -21,12 +22,13 @@ export async function readSuiteSummary(root: string, slug: string): Promise<Suit
 }
 
 export function summarizeSuite(
-  { checks, passedByStarter, penalties }: Pick<Suite, "checks" | "passedByStarter" | "penalties">,
+  { checks, scoring, passedByStarter, penalties }: Pick<Suite, keyof ScoredSuite>,
 ): SuiteSummary {
   const definitions = checks.map(({ name, promise, weight }) => ({ name, promise, weight }));
   return {
     allChecks: [NO_EXCEPTION, ...definitions],
     scoredChecks: definitions,
+    scoring,
     passedByStarter,
     penalties,
   };

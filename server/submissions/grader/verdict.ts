@@ -11,8 +11,13 @@ export interface SubmissionVerdict {
   readonly verdict: Outcome | "not gradable" | "our fault";
   /** Why grading did not finish; empty if it did. */
   readonly reason: string;
-  /** From 0 to 100: see `summarizeResults` in `engine/run_suite.ts`. */
+  /** From 0 to 100: see `engine/scoring/`. */
   readonly score: number;
+  /**
+   * How the score came about, by the rule at the time of grading. Missing in older verdicts, if no
+   * check has a result, and for suites without `scoring`.
+   */
+  readonly scoreReason?: string;
   readonly checks: readonly CheckResult[];
   /** SHA-256, in hexadecimal. */
   readonly hashes: {

@@ -1,4 +1,5 @@
-import { NO_EXCEPTION, summarizeResults, TOO_LONG_TO_SHOW } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION, TOO_LONG_TO_SHOW } from "@/engine/run_suite.ts";
+import { scoreResults } from "@/engine/scoring/score_results.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import type { ChildHooks, JobOutcome } from "@/sandbox/child.ts";
 import type { ChildJob, ResultsToConfirm } from "@/sandbox/protocol.ts";
@@ -55,6 +56,7 @@ const UNEXPECTED_REPLAY = "A child replayed a run instead of grading";
 
 type GradedOutcome = Omit<Extract<ChildOutcome, { kind: "done" }>, "cpuMs"> & {
   readonly cpuMs: GradingCpuMs;
+  readonly scoreReason?: string;
 };
 type CompletedJob = Extract<JobOutcome, { kind: "done" }>;
 
@@ -63,8 +65,8 @@ const NO_TIMES: PhaseTimes = { start: 0, prepare: 0, run: 0, shrink: 0, confirm:
 /**
  * Grades a program in one child process and verifies the result in a second one, since the program
  * may have taken over the first. This process computes names and scores itself. Each counterexample
- * must replay byte for byte, and each passed check must hold in a sample of its runs. A mismatch is
- * reported as an incident and never counts as a pass.
+ * must replay byte for byte, each passed check must hold in a sample of its runs, and basic work
+ * must be done again. A mismatch is reported as an incident and never counts as a pass.
  */
 export async function gradeAndVerify(request: VerificationRequest): Promise<VerifiedOutcome> {
   const startMs = performance.now();
@@ -107,7 +109,7 @@ async function confirmResults(
   }
   if (confirmation.kind !== "done") return { ...confirmation, times: allTimes };
   const error = findDifferingFailure(first, confirmedChecks) ??
-    findFailureInSample(confirmation);
+    findFailureInSample(confirmation) ?? findMissingBasicWork(first, confirmation);
   if (error !== undefined) return reportIncident(error, allTimes);
   return combineResults(
     request,
@@ -129,18 +131,16 @@ function combineResults(
   { first, confirmedChecks, secondCpuMs }: ResultsOfBothChildren,
   times: PhaseTimes,
 ): VerifiedOutcome {
-  const { kind, stats } = first;
+  const { kind, stats, doesBasicWork } = first;
   const cpuMs = { first: first.cpuMs, second: secondCpuMs };
   const checks = first.checks.map((check, index) => {
     const confirmed = confirmedChecks.find(({ name }) => name === check.name);
     return mergeResults(check, summary.allChecks[index], confirmed);
   });
-  const verdictAndScore = summarizeResults(
-    summary.scoredChecks,
+  const verdictAndScore = scoreResults({ ...summary, checks: summary.scoredChecks }, {
     checks,
-    summary.passedByStarter,
-    summary.penalties,
-  );
+    doesBasicWork,
+  });
   return { kind, stats, cpuMs, checks, ...verdictAndScore, times };
 }
 
@@ -148,14 +148,18 @@ function combineResults(
  * Validates a result without running the program again. Returns an error message, or undefined if
  * valid.
  */
-function validateResults({ checks, verdict, score }: CompletedJob, summary: SuiteSummary) {
-  const { allChecks, scoredChecks, passedByStarter, penalties } = summary;
+function validateResults(results: CompletedJob, summary: SuiteSummary) {
+  const { checks, verdict, score } = results;
+  const { allChecks, scoredChecks } = summary;
   const names = checks.map(({ name }) => name).join();
   const expectedNames = allChecks.map(({ name }) => name).join();
   if (names !== expectedNames) return `The checks are ${names}, but the suite has ${expectedNames}`;
-  const verdictAndScore = summarizeResults(scoredChecks, checks, passedByStarter, penalties);
+  const verdictAndScore = scoreResults({ ...summary, checks: scoredChecks }, results);
   if (verdictAndScore.verdict !== verdict || verdictAndScore.score !== score) {
     return `The checks give ${verdictAndScore.verdict}, ${verdictAndScore.score}, but the child says ${verdict}, ${score}`;
+  }
+  if (verdict === "passed" && checks.some((check) => check.verdict !== "passed")) {
+    return "The child says passed, but has not judged every check";
   }
   const inconsistent = checks.find((check) =>
     check.counterexample === null
@@ -172,7 +176,7 @@ function validateResults({ checks, verdict, score }: CompletedJob, summary: Suit
   return mismatched && `The counterexample of ${mismatched.name} belongs to another check`;
 }
 
-function listResultsToConfirm({ checks }: CompletedJob): ResultsToConfirm {
+function listResultsToConfirm({ checks, doesBasicWork }: CompletedJob): ResultsToConfirm {
   const [first] = crypto.getRandomValues(new Uint32Array(1));
   const failures = checks.flatMap(({ counterexample }) => {
     if (counterexample === null) return [];
@@ -184,6 +188,7 @@ function listResultsToConfirm({ checks }: CompletedJob): ResultsToConfirm {
     failures,
     passed: passed.filter((name) => name !== NO_EXCEPTION.name),
     sample: { first, runs: SAMPLE_RUNS },
+    doesBasicWork,
   };
 }
 
@@ -211,6 +216,12 @@ function findFailureInSample({ verdict, checks }: CompletedJob): string | undefi
   if (verdict === "passed") return undefined;
   const failedCheck = checks.find((check) => check.verdict !== "passed");
   return `${failedCheck?.name} held in one child and is ${failedCheck?.verdict} in another`;
+}
+
+function findMissingBasicWork(first: CompletedJob, second: CompletedJob): string | undefined {
+  return first.doesBasicWork && !second.doesBasicWork
+    ? "The program did the basic work in one child, but not in another"
+    : undefined;
 }
 
 /**

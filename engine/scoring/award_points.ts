@@ -1,0 +1,83 @@
+import type { Scoring } from "../suite.ts";
+import type { Action, CheckResult, Counterexample } from "../types.ts";
+
+const POINTS_MAX = 100;
+/** Points that each check costs if it fails or runs out. */
+const POINTS_PER_CHECK = 20;
+/** Points for the basic work, before a broken safety rule halves them. */
+const BASIC_POINTS = 40;
+
+/** The results on which a score depends. */
+export interface ScoredResults {
+  readonly checks: readonly ScoredCheck[];
+  /** True if the program gets through the runs of `Scoring.basicWork`. */
+  readonly doesBasicWork?: boolean;
+}
+
+interface ScoredCheck extends Pick<CheckResult, "name" | "verdict"> {
+  readonly counterexample: Pick<Counterexample, "schedule"> | null;
+}
+
+/**
+ * Applies the rule for points. A program gets 0 until it does the basic work. Then it gets 100, less
+ * 20 for each check that fails or runs out, but at least 40. It keeps half if it breaks a main safety
+ * rule, and gets 40 while one is undecided.
+ *
+ * The reason names no check, since a class may hide their names.
+ */
+export function awardPoints(
+  { safetyRules }: Pick<Scoring, "safetyRules">,
+  { checks, doesBasicWork = false }: ScoredResults,
+): { readonly score: number; readonly scoreReason: string } {
+  const open = checks.filter(({ verdict }) => verdict !== "passed");
+  if (open.length === 0) return { score: POINTS_MAX, scoreReason: "Every check passed." };
+  const openRules = open.filter(({ name }) => safetyRules === "all" || safetyRules.includes(name));
+  // A program is never told that it fails the simplest runs if all that it is shown needs a fault.
+  const failsOnlyAfterFaults = openRules.length === 0 && open.every(needsFault);
+  if (!doesBasicWork && !failsOnlyAfterFaults) {
+    return {
+      score: 0,
+      scoreReason: "The program does not get through the simplest runs yet. " +
+        `Points begin with this basic work.`,
+    };
+  }
+  const costlyCount = Math.max(1, open.filter(({ verdict }) => verdict !== "not run").length);
+  const { points, calculation } = deductPoints(costlyCount);
+  if (openRules.some(({ verdict }) => verdict === "failed")) {
+    const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
+    return { score: points / 2, scoreReason };
+  }
+  if (openRules.length === 0) {
+    return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
+  }
+  return {
+    score: BASIC_POINTS,
+    scoreReason: `The basic work earns ${BASIC_POINTS} points. ` +
+      "For more, all main safety rules must pass, and grading stopped before it could judge them all.",
+  };
+}
+
+function deductPoints(checkCount: number): { points: number; calculation: string } {
+  const points = POINTS_MAX - POINTS_PER_CHECK * checkCount;
+  const checks = checkCount === 1 ? "1 check costs" : `${checkCount} checks cost`;
+  const cost = `${checks} ${POINTS_PER_CHECK} points${checkCount === 1 ? "" : " each"}`;
+  return points < BASIC_POINTS
+    ? { points: BASIC_POINTS, calculation: `${cost}, but the basic work keeps ${BASIC_POINTS}.` }
+    : { points, calculation: `${cost}, which leaves ${points}.` };
+}
+
+const FAULT_KINDS: readonly Action["kind"][] = [
+  "drop",
+  "duplicate",
+  "crash",
+  "pause",
+  "cut",
+  "skew",
+];
+
+/** Returns whether a check has a counterexample in which a fault survived shrinking. */
+function needsFault({ counterexample }: ScoredCheck): boolean {
+  return counterexample?.schedule.some((action) =>
+    FAULT_KINDS.includes(action.kind) || ("torn" in action && action.torn !== undefined)
+  ) ?? false;
+}

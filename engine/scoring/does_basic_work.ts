@@ -1,0 +1,34 @@
+import type { Check, Plan, Suite } from "../suite.ts";
+import { type Guest, LimitExceededError } from "../world/guest.ts";
+
+/**
+ * Returns whether a program gets through the simplest runs of a suite: see `Scoring.basicWork`. They
+ * run on their own, since an exception or a limit may end the suite before it reaches them.
+ */
+export function doesBasicWork(suite: Suite, guest: Guest, seed: number): boolean {
+  const stats = { schedules: 0, events: 0, states: 0 };
+  const runContext = { guest, seed, slug: suite.slug, stats };
+  try {
+    return listBasicRuns(suite).every(({ check, plan }) => {
+      const { found, exception, cutOff } = plan.run(runContext, [check.monitor]);
+      return found[0] === undefined && exception === undefined && cutOff === undefined;
+    });
+  } catch (error) {
+    if (error instanceof LimitExceededError) return false;
+    throw error;
+  }
+}
+
+/** Looks up the checks and plans that a suite names as its basic work. */
+export function listBasicRuns({ slug, checks, scoring }: Suite): { check: Check; plan: Plan }[] {
+  return Object.entries(scoring?.basicWork ?? {}).map(([checkName, planName]) => {
+    const check = checks.find(({ name }) => name === checkName);
+    const plan = check?.plans.find(({ name }) => name === planName);
+    if (check === undefined || plan === undefined) {
+      throw new Error(
+        `${slug} has no check "${checkName}" with a plan "${planName}": fix scoring.basicWork`,
+      );
+    }
+    return { check, plan };
+  });
+}

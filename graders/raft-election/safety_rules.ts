@@ -1,0 +1,30 @@
+// hidden: truthlab-hidden-7f3a
+
+/** The main safety rules of all exercises that implement Raft. Each suite has some of these checks. */
+export const RAFT_SAFETY_RULES: readonly string[] = [
+  "election-safety",
+  "one-vote-per-term",
+  "term-monotone",
+  "old-terms-refused",
+  "up-to-date",
+  "tells-own-log",
+  "leader-authority",
+  "leader-completeness",
+  "leader-append-only",
+  "log-matching",
+  "log-continuity",
+  "consistency-check",
+  "keeps-what-agrees",
+  "cuts-conflicts",
+  "rejects-old-leaders",
+  "commits-what-it-knows",
+  "commit-by-majority",
+  "state-machine-safety",
+  "apply-in-order",
+  "apply-what-was-asked",
+  "answer-after-apply",
+  "answered-stays",
+  "keeps-its-log",
+  "rebuilds-what-is-committed",
+  "snapshot-fits",
+];
