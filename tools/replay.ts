@@ -22,6 +22,7 @@ import {
 } from "./replay/read_failures.ts";
 import { ROOT } from "@/lib/root.ts";
 import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
+import { formatOperations } from "./terminal/format_operations.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 
@@ -158,7 +159,8 @@ function printReplay(
   replay: ReplayReport,
   { message, isUnfolded }: { readonly message: string; readonly isUnfolded: boolean },
 ): void {
-  const { check, plan, seed, culprit, trace } = counterexample;
+  const { check, plan, seed, culprit, trace, operations } = counterexample;
+  const bars = operations === undefined ? "" : `${formatOperations(operations)}\n\n`;
   const comparison = replay.isSame
     ? `Run again: the same, byte for byte (${trace.events.length} steps).`
     : `Run again: it differs at step ${replay.differsAt}. The program, the grader or the engine has ` +
@@ -167,7 +169,7 @@ function printReplay(
   const rows = isUnfolded ? trace.events : foldEvents(counterexample, message);
   console.log(
     escapeControlCharacters(
-      `${title}\n\n${formatTrace(trace, { culprit, rows })}\n\n${comparison}\n`,
+      `${title}\n\n${bars}${formatTrace(trace, { culprit, rows })}\n\n${comparison}\n`,
     ),
   );
 }
