@@ -1,10 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { type Fold, foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
-import type { Counterexample, TraceEvent } from "@/engine/types.ts";
+import { nameNode } from "@/engine/counterexamples/name_node.ts";
+import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";
 import { ConsoleOutput } from "./ConsoleOutput.tsx";
 import { describeEvent } from "./describe_event.ts";
 import { describeFailedEvent } from "./describe_failed_event.ts";
+import { OperationBars } from "./OperationBars.tsx";
 import { PhraseText } from "./PhraseText.tsx";
 import { CounterexampleStep } from "./CounterexampleStep.tsx";
 
@@ -30,6 +32,7 @@ export function CounterexampleSteps({ counterexample, message, promise, logs = [
     <EventItem
       key={event.step}
       event={event}
+      trace={trace}
       failureLabel={failureLabel}
       logs={logs[event.step] ?? []}
       onSelect={onSelectStep && (() => onSelectStep(event.step))}
@@ -38,6 +41,7 @@ export function CounterexampleSteps({ counterexample, message, promise, logs = [
   );
   return (
     <div>
+      {counterexample.operations && <OperationBars operations={counterexample.operations} />}
       {rows.length === 0
         ? (
           <p class="text-[0.9375rem]">
@@ -87,18 +91,19 @@ function PointOfNoReturn({ counterexample }: { counterexample: Counterexample })
   );
 }
 
-function EventItem({ event, isCulprit, failureLabel, logs, onSelect }: {
+function EventItem({ event, trace, isCulprit, failureLabel, logs, onSelect }: {
   event: TraceEvent;
+  trace: Trace;
   isCulprit: boolean;
   failureLabel: string;
   logs: readonly LoggedValues[];
   onSelect: (() => void) | undefined;
 }) {
-  const { action, effects } = describeEvent(event);
+  const { action, effects } = describeEvent(event, trace);
   return (
     <CounterexampleStep
       step={event.step}
-      node={event.node}
+      node={event.node && nameNode(trace, event.node)}
       isCulprit={isCulprit}
       failureLabel={failureLabel}
       onSelect={onSelect}

@@ -1,4 +1,7 @@
-import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { nameNode } from "@/engine/counterexamples/name_node.ts";
+import type { NodeId, Trace, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
+import { describeCrash, isOrder } from "./describe_crash.ts";
 
 /** A part of an event's description: a short text, followed by data. Either may be empty. */
 export interface Phrase {
@@ -15,14 +18,22 @@ export interface EventDescription {
 /** Maximum length of data in a description. The trace contains all of it. */
 const DATA_CHARS_MAX = 120;
 
-export function describeEvent(event: TraceEvent): EventDescription {
-  const effects = mergeEqualSends(event.effects).map(describeEffect);
-  if (event.torn) effects.push(createPhrase("crashes during this step"));
+/** Describes an event. Other nodes are named by their roles in `trace`, if it has any. */
+export function describeEvent(
+  event: TraceEvent,
+  trace: Pick<Trace, "roles"> = {},
+): EventDescription {
+  const name = (id = "") => nameNode(trace, id);
+  const namedEffects = event.effects.map((effect) => ({ ...effect, to: name(effect.to) }));
+  const effects = mergeEqualSends(namedEffects).map(describeEffect);
+  if (event.torn) effects.push(createPhrase(describeCrash(event, trace)));
   if (event.threw !== undefined) effects.push(createPhrase(`throws: ${event.threw}`));
-  return { action: describeAction(event), effects };
+  return { action: describeAction(event, name), effects };
 }
 
-function describeAction(event: TraceEvent): Phrase {
+type NodeNamer = (id?: NodeId) => string;
+
+function describeAction(event: TraceEvent, name: NodeNamer): Phrase {
   const { kind, payload, from, message } = event;
   switch (kind) {
     case "start":
@@ -30,11 +41,11 @@ function describeAction(event: TraceEvent): Phrase {
     case "command":
       return describeCommand(event);
     case "deliver":
-      return createPhrase(`receives from ${from}`, payload);
+      return createPhrase(`receives from ${name(from)}`, payload);
     case "drop":
-      return createPhrase(`${describeLink(message)} is lost`, payload);
+      return createPhrase(`${describeLink(message, name)} is lost`, payload);
     case "duplicate":
-      return createPhrase(`${describeLink(message)} is duplicated by the network`, payload);
+      return createPhrase(`${describeLink(message, name)} is duplicated by the network`, payload);
     case "fire":
       return createPhrase("handles its timer", isNumberedTimer(payload) ? undefined : payload);
     case "crash":
@@ -46,9 +57,9 @@ function describeAction(event: TraceEvent): Phrase {
     case "resume":
       return createPhrase("resumes");
     case "cut":
-      return createPhrase(`${describeLinks(payload)} are cut`);
+      return createPhrase(`${describeLinks(payload, name)} are cut`);
     case "heal":
-      return createPhrase(`${describeLinks(payload)} are healed`);
+      return createPhrase(`${describeLinks(payload, name)} are healed`);
     case "skew":
       return createPhrase(`sees its clock jump by ${payload} ms`);
     case "settle":
@@ -57,21 +68,26 @@ function describeAction(event: TraceEvent): Phrase {
 }
 
 /** Describes a message by its id: `n1>n2#3` is "a message from n1 to n2". */
-function describeLink(message = ""): string {
-  const [from, to] = message.split(/[>#]/);
-  return `a message from ${from} to ${to}`;
+function describeLink(message: string | undefined, name: NodeNamer): string {
+  const [from, to] = message?.split(/[>#]/) ?? [];
+  return `a message from ${name(from)} to ${name(to)}`;
 }
 
-function describeLinks(payload: unknown): string {
-  const linkEnds = readLinkEnds(payload);
+function describeLinks(payload: unknown, name: NodeNamer): string {
+  const linkEnds = readLinkEnds(payload, name);
   return linkEnds === undefined ? "all links" : `the links from ${linkEnds.from} to ${linkEnds.to}`;
 }
 
 /** Returns the two groups of nodes whose links were cut or healed; undefined if all links were. */
-export function readLinkEnds(payload: unknown): { from: string; to: string } | undefined {
+export function readLinkEnds(
+  payload: unknown,
+  name: (id: NodeId) => string = String,
+): { from: string; to: string } | undefined {
   const { from, to } = payload as { from: readonly NodeId[]; to: readonly NodeId[] };
   const receivers = to.filter((id) => !from.includes(id));
-  return receivers.length === 0 ? undefined : { from: from.join(", "), to: receivers.join(", ") };
+  return receivers.length === 0
+    ? undefined
+    : { from: from.map(name).join(", "), to: receivers.map(name).join(", ") };
 }
 
 /** Returns whether a timer has a number instead of a name, as the timers of scripted peers do. */
@@ -143,9 +159,9 @@ function describeEffect({ kind, to, name, payload }: TraceEffect): Phrase {
     case "sync":
       return createPhrase("syncs its disk");
     case "apply":
-      return createPhrase("applies", payload);
+      return createPhrase(isOrder(payload) ? `charges in line ${name}` : "applies", payload);
     case "reply":
-      return createPhrase("answers", payload ?? undefined);
+      return createPhrase(`answers command ${name}`, isUndefined(payload) ? undefined : payload);
     case "note":
       return describeNote(name, payload);
   }
@@ -159,7 +175,22 @@ function describeNote(name: string | undefined, payload: unknown): Phrase {
   const { stamp, clock } = Object(payload);
   if (name === "event" && stamp !== undefined) return createPhrase("timestamp", stamp);
   if (name === "event" && clock !== undefined) return createPhrase("clock", clock);
-  return createPhrase(name ?? "notes", payload);
+  const call = describeCanCommit(name, payload);
+  if (call !== undefined) return createPhrase(call);
+  // A note without data has null.
+  return createPhrase(name ?? "notes", payload ?? undefined);
+}
+
+/** Describes the note that records a participant's call of `canCommit`; undefined for others. */
+export function describeCanCommit(name: string | undefined, payload: unknown): string | undefined {
+  const { id, isAble } = Object(payload);
+  if (name !== "can commit" || isAble === undefined) return undefined;
+  return `canCommit(${formatValue(id)}) returns ${isAble}`;
+}
+
+/** Returns whether a value of a trace stands for undefined. */
+export function isUndefined(value: unknown): boolean {
+  return value === undefined || value === UNDEFINED_TEXT;
 }
 
 /** Formats JSON for readers: with spaces, and without quotes around simple names. */

@@ -141,7 +141,7 @@ function Branch(props: BranchProps) {
           {hint}
         </>
       )}
-      <p class="sr-only" role="status">{describeStep(event)}</p>
+      <p class="sr-only" role="status">{describeStep(event, counterexample.trace)}</p>
       <div class="trace-run">
         <SpaceTimeDiagram
           failureLabel={describeFailedEvent(shared)}

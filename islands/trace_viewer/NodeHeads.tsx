@@ -10,6 +10,8 @@ import { estimateTextWidth } from "./text_width.ts";
  */
 const CHIP_PADDING = 14;
 const LOG_CELL_WIDTH = 15;
+/** Font size for estimating the width of a name, which is bold, with some space around it. */
+const NAME_FONT_SIZE = 16;
 
 /** Column heads: each node's name, and its role, term and log after the selected event. */
 export function NodeHeads({ nodes, expectsLogs, grid: { width, laneWidth, xOf } }: {
@@ -21,6 +23,7 @@ export function NodeHeads({ nodes, expectsLogs, grid: { width, laneWidth, xOf } 
   const summaries = nodes.map(summarizeNode);
   const hasLogs = summaries.some(({ log = [] }) => log.length > 0);
   const cellsMax = Math.max(1, Math.floor((laneWidth - 16) / LOG_CELL_WIDTH));
+  const isNarrow = nodes.some(({ name }) => estimateTextWidth(name, NAME_FONT_SIZE) > laneWidth);
   return (
     <svg
       width={width}
@@ -28,7 +31,7 @@ export function NodeHeads({ nodes, expectsLogs, grid: { width, laneWidth, xOf } 
       aria-hidden="true"
       class="trace-heads"
     >
-      {nodes.map(({ id, isScripted, isRunning, isPaused }, lane) => {
+      {nodes.map(({ id, name, isScripted, isRunning, isPaused }, lane) => {
         const { role, term, log, value = isScripted ? "test" : "" } = summaries[lane];
         const state = !isRunning ? "down" : isPaused ? "paused" : role ?? value;
         const termText = isRunning && term !== undefined ? `term ${term}` : "";
@@ -41,7 +44,7 @@ export function NodeHeads({ nodes, expectsLogs, grid: { width, laneWidth, xOf } 
         const chipWidth = estimateTextWidth(chipText) + CHIP_PADDING;
         return (
           <g key={id} transform={`translate(${xOf(id)} 0)`}>
-            <text class="trace-id" y="19">{id}</text>
+            <NodeName id={id} name={name} isNarrow={isNarrow} />
             {chipText !== "" && (
               <g class={`trace-chip trace-${chipClass}`}>
                 <rect x={-chipWidth / 2} y="27" width={chipWidth} height="19" rx="9.5" />
@@ -54,6 +57,25 @@ export function NodeHeads({ nodes, expectsLogs, grid: { width, laneWidth, xOf } 
       })}
     </svg>
   );
+}
+
+/** A node's role in the task and its id: side by side, or on two lines if the lanes are narrow. */
+function NodeName({ id, name, isNarrow }: { id: string; name: string; isNarrow: boolean }) {
+  const role = name.slice(0, -id.length);
+  if (role === "") return <text class="trace-id" y="19">{id}</text>;
+  return isNarrow
+    ? (
+      <>
+        <text y="11" font-size="10.5" font-weight="600">{role}</text>
+        <text class="trace-id" y="24">{id}</text>
+      </>
+    )
+    : (
+      <text y="19" font-size="14" font-weight="600">
+        {role}
+        <tspan class="trace-id">{id}</tspan>
+      </text>
+    );
 }
 
 /** The terms of a log's last entries. */

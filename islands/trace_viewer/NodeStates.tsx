@@ -94,7 +94,7 @@ function NodeState({ view, event, nowMs }: {
   event: TraceEvent | undefined;
   nowMs: number;
 }) {
-  const { id, isRunning, isPaused, disk, timers } = view;
+  const { name: nodeName, isRunning, isPaused, disk, timers } = view;
   const changesByField = new Map(
     event?.changes.map((change) => [change.path.split(".")[0], change]) ?? [],
   );
@@ -106,9 +106,9 @@ function NodeState({ view, event, nowMs }: {
   const isRestart = event?.kind === "restart";
   const state = !isRunning ? "down" : isPaused ? "paused" : "";
   return (
-    <section class={event === undefined ? "" : "trace-own"} aria-label={id}>
+    <section class={event === undefined ? "" : "trace-own"} aria-label={nodeName}>
       <p class="font-mono font-semibold">
-        {id} {state !== "" && <span class="font-sans font-normal text-bad">{state}</span>}
+        {nodeName} {state !== "" && <span class="font-sans font-normal text-bad">{state}</span>}
       </p>
       <dl>
         {listProgramFields(view).map(([name, value]) => {

@@ -1,9 +1,11 @@
 import { ConsoleOutput } from "@/components/ConsoleOutput.tsx";
 import { CounterexampleSteps } from "@/components/CounterexampleSteps.tsx";
 import { describeEvent } from "@/components/describe_event.ts";
+import { OperationBars } from "@/components/OperationBars.tsx";
 import { PhraseText } from "@/components/PhraseText.tsx";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
-import type { TraceEvent } from "@/engine/types.ts";
+import { nameNode } from "@/engine/counterexamples/name_node.ts";
+import type { Trace, TraceEvent } from "@/engine/types.ts";
 import { CheckStrip } from "./CheckStrip.tsx";
 import type { MessagePath } from "./collect_messages.ts";
 import { RunComparison } from "./RunComparison.tsx";
@@ -45,7 +47,11 @@ export function RunPanels(props: RunPanelsProps) {
   const inFlight = messages.filter(({ sentRow, endRow }) =>
     sentRow <= row && (endRow === undefined || endRow > row)
   );
+  const { operations } = counterexample;
   const tabs = [
+    ...operations
+      ? [{ label: "Operations", content: <OperationBars operations={operations} /> }]
+      : [],
     {
       label: "State",
       // Wait for the initial state. Otherwise, the rows would move when it arrives.
@@ -57,7 +63,7 @@ export function RunPanels(props: RunPanelsProps) {
             inFlight={inFlight}
             currentNode={findCurrentNode(state, events, row)}
           >
-            <StepDetails event={event} logs={logs[event.step] ?? []} />
+            <StepDetails event={event} trace={counterexample.trace} logs={logs[event.step] ?? []} />
           </NodeStates>
           {showsLines && source !== "" && ranLines !== undefined && (
             <SourceLines source={source} lines={ranLines} crashes={event.torn ?? false} />
@@ -105,17 +111,19 @@ export function RunPanels(props: RunPanelsProps) {
 }
 
 /** Everything that happened in the selected event, with complete data. */
-function StepDetails({ event, logs }: {
+function StepDetails({ event, trace, logs }: {
   event: TraceEvent;
+  trace: Trace;
   /** The program's log output in this step. */
   logs: readonly LoggedValues[];
 }) {
-  const { action, effects } = describeEvent(event);
+  const { action, effects } = describeEvent(event, trace);
   return (
     <section class="text-sm" aria-label="This step">
       <p class="break-words">
         <span class="text-muted">Step {event.step}, at {Math.round(event.timeMs)} ms:</span>{" "}
-        {event.node !== null && <strong class="font-mono">{event.node}</strong>}{" "}
+        {event.node !== null && <strong class="font-mono">{nameNode(trace, event.node)}</strong>}
+        {" "}
         <PhraseText phrase={action} />
       </p>
       {effects.length > 0 && (

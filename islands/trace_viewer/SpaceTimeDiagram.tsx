@@ -95,7 +95,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
       </div>
       {pointed !== undefined && (
         <p class={`trace-pointed ${pointed.isLow ? "trace-pointed-above" : ""}`}>
-          {describeMessage(pointed.message, counterexample.trace.events)}
+          {describeMessage(pointed.message, counterexample.trace)}
         </p>
       )}
     </div>
@@ -230,7 +230,7 @@ function Arrows({ counterexample, messages, causes, steps, arrows, onPoint }: Ar
               isLater: sentRow > steps.row,
             })}
             isCulprit={endRow !== undefined && events[endRow].step === culprit}
-            title={describeMessage(arrow.message, events)}
+            title={describeMessage(arrow.message, counterexample.trace)}
             onSelect={() =>
               steps.go(endRow === undefined || endRow === steps.row ? sentRow : endRow)}
           />
@@ -281,7 +281,7 @@ function Events(props: EventsProps) {
           );
         }
         const selection = {
-          title: describeStep(event),
+          title: describeStep(event, counterexample.trace),
           isSelected: row === steps.row,
           fadeClass: chooseFadeClass(row, { causes, steps, isLater: row > steps.row }),
           onSelect: () => steps.go(row),

@@ -133,7 +133,7 @@ function BranchPointSelect({ turn: { step, isInstead }, run: { counterexample },
         <optgroup label="Instead of a fault">
           {faults.map((fault) => (
             <option key={fault.step} value={fault.step}>
-              instead of step {fault.step}: {describeFault(fault)}
+              instead of step {fault.step}: {describeFault(fault, counterexample.trace)}
             </option>
           ))}
         </optgroup>
@@ -209,7 +209,7 @@ function Choices({ choices, run, replacedEvent }: {
   const messages = useMemo(() => collectMessages(trace), [trace]);
   const toOption = (choice: Action) => (
     <option key={choiceKey(choice)} value={choiceKey(choice)}>
-      {describeChoice(choice, messages, replacedEvent)}
+      {describeChoice(choice, { messages, roles: trace.roles }, replacedEvent)}
     </option>
   );
   // The list can begin with two choices that belong to no group: the same event without its crash,

@@ -1,4 +1,5 @@
 import type { InitialNodeState } from "@/engine/counterexamples/replay_request.ts";
+import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Counterexample, NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { findScriptedPeers } from "./scripted_peers.ts";
 
@@ -12,6 +13,8 @@ export interface StoredValue {
 /** State of a node after an event, as far as the trace contains it. */
 export interface NodeView {
   readonly id: NodeId;
+  /** The id with the node's role in the task, if it has one: "Bank n1". */
+  readonly name: string;
   /** True for a scripted peer, which does not run the learner's program. */
   readonly isScripted: boolean;
   isRunning: boolean;
@@ -88,7 +91,10 @@ export function replayStates(
 ): ClusterState {
   const scriptedPeers = findScriptedPeers(trace.events, start);
   const nodes = trace.nodes.map((id) =>
-    createInitialView(id, scriptedPeers.has(id), start.find(({ node }) => node === id))
+    createInitialView(
+      { id, name: nameNode(trace, id), isScripted: scriptedPeers.has(id) },
+      start.find(({ node }) => node === id),
+    )
   );
   const viewsById = new Map(nodes.map((view) => [view.id, view]));
   const cutLinks = new Set<string>();
@@ -109,7 +115,7 @@ export function replayStates(
     onNode(view, row);
     if (event.torn) {
       erasedFields.set(view.id, view.fields);
-      crash(view, true);
+      crash(view, !event.keepsCache);
     }
   });
   return { nodes, cutLinks };
@@ -120,13 +126,11 @@ export function replayStates(
  * the node's fields and timers are unknown, and left empty.
  */
 function createInitialView(
-  id: NodeId,
-  isScripted: boolean,
+  identity: Pick<NodeView, "id" | "name" | "isScripted">,
   start: InitialNodeState | undefined,
 ): NodeView {
   return {
-    id,
-    isScripted,
+    ...identity,
     isRunning: true,
     isPaused: false,
     fields: new Map(Object.entries(start?.fields ?? {})),

@@ -144,3 +144,11 @@ Deno.test("findCurrentNode() returns the node of the program that acted last", (
   ]);
   assert.equal(findCurrentNode(withPeer, events, 1)?.id, "n1");
 });
+
+Deno.test("computeClusterState() keeps unsynced data after a crash inside a handler that keeps the cache", () => {
+  const effects = [{ kind: "write", name: "log", payload: ["x"] }] as const;
+  const event = createTestEvent(1, { effects, torn: true });
+
+  assert.deepEqual([...first([event]).disk.keys()], []);
+  assert.deepEqual([...first([{ ...event, keepsCache: true }]).disk.keys()], ["log"]);
+});

@@ -1,8 +1,9 @@
 import { describeEvent, isNumberedTimer } from "@/components/describe_event.ts";
 import type { BranchRequest } from "@/engine/counterexamples/replay_request.ts";
-import type { Action, Counterexample, TraceEvent } from "@/engine/types.ts";
+import { nameNode } from "@/engine/counterexamples/name_node.ts";
+import type { Action, Counterexample, Roles, Trace, TraceEvent } from "@/engine/types.ts";
 import { collectMessages, type MessagePath } from "./collect_messages.ts";
-import { labelMessage } from "./label_message.ts";
+import { labelMessage, shortenLabel } from "./label_message.ts";
 import { matchesRecordedAction, NOTHING_HAPPENS } from "./list_choices.ts";
 
 /** Heading of the group in which an alternative action is listed, by the action's kind. */
@@ -32,40 +33,41 @@ const MESSAGE_CHARS_MAX = 36;
  */
 export function describeChoice(
   choice: Action,
-  messages: readonly MessagePath[],
+  { messages, roles }: { readonly messages: readonly MessagePath[]; readonly roles?: Roles },
   replaced?: TraceEvent,
 ): string {
+  const name = (id: string) => nameNode({ roles }, id);
   if (choice === NOTHING_HAPPENS) return "nothing happens";
   // `listChoices` offers the replaced event itself only if the node crashed while it handled the
   // event. The choice is then the same event without the crash.
   if (replaced !== undefined && matchesRecordedAction(choice, replaced)) {
-    return `${replaced.node} does not crash`;
+    return `${name(replaced.node!)} does not crash`;
   }
   switch (choice.kind) {
     case "deliver":
     case "drop":
     case "duplicate": {
       const { from, to, ordinal } = choice.message;
-      const message = messages.find(({ name }) => name === `${from}>${to}#${ordinal}`);
+      const message = messages.find((each) => each.name === `${from}>${to}#${ordinal}`);
       const label = `${formatShortLabel(message)}${formatSendStep(message, messages)}`;
-      if (choice.kind === "deliver") return `${to} receives ${label} from ${from}`;
+      if (choice.kind === "deliver") return `${name(to)} receives ${label} from ${name(from)}`;
       const fateText = choice.kind === "drop" ? "is lost" : "is duplicated";
-      return `${label} from ${from} to ${to} ${fateText}`;
+      return `${label} from ${name(from)} to ${name(to)} ${fateText}`;
     }
     case "fire": {
-      const name = isNumberedTimer(choice.timer) ? "" : `${choice.timer} `;
-      return `${choice.node}'s ${name}timer fires at ${Math.round(choice.atMs)} ms`;
+      const timer = isNumberedTimer(choice.timer) ? "" : `${choice.timer} `;
+      return `${name(choice.node)}'s ${timer}timer fires at ${Math.round(choice.atMs)} ms`;
     }
     case "crash":
-      return `${choice.node} ${
+      return `${name(choice.node)} ${
         choice.losesUnsynced ? "crashes and loses unsynced data" : "crashes"
       }`;
     case "restart":
-      return `${choice.node} restarts`;
+      return `${name(choice.node)} restarts`;
     case "pause":
-      return `${choice.node} pauses`;
+      return `${name(choice.node)} pauses`;
     case "resume":
-      return `${choice.node} resumes`;
+      return `${name(choice.node)} resumes`;
     case "heal":
       return "all links recover";
     default:
@@ -88,7 +90,8 @@ export function describeBranch(
 ): string {
   const stepText = isInstead ? `instead of step ${step}` : `after step ${step}`;
   const replaced = isInstead ? trace.events[step - 1] : undefined;
-  const choiceText = describeChoice(choice, collectMessages(trace), replaced);
+  const messages = collectMessages(trace);
+  const choiceText = describeChoice(choice, { messages, roles: trace.roles }, replaced);
   const latestText = `${stepText}${choice === NOTHING_HAPPENS ? "," : ":"} ${choiceText}`;
   return choicesText === undefined ? latestText : `${choicesText}, and then ${latestText}`;
 }
@@ -96,9 +99,7 @@ export function describeBranch(
 function formatShortLabel(message: MessagePath | undefined): string {
   if (message === undefined) return "a message";
   const { text, isReply } = labelMessage(message.payload);
-  const label = text.length <= MESSAGE_CHARS_MAX
-    ? text
-    : `${text.slice(0, MESSAGE_CHARS_MAX - 1)}…`;
+  const label = shortenLabel(text, ({ length }) => length <= MESSAGE_CHARS_MAX);
   return isReply ? `the reply “${label}”` : label;
 }
 
@@ -119,7 +120,8 @@ function formatSendStep(
 }
 
 /** Describes a fault of a run: "n1 crashes", "a message from n1 to n2 is lost". */
-export function describeFault(event: TraceEvent): string {
-  const { text } = describeEvent(event).action;
-  return [event.node, event.torn ? "crashes" : text].filter(Boolean).join(" ");
+export function describeFault(event: TraceEvent, trace: Pick<Trace, "roles">): string {
+  const { text } = describeEvent(event, trace).action;
+  const name = event.node && nameNode(trace, event.node);
+  return [name, event.torn ? "crashes" : text].filter(Boolean).join(" ");
 }

@@ -19,12 +19,12 @@ const deliver: Action = {
 Deno.test("describeChoice() names a message as the diagram does", () => {
   const unknown = { ...deliver, message: { ...deliver.message, ordinal: 9 } };
 
-  assert.equal(describeChoice(deliver, messages), "n2 receives RequestVote 3 from n1");
+  assert.equal(describeChoice(deliver, { messages }), "n2 receives RequestVote 3 from n1");
   assert.equal(
-    describeChoice({ ...deliver, kind: "drop" }, messages),
+    describeChoice({ ...deliver, kind: "drop" }, { messages }),
     "RequestVote 3 from n1 to n2 is lost",
   );
-  assert.equal(describeChoice(unknown, messages), "n2 receives a message from n1");
+  assert.equal(describeChoice(unknown, { messages }), "n2 receives a message from n1");
 });
 
 Deno.test("describeChoice() tells messages with the same label apart by the steps that sent them", () => {
@@ -34,14 +34,14 @@ Deno.test("describeChoice() tells messages with the same label apart by the step
   const equalFlights = collectMessages(createTestCounterexample([sendingEvent, again]).trace);
 
   assert.equal(
-    describeChoice(deliver, equalFlights),
+    describeChoice(deliver, { messages: equalFlights }),
     "n2 receives RequestVote 3 (sent at step 1) from n1",
   );
 });
 
 Deno.test("describeChoice() distinguishes a crash from a power failure", () => {
   const crash = (losesUnsynced: boolean) =>
-    describeChoice({ kind: "crash", node: "n1", atMs: 0, losesUnsynced }, messages);
+    describeChoice({ kind: "crash", node: "n1", atMs: 0, losesUnsynced }, { messages });
 
   assert.deepEqual([crash(false), crash(true)], [
     "n1 crashes",
@@ -57,8 +57,8 @@ Deno.test("describeChoice() says what differs if an event is replaced by itself"
     torn: true,
   });
 
-  assert.equal(describeChoice(deliver, messages, crashed), "n2 does not crash");
-  assert.equal(describeFault(crashed), "n2 crashes");
+  assert.equal(describeChoice(deliver, { messages }, crashed), "n2 does not crash");
+  assert.equal(describeFault(crashed, {}), "n2 crashes");
 });
 
 Deno.test("describeBranch() names all choices, the latest one last", () => {
@@ -74,5 +74,14 @@ Deno.test("describeBranch() names all choices, the latest one last", () => {
   assert.equal(
     describeBranch({ choicesText, counterexample }, { step: 1, isInstead: false, choice: crash }),
     "instead of step 1, nothing happens, and then after step 1: n1 crashes",
+  );
+});
+
+Deno.test("describeChoice() names nodes by their roles", () => {
+  const roles = { n1: "Bank", others: "Shop" };
+
+  assert.equal(
+    describeChoice(deliver, { messages, roles }),
+    "Shop n2 receives RequestVote 3 from Bank n1",
   );
 });

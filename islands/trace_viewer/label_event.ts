@@ -1,15 +1,19 @@
+import { isOrder, listPrevented } from "@/components/describe_crash.ts";
 import {
+  describeCanCommit,
   describeEvent,
   formatDataBriefly,
   isLocalEventCommand,
   isNumberedTimer,
   isPeerInstruction,
+  isUndefined,
   readCommandContent,
   readLinkEnds,
 } from "@/components/describe_event.ts";
 import { formatLoggedValues } from "@/components/ConsoleOutput.tsx";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
-import type { TraceEvent } from "@/engine/types.ts";
+import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { REPORT_LABEL } from "@/lib/judging/watch_run.ts";
 import { isFault } from "./is_fault.ts";
 
 /**
@@ -19,7 +23,7 @@ import { isFault } from "./is_fault.ts";
 export function labelEvent(event: TraceEvent): string[] {
   const { kind, payload, threw, torn } = event;
   // The crash erased the node's fields, so its changes are not worth a label.
-  if (torn && threw === undefined) return [describeCrash(event)];
+  if (torn && threw === undefined) return labelCrash(event);
   const outcomes = threw === undefined ? describeOutcomes(event) : [`throws: ${threw}`];
   const lines = kind === "deliver" ? outcomes.length > 0 ? outcomes : [describeChange(event)] : [
     kind === "fire"
@@ -30,19 +34,25 @@ export function labelEvent(event: TraceEvent): string[] {
   return lines.filter(Boolean);
 }
 
-/**
- * Describes a crash inside a handler by the values that the handler had saved to the disk before
- * the crash.
- */
-function describeCrash({ effects }: TraceEvent): string {
-  const savedCount = effects.findLastIndex(({ kind }) => kind === "save" || kind === "sync") + 1;
-  const savedValues = effects.slice(0, savedCount).filter(({ kind }) =>
-    kind === "save" || kind === "write"
-  );
-  const values = new Map(savedValues.map(({ name, payload }) => [name, payload]));
-  if (values.size === 0) return "crashes here";
-  const fields = [...values].map(([name, value]) => `${name}: ${formatShort(value)}`);
-  return `crashes, saved ${fields.join(", ")}`;
+/** Maximum length of a saved value in the label of a crash. */
+const SAVED_CHARS_MAX = 8;
+
+/** Labels a crash inside a handler: the last things that the node did, and the next ones. */
+function labelCrash(event: TraceEvent): string[] {
+  const done = [...new Set(event.effects.flatMap(labelDoneEffect))].slice(-2);
+  const next = [...new Set(listPrevented(event).map(({ kind }) => kind))].slice(0, 2);
+  const crash = next.length === 0 ? "crashes" : `crashes before ${next.join(" and ")}`;
+  return done.length === 0 ? [crash] : [`${done.join(", ")},`, `then ${crash}`];
+}
+
+function labelDoneEffect(effect: TraceEffect): string[] {
+  const { kind, name, to, payload } = effect;
+  if (kind === "apply" || kind === "reply") return [labelOutcome(effect)];
+  if (kind === "send") return [`sends to ${to}`];
+  if (kind === "sync") return ["syncs"];
+  if (kind !== "save" && kind !== "write") return [];
+  const value = formatShort(payload);
+  return [`${kind}s ${name}${value.length <= SAVED_CHARS_MAX ? `: ${value}` : ""}`];
 }
 
 function describeAction(event: TraceEvent): string {
@@ -89,13 +99,25 @@ export function formatOutput(logs: readonly LoggedValues[]): string {
 /** Returns a handler's observable results other than messages. */
 function describeOutcomes({ effects }: TraceEvent): readonly string[] {
   const visibleEffects = effects.filter(({ kind }) => ["apply", "reply", "note"].includes(kind));
-  const texts = visibleEffects.map(({ kind, name, payload }) => {
-    if (kind === "apply") return `applies ${formatShort(payload)}`;
-    if (kind === "reply") return `answers ${formatShort(payload ?? name)}`;
-    const { stamp, clock } = Object(payload);
-    return formatShort(stamp ?? clock) || `${name} ${formatShort(payload)}`.trim();
-  });
-  return [...new Set(texts)];
+  return [...new Set(visibleEffects.map(labelOutcome))];
+}
+
+function labelOutcome({ kind, name, payload }: TraceEffect): string {
+  if (kind === "apply") {
+    return `${isOrder(payload) ? "charges" : "applies"} ${formatShort(payload)}`;
+  }
+  if (kind === "reply") {
+    return isUndefined(payload) ? `answers command ${name}` : `answers ${formatQuoted(payload)}`;
+  }
+  if (name === REPORT_LABEL) return `report: ${formatQuoted(payload)}`;
+  const { stamp, clock } = Object(payload);
+  return describeCanCommit(name, payload) ??
+    (formatShort(stamp ?? clock) || `${name} ${formatShort(payload ?? undefined)}`.trim());
+}
+
+/** Formats content like `formatShort`, but quotes a text, which could read as part of its label. */
+function formatQuoted(content: unknown): string {
+  return typeof content === "string" ? `“${content}”` : formatShort(content);
 }
 
 /**
@@ -133,7 +155,8 @@ function labelCommand(event: TraceEvent): string {
   if (isPeerInstruction(payload) && effects.some(({ kind }) => kind === "send")) return "";
   if (typeof body !== "object" || body === null) {
     const { text } = describeEvent(event).action;
-    return `${text === "gets the command" ? "command" : text} ${formatShort(body)}`;
+    if (text !== "gets the command") return `${text} ${formatShort(body)}`;
+    return `command ${body === Object(payload).id ? body : formatQuoted(body)}`;
   }
   const { to: _to, update, op, ...rest } = body as Readonly<Record<string, unknown>>;
   if (update !== undefined) {

@@ -28,7 +28,11 @@ Deno.test("labelEvent() shows the result that a client gets, or else the command
   const reply = (payload: unknown) =>
     label({ kind: "deliver", effects: [{ kind: "reply", name: "c1", payload }] });
 
-  assert.deepEqual([reply("Ana"), reply(null)], [["answers Ana"], ["answers c1"]]);
+  assert.deepEqual(["added", null, "undefined"].flatMap(reply), [
+    "answers “added”",
+    "answers null",
+    "answers command c1",
+  ]);
 });
 
 Deno.test("labelEvent() omits what a scripted peer sends, since the arrow shows it", () => {
@@ -52,12 +56,29 @@ Deno.test("labelEvent() shows what a node saved before it crashed, and not its l
   const crash = { kind: "deliver", torn: true, changes: [change("votedFor", "n1")] } as const;
 
   assert.deepEqual(label({ ...crash, effects: [save("votedFor", null)] }), [
-    "crashes, saved votedFor: null",
+    "saves votedFor: null,",
+    "then crashes",
   ]);
   assert.deepEqual(
     label({ ...crash, effects: [{ ...save("log", []), kind: "write" }] }),
-    ["crashes here"],
+    ["writes log: [],", "then crashes"],
   );
+});
+
+Deno.test("labelEvent() shows what a crash inside a handler prevented", () => {
+  const effects = [{ kind: "apply", name: "1", payload: { number: "A3", cents: 5 } }] as const;
+  const prevented = [{ kind: "note", name: "done" }, { kind: "save", name: "charged" }] as const;
+
+  assert.deepEqual(label({ kind: "deliver", torn: true, effects, prevented }), [
+    "charges order A3,",
+    "then crashes before save",
+  ]);
+});
+
+Deno.test("labelEvent() uses the name of the API for a participant's answer", () => {
+  const note = { kind: "note", name: "can commit", payload: { id: "t1", isAble: true } } as const;
+
+  assert.deepEqual(label({ kind: "deliver", effects: [note] }), ['canCommit("t1") returns true']);
 });
 
 Deno.test("labelEvent() names orders and lists, and has a line for each result", () => {
@@ -79,6 +100,7 @@ Deno.test("labelEvent() names local events, commands without content and numbere
     label({ kind: "command", payload: { id: "c1", client: "a", body } });
 
   assert.deepEqual(command({ op: "work" }), ["local event"]);
+  assert.deepEqual(command("line 3"), ["command “line 3”"]);
   assert.deepEqual(command(null), ["command c1"]);
   assert.deepEqual(label({ kind: "fire", payload: "0" }), ["timer"]);
 });

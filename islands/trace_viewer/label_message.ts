@@ -1,3 +1,4 @@
+import { isOrder } from "@/components/describe_crash.ts";
 import { formatShort } from "./label_event.ts";
 
 /** Label of a message: a short text, and a family that requests share with their replies. */
@@ -21,15 +22,44 @@ const REPLY_TEXTS_BY_FIELD: Readonly<Record<string, readonly [yes: string, no: s
 /** Fields that can hold the content of a message without a type. */
 const CONTENT_FIELDS = ["state", "stamp", "clock", "post"];
 
-/** Returns the label of any program's message: its type if it has one, otherwise its content. */
+/** Fields that can hold the type of a message. */
+const TYPE_FIELDS = ["type", "kind", "op"];
+
+/** Maximum number of fields in the label of a message. */
+const DETAILS_MAX = 3;
+/** Maximum length of a field's value in a label. Longer lists and objects are left out. */
+const DETAIL_CHARS_MAX = 20;
+
+/** Names of fields that say what a message is about. */
+const SUBJECT_PATTERN = /token|value|outcome|decision|vote|order|post/i;
+/** Names of fields that only match a reply to its request, or repeat the ends of the arrow. */
+const ROUTING_PATTERN = /^(r?id|from|to|node|sender|request|round)$|Id$/;
+
+/**
+ * Returns the label of any program's message: its type and its main fields, such as
+ * `granted (token: 3)`. A message without a type is labeled with its content.
+ */
 export function labelMessage(payload: unknown): MessageLabel {
   const fields = Object(payload) as Readonly<Record<string, unknown>>;
-  const { type, term, entries } = fields;
-  if (typeof type !== "string") {
+  const typeField = TYPE_FIELDS.find((name) => typeof fields[name] === "string");
+  if (typeField === undefined) {
     const content = CONTENT_FIELDS.find((name) => fields[name] !== undefined);
     const text = formatShort(content === undefined ? payload : fields[content]);
     return { text, family: "", isReply: false };
   }
+  const { [typeField]: typeValue, ...others } = fields;
+  const type = String(typeValue);
+  return {
+    text: typeof others.term === "number"
+      ? labelRaftMessage(type, others)
+      : joinDetails(type, listDetails(others)),
+    family: type.replace(REPLY_PATTERN, ""),
+    isReply: REPLY_PATTERN.test(type),
+  };
+}
+
+function labelRaftMessage(type: string, fields: Readonly<Record<string, unknown>>): string {
+  const { term, entries } = fields;
   const answerField = Object.keys(REPLY_TEXTS_BY_FIELD).find((name) =>
     typeof fields[name] === "boolean"
   );
@@ -37,15 +67,32 @@ export function labelMessage(payload: unknown): MessageLabel {
     ? type
     : REPLY_TEXTS_BY_FIELD[answerField][fields[answerField] ? 0 : 1];
   const count = Array.isArray(entries) ? entries.length : 0;
-  return {
-    text: [
-      name,
-      typeof term === "number" ? String(term) : "",
-      count > 0 ? `+${count} ${count === 1 ? "entry" : "entries"}` : "",
-    ].filter(Boolean).join(" "),
-    family: type.replace(REPLY_PATTERN, ""),
-    isReply: REPLY_PATTERN.test(type),
-  };
+  return `${name} ${term}${count > 0 ? ` +${count} ${count === 1 ? "entry" : "entries"}` : ""}`;
+}
+
+/** Returns the fields worth showing as `name: value`, the most telling one first. */
+function listDetails(fields: Readonly<Record<string, unknown>>): string[] {
+  const rank = ([name, value]: [string, unknown]) =>
+    SUBJECT_PATTERN.test(name) || typeof value === "boolean"
+      ? 0
+      : ROUTING_PATTERN.test(name)
+      ? 2
+      : 1;
+  return Object.entries(fields).sort((one, other) => rank(one) - rank(other))
+    .flatMap(([name, value]) => {
+      const text = formatDetail(value);
+      if (text.length <= DETAIL_CHARS_MAX) return [`${name}: ${text}`];
+      return typeof value === "string" ? [`${name}: ${text.slice(0, DETAIL_CHARS_MAX)}…`] : [];
+    }).slice(0, DETAILS_MAX);
+}
+
+function formatDetail(value: unknown): string {
+  if (isOrder(value)) return formatShort(value).replace(/^order /, "");
+  return value === "" ? '""' : removeFieldNames(formatShort(value));
+}
+
+function joinDetails(type: string, details: readonly string[]): string {
+  return details.length === 0 ? type : `${type} (${details.join(", ")})`;
 }
 
 /** Shorter words for the answers in labels of Raft's replies. */
@@ -58,12 +105,35 @@ const SHORT_ANSWERS: Readonly<Record<string, string>> = {
 
 /**
  * Shortens a label until it fits: without the number of entries, with a shorter name, without the
- * term, and truncated if that is still too long.
+ * term, and truncated if that is still too long. A label with fields loses its last ones first.
  */
 export function shortenLabel(text: string, fits: (text: string) => boolean): string {
+  const [, type, details] = /^([\w -]+) \((.*)\)$/s.exec(text) ?? [];
+  if (type !== undefined) {
+    return [text, ...listShorterLabels(type, details)].find(fits) ?? shortenLabel(type, fits);
+  }
   const [, name = text, term = ""] = /^(\w[\w ]*?)( \d+)?( \+.*)?$/.exec(text) ?? [];
   const names = [name, ...shortNames(name)].map((each) => each + term);
   return [text, ...names, name].find(fits) ?? shortenContent(name, fits);
+}
+
+/** Returns ever shorter forms of a label with fields. Numbers and booleans need their names most. */
+function listShorterLabels(type: string, details: string): string[] {
+  const parts = details.split(/, (?=[\w$]+: )/)
+    .map((part) => /: ([-\d.]+|true|false|null|undefined)$/.test(part) ? part : removeName(part));
+  return [
+    ...parts.map((_, count) => joinDetails(type, parts.slice(0, parts.length - count))),
+    `${type} ${removeName(parts[0])}`,
+  ];
+}
+
+function removeName(detail: string): string {
+  return detail.replace(/^[\w$]+: /, "");
+}
+
+/** Leaves only the values of an object: `{time: 1, node: "n2"}` becomes `{1, n2}`. */
+function removeFieldNames(text: string): string {
+  return /^[{[]/.test(text) ? text.replace(/[\w$]+: /g, "").replace(/"([^"]+)"/g, "$1") : text;
 }
 
 /**
@@ -71,9 +141,7 @@ export function shortenLabel(text: string, fits: (text: string) => boolean): str
  * all messages: `{time: 1, node: "n2"}` becomes `{1, n2}`. Otherwise, truncates it.
  */
 export function shortenContent(text: string, fits: (text: string) => boolean): string {
-  const values = text.startsWith("{")
-    ? text.replace(/[\w$]+: /g, "").replace(/"([^"]+)"/g, "$1")
-    : text;
+  const values = removeFieldNames(text);
   const shortText = [text, values].find(fits);
   if (shortText !== undefined) return shortText;
   let shownLength = values.length;

@@ -58,3 +58,28 @@ Deno.test("assignFamilyColors() gives a request and its reply one color, the sam
 
   assert.deepEqual(Object.fromEntries(colors), { AppendEntries: 0, RequestVote: 1, PreVote: 2 });
 });
+
+Deno.test("labelMessage() shows the main fields of any message, and ids last", () => {
+  const order = { number: "A3", cents: 5 };
+
+  assert.equal(textOf({ type: "granted", token: 3 }), "granted (token: 3)");
+  assert.equal(textOf({ kind: "charge", id: "c1", order }), "charge (order: A3, id: c1)");
+  assert.equal(
+    textOf({ type: "store", requestId: 7, tag: { count: 2, node: "n1" }, value: "Ana" }),
+    "store (value: Ana, tag: {2, n1}, requestId: 7)",
+  );
+  assert.equal(textOf({ type: "ack", success: false }), "ack (success: false)");
+  assert.equal(textOf({ type: "sync", lines: Array(30).fill("a") }), "sync");
+});
+
+Deno.test("shortenLabel() keeps the main field for as long as possible", () => {
+  const label = textOf({ type: "write", lines: ["a", "b"], token: 3 });
+
+  assert.deepEqual([40, 30, 20, 10, 5].map((chars) => shorten(label, chars)), [
+    "write (token: 3, lines: [a, b])",
+    "write (token: 3, [a, b])",
+    "write (token: 3)",
+    "write 3",
+    "write",
+  ]);
+});

@@ -15,6 +15,8 @@ export interface EventLabelOptions {
   /** True if messages leave the mark, but none arrives. */
   readonly isSending: boolean;
   readonly labels: readonly string[];
+  /** True if the node crashes in this event. The label then has room for its whole story. */
+  readonly isTorn?: boolean;
   /** Console output of the program, or "". */
   readonly consoleOutput: string;
   /** Role that the node just took on, or "". */
@@ -41,6 +43,7 @@ const TEXT_HEIGHT = 10;
 /** Distance between the points that stand for a text, in pixels. */
 const TEXT_POINT_SPACING = 8;
 const LABEL_LINES_MAX = 3;
+const CRASH_LINES_MAX = 6;
 /** Maximum number of lines for one of the texts. */
 const TEXT_LINES_MAX = 2;
 /** Minimum space between the baseline of a text and the lower edge of the diagram. */
@@ -66,12 +69,12 @@ export function placeEventLabel(options: EventLabelOptions): EventText[] {
     estimateWidth({ text, cssClass }) <= widthOnSide[side];
   const texts: Pick<EventText, "text" | "cssClass">[] = [];
   const failureLines = wrapText(failureLabel, fitsIn("trace-fails"), TEXT_LINES_MAX);
-  const linesMax = LABEL_LINES_MAX - failureLines.length;
+  const linesMax = options.isTorn ? CRASH_LINES_MAX : LABEL_LINES_MAX - failureLines.length;
   const add = (text: string, cssClass: string) => {
     const lines = wrapText(
       text,
       fitsIn(cssClass),
-      Math.min(TEXT_LINES_MAX, linesMax - texts.length),
+      Math.min(options.isTorn ? LABEL_LINES_MAX : TEXT_LINES_MAX, linesMax - texts.length),
     );
     texts.push(...lines.map((text) => ({ text, cssClass })));
   };

@@ -21,7 +21,7 @@ export interface LabeledArrow extends ArrowCurve {
 
 const FONT_SIZE = 12;
 /** Maximum widths to try if the complete label would cover another one, in pixels. */
-const SHORT_LABEL_WIDTHS = [60, 32];
+const SHORT_LABEL_WIDTHS = [110, 60, 32];
 /** Space at each end of an arrow that stays free, for the mark and the tip, in pixels. */
 const ARROW_END_SPACE = 16;
 /** Maximum slope of a label in degrees; steeper ones are hard to read. */

@@ -85,20 +85,30 @@ function isCounterexample(value: unknown): boolean {
   return isObject(value) && isText(value.check) && isText(value.plan) && isNumber(value.seed) &&
     isNumber(value.culprit) && isList(value.slice, isNumber) &&
     isList(value.schedule, (action) => isObject(action) && isText(action.kind)) &&
-    isTrace(value.trace);
+    isList(value.operations ?? [], isOperation) && isTrace(value.trace);
+}
+
+function isOperation(value: unknown): boolean {
+  return isObject(value) && isText(value.node) && isText(value.label) &&
+    [value.calledStep, value.answeredStep ?? 0, value.retryStep ?? 0].every(isNumber);
 }
 
 function isTrace(value: unknown): boolean {
   return isObject(value) && value.version === TRACE_VERSION && isList(value.nodes, isText) &&
+    Object.values(value.roles ?? {}).every(isText) &&
     isList(value.events, isEvent) && (value.events as unknown[]).length > 0;
 }
 
 function isEvent(value: unknown): boolean {
   return isObject(value) && isNumber(value.step) && isNumber(value.timeMs) && isText(value.kind) &&
     (value.node === null || isText(value.node)) && isList(value.causes, isNumber) &&
-    isList(value.effects, (effect) => isObject(effect) && isText(effect.kind)) &&
+    isList(value.effects, isEffect) && isList(value.prevented ?? [], isEffect) &&
     isList(value.changes, (change) => isObject(change) && isText(change.path)) &&
     (!["cut", "heal"].includes(value.kind as string) || isLinks(value.payload));
+}
+
+function isEffect(value: unknown): boolean {
+  return isObject(value) && isText(value.kind);
 }
 
 function isLinks(value: unknown): boolean {

@@ -128,6 +128,7 @@ function placeEventLabels(options: PlacesOptions, grid: LaneGrid): EventText[][]
       side: chooseLabelSide(node, from, grid),
       isSending: kind !== "deliver",
       labels: isRepetition ? [] : labelEvent(event),
+      isTorn: event.torn,
       consoleOutput: formatOutput(logs[step] ?? []),
       newRole: lanes.newRoles.get(row) ?? "",
       failureLabel: eventFailure,

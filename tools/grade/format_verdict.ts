@@ -1,9 +1,11 @@
 import { describeEvent, type Phrase } from "@/components/describe_event.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
-import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { type CheckHints, findCheckHint } from "@/lib/check_hints/check_hints.ts";
+import { nameNode } from "@/engine/counterexamples/name_node.ts";
+import type { CheckResult, Counterexample, TraceEvent } from "@/engine/types.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
+import { formatOperations } from "../terminal/format_operations.ts";
 
 /**
  * Maximum number of rows to print. Of longer traces, only the last ones are shown, since they
@@ -89,22 +91,25 @@ function formatFailure(check: CheckResult, paint: Paint): string {
   if (counterexample === null) return `${head}\n${message}`;
   const events = formatEvents(counterexample, check.message, paint);
   const origin = paint(`  Found by ${counterexample.plan}, seed ${counterexample.seed}.`, "dim");
-  return [`${head}\n${message}`, events, origin].filter((part) => part !== "").join("\n\n");
+  const { operations } = counterexample;
+  const bars = operations && indentText(formatOperations(operations), "    ");
+  return [`${head}\n${message}`, bars, events, origin].filter(Boolean).join("\n\n");
 }
 
 function formatEvents(counterexample: Counterexample, message: string, paint: Paint): string {
-  const { events } = counterexample.trace;
+  const { trace, trace: { events } } = counterexample;
+  const nameOf = ({ node }: TraceEvent) => node === null ? "" : nameNode(trace, node);
   const rows = foldEvents(counterexample, message).slice(-EVENTS_SHOWN_MAX);
   const shownEvents = rows.flatMap((row) => row.kind === "fold" ? row.events : [row]);
   const stepWidth = String(events.length).length;
-  const nodeWidth = Math.max(0, ...shownEvents.map((event) => event.node?.length ?? 0));
+  const nodeWidth = Math.max(0, ...shownEvents.map((event) => nameOf(event).length));
   const lines = rows.flatMap((event) => {
     if (event.kind === "fold") return [`    ${paint(event.title, "bold")}: ${event.summary}`];
-    const { action, effects } = describeEvent(event);
+    const { action, effects } = describeEvent(event, trace);
     const isCulprit = event.step === counterexample.culprit;
     const mark = isCulprit ? paint("▸", "red") : " ";
     const linePrefix = `  ${mark} ${String(event.step).padStart(stepWidth)}  ` +
-      `${(event.node ?? "").padEnd(nodeWidth)}  `;
+      `${escapeControlCharacters(nameOf(event)).padEnd(nodeWidth)}  `;
     const effectIndent = " ".repeat(4 + stepWidth + 2 + nodeWidth + 2);
     return [
       linePrefix + formatPhrase(action),
