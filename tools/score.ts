@@ -12,6 +12,7 @@ import {
   writeGraderScores,
 } from "@/server/submissions/grader_score/score.ts";
 import { readPinnedDenoVersion } from "@/server/submissions/grader_score/score_setup.ts";
+import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
 import { readExerciseFolders } from "./check/exercise_folders.ts";
 import {
   type GradedProgram,
@@ -21,6 +22,7 @@ import {
 } from "./check/grade_programs.ts";
 import { ProgramError } from "@/lib/apply_edits.ts";
 import { ROOT } from "@/lib/root.ts";
+import { checkPoints } from "./score/check_points.ts";
 import { findStaleScores } from "./score/find_stale_scores.ts";
 import { formatScores } from "./score/format_score.ts";
 import { samplePrograms } from "./score/sample_programs.ts";
@@ -42,8 +44,8 @@ const HELP =
             stored as soon as it is complete, so --stale continues an interrupted run
 
 Wrong programs must fail, and fail the check that they name; starters must fail;
-solutions and variants must pass; every failure must be explained in at most 30 events. Times are
-CPU time of the whole child process, median and worst.
+solutions and variants must pass; every failure must be explained in at most 30 events; points
+must be within the bounds in docs/teaching.md. Times are CPU time of the whole child process, median and worst.
 
 Exit code: 0 complete, 1 a program had the wrong verdict, 64 wrong usage.`;
 
@@ -61,8 +63,14 @@ async function scoreExercises(options: ScoreOptions): Promise<number> {
   if (options.storesScores) await warnAboutDenoVersion();
   const programs = await choosePrograms(options, hashes);
   const scores: GraderScore[] = [];
-  const graded = await gradeAll(programs, async (slug, gradedOfExercise) => {
-    const about = { date: new Date().toISOString(), hashes: hashes.get(slug)! };
+  const graded: GradedProgram[] = [];
+  await gradeAll(programs, async (slug, gradedOfExercise) => {
+    const { scoring } = await readSuiteSummary(ROOT, slug);
+    graded.push(...gradedOfExercise.map((each) => ({
+      ...each,
+      complaints: [...each.complaints, ...checkPoints(each.program, each.verdict, scoring)],
+    })));
+    const about = { date: new Date().toISOString(), hashes: hashes.get(slug)!, scoring };
     const score = scoreExercise(slug, gradedOfExercise, about);
     scores.push(score);
     if (options.storesScores) await writeGraderScores(ROOT, [score]);
@@ -104,9 +112,8 @@ async function choosePrograms(
 async function gradeAll(
   programs: readonly TestProgram[],
   onExerciseGraded: (slug: string, graded: readonly GradedProgram[]) => Promise<void>,
-): Promise<GradedProgram[]> {
+): Promise<void> {
   const grader = await openGrader({ root: ROOT });
-  const allGraded: GradedProgram[] = [];
   let gradedCount = 0;
   const showProgress = ({ program }: GradedProgram) =>
     showProgressLine(`${++gradedCount} of ${programs.length}: ${program.path}`, process.stderr);
@@ -114,9 +121,7 @@ async function gradeAll(
     for (const [slug, programsOfExercise] of Map.groupBy(programs, ({ slug }) => slug)) {
       const graded = await gradePrograms(grader, programsOfExercise, showProgress);
       await onExerciseGraded(slug, graded);
-      allGraded.push(...graded);
     }
-    return allGraded;
   } finally {
     showProgressLine("", process.stderr);
     await grader.close();

@@ -32,17 +32,17 @@ export function awardPoints(
   const open = checks.filter(({ verdict }) => verdict !== "passed");
   if (open.length === 0) return { score: POINTS_MAX, scoreReason: "Every check passed." };
   const openRules = open.filter(({ name }) => safetyRules === "all" || safetyRules.includes(name));
-  // A program is never told that it fails the simplest runs if all that it is shown needs a fault.
-  const failsOnlyAfterFaults = openRules.length === 0 && open.every(needsFault);
+  const costly = open.filter(({ verdict }) => verdict !== "not run");
+  // If every failure on display needs a fault, the learner could not tell why basic work is missing.
+  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault);
   if (!doesBasicWork && !failsOnlyAfterFaults) {
     return {
       score: 0,
       scoreReason: "The program does not get through the simplest runs yet. " +
-        `Points begin with this basic work.`,
+        "Points begin with this basic work.",
     };
   }
-  const costlyCount = Math.max(1, open.filter(({ verdict }) => verdict !== "not run").length);
-  const { points, calculation } = deductPoints(costlyCount);
+  const { points, calculation } = deductPoints(Math.max(1, costly.length));
   if (openRules.some(({ verdict }) => verdict === "failed")) {
     const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
     return { score: points / 2, scoreReason };

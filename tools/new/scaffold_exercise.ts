@@ -273,6 +273,12 @@ import {
 export const suite: Suite = {
   slug: "SLUG",
   exports: EXPORTS,
+  scoring: {
+    // A program gets no points until these checks hold in these plans.
+    basicWork: { "reaches-everybody": oneGreets.name },
+    // A program that fails one of these checks gets less than half of the points.
+    safetyRules: ["once", "only-hello"],
+  },
   checks: [
     {
       name: "reaches-everybody",

@@ -65,7 +65,14 @@ async function withScoredCopy(body: (root: string) => Promise<void>): Promise<vo
 async function storeScore(root: string, right = { count: 1, of: 1 }): Promise<void> {
   const all = { count: 1, of: 1 };
   const hashes = (await hashScoredFiles(root)).get(SLUG)!;
-  const counts = { starters: all, right, wrong: all, wrongByName: all, explained: all };
+  const counts = {
+    starters: all,
+    right,
+    wrong: all,
+    wrongByName: all,
+    explained: all,
+    points: all,
+  };
   await writeGraderScores(root, [{ slug: SLUG, hashes, ...counts } as GraderScore]);
 }
 

@@ -12,6 +12,7 @@ const SCORE_COLUMNS: readonly [string, (row: ScoreRow) => string][] = [
   ["wrong caught", ({ wrong }) => formatShare(wrong)],
   ["by named check", ({ wrongByName }) => formatShare(wrongByName)],
   ["explained", ({ explained }) => formatShare(explained)],
+  ["points fit", ({ points }) => formatShare(points)],
   ["pass s", ({ passedMs }) => formatTimes(passedMs)],
   ["fail s", ({ failedMs }) => formatTimes(failedMs)],
   ["schedules", ({ schedules }) => schedules.toLocaleString("en")],

@@ -1,19 +1,21 @@
-import type {
-  GraderScore,
-  PartOfTotal,
-  ScoreHashes,
-} from "@/server/submissions/grader_score/score.ts";
+import type { Scoring } from "@/engine/suite.ts";
+import type { GraderScore, PartOfTotal } from "@/server/submissions/grader_score/score.ts";
 import {
   checkCounterexample,
   type GradedProgram,
   type TestProgram,
 } from "../check/grade_programs.ts";
+import { checkPoints } from "./check_points.ts";
+
+interface ScoreContext extends Pick<GraderScore, "date" | "hashes"> {
+  readonly scoring: Pick<Scoring, "safetyRules"> | undefined;
+}
 
 /** Computes the score of an exercise's grader from the verdicts on its programs. */
 export function scoreExercise(
   slug: string,
   graded: readonly GradedProgram[],
-  { date, hashes }: { readonly date: string; readonly hashes: ScoreHashes },
+  { date, hashes, scoring }: ScoreContext,
 ): GraderScore {
   const programs = graded.filter(({ program }) => program.slug === slug);
   const countPrograms = (
@@ -36,6 +38,10 @@ export function scoreExercise(
     wrongByName: countPrograms(["wrong"], isCaughtByName),
     wrong: countPrograms(["wrong"], hasFailed),
     explained: countPrograms(["starter", "wrong"], (each) => hasFailed(each) && isExplained(each)),
+    points: countPrograms(
+      ["starter", "solution", "variant", "wrong"],
+      ({ program, verdict }) => checkPoints(program, verdict, scoring).length === 0,
+    ),
     passedMs: listCpuMs(programs, ["solution", "variant"]),
     failedMs: listCpuMs(programs, ["starter", "wrong"]),
     schedules: sum(({ verdict }) => verdict.stats.schedules),
@@ -44,12 +50,12 @@ export function scoreExercise(
   };
 }
 
-/** Returns whether every program got the expected verdict, and every failure is explained. */
+/** Returns whether every program got the expected verdict and fitting points, and every failure is explained. */
 export function isPerfectScore(score: Pick<GraderScore, (typeof COUNTED_PARTS)[number]>): boolean {
   return COUNTED_PARTS.every((name) => score[name].count === score[name].of);
 }
 
-const COUNTED_PARTS = ["starters", "right", "wrongByName", "wrong", "explained"] as const;
+const COUNTED_PARTS = ["starters", "right", "wrongByName", "wrong", "explained", "points"] as const;
 
 function isCaughtByName({ program, verdict }: GradedProgram): boolean {
   return verdict.checks.some(({ name, verdict }) => verdict === "failed" && name === program.fails);

@@ -8,6 +8,7 @@ import { isPerfectScore, scoreExercise } from "./score_exercise.ts";
 const ABOUT = {
   date: "2026-11-25",
   hashes: { engine: "e", grader: "g", programs: "p", setup: "s" },
+  scoring: { safetyRules: ["causal"] },
 };
 
 function program(slug: string, kind: TestProgram["kind"], name: string = kind): TestProgram {
@@ -29,7 +30,10 @@ function graded(
     counterexample,
   }));
   const stats = { schedules: 2, events: 10, states: 5 };
-  const verdict = { verdict: failed.length === 0 ? "passed" : "failed", checks, stats };
+  const result = failed.length === 0
+    ? { verdict: "passed", score: 100 }
+    : { verdict: "failed", score: 0 };
+  const verdict = { ...result, checks, stats };
   return { program, verdict: verdict as never, cpuMs: 100 + failed.length, complaints: [] };
 }
 
@@ -60,6 +64,8 @@ Deno.test("isPerfectScore() is false if any program is judged wrongly", () => {
     [starter, solution, graded(wrong.program, [])],
     [starter, solution, graded(wrong.program, ["other"])],
     [starter, solution, graded(wrong.program, ["causal"], "Something broke.")],
+    [starter, solution, { ...wrong, verdict: { ...wrong.verdict, score: 51 } }],
+    [{ ...starter, verdict: { ...starter.verdict, score: 20 } }, solution, wrong],
   ];
 
   for (const each of incomplete) equal(isPerfectScore(scoreExercise("x", each, ABOUT)), false);
@@ -71,7 +77,7 @@ Deno.test("formatScores() adds a line with the total", () => {
   const lines = formatScores(scores).split("\n");
 
   equal(lines.length, 4);
-  equal(lines[3].replace(/ +/g, " "), "total 2/2 2/2 2/2 2/2 4/4 0.1 0.1 0.1 0.1 12 60 30");
+  equal(lines[3].replace(/ +/g, " "), "total 2/2 2/2 2/2 2/2 4/4 6/6 0.1 0.1 0.1 0.1 12 60 30");
   equal(sumGraderScores(scores).failedMs.length, 4);
 });
 

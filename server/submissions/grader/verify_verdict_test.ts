@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { TOO_LONG_TO_SHOW } from "@/engine/run_suite.ts";
+import { awardPoints } from "@/engine/scoring/award_points.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { ChildProcess, type JobOutcome } from "@/sandbox/child.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
@@ -112,6 +113,26 @@ Deno.test("a child process cannot earn points by claiming that a check passed", 
   });
 
   assertIncident(verified, /merge-covers|The checks give/);
+});
+
+Deno.test("a child process cannot earn points by claiming the basic work", async () => {
+  const verified = await verifyChanged(read(`exercises/${SLUG}/starter.ts`), (outcome) => {
+    const claim = { ...outcome, doesBasicWork: true };
+    return { ...claim, score: awardPoints(summary.scoring!, claim).score };
+  });
+
+  assertIncident(verified, /basic work in one child, but not in another/);
+});
+
+Deno.test("a child process cannot pass by judging nothing", async () => {
+  const verified = await verifyChanged(WRONG, (outcome) => {
+    const checks = outcome.checks.map((check) =>
+      ({ ...asPassed(check), verdict: "not run" }) as const
+    );
+    return { ...outcome, verdict: "passed", score: 0, doesBasicWork: false, checks };
+  });
+
+  assertIncident(verified, /has not judged every check/);
 });
 
 Deno.test("a child process cannot forge a failure, nor any part of its counterexample", async () => {

@@ -29,6 +29,8 @@ export interface GraderScore {
   readonly wrong: PartOfTotal;
   /** Failing programs with a short counterexample for every failure. */
   readonly explained: PartOfTotal;
+  /** Programs whose points are within the bounds that the rule for points promises. */
+  readonly points: PartOfTotal;
   /** CPU time of each verdict, sorted. On an idle core, it is close to the real time. */
   readonly passedMs: readonly number[];
   readonly failedMs: readonly number[];
@@ -145,6 +147,7 @@ export function sumGraderScores(
     wrongByName: sumParts(({ wrongByName }) => wrongByName),
     wrong: sumParts(({ wrong }) => wrong),
     explained: sumParts(({ explained }) => explained),
+    points: sumParts(({ points }) => points),
     passedMs: collectSorted(({ passedMs }) => passedMs),
     failedMs: collectSorted(({ failedMs }) => failedMs),
     schedules: sum(({ schedules }) => schedules),
@@ -155,7 +158,9 @@ export function sumGraderScores(
 
 async function readStoredScores(root: string): Promise<GraderScore[]> {
   try {
-    return JSON.parse(await Deno.readTextFile(`${root}/${SCORES_PATH}`));
+    const scores: GraderScore[] = JSON.parse(await Deno.readTextFile(`${root}/${SCORES_PATH}`));
+    // Earlier releases did not count points.
+    return scores.map((score) => ({ ...score, points: score.points ?? { count: 0, of: 0 } }));
   } catch (error) {
     if (error instanceof Deno.errors.NotFound) return [];
     throw error;

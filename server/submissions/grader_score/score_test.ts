@@ -7,7 +7,16 @@ const SHARE = { count: 1, of: 1 };
 function score(slug: string, hashes = HASHES): GraderScore {
   const shares = { starters: SHARE, right: SHARE, wrong: SHARE, wrongByName: SHARE };
   const work = { schedules: 1, events: 1, states: 1, passedMs: [1], failedMs: [1] };
-  return { slug, date: "2026-11-25", hashes, checks: 1, ...shares, explained: SHARE, ...work };
+  return {
+    slug,
+    date: "2026-11-25",
+    hashes,
+    checks: 1,
+    ...shares,
+    explained: SHARE,
+    points: SHARE,
+    ...work,
+  };
 }
 
 async function withExercises(
