@@ -8,7 +8,7 @@ import { Timestamp } from "@/components/Timestamp.tsx";
 import { listRevocations, type Revocation } from "@/server/accounts/revocations.ts";
 import { formatLearnCommand } from "@/lib/learn_command.ts";
 import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
-import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";

@@ -7,7 +7,7 @@ import {
   markNotificationsRead,
 } from "@/server/notifications/notifications.ts";
 import { listLostPasses } from "@/server/submissions/regrades/regrades.ts";
-import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { define } from "@/server/site/define.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { readSolutionAccess } from "@/server/submissions/solutions/solution_access.ts";

@@ -1,13 +1,13 @@
+import { HttpError } from "fresh";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import type { Database, LearnerTable, TokenTable } from "@/server/db/schema.ts";
 import { recordAudit, type StaffRevocation } from "@/server/audit/audit.ts";
 import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import { sha256 } from "@/lib/hash_files.ts";
-import { createAccessToken, TOKEN_PREFIX } from "./new_token.ts";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { HttpError } from "fresh";
+import { createAccessToken, TOKEN_PREFIX } from "./new_token.ts";
 import type { AccountContext } from "./account_context.ts";
 
 /** Maximum number of tokens per learner. */
@@ -118,33 +118,25 @@ export function createAccessTokenService(
   };
 }
 
-const INVALID_NAME_MESSAGE =
-  `Enter a name of at most ${TOKEN_NAME_LENGTH_MAX} characters, such as “my laptop”.`;
-const TOO_MANY_TOKENS_MESSAGE =
-  `You can have at most ${TOKENS_PER_LEARNER_MAX} tokens. Revoke one that you do not use.`;
-
-function describeRateLimit(waitSeconds: number): string {
-  return `Too many new tokens. Try again ${formatRetryDelay(waitSeconds)}.`;
-}
+/**
+ * Matches the paths that accept access tokens. A stolen token cannot create another one or change
+ * credentials.
+ */
+const TOKEN_PATHS_PATTERN = /^\/api\/(?:exercises|submissions)(?:\/|$)/;
 
 /**
- * Returns the access token of a request. Ignores other bearer tokens, such as the one for /metrics.
+ * Returns the learner whose token the request carries, if any. Cookies of such a request are
+ * ignored.
+ *
+ * @throws HttpError 401 for an unknown token, 403 if the route does not accept tokens.
  */
-function readAccessToken(request: Request): string | undefined {
-  const [, token] = request.headers.get("authorization")?.match(/^bearer +(\S+)$/i) ?? [];
-  return token?.startsWith(TOKEN_PREFIX) ? token : undefined;
-}
-
-export type StoredToken = Pick<TokenTable, "name" | "created_at" | "used_at">;
-
-/** Lists a learner's tokens, oldest first. */
-export async function listTokens(db: Database, learnerId: string): Promise<StoredToken[]> {
-  return await db.selectFrom("tokens")
-    .where("learner_id", "=", learnerId)
-    .orderBy("created_at")
-    .orderBy("name")
-    .select(["name", "created_at", "used_at"])
-    .execute();
+export async function authenticateToken(ctx: AccountContext): Promise<Learner | undefined> {
+  const learner = await ctx.state.services.tokens.learner(ctx.req);
+  if (learner === "unknown") throw new HttpError(401, INVALID_TOKEN_MESSAGE);
+  if (learner !== undefined && !TOKEN_PATHS_PATTERN.test(ctx.url.pathname)) {
+    throw new HttpError(403, WRONG_PATH_MESSAGE);
+  }
+  return learner;
 }
 
 export interface NewToken {
@@ -177,8 +169,40 @@ export async function addToken(
   });
 }
 
+const INVALID_TOKEN_MESSAGE =
+  "This token is not valid here: it was revoked, or belongs to another site.";
+const WRONG_PATH_MESSAGE = "Tokens only work for exercises and submissions below /api/.";
+const INVALID_NAME_MESSAGE =
+  `Enter a name of at most ${TOKEN_NAME_LENGTH_MAX} characters, such as “my laptop”.`;
+const TOO_MANY_TOKENS_MESSAGE =
+  `You can have at most ${TOKENS_PER_LEARNER_MAX} tokens. Revoke one that you do not use.`;
+
+function describeRateLimit(waitSeconds: number): string {
+  return `Too many new tokens. Try again ${formatRetryDelay(waitSeconds)}.`;
+}
+
+/**
+ * Returns the access token of a request. Ignores other bearer tokens, such as the one for /metrics.
+ */
+function readAccessToken(request: Request): string | undefined {
+  const [, token] = request.headers.get("authorization")?.match(/^bearer +(\S+)$/i) ?? [];
+  return token?.startsWith(TOKEN_PREFIX) ? token : undefined;
+}
+
+type StoredToken = Pick<TokenTable, "name" | "created_at" | "used_at">;
+
+/** Lists a learner's tokens, oldest first. */
+async function listTokens(db: Database, learnerId: string): Promise<StoredToken[]> {
+  return await db.selectFrom("tokens")
+    .where("learner_id", "=", learnerId)
+    .orderBy("created_at")
+    .orderBy("name")
+    .select(["name", "created_at", "used_at"])
+    .execute();
+}
+
 /** Revokes a learner's token, for the learner or for a staff member. */
-export async function removeToken(
+async function removeToken(
   db: Database,
   learnerId: string,
   name: string,
@@ -200,7 +224,7 @@ export async function removeToken(
  * Finds the owner of a token by the token's hash. Updates the last-used time if it is older than
  * `staleAt`.
  */
-export async function findTokenOwner(
+async function findTokenOwner(
   db: Database,
   hash: string,
   { now, staleAt }: { readonly now: string; readonly staleAt: string },
@@ -216,28 +240,3 @@ export async function findTokenOwner(
   }
   return { id: token.id, name: token.name };
 }
-
-/**
- * Matches the paths that accept access tokens. A stolen token cannot create another one or change
- * credentials.
- */
-const TOKEN_PATHS_PATTERN = /^\/api\/(?:exercises|submissions)(?:\/|$)/;
-
-/**
- * Returns the learner whose token the request carries, if any. Cookies of such a request are
- * ignored.
- *
- * @throws HttpError 401 for an unknown token, 403 if the route does not accept tokens.
- */
-export async function authenticateToken(ctx: AccountContext): Promise<Learner | undefined> {
-  const learner = await ctx.state.services.tokens.learner(ctx.req);
-  if (learner === "unknown") throw new HttpError(401, INVALID_TOKEN_MESSAGE);
-  if (learner !== undefined && !TOKEN_PATHS_PATTERN.test(ctx.url.pathname)) {
-    throw new HttpError(403, WRONG_PATH_MESSAGE);
-  }
-  return learner;
-}
-
-const INVALID_TOKEN_MESSAGE =
-  "This token is not valid here: it was revoked, or belongs to another site.";
-const WRONG_PATH_MESSAGE = "Tokens only work for exercises and submissions below /api/.";

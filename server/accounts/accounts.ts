@@ -149,6 +149,53 @@ export function createAccountService(
   };
 }
 
+/** Checks a new e-mail address and password. */
+export function checkNewPassword(
+  { email, password }: Pick<NewPassword, "email" | "password">,
+): AuthError | undefined {
+  return checkEmail(normalizeEmail(email)) ?? checkPassword(password);
+}
+
+export function normalizeEmail(text: string): string {
+  return text.trim().toLowerCase().normalize("NFC");
+}
+
+/**
+ * Rate limits for sign-ins. One address may try often, since a whole class behind it may sign in
+ * within a minute. A single account gets fewer attempts per address, and also a limit for all
+ * addresses together, against distributed guessing.
+ */
+const ADDRESS_LIMIT = { name: "sign-in from an address", burst: 200, perMinute: 30 };
+const ACCOUNT_AND_ADDRESS_LIMIT = {
+  name: "sign-in to an account from an address",
+  burst: 5,
+  perMinute: 1,
+};
+const ACCOUNT_LIMIT = { name: "sign-in to an account", burst: 50, perMinute: 5 };
+
+export interface SignInLimiter {
+  /**
+   * Counts an attempt to sign in.
+   *
+   * @returns 0 if allowed, otherwise the number of seconds to wait.
+   */
+  take(ipAddress: string, account?: string): Promise<number>;
+}
+
+export function createSignInLimiter(limits: RateLimiter): SignInLimiter {
+  return {
+    async take(ipAddress, account) {
+      const addressKey = rateLimitKeyOfAddress(ipAddress);
+      const waitSeconds = await limits.take(ADDRESS_LIMIT, addressKey);
+      if (waitSeconds > 0 || account === undefined) return waitSeconds;
+      // Check the limit for this account and address first. Attempts that it refuses must not count
+      // for the whole account, since that address could then lock the owner out.
+      return await limits.take(ACCOUNT_AND_ADDRESS_LIMIT, `${addressKey} ${account}`) ||
+        await limits.take(ACCOUNT_LIMIT, account);
+    },
+  };
+}
+
 interface NewAccount {
   readonly id: string;
   readonly name: string;
@@ -251,13 +298,6 @@ function checkSignUp({ name, code, email, password }: SignUpForm): AuthError | u
     (usesPassword ? checkPassword(password) : undefined);
 }
 
-/** Checks a new e-mail address and password. */
-export function checkNewPassword(
-  { email, password }: Pick<NewPassword, "email" | "password">,
-): AuthError | undefined {
-  return checkEmail(normalizeEmail(email)) ?? checkPassword(password);
-}
-
 function checkEmail(email: string): AuthError | undefined {
   // Check only for typos. The site does not check that the address exists.
   if (/^[^\s@\p{C}]+@[^\s@\p{C}]+$/u.test(email) && email.length <= EMAIL_LENGTH_MAX) {
@@ -276,45 +316,5 @@ function checkPassword(password: string): AuthError | undefined {
   return {
     message: `Use at most ${PASSWORD_LENGTH_MAX} characters.`,
     field: "password",
-  };
-}
-
-export function normalizeEmail(text: string): string {
-  return text.trim().toLowerCase().normalize("NFC");
-}
-
-/**
- * Rate limits for sign-ins. One address may try often, since a whole class behind it may sign in
- * within a minute. A single account gets fewer attempts per address, and also a limit for all
- * addresses together, against distributed guessing.
- */
-const ADDRESS_LIMIT = { name: "sign-in from an address", burst: 200, perMinute: 30 };
-const ACCOUNT_AND_ADDRESS_LIMIT = {
-  name: "sign-in to an account from an address",
-  burst: 5,
-  perMinute: 1,
-};
-const ACCOUNT_LIMIT = { name: "sign-in to an account", burst: 50, perMinute: 5 };
-
-export interface SignInLimiter {
-  /**
-   * Counts an attempt to sign in.
-   *
-   * @returns 0 if allowed, otherwise the number of seconds to wait.
-   */
-  take(ipAddress: string, account?: string): Promise<number>;
-}
-
-export function createSignInLimiter(limits: RateLimiter): SignInLimiter {
-  return {
-    async take(ipAddress, account) {
-      const addressKey = rateLimitKeyOfAddress(ipAddress);
-      const waitSeconds = await limits.take(ADDRESS_LIMIT, addressKey);
-      if (waitSeconds > 0 || account === undefined) return waitSeconds;
-      // Check the limit for this account and address first. Attempts that it refuses must not count
-      // for the whole account, since that address could then lock the owner out.
-      return await limits.take(ACCOUNT_AND_ADDRESS_LIMIT, `${addressKey} ${account}`) ||
-        await limits.take(ACCOUNT_LIMIT, account);
-    },
   };
 }

@@ -72,13 +72,11 @@ const TABLES_THAT_KEEP_LEARNERS = [
 /**
  * Deletes up to `max` anonymous learners who were created before a given time, with all their data.
  * Only a cookie identified them, and it has expired.
- *
- * @returns the number of deleted learners.
  */
-export async function deleteExpiredVisitors(
+async function deleteExpiredVisitors(
   db: Database,
   { before, max }: { readonly before: string; readonly max: number },
-): Promise<number> {
+): Promise<void> {
   let query = db.selectFrom("learners")
     .where("account_since", "is", null)
     .where("role", "=", "learner")
@@ -94,5 +92,4 @@ export async function deleteExpiredVisitors(
   for (const { id } of visitors) {
     await inTransaction(db, (transaction) => deleteLearnerRows(transaction, id));
   }
-  return visitors.length;
 }

@@ -65,6 +65,30 @@ export async function replacePasswordHash(
   await db.updateTable("passwords").set({ hash }).where("learner_id", "=", learnerId).execute();
 }
 
+/** Finds an account by its identity at an OpenID Connect provider. */
+export async function findAccountByIdentity(
+  db: Database,
+  issuer: string,
+  subject: string,
+): Promise<StoredLearner | undefined> {
+  return await db.selectFrom("identities")
+    .innerJoin("learners", "learners.id", "identities.learner_id")
+    .where("issuer", "=", issuer)
+    .where("subject", "=", subject)
+    .select(ACCOUNT_COLUMNS)
+    .executeTakeFirst();
+}
+
+export async function insertIdentity(db: Database, identity: IdentityTable): Promise<void> {
+  await db.insertInto("identities").values(identity).execute();
+}
+
+export async function countIdentities(db: Database, learnerId: string): Promise<number> {
+  const { count } = await db.selectFrom("identities").where("learner_id", "=", learnerId)
+    .select((each) => each.fn.countAll().as("count")).executeTakeFirstOrThrow();
+  return Number(count);
+}
+
 /**
  * Lists a learner's drafts that were replaced when anonymous work was merged into the account,
  * newest first.
@@ -88,28 +112,4 @@ export async function deleteReplacedDraft(
 ): Promise<void> {
   await db.deleteFrom("set_aside").where("learner_id", "=", learnerId).where("id", "=", id)
     .execute();
-}
-
-/** Finds an account by its identity at an OpenID Connect provider. */
-export async function findAccountByIdentity(
-  db: Database,
-  issuer: string,
-  subject: string,
-): Promise<StoredLearner | undefined> {
-  return await db.selectFrom("identities")
-    .innerJoin("learners", "learners.id", "identities.learner_id")
-    .where("issuer", "=", issuer)
-    .where("subject", "=", subject)
-    .select(["learners.id", "learners.name", "learners.role", "learners.account_since"])
-    .executeTakeFirst();
-}
-
-export async function insertIdentity(db: Database, identity: IdentityTable): Promise<void> {
-  await db.insertInto("identities").values(identity).execute();
-}
-
-export async function countIdentities(db: Database, learnerId: string): Promise<number> {
-  const { count } = await db.selectFrom("identities").where("learner_id", "=", learnerId)
-    .select((each) => each.fn.countAll().as("count")).executeTakeFirstOrThrow();
-  return Number(count);
 }

@@ -11,18 +11,7 @@ import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { AuthError, SignedInLearner } from "./accounts.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
-import type { AccountContext } from "./account_context.ts";
-
-/**
- * The site that a passkey belongs to, which WebAuthn calls the relying party. A passkey is only
- * valid for one domain.
- */
-export interface RelyingParty {
-  /** Origin, such as `https://truthlab.example.org`. */
-  readonly origin: string;
-  /** Host name of the site, which passkeys are bound to. */
-  readonly domain: string;
-}
+import type { RelyingParty } from "./relying_party.ts";
 
 /**
  * Maximum length of a credential id in base64 (WebAuthn, section 5.8.3). Longer ones do not fit
@@ -148,6 +137,37 @@ export function createPasskeyService(db: Database, now: () => number = Date.now)
   };
 }
 
+export async function insertPasskey(db: Database, passkey: PasskeyTable): Promise<void> {
+  await db.insertInto("passkeys").values(passkey).execute();
+}
+
+/** Returns a learner's passkeys, oldest first. */
+export async function listPasskeys(
+  db: Database,
+  learnerId: string,
+): Promise<readonly PasskeyTable[]> {
+  return await db.selectFrom("passkeys").where("learner_id", "=", learnerId)
+    .orderBy("created_at").orderBy("id").selectAll().execute();
+}
+
+/** Finds a passkey and its owner. */
+export async function findPasskey(
+  db: Database,
+  id: string,
+): Promise<{ readonly passkey: PasskeyTable; readonly owner: StoredLearner } | undefined> {
+  const passkey = await db.selectFrom("passkeys").where("id", "=", id).selectAll()
+    .executeTakeFirst();
+  if (passkey === undefined) return undefined;
+  const owner = await db.selectFrom("learners").where("id", "=", passkey.learner_id)
+    .select(["id", "name", "role", "account_since"]).executeTakeFirstOrThrow();
+  return { passkey, owner };
+}
+
+export async function deletePasskey(db: Database, learnerId: string, id: string): Promise<void> {
+  await db.deleteFrom("passkeys").where("learner_id", "=", learnerId).where("id", "=", id)
+    .execute();
+}
+
 async function generateSignInOptions(
   { domain: rpID }: RelyingParty,
 ): Promise<PasskeySignInOptions> {
@@ -190,49 +210,12 @@ async function undefinedIfRejected<Result>(work: Promise<Result>): Promise<Resul
   }
 }
 
-export async function insertPasskey(db: Database, passkey: PasskeyTable): Promise<void> {
-  await db.insertInto("passkeys").values(passkey).execute();
-}
-
-/** Returns a learner's passkeys, oldest first. */
-export async function listPasskeys(
-  db: Database,
-  learnerId: string,
-): Promise<readonly PasskeyTable[]> {
-  return await db.selectFrom("passkeys").where("learner_id", "=", learnerId)
-    .orderBy("created_at").orderBy("id").selectAll().execute();
-}
-
-/** Finds a passkey and its owner. */
-export async function findPasskey(
-  db: Database,
-  id: string,
-): Promise<{ readonly passkey: PasskeyTable; readonly owner: StoredLearner } | undefined> {
-  const passkey = await db.selectFrom("passkeys").where("id", "=", id).selectAll()
-    .executeTakeFirst();
-  if (passkey === undefined) return undefined;
-  const owner = await db.selectFrom("learners").where("id", "=", passkey.learner_id)
-    .select(["id", "name", "role", "account_since"]).executeTakeFirstOrThrow();
-  return { passkey, owner };
-}
-
 /** Stores the time of a sign-in, and the authenticator's signature counter. */
-export async function recordPasskeyUse(
+async function recordPasskeyUse(
   db: Database,
   id: string,
   use: { readonly counter: number; readonly usedAt: string },
 ): Promise<void> {
   await db.updateTable("passkeys").set({ counter: use.counter, used_at: use.usedAt })
     .where("id", "=", id).execute();
-}
-
-export async function deletePasskey(db: Database, learnerId: string, id: string): Promise<void> {
-  await db.deleteFrom("passkeys").where("learner_id", "=", learnerId).where("id", "=", id)
-    .execute();
-}
-
-/** Returns origin and domain of the site, as this visitor's browser sees them. */
-export function relyingPartyOf({ req, url, state }: AccountContext): RelyingParty {
-  const scheme = state.services.clientInfo.isSecure(req) ? "https" : "http";
-  return { origin: `${scheme}://${url.host}`, domain: url.hostname };
 }

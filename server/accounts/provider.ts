@@ -1,6 +1,6 @@
 import * as client from "openid-client";
 import { HttpError } from "fresh";
-import { relyingPartyOf } from "./passkeys.ts";
+import { relyingPartyOf } from "./relying_party.ts";
 import type { AccountContext } from "./account_context.ts";
 
 /** Settings for an OpenID Connect provider: see docs/hosting.md. */
@@ -46,7 +46,7 @@ export interface SignInProvider {
   finishSignIn(answer: URL, checks: ProviderChecks): Promise<ProviderIdentity>;
 }
 
-export class ProviderError extends Error {
+class ProviderError extends Error {
   override name = "ProviderError";
 }
 
@@ -113,6 +113,35 @@ export function createSignInProvider(
   };
 }
 
+/** Returns the URL to which the sign-in provider sends browsers back. */
+export function providerCallbackUrl(ctx: AccountContext): string {
+  return `${relyingPartyOf(ctx).origin}/account/provider/callback`;
+}
+
+/** Returns the id of the visitor's account, or "" if there is none. */
+export function accountIdOf({ state: { learner } }: AccountContext): string {
+  return learner?.hasAccount ? learner.id : "";
+}
+
+/**
+ * Waits for `work`, which talks to the sign-in provider. If the provider fails, logs the reason,
+ * and throws an error with a message for the user.
+ *
+ * @throws HttpError 400.
+ */
+export async function convertProviderErrors<Result>(
+  { state: { services } }: AccountContext,
+  work: Promise<Result>,
+): Promise<Result> {
+  try {
+    return await work;
+  } catch (error) {
+    if (!(error instanceof ProviderError)) throw error;
+    services.log({ level: "error", event: "provider", error: error.message });
+    throw new HttpError(400, "Signing in did not work. Try again, or use another method.");
+  }
+}
+
 function isNonEmptyText(claim: unknown): claim is string {
   return typeof claim === "string" && claim !== "";
 }
@@ -170,36 +199,4 @@ async function convertLibraryErrors<Result>(work: () => Promise<Result>): Promis
 
 function describeProviderError(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
-}
-
-/** Returns the URL to which the sign-in provider sends browsers back. */
-export function providerCallbackUrl(ctx: AccountContext): string {
-  return `${relyingPartyOf(ctx).origin}/account/provider/callback`;
-}
-
-/** Returns the id of the visitor's account, or "" if there is none. */
-export function accountIdOf({ state: { learner } }: AccountContext): string {
-  return learner?.hasAccount ? learner.id : "";
-}
-
-/**
- * Waits for `work`, which talks to the sign-in provider. If the provider fails, logs the reason,
- * and throws an error with a message for the user.
- *
- * @throws HttpError 400.
- */
-export async function convertProviderErrors<Result>(
-  { state: { services } }: AccountContext,
-  work: Promise<Result>,
-): Promise<Result> {
-  try {
-    return await work;
-  } catch (error) {
-    if (!(error instanceof Error) || error.name !== "ProviderError") throw error;
-    services.log({ level: "error", event: "provider", error: error.message });
-    throw new HttpError(
-      400,
-      "Signing in did not work. Try again, or use another method.",
-    );
-  }
 }

@@ -149,16 +149,16 @@ async function createResetLink(
 }
 
 /** Stores a reset link, which replaces the learner's previous one. Deletes expired links. */
-export async function storeResetLink(db: Database, link: ResetLinkTable): Promise<void> {
-  const { learner_id, ...rest } = link;
+async function storeResetLink(db: Database, link: ResetLinkTable): Promise<void> {
+  const { learner_id: _, ...rest } = link;
   await db.deleteFrom("reset_links").where("expires_at", "<=", link.created_at).execute();
   await db.insertInto("reset_links")
-    .values({ learner_id, ...rest })
+    .values(link)
     .onConflict((conflict) => conflict.column("learner_id").doUpdateSet(rest))
     .execute();
 }
 
-export interface StoredResetLink {
+interface StoredResetLink {
   readonly learner: StoredLearner;
   readonly author: { readonly name: string; readonly role: Role };
   readonly expiresAt: string;
@@ -168,7 +168,7 @@ export interface StoredResetLink {
  * Finds the account and creator of a reset link by its hash. Undefined if the creator's account no
  * longer exists.
  */
-export async function findResetLink(
+async function findResetLink(
   db: Database,
   hash: string,
 ): Promise<StoredResetLink | undefined> {
@@ -187,7 +187,7 @@ export async function findResetLink(
 }
 
 /** Returns a learner's reset link, with its creator's name. */
-export async function findResetLinkOfLearner(
+async function findResetLinkOfLearner(
   db: Database,
   learnerId: string,
 ): Promise<ResetLinkTable & { author: string | null } | undefined> {
@@ -200,7 +200,7 @@ export async function findResetLinkOfLearner(
 }
 
 /** Deletes a learner's reset link. Returns whether there was one. */
-export async function deleteResetLink(db: Database, learnerId: string): Promise<boolean> {
+async function deleteResetLink(db: Database, learnerId: string): Promise<boolean> {
   const { numDeletedRows } = await db.deleteFrom("reset_links")
     .where("learner_id", "=", learnerId)
     .executeTakeFirst();

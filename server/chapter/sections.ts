@@ -28,19 +28,6 @@ export function listPrintedSections(): Promise<readonly Section[]> {
   return printedSections ??= loadSections("print");
 }
 
-async function loadSections(kind: "chapter" | "print"): Promise<readonly Section[]> {
-  const loadedSections: Section[] = [];
-  for (const name of await listModules(`${COMPILED_CONTENT_FOLDER}/${kind}`)) {
-    const module = await importFile(`${COMPILED_CONTENT_FOLDER}/${kind}/${name}`) as
-      & { default: FunctionComponent; frontMatter: FrontMatter }
-      & Pick<Section, "headings" | "sources" | "questions" | "terms">;
-    const { default: Content, frontMatter, headings, sources, questions, terms } = module;
-    const slug = name.replace(/\.js$/, "").replaceAll("_", "-");
-    loadedSections.push({ ...frontMatter, slug, Content, headings, sources, questions, terms });
-  }
-  return loadedSections.sort((one, other) => one.order - other.order);
-}
-
 let glossary: Promise<readonly Term[]> | undefined;
 
 /** Lists the glossary's terms alphabetically. */
@@ -59,26 +46,6 @@ export async function loadExerciseReadme(slug: string): Promise<FunctionComponen
 /** Returns the compiled hints of an exercise, in order. */
 export async function loadExerciseHints(slug: string): Promise<readonly FunctionComponent[]> {
   return await loadExerciseTexts(slug, /^hint_\d\.js$/);
-}
-
-async function loadExerciseTexts(slug: string, pattern: RegExp): Promise<FunctionComponent[]> {
-  const folder = `${COMPILED_CONTENT_FOLDER}/exercises/${slug}`;
-  const names = (await listModules(folder)).filter((name) => pattern.test(name)).sort();
-  return await Promise.all(
-    names.map(async (name) =>
-      (await importFile(`${folder}/${name}`) as { default: FunctionComponent }).default
-    ),
-  );
-}
-
-async function listModules(folder: string): Promise<string[]> {
-  try {
-    const entries = await Array.fromAsync(Deno.readDir(folder));
-    return entries.map(({ name }) => name).filter((name) => name.endsWith(".js"));
-  } catch (error) {
-    if (error instanceof Deno.errors.NotFound) return [];
-    throw error;
-  }
 }
 
 /** A group of sections with a common title. */
@@ -102,4 +69,37 @@ export function groupSectionsByPart<Section extends Pick<FrontMatter, "part">>(
     title,
     sections: sections.filter(({ part }) => part === title),
   }));
+}
+
+async function loadSections(kind: "chapter" | "print"): Promise<readonly Section[]> {
+  const loadedSections: Section[] = [];
+  for (const name of await listModules(`${COMPILED_CONTENT_FOLDER}/${kind}`)) {
+    const module = await importFile(`${COMPILED_CONTENT_FOLDER}/${kind}/${name}`) as
+      & { default: FunctionComponent; frontMatter: FrontMatter }
+      & Pick<Section, "headings" | "sources" | "questions" | "terms">;
+    const { default: Content, frontMatter, headings, sources, questions, terms } = module;
+    const slug = name.replace(/\.js$/, "").replaceAll("_", "-");
+    loadedSections.push({ ...frontMatter, slug, Content, headings, sources, questions, terms });
+  }
+  return loadedSections.sort((one, other) => one.order - other.order);
+}
+
+async function loadExerciseTexts(slug: string, pattern: RegExp): Promise<FunctionComponent[]> {
+  const folder = `${COMPILED_CONTENT_FOLDER}/exercises/${slug}`;
+  const names = (await listModules(folder)).filter((name) => pattern.test(name)).sort();
+  return await Promise.all(
+    names.map(async (name) =>
+      (await importFile(`${folder}/${name}`) as { default: FunctionComponent }).default
+    ),
+  );
+}
+
+async function listModules(folder: string): Promise<string[]> {
+  try {
+    const entries = await Array.fromAsync(Deno.readDir(folder));
+    return entries.map(({ name }) => name).filter((name) => name.endsWith(".js"));
+  } catch (error) {
+    if (error instanceof Deno.errors.NotFound) return [];
+    throw error;
+  }
 }

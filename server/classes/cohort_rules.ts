@@ -25,30 +25,6 @@ export interface CohortRule {
 }
 
 /**
- * Returns a learner's late scores for an exercise, by cohort. Leaves out cohorts in which the score
- * comes from work on time.
- */
-export async function listLateScores(
-  db: Database,
-  learnerId: string,
-  slug: string,
-): Promise<ReadonlyMap<string, number>> {
-  const rows = await db.selectFrom("memberships")
-    .innerJoin(
-      "standings",
-      (join) =>
-        join.onRef("standings.cohort_id", "=", "memberships.cohort_id")
-          .onRef("standings.learner_id", "=", "memberships.learner_id"),
-    )
-    .where("memberships.learner_id", "=", learnerId)
-    .where("standings.slug", "=", slug)
-    .where("standings.is_late", "=", 1)
-    .select(["standings.cohort_id", "standings.score"])
-    .execute();
-  return new Map(rows.map(({ cohort_id, score }) => [cohort_id, score]));
-}
-
-/**
  * Returns the rules for one or several exercises in each of the learner's cohorts, except for
  * archived ones. A staff member's test student gets the rules of a member.
  */
@@ -134,6 +110,30 @@ export async function listSolutionRules(
     const dueAt = memberDueTimes.toSorted().at(-1) ?? exercise.due_at;
     return { cohortId: id, slug: exercise.slug, solutionsOpen: solutions_open, dueAt };
   });
+}
+
+/**
+ * Returns a learner's late scores for an exercise, by cohort. Leaves out cohorts in which the score
+ * comes from work on time.
+ */
+export async function listLateScores(
+  db: Database,
+  learnerId: string,
+  slug: string,
+): Promise<ReadonlyMap<string, number>> {
+  const rows = await db.selectFrom("memberships")
+    .innerJoin(
+      "standings",
+      (join) =>
+        join.onRef("standings.cohort_id", "=", "memberships.cohort_id")
+          .onRef("standings.learner_id", "=", "memberships.learner_id"),
+    )
+    .where("memberships.learner_id", "=", learnerId)
+    .where("standings.slug", "=", slug)
+    .where("standings.is_late", "=", 1)
+    .select(["standings.cohort_id", "standings.score"])
+    .execute();
+  return new Map(rows.map(({ cohort_id, score }) => [cohort_id, score]));
 }
 
 const RULES_STRICTEST_FIRST: readonly HiddenNamesRule[] = ["none", "failed", "all"];

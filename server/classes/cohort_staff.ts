@@ -3,20 +3,36 @@ import { listCohorts, type StoredCohort } from "./cohorts.ts";
 import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 
+/**
+ * Returns whether the current user has a role on the whole site. Staff who came from a course of a
+ * learning platform have a role only in the cohorts of that course.
+ */
+export function isSiteStaff({ state: { learner } }: RequestContext): boolean {
+  return learner !== undefined && isAtLeast(siteRoleOf(learner), "assistant");
+}
+
+/** Lists the cohorts that the current user may see, newest first. */
+export async function listVisibleCohorts(ctx: RequestContext): Promise<StoredCohort[]> {
+  const { learner, services: { db } } = ctx.state;
+  const allCohorts = await listCohorts(db);
+  if (isSiteStaff(ctx)) return allCohorts;
+  const rows = await selectCohortIdsOfStaff(db, learner!.id).execute();
+  const staffedCohortIds = new Set(rows.map(({ cohort_id }) => cohort_id));
+  return allCohorts.filter(({ id }) => staffedCohortIds.has(id));
+}
+
+/** Returns whether the current user may see a learner's work as a member of staff. */
+export async function isStaffOfLearner(ctx: RequestContext, learnerId: string): Promise<boolean> {
+  const { isStaff, learner, services: { db } } = ctx.state;
+  return isStaff && (isSiteStaff(ctx) || await isInCohortOfStaff(db, learnerId, learner!.id));
+}
+
 /** Selects the ids of the cohorts in which a person is an instructor or assistant. */
 export function selectCohortIdsOfStaff(db: Database, staffId: string) {
   return db.selectFrom("cohort_instructors").where("learner_id", "=", staffId).select("cohort_id")
     .union(
       db.selectFrom("cohort_assistants").where("learner_id", "=", staffId).select("cohort_id"),
     );
-}
-
-export async function listCohortIdsOfStaff(
-  db: Database,
-  staffId: string,
-): Promise<ReadonlySet<string>> {
-  const rows = await selectCohortIdsOfStaff(db, staffId).execute();
-  return new Set(rows.map(({ cohort_id }) => cohort_id));
 }
 
 /** Returns whether a learner is in a cohort in which this person is an instructor or assistant. */
@@ -57,27 +73,4 @@ export async function storeAssistant(
     .values({ cohort_id: cohortId, learner_id: learnerId, added_at: new Date().toISOString() })
     .onConflict((conflict) => conflict.columns(["cohort_id", "learner_id"]).doNothing())
     .execute();
-}
-
-/**
- * Returns whether the current user has a role on the whole site. Staff who came from a course of a
- * learning platform have a role only in the cohorts of that course.
- */
-export function isSiteStaff({ state: { learner } }: RequestContext): boolean {
-  return learner !== undefined && isAtLeast(siteRoleOf(learner), "assistant");
-}
-
-/** Lists the cohorts that the current user may see, newest first. */
-export async function listVisibleCohorts(ctx: RequestContext): Promise<StoredCohort[]> {
-  const { learner, services: { db } } = ctx.state;
-  const allCohorts = await listCohorts(db);
-  if (isSiteStaff(ctx)) return allCohorts;
-  const staffedCohortIds = await listCohortIdsOfStaff(db, learner!.id);
-  return allCohorts.filter(({ id }) => staffedCohortIds.has(id));
-}
-
-/** Returns whether the current user may see a learner's work as a member of staff. */
-export async function isStaffOfLearner(ctx: RequestContext, learnerId: string): Promise<boolean> {
-  const { isStaff, learner, services: { db } } = ctx.state;
-  return isStaff && (isSiteStaff(ctx) || await isInCohortOfStaff(db, learnerId, learner!.id));
 }

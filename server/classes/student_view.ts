@@ -54,10 +54,6 @@ export function endStudentView(ctx: RequestContext): string {
   return createViewCookieJar(ctx).createDeletionHeader(ctx.req, STUDENT_VIEW_COOKIE);
 }
 
-function createViewCookieJar({ state }: RequestContext) {
-  return createCookieJar(state.services.clientInfo.isSecure);
-}
-
 /** Identifies a test student by the staff member who uses it and the cohort that they look at. */
 export interface TestStudentKey {
   readonly cohortId: string;
@@ -86,7 +82,7 @@ export async function createTestStudent(db: Database, key: TestStudentKey): Prom
 }
 
 /** Finds the test student of a staff member for a cohort. */
-export async function findTestStudent(
+async function findTestStudent(
   db: Database,
   { cohortId, staffId }: TestStudentKey,
 ): Promise<{ id: string; name: string; cohort: string } | undefined> {
@@ -97,4 +93,8 @@ export async function findTestStudent(
     .where("cohort_id", "=", cohortId)
     .select(["learners.id", "learners.name", "cohorts.name as cohort"])
     .executeTakeFirst();
+}
+
+function createViewCookieJar({ state }: RequestContext) {
+  return createCookieJar(state.services.clientInfo.isSecure);
 }

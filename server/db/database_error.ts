@@ -27,15 +27,6 @@ export function describeDatabaseError(error: unknown, url: string): string {
   return `Cannot use the database ${removeUrlSecrets(url)}: ${reason}`;
 }
 
-/**
- * Returns the first error of a failed connection. If a host has several addresses, there is one for
- * each of them.
- */
-function findFirstError(error: unknown): { code?: string; message?: string } {
-  const first = error instanceof AggregateError ? error.errors[0] : error;
-  return (first ?? {}) as { code?: string; message?: string };
-}
-
 /** Removes the password and the options from a database URL. */
 export function removeUrlSecrets(url: string): string {
   const { username, host, pathname } = new URL(url);
@@ -54,4 +45,13 @@ const CHARACTER_NOT_IN_REPERTOIRE = "22021";
  */
 export function hasNullCharacterError(error: unknown): boolean {
   return (error as { code?: unknown } | null)?.code === CHARACTER_NOT_IN_REPERTOIRE;
+}
+
+/**
+ * Returns the first error of a failed connection. If a host has several addresses, there is one for
+ * each of them.
+ */
+function findFirstError(error: unknown): { code?: string; message?: string } {
+  const first = error instanceof AggregateError ? error.errors[0] : error;
+  return (first ?? {}) as { code?: string; message?: string };
 }

@@ -1,7 +1,7 @@
-import type { Database } from "@/server/db/schema.ts";
-import { openSigner, type Signer } from "./signer.ts";
 import { sql } from "kysely";
+import type { Database } from "@/server/db/schema.ts";
 import { isPostgres } from "@/server/db/in_transaction.ts";
+import { openSigner, type Signer } from "./signer.ts";
 
 /** A rate limit: `burst` attempts at once, then `perMinute` attempts per minute. */
 export interface RateLimit {
@@ -74,34 +74,21 @@ export function createRateLimiter({ db, dataDir, now = Date.now }: {
   };
 }
 
-function toSeconds(us: number): number {
-  return Math.ceil(us / MICROSECONDS_PER_SECOND);
-}
-
 /**
- * Cache of refused keys and the time until which they are refused. That time can only move later,
- * so a hit needs no database query: a flood from one key costs one query.
+ * Returns the key under which attempts from an IP address are rate-limited: IPv6 addresses are
+ * grouped by /64, since one machine may own all of them (RFC 4291, section 2.5.4).
  */
-class RefusedKeys {
-  /**
-   * Time until which each key is refused. The key that was refused longest ago comes first, and is
-   * dropped if the cache is full.
-   */
-  readonly #refusedUntilUs = new Map<string, number>();
-
-  add(key: string, untilUs: number): void {
-    this.#refusedUntilUs.delete(key);
-    this.#refusedUntilUs.set(key, untilUs);
-    if (this.#refusedUntilUs.size <= REFUSED_KEYS_MAX) return;
-    const [oldest] = this.#refusedUntilUs.keys();
-    this.#refusedUntilUs.delete(oldest);
-  }
-
-  getWaitUs(key: string, nowUs: number): number {
-    const waitUs = (this.#refusedUntilUs.get(key) ?? nowUs) - nowUs;
-    if (waitUs <= 0) this.#refusedUntilUs.delete(key);
-    return waitUs;
-  }
+export function rateLimitKeyOfAddress(address: string): string {
+  const parsed = URL.parse(`http://[${address.replace(/%.*$/, "")}]/`);
+  // Return all addresses that are not IPv6 unchanged.
+  if (parsed === null) return address;
+  const [start, end] = parsed.hostname.slice(1, -1).split("::").map((part) =>
+    part.split(":").filter((group) => group !== "")
+  );
+  const omittedGroups = Array(8 - start.length - (end?.length ?? 0)).fill("0");
+  const groups = end === undefined ? start : [...start, ...omittedGroups, ...end];
+  const ipv4Address = findMappedIpv4(groups);
+  return ipv4Address ?? `${groups.slice(0, 4).join(":")}::/64`;
 }
 
 /** An attempt that counts against a rate limit. Times are in microseconds. */
@@ -178,6 +165,36 @@ export async function deleteIdleRateLimits(
       .execute());
 }
 
+function toSeconds(us: number): number {
+  return Math.ceil(us / MICROSECONDS_PER_SECOND);
+}
+
+/**
+ * Cache of refused keys and the time until which they are refused. That time can only move later,
+ * so a hit needs no database query: a flood from one key costs one query.
+ */
+class RefusedKeys {
+  /**
+   * Time until which each key is refused. The key that was refused longest ago comes first, and is
+   * dropped if the cache is full.
+   */
+  readonly #refusedUntilUs = new Map<string, number>();
+
+  add(key: string, untilUs: number): void {
+    this.#refusedUntilUs.delete(key);
+    this.#refusedUntilUs.set(key, untilUs);
+    if (this.#refusedUntilUs.size <= REFUSED_KEYS_MAX) return;
+    const [oldest] = this.#refusedUntilUs.keys();
+    this.#refusedUntilUs.delete(oldest);
+  }
+
+  getWaitUs(key: string, nowUs: number): number {
+    const waitUs = (this.#refusedUntilUs.get(key) ?? nowUs) - nowUs;
+    if (waitUs <= 0) this.#refusedUntilUs.delete(key);
+    return waitUs;
+  }
+}
+
 /**
  * Commits without waiting for the disk. A power failure may lose a few attempts, but no other data.
  * The next regular commit also writes these (https://sqlite.org/pragma.html#pragma_synchronous). In
@@ -197,23 +214,6 @@ async function commitWithoutSync<Result>(
       await sql`pragma synchronous = full`.execute(connection);
     }
   });
-}
-
-/**
- * Returns the key under which attempts from an IP address are rate-limited: IPv6 addresses are
- * grouped by /64, since one machine may own all of them (RFC 4291, section 2.5.4).
- */
-export function rateLimitKeyOfAddress(address: string): string {
-  const parsed = URL.parse(`http://[${address.replace(/%.*$/, "")}]/`);
-  // Return all addresses that are not IPv6 unchanged.
-  if (parsed === null) return address;
-  const [start, end] = parsed.hostname.slice(1, -1).split("::").map((part) =>
-    part.split(":").filter((group) => group !== "")
-  );
-  const omittedGroups = Array(8 - start.length - (end?.length ?? 0)).fill("0");
-  const groups = end === undefined ? start : [...start, ...omittedGroups, ...end];
-  const ipv4Address = findMappedIpv4(groups);
-  return ipv4Address ?? `${groups.slice(0, 4).join(":")}::/64`;
 }
 
 /** Returns the IPv4 address in an IPv4-mapped IPv6 address such as `::ffff:192.0.2.1`. */

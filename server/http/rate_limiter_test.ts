@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { sql } from "kysely";
 import { openDatabase } from "@/server/db/open_database.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { isPostgres } from "@/server/db/in_transaction.ts";
 import {
   countRateLimitedAttempt,
   createRateLimiter,
@@ -10,8 +12,6 @@ import {
   type RateLimiter,
   rateLimitKeyOfAddress,
 } from "./rate_limiter.ts";
-import { sql } from "kysely";
-import { isPostgres } from "@/server/db/in_transaction.ts";
 
 interface LimiterTest {
   /** Two processes of one site, which share only the database and the signing key. */

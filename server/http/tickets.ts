@@ -107,7 +107,7 @@ function parseTicket(text: string): TicketContent | undefined {
  * @returns false if it was used before. Only one of several concurrent calls gets true, even across
  * processes.
  */
-export async function markTicketUsed(
+async function markTicketUsed(
   db: Database,
   ticket: UsedTicketTable,
   nowMs: number,

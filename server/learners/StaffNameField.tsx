@@ -8,6 +8,9 @@ import { TextField } from "@/components/Field.tsx";
 import { renameLearner } from "./learners.ts";
 import type { RequestContext } from "./request_context.ts";
 
+/** Name of the form field in which staff enter the name that learners will see. */
+export const STAFF_NAME_FIELD = "signature";
+
 /** Field in which staff enter their name before their first comment to a learner. */
 export function StaffNameField({ value }: { value?: string }) {
   return (
@@ -21,9 +24,6 @@ export function StaffNameField({ value }: { value?: string }) {
     />
   );
 }
-
-/** Name of the form field in which staff enter the name that learners will see. */
-export const STAFF_NAME_FIELD = "signature";
 
 /**
  * Returns whether the current user still has the random name that the site gave them, by which

@@ -1,7 +1,7 @@
 import { HttpError } from "fresh";
 import type { PlatformIntegration } from "./platform_integration.ts";
 import { createLtiToolUrls } from "./registrations.ts";
-import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { AccountServices } from "@/server/accounts/account_context.ts";

@@ -1,15 +1,15 @@
+import { h } from "preact";
+import type { Middleware, PageProps } from "fresh";
 import { ButtonLink } from "@/components/Button.tsx";
 import { PageHead } from "@/components/Page.tsx";
-import { define } from "./define.ts";
 import {
   codeOfError,
   headersOfError,
   messageOfError,
   statusOfError,
 } from "@/server/http/describe_error.ts";
+import { define } from "./define.ts";
 import { isPlatformPage } from "./platform_pages.ts";
-import { h } from "preact";
-import { type Middleware, type PageProps } from "fresh";
 import type { State } from "./state.ts";
 
 const TITLES_BY_STATUS: Record<number, string> = {
@@ -55,6 +55,32 @@ export const ErrorPage = define.page(({ error, state, url }) => {
   );
 });
 
+/**
+ * Converts exceptions to responses: JSON below /api/, otherwise a page. Runs inside the middlewares
+ * that add headers and log requests, so that these apply to errors, too.
+ */
+export const errorPages: Middleware<State> = async (ctx) => {
+  try {
+    return await ctx.next();
+  } catch (error) {
+    ctx.error = error;
+    const status = statusOfError(error);
+    const headers = headersOfError(error);
+    if (ctx.url.pathname.startsWith("/api/")) {
+      return ctx.json(
+        { error: { code: codeOfError(error, status), message: messageOfError(error, status) } },
+        { status, headers },
+      );
+    }
+    const { config, url, req, params, info, state, route } = ctx;
+    const props = { config, url, req, params, info, state, route, error, data: undefined };
+    return await ctx.render(h(ErrorPage, props as unknown as PageProps<never, State>), {
+      status,
+      headers,
+    });
+  }
+};
+
 /** Illustration: a message that gets lost on its way. */
 function LostMessage() {
   return (
@@ -85,29 +111,3 @@ function LostMessage() {
     </svg>
   );
 }
-
-/**
- * Converts exceptions to responses: JSON below /api/, otherwise a page. Runs inside the middlewares
- * that add headers and log requests, so that these apply to errors, too.
- */
-export const errorPages: Middleware<State> = async (ctx) => {
-  try {
-    return await ctx.next();
-  } catch (error) {
-    ctx.error = error;
-    const status = statusOfError(error);
-    const headers = headersOfError(error);
-    if (ctx.url.pathname.startsWith("/api/")) {
-      return ctx.json(
-        { error: { code: codeOfError(error, status), message: messageOfError(error, status) } },
-        { status, headers },
-      );
-    }
-    const { config, url, req, params, info, state, route } = ctx;
-    const props = { config, url, req, params, info, state, route, error, data: undefined };
-    return await ctx.render(h(ErrorPage, props as unknown as PageProps<never, State>), {
-      status,
-      headers,
-    });
-  }
-};

@@ -1,9 +1,9 @@
 import { type Context, HttpError, type Middleware } from "fresh";
+import { createHash, timingSafeEqual } from "node:crypto";
 import { isCohortAssistant } from "@/server/classes/cohort_staff.ts";
 import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
 import { isAtLeast, type Role, siteRoleOf } from "@/lib/roles.ts";
 import type { State } from "./state.ts";
-import { createHash, timingSafeEqual } from "node:crypto";
 
 /**
  * The visitors who may use a route.
@@ -151,6 +151,22 @@ export function isCohortRoute(route: string): boolean {
   return /^\/teach\/cohorts\/:id(?:\/|$)/.test(route);
 }
 
+/** Looks up who may call a method of a route; undefined if the table has no such route. */
+export function findAudience(route: string, method: string): RouteAudience | undefined {
+  const access = Object.hasOwn(ROUTE_ACCESS, route) ? ROUTE_ACCESS[route] : undefined;
+  if (access === undefined || typeof access === "string") return access;
+  return method === "GET" || method === "HEAD" ? access.read : access.write;
+}
+
+/** Returns whether the request contains this token: `Authorization: Bearer TOKEN` (RFC 6750). */
+export function hasBearerToken(request: Request, token: string | undefined): boolean {
+  const [, sentToken] = request.headers.get("authorization")?.match(/^bearer +(\S+)$/i) ?? [];
+  if (token === undefined || sentToken === undefined) return false;
+  // Comparing hashes takes constant time, so it reveals neither the token's length nor a correct
+  // prefix.
+  return timingSafeEqual(digest(sentToken), digest(token));
+}
+
 /**
  * Gives staff the role that they have in the cohort of the URL. Instructors of the site only count
  * as assistants in cohorts that others teach.
@@ -170,13 +186,6 @@ async function applyCohortRole({ params, state }: Context<State>): Promise<void>
   state.learner = { ...learner, role: "assistant" };
   state.isInstructor = false;
   state.otherInstructorNames = instructors.map(({ name }) => name);
-}
-
-/** Looks up who may call a method of a route; undefined if the table has no such route. */
-export function findAudience(route: string, method: string): RouteAudience | undefined {
-  const access = Object.hasOwn(ROUTE_ACCESS, route) ? ROUTE_ACCESS[route] : undefined;
-  if (access === undefined || typeof access === "string") return access;
-  return method === "GET" || method === "HEAD" ? access.read : access.write;
 }
 
 function isInAudience(audience: RouteAudience, { req, state }: Context<State>): boolean {
@@ -228,15 +237,6 @@ const NO_SITE_ROLE_MESSAGE =
 const OTHER_INSTRUCTORS_MESSAGE =
   "Only instructors of this cohort and owners can do this. They can add you in the " +
   "cohort's settings.";
-
-/** Returns whether the request contains this token: `Authorization: Bearer TOKEN` (RFC 6750). */
-export function hasBearerToken(request: Request, token: string | undefined): boolean {
-  const [, sentToken] = request.headers.get("authorization")?.match(/^bearer +(\S+)$/i) ?? [];
-  if (token === undefined || sentToken === undefined) return false;
-  // Comparing hashes takes constant time, so it reveals neither the token's length nor a correct
-  // prefix.
-  return timingSafeEqual(digest(sentToken), digest(token));
-}
 
 function digest(text: string): Uint8Array {
   return createHash("sha256").update(text).digest();

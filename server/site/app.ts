@@ -1,4 +1,9 @@
 import { App, csp, csrf, type Middleware, staticFiles, trailingSlashes } from "fresh";
+import { parse } from "hono/utils/cookie";
+import { UNSUBSCRIBE_PATH } from "@/server/notifications/unsubscribe_link.ts";
+import { isAtLeast } from "@/lib/roles.ts";
+import { authenticateToken } from "@/server/accounts/access_tokens.ts";
+import { readStudentView } from "@/server/classes/student_view.ts";
 import { enforceAccess } from "./access.ts";
 import { createPageOwnerId, rejectPagesOfOtherAccounts, reportPageOwner } from "./page_owner.ts";
 import type { Services, State } from "./state.ts";
@@ -6,11 +11,6 @@ import { errorPages } from "./ErrorPage.tsx";
 import { isPlatformPage } from "./platform_pages.ts";
 import { logRequests } from "./log_requests.ts";
 import { securityHeaders } from "./security_headers.ts";
-import { UNSUBSCRIBE_PATH } from "@/server/notifications/unsubscribe_link.ts";
-import { parse } from "hono/utils/cookie";
-import { isAtLeast } from "@/lib/roles.ts";
-import { authenticateToken } from "@/server/accounts/access_tokens.ts";
-import { readStudentView } from "@/server/classes/student_view.ts";
 
 /** Creates the site: middlewares for all requests, then the routes. */
 export function createApp(services: Services): App<State> {
@@ -38,7 +38,7 @@ function isOwnHost(origin: string, ctx: { readonly url: URL }): boolean {
 }
 
 /** Identifies the learner behind a request, by a token or cookies, and reads the color scheme. */
-export const identifyLearner: Middleware<State> = async (ctx) => {
+const identifyLearner: Middleware<State> = async (ctx) => {
   const { sessions } = ctx.state.services;
   const user = await authenticateToken(ctx) ?? await sessions.learner(ctx.req);
   const studentView = await readStudentView(ctx, user);

@@ -33,10 +33,6 @@ export async function writeDraft(
   return fromStoredDraft(await saveDraft(db, { ...draft, updatedAt }));
 }
 
-function fromStoredDraft({ source, version, updated_at }: StoredDraft): Draft {
-  return { source, version, updatedAt: updated_at };
-}
-
 export type StoredDraft = Pick<DraftTable, "source" | "version" | "updated_at">;
 
 export async function findDraft(
@@ -80,4 +76,8 @@ export async function saveDraft(db: Database, draft: NewDraft): Promise<StoredDr
       .execute();
     return nextDraft;
   });
+}
+
+function fromStoredDraft({ source, version, updated_at }: StoredDraft): Draft {
+  return { source, version, updatedAt: updated_at };
 }

@@ -20,12 +20,8 @@ import { startRegradeApplier } from "./regrades/apply_regrades.ts";
 import { assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
 import { type Draft, readDraft, writeDraft } from "./drafts.ts";
 import { type ExerciseCatalog, listExercises, readExercise } from "@/server/exercises/exercises.ts";
-import {
-  type GradingStats,
-  readGradingStats,
-  type Readiness,
-  readReadiness,
-} from "./queue/grading_stats.ts";
+import { type GradingStats, readGradingStats } from "./queue/grading_stats.ts";
+import { type Readiness, readReadiness } from "./queue/readiness.ts";
 import { type Grader, openGrader } from "./grader/grader.ts";
 import { type ProgressFollower, SubmissionProgressHub } from "./queue/submission_progress_hub.ts";
 import { createReplayService, type ReplayService } from "./grader/replays.ts";

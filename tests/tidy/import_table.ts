@@ -64,7 +64,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   ],
   archives: [],
   practice: ["task_runs.ts"],
-  accounts: ["account_context.ts", "account_queries.ts", "accounts.ts", "passkeys.ts"],
+  accounts: ["account_context.ts", "account_queries.ts", "accounts.ts", "relying_party.ts"],
   lti: [],
   site: [],
 };

@@ -1,6 +1,6 @@
 import { HttpError } from "fresh";
 import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
-import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { signInLearner } from "@/server/accounts/sign_in.ts";
 import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";

@@ -3,7 +3,7 @@ import { describeBrowser } from "@/server/accounts/describe_browser.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
-import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { signInLearner } from "@/server/accounts/sign_in.ts";
 import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";

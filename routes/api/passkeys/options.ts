@@ -4,7 +4,7 @@ import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.
 import type { Learner } from "@/server/learners/request_context.ts";
 import { findCohortByCode } from "@/server/classes/roster/members.ts";
 import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
-import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";

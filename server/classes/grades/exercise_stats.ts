@@ -68,13 +68,6 @@ export async function listFailureGroups(
   }));
 }
 
-function selectFailures(db: Database, cohortId: string, slug: string) {
-  return db.selectFrom("memberships")
-    .innerJoin("failures", "failures.learner_id", "memberships.learner_id")
-    .where("memberships.cohort_id", "=", cohortId)
-    .where("failures.slug", "=", slug);
-}
-
 export type ExerciseStanding =
   & Pick<StandingTable, "learner_id" | "state" | "attempts" | "attempts_to_pass">
   & Pick<StandingTable, "first_at" | "last_at" | "passed_at" | "failing_check" | "failing_run">;
@@ -132,8 +125,14 @@ export function countLearnersByAttempts(standings: readonly ExerciseStanding[]):
   return countByGroup(
     standings.flatMap(({ attempts_to_pass }) => attempts_to_pass === null ? [] : attempts_to_pass),
     [
-      ...[["1", 1], ["2", 2], ["3", 3], ["4 or 5", 5], ["6 to 10", 10]] as [string, number][],
-      ...[["11 to 20", 20], ["21 to 50", 50], ["More", Infinity]] as [string, number][],
+      ["1", 1],
+      ["2", 2],
+      ["3", 3],
+      ["4 or 5", 5],
+      ["6 to 10", 10],
+      ["11 to 20", 20],
+      ["21 to 50", 50],
+      ["More", Infinity],
     ],
   );
 }
@@ -159,16 +158,6 @@ export function countLearnersByTime(standings: readonly ExerciseStanding[]): Bar
       ["Longer", Infinity],
     ],
   );
-}
-
-/** Counts the values in each group. A group is given as its label and its largest value. */
-function countByGroup(
-  values: readonly number[],
-  groups: readonly (readonly [string, number])[],
-): Bars {
-  const bars = groups.map(([label]) => ({ label, value: 0 }));
-  for (const value of values) bars[groups.findIndex(([, max]) => value <= max)].value++;
-  return bars;
 }
 
 /** Maximum number of columns that show single days. For longer periods, each column is a week. */
@@ -205,4 +194,21 @@ export function countFailuresByPeriod(
     total: counts.reduce((sum, count) => sum + count, 0),
   }));
   return { rows: rows.sort((one, other) => other.total - one.total), periods };
+}
+
+function selectFailures(db: Database, cohortId: string, slug: string) {
+  return db.selectFrom("memberships")
+    .innerJoin("failures", "failures.learner_id", "memberships.learner_id")
+    .where("memberships.cohort_id", "=", cohortId)
+    .where("failures.slug", "=", slug);
+}
+
+/** Counts the values in each group. A group is given as its label and its largest value. */
+function countByGroup(
+  values: readonly number[],
+  groups: readonly (readonly [string, number])[],
+): Bars {
+  const bars = groups.map(([label]) => ({ label, value: 0 }));
+  for (const value of values) bars[groups.findIndex(([, max]) => value <= max)].value++;
+  return bars;
 }

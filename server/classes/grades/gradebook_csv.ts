@@ -46,7 +46,7 @@ export function gradeKey(learnerId: string, slug: string): string {
 }
 
 /** Returns the score to export for a grade; undefined if nothing has been graded. */
-export function findScoreToReport(
+function findScoreToReport(
   grade: Pick<Grade, "state" | "score"> | undefined,
 ): number | undefined {
   if (grade === undefined || grade.state === "not begun" || grade.state === "queued") {

@@ -1,8 +1,8 @@
+import { stringify } from "csv-stringify/sync";
 import type { Database } from "@/server/db/schema.ts";
+import { escapeFormulas } from "@/server/http/escape_formulas.ts";
 import { listMembers } from "./members.ts";
 import { listRoster } from "./roster.ts";
-import { stringify } from "csv-stringify/sync";
-import { escapeFormulas } from "@/server/http/escape_formulas.ts";
 
 /** A person who is a member of a cohort, on its roster, or both. */
 export interface Person {
@@ -50,26 +50,17 @@ export async function listPeople(db: Database, cohortId: string): Promise<Person
   return people.toSorted((one, other) => collator.compare(one.name, other.name));
 }
 
-/** A member of a cohort, or a person on the roster who has not joined. */
-export interface RosterCsvRow {
-  readonly name: string;
-  readonly email: string | null;
-  readonly studentNumber: string | null;
-  readonly accountName: string | null;
-  readonly joinedAt: string | null;
-}
-
 /**
  * Writes a roster as CSV. Escapes formulas, since learners choose their own names
  * (https://owasp.org/www-community/attacks/CSV_Injection).
  */
-export function writeRoster(rows: readonly RosterCsvRow[]): string {
+export function writeRoster(people: readonly Person[]): string {
   return stringify(
-    rows.map(({ name, email, accountName, joinedAt, studentNumber }) => [
+    people.map(({ name, email, member, studentNumber }) => [
       name,
       email,
-      accountName,
-      joinedAt,
+      member?.name,
+      member?.joinedAt,
       studentNumber,
     ]),
     {

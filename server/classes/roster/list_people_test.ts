@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readRoster } from "./read_roster.ts";
 import { writeRoster } from "./list_people.ts";
 
-const EMPTY_FIELDS = { email: null, accountName: null, joinedAt: null, studentNumber: null };
+const EMPTY_FIELDS = { email: null, entryId: null, member: null, studentNumber: null };
 
 Deno.test("writeRoster() escapes names that a spreadsheet would read as formulas", () => {
   const names = ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", 'Ada "A", L'];
@@ -20,8 +20,7 @@ Deno.test("readRoster() reads what writeRoster() writes", async () => {
   const text = writeRoster([{
     ...EMPTY_FIELDS,
     ...eve,
-    accountName: "Eve",
-    joinedAt: "2026-11-24",
+    member: { id: "eve", name: "Eve", joinedAt: "2026-11-24" },
   }]);
 
   assert.deepEqual((await readRoster(new TextEncoder().encode(text))).entries, [eve]);

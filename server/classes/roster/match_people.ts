@@ -47,20 +47,38 @@ export function matchPeople<Person extends IdentifyingData, Known extends Identi
   return matches;
 }
 
-/** Returns whether both people have student numbers, and these differ. */
-export function haveDifferentStudentNumbers(
-  person: IdentifyingData,
-  other: IdentifyingData,
-): boolean {
-  return areDifferent(person.studentNumber, other.studentNumber);
-}
-
 /** Returns whether two roster entries have different student numbers or addresses. */
 export function areDifferentRosterEntries(
   person: IdentifyingData,
   other: IdentifyingData,
 ): boolean {
   return haveDifferentStudentNumbers(person, other) || areDifferent(person.email, other.email);
+}
+
+/**
+ * Normalizes a name, so that a roster's spelling matches a learner's: "WEISS, Jörg" and "Jörg Weiß"
+ * have the same key, and so do O'Neill and O’Neill. Accents count.
+ */
+export function nameKey(name: string): string {
+  const [last, first, ...rest] = name.split(",");
+  const orderedName = first === undefined || rest.length > 0 ? name : `${first} ${last}`;
+  return orderedName
+    .replace(/[\u2018\u2019\u02bc\u02b9\u2032\u00b4`]/g, "'")
+    .replace(/[\u2010-\u2015\u2212]/g, "-")
+    .normalize("NFKC")
+    // Upper case turns ß into SS.
+    .toUpperCase()
+    .toLowerCase()
+    .replace(/\s+/g, " ")
+    .trim();
+}
+
+/** Returns whether both people have student numbers, and these differ. */
+function haveDifferentStudentNumbers(
+  person: IdentifyingData,
+  other: IdentifyingData,
+): boolean {
+  return areDifferent(person.studentNumber, other.studentNumber);
 }
 
 function areDifferent(one: string | null | undefined, other: string | null | undefined): boolean {
@@ -80,22 +98,4 @@ function groupBy<Person>(
     else group.push(person);
   }
   return groups;
-}
-
-/**
- * Normalizes a name, so that a roster's spelling matches a learner's: "WEISS, Jörg" and "Jörg Weiß"
- * have the same key, and so do O'Neill and O’Neill. Accents count.
- */
-export function nameKey(name: string): string {
-  const [last, first, ...rest] = name.split(",");
-  const orderedName = first === undefined || rest.length > 0 ? name : `${first} ${last}`;
-  return orderedName
-    .replace(/[\u2018\u2019\u02bc\u02b9\u2032\u00b4`]/g, "'")
-    .replace(/[\u2010-\u2015\u2212]/g, "-")
-    .normalize("NFKC")
-    // Upper case turns ß into SS.
-    .toUpperCase()
-    .toLowerCase()
-    .replace(/\s+/g, " ")
-    .trim();
 }

@@ -100,6 +100,44 @@ export async function importRoster(
   });
 }
 
+/** Lists all entries of a cohort's roster, sorted by name. */
+export async function listRoster(db: Database, cohortId: string): Promise<RosterTable[]> {
+  return await db.selectFrom("roster")
+    .where("cohort_id", "=", cohortId)
+    .orderBy("name")
+    .orderBy("id")
+    .selectAll()
+    .execute();
+}
+
+/**
+ * Links a member to the roster entry that matches their data at a learning platform, and adds
+ * missing data to it. Adds an entry if there is none. Part of a transaction.
+ */
+export async function placeOnRoster(
+  transaction: Database,
+  { cohortId, learnerId }: MemberKey,
+  entry: RosterEntry,
+): Promise<void> {
+  const rows = (await listRoster(transaction, cohortId)).map(toRosterRow);
+  const unclaimedEntries = rows.filter((row) => row.learnerId === null);
+  const existingEntry = rows.find((row) => row.learnerId === learnerId) ??
+    matchPeople([entry], unclaimedEntries, areDifferentRosterEntries).get(entry)?.known;
+  const data = {
+    name: existingEntry?.name ?? entry.name,
+    email: existingEntry?.email ?? entry.email,
+    student_number: existingEntry?.studentNumber ?? entry.studentNumber ?? null,
+    learner_id: learnerId,
+  };
+  if (existingEntry !== undefined) {
+    await transaction.updateTable("roster").set(data).where("id", "=", existingEntry.id).execute();
+    await transferRosterExtensions(transaction, cohortId);
+    return;
+  }
+  const row = { ...data, id: newId(), cohort_id: cohortId, added_at: new Date().toISOString() };
+  await transaction.insertInto("roster").values(row).execute();
+}
+
 async function createImportPlan(
   db: Database,
   cohortId: string,
@@ -139,42 +177,4 @@ async function createImportPlan(
     // Leave out people who are not in the file.
     joined: new Map([...joined].filter(([id]) => importedRows.has(id))),
   };
-}
-
-/** Lists all entries of a cohort's roster, sorted by name. */
-export async function listRoster(db: Database, cohortId: string): Promise<RosterTable[]> {
-  return await db.selectFrom("roster")
-    .where("cohort_id", "=", cohortId)
-    .orderBy("name")
-    .orderBy("id")
-    .selectAll()
-    .execute();
-}
-
-/**
- * Links a member to the roster entry that matches their data at a learning platform, and adds
- * missing data to it. Adds an entry if there is none. Part of a transaction.
- */
-export async function placeOnRoster(
-  transaction: Database,
-  { cohortId, learnerId }: MemberKey,
-  entry: RosterEntry,
-): Promise<void> {
-  const rows = (await listRoster(transaction, cohortId)).map(toRosterRow);
-  const unclaimedEntries = rows.filter((row) => row.learnerId === null);
-  const existingEntry = rows.find((row) => row.learnerId === learnerId) ??
-    matchPeople([entry], unclaimedEntries, areDifferentRosterEntries).get(entry)?.known;
-  const data = {
-    name: existingEntry?.name ?? entry.name,
-    email: existingEntry?.email ?? entry.email,
-    student_number: existingEntry?.studentNumber ?? entry.studentNumber ?? null,
-    learner_id: learnerId,
-  };
-  if (existingEntry !== undefined) {
-    await transaction.updateTable("roster").set(data).where("id", "=", existingEntry.id).execute();
-    await transferRosterExtensions(transaction, cohortId);
-    return;
-  }
-  const row = { ...data, id: newId(), cohort_id: cohortId, added_at: new Date().toISOString() };
-  await transaction.insertInto("roster").values(row).execute();
 }

@@ -1,11 +1,11 @@
-import type { Database } from "@/server/db/schema.ts";
-import { countUngradedSubmissions, measureQueue } from "./queue.ts";
-import type { ChildCounts } from "@/sandbox/child_pool.ts";
-import type { Grader } from "../grader/grader.ts";
-import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
 import { sql } from "kysely";
+import type { Database } from "@/server/db/schema.ts";
+import type { ChildCounts } from "@/sandbox/child_pool.ts";
 import { isPostgres } from "@/server/db/in_transaction.ts";
 import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import { measureQueue } from "./queue.ts";
+import type { Grader } from "../grader/grader.ts";
+import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
 
 /** Current figures for operators. */
 export interface GradingStats extends StorageStats {
@@ -16,6 +16,12 @@ export interface GradingStats extends StorageStats {
   /** Number of pages that follow a submission. */
   readonly followers: number;
   readonly children: ChildCounts;
+}
+
+interface StorageStats {
+  readonly databaseBytes: number;
+  /** Size of the write-ahead log; 0 for PostgreSQL. */
+  readonly journalBytes: number;
 }
 
 export async function readGradingStats(
@@ -44,46 +50,8 @@ export async function readGradingStats(
   };
 }
 
-/** Result of a health check: whether submissions can be stored and graded, and if not, why. */
-export interface Readiness {
-  readonly ok: boolean;
-  /** Number of submissions without a verdict. */
-  readonly waiting: number;
-  /** The current fault, if any. */
-  readonly fault?: "cannot-store" | "cannot-grade";
-  /** Description of the fault, and how the operator can fix it. */
-  readonly reason?: string;
-}
-
-/**
- * Checks that the database answers, and that child processes can start. `childFault` describes why
- * they cannot start; undefined if they can.
- */
-export async function readReadiness(
-  db: Database,
-  childFault: string | undefined,
-): Promise<Readiness> {
-  try {
-    const waiting = await countUngradedSubmissions(db);
-    if (childFault === undefined) return { ok: true, waiting };
-    return { ok: false, waiting, fault: "cannot-grade", reason: CANNOT_GRADE_ADVICE };
-  } catch {
-    const reason = "The database does not answer.";
-    return { ok: false, waiting: 0, fault: "cannot-store", reason };
-  }
-}
-
-const CANNOT_GRADE_ADVICE = "No child process can be started, so submissions wait in the queue. " +
-  'See "A child keeps dying" in docs/hosting.md.';
-
-export interface StorageStats {
-  readonly databaseBytes: number;
-  /** Size of the write-ahead log; 0 for PostgreSQL. */
-  readonly journalBytes: number;
-}
-
 /** Returns the size of the database. */
-export async function measureStorage(db: Database, dataDir: string): Promise<StorageStats> {
+async function measureStorage(db: Database, dataDir: string): Promise<StorageStats> {
   if (isPostgres(db)) {
     const { rows } = await sql<{ bytes: number }>`
       select pg_database_size(current_database()) as bytes`.execute(db);

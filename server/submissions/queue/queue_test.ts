@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
+import { sql } from "kysely";
 import { explainQuery } from "@/tests/support/storage/explain_query.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
-import { sql } from "kysely";
+import type { Database } from "@/server/db/schema.ts";
 import {
   countUngradedSubmissions,
   enqueueSubmission,
@@ -12,7 +13,6 @@ import {
   renewSubmissionLease,
   storeVerdict,
 } from "./queue.ts";
-import type { Database } from "@/server/db/schema.ts";
 import { findSubmission, listAttempts, listNewestSubmissions } from "../submissions.ts";
 
 const VERDICT = {

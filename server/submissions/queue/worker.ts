@@ -1,3 +1,4 @@
+import { type Attributes, type Span, SpanStatusCode, trace } from "@opentelemetry/api";
 import type { Database } from "@/server/db/schema.ts";
 import type { LeasedSubmission } from "./queue.ts";
 import { type Grader, GradingAbortedError } from "../grader/grader.ts";
@@ -6,7 +7,6 @@ import { type JobQueue, REGRADE_QUEUE, SUBMISSION_QUEUE } from "./queues.ts";
 import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
 import type { GradingCpuMs } from "../grader/verify_verdict.ts";
-import { type Attributes, type Span, SpanStatusCode, trace } from "@opentelemetry/api";
 
 /** Lease time: after this, another worker takes over the submission. */
 const LEASE_MS = 6_000;
@@ -236,7 +236,7 @@ const GAVE_UP_MESSAGE =
  * Records duration and result of some work as an OpenTelemetry span. Deno exports spans if it runs
  * with OTEL_DENO=true; otherwise this records nothing.
  */
-export async function withSpan<Result>(
+async function withSpan<Result>(
   name: string,
   attributes: Attributes,
   work: (span: Span) => Promise<Result>,

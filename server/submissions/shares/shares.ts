@@ -9,9 +9,9 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 
 /** Maximum length of a shared counterexample. Longer runs are unreadable. */
 export const SHARE_LENGTH_MAX = 256 * 1024;
-export const SHARES_PER_LEARNER_MAX = 200;
+const SHARES_PER_LEARNER_MAX = 200;
 /** Maximum total size of what a learner shares. A run or program takes a few kilobytes. */
-export const SHARED_LENGTH_PER_LEARNER_MAX = 4 * 1024 * 1024;
+const SHARED_LENGTH_PER_LEARNER_MAX = 4 * 1024 * 1024;
 /** Rate limit for sharing, which nobody reaches by hand. */
 const SHARING_RATE = { name: "links", burst: 20, perMinute: 10 };
 
@@ -77,19 +77,6 @@ export function createShareService(
     list: (learnerId) => listShares(db, learnerId),
     remove: (learnerId, id, by) => removeShare(db, learnerId, id, by),
   };
-}
-
-const SHARES_FULL_MESSAGE = `You can have at most ${SHARES_PER_LEARNER_MAX} shared links with ` +
-  `${SHARED_LENGTH_PER_LEARNER_MAX >> 20} MiB. Revoke one at /account/links.`;
-
-function describeSharingLimit(seconds: number): string {
-  return `Too many new links. Try again ${formatRetryDelay(seconds)}.`;
-}
-
-/** Returns 64 random bits: short, but impossible to guess. */
-function newShareId(): string {
-  const random = crypto.getRandomValues(new Uint8Array(8));
-  return encodeBase64Url(random.buffer).replace(/=+$/, "");
 }
 
 /**
@@ -159,4 +146,17 @@ export async function removeShare(
     const detail = { exercise: removedShare.slug, link: `/t/${id}`, reason: by.reason };
     await recordAudit(transaction, { ...entry, detail });
   });
+}
+
+const SHARES_FULL_MESSAGE = `You can have at most ${SHARES_PER_LEARNER_MAX} shared links with ` +
+  `${SHARED_LENGTH_PER_LEARNER_MAX >> 20} MiB. Revoke one at /account/links.`;
+
+function describeSharingLimit(seconds: number): string {
+  return `Too many new links. Try again ${formatRetryDelay(seconds)}.`;
+}
+
+/** Returns 64 random bits: short, but impossible to guess. */
+function newShareId(): string {
+  const random = crypto.getRandomValues(new Uint8Array(8));
+  return encodeBase64Url(random.buffer).replace(/=+$/, "");
 }

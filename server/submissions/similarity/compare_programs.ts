@@ -1,3 +1,5 @@
+import { tokenizer, tokTypes } from "acorn";
+import { stripTypes } from "@/sandbox/inner/strip_types.ts";
 import {
   findSimilarPairs,
   type FingerprintedProgram,
@@ -5,8 +7,6 @@ import {
   type SimilarityComparison,
 } from "./find_similar_pairs.ts";
 import { matchPassages } from "./match_passages.ts";
-import { tokenizer, tokTypes } from "acorn";
-import { stripTypes } from "@/sandbox/inner/strip_types.ts";
 
 /** A submission's source code. */
 export interface ComparedProgram {
@@ -51,35 +51,6 @@ export async function comparePrograms(
   return { ...comparison, compared: fingerprintedPrograms.length, unreadable };
 }
 
-/** Fingerprints a program. Cached by id, since a submission's source never changes. */
-function fingerprintWithCache({ id, source }: ComparedProgram): FingerprintedProgram | undefined {
-  const isCached = cachedPrograms.has(id);
-  const fingerprintedProgram = isCached ? cachedPrograms.get(id) : tryFingerprint(id, source);
-  cachedPrograms.delete(id);
-  cachedPrograms.set(id, fingerprintedProgram);
-  if (cachedPrograms.size > CACHED_PROGRAMS_MAX) {
-    cachedPrograms.delete(cachedPrograms.keys().next().value!);
-  }
-  return fingerprintedProgram;
-}
-
-function tryFingerprint(id: string, source: string): FingerprintedProgram | undefined {
-  const tokens = tryTokenize(source);
-  return tokens && fingerprintProgram(id, tokens.map(({ kind }) => kind));
-}
-
-function tryTokenize(source: string): SourceToken[] | undefined {
-  try {
-    return tokenizeProgram(source);
-  } catch {
-    return undefined;
-  }
-}
-
-function readTokenKinds(source: string): string[] {
-  return (tryTokenize(source) ?? []).map(({ kind }) => kind);
-}
-
 /**
  * Ranges of matching lines in two programs. Line numbers start at 1, and the last line is included.
  */
@@ -110,14 +81,6 @@ export function findSharedLines(
     }));
 }
 
-function toLineRange(
-  tokens: readonly SourceToken[],
-  start: number,
-  length: number,
-): [number, number] {
-  return [tokens[start].line, tokens[start + length - 1].line];
-}
-
 /** A token of a program: its kind and line, without names and values. */
 export interface SourceToken {
   /** The text of a keyword or operator. For names, numbers and strings, only their type. */
@@ -139,4 +102,41 @@ export function tokenizeProgram(source: string): SourceToken[] {
     tokens.push({ kind: type.keyword ?? type.label, line: loc!.start.line });
   }
   return tokens;
+}
+
+/** Fingerprints a program. Cached by id, since a submission's source never changes. */
+function fingerprintWithCache({ id, source }: ComparedProgram): FingerprintedProgram | undefined {
+  const isCached = cachedPrograms.has(id);
+  const fingerprintedProgram = isCached ? cachedPrograms.get(id) : tryFingerprint(id, source);
+  cachedPrograms.delete(id);
+  cachedPrograms.set(id, fingerprintedProgram);
+  if (cachedPrograms.size > CACHED_PROGRAMS_MAX) {
+    cachedPrograms.delete(cachedPrograms.keys().next().value!);
+  }
+  return fingerprintedProgram;
+}
+
+function tryFingerprint(id: string, source: string): FingerprintedProgram | undefined {
+  const tokens = tryTokenize(source);
+  return tokens && fingerprintProgram(id, tokens.map(({ kind }) => kind));
+}
+
+function tryTokenize(source: string): SourceToken[] | undefined {
+  try {
+    return tokenizeProgram(source);
+  } catch {
+    return undefined;
+  }
+}
+
+function readTokenKinds(source: string): string[] {
+  return (tryTokenize(source) ?? []).map(({ kind }) => kind);
+}
+
+function toLineRange(
+  tokens: readonly SourceToken[],
+  start: number,
+  length: number,
+): [number, number] {
+  return [tokens[start].line, tokens[start + length - 1].line];
 }

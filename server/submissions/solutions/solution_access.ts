@@ -61,26 +61,6 @@ export async function readSolutionAccessBySlug(
   }));
 }
 
-const NOT_PASSED_MESSAGE = "It opens when you have passed the exercise.";
-const NOT_DUE_MESSAGE = "It opens after the exercise's due time.";
-const NEVER_OPEN_MESSAGE = "The instructors do not publish it.";
-
-/**
- * Returns why a cohort's rule keeps the solution closed, or undefined. Without a due date, "after
- * the due date" never opens.
- */
-function describeClosedSolution(
-  { solutionsOpen, dueAt }: SolutionRule,
-  didPass: boolean,
-  nowMs: number,
-) {
-  if (solutionsOpen === "never") return NEVER_OPEN_MESSAGE;
-  const isDue = dueAt !== null && isLate(nowMs, dueAt);
-  if (solutionsOpen !== "due" && !didPass) return NOT_PASSED_MESSAGE;
-  if (solutionsOpen !== "passed" && !isDue) return NOT_DUE_MESSAGE;
-  return undefined;
-}
-
 /** Returns whether the current visitor may see an exercise's solution, and if not, why. */
 export async function readVisitorSolutionAccess(
   state: RequestContext["state"],
@@ -99,6 +79,26 @@ export async function readVisitorSolutionAccessBySlug(
   }
   const access = isInstructor
     ? { isOpen: true } as const
-    : { isOpen: false, reason: "It opens when you have passed the exercise." } as const;
+    : { isOpen: false, reason: NOT_PASSED_MESSAGE } as const;
   return new Map(slugs.map((slug) => [slug, access]));
+}
+
+const NOT_PASSED_MESSAGE = "It opens when you have passed the exercise.";
+const NOT_DUE_MESSAGE = "It opens after the exercise's due time.";
+const NEVER_OPEN_MESSAGE = "The instructors do not publish it.";
+
+/**
+ * Returns why a cohort's rule keeps the solution closed, or undefined. Without a due date, "after
+ * the due date" never opens.
+ */
+function describeClosedSolution(
+  { solutionsOpen, dueAt }: SolutionRule,
+  didPass: boolean,
+  nowMs: number,
+) {
+  if (solutionsOpen === "never") return NEVER_OPEN_MESSAGE;
+  const isDue = dueAt !== null && isLate(nowMs, dueAt);
+  if (solutionsOpen !== "due" && !didPass) return NOT_PASSED_MESSAGE;
+  if (solutionsOpen !== "passed" && !isDue) return NOT_DUE_MESSAGE;
+  return undefined;
 }

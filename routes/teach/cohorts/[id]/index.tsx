@@ -7,7 +7,7 @@ import { countFailedScores } from "@/server/lti/scores.ts";
 import Matrix from "@/islands/Matrix.tsx";
 import { type MatrixView, PROGRESS, STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
 import { loadCohort } from "@/server/classes/load_cohort.ts";
-import { relyingPartyOf } from "@/server/accounts/passkeys.ts";
+import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { define } from "@/server/site/define.ts";
 import { describeFailedScores, FAILED_SCORES_SHOWN_MAX } from "@/server/lti/Gradebook.tsx";
 import { readMatrixView } from "@/server/classes/grades/read_matrix_view.ts";

@@ -12,13 +12,7 @@ export const handler = define.handlers({
     const people = await listPeople(db, cohort.id);
     const subject = cohort.id;
     await recordAudit(db, { actorId: actorIdOf(ctx), action: "roster.export", subject });
-    const text = writeRoster(people.map(({ name, email, studentNumber, member }) => ({
-      name,
-      email,
-      studentNumber,
-      accountName: member?.name ?? null,
-      joinedAt: member?.joinedAt ?? null,
-    })));
+    const text = writeRoster(people);
     return createDownloadResponse(text, { name: "roster.csv", type: "text/csv; charset=utf-8" });
   },
 });

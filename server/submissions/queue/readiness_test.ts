@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
-import { readReadiness } from "./grading_stats.ts";
+import { readReadiness } from "./readiness.ts";
 
 Deno.test("readReadiness() is ok only if the database responds and child processes start", async () => {
   const scratch = await createTestStorage();

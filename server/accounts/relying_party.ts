@@ -1,0 +1,18 @@
+import type { AccountContext } from "./account_context.ts";
+
+/**
+ * The site that a passkey belongs to, which WebAuthn calls the relying party. A passkey is only
+ * valid for one domain.
+ */
+export interface RelyingParty {
+  /** Origin, such as `https://truthlab.example.org`. */
+  readonly origin: string;
+  /** Host name of the site, which passkeys are bound to. */
+  readonly domain: string;
+}
+
+/** Returns origin and domain of the site, as this visitor's browser sees them. */
+export function relyingPartyOf({ req, url, state }: AccountContext): RelyingParty {
+  const scheme = state.services.clientInfo.isSecure(req) ? "https" : "http";
+  return { origin: `${scheme}://${url.host}`, domain: url.hostname };
+}
