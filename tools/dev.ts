@@ -4,7 +4,6 @@ import { readSettings } from "@/server/site/settings.ts";
 import { build, type SourceHashes } from "./build/build.ts";
 import { servePages } from "./dev/serve_pages.ts";
 import { readPermissions, startSite } from "./dev/start_site.ts";
-import { watchSources } from "./dev/watch_sources.ts";
 import { ROOT } from "@/lib/root.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
@@ -42,6 +41,46 @@ async function serveAndReload(): Promise<void> {
       // Keep running: the next change may fix the error.
       console.error((error as Error).message);
     }
+  }
+}
+
+/** Top-level folders that do not affect the running site. */
+const IGNORED_FOLDERS = /^(?:\.|_fresh$|node_modules$|data$|deploy$|docs$|tests$|tools$)/;
+/** Matches source files, but not the temporary files of editors. */
+const SOURCE_FILE = /^[^.][^~]*\.\w+$/;
+const TEST_FILE = /_test\.tsx?$/;
+/**
+ * Time to collect changes, since saving one file causes several events, and some tools save many
+ * files.
+ */
+const COLLECT_CHANGES_MS = 20;
+
+/** Yields the paths of changed source files, relative to the root, whenever there are changes. */
+async function* watchSources(root: string): AsyncGenerator<readonly string[]> {
+  const folders = [...Deno.readDirSync(root)]
+    .filter(({ name, isDirectory }) => isDirectory && !IGNORED_FOLDERS.test(name))
+    .map(({ name }) => `${root}/${name}`);
+  const changedPaths = new Set<string>();
+  let reportChanges = () => {};
+  const collectChanges = async () => {
+    for await (const { kind, paths } of Deno.watchFs(folders)) {
+      if (kind === "access") continue;
+      for (const path of paths) {
+        const name = path.slice(path.lastIndexOf("/") + 1);
+        if (SOURCE_FILE.test(name) && !TEST_FILE.test(name)) {
+          changedPaths.add(path.slice(root.length + 1));
+        }
+      }
+      if (changedPaths.size > 0) reportChanges();
+    }
+  };
+  collectChanges();
+  while (true) {
+    if (changedPaths.size === 0) await new Promise<void>((resolve) => reportChanges = resolve);
+    await new Promise((resolve) => setTimeout(resolve, COLLECT_CHANGES_MS));
+    const paths = [...changedPaths];
+    changedPaths.clear();
+    yield paths;
   }
 }
 

@@ -3,7 +3,7 @@ import { lockDatabase } from "@/server/db/lock_database.ts";
 import { DATABASE_MOVED_FILE, markDatabaseMoved } from "@/server/db/moved_database.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { readSettings } from "@/server/site/settings.ts";
-import { copyTables, MigrationError } from "./migrate/copy_tables.ts";
+import { copyTables, MigrationError } from "./backup/copy_tables.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";
 

@@ -1,4 +1,4 @@
-/** The browser and the site that all browser tests share: see tools/test/bundle_tests.ts. */
+/** The browser and the site that all browser tests share: see tools/test/run_tests.ts. */
 import assert from "node:assert/strict";
 import type { Browser } from "playwright-core";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";

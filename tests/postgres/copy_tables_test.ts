@@ -10,7 +10,7 @@ import { saveDraft } from "@/server/submissions/drafts.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findSubmission, listNewestSubmissions } from "@/server/submissions/submissions.ts";
 import { withDatabase } from "../support/storage/test_storage.ts";
-import { copyTables } from "@/tools/migrate/copy_tables.ts";
+import { copyTables } from "@/tools/backup/copy_tables.ts";
 
 /** More submissions than fit into one batch. */
 const SUBMISSIONS = 1_203;

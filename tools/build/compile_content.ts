@@ -1,9 +1,10 @@
 import { compile } from "@mdx-js/mdx";
 import remarkGfm from "remark-gfm";
+import MiniSearch from "minisearch";
 import type { BuiltFile } from "@/fresh/build_cache.ts";
 import type { Exercise } from "@/lib/exercise.ts";
 import { listFiles, sha256 } from "@/lib/hash_files.ts";
-import type { Passage } from "@/lib/search.ts";
+import { INDEX_OPTIONS, type Passage } from "@/lib/search.ts";
 import type { SectionQuestions } from "@/lib/section.ts";
 import { splitHints } from "@/lib/split_hints.ts";
 import type { BuildStep } from "./build.ts";
@@ -15,7 +16,6 @@ import {
   listPracticePassages,
   PRACTICE_PASSAGE_SOURCES,
 } from "./content/list_practice_passages.ts";
-import { makeSearchIndex } from "./content/make_search_index.ts";
 import { readSharedContent, type SharedContent } from "./content/read_shared_content.ts";
 import { highlightCode } from "./highlight_code.ts";
 import { getContentType, hashBytes } from "./list_outputs.ts";
@@ -160,4 +160,11 @@ async function compileText(source: string): Promise<{ code: string; text: string
 async function describeFile(root: string, path: string): Promise<BuiltFile> {
   const hash = await hashBytes(await Deno.readFile(`${root}/${path}`));
   return { path, hash, contentType: getContentType(path), isImmutable: false };
+}
+
+/** Returns the search index as JSON. Load it with `MiniSearch.loadJSON` and the same options. */
+function makeSearchIndex(passages: readonly Passage[]): string {
+  const index = new MiniSearch<Passage>(INDEX_OPTIONS);
+  index.addAll(passages);
+  return JSON.stringify(index);
 }

@@ -4,7 +4,6 @@ import { EVENT_SILENCE_MS_MAX } from "@/islands/live/listen_to_events.ts";
 import type { SubmissionProgress } from "@/lib/submission_progress.ts";
 import { VERDICT_EXIT_CODES } from "../grade/exit_codes.ts";
 import { EXIT_USAGE } from "../terminal/usage_error.ts";
-import { readEvents } from "./read_events.ts";
 import { SUBMIT_EXIT_CODES, SubmitError } from "./submit_error.ts";
 
 /** A site, and the token of a learner there. */
@@ -90,6 +89,33 @@ export async function awaitVerdict(
     `The connection to ${site.server} is lost. The submission is stored, and its verdict will be at ` +
       `${site.server}${url}`,
   );
+}
+
+/** A server-sent event: https://html.spec.whatwg.org/multipage/server-sent-events.html */
+export interface ServerSentEvent {
+  readonly event: string;
+  readonly data: string;
+}
+
+/** Maximum length of an event, more than the longest verdict needs. The server is not trusted. */
+const EVENT_LENGTH_MAX = 64 * 1024 * 1024;
+
+/**
+ * Yields the events of a stream as they arrive. Calls `onData` for any data, including heartbeats.
+ */
+export async function* readEvents(
+  body: ReadableStream<Uint8Array<ArrayBuffer>>,
+  onData: () => void = () => {},
+): AsyncGenerator<ServerSentEvent> {
+  let text = "";
+  for await (const part of body.pipeThrough(new TextDecoderStream())) {
+    onData();
+    text += part;
+    if (text.length > EVENT_LENGTH_MAX) throw new RangeError("The event is too long");
+    const blocks = text.split("\n\n");
+    text = blocks.pop()!;
+    for (const block of blocks) yield parseEvent(block);
+  }
 }
 
 /** Returns the verdict, or undefined if the stream ends before there is one. */
@@ -221,4 +247,14 @@ function createConnectionError({ server }: SiteLogin, error: unknown, slug: stri
 
 function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+function parseEvent(block: string): ServerSentEvent {
+  const readFieldValues = (name: string) =>
+    block.split("\n").filter((line) => line.startsWith(`${name}:`))
+      .map((line) => line.slice(name.length + 1).replace(/^ /, ""));
+  return {
+    event: readFieldValues("event")[0] ?? "message",
+    data: readFieldValues("data").join("\n"),
+  };
 }

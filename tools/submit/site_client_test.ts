@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
-import { readEvents } from "./read_events.ts";
-import { awaitVerdict, sendProgram, type SiteLogin } from "./site_client.ts";
+import { awaitVerdict, readEvents, sendProgram, type SiteLogin } from "./site_client.ts";
 
 const PROGRAM = { slug: "vector-clock", source: "a" };
 const STORED = { id: "s1", url: "/submissions/s1" };

@@ -1,12 +1,13 @@
+import { pathToFileURL } from "node:url";
 import { findEsbuildBinary } from "../permissions.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
-import { bundleTests } from "./bundle_tests.ts";
 import { findOnPath } from "./find_on_path.ts";
 import { findTestGroup, TEST_GROUPS, type TestGroup } from "./groups.ts";
 import { runDenoTest } from "./run_deno_test.ts";
 import { findPostgres, startPostgres } from "./start_postgres.ts";
 import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test_counts.ts";
 import { findTestProgram } from "./test_programs.ts";
+import { findReachable, readImportGraph } from "./import_graph.ts";
 
 /**
  * Maximum number of test modules that run at the same time. Each browser test module uses a browser
@@ -138,4 +139,35 @@ async function killProcessesUsing(tempDir: string): Promise<void> {
   const pkill = await findOnPath(["pkill"]);
   if (pkill === undefined) return;
   await new Deno.Command(pkill, { args: ["-KILL", "-f", tempDir], stdin: "null" }).output();
+}
+
+/** Changes the global objects permanently, for all tests that run in the same module. */
+const LOCKDOWN_MODULE = "sandbox/inner/lockdown.ts";
+
+/**
+ * Writes modules that import several test files each, and returns the paths of all modules to run.
+ * Loading the code that tests share takes longer than most tests, and so does starting a browser or
+ * a site: a module does that once.
+ */
+async function bundleTests(
+  files: readonly string[],
+  { folder, count }: { readonly folder: string; readonly count: number },
+): Promise<string[]> {
+  const graph = await readImportGraph();
+  const filesWithLockdown = files.filter((file) =>
+    findReachable(graph, [file]).includes(LOCKDOWN_MODULE)
+  );
+  const otherFiles = files.filter((file) => !filesWithLockdown.includes(file));
+  await Deno.mkdir(folder);
+  const paths: string[] = [];
+  for (let part = 0; part < Math.min(count, otherFiles.length); part++) {
+    const bundledFiles = otherFiles.filter((_, index) => index % count === part);
+    const imports = bundledFiles.map((file) =>
+      `import ${JSON.stringify(pathToFileURL(file).href)};\n`
+    );
+    const path = `${folder}/part_${part + 1}_test.ts`;
+    await Deno.writeTextFile(path, imports.join(""));
+    paths.push(path);
+  }
+  return [...filesWithLockdown, ...paths];
 }

@@ -1,7 +1,7 @@
 import { compile } from "@mdx-js/mdx";
 import remarkGfm from "remark-gfm";
 import type { Passage } from "@/lib/search.ts";
-import type { SectionQuestions, Source } from "@/lib/section.ts";
+import type { Question, SectionQuestions, Source } from "@/lib/section.ts";
 import { highlightCode } from "../highlight_code.ts";
 import { addHeadingIds } from "./add_heading_ids.ts";
 import { linkCitations } from "./link_citations.ts";
@@ -10,7 +10,6 @@ import { slugOf, splitSection } from "./front_matter.ts";
 import { listImports } from "./list_imports.ts";
 import { linkWithinPage } from "./link_within_page.ts";
 import { compileQuestion } from "./compile_question.ts";
-import { createReturnQuestions } from "./create_return_questions.ts";
 import { createMarkdownConverter } from "./markdown.ts";
 import { makeTablesAccessible } from "./make_tables_accessible.ts";
 import { markTerms } from "./mark_terms.ts";
@@ -105,4 +104,16 @@ function formatExports(values: Record<string, unknown>): string {
   return Object.entries(values)
     .map(([name, value]) => `\nexport const ${name} = ${JSON.stringify(value)};`)
     .join("");
+}
+
+/**
+ * Returns a section's questions for other pages. Links within the section become links back to it.
+ * Leaves out open questions: a second answer would replace the text that the reader wrote.
+ */
+function createReturnQuestions(questions: readonly Question[], slug: string): Question[] {
+  const closedQuestions = questions.filter(({ kind }) => kind !== "open");
+  const formatHref = (fragment: string) => JSON.stringify(`href="${fragment}`).slice(1, -1);
+  return JSON.parse(
+    JSON.stringify(closedQuestions).replaceAll(formatHref("#"), formatHref(`/chapter/${slug}#`)),
+  );
 }

@@ -1,4 +1,5 @@
-import { page } from "fresh";
+import { HttpError, page } from "fresh";
+import { Buffer } from "node:buffer";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -10,16 +11,14 @@ import {
 import { define } from "@/server/site/define.ts";
 import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
-import {
-  decodeFileFromText,
-  encodeFileAsText,
-  ROSTER_BYTES_MAX,
-} from "@/server/classes/roster/pack_file.ts";
 import { readRoster, type RosterFile } from "@/server/classes/roster/read_roster.ts";
 import {
   readRosterChoices,
   RosterChoicesForm,
 } from "@/server/classes/roster/RosterChoicesForm.tsx";
+
+/** Maximum size of a roster file: the gradebook of a large class with a hundred columns. */
+const ROSTER_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Maximum number of skipped lines and mistakes in the preview. The rest is only counted. */
 const LINES_SHOWN_MAX = 50;
@@ -242,4 +241,37 @@ function describeChange({ change, knownName, joined }: PlannedRosterEntry): stri
   };
   if (joined === undefined) return changeTexts[change];
   return `${changeTexts[change]}; joined as ${joined.name} (same ${joined.by})`;
+}
+
+/**
+ * Encodes a file as text for a hidden form field, so that the import gets the same bytes as the
+ * preview.
+ */
+async function encodeFileAsText(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
+  const packed = new Blob([bytes]).stream().pipeThrough(new CompressionStream("gzip"));
+  return Buffer.from(await new Response(packed).arrayBuffer()).toString("base64");
+}
+
+/**
+ * Decodes a file that `encodeFileAsText` has encoded.
+ *
+ * @throws HttpError if it does not come from `encodeFileAsText`, or if the file is too large.
+ */
+async function decodeFileFromText(text: string): Promise<Uint8Array<ArrayBuffer>> {
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
+  let length = 0;
+  try {
+    const packed = new Blob([Buffer.from(text, "base64")]).stream();
+    for await (const chunk of packed.pipeThrough(new DecompressionStream("gzip"))) {
+      length += chunk.length;
+      if (length > ROSTER_BYTES_MAX) break;
+      chunks.push(chunk);
+    }
+  } catch {
+    throw new HttpError(400, "The upload failed. Choose the file again.");
+  }
+  if (length > ROSTER_BYTES_MAX) {
+    throw new HttpError(413, "The roster is too large: the limit is 16 MiB.");
+  }
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
