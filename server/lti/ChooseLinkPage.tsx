@@ -1,4 +1,3 @@
-import { type Context } from "fresh";
 import { type CourseLink, signCourseLinks } from "./deep_linking.ts";
 import type { LtiLaunch } from "./launches.ts";
 import { Button } from "@/components/Button.tsx";

@@ -79,6 +79,6 @@ export function formatLocalTime(iso: string, timeZone: string): string {
 }
 
 /** @deprecated Use `formatInTimeZone`. */
-const formatIn = formatInTimeZone;
+export const formatIn = formatInTimeZone;
 /** @deprecated Use `toLocalTime`. */
 export { toLocalTime as toLocal };
