@@ -166,6 +166,30 @@ Deno.test("only the page frame writes titles", async () => {
   assert.deepEqual(complaints, []);
 });
 
+Deno.test("props are written one by one", async () => {
+  const complaints = await findComplaints((path, source) =>
+    !path.endsWith(".tsx") ? [] : linesWith(
+      source,
+      /\{\.\.\.\{/,
+      (line) => `${path}:${line}: write a={a} b={b}, and spread no object literal`,
+    )
+  );
+
+  assert.deepEqual(complaints, []);
+});
+
+Deno.test("the server and the tools use no array in place of statements", async () => {
+  const complaints = await findComplaints((path, source) =>
+    !/^(?:server|routes|fresh|tools)\//.test(path) ? [] : linesWith(
+      source,
+      /=> \[[\w.]+\([^()]*\), [\w.]+\(.*\)\][,;]/,
+      (line) => `${path}:${line}: write the calls as statements in a block`,
+    )
+  );
+
+  assert.deepEqual(complaints, []);
+});
+
 Deno.test("no file path is taken from a URL, in which a space is %20", async () => {
   const complaints = await findComplaints((path, source) =>
     linesWith(
