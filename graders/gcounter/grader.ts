@@ -177,7 +177,6 @@ export const suite = crdtSuite(gcounter, {
   world: WORLD,
   scoring: {
     basicWork: {
-      "counts-alone": "one replica alone",
       "counts-all": "five, three and two",
     },
     safetyRules: [

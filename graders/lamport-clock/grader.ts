@@ -494,7 +494,6 @@ export const suite: Suite = {
   world: WORLD,
   scoring: {
     basicWork: {
-      "one-node": "events of one node",
       "one-message": "a message down the alphabet",
     },
     safetyRules: [

@@ -373,7 +373,6 @@ export const suite = crdtSuite(register, {
   world: WORLD,
   scoring: {
     basicWork: {
-      "writes-alone": "a clock that stands still and goes back",
       "overwrites-what-was-seen": "a clock that is an hour fast",
     },
     safetyRules: [

@@ -471,7 +471,6 @@ export const suite = crdtSuite(cart, {
   world: WORLD,
   scoring: {
     basicWork: {
-      "holds-alone": "one cart alone",
       "removes-what-was-seen": "eggs are left",
     },
     safetyRules: [

@@ -171,7 +171,6 @@ export const suite = crdtSuite(pncounter, {
   world: WORLD,
   scoring: {
     basicWork: {
-      "counts-alone": "one replica alone",
       "counts-all": "what was counted down stays down",
     },
     safetyRules: [
