@@ -11,7 +11,9 @@ export interface AttemptSummary {
 }
 
 /** Earlier attempts at one exercise, newest first. */
-export function AttemptList({ attempts }: { attempts: readonly AttemptSummary[] }) {
+export function AttemptList(
+  { attempts, showsPoints }: { attempts: readonly AttemptSummary[]; showsPoints: boolean },
+) {
   if (attempts.length === 0) {
     return (
       <p class="text-[0.9375rem] text-muted">
@@ -29,7 +31,7 @@ export function AttemptList({ attempts }: { attempts: readonly AttemptSummary[] 
           >
             <VerdictLabel verdict={standing} />
             <span class="hidden text-muted sm:block">
-              {score === null ? "" : `${score} of 100 points`}
+              {score === null || !showsPoints ? "" : `${score} of 100 points`}
             </span>
             <span class="text-muted">
               <Timestamp iso={createdAt} />

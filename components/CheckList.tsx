@@ -66,12 +66,11 @@ export function CheckList({ checks, checkHints, renderReplayLink }: CheckListPro
  * Says how many runs a check has tried. Shows nothing for the check for exceptions, which has no
  * runs of its own: it watches the runs of all other checks.
  */
-function Coverage({ check: { verdict, coverage } }: { check: CheckResult }) {
+function Coverage({ check: { verdict, message, coverage } }: { check: CheckResult }) {
   const coverageText = describeCoverage(coverage);
-  if (coverageText === "" && verdict !== "not run") return null;
-  return (
-    <p class="text-sm text-muted">
-      {coverageText === "" ? "This check was not run." : `Tried ${coverageText}.`}
-    </p>
-  );
+  if (verdict === "not run" && message === "") {
+    return <p class="text-sm text-muted">This check was not judged.</p>;
+  }
+  if (coverageText === "") return null;
+  return <p class="text-sm text-muted">{`Tried ${coverageText}.`}</p>;
 }

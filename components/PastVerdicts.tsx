@@ -12,7 +12,9 @@ export interface PastVerdict {
 }
 
 /** Lists earlier verdicts of a submission, and why they changed. */
-export function PastVerdicts({ past }: { past: readonly PastVerdict[] }) {
+export function PastVerdicts(
+  { past, showsPoints }: { past: readonly PastVerdict[]; showsPoints: boolean },
+) {
   if (past.length === 0) return null;
   return (
     <section
@@ -27,7 +29,7 @@ export function PastVerdicts({ past }: { past: readonly PastVerdict[] }) {
         {past.map(({ id, verdict, score, createdAt, replacedAt, reason }) => (
           <li key={id} class="border-t border-line pt-3 text-[0.9375rem]">
             <VerdictLabel verdict={verdict as Verdict} />
-            <span class="ml-2 tabular-nums">{`${score} of 100 points`}</span>
+            {showsPoints && <span class="ml-2 tabular-nums">{`${score} of 100 points`}</span>}
             <span class="block text-sm text-muted">
               From <Timestamp iso={createdAt} /> until <Timestamp iso={replacedAt} />
             </span>

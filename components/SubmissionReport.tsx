@@ -3,6 +3,7 @@ import type { CheckResult, Stats } from "@/engine/types.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { ButtonLink } from "./Button.tsx";
 import { CheckList } from "./CheckList.tsx";
+import { describeResults } from "./describe_results.ts";
 import { type PastVerdict, PastVerdicts } from "./PastVerdicts.tsx";
 import { type CommentFormState, SourceCode, type SourceComment } from "./SourceCode.tsx";
 import { chooseVerdictColor, getVerdictText, type Verdict, VerdictIcon } from "./VerdictLabel.tsx";
@@ -17,6 +18,7 @@ interface ReportedSubmission {
   readonly verdict: {
     readonly reason: string;
     readonly score: number;
+    readonly scoreReason?: string;
     readonly checks: readonly CheckResult[];
     readonly hashes: { submission: string; grader: string; engine: string };
     readonly seeds: readonly number[];
@@ -29,6 +31,8 @@ interface ReportProps {
   readonly title: string;
   readonly shownVerdict: Verdict;
   readonly isForStaff?: boolean;
+  /** False for learners without a class, who see only checks. */
+  readonly showsPoints: boolean;
 }
 
 /**
@@ -49,7 +53,7 @@ export function SubmissionReport(
   },
 ) {
   const { submission, title, shownVerdict, isForStaff = false, children, past = [] } = props;
-  const { comments, commentForm, commentFormState } = props;
+  const { comments, commentForm, commentFormState, showsPoints } = props;
   const { id, verdict, slug, source } = submission;
   return (
     <>
@@ -58,8 +62,9 @@ export function SubmissionReport(
         title={title}
         shownVerdict={shownVerdict}
         isForStaff={isForStaff}
+        showsPoints={showsPoints}
       />
-      <PastVerdicts past={past} />
+      <PastVerdicts past={past} showsPoints={showsPoints} />
       {verdict === null ? <div class="mt-8">{children ?? PENDING_TEXT}</div> : (
         <>
           {verdict.reason !== "" && (
@@ -105,7 +110,7 @@ export function SubmissionReport(
   );
 }
 
-function ReportHeader({ submission, title, shownVerdict, isForStaff }: ReportProps) {
+function ReportHeader({ submission, title, shownVerdict, isForStaff, showsPoints }: ReportProps) {
   const { verdict, slug, createdAt, learnerName } = submission;
   return (
     <header class="mt-6 grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-5 border-b-2 border-ink pb-8 sm:grid-cols-[auto_1fr_auto] sm:gap-x-5">
@@ -126,9 +131,11 @@ function ReportHeader({ submission, title, shownVerdict, isForStaff }: ReportPro
             </>
           )}
           <Timestamp iso={createdAt} />
-          {verdict !== null && `, ${verdict.score} of 100 points`}
-          {shownVerdict === "failed" && " (important checks count more)"}
+          {showsPoints && verdict !== null && `, ${verdict.score} of 100 points`}
         </p>
+        {showsPoints && shownVerdict !== "passed" && verdict?.scoreReason !== undefined && (
+          <p class="mt-1 max-w-[65ch] text-[0.9375rem] text-muted">{verdict.scoreReason}</p>
+        )}
       </div>
       {!isForStaff && (
         <div class="col-span-2 grid sm:col-span-1">
@@ -147,9 +154,8 @@ function ReportHeader({ submission, title, shownVerdict, isForStaff }: ReportPro
 const PENDING_TEXT = "It is waiting to be graded.";
 
 function summarizeChecks(checks: readonly CheckResult[]): string {
-  const passedCount = checks.filter(({ verdict }) => verdict === "passed").length;
-  if (passedCount === checks.length) return `All ${checks.length} checks passed`;
-  return `${passedCount} of ${checks.length} checks passed`;
+  const text = describeResults("checks", checks);
+  return text[0].toUpperCase() + text.slice(1);
 }
 
 /** Hashes and seeds that anyone can use to repeat the grading. */

@@ -14,7 +14,7 @@ const VERDICT_WORDS: Record<Verdict, string> = {
   "ran out": "Limit exceeded",
   "not gradable": "Not gradable",
   "our fault": "Grader error",
-  "not run": "Not run",
+  "not run": "Not judged",
   queued: "Waiting",
   running: "Grading",
 };

@@ -27,6 +27,8 @@ export interface WorkspaceProps {
   /** Initial program: that of the latest submission, or the starter. */
   readonly source: string;
   readonly attempts: readonly AttemptSummary[];
+  /** False for learners without a class, who see only checks. */
+  readonly showsPoints: boolean;
   /** The exercises before and after this one. */
   readonly previous: ExerciseLink | undefined;
   readonly next: ExerciseLink | undefined;
@@ -52,7 +54,7 @@ export default function Workspace(props: WorkspaceProps) {
     result: <Results slug={slug} workspace={workspace} checkHints={checkHints} next={next} />,
     attempts: (
       <div class="px-5 py-5">
-        <AttemptList attempts={workspace.attempts} />
+        <AttemptList attempts={workspace.attempts} showsPoints={props.showsPoints} />
         <SavedTestList slug={slug} />
       </div>
     ),

@@ -10,6 +10,7 @@ export interface SubmissionVerdict {
   readonly verdict: "passed" | "failed" | "ran out" | "not gradable" | "our fault";
   readonly reason: string;
   readonly score: number;
+  readonly scoreReason?: string;
   readonly checks: readonly CheckResult[];
 }
 

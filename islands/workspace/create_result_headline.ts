@@ -1,3 +1,4 @@
+import { describeResults, UNPASSED_TEXTS } from "@/components/describe_results.ts";
 import type { Verdict } from "@/components/VerdictLabel.tsx";
 import type { CheckResult, Stats } from "@/engine/types.ts";
 import { describeGradingStatus } from "../live/describe_grading_status.ts";
@@ -88,26 +89,26 @@ function createRanHeadline({ outcome }: Extract<RunStatus, { kind: "ran" }>): Re
 }
 
 function createGradedHeadline(
-  { submission, isEarlier }: Extract<RunStatus, { kind: "graded" }>,
+  { submission, isEarlier, showsPoints }: Extract<RunStatus, { kind: "graded" }>,
 ): ResultHeadline {
-  const { verdict, checks = [], score = 0 } = submission.verdict ?? {};
-  const pointsText = `${isEarlier ? "Your last submission: " : ""}${score} of 100 points`;
+  const { verdict, checks = [], score = 0, scoreReason } = submission.verdict ?? {};
+  const detail = [
+    isEarlier && "This is your last submission.",
+    showsPoints && `${score} of 100 points.`,
+    showsPoints && verdict !== "passed" && scoreReason,
+  ].filter(Boolean).join(" ");
+  const resultsText = describeResults("hidden checks", checks);
   switch (verdict) {
     case "passed":
-      return {
-        title: `Passed: ${formatPassedCount(checks)}`,
-        detail: pointsText,
-        verdict,
-      };
+      return { title: `Passed: ${resultsText}`, detail, verdict };
     case "not gradable":
       return { title: "The program cannot be graded", detail: "It is stored.", verdict };
     case "failed":
+      return { title: `Not yet: ${resultsText}`, detail, verdict };
     case "ran out":
       return {
-        title: `${verdict === "failed" ? "Not yet" : "Out of time or memory"}: ${
-          formatPassedCount(checks)
-        }`,
-        detail: `${pointsText}. Main rules count most.`,
+        title: checks.length === 0 ? "Out of time or memory" : `Not yet: ${resultsText}`,
+        detail,
         verdict,
       };
     default:
@@ -117,35 +118,6 @@ function createGradedHeadline(
         verdict: "our fault",
       };
   }
-}
-
-function formatPassedCount(checks: readonly CheckResult[]): string {
-  const passedCount = checks.filter(({ verdict }) => verdict === "passed").length;
-  if (passedCount === checks.length) return `all ${passedCount} hidden checks passed`;
-  return `${passedCount} of ${checks.length} hidden checks passed`;
-}
-
-const FAILURE_TEXTS = {
-  failed: "failed",
-  "ran out": "ran out of time or memory",
-  "not run": "did not run",
-};
-
-/**
- * Describes the results of checks: all passed, or how many did not. After a failure, Run tests the
- * other checks less thoroughly, so the text does not say how many passed.
- */
-function describeResults(what: string, checks: readonly CheckResult[]): string {
-  const counts = Object.entries(FAILURE_TEXTS).flatMap(([verdict, text]) => {
-    const count = checks.filter((check) => check.verdict === verdict).length;
-    return count === 0 ? [] : [{ count, text }];
-  });
-  if (counts.length === 0) {
-    return `${checks.length === 2 ? "both" : `all ${checks.length}`} ${what} passed`;
-  }
-  return counts.map(({ count, text }, index) =>
-    index === 0 ? `${count} of ${checks.length} ${what} ${text}` : `${count} ${text}`
-  ).join(", ");
 }
 
 /**
@@ -161,7 +133,7 @@ function describeSavedTests(
   if (savedTests.every(didPass) && !publicChecks.every(didPass)) return "";
   if (savedTests.length > 1) return `, ${describeResults("saved tests", savedTests)}`;
   const [{ verdict }] = savedTests;
-  return `, the saved test ${verdict === "passed" ? "passed" : FAILURE_TEXTS[verdict]}`;
+  return `, the saved test ${verdict === "passed" ? "passed" : UNPASSED_TEXTS[verdict]}`;
 }
 
 function describeTriedSchedules({ schedules, events }: Stats): string {

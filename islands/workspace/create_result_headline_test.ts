@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { CheckResult } from "@/engine/types.ts";
 import { SAVED_TEST_PREFIX } from "../run/protocol.ts";
+import type { SubmissionVerdict } from "./api_client.ts";
 import { createResultHeadline } from "./create_result_headline.ts";
 import type { RunStatus } from "./use_run_result.ts";
 
@@ -44,24 +45,41 @@ Deno.test("createResultHeadline() praises no saved test while a public check fai
   );
 });
 
-Deno.test("createResultHeadline() distinguishes a program that ran out of time from one that failed", () => {
-  const submission = (verdict: "failed" | "ran out"): RunStatus => ({
+function graded(verdict: Partial<SubmissionVerdict>, showsPoints = true): RunStatus {
+  return {
     kind: "graded",
     url: "/submissions/s1",
+    showsPoints,
     submission: {
       id: "s1",
       createdAt: "",
       state: "done",
-      verdict: { verdict, reason: "", score: 20, checks: [check(verdict, "why")] },
+      verdict: { verdict: "failed", reason: "", score: 40, checks: [], ...verdict },
     },
-  });
+  };
+}
 
-  assert.match(createResultHeadline(submission("failed")).title, /^Not yet: 0 of 1/);
-  assert.match(createResultHeadline(submission("ran out")).title, /^Out of time or memory: 0 of 1/);
+Deno.test("createResultHeadline() counts neither unjudged checks nor limits as failures", () => {
+  const title = (verdict: Partial<SubmissionVerdict>) =>
+    createResultHeadline(graded(verdict)).title;
+
   assert.equal(
-    createResultHeadline(submission("ran out")).detail,
-    "20 of 100 points. Main rules count most.",
+    title({ checks: [check("passed"), check("failed"), check("not run"), check("not run")] }),
+    "Not yet: 1 of 4 hidden checks failed, 2 not judged",
   );
+  assert.equal(
+    title({ verdict: "ran out", checks: [check("ran out")] }),
+    "Not yet: 1 of 1 hidden checks ran out of time or memory",
+  );
+  assert.equal(title({ verdict: "ran out" }), "Out of time or memory");
+});
+
+Deno.test("createResultHeadline() explains points with the stored reason, and only in a class", () => {
+  const detail = (status: RunStatus) => createResultHeadline(status).detail;
+
+  assert.equal(detail(graded({ scoreReason: "Because." })), "40 of 100 points. Because.");
+  assert.equal(detail(graded({})), "40 of 100 points.");
+  assert.equal(detail(graded({ scoreReason: "Because." }, false)), "");
 });
 
 Deno.test("createResultHeadline() never says that a stored program was not submitted", () => {

@@ -27,6 +27,7 @@ export type RunStatus =
     readonly submission: Submission;
     /** True if the program was submitted before the page was opened. */
     readonly isEarlier?: boolean;
+    readonly showsPoints: boolean;
   }
   /**
    * Waits until the page's learner has signed in again. `url` is set if the program was already
@@ -48,11 +49,13 @@ export interface RunOrSubmit {
 export interface RunResultOptions {
   readonly slug: string;
   readonly attempts: readonly AttemptSummary[];
+  readonly showsPoints: boolean;
   readonly read: () => string;
 }
 
 /** Runs and submits programs, and manages the result of the latest Run or Submit. */
-export function useRunResult({ slug, attempts: initialAttempts, read }: RunResultOptions) {
+export function useRunResult(options: RunResultOptions) {
+  const { slug, read } = options;
   const [status, setStatus] = useState<RunStatus>({ kind: "none" });
   const client = useRef<RunClient | undefined>(undefined);
   const latestOperation = useRef(0);
@@ -98,7 +101,7 @@ export function useRunResult({ slug, attempts: initialAttempts, read }: RunResul
     client.current?.stop();
     startOperation().show({ kind: "stopped" });
   };
-  const submission = useSubmission({ slug, attempts: initialAttempts, read }, () => {
+  const submission = useSubmission(options, () => {
     client.current?.stop();
     return startOperation();
   });

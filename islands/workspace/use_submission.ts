@@ -22,7 +22,7 @@ interface StoredSubmission {
 
 /** Submits programs, and lists the learner's attempts. */
 export function useSubmission(
-  { slug, attempts: initialAttempts, read }: RunResultOptions,
+  { slug, attempts: initialAttempts, showsPoints, read }: RunResultOptions,
   startOperation: () => RunOrSubmit,
 ) {
   const [attempts, setAttempts] = useState(initialAttempts);
@@ -64,7 +64,7 @@ export function useSubmission(
     showProgress({ progress: { state: "queued" }, isDisconnected: false });
     try {
       const submission = await followSubmission(id, showProgress);
-      operation.show({ kind: "graded", url, submission });
+      operation.show({ kind: "graded", url, submission, showsPoints });
     } catch (error) {
       const retry = () => follow(operation, { id, url, createdAt });
       return showFailure(operation, error, { url, retry });
@@ -82,7 +82,7 @@ export function useSubmission(
     if (isWaiting(standing)) return await follow(operation, { id, url, createdAt });
     const submission = await readGradedSubmission(id);
     if (submission !== undefined) {
-      operation.show({ kind: "graded", url, submission, isEarlier: true });
+      operation.show({ kind: "graded", url, submission, showsPoints, isEarlier: true });
     }
   };
 

@@ -19,11 +19,12 @@ export interface OpenFile {
 export type Workspace = ReturnType<typeof useWorkspace>;
 
 /** State of the exercise page: its panes, the program, and the result of the last Run or Submit. */
-export function useWorkspace({ slug, source, attempts }: {
+export function useWorkspace({ slug, source, attempts, showsPoints }: {
   readonly slug: string;
   /** Initial program. */
   readonly source: string;
   readonly attempts: readonly AttemptSummary[];
+  readonly showsPoints: boolean;
 }) {
   const panes = usePanes();
   const [file, openFile] = useState<OpenFile>({ name: "program.ts" });
@@ -40,7 +41,7 @@ export function useWorkspace({ slug, source, attempts }: {
     read: program.read,
     replace: program.replace,
   });
-  const result = useRunResult({ slug, attempts, read: program.read });
+  const result = useRunResult({ slug, attempts, showsPoints, read: program.read });
   const showResult = () => {
     panes.open("result");
     program.editor.current?.rememberRun();

@@ -8,6 +8,7 @@ import {
 } from "@/server/notifications/notifications.ts";
 import { listLostPasses } from "@/server/submissions/regrades/regrades.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
+import { seesPoints } from "@/server/submissions/sees_points.ts";
 import { define } from "@/server/site/define.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { readSolutionAccess } from "@/server/submissions/solutions/solution_access.ts";
@@ -64,6 +65,7 @@ export const handler = define.handlers({
       regradeFailures: learner === undefined
         ? []
         : await listLostPasses(db, learner.id, exercise.slug),
+      showsPoints: await seesPoints(ctx),
       newestSource: newestSubmission?.source,
       attempts: attempts.map((attempt) => ({
         id: attempt.id,
@@ -96,6 +98,7 @@ export default define.page<typeof handler>(({ data }) => {
         apiSource={api}
         checkHints={checkHints}
         attempts={attempts}
+        showsPoints={data.showsPoints}
         hints={{ ...hints, hasInstructor }}
         source={newestSource ?? starter}
         taskHtml={renderToString(<ExerciseTask exercise={exercise} didPass={didPass} {...rest} />)}

@@ -11,6 +11,7 @@ import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import ChapterProgress from "@/islands/ChapterProgress.tsx";
 import { UNITS } from "@/lib/exercise.ts";
 import { groupSectionsByPart, listSections } from "@/server/chapter/sections.ts";
+import { seesPoints } from "@/server/submissions/sees_points.ts";
 import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
@@ -30,19 +31,20 @@ export const handler = define.handlers({
         questionKeys: questions.map(({ key }) => key),
       })),
     }));
-    return page({ exercises, parts }, { headers: { "Cache-Control": "private, no-store" } });
+    const showsPoints = await seesPoints(ctx);
+    return page({ exercises, parts, showsPoints }, {
+      headers: { "Cache-Control": "private, no-store" },
+    });
   },
 });
 
-export default define.page<typeof handler>(({ data: { exercises, parts }, state }) => (
+export default define.page<typeof handler>(({ data: { exercises, parts, showsPoints }, state }) => (
   <Page title="Progress" width="max-w-4xl" padding="large">
     <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Progress</h1>
     <section class="mt-12">
       <h2 class="border-b-2 border-ink pb-3 text-2xl font-semibold tracking-tight">Exercises</h2>
       <p class="mt-3 max-w-[60ch] text-[0.9375rem] text-muted">
-        {formatPassedCount(exercises.map(({ progress }) =>
-          progress
-        ))}{" "}
+        {formatPassedCount(exercises.map(({ progress }) => progress))}{" "}
         Times run from your first saved draft or submission to the one that passed, including
         breaks.
       </p>
@@ -50,6 +52,7 @@ export default define.page<typeof handler>(({ data: { exercises, parts }, state 
         <Unit
           key={unit}
           unit={unit}
+          showsPoints={showsPoints}
           rows={exercises.filter(({ exercise }) => exercise.unit === unit)}
         />
       ))}
@@ -73,7 +76,9 @@ function formatPassedCount(allProgress: readonly (ExerciseProgress | undefined)[
   return `${passedCount} of ${allProgress.length} passed.`;
 }
 
-function Unit({ unit, rows }: { unit: string; rows: readonly ExerciseRow[] }) {
+function Unit(
+  { unit, rows, showsPoints }: { unit: string; rows: readonly ExerciseRow[]; showsPoints: boolean },
+) {
   if (rows.length === 0) return null;
   return (
     <>
@@ -89,7 +94,7 @@ function Unit({ unit, rows }: { unit: string; rows: readonly ExerciseRow[] }) {
             </a>
             <ProgressMark progress={progress} />
             {progress !== undefined && progress.attempts > 0 && (
-              <p class="w-full text-sm text-muted">{describeAttempts(progress)}</p>
+              <p class="w-full text-sm text-muted">{describeAttempts(progress, showsPoints)}</p>
             )}
           </li>
         ))}
@@ -114,9 +119,12 @@ function ProgressMark({ progress }: Pick<ExerciseRow, "progress">) {
   );
 }
 
-function describeAttempts({ attempts, best, toPassMs }: ExerciseProgress): string {
+function describeAttempts(
+  { attempts, best, toPassMs }: ExerciseProgress,
+  showsPoints: boolean,
+): string {
   const parts = [attempts === 1 ? "1 attempt" : `${attempts} attempts`];
-  if (best !== null) parts.push(`best score ${best} of 100`);
+  if (showsPoints && best !== null) parts.push(`best score ${best} of 100`);
   if (toPassMs !== null) parts.push(`${formatDuration(toPassMs)} to pass`);
   return parts.join(", ");
 }

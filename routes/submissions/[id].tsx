@@ -6,6 +6,7 @@ import { listPastVerdicts } from "@/server/submissions/regrades/regrades.ts";
 import { listComments } from "@/server/submissions/comments.ts";
 import LiveSubmission from "@/islands/LiveSubmission.tsx";
 import { loadSubmissionForDisplay } from "@/server/submissions/load_submission.ts";
+import { seesPoints } from "@/server/submissions/sees_points.ts";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
 
@@ -18,12 +19,19 @@ export const handler = define.handlers({
     const comments = await listComments(db, submission.id);
     const past = await listPastVerdicts(db, submission.id);
     const { title = submission.slug, checkHints } = exercise ?? {};
-    return page({ submission, comments, past, title, checkHints });
+    return page({
+      submission,
+      comments,
+      past,
+      title,
+      checkHints,
+      showsPoints: await seesPoints(ctx),
+    });
   },
 });
 
 export default define.page<typeof handler>((
-  { data: { submission, comments, past, title, checkHints } },
+  { data: { submission, comments, past, title, checkHints, showsPoints } },
 ) => (
   <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
     <Breadcrumbs
@@ -39,6 +47,7 @@ export default define.page<typeof handler>((
       checkHints={checkHints}
       comments={comments}
       past={past}
+      showsPoints={showsPoints}
     >
       <LiveSubmission id={submission.id} state={submission.state} />
     </SubmissionReport>

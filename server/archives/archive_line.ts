@@ -269,6 +269,7 @@ const VERDICT_JSON_SCHEMA: JsonSchema = {
     version: choiceSchema(1),
     slug: SLUG_SCHEMA,
     reason: { type: "string" },
+    scoreReason: { type: "string" },
     checks: {
       type: "array",
       items: {

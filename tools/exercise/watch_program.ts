@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import process from "node:process";
+import { describeResults } from "@/components/describe_results.ts";
 import type { Stats } from "@/engine/types.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
@@ -80,11 +81,10 @@ function printResults(
     return;
   }
   const { checks, verdict, stats } = outcome;
-  const passedCount = checks.filter((check) => check.verdict === "passed").length;
   const totals = `${formatCount(stats.schedules)} schedules, ${formatCount(stats.events)} events`;
   const seconds = (tookMs / 1000).toFixed(1);
   console.log(
-    `${time}  ${passedCount} of ${checks.length} public checks passed (${totals}, ${seconds} s)\n`,
+    `${time}  ${describeResults("public checks", checks)} (${totals}, ${seconds} s)\n`,
   );
   const unfinishedCheck = checks.find((check) => check.verdict === "ran out");
   if (unfinishedCheck !== undefined) {

@@ -1,4 +1,5 @@
 import { describeEvent, type Phrase } from "@/components/describe_event.ts";
+import { describeResults } from "@/components/describe_results.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
 import { type CheckHints, findCheckHint } from "@/lib/check_hints/check_hints.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
@@ -38,6 +39,7 @@ export function formatVerdict(verdict: SubmissionVerdict, options: FormatOptions
   const paint = createPaint(options.hasColor);
   const parts = [
     formatHeadline(verdict, options.title, paint),
+    formatSummary(verdict),
     verdict.reason === "" ? "" : indentText(escapeControlCharacters(verdict.reason), "  "),
     formatChecks(verdict.checks, options.hasColor, options.checkHints),
     paint(formatFooter(verdict), "dim"),
@@ -74,6 +76,12 @@ function formatHeadline(verdict: SubmissionVerdict, title: string, paint: Paint)
     : "yellow";
   const points = verdict.checks.length === 0 ? "" : `, ${verdict.score} of 100 points`;
   return `${paint(title, "bold")}: ${paint(verdict.verdict, color)}${points}`;
+}
+
+/** Counts the checks that did not pass, and says how the points came about. */
+function formatSummary({ verdict, checks, scoreReason = "" }: SubmissionVerdict): string {
+  if (verdict === "passed" || checks.length === 0) return "";
+  return indentText(`${describeResults("checks", checks)}.\n${scoreReason}`.trim(), "  ");
 }
 
 function formatCheckList(checks: readonly CheckResult[], paint: Paint): string {

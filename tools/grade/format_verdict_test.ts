@@ -78,6 +78,16 @@ Deno.test("formatVerdict() lists the checks and describes the failed run", () =>
   assert.match(text, /1 schedule, 2,000 events in 1\.2 s, seed 8121/);
 });
 
+Deno.test("formatVerdict() counts unjudged checks apart, and explains the points", () => {
+  const unjudged = { ...passed, name: "later", verdict: "not run" } as const;
+  const verdict = { ...verdictWith([passed, failed, unjudged]), scoreReason: "Because." };
+
+  assert.match(
+    formatVerdict(verdict, options),
+    /1 of 3 checks failed, 1 not judged\.\n {2}Because\./,
+  );
+});
+
 Deno.test("formatVerdict() escapes control characters of programs", () => {
   const text = formatVerdict(verdictWith([failed], "Line 1\x1b[2J\u202e"), options);
 

@@ -117,7 +117,7 @@ function parseVerdicts({ json, oldJson, ...result }: RegradedSubmission): Result
   const [before, after] = [oldJson, json].map((text) =>
     new Map((JSON.parse(text) as SubmissionVerdict).checks.map((check) => [
       check.name,
-      check.verdict,
+      check.verdict === "not run" ? "not judged" : check.verdict,
     ]))
   );
   const checkNames = [...new Set([...before.keys(), ...after.keys()])];

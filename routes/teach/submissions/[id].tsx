@@ -84,6 +84,7 @@ export default define.page<typeof handler>(({ data }) => {
       <Breadcrumbs trail={[{ href: "/teach/submissions", label: "Submissions" }]} />
       <LearnerLinks submission={submission} cohorts={cohorts} />
       <SubmissionReport
+        showsPoints
         submission={submission}
         title={title}
         shownVerdict={chooseDisplayedVerdict(submission)}

@@ -25,7 +25,7 @@ Deno.test("progress is shown, exported and deleted, while something is being gra
     const exercise = page.getByRole("listitem").filter({ hasText: "Vector clocks" }).first();
     assert.match(
       await exercise.innerText(),
-      /Passed\s+1 attempt, best score 100 of 100, .+ to pass$/,
+      /Passed\s+1 attempt, .+ to pass$/,
     );
     await assertAccessible(page);
 

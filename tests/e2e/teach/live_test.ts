@@ -55,7 +55,7 @@ Deno.test("a page that waits for a verdict survives a restart of the server", as
     await assertAccessible(ownPage);
     restarted = await startSite(dataDir, { PORT: new URL(first.url).port });
 
-    await page.getByText(/\d+ of 100 points/).first().waitFor();
+    await page.getByText(/^(Not yet|Passed): /).first().waitFor();
     await ownPage.getByRole("heading", { level: 1, name: /failed|passed/ }).waitFor();
   } finally {
     await close();

@@ -67,7 +67,7 @@ Deno.test("a failure of a hidden check can be saved, and fails until it is fixed
     await page.getByRole("tab", { name: "Attempts" }).click();
     await page.getByRole("tabpanel", { name: "Attempts" }).getByText("Failed").waitFor();
     await page.getByRole("tab", { name: "Result" }).click();
-    await page.getByText(/^Your last submission: \d+ of 100 points/).waitFor();
+    await page.getByText("This is your last submission.").waitFor();
     await page.getByRole("link", { name: "Submission page" }).click();
     await page.getByRole("link", { name: "Watch it step by step" }).first().click();
     await page.getByRole("button", { name: "Save as test" }).click();
