@@ -151,7 +151,10 @@ class SuiteRun {
       return result.exception === undefined;
     } catch (error) {
       if (!(error instanceof LimitExceededError)) throw error;
-      for (const check of checks) this.#report(createRanOutResult(check, error.message));
+      const { message, position } = error;
+      for (const check of checks) {
+        this.#report({ ...createRanOutResult(check, message), ...position && { position } });
+      }
       return false;
     }
   }

@@ -206,8 +206,34 @@ export interface Violation {
   readonly message: string;
   /** Steps mentioned in the message, in order. The last one is the step that broke the property. */
   readonly steps: readonly number[];
+  /** A short phrase for that last step in a diagram: "order never charged". Default: "fails here". */
+  readonly label?: string;
+  /** The nodes that the message names. Each gets a lane. Default: those whose ids it contains. */
+  readonly nodes?: readonly NodeId[];
+  /**
+   * Marks a failure of progress: the nodes that should have acted after the last of `steps`. Empty
+   * if any node could have. Default: empty if that step ends all faults, otherwise absent.
+   */
+  readonly idleNodes?: readonly NodeId[];
+  /** The place in the program that threw an exception, if that is the violation. */
+  readonly position?: SourcePosition;
+  /** The exception, if a node's handler threw it. */
+  readonly exception?: NodeException;
   /** If answers contradict each other: the operations that show it, in the order of their calls. */
   readonly operations?: readonly ClientOperation[];
+}
+
+/** A position in a program. Line and column start at 1. */
+export interface SourcePosition {
+  readonly line: number;
+  readonly column?: number;
+}
+
+/** An exception in a node's handler or constructor. */
+export interface NodeException {
+  readonly node: NodeId;
+  /** What it threw: "TypeError: x is not a function (line 7)". */
+  readonly text: string;
 }
 
 /**
@@ -324,8 +350,59 @@ export interface Counterexample {
   readonly doomedFrom?: number;
   /** True if a search tried everything that can follow that step, and every path failed. */
   readonly isDoomProved?: true;
+  /** The violation's label. */
+  readonly label?: string;
+  /** Steps that the explanation names. They are never folded. Absent in older counterexamples. */
+  readonly namedSteps?: readonly number[];
+  /** The place in the program that threw an exception, if that is the failure. */
+  readonly position?: SourcePosition;
+  readonly exception?: NodeException;
+  /** For a failure of progress: what happened instead. */
+  readonly stall?: Stall;
   /** The violation's operations, if it has any. */
   readonly operations?: readonly ClientOperation[];
+}
+
+/** What the nodes did from the culprit to the end of a run, while an expected event was missing. */
+export interface Stall {
+  /** The last step of the run. The trace may end earlier. */
+  readonly lastStep: number;
+  /** Virtual time at which the run ended. */
+  readonly endMs: number;
+  /** The loop in which the nodes were stuck, in order. Empty if they were silent. */
+  readonly repeats: readonly RepeatedEvent[];
+  /** The nodes that should have acted, the most likely first. */
+  readonly nodes: readonly StalledNode[];
+}
+
+/** Similar events at one node. The payloads are those of the last one, as shortened JSON data. */
+export interface RepeatedEvent {
+  readonly node: NodeId;
+  readonly kind: "deliver" | "fire" | "command";
+  /** Sender of a delivered message. */
+  readonly from?: NodeId;
+  /** Content of the message or command, or the timer's name. */
+  readonly payload: unknown;
+  /** Step of the first one. */
+  readonly step: number;
+  readonly count: number;
+  /** The last message that the handler sent to each node. */
+  readonly sends: readonly { readonly to: NodeId; readonly payload: unknown }[];
+}
+
+/** A node at the end of a stall. */
+export interface StalledNode {
+  readonly node: NodeId;
+  /** The step at which it last restarted. */
+  readonly restartStep?: number;
+  /** Its fields, as shortened JSON data. */
+  readonly fields: unknown;
+  readonly timers: readonly { readonly name: string; readonly inMs: number }[];
+  /**
+   * The steps in which it could have acted, in order: its restart, and a repeated or its last
+   * event. `lines` are the program's lines that ran, in the order of their last execution.
+   */
+  readonly handlers: readonly { readonly step: number; readonly lines: readonly number[] }[];
 }
 
 /**
@@ -346,6 +423,8 @@ export interface CheckResult {
   readonly counterexample: Counterexample | null;
   /** The proved bounds, or the number of sampled runs. */
   readonly coverage: string;
+  /** If the check ran out: the place at which the program exceeded the limit. */
+  readonly position?: SourcePosition;
 }
 
 /** Amount of work that a suite did. */

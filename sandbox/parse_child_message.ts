@@ -122,6 +122,38 @@ const readOperation = objectReader({
   isCulprit: optionalField(choiceReader(true)),
 });
 
+const readPosition = objectReader({ line: readStep, column: optionalField(readStep) });
+
+const readStall = objectReader({
+  lastStep: readStep,
+  endMs: readAtMs,
+  repeats: listReader(
+    objectReader({
+      node: readName,
+      kind: choiceReader("deliver", "fire", "command"),
+      from: optionalField(readName),
+      payload: readData,
+      step: readStep,
+      count: readStep,
+      sends: listReader(objectReader({ to: readName, payload: readData }), 1_000),
+    }),
+    1_000,
+  ),
+  nodes: listReader(
+    objectReader({
+      node: readName,
+      restartStep: optionalField(readStep),
+      fields: readData,
+      timers: listReader(objectReader({ name: readName, inMs: readAtMs }), 1_000),
+      handlers: listReader(
+        objectReader({ step: readStep, lines: listReader(readStep, LIST_LENGTH_MAX) }),
+        1_000,
+      ),
+    }),
+    1_000,
+  ),
+});
+
 const readCounterexample = objectReader({
   check: readName,
   plan: readName,
@@ -140,6 +172,11 @@ const readCounterexample = objectReader({
   slice: listReader(readStep, LIST_LENGTH_MAX),
   doomedFrom: optionalField(readStep),
   isDoomProved: optionalField(choiceReader(true)),
+  label: optionalField(textReader(TEXT_LENGTH_MAX)),
+  namedSteps: optionalField(listReader(readStep, LIST_LENGTH_MAX)),
+  position: optionalField(readPosition),
+  exception: optionalField(objectReader({ node: readName, text: textReader(TEXT_LENGTH_MAX) })),
+  stall: optionalField(readStall),
   operations: optionalField(listReader(readOperation, 1_000)),
 }) as Reader<Counterexample>;
 
@@ -150,6 +187,7 @@ const readCheck = objectReader({
   message: textReader(TEXT_LENGTH_MAX),
   counterexample: nullableReader(readCounterexample),
   coverage: textReader(TEXT_LENGTH_MAX),
+  position: optionalField(readPosition),
 }) as Reader<CheckResult>;
 
 const readJudgment = objectReader({

@@ -30,6 +30,16 @@ const CHECK = {
     slice: [1],
     doomedFrom: 1,
     isDoomProved: true,
+    label: "never answered",
+    namedSteps: [1],
+    position: { line: 3 },
+    exception: { node: "n1", text: "Error" },
+    stall: {
+      lastStep: 9,
+      endMs: 50,
+      repeats: [{ node: "n1", kind: "fire", payload: "retry", step: 2, count: 8, sends: [] }],
+      nodes: [{ node: "n1", fields: {}, timers: [], handlers: [{ step: 2, lines: [3] }] }],
+    },
   },
   coverage: "all",
 };

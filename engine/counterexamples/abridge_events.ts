@@ -1,6 +1,6 @@
-import type { Counterexample, TraceEvent } from "../types.ts";
+import type { TraceEvent } from "../types.ts";
 import { UNDEFINED_TEXT } from "../world/to_json.ts";
-import { foldEvents } from "./fold_events.ts";
+import { type FoldableRun, foldEvents } from "./fold_events.ts";
 
 /** Maximum length of a trace that stays complete, as JSON. */
 const COMPLETE_LENGTH_MAX = 200_000;
@@ -13,8 +13,8 @@ const VALUE_LENGTH_MAX = 200;
  * value that a fold writes under a key stays, so the disk is right in all rows that are shown.
  */
 export function abridgeEvents(
-  counterexample: Pick<Counterexample, "trace" | "culprit" | "doomedFrom">,
-  message: string,
+  counterexample: FoldableRun,
+  message?: string,
 ): readonly TraceEvent[] {
   const { events } = counterexample.trace;
   if (JSON.stringify(events).length <= COMPLETE_LENGTH_MAX) return events;

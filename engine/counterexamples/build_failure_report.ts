@@ -4,7 +4,11 @@ import { type CheckResult, type Counterexample, TRACE_VERSION } from "../types.t
 import type { NodeId, Roles, TraceEvent, Violation } from "../types.ts";
 import { abridgeEvents } from "./abridge_events.ts";
 import { causalSlice } from "./causal_slice.ts";
+import { EVENTS_MAX, EVENTS_SHOWN } from "./events_shown.ts";
 import { findPointOfNoReturn } from "./find_point_of_no_return.ts";
+import { findStall, recordEventsUntil, type RepeatableRun } from "./find_stall.ts";
+import { foldEvents } from "./fold_events.ts";
+import { listNamedNodes, listNamedSteps } from "./read_mentions.ts";
 import { countEventsToShow } from "./replay_failure.ts";
 
 /** A failed check of the suite, or `NO_EXCEPTION`, which has no monitor. */
@@ -22,45 +26,45 @@ export interface FailureReportOptions {
   readonly run: ScenarioReplay & { readonly violation: Violation };
 }
 
+/** Maximum number of events after the culprit that a trace gets in order to show a stall. */
+const STALL_EVENTS_MAX = 100;
+
 /** Turns a failing run into a message for the learner and a counterexample that can be replayed. */
 export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const { runContext, plan, check, seed, roles, run } = options;
   const { schedule, violation, world } = run;
-  const culpritStep = violation.steps.at(-1) ?? world.step;
+  const culprit = violation.steps.at(-1) ?? world.step;
   const events = run.events.slice(0, countEventsToShow(violation, world));
-  const involved = world.nodes.filter((node) =>
-    events.some((event) => eventInvolvesNode(event, node))
-  );
-  // If the program fails before any node has an event, show all nodes.
-  const nodes = involved.length > 0 ? involved : world.nodes;
+  const repeatable = { runContext, scenario: scenarioOfRun(plan, seed), seed, schedule };
   const { monitor, plans = [] } = check;
   const isInevitable = plans.find((each) => each.isInevitable !== undefined)?.isInevitable;
   const pointOfNoReturn = monitor &&
-    findPointOfNoReturn({
-      ...run,
-      runContext,
-      scenario: scenarioOfRun(plan, seed),
-      seed,
-      monitor,
-      isInevitable,
-    });
-  const counterexample: Counterexample = {
+    findPointOfNoReturn({ ...repeatable, steps: run.steps, monitor, isInevitable });
+  const namedNodes = violation.nodes ?? listNamedNodes(violation.message, world.nodes);
+  const idleNodes = violation.idleNodes ??
+    (events[culprit - 1]?.kind === "settle" ? [] : undefined);
+  const stall = idleNodes &&
+    findStall({ ...repeatable, world, culprit, suspects: [...idleNodes, ...namedNodes] });
+  const counterexample = extendToStall({
     check: check.name,
     plan: plan.name,
     seed,
     schedule,
     program: runContext.guest.source,
-    trace: { version: TRACE_VERSION, slug: runContext.slug, seed, nodes, events },
-    culprit: culpritStep,
+    trace: { version: TRACE_VERSION, slug: runContext.slug, seed, nodes: world.nodes, events },
+    culprit,
     slice: causalSlice(events, violation.steps),
     ...(pointOfNoReturn === undefined ? {} : { doomedFrom: pointOfNoReturn.step }),
     ...(pointOfNoReturn?.isProved ? { isDoomProved: true } : {}),
     ...violation.operations && { operations: violation.operations },
-  };
+    ...readViolationDetails(violation, events.length),
+    ...stall && { stall },
+  }, repeatable);
   const trace = {
     ...counterexample.trace,
+    nodes: listLanes(counterexample, namedNodes),
     ...roles && { roles },
-    events: abridgeEvents(counterexample, violation.message),
+    events: abridgeEvents(counterexample),
   };
   return {
     name: check.name,
@@ -70,6 +74,53 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
     counterexample: { ...counterexample, trace },
     coverage: "",
   };
+}
+
+/** Returns the fields of a counterexample that pages need in order to present its violation. */
+export function readViolationDetails(
+  { message, label, position, exception }: Violation,
+  eventCount: number,
+): Pick<Counterexample, "label" | "namedSteps" | "position" | "exception"> {
+  return {
+    ...label !== undefined && { label },
+    // A message may quote the program's data, which may contain any number.
+    namedSteps: [...new Set(listNamedSteps(message))].filter((step) => step <= eventCount),
+    ...position && { position },
+    ...exception && { exception },
+  };
+}
+
+/** Makes the trace show the first round of a stall's loop, if there are enough rows for it. */
+function extendToStall(counterexample: Counterexample, run: RepeatableRun): Counterexample {
+  const { trace, culprit, stall, namedSteps = [] } = counterexample;
+  if (stall === undefined || culprit > trace.events.length) return counterexample;
+  const steps = [...stall.repeats, ...stall.nodes.flatMap(({ handlers }) => handlers)]
+    .map(({ step }) => step)
+    .filter((step) => step <= Math.min(culprit + STALL_EVENTS_MAX, EVENTS_MAX));
+  const lastStep = Math.max(0, ...steps);
+  const events = lastStep > trace.events.length ? recordEventsUntil(lastStep, run) : trace.events;
+  const extended = {
+    ...counterexample,
+    trace: { ...trace, events },
+    namedSteps: [...new Set([...namedSteps, ...steps])],
+  };
+  return foldEvents(extended).length <= EVENTS_SHOWN ? extended : counterexample;
+}
+
+/** Returns the nodes that take part in a run, and those that its explanation names. */
+function listLanes({ trace, stall }: Counterexample, namedNodes: readonly NodeId[]): NodeId[] {
+  const named = [
+    ...namedNodes,
+    ...stall?.nodes.map(({ node }) => node) ?? [],
+    ...stall?.repeats.flatMap(({ node, from = node }) => [node, from]) ?? [],
+  ];
+  // If the program fails before any node has an event, show all nodes.
+  const involved = trace.nodes.filter((node) =>
+    trace.events.some((event) => eventInvolvesNode(event, node))
+  );
+  return trace.nodes.filter((node) =>
+    involved.length === 0 || involved.includes(node) || named.includes(node)
+  );
 }
 
 /** Returns whether an event happened at a node, or to a message from or to it. */

@@ -1,5 +1,6 @@
-import type { Counterexample, TraceEvent } from "../types.ts";
+import type { Counterexample, Stall, TraceEvent } from "../types.ts";
 import { EVENTS_SHOWN } from "./events_shown.ts";
+import { listNamedSteps } from "./read_mentions.ts";
 
 /** Consecutive events that repeat earlier ones, and share one row. */
 export interface Fold {
@@ -33,45 +34,77 @@ const FOLDABLE_KINDS: readonly TraceEvent["kind"][] = [
   "duplicate",
 ];
 
+/** The parts of a counterexample that determine its rows. */
+export type FoldableRun = Pick<
+  Counterexample,
+  "trace" | "culprit" | "doomedFrom" | "namedSteps" | "stall"
+>;
+
 /**
  * Returns the rows in which to show a counterexample. If it has more than `EVENTS_SHOWN` events,
  * the rounds of a loop after the first share one row, and so do the events of a long wait.
  * If that leaves too many rows, so do stretches of events that are only roughly like earlier ones.
+ * The loop at the end of a stall folds in a run of any length.
  *
- * An event is only folded if a similar one has a row above it. The culprit, the point of no return
- * and the steps that `message` names are never folded.
+ * An event is only folded if a similar one has a row above it, and a fold counts its faults. The
+ * culprit, the point of no return and the named steps are never folded. `message` provides these
+ * for older counterexamples, which do not list them.
  */
-export function foldEvents(
-  { trace: { events }, culprit, doomedFrom }: Pick<
-    Counterexample,
-    "trace" | "culprit" | "doomedFrom"
-  >,
-  message = "",
-): TraceRow[] {
-  if (events.length <= EVENTS_SHOWN) return [...events];
-  const keptSteps = new Set([culprit, doomedFrom ?? culprit, ...listNamedSteps(message)]);
-  const rows = foldRepeats(events, keptSteps);
-  const leadUp = Array.from({ length: LEAD_UP_LENGTH }, (_, index) => culprit - 1 - index);
-  const keySteps = new Set([...keptSteps, ...leadUp, ...listOuterFaults(rows)]);
-  const isKey = ({ step, threw }: TraceEvent) => keySteps.has(step) || threw !== undefined;
-  // Faults of nodes and links only fold if folding everything else is not enough.
-  const rowsWithFaults = foldStretches(events, rows, (event) => isKey(event) || !isFoldable(event));
-  return foldStretches(events, rowsWithFaults, isKey);
+export function foldEvents(run: FoldableRun, message = ""): TraceRow[] {
+  const { trace: { events }, culprit, doomedFrom = culprit, stall } = run;
+  const keptSteps = new Set([culprit, doomedFrom, ...run.namedSteps ?? listNamedSteps(message)]);
+  const ending = stall && foldEnding(events, keptSteps, stall);
+  if (ending === undefined) return foldLongRun(events, keptSteps, culprit);
+  return [...foldLongRun(events.slice(0, -ending.events.length), keptSteps, culprit), ending];
 }
 
-/** Returns the rows of a run that fails late and has folds. Undefined for other runs, like demos. */
+/**
+ * Returns the rows of a run that fails late or stalls, and has folds. Undefined for other runs, like
+ * demos.
+ */
 export function foldFailingRun(
   counterexample: Counterexample,
   message?: string,
 ): TraceRow[] | undefined {
-  const rows = counterexample.culprit > EVENTS_SHOWN ? foldEvents(counterexample, message) : [];
-  return rows.some(({ kind }) => kind === "fold") ? rows : undefined;
+  const { culprit, stall } = counterexample;
+  const rows = culprit > EVENTS_SHOWN || stall ? foldEvents(counterexample, message) : [];
+  return stall || rows.some(({ kind }) => kind === "fold") ? rows : undefined;
 }
 
-/** Returns the steps that a message names: "step 3", "steps 3 and 7", "steps 3 to 7". */
-export function listNamedSteps(message: string): number[] {
-  return (message.match(/\bstep \d+|\bsteps \d+(?:(?:, | and | to )\d+)*/gi) ?? [])
-    .flatMap((words) => words.match(/\d+/g)!.map(Number));
+function foldLongRun(
+  events: readonly TraceEvent[],
+  keptSteps: ReadonlySet<number>,
+  culprit: number,
+): TraceRow[] {
+  if (events.length <= EVENTS_SHOWN) return [...events];
+  let rows = foldRepeats(events, keptSteps);
+  const leadUp = Array.from({ length: LEAD_UP_LENGTH }, (_, index) => culprit - 1 - index);
+  const keySteps = new Set([...keptSteps, ...leadUp, ...listOuterFaults(rows)]);
+  const isKey = ({ step, threw }: TraceEvent) => keySteps.has(step) || threw !== undefined;
+  const isKeyOrOutage = (event: TraceEvent) => isKey(event) || !isFoldable(event);
+  // Faults only fold if folding everything else is not enough: first those of single messages.
+  rows = foldStretches(events, rows, (event) => isKeyOrOutage(event) || event.kind in FAULT_NAMES);
+  rows = foldStretches(events, rows, isKeyOrOutage);
+  return foldStretches(events, rows, isKey);
+}
+
+/** Folds the events at the end of a stalled run that only repeat earlier ones. */
+function foldEnding(
+  events: readonly TraceEvent[],
+  keptSteps: ReadonlySet<number>,
+  { lastStep }: Stall,
+): Fold | undefined {
+  const keys = events.map(createEventKey);
+  const start = 1 +
+    events.findLastIndex((event, index) =>
+      keptSteps.has(event.step) || !isFoldable(event) || event.kind in FAULT_NAMES ||
+      keys.indexOf(keys[index]) === index
+    );
+  if (events.length - start < 2) return undefined;
+  const fold = createFold(events, { start, end: events.length });
+  return lastStep > events.length
+    ? { ...fold, summary: `more like those above. The run goes on until step ${lastStep}` }
+    : fold;
 }
 
 /** The events from index `start` up to, but not including, `end`. */
@@ -199,7 +232,7 @@ function findEventType({ kind, payload }: TraceEvent): string {
 }
 
 /** Returns the type of a message or command: the one that it names, or else its JSON type. */
-function findType(data: unknown): string {
+export function findType(data: unknown): string {
   const { type, kind, op } = Object(data);
   return [type, kind, op].find((name) => typeof name === "string") ?? typeof data;
 }
@@ -208,10 +241,11 @@ function createFold(allEvents: readonly TraceEvent[], { start, end, roundLength 
   const events = allEvents.slice(start, end);
   const [previous, last] = [allEvents[start - 1], allEvents[end - 1]];
   const parts = roundLength === undefined
-    ? ["more like those above", ...countNotableEvents(events)]
+    ? ["more like those above", ...countEvents(events, NOTABLE_KINDS)]
     : [
       `like ${nameSteps(previous.step, roundLength)}`,
       `${events.length / roundLength} more times`,
+      ...countEvents(events, FAULT_NAMES),
     ];
   const forMs = last.timeMs - previous.timeMs;
   if (forMs > 0) parts.push(`for ${forMs < 1_000 ? `${forMs} ms` : formatSeconds(forMs)}`);
@@ -237,11 +271,14 @@ const FAULT_NAMES = {
   skew: ["clock jump", "clock jumps"],
 } as const;
 
-/** Kinds of events that the summary of a fold counts, unless it has whole rounds. */
+/** Kinds of events that the summary of a fold counts. One of whole rounds counts only faults. */
 const NOTABLE_KINDS = { command: ["command", "commands"], ...FAULT_NAMES } as const;
 
-function countNotableEvents(events: readonly TraceEvent[]): string[] {
-  return Object.entries(NOTABLE_KINDS).flatMap(([kind, [singular, plural]]) => {
+function countEvents(
+  events: readonly TraceEvent[],
+  namesByKind: Readonly<Record<string, readonly [string, string]>>,
+): string[] {
+  return Object.entries(namesByKind).flatMap(([kind, [singular, plural]]) => {
     const count = events.filter((event) => isOfKind(event, kind)).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
   });

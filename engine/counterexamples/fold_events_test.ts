@@ -1,7 +1,8 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
 import fc from "fast-check";
 import type { TraceEvent } from "../types.ts";
-import { foldEvents, listNamedSteps, type TraceRow } from "./fold_events.ts";
+import { foldEvents, type TraceRow } from "./fold_events.ts";
+import { listNamedSteps } from "./read_mentions.ts";
 
 type Draft = Partial<TraceEvent>;
 
@@ -31,7 +32,7 @@ Deno.test("foldEvents() shows the first round of a loop, and folds the others", 
 
   deepEqual(describeRows(rows), [
     ...[1, 2, 3],
-    "Steps 4 to 101: like steps 2 and 3, 49 more times, for 9.8 s",
+    "Steps 4 to 101: like steps 2 and 3, 49 more times, 49 messages lost, for 9.8 s",
     102,
   ]);
 });

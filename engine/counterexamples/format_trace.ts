@@ -4,8 +4,8 @@ import { nameNode } from "./name_node.ts";
 
 /** Maximum width of a diagram, in characters. */
 const WIDTH_MAX = 100;
-/** Width of the column with the steps and their times. */
-const STEP_WIDTH = 14;
+/** Minimum width of the column with the steps and their times. */
+const STEP_WIDTH_MIN = 14;
 /** Minimum width of a node's column. */
 const COLUMN_WIDTH_MIN = 12;
 
@@ -27,22 +27,30 @@ export function formatTrace(
 ): string {
   const { nodes, events } = trace;
   const names = nodes.map((id) => nameNode(trace, id));
+  const digits = Math.max(3, String(events.at(-1)?.step ?? 0).length);
+  const formatHead = ({ step, timeMs }: TraceEvent) =>
+    `${step === options.culprit ? ">" : " "}${String(step).padStart(digits)}  ${timeMs} ms`;
+  // The last event has the longest step and time. A space separates them from the first node.
+  const stepWidth = Math.max(
+    STEP_WIDTH_MIN,
+    ...events.slice(-1).map((last) => formatHead(last).length + 1),
+  );
   const width = Math.max(
     COLUMN_WIDTH_MIN,
     ...names.map(({ length }) => length + 1),
-    Math.floor((WIDTH_MAX - STEP_WIDTH) / (nodes.length || 1)),
+    Math.floor((WIDTH_MAX - stepWidth) / (nodes.length || 1)),
   );
   const lines = [
-    "step  time".padEnd(STEP_WIDTH) + names.map((name) => name.padEnd(width)).join(""),
+    `${"step".padStart(digits + 1)}  time`.padEnd(stepWidth) +
+    names.map((name) => name.padEnd(width)).join(""),
   ];
   for (const event of options.rows ?? events) {
     if (event.kind === "fold") {
-      lines.push(`${" ...".padEnd(STEP_WIDTH)}${event.title}: ${event.summary}`);
+      lines.push(`${" ...".padEnd(stepWidth)}${event.title}: ${event.summary}`);
       continue;
     }
-    const mark = event.step === options.culprit ? ">" : " ";
-    const head = `${mark}${String(event.step).padStart(3)}  ${event.timeMs} ms`;
-    if (event.node === null) lines.push(`${head.padEnd(STEP_WIDTH)}${describeEvent(event)}`);
+    const head = formatHead(event).padEnd(stepWidth);
+    if (event.node === null) lines.push(`${head}${describeEvent(event)}`);
     else lines.push(...formatEvent(event, event.node, { head, nodes, width }));
   }
   return lines.map((line) => line.trimEnd()).join("\n");
@@ -60,11 +68,11 @@ function formatEvent(
   if (event.torn) texts.push(...describeCrash(event));
   const isLast = column === nodes.length - 1;
   // The last column may use the rest of the line; the others must not overlap the next one.
-  const textWidth = Math.max(width - 1, isLast ? WIDTH_MAX - STEP_WIDTH - column * width : 0);
+  const textWidth = Math.max(width - 1, isLast ? WIDTH_MAX - head.length - column * width : 0);
   return texts.flatMap((text) => wrapText(text, textWidth)).map((text, index) => {
     const before = "|".padEnd(width).repeat(column);
     const after = "|".padEnd(width).repeat(nodes.length - 1 - column);
-    const start = index === 0 ? head.padEnd(STEP_WIDTH) : " ".repeat(STEP_WIDTH);
+    const start = index === 0 ? head : " ".repeat(head.length);
     return start + before + text.padEnd(width) + after;
   });
 }

@@ -1,4 +1,5 @@
 import { abridgeEvents } from "./abridge_events.ts";
+import { readViolationDetails } from "./build_failure_report.ts";
 import { causalSlice } from "./causal_slice.ts";
 import { type BranchPoint, splitSchedule } from "./split_schedule.ts";
 import { EVENTS_MAX } from "./events_shown.ts";
@@ -300,6 +301,7 @@ function buildReplayedRun(
       trace: { ...trace, events },
       culprit: failedAt ?? 0,
       slice: violation === undefined ? [] : causalSlice(events, violation.steps),
+      ...violation && readViolationDetails(violation, events.length),
       ...violation?.operations && { operations: violation.operations },
     },
     judgements,

@@ -64,3 +64,11 @@ Deno.test("formatTrace() puts each step in its node's column and marks the culpr
   equal(lines[6].startsWith(">  5"), true);
   equal(lines.every((line) => line.length <= 100), true);
 });
+
+Deno.test("formatTrace() keeps the columns apart after thousands of steps and minutes", () => {
+  const events = [{ ...TRACE.events[0], step: 1234, timeMs: 123_456 }];
+  const [header, line] = formatTrace({ ...TRACE, events }).split("\n");
+
+  equal(line.startsWith(" 1234  123456 ms ! tick"), true, line);
+  equal(line.indexOf("! tick"), header.indexOf("n1"));
+});

@@ -1,4 +1,4 @@
-import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 
 /** Something that the nodes had to do and have not done. */
 export interface OpenTask {
@@ -6,6 +6,10 @@ export interface OpenTask {
   readonly words: string;
   /** The step at which it was requested. */
   readonly step: number;
+  /** A short phrase for what is missing: "command never answered". */
+  readonly label?: string;
+  /** The node that should have done it. Default: the first one that `words` names. */
+  readonly node?: NodeId;
 }
 
 /** Records what the nodes have to do, and what they have done. */
@@ -56,6 +60,7 @@ class AllDone implements Monitor {
       message: `${words}, although ${this.condition} for ` +
         `${this.fairUntilMs - this.fairFromMs} ms after step ${this.settledStep}.`,
       steps: [step, this.settledStep],
+      ...describeIdleness(openTask),
     };
   }
 }
@@ -110,6 +115,11 @@ class AllDoneWithin implements Monitor {
       message: `${openTask.words}, although ${this.condition} for ` +
         `${this.withinMs + this.extraMs} ms after step ${this.settledStep}.`,
       steps: [openTask.step, this.settledStep],
+      ...describeIdleness(openTask),
     };
   }
+}
+
+function describeIdleness({ label, node }: OpenTask): Pick<Violation, "label" | "idleNodes"> {
+  return { ...label !== undefined && { label }, idleNodes: node === undefined ? [] : [node] };
 }

@@ -39,6 +39,7 @@ Deno.test("allDone() reports the first task that is not done at the end of a fai
     message:
       "n1 never answered c2 (step 2), although there were no faults for 500 ms after step 4.",
     steps: [2, 4],
+    idleNodes: [],
   });
 });
 

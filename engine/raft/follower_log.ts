@@ -146,12 +146,14 @@ class FollowerLog implements Monitor {
     if (step > 0 && this.wrongRefusal.step === step) {
       const message = `${this.wrongRefusal.words} So it never applied entry ${index}, which that ` +
         "message commits.";
-      return { message, steps: [step] };
+      return { message, steps: [step], label: "wrongly refused" };
     }
     return {
       message: `${from} told ${this.node} at step ${step} that entry ${index} is committed, but ` +
         `${this.node} never applied it.`,
       steps: [step],
+      label: "entry never applied",
+      idleNodes: [this.node],
     };
   }
 

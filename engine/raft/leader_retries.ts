@@ -71,6 +71,8 @@ class LeaderRetries implements Monitor {
           `All faults ended at step ${healedStep}, but ${formatMs(withinMs)} later ` +
           `${joinNames(lackingNodes)} had not applied it.`,
         steps: [step, healedStep],
+        label: "entry not applied everywhere",
+        idleNodes: lackingNodes,
       };
     }
   }

@@ -40,6 +40,8 @@ class LeaderStays implements Monitor {
       message:
         `All faults ended at step ${startStep}, but more than ${time} later there ${electionsText}.`,
       steps: [startStep],
+      label: "elections go on",
+      idleNodes: [node],
     };
   }
 }

@@ -43,6 +43,9 @@ export function raftProgress(options: RaftProgressOptions): Monitor {
  */
 const ELECTIONS_SHOWN_MIN = 10;
 
+/** What is missing. `words` is the end of the violation's sentence. */
+type Problem = { readonly words: string } & Pick<Violation, "label" | "idleNodes">;
+
 class RaftProgress implements Monitor {
   readonly submitted: SubmittedCommands = new Map();
   /** Step at which all faults ended; -1 before that. */
@@ -113,9 +116,11 @@ class RaftProgress implements Monitor {
     return {
       message: `All faults ended at step ${this.healedStep}. ${formatMs(afterMs)} later ` +
         `(${afterWords}), clients sent a command to each of ${joinNames(nodes)}. Another ` +
-        `${formatMs(withinMs)} later, ${problem}.${this.describeElections()}` +
+        `${formatMs(withinMs)} later, ${problem.words}.${this.describeElections()}` +
         (down.length === 0 ? "" : ` All the time, ${joinNames(down)} sent no messages.`),
       steps: [this.healedStep],
+      label: problem.label,
+      idleNodes: problem.idleNodes,
     };
   }
 
@@ -129,7 +134,12 @@ class RaftProgress implements Monitor {
     const words = this.endlessRefusal.observe(node, observation);
     if (words === undefined) return;
     const message = `All faults ended at step ${this.healedStep}. After that, ${words}.`;
-    return { message, steps: [this.healedStep] };
+    return {
+      message,
+      steps: [this.healedStep],
+      label: "refused again and again",
+      idleNodes: [node],
+    };
   }
 
   private describeElections(): string {
@@ -143,33 +153,44 @@ class RaftProgress implements Monitor {
    * Describes the failure if no client learned that its command is done. Returns undefined if no
    * command was applied: then no client could get that answer.
    */
-  private describeUnanswered(): string | undefined {
-    const isApplied = [...this.lateCommandIds.values()].some((id) =>
-      this.findHolders(id).length > 0
-    );
-    if (this.isAnswered || !isApplied) return undefined;
-    return "no client had been told that its command is done, although one was applied";
+  private describeUnanswered(): Problem | undefined {
+    const applied = [...this.lateCommandIds].filter(([, id]) => this.findHolders(id).length > 0);
+    if (this.isAnswered || applied.length === 0) return undefined;
+    return {
+      words: "no client had been told that its command is done, although one was applied",
+      label: "client never answered",
+      idleNodes: applied.map(([node]) => node),
+    };
   }
 
-  private describeIgnored(): string | undefined {
+  private describeIgnored(): Problem | undefined {
     const isApplied = (id: string) => this.findHolders(id).length > 0;
     const lateCommands = [...this.lateCommandIds];
     const ignored = lateCommands.find(([, id]) => !this.repliedIds.has(id) && !isApplied(id));
     // Without a working leader, no command can be answered.
     if (ignored === undefined || !lateCommands.some(([, id]) => isApplied(id))) return undefined;
-    return `no node had applied ${ignored[0]}'s command, and its client had no answer`;
+    return {
+      words: `no node had applied ${ignored[0]}'s command, and its client had no answer`,
+      label: "command ignored",
+      idleNodes: [ignored[0]],
+    };
   }
 
-  private describeUnapplied(): string | undefined {
+  private describeUnapplied(): Problem | undefined {
     const { nodes } = this.options;
     const holders = [...this.lateCommandIds.values()].map((id) => this.findHolders(id));
     const largestGroup = holders.reduce((one, other) => other.length > one.length ? other : one);
     if (largestGroup.length === nodes.length) return undefined;
-    if (largestGroup.length === 0) return "no node had applied any of them";
+    if (largestGroup.length === 0) {
+      return { words: "no node had applied any of them", label: "nothing applied", idleNodes: [] };
+    }
     const nodesBehind = nodes.filter((node) => !largestGroup.includes(node));
-    return `${joinNames(nodesBehind)} had not applied a command that ${
-      joinNames(largestGroup)
-    } had`;
+    return {
+      words: `${joinNames(nodesBehind)} had not applied a command that ` +
+        `${joinNames(largestGroup)} had`,
+      label: "command not applied everywhere",
+      idleNodes: nodesBehind,
+    };
   }
 
   private findHolders(id: string): NodeId[] {

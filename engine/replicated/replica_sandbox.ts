@@ -59,10 +59,8 @@ class LawMonitor<Body> implements Monitor {
       // The exception happened outside the run, so no replay can show it. Report it as a violation
       // of the law.
       if (!(error instanceof GuestExceptionError)) throw error;
-      return violationAt(
-        `The program threw while ${sandbox.doing}: ${error.message}.`,
-        sandbox.moments,
-      );
+      const message = `The program threw while ${sandbox.doing}: ${error.message}.`;
+      return { ...violationAt(message, sandbox.moments), position: error.position };
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { Data } from "../types.ts";
+import type { Data, SourcePosition } from "../types.ts";
 
 /**
  * An untrusted program under test. Implemented by `sandbox/inner` with a compartment and a fuel
@@ -26,6 +26,10 @@ export interface Guest {
    * it after `leave`. Throws `LimitExceededError` if the value is one.
    */
   explain(thrown: unknown): string;
+  /** Returns the place in the program that threw a value, if it is known. Call it after `explain`. */
+  locate?(thrown: unknown): SourcePosition | undefined;
+  /** Loads the program again, so that it reports the line of each statement before it runs. */
+  withLineListener?(onLine: (line: number) => void): Guest;
   /** Returns the values of an object's `#` fields, for checks of what a program keeps in memory. */
   readPrivateFields?(instance: object): readonly unknown[];
 }
@@ -44,7 +48,7 @@ export type Limit = "fuel" | "depth" | "memory" | "time" | "output";
 /** The program exceeded a limit. This counts neither as passed nor as failed. */
 export class LimitExceededError extends Error {
   override name = "RanOut";
-  constructor(readonly limit: Limit, message: string) {
+  constructor(readonly limit: Limit, message: string, readonly position?: SourcePosition) {
     super(message);
   }
 }
@@ -52,6 +56,9 @@ export class LimitExceededError extends Error {
 /** A function of the program threw an exception. The message is safe to show. */
 export class GuestExceptionError extends Error {
   override name = "GuestThrew";
+  constructor(message?: string, readonly position?: SourcePosition) {
+    super(message);
+  }
 }
 
 /**
@@ -75,6 +82,6 @@ export function callGuest<Result = Data>(
   } finally {
     guest.leave();
   }
-  if (hasThrown) throw new GuestExceptionError(guest.explain(thrown));
+  if (hasThrown) throw new GuestExceptionError(guest.explain(thrown), guest.locate?.(thrown));
   return result as Result;
 }

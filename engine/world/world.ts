@@ -426,7 +426,7 @@ export class World {
       const message =
         `The program threw when it was asked about what ${this.nodes.join(", ")} had ` +
         `done up to step ${this.step}: ${error.message}.`;
-      return { message, steps: [this.step] };
+      return { message, steps: [this.step], position: error.position };
     }
   }
 
@@ -515,12 +515,15 @@ export class World {
 
   #recordException(node: number, handler: string, thrown: unknown): void {
     const message = this.#options.guest.explain(thrown);
+    const position = this.#options.guest.locate?.(thrown);
     this.#options.recorder?.threw(message);
     this.#observe(node, { kind: "threw", handler, message });
     const stepText = `step ${this.step}${this.step === 0 ? ", before anything else happened" : ""}`;
     this.exception ??= {
       message: `${this.#describeException(node, handler)} at ${stepText}: ${message}.`,
       steps: [this.step],
+      position,
+      exception: { node: this.nodes[node], text: message },
     };
   }
 

@@ -225,6 +225,8 @@ class EverybodyDecides implements Monitor {
       message: `${node} ${contact} ${COMMANDER_ID}, and had neither attacked nor retreated ` +
         `${OBEYED_WITHIN_MS} ms after the order at step ${this.orderStep}.`,
       steps: [this.orderStep, this.settledStep],
+      label: "no order obeyed in time",
+      idleNodes: [node],
     };
   }
 }

@@ -119,7 +119,8 @@ class DeliveryLog implements TaskLog {
       const postText = lackingNode === node
         ? `its own post ${post.id}`
         : `${post.id}, a post of ${node}`;
-      return { words: `${lackingNode} never delivered ${postText} (step ${step})`, step };
+      const words = `${lackingNode} never delivered ${postText} (step ${step})`;
+      return { words, step, label: "post never delivered", node: lackingNode };
     }
   }
 }

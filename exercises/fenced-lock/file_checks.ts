@@ -204,6 +204,6 @@ class JobLog implements TaskLog {
       : `${worker} did not understand ${unreadable}. It`;
     const words = `${subject} could not add the line ${formatValue(JSON.stringify(line))}, which ` +
       `a client had sent at step ${step}`;
-    return { words, step };
+    return { words, step, label: "line never added", node: worker };
   }
 }

@@ -245,6 +245,7 @@ class CommandLog implements TaskLog {
     if (firstOpen === undefined) return;
     const { node, request, step } = firstOpen;
     const requestText = request.op === "read" ? "read" : `write of ${quote(request.value)}`;
-    return { words: `${node} never answered the ${requestText} of step ${step}`, step };
+    const words = `${node} never answered the ${requestText} of step ${step}`;
+    return { words, step, label: `${request.op} never answered`, node };
   }
 }

@@ -118,7 +118,7 @@ class ExpectedVotes implements Monitor {
       const message = `${
         describeVoteRequest(expectedVote)
       } Within ${answerMsMax} ms, n1 sent no vote.`;
-      return { message, steps: [step] };
+      return { message, steps: [step], label: "no vote follows", idleNodes: ["n1"] };
     }
     return {
       message:

@@ -369,6 +369,8 @@ class EveryCommandAnswered implements Monitor {
           `${joinNames(this.aliveNodes)}, and got no answer within ` +
           `${formatMs(ANSWERED_WITHIN_MS)}.`,
         steps: [startStep],
+        label: "command never answered",
+        idleNodes: [],
       };
     }
   }

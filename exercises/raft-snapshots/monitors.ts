@@ -280,6 +280,8 @@ class ConfirmedEntriesKept implements Monitor {
         `At step ${this.committedStep}, ${LEARNER_NODE_ID} accepted entry ${this.committedIndex} as ` +
         `committed, but in the end its state machine only included the entries up to ${index}.`,
       steps: [this.committedStep],
+      label: "entry never applied",
+      idleNodes: [LEARNER_NODE_ID],
     };
   }
 
@@ -395,6 +397,8 @@ class RecoveryAfterFaults implements Monitor {
         `(${RAFT_TIMING.progressWords}), clients sent a command to each of ${joinNames(nodes)}. ` +
         `Another ${formatMs(DONE_WITHIN_MS)} later, ${lackingText}.`,
       steps: [this.healedStep],
+      label: "command not applied everywhere",
+      idleNodes: nodes.filter((node) => this.machines.of(node).index < this.lastIndex()),
     };
   }
 

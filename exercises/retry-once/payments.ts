@@ -191,6 +191,8 @@ class OrderLog implements TaskLog {
       return {
         words: `${fault} order ${number}, which ${shop} had accepted at step ${step}`,
         step,
+        label: isCharged ? "order never confirmed" : "order never charged",
+        node: shop,
       };
     }
   }

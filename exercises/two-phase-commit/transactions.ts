@@ -227,7 +227,7 @@ export class OutcomeLog implements TaskLog {
     for (const [id, { step, missing: [node] }] of this.open) {
       const words = `${node} neither committed nor aborted ${id}, which a client had asked ` +
         `${COORDINATOR_ID} for at step ${step}`;
-      return { words, step };
+      return { words, step, label: "transaction stays open", node };
     }
   }
 }

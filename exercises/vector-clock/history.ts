@@ -143,7 +143,7 @@ function reportException(
     const message = `compare threw an exception for the clock of ${
       describeEvent(event)
     }: ${error.message}.`;
-    return violationAt(message, [event]);
+    return { ...violationAt(message, [event]), position: error.position };
   }
 }
 

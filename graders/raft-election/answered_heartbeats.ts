@@ -62,6 +62,8 @@ class AnsweredHeartbeats implements Monitor {
       message: `At step ${step}, n1 received AppendEntries from ${from}, the leader of term ` +
         `${this.term}. Within ${answerMsMax} ms, it sent no AppendEntriesReply.`,
       steps: [step],
+      label: "no reply follows",
+      idleNodes: ["n1"],
     };
   }
 }

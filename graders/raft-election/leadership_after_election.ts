@@ -103,7 +103,7 @@ class LeadershipAfterElection implements Monitor {
     if (nextElection === undefined) {
       const message =
         `${electedText}. In the next ${FIRST_HEARTBEAT_MS_MAX} ms, it sent ${missingText}.`;
-      return { message, steps: [step] };
+      return { message, steps: [step], label: "no heartbeat follows", idleNodes: ["n1"] };
     }
     return {
       message:

@@ -121,7 +121,8 @@ const exchangeClocks: Continuation = (first, guest, exchanges) => {
       }
     } catch (error) {
       if (!(error instanceof GuestExceptionError)) throw error;
-      return violationAt(`${situationText}, and the program threw ${error.message}.`, [first]);
+      const message = `${situationText}, and the program threw ${error.message}.`;
+      return { ...violationAt(message, [first]), position: error.position };
     }
     if (encode(mine).length > ENCODED_LENGTH_MAX) return;
   }
@@ -202,7 +203,8 @@ function addEventsTo(
       return violationAt(message, [first]);
     } catch (error) {
       if (!(error instanceof GuestExceptionError)) throw error;
-      return violationAt(`${situationText}. The last one threw ${error.message}.`, [first]);
+      const message = `${situationText}. The last one threw ${error.message}.`;
+      return { ...violationAt(message, [first]), position: error.position };
     }
   }
   const clocksText = "For the clocks a of the first and b of the last event";
@@ -263,6 +265,7 @@ const addReplicas: Continuation = (first, guest, replicas) => {
     }
   } catch (error) {
     if (!(error instanceof GuestExceptionError)) throw error;
-    return violationAt(`${situationText}, and the program threw ${error.message}.`, [first]);
+    const message = `${situationText}, and the program threw ${error.message}.`;
+    return { ...violationAt(message, [first]), position: error.position };
   }
 };

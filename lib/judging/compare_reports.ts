@@ -59,13 +59,13 @@ class ReportComparison implements Monitor {
     if (this.isOver || this.violation === undefined) return;
     this.isOver = true;
     const message = `Missed: ${this.violation.message} Your monitor ${reaction}.`;
-    return { ...this.violation, message };
+    return { ...this.violation, message, label: "not reported" };
   }
 
   private describeFalseAlarm(node: NodeId, step: number, report: string): Violation {
     const message = `False alarm: at step ${step}, your monitor reported ` +
       `"${report.replace(/[.!]$/, "")}", but this event at ${node} breaks no promise. ` +
       this.correct.explain();
-    return { message, steps: [step] };
+    return { message, steps: [step], label: "false alarm" };
   }
 }

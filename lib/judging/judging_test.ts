@@ -65,6 +65,7 @@ Deno.test("a monitor must report a violation in the step that causes it", () => 
   assert.deepEqual(judge(() => undefined, "good", "bad", "good"), {
     message: 'Missed: "bad" at step 2. Your monitor did not report it.',
     steps: [2],
+    label: "not reported",
   });
   assert.equal(judge((word) => word === "bad" && "Bad!", "good", "bad"), undefined);
   let hasSeen = false;
@@ -84,6 +85,7 @@ Deno.test("a report at another event of the right step is wrong", () => {
     message:
       'Missed: "bad" at step 1. Your monitor reported it only at a later event of that step.',
     steps: [1],
+    label: "not reported",
   });
 });
 
@@ -92,6 +94,7 @@ Deno.test("a monitor must not report anything else", () => {
     message: 'False alarm: at step 2, your monitor reported "Good", but this event at n2 breaks ' +
       "no promise. Nobody had said bad.",
     steps: [2],
+    label: "false alarm",
   });
 });
 

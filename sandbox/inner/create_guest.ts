@@ -65,6 +65,8 @@ export function createGuest(
     return evaluated;
   };
   let sharedExports: Exports | undefined;
+  /** The value that `explain` has described last, and the line that threw it. */
+  let explained: { readonly thrown?: unknown; readonly line?: number } = {};
   return {
     source,
     isCopyable: prepared.isCopyable,
@@ -79,7 +81,16 @@ export function createGuest(
       if (thrown !== undefined) meter.rememberLine(thrown);
       meter.stop();
     },
-    explain: (thrown) => explainException(meter, thrown),
+    explain(thrown) {
+      explained = { thrown, line: meter.findLine(thrown) };
+      return explainException(meter, thrown, explained.line);
+    },
+    locate(thrown) {
+      // Reading the line again could run the program's code again, such as a getter.
+      const line = thrown === explained.thrown ? explained.line : undefined;
+      return line === undefined ? undefined : { line };
+    },
+    withLineListener: (onLine) => createGuest(source, exports, { onLine }),
     readPrivateFields: (instance) => meter.readPrivateFields(instance),
   };
 }
@@ -151,7 +162,8 @@ function runMetered(meter: Meter, evaluate: () => Evaluated): Evaluated {
     meter.stop();
   }
   if (hasThrown) {
-    throw new GuestError(`The file throws while it loads: ${explainException(meter, thrown)}`);
+    const text = explainException(meter, thrown, meter.findLine(thrown));
+    throw new GuestError(`The file throws while it loads: ${text}`);
   }
   return result as Evaluated;
 }
@@ -201,8 +213,7 @@ function describeExports(found: Exports): string {
 }
 
 /** Describes a thrown value. Reading it may run the program's code, so this is metered too. */
-function explainException(meter: Meter, thrown: unknown): string {
-  const line = meter.findLine(thrown);
+function explainException(meter: Meter, thrown: unknown, line: number | undefined): string {
   meter.start();
   let text: string;
   try {

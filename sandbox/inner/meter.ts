@@ -63,7 +63,9 @@ export class Meter {
     // Refill the fuel: the engine's own code uses none, but it may call a getter of the program.
     this.fuel = FUEL_PER_CALL;
     if (limit === undefined) return;
-    throw new LimitExceededError(limit, describeLimit(limit, this.#limitLine));
+    const line = this.#limitLine;
+    const position = line === undefined ? undefined : { line };
+    throw new LimitExceededError(limit, describeLimit(limit, line), position);
   }
 
   /** Called by each class of the program that has `#` fields. */

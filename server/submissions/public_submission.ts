@@ -84,7 +84,7 @@ function toPublicTimes(times: NonNullable<SubmissionVerdict["stats"]["times"]>):
 }
 
 function toPublicCheck(check: CheckResult): CheckResult {
-  const { name, promise, verdict, message, counterexample, coverage } = check;
+  const { name, promise, verdict, message, counterexample, coverage, position } = check;
   return {
     name,
     promise,
@@ -92,6 +92,7 @@ function toPublicCheck(check: CheckResult): CheckResult {
     message,
     counterexample: counterexample === null ? null : toPublicCounterexample(counterexample),
     coverage,
+    ...position && { position },
   };
 }
 
@@ -99,17 +100,24 @@ function toPublicCheck(check: CheckResult): CheckResult {
 export function toPublicCounterexample(counterexample: Counterexample): Counterexample {
   const { check, plan, seed, schedule, program, trace, culprit, slice, doomedFrom, isDoomProved } =
     counterexample;
-  const { version, slug, nodes, events } = trace;
+  const { label, namedSteps, position, exception, stall, operations } = counterexample;
+  const { version, slug, nodes, roles, events } = trace;
   return {
     check,
     plan,
     seed,
     schedule,
     program,
-    trace: { version, slug, seed: trace.seed, nodes, events },
+    trace: { version, slug, seed: trace.seed, nodes, ...roles && { roles }, events },
     culprit,
     slice,
     ...doomedFrom === undefined ? {} : { doomedFrom },
     ...isDoomProved ? { isDoomProved } : {},
+    ...label !== undefined && { label },
+    ...namedSteps && { namedSteps },
+    ...position && { position },
+    ...exception && { exception },
+    ...stall && { stall },
+    ...operations && { operations },
   };
 }

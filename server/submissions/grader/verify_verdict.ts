@@ -241,6 +241,7 @@ function mergeResults(
     message: verdict === "passed" ? "" : confirmed?.message ?? result.message,
     counterexample: confirmed?.counterexample ?? null,
     coverage,
+    ...verdict === "ran out" && result.position && { position: result.position },
   };
 }
 

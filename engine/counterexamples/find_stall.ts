@@ -1,0 +1,178 @@
+import { createWorld } from "../schedulers/run_scenario.ts";
+import type { RunContext, Scenario } from "../suite.ts";
+import type { Monitor, NodeId, RepeatedEvent, Schedule, Stall, TraceEvent } from "../types.ts";
+import { GuestError, LimitExceededError } from "../world/guest.ts";
+import { describeNode, Recorder } from "../world/recorder.ts";
+import { toJson } from "../world/to_json.ts";
+import type { World } from "../world/world.ts";
+import { ActivityLog, shortenValue } from "./activity_log.ts";
+import { replay } from "./replay.ts";
+
+/** Maximum number of nodes whose state a stall shows. */
+const NODES_MAX = 2;
+/** Maximum number of repeated events that a stall shows. */
+const REPEATS_MAX = 4;
+/** Maximum number of timers that a stall shows of a node. */
+const TIMERS_MAX = 8;
+/** The last step whose lines are recorded, since recording slows the program down. */
+const TRACED_STEP_MAX = 3_000;
+
+/** A run that can be repeated. */
+export interface RepeatableRun {
+  readonly runContext: RunContext;
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly schedule: Schedule;
+}
+
+export interface StallOptions extends RepeatableRun {
+  /** The cluster at the end of the run. */
+  readonly world: World;
+  /** The step after which the expected event was due. */
+  readonly culprit: number;
+  /** The nodes that should have acted, then the others that the violation names. */
+  readonly suspects: readonly NodeId[];
+}
+
+/**
+ * Summarizes what the nodes did while an expected event did not happen. It covers the whole run,
+ * of which a trace has only the beginning.
+ */
+export function findStall(options: StallOptions): Stall {
+  const { world, culprit, suspects, runContext: { guest } } = options;
+  const log = new ActivityLog(culprit);
+  replayUntil(world.step, options, { observer: log });
+  const allRepeats = log.listRepeats(world.nowMs);
+  const waiting: NodeId = suspects[0] ?? allRepeats[0]?.node ?? world.nodes[0];
+  const repeatsOfWaiting = allRepeats.filter(({ node, from }) => [node, from].includes(waiting));
+  const candidates = rankNodes(options, { waiting, repeats: repeatsOfWaiting, log }).map((node) => {
+    const { restartStep, lastStep, firstSendStep } = log.activityOf(node);
+    const idleStep = findIdleRepeat(node, [...repeatsOfWaiting, ...allRepeats])?.step ?? lastStep;
+    const steps = [restartStep, idleStep].filter((step) => step !== undefined);
+    return { node, restartStep, firstSendStep, steps: steps.sort((one, other) => one - other) };
+  });
+  const lines = traceLines(
+    candidates.flatMap(({ steps, firstSendStep = 0 }) => [...steps, firstSendStep]),
+    options,
+  );
+  // A node that sends messages without running a line of the program belongs to the exercise.
+  const nodes = candidates
+    .filter(({ firstSendStep = -1 }) => lines.get(firstSendStep)?.size !== 0)
+    .slice(0, NODES_MAX)
+    .map(({ node, restartStep, steps }) => ({
+      node,
+      ...restartStep !== undefined && { restartStep },
+      fields: shortenValue(describeNode(guest, world, world.indexOf(node))),
+      timers: [...world.states[world.indexOf(node)].timers.values()].slice(0, TIMERS_MAX)
+        .map(({ name, atMs }) => ({
+          name: String(toJson(name)),
+          inMs: clampMs(atMs - world.nowMs),
+        })),
+      handlers: steps.map((step) => ({ step, lines: [...lines.get(step) ?? []] })),
+    }));
+  const timersOfNodes = allRepeats.filter(({ node, kind }) =>
+    kind === "fire" && nodes.some((each) => each.node === node)
+  );
+  const repeats = chooseRepeats([...repeatsOfWaiting, ...timersOfNodes], nodes);
+  return { lastStep: world.step, endMs: world.nowMs, repeats, nodes };
+}
+
+/** Returns the events of a run up to a step. */
+export function recordEventsUntil(lastStep: number, run: RepeatableRun): TraceEvent[] {
+  const recorder = new Recorder(run.runContext.guest, { eventsMax: lastStep });
+  replayUntil(lastStep, run, { recorder });
+  return recorder.events;
+}
+
+/**
+ * Returns the running nodes that may explain why a node waits, the most likely first. A node that
+ * ignores its retries is more likely than the waiting node itself.
+ */
+function rankNodes(
+  { world, suspects }: StallOptions,
+  { waiting, repeats, log }: { waiting: NodeId; repeats: RepeatedEvent[]; log: ActivityLog },
+): NodeId[] {
+  const askedNodes = repeats.filter(({ kind }) => kind === "fire")
+    .flatMap(({ sends }) => sends.map(({ to }) => to));
+  const ignoredRequest = repeats.find(({ node, sends }) =>
+    askedNodes.includes(node) && sends.length === 0
+  );
+  const ranked = new Set([
+    ignoredRequest?.node,
+    waiting,
+    ...repeats.flatMap(({ node, from }) => [node, from]),
+    ...suspects,
+    log.activityOf(waiting).lastContact,
+    ...world.nodes.filter((node) => log.activityOf(node).restartStep !== undefined),
+  ]);
+  return [...ranked].filter((node): node is NodeId =>
+    node !== undefined && world.nodes.includes(node) && world.isRunning(world.indexOf(node))
+  );
+}
+
+/** Returns the repeated event that best shows a node's idleness: a message that it ignores. */
+function findIdleRepeat(node: NodeId, repeats: RepeatedEvent[]): RepeatedEvent | undefined {
+  const own = repeats.filter((repeat) => repeat.node === node);
+  const deliveries = own.filter(({ kind }) => kind === "deliver");
+  return deliveries.find(({ sends }) => sends.length === 0) ?? deliveries[0] ?? own[0];
+}
+
+/** Returns a few of the repeats in the order of the run, preferring those between shown nodes. */
+function chooseRepeats(repeats: RepeatedEvent[], nodes: Stall["nodes"]): RepeatedEvent[] {
+  const countShownNodes = ({ node, from = node }: RepeatedEvent) =>
+    [node, from].filter((id) => nodes.some((each) => each.node === id)).length;
+  return [...new Set(repeats)].sort((one, other) => countShownNodes(other) - countShownNodes(one))
+    .slice(0, REPEATS_MAX).sort((one, other) => one.step - other.step);
+}
+
+/** Returns by step the lines that ran, in the order of their last execution, if they are known. */
+function traceLines(steps: readonly number[], run: RepeatableRun): Map<number, Set<number>> {
+  const tracedSteps = steps.filter((step) => step > 0 && step <= TRACED_STEP_MAX);
+  const lines = new Map(tracedSteps.map((step) => [step, new Set<number>()]));
+  const { runContext } = run;
+  if (lines.size === 0 || runContext.guest.withLineListener === undefined) return new Map();
+  const current: { world?: World } = {};
+  const observer: Monitor = {
+    // The top level of the file runs before a node starts.
+    observe: ({ step }, { kind }) => void (kind === "start" && lines.get(step)?.clear()),
+  };
+  try {
+    const guest = runContext.guest.withLineListener((line) => {
+      const linesOfStep = lines.get(current.world?.step ?? 0);
+      linesOfStep?.delete(line);
+      linesOfStep?.add(line);
+    });
+    const monitors = [stopAt(Math.max(...tracedSteps))];
+    current.world = createWorld({
+      ...run,
+      runContext: { ...runContext, guest },
+      monitors,
+      observer,
+    });
+    replay(current.world, run.schedule);
+    return lines;
+  } catch (error) {
+    // Reporting lines makes a program larger and slower, so it may exceed a limit only now.
+    if (error instanceof LimitExceededError || error instanceof GuestError) return new Map();
+    throw error;
+  }
+}
+
+/** Limits a delay to the numbers that a counterexample may contain. */
+function clampMs(ms: number): number {
+  return Math.min(Math.max(0, ms), Number.MAX_SAFE_INTEGER);
+}
+
+function replayUntil(
+  lastStep: number,
+  { runContext, scenario, seed, schedule }: RepeatableRun,
+  watchers: { readonly observer?: Monitor; readonly recorder?: Recorder },
+): void {
+  const monitors = [stopAt(lastStep)];
+  replay(createWorld({ runContext, scenario, seed, monitors, ...watchers }), schedule);
+}
+
+/** Returns a monitor that ends its run after a step. */
+function stopAt(lastStep: number): Monitor {
+  return { observe: ({ step }) => step < lastStep ? undefined : { message: "", steps: [] } };
+}
