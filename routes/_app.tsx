@@ -1,7 +1,5 @@
 import { asset } from "fresh/runtime";
 import type { FunctionComponent } from "preact";
-import { SiteFooter } from "@/components/SiteFooter.tsx";
-import { StudentViewNotice } from "@/components/StudentViewNotice.tsx";
 import { SiteHeader } from "@/components/SiteHeader.tsx";
 import { countUnreadNotifications } from "@/server/notifications/notifications.ts";
 import type { State } from "@/server/site/state.ts";
@@ -101,4 +99,60 @@ function SiteBody({ Component, state, path, unreadCount }: {
 async function countUnread({ learner, services }: State): Promise<number> {
   if (learner === undefined) return 0;
   return await countUnreadNotifications(services.db, learner.id).catch(() => 0);
+}
+
+interface SiteFooterProps {
+  /** The learner under whose name the visitor's work is stored. */
+  readonly learner?: { readonly name: string; readonly hasAccount: boolean };
+  readonly version: string;
+}
+
+function SiteFooter({ learner, version }: SiteFooterProps) {
+  return (
+    <footer class="mt-24 border-t border-line">
+      <div class="mx-auto flex max-w-[84rem] flex-wrap items-baseline gap-x-8 gap-y-2 px-4 py-8 text-sm text-muted sm:px-8">
+        <p>Truthlab {version}, a course on how distributed systems agree on what is true.</p>
+        {learner !== undefined && (
+          <p class="min-w-0 break-words">
+            {learner.hasAccount ? "Signed in as " : "This browser's work is saved as "}
+            <bdi>{learner.name}</bdi>.
+          </p>
+        )}
+        <nav aria-label="About" class="flex flex-wrap gap-x-6 gap-y-2 sm:ml-auto sm:gap-x-8">
+          <a href="/glossary" class="touch underline underline-offset-4 hover:text-ink">Glossary</a>
+          <a href="/about/grader" class="touch underline underline-offset-4 hover:text-ink">
+            How the grader is tested
+          </a>
+          <a href="/teach" class="touch underline underline-offset-4 hover:text-ink">
+            For instructors
+          </a>
+        </nav>
+      </div>
+    </footer>
+  );
+}
+
+/** Reminds staff that they see the site as a student does, with a button to end that. */
+function StudentViewNotice({ cohortName }: { cohortName: string }) {
+  return (
+    <form
+      method="post"
+      action="/student-view"
+      class="at-the-foot border-t-2 border-accent bg-panel px-4 py-2 text-sm sm:px-8"
+    >
+      <span class="mx-auto flex max-w-[84rem] flex-wrap items-center gap-x-4">
+        <span class="min-w-0 break-words">
+          {"You see the site as a student of "}
+          <bdi class="font-semibold">{cohortName}</bdi>
+          . What you submit does not count.
+        </span>
+        <button
+          type="submit"
+          class="touch py-1 font-semibold text-accent underline underline-offset-4"
+        >
+          Back to teaching
+        </button>
+      </span>
+    </form>
+  );
 }

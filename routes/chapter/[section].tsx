@@ -2,15 +2,15 @@ import type { ComponentChildren } from "preact";
 import { HttpError, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Chevron } from "@/components/Chevron.tsx";
-import { PreviousNextLinks } from "@/components/PreviousNextLinks.tsx";
+import { InlineHtml } from "@/components/Html.tsx";
 import { SectionLinks } from "@/components/SectionLinks.tsx";
+import type { Term } from "@/lib/section.ts";
 import { define } from "@/server/site/define.ts";
 import PartContents from "@/islands/PartContents.tsx";
 import ReadMark from "@/islands/ReadMark.tsx";
 import WelcomeBack from "@/islands/WelcomeBack.tsx";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { CitedSources } from "@/components/CitedSources.tsx";
-import { GlossaryCards } from "@/components/GlossaryCards.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import {
   groupSectionsByPart,
@@ -232,5 +232,65 @@ function ExerciseLinks({ exercises }: { exercises: readonly ExerciseEntry[] }) {
         ))}
       </ul>
     </section>
+  );
+}
+
+/**
+ * Glossary entries for the terms in a text. Each entry is a card that opens when the reader clicks
+ * the term. `from` is the title of the section that explains the term, if there is one.
+ */
+function GlossaryCards(
+  { terms }: { terms: readonly (Term & { readonly from: string | undefined })[] },
+) {
+  return (
+    <>
+      {terms.map(({ id, term, is, see, from }) => (
+        <div key={id} id={`term-${id}`} popover="auto" role="note" class="term-card">
+          <p>
+            <dfn class="font-sans font-semibold not-italic">{term}</dfn>: <InlineHtml html={is} />
+          </p>
+          {from !== undefined && (
+            <p class="mt-2 font-sans text-sm text-muted">
+              Explained in{" "}
+              <a href={`/chapter/${see}`} class="underline underline-offset-4 hover:text-ink">
+                {from}
+              </a>
+            </p>
+          )}
+        </div>
+      ))}
+    </>
+  );
+}
+
+/** Links to the previous and the next page. */
+function PreviousNextLinks({ label, previous, next }: {
+  label: string;
+  previous: { readonly href: string; readonly title: string } | undefined;
+  next: { readonly href: string; readonly title: string; readonly note: string };
+}) {
+  return (
+    <nav aria-label={label} class="mt-4 grid items-start gap-x-8 gap-y-4 sm:grid-cols-2">
+      <a
+        href={next.href}
+        class="group rounded-xl border border-line bg-panel px-5 py-4 hover:border-accent sm:col-start-2 sm:row-start-1"
+      >
+        <span class="flex justify-between gap-4 text-sm text-muted">
+          {next.note}
+          <span aria-hidden="true" class="text-accent">→</span>
+        </span>
+        <span class="mt-0.5 block text-xl font-semibold tracking-tight group-hover:text-accent">
+          {next.title}
+        </span>
+      </a>
+      {previous !== undefined && (
+        <a href={previous.href} class="group py-4 sm:col-start-1 sm:row-start-1">
+          <span class="block text-sm text-muted">Previous</span>
+          <span class="mt-0.5 block text-lg font-medium tracking-tight text-muted group-hover:text-accent">
+            {previous.title}
+          </span>
+        </a>
+      )}
+    </nav>
   );
 }

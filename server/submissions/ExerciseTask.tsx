@@ -1,11 +1,11 @@
 import type { FunctionComponent } from "preact";
 import { type CohortNote, CohortNotes, type ManualGradeNote } from "@/components/CohortNotes.tsx";
 import {
-  type ExerciseNotification,
-  ExerciseNotifications,
-} from "@/components/ExerciseNotifications.tsx";
-import { type RegradeFailure, RegradeFailures } from "@/components/RegradeFailures.tsx";
+  createNotificationUrl,
+  type LinkedNotification,
+} from "@/components/create_notification_url.ts";
 import { SectionLinks } from "@/components/SectionLinks.tsx";
+import { Timestamp } from "@/components/Timestamp.tsx";
 import type { SolutionAccess } from "./solutions/solution_access.ts";
 import { formatLearnCommand } from "@/lib/learn_command.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
@@ -99,5 +99,66 @@ function OwnEditorHelp({ slug, origin }: { slug: string; origin: string }) {
         ><code>{`${command} submit ${slug}`}</code></pre>
       </div>
     </details>
+  );
+}
+
+/** A notification about an exercise. */
+interface ExerciseNotification extends LinkedNotification {
+  readonly text: string;
+}
+
+/** Lists the learner's unread notifications about an exercise. */
+function ExerciseNotifications({ currentPath, notifications }: {
+  /** Path of the current page. Notifications that lead to it are shown without a link. */
+  currentPath: string;
+  notifications: readonly ExerciseNotification[];
+}) {
+  if (notifications.length === 0) return null;
+  return (
+    <ul class="mt-4 space-y-1 rounded-lg bg-accent/10 px-4 py-3 text-[0.9375rem]">
+      {notifications.map((item) => (
+        <li key={item.id} class="break-words">
+          <span class="mr-2 font-semibold text-accent">New</span>
+          {item.path === currentPath ? item.text : (
+            <a
+              href={createNotificationUrl(item)}
+              class="underline decoration-1 underline-offset-4 hover:decoration-2"
+            >
+              {item.text}
+            </a>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface RegradeFailure {
+  readonly submissionId: string;
+  readonly replacedAt: string;
+  readonly reason: string;
+}
+
+/** Lists submissions that passed before a regrade but not after it, with the reasons. */
+function RegradeFailures({ failures }: { failures: readonly RegradeFailure[] }) {
+  if (failures.length === 0) return null;
+  return (
+    <div
+      role="note"
+      class="mt-5 max-w-[70ch] space-y-2 rounded-xl border border-warn/50 bg-warn/10 px-5 py-4 text-[0.9375rem] leading-relaxed"
+    >
+      {failures.map(({ submissionId, replacedAt, reason }) => (
+        <p key={submissionId} class="break-words">
+          <Timestamp iso={replacedAt} />: one of your submissions that had passed was graded again
+          and failed. “{reason}”{" "}
+          <a
+            href={`/submissions/${submissionId}`}
+            class="whitespace-nowrap underline decoration-1 underline-offset-4 hover:decoration-2"
+          >
+            See both verdicts
+          </a>
+        </p>
+      ))}
+    </div>
   );
 }

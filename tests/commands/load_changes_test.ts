@@ -23,7 +23,7 @@ Deno.test("deno task dev loads a changed component, and restarts for a changed s
   const save = (path: string) => changes.write(new TextEncoder().encode(`["${path}"]\n`));
   await output.find(/Truthlab is ready/);
 
-  await save("components/SiteFooter.tsx");
+  await save("components/SiteHeader.tsx");
   await output.find(/^loaded$/m);
   await save("server/accounts/accounts.ts");
   await output.find(/^restart$/m);
