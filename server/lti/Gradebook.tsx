@@ -1,5 +1,5 @@
 import { listCourses } from "./courses.ts";
-import { listUnsentScores, type UnsentScore } from "./scores.ts";
+import { listUnsentScores, type UnsentScore } from "./unsent_scores.ts";
 import type { Database } from "@/server/db/schema.ts";
 
 /** The gradebook of a cohort's course. */

@@ -2,7 +2,7 @@ import type { Database } from "@/server/db/schema.ts";
 import type { TicketService } from "@/server/http/tickets.ts";
 import { createLtiLaunchService, type LtiLaunchService } from "./launches.ts";
 import { createPlatformClient, type PlatformClient } from "./platform_client.ts";
-import { createPlatformServices, type PlatformServices } from "./services.ts";
+import { createPlatformServices, type PlatformServices } from "./score_and_roster_requests.ts";
 import { type LtiKey, openLtiKey } from "./lti_key.ts";
 
 /**

@@ -8,12 +8,12 @@ import {
   recordSendingFailure,
   reserveScore,
   type UnsentScore,
-} from "./scores.ts";
+} from "./unsent_scores.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { CommonServices } from "@/server/learners/request_context.ts";
 
 /**
- * Sends scores to the gradebooks of learning platforms until it is closed. `server/lti/services.ts`
+ * Sends scores to the gradebooks of learning platforms until it is closed. `server/lti/score_and_roster_requests.ts`
  * writes the messages.
  */
 export interface ScoreSender {

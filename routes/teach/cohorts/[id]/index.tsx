@@ -3,7 +3,7 @@ import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { countFailedScores } from "@/server/lti/scores.ts";
+import { countFailedScores } from "@/server/lti/unsent_scores.ts";
 import Matrix from "@/islands/Matrix.tsx";
 import { type MatrixView, PROGRESS, STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
 import { loadCohort } from "@/server/classes/load_cohort.ts";

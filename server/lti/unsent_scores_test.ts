@@ -11,7 +11,7 @@ import {
   markScoreSent,
   recordSendingFailure,
   reserveScore,
-} from "./scores.ts";
+} from "./unsent_scores.ts";
 
 /** Creates a course with an instructor and a learner who has a score of 80. */
 async function makeCourse(db: Database): Promise<string> {
