@@ -18,8 +18,9 @@ let rootName = "";
  * Path from the root to the value that is being copied: object keys, array indices, and markers for
  * entries of a Map or Set. The first `depth` elements belong to the container at that depth.
  */
-const currentPath: (string | number | PathMarker)[] = [];
+const currentPath: Place[] = [];
 
+type Place = string | number | PathMarker;
 /** A fixed text, or the key of a Map's value, which is only formatted for an error. */
 type PathMarker = { readonly text: string } | { readonly key: Data };
 const KEY_OF_MAP: PathMarker = { text: " (one of its keys)" };
@@ -109,7 +110,7 @@ function copyObject(value: object, depth: number): Data {
   if (prototype !== Object.prototype && prototype !== null) {
     return copyInstance(value, depth);
   }
-  return copyFields(value, depth);
+  return copyFields(value as Record<string, Data>, depth);
 }
 
 function createTooManyPartsError(): NotData {
@@ -123,33 +124,16 @@ function copyArray(value: readonly Data[], depth: number): Data[] {
   if (partsLeftToCopy < 0) throw createTooManyPartsError();
   const copy: Data[] = [];
   for (let index = 0; index < length; index++) {
-    currentPath[depth] = index;
     // With frozen prototypes, assigning to a new index takes several times as long as `push`.
-    copy.push(copyPart(value[index], depth));
+    copy.push(copyPart(value[index], depth, index));
   }
   return copy;
 }
 
-function copyFields(value: object, depth: number): Data {
-  // Spreading is fast, reads getters once, and treats "__proto__" as an ordinary key.
-  const copy = { ...value } as Record<string, Data>;
-  for (const key in copy) {
-    const part = copy[key];
-    if (typeof part === "object" ? part !== null : typeof part === "function") {
-      currentPath[depth] = key;
-      setField(copy, key, copyPart(part, depth));
-    } else if (typeof part === "symbol") {
-      currentPath[depth] = key;
-      copyPrimitive(part, depth + 1);
-    }
-  }
-  return withoutSymbols(copy);
-}
-
-/** Removes the fields with symbol keys, which `copyFields` has not copied deeply. */
-function withoutSymbols(copy: object): Data {
-  const symbols = Object.getOwnPropertySymbols(copy);
-  for (let index = 0; index < symbols.length; index++) Reflect.deleteProperty(copy, symbols[index]);
+/** Copies an object that inherits no fields. For large ones, spreading is five times as slow. */
+function copyFields(value: Record<string, Data>, depth: number): Data {
+  const copy: Record<string, Data> = {};
+  for (const key in value) setField(copy, key, copyPart(value[key], depth, key));
   return copy;
 }
 
@@ -196,37 +180,25 @@ function copyInstance(value: object, depth: number): Data {
   if (value instanceof Map) {
     const copy = new Map();
     forEachOfMap.call(value, (part, key) => {
-      currentPath[depth] = KEY_OF_MAP;
-      const copied = copyPart(key, depth);
-      if (!isPrimitive(part)) currentPath[depth] = { key };
-      copy.set(copied, copyPart(part, depth));
+      copy.set(copyPart(key, depth, KEY_OF_MAP), copyPart(part, depth, { key }));
     });
     return copy;
   }
   if (value instanceof Set) {
     const copy = new Set();
-    forEachOfSet.call(value, (part) => {
-      currentPath[depth] = ITEM_OF_SET;
-      copy.add(copyPart(part, depth));
-    });
+    forEachOfSet.call(value, (part) => copy.add(copyPart(part, depth, ITEM_OF_SET)));
     return copy;
   }
   rejectUncopyable(value, depth);
   const asJson = (value as { toJSON?: unknown }).toJSON;
-  if (typeof asJson === "function") {
-    const result = asJson.call(value);
-    currentPath[depth] = RESULT_OF_TO_JSON;
-    return copyPart(result, depth);
-  }
-  return copyFields(value, depth);
+  if (typeof asJson === "function") return copyPart(asJson.call(value), depth, RESULT_OF_TO_JSON);
+  return copyFields({ ...value }, depth);
 }
 
-function isPrimitive(part: Data): boolean {
-  return typeof part !== "object" && typeof part !== "function" && typeof part !== "symbol";
-}
-
-function copyPart(part: Data, depth: number): Data {
-  return typeof part === "object" && part !== null
-    ? copyObject(part, depth + 1)
-    : copyPrimitive(part, depth + 1);
+/** Copies the part that a container at this depth has in the given place. */
+function copyPart(part: Data, depth: number, place: Place): Data {
+  const isObject = typeof part === "object" && part !== null;
+  if (!isObject && typeof part !== "function" && typeof part !== "symbol") return part;
+  currentPath[depth] = place;
+  return isObject ? copyObject(part, depth + 1) : copyPrimitive(part, depth + 1);
 }

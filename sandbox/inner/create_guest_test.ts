@@ -22,6 +22,12 @@ const MEANINGS: readonly [name: string, body: string, result: unknown][] = [
   ["an optional chain is cut short", "const a: any = undefined; return a?.b.map(f);", undefined],
   ["an optional call is cut short", "const a: any = {}; return a.b?.(1).map(f);", undefined],
   ["a chain in parentheses ends there", "const a: any = []; return (a?.b ?? [1]).map(f)[0];", 1],
+  [
+    "a copy keeps fields with inherited names",
+    "const a = Object.getOwnPropertyNames(Object.prototype).map((name) => [name, [1]]); " +
+    "return String(Object.entries(structuredClone(Object.fromEntries(a)))) === String(a);",
+    true,
+  ],
   ["empty functions", "class A { toString() {} } return typeof new A().toString;", "function"],
   ["a loop without braces", "let i = 3, x = 2; while (i--) x = x ** 2\n return x;", 256],
   [
