@@ -20,8 +20,10 @@ export function perform(world: World, action: Action): boolean {
   switch (action.kind) {
     case "deliver":
     case "drop":
-    case "duplicate":
-      return performOnMessage(world, action);
+    case "duplicate": {
+      const message = findMessage(world, action.message);
+      return message !== undefined && performOnMessage(world, action, message);
+    }
     case "fire":
     case "command":
       return performOnRunningNode(world, action);
@@ -43,11 +45,17 @@ export function perform(world: World, action: Action): boolean {
   }
 }
 
-type MessageAction = Extract<Action, { message: MessageName }>;
+/** An action on a message, without the message's name. */
+type MessageAction =
+  & Pick<Extract<Action, { message: MessageName }>, "kind" | "atMs">
+  & { readonly torn?: number };
 
-function performOnMessage(world: World, action: MessageAction): boolean {
-  const message = findMessage(world, action.message);
-  if (message === undefined) return false;
+/** Delivers, drops or duplicates a message in flight if that is possible. Returns whether it was. */
+export function performOnMessage(
+  world: World,
+  action: MessageAction,
+  message: PendingEvent,
+): boolean {
   if (action.kind === "deliver" && !canReceive(world, message)) return false;
   world.advanceTo(action.atMs);
   if (action.kind === "deliver") world.deliver(message, action.torn);

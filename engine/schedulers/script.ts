@@ -1,4 +1,4 @@
-import { perform } from "../counterexamples/replay.ts";
+import { perform, performOnMessage } from "../counterexamples/replay.ts";
 import type { Command, NodeId } from "../types.ts";
 import type { PendingEvent, World } from "../world/world.ts";
 
@@ -108,6 +108,9 @@ type Verb = (world: World, rest: string, torn?: number) => boolean;
 /** Lines that run one handler, which a crash can interrupt. */
 const HANDLER_LINE = /^(?:timeout |command |deliver (?!(?:.* )?all$))/;
 
+/** White space other than a single space between two words. */
+const IRREGULAR_SPACE = /[^\S ]| (?!\S)/;
+
 const ACTIONS_BY_VERB: Readonly<Record<string, Verb>> = {
   run: (world, rest) => runFor(world, readMs(rest)),
   linger: (world, rest) => linger(world, readMs(rest)),
@@ -147,28 +150,31 @@ const ACTIONS_BY_VERB: Readonly<Record<string, Verb>> = {
 export function parseScript(script: ScenarioScript): ScriptLine[] {
   const lines: ScriptLine[] = [];
   script.split("\n").forEach((raw, index) => {
-    const text = raw.replace(/(^|\s)#.*$/, "").trim();
-    if (text === "") return;
-    const isOptional = text.endsWith("?");
-    const [, action, effects] = /^(.*?)(?:, crash after (\d+))?\s*\??$/.exec(text)!;
-    if (effects !== undefined && !HANDLER_LINE.test(action)) {
-      throw new SyntaxError(
-        `Line ${index + 1}: "crash after" needs one handler: expected timeout, command or deliver`,
-      );
-    }
-    const torn = effects === undefined ? undefined : Number(effects);
-    // In the sandbox, `split` would run a regular expression once for each character.
-    const [verb, ...words] = action.match(/\S+/g) ?? [""];
-    if (!Object.hasOwn(ACTIONS_BY_VERB, verb)) {
-      throw new SyntaxError(
-        `Line ${index + 1}: unknown verb "${verb}": expected ${
-          Object.keys(ACTIONS_BY_VERB).join(", ")
-        }`,
-      );
-    }
-    lines.push({ number: index + 1, text, verb, rest: words.join(" "), isOptional, torn });
+    // Regular expressions are slow in the sandbox, so only the lines that need one run it.
+    const text = (raw.includes("#") ? raw.replace(/(^|\s)#.*$/, "") : raw).trim();
+    if (text !== "") lines.push(parseLine(text, index + 1));
   });
   return lines;
+}
+
+function parseLine(text: string, number: number): ScriptLine {
+  const isOptional = text.endsWith("?");
+  const required = isOptional ? text.slice(0, -1).trimEnd() : text;
+  const crash = required.includes(", crash") ? /^(.*), crash after (\d+)$/.exec(required) : null;
+  const action = crash?.[1] ?? required;
+  if (crash !== null && !HANDLER_LINE.test(action)) {
+    throw new SyntaxError(
+      `Line ${number}: "crash after" needs one handler: expected timeout, command or deliver`,
+    );
+  }
+  const words = IRREGULAR_SPACE.test(action) ? action.trim().replace(/\s+/g, " ") : action;
+  const [verb] = words.split(" ", 1);
+  if (!Object.hasOwn(ACTIONS_BY_VERB, verb)) {
+    const verbs = Object.keys(ACTIONS_BY_VERB).join(", ");
+    throw new SyntaxError(`Line ${number}: unknown verb "${verb}": expected ${verbs}`);
+  }
+  const torn = crash === null ? undefined : Number(crash[2]);
+  return { number, text, verb, rest: words.slice(verb.length + 1), isOptional, torn };
 }
 
 function performLine(world: World, line: ScriptLine): boolean {
@@ -263,7 +269,7 @@ function fireNextTimer(world: World, node: number, name?: string, torn?: number)
  * several, or polling.
  */
 function performUrge(world: World, rest: string): boolean {
-  const [from, to] = rest.split(/\s*>\s*/).map((id) => readNode(world, id));
+  const [from, to] = rest.split(">").map((id) => readNode(world, id.trim()));
   const countMessages = () => messagesOnLink(world, from, to).length;
   const countBefore = countMessages();
   for (let count = 0; count < TIMER_FIRINGS_MAX && countMessages() === countBefore; count++) {
@@ -277,7 +283,7 @@ function performUrge(world: World, rest: string): boolean {
  * use a timer, or send messages to themselves first.
  */
 function performAwait(world: World, rest: string): boolean {
-  const [from, to] = rest.split(/\s*>\s*/).map((id) => readNode(world, id));
+  const [from, to] = rest.split(">").map((id) => readNode(world, id.trim()));
   if (to === undefined) {
     awaitReaction(world, from);
     return true;
@@ -360,9 +366,7 @@ function performMessageAction(
     .filter((message) => ordinal === undefined || message.ordinal === Number(ordinal));
   const chosen = all === undefined ? linkMessages.slice(0, 1) : linkMessages;
   return chosen.length > 0 &&
-    chosen.every((message) =>
-      perform(world, { kind, message: world.nameOf(message), atMs: world.nowMs, torn })
-    );
+    chosen.every((message) => performOnMessage(world, { kind, atMs: world.nowMs, torn }, message));
 }
 
 function messagesOnLink(world: World, from: number, to: number): PendingEvent[] {
@@ -469,7 +473,7 @@ function readNode(world: World, id: NodeId | undefined): number {
 }
 
 function readNodes(world: World, text: string): number[] {
-  return text.trim().split(/\s+/).map((id) => readNode(world, id));
+  return text.trim().split(" ").map((id) => readNode(world, id));
 }
 
 function readMs(text: string): number {
