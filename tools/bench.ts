@@ -14,7 +14,8 @@ const HELP = `Runs the benchmarks of engine, grader and exercises, one at a time
   deno task bench [NAME ...] [--json] [--submissions N] [--against FOLDER]
 
   NAME    run only benchmarks whose names start with this, such as an exercise's slug, or "spin" for
-          the comparison with Spin. Without names, each exercise grades only a few programs
+          the comparison with Spin. Without names, each exercise grades only a few programs,
+          and the load tests are half as long
   --json  print the results as JSON
   --submissions N
           only check that the server's memory stays constant over N submissions, ten per second
@@ -50,8 +51,8 @@ async function listBenchmarks(extent: Extent): Promise<Task[]> {
       slug,
     ): Task => [slug, ["exercise", slug, extent]]),
     ["spin", ["spin"]],
-    ["load", ["load"]],
-    ["postgres-load", ["postgres-load"]],
+    ["load", ["load", extent]],
+    ["postgres-load", ["postgres-load", extent]],
   ];
 }
 
@@ -118,7 +119,7 @@ async function selectTasks(
   { submissions, against }: BenchOptions,
 ): Promise<Task[]> {
   if (submissions !== undefined) {
-    if (/^[1-9]\d*$/.test(submissions)) return [["load-long", ["load", submissions]]];
+    if (/^[1-9]\d*$/.test(submissions)) return [["load-long", ["load-long", submissions]]];
     throw new UsageError(`--submissions is "${submissions}": expected a positive whole number`);
   }
   if (against !== undefined) {

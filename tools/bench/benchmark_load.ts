@@ -3,6 +3,7 @@ import { listTestPrograms } from "../check/grade_programs.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { findPostgres, startPostgres } from "../test/start_postgres.ts";
 import { type Benchmark, median } from "./benchmark.ts";
+import type { Extent } from "./benchmark_exercise.ts";
 import {
   type LoadMeasurements,
   type SimulatedLoad,
@@ -10,7 +11,7 @@ import {
 } from "./simulate_learners.ts";
 
 const SLUG = "vector-clock";
-const SUBMISSION_COUNT = 200;
+const SUBMISSION_COUNTS: Readonly<Record<Extent, number>> = { all: 200, sample: 100 };
 const SUBMISSIONS_PER_SECOND = 5;
 
 /**
@@ -27,9 +28,10 @@ const PROGRAM_MIX_TEXT =
  * another process on the same machine. Returns all benchmarks by name.
  */
 export async function benchmarkLoad(
+  extent: Extent,
   settings: Readonly<Record<string, string>> = {},
 ): Promise<[string, Benchmark][]> {
-  const load = await createRealisticLoad();
+  const load = await createRealisticLoad(SUBMISSION_COUNTS[extent]);
   const site = await startSite(undefined, { SUBMISSIONS_PER_MINUTE: "1000", ...settings });
   try {
     const measurements = await simulateLearners({ site, load, measuresServer: true });
@@ -40,12 +42,12 @@ export async function benchmarkLoad(
 }
 
 /** Like `benchmarkLoad`, with a PostgreSQL server on this machine that syncs every commit to disk. */
-export async function benchmarkLoadOnPostgres(): Promise<[string, Benchmark][]> {
+export async function benchmarkLoadOnPostgres(extent: Extent): Promise<[string, Benchmark][]> {
   const programs = await findPostgres();
   if ("advice" in programs) throw new Error(programs.advice);
   const server = await startPostgres(programs, { isDurable: true });
   try {
-    const benchmarks = await benchmarkLoad({ DATABASE_URL: server.url });
+    const benchmarks = await benchmarkLoad(extent, { DATABASE_URL: server.url });
     return benchmarks.map(([name, benchmark]) => [`postgres-${name}`, benchmark]);
   } finally {
     await server.stop();
@@ -103,7 +105,7 @@ function createLongLoadBenchmarks(
   ];
 }
 
-async function createRealisticLoad(): Promise<SimulatedLoad> {
+async function createRealisticLoad(submissions: number): Promise<SimulatedLoad> {
   const folders = await readExerciseFolders();
   const programs = listTestPrograms(folders.find(({ slug }) => slug === SLUG)!);
   const sourcesOf = (...kinds: string[]) =>
@@ -112,7 +114,7 @@ async function createRealisticLoad(): Promise<SimulatedLoad> {
   return {
     learners: 200,
     submissionsPerSecond: SUBMISSIONS_PER_SECOND,
-    submissions: SUBMISSION_COUNT,
+    submissions,
     pagesPerSecond: 10,
     slug: SLUG,
     mix: [

@@ -1,7 +1,7 @@
 /**
  * Runs one benchmark in its own process and prints the results as JSON, for `tools/bench.ts`.
- * Arguments: a file in `benchmarks/`, `exercise SLUG EXTENT`, `load [SUBMISSIONS]`,
- * `postgres-load`, `spin` or `against FOLDER SLUG...`.
+ * Arguments: a file in `benchmarks/`, `exercise SLUG EXTENT`, `load EXTENT`,
+ * `postgres-load EXTENT`, `load-long SUBMISSIONS`, `spin` or `against FOLDER SLUG...`.
  */
 import type { Benchmark } from "./benchmark.ts";
 import { benchmarkExercise, type Extent } from "./benchmark_exercise.ts";
@@ -17,13 +17,15 @@ async function importBenchmark(file: string): Promise<[string, Benchmark]> {
 
 const [file, argument, ...rest] = Deno.args;
 const benchmarks = file === "postgres-load"
-  ? await benchmarkLoadOnPostgres()
+  ? await benchmarkLoadOnPostgres(argument as Extent)
   : file === "against"
   ? await compareCheckouts(argument, rest)
   : file === "spin"
   ? await compareWithSpin()
   : file === "load"
-  ? await (argument === undefined ? benchmarkLoad() : benchmarkLongLoad(Number(argument)))
+  ? await benchmarkLoad(argument as Extent)
+  : file === "load-long"
+  ? await benchmarkLongLoad(Number(argument))
   : file === "exercise"
   ? await benchmarkExercise(argument, rest[0] as Extent)
   : [await importBenchmark(file)];
