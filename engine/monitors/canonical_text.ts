@@ -17,6 +17,19 @@ export function canonicalText(value: Data): string {
   }
 }
 
+const observedTexts = new WeakMap<object, string>();
+
+/**
+ * Like `canonicalText`, for data in an observation. Such data never changes, so all monitors that
+ * look at it share one text.
+ */
+export function observedText(value: Data): string {
+  if (typeof value !== "object" || value === null) return canonicalText(value);
+  let text = observedTexts.get(value);
+  if (text === undefined) observedTexts.set(value, text = canonicalObject(value));
+  return text;
+}
+
 function canonicalObject(value: object): string {
   if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
   if (value instanceof Map) {
@@ -24,8 +37,12 @@ function canonicalObject(value: object): string {
     return `Map{${entries.sort().join()}}`;
   }
   if (value instanceof Set) return `Set{${[...value].map(canonicalText).sort().join()}}`;
-  const fields = Object.entries(value).filter(([, part]) => part !== undefined);
-  return `{${fields.map(([key, part]) => `${key}:${canonicalText(part)}`).sort().join()}}`;
+  const fields: string[] = [];
+  for (const key of Object.keys(value)) {
+    const part = (value as Record<string, Data>)[key];
+    if (part !== undefined) fields.push(`${key}:${canonicalText(part)}`);
+  }
+  return `{${fields.sort().join()}}`;
 }
 
 /** Maximum number of characters of a value in a violation's message. */

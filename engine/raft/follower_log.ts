@@ -1,5 +1,5 @@
 import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
-import { canonicalText, formatCommand } from "../monitors/canonical_text.ts";
+import { formatCommand, observedText } from "../monitors/canonical_text.ts";
 import { LastCrashes } from "./last_crashes.ts";
 import { type Append, type RaftAdapter, type RaftEntry, readRaft } from "./raft_message.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
@@ -258,11 +258,9 @@ class FollowerLog implements Monitor {
 
   private storeEntries({ step, timeMs, from, append }: UnansweredAppend): void {
     const { term, previousIndex, previousTerm, entries, leaderCommit = 0 } = append;
-    let log = [...this.log];
-    if (previousIndex > 0) log = withKnownTerm(log, previousIndex, { term: previousTerm }, step);
-    entries.forEach((entry, place) => {
-      log = withKnownTerm(log, previousIndex + place + 1, entry, step);
-    });
+    const log = [...this.log];
+    if (previousIndex > 0) learnTerm(log, previousIndex, { term: previousTerm }, step);
+    entries.forEach((entry, place) => learnTerm(log, previousIndex + place + 1, entry, step));
     const firstConflict = this.log.findIndex(({ term }, place) => log[place]?.term !== term);
     if (firstConflict >= 0 && step > 0) {
       this.deletedEntries = { from: firstConflict + 1, to: this.log.length, step };
@@ -384,7 +382,7 @@ class FollowerLog implements Monitor {
     }
     const isAccepted = this.log[index - 1]?.isSure;
     const held = (isAccepted ? this.log : this.committedBeforeCrash)[index - 1];
-    const text = canonicalText(command);
+    const text = observedText(command);
     if (held?.command === undefined || !held.isSure) return;
     if (text === held.command || text === held.body) return;
     const entry = isAccepted ? "entry that it accepted" : "committed entry that it received";
@@ -411,30 +409,31 @@ class FollowerLog implements Monitor {
 }
 
 /**
- * Returns the log after learning the term of the entry at an index. If the term differs from the
- * known one, that entry and all after it are gone. Terms in a log never decrease, so uncertain
- * later entries of a lower term are gone, too.
+ * Records the term of the entry at an index. If the term differs from the known one, that entry and
+ * all after it are gone. Terms in a log never decrease, so uncertain later entries of a lower term
+ * are gone, too.
  */
-function withKnownTerm(
-  log: readonly KnownEntry[],
+function learnTerm(
+  log: KnownEntry[],
   index: number,
   entry: { readonly term: number; readonly command?: Data },
   step: number,
-): KnownEntry[] {
+): void {
   const known = log[index - 1];
   if (known?.term === entry.term) {
     const held = "command" in entry && !known.isSure
       ? toKnownEntry(entry as RaftEntry, step)
       : known;
-    const after = log.slice(index);
-    const end = after.findIndex(({ term, isSure }) => !isSure && term < entry.term);
-    const keptEntries = end < 0 ? after : after.slice(0, end);
-    return [...log.slice(0, index - 1), { ...held, isSure: true }, ...keptEntries];
+    let end = index;
+    while (end < log.length && (log[end].isSure || !(log[end].term < entry.term))) end++;
+    log.splice(end);
+    log.splice(index - 1, 1, { ...held, isSure: true });
+    return;
   }
   const held = "command" in entry
     ? toKnownEntry(entry as RaftEntry, step)
     : { term: entry.term, command: undefined, body: undefined, step, isSure: true };
-  return [...log.slice(0, index - 1), held];
+  log.splice(index - 1, Infinity, held);
 }
 
 /** Combines the logs before and after a handler that may not have run completely. */
@@ -450,6 +449,6 @@ function mergeUncertainLogs(
 }
 
 function toKnownEntry({ term, command }: RaftEntry, step: number): KnownEntry {
-  const body = canonicalText((command as Partial<Command> | null | undefined)?.body);
-  return { term, command: canonicalText(command), body, step, isSure: true };
+  const body = observedText((command as Partial<Command> | null | undefined)?.body);
+  return { term, command: observedText(command), body, step, isSure: true };
 }

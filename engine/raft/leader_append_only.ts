@@ -1,5 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
-import { canonicalText, formatCommand } from "../monitors/canonical_text.ts";
+import { formatCommand, observedText } from "../monitors/canonical_text.ts";
 import { LastCrashes } from "./last_crashes.ts";
 import { type Append, mapOfTerm, type RaftAdapter, readRaft } from "./raft_message.ts";
 
@@ -46,7 +46,7 @@ class LeaderAppendOnly implements Monitor {
     }
     for (let place = 0; place < entries.length; place++) {
       const { term, command } = entries[place];
-      const entry = { term, command: canonicalText(command), step: moment.step };
+      const entry = { term, command: observedText(command), step: moment.step };
       const index = previousIndex + 1 + place;
       const violation = this.checkEntry({ moment, append, log, index, entry });
       if (violation !== undefined) return violation;

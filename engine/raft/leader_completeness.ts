@@ -1,6 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
-import { canonicalText, formatCommand } from "../monitors/canonical_text.ts";
+import { formatCommand, observedText } from "../monitors/canonical_text.ts";
 import { type Append, type RaftAdapter, type RaftMessage, readRaft } from "./raft_message.ts";
 
 /**
@@ -63,7 +63,7 @@ class LeaderCompleteness implements Monitor {
     const known = this.committed.get(index);
     if (known !== undefined && known.term <= term) return;
     const ids = submittedIds(this.submitted, command);
-    this.committed.set(index, { command: canonicalText(command), ids, term, node, step });
+    this.committed.set(index, { command: observedText(command), ids, term, node, step });
   }
 
   /**
@@ -91,7 +91,7 @@ class LeaderCompleteness implements Monitor {
       const index = append.previousIndex + 1 + place;
       const committed = this.committed.get(index);
       if (committed === undefined || committed.term >= append.term) continue;
-      const command = canonicalText(append.entries[place].command);
+      const command = observedText(append.entries[place].command);
       if (command === committed.command) continue;
       const ids = submittedIds(this.submitted, append.entries[place].command);
       if (ids.some((id) => committed.ids.includes(id))) continue;

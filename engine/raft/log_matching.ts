@@ -1,5 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
-import { canonicalText, formatCommand } from "../monitors/canonical_text.ts";
+import { formatCommand, observedText } from "../monitors/canonical_text.ts";
 import { type Append, placeOf, type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**
@@ -49,7 +49,7 @@ class LogMatching implements Monitor {
         };
       }
       const position = placeOf(index, term);
-      const text = canonicalText(command);
+      const text = observedText(command);
       const earlierEntry = this.entries.get(position);
       if (earlierEntry === undefined) {
         this.entries.set(position, { command: text, previousTerm, node, step });

@@ -1,5 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
-import { canonicalText, formatValue } from "../monitors/canonical_text.ts";
+import { formatValue, observedText } from "../monitors/canonical_text.ts";
 
 /**
  * State Machine Safety: if a node has applied a command at an index, no node ever applies another
@@ -16,7 +16,7 @@ class StateMachineSafety implements Monitor {
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind !== "apply") return;
     const { index } = observation;
-    const command = canonicalText(observation.command);
+    const command = observedText(observation.command);
     const first = this.appliedCommands.get(index);
     if (first === undefined) this.appliedCommands.set(index, { command, node, step });
     else if (first.command !== command) {

@@ -1,5 +1,5 @@
 import type { Command, Data, Moment, Monitor, Observation, Violation } from "../types.ts";
-import { canonicalText, formatValue } from "../monitors/canonical_text.ts";
+import { formatValue, observedText } from "../monitors/canonical_text.ts";
 
 /**
  * The commands that clients have sent, to recognize them in a log or state machine. Each command
@@ -11,9 +11,9 @@ export type SubmittedCommands = Map<string, readonly string[]>;
 /** Adds a command that a client has sent, under its id and its body. */
 export function recordCommand(submitted: SubmittedCommands, { id, body }: Command): void {
   submitted.set(commandKey(id), [id]);
-  const text = canonicalText(body);
+  const text = observedText(body);
   const sameBodyIds = submitted.get(text) ?? [];
-  if (!sameBodyIds.includes(id)) submitted.set(text, [...sameBodyIds, id]);
+  if (!sameBodyIds.includes(id)) submitted.set(text, sameBodyIds.concat(id));
 }
 
 /**
@@ -22,13 +22,13 @@ export function recordCommand(submitted: SubmittedCommands, { id, body }: Comman
  */
 export function submittedIds(submitted: SubmittedCommands, value: Data): readonly string[] {
   // A body may be an object with an id field, so look for a matching body first.
-  const byBody = submitted.get(canonicalText(value));
+  const byBody = submitted.get(observedText(value));
   if (byBody !== undefined) return byBody;
   if (typeof value !== "object" || value === null) return [];
   const { id, body } = value as Partial<Command>;
   const byId = typeof id === "string" ? submitted.get(commandKey(id)) : undefined;
   const isCompleteCommand = byId !== undefined &&
-    submitted.get(canonicalText(body))?.includes(id as string);
+    submitted.get(observedText(body))?.includes(id as string);
   return isCompleteCommand ? byId : [];
 }
 
@@ -66,7 +66,7 @@ class ApplyOnlySubmittedCommands implements Monitor {
     if (command === null || command === undefined) return;
     if (submittedId(this.submitted, command) !== undefined) return;
     return {
-      message: `${node} applied ${formatValue(canonicalText(command))} as entry ${index} ` +
+      message: `${node} applied ${formatValue(observedText(command))} as entry ${index} ` +
         `at step ${step}, which no client had sent.`,
       steps: [step],
     };
