@@ -151,6 +151,7 @@ export function createChildCommand(
     // compiling it only after several seconds.
     "--invocation-count-for-turbofan=1000000",
     "--invocation-count-for-osr=100000",
+    "--no-osr-from-maglev",
     "--enable-experimental-regexp-engine-on-excessive-backtracks",
   ];
   let command = [deno, "run", "--no-prompt", "--no-config", "--no-lock", "--no-remote"];

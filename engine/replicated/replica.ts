@@ -49,7 +49,7 @@ abstract class Replica<Body> implements Node {
   onCommand(command: Command): void {
     const { update, to = [] } = command.body as ReplicaCommand<Body>;
     if (update !== undefined && this.perform(update)) {
-      this.knows = [...this.knows, command.id].sort();
+      this.knows = this.knows.concat(command.id).sort();
       this.save();
     }
     if (update !== undefined) this.show();
@@ -63,7 +63,7 @@ abstract class Replica<Body> implements Node {
 
   onMessage(_from: NodeId, message: never): void {
     const { state, knows } = message as ReplicaSnapshot;
-    this.knows = [...new Set([...this.knows, ...knows])].sort();
+    this.knows = [...new Set(this.knows.concat(knows))].sort();
     this.object.merge(state);
     this.save();
     this.show();

@@ -38,7 +38,7 @@ export class Worker implements Node {
   }
 
   onCommand({ id, body }: Command): void {
-    this.open = [...this.open, { id, line: body }];
+    this.open = this.open.concat({ id, line: body });
     this.save();
     if (this.open.length === 1) this.sendRequest();
   }

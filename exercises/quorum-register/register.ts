@@ -139,7 +139,7 @@ class ReadMonitor implements Monitor {
     };
     this.openCalls.set(id, call);
     if (request.op === "read") return;
-    this.writesByValue.set(request.value, [...this.listWrites(request.value), call]);
+    this.writesByValue.set(request.value, this.listWrites(request.value).concat(call));
   }
 }
 

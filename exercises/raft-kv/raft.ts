@@ -218,10 +218,7 @@ export abstract class Raft {
       this.#termAt(prevLogIndex + place + 1) !== entry.term;
     const firstNewPlace = entries.findIndex(isNew);
     if (firstNewPlace < 0) return;
-    this.log = [
-      ...this.log.slice(0, prevLogIndex + firstNewPlace),
-      ...entries.slice(firstNewPlace),
-    ];
+    this.log = this.log.slice(0, prevLogIndex + firstNewPlace).concat(entries.slice(firstNewPlace));
     this.#save();
   }
 

@@ -1,6 +1,9 @@
 /**
  * Side effect: runs both halves of SES's `lockdown()`. Import before any module that runs learner code, in the
  * grader child and in the browser worker.
+ *
+ * With frozen prototypes, V8 may compile a function with `[...items, item]` again and again. Code
+ * that runs in every step uses `concat`.
  */
 import { hideStacks } from "./stack_frames.ts";
 import "./tame_globals.ts";
