@@ -177,8 +177,12 @@ function describeNote(name: string | undefined, payload: unknown): Phrase {
   if (name === "event" && clock !== undefined) return createPhrase("clock", clock);
   const call = describeCanCommit(name, payload);
   if (call !== undefined) return createPhrase(call);
-  // A note without data has null.
-  return createPhrase(name ?? "notes", payload ?? undefined);
+  return createPhrase(name ?? "notes", readNoteData(name, payload));
+}
+
+/** Returns a note's data, if it has any. What a replica shows is always data, even undefined. */
+export function readNoteData(name: string | undefined, payload: unknown): unknown {
+  return isUndefined(payload) && name !== "shows" ? undefined : payload;
 }
 
 /** Describes the note that records a participant's call of `canCommit`; undefined for others. */
@@ -206,11 +210,16 @@ export function formatDataBriefly(data: unknown): string {
  */
 const NON_JSON_VALUE_PATTERN = /^(undefined|NaN|-?Infinity|-0|-?\d+n)$/;
 
+/** Returns an object's fields, except the one with which a grader tells its nodes to misbehave. */
+export function listShownFields(value: object): [string, unknown][] {
+  return Object.entries(value).filter(([name]) => name !== "isUnlucky");
+}
+
 function formatValue(value: unknown): string {
   if (typeof value === "string" && NON_JSON_VALUE_PATTERN.test(value)) return value;
   if (Array.isArray(value)) return `[${value.map(formatValue).join(", ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value).map(([name, field]) => {
+  const fields = listShownFields(value).map(([name, field]) => {
     const isPlain = /^[A-Za-z_][\w-]*$/.test(name);
     return `${isPlain ? name : JSON.stringify(name)}: ${formatValue(field)}`;
   });

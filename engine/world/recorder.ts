@@ -260,7 +260,6 @@ function describeEffect(world: World, effect: Effect, sent?: PendingEvent): Trac
     case "reply":
       return { kind: "reply", name: effect.id, payload: toJson(effect.result) };
     case "note":
-      // A note needs no data.
-      return { kind: "note", name: effect.label, payload: toJson(effect.data ?? null) };
+      return { kind: "note", name: effect.label, payload: toJson(effect.data) };
   }
 }

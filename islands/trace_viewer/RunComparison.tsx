@@ -3,7 +3,8 @@ import { describeEvent } from "@/components/describe_event.ts";
 import { isReactionMissing } from "@/components/describe_failed_event.ts";
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
-import type { Counterexample, TraceEvent } from "@/engine/types.ts";
+import { nameNode } from "@/engine/counterexamples/name_node.ts";
+import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";
 import { ApiError, readReferenceRun } from "../workspace/api_client.ts";
 import { alignRuns } from "./align_runs.ts";
 import { describeDiskAtRestart, isDiskEffect } from "./describe_disk_at_restart.ts";
@@ -88,6 +89,7 @@ function ComparisonTable(
           {rows.map(({ row, otherRow }, index) => (
             <tr key={index} class="border-b border-line align-top">
               <EventCell
+                trace={counterexample.trace}
                 row={row}
                 events={run.events}
                 differsAt={difference?.row}
@@ -96,6 +98,7 @@ function ComparisonTable(
                   : "Your run is shown up to here."}
               />
               <EventCell
+                trace={counterexample.trace}
                 row={otherRow}
                 events={correctEvents}
                 differsAt={difference?.otherRow}
@@ -151,7 +154,8 @@ function redactExceptDisk(event: TraceEvent): TraceEvent {
 }
 
 /** An event of one of the runs, with its step. */
-function EventCell({ row = -1, events, differsAt, endText, isAbsent = false }: {
+function EventCell({ trace, row = -1, events, differsAt, endText, isAbsent = false }: {
+  readonly trace: Pick<Trace, "roles">;
   /** Index of the event. Default: the cell is empty. */
   readonly row: number | undefined;
   readonly events: readonly TraceEvent[];
@@ -177,6 +181,7 @@ function EventCell({ row = -1, events, differsAt, endText, isAbsent = false }: {
           : row === events.length && <span class="text-muted">{endText}</span>
         : (
           <EventText
+            trace={trace}
             event={redactExceptDisk(event)}
             threw={event.threw}
             class={isFirstDifference ? "block" : "trace-two-lines"}
@@ -189,22 +194,23 @@ function EventCell({ row = -1, events, differsAt, endText, isAbsent = false }: {
   );
 }
 
-function EventText({ event, threw, class: className }: {
+function EventText({ trace, event, threw, class: className }: {
+  trace: Pick<Trace, "roles">;
   event: TraceEvent;
   threw: string | undefined;
   /** CSS class of each line. */
   class: string;
 }) {
-  const { action, effects } = describeEvent({ ...event, threw });
+  const { action, effects } = describeEvent({ ...event, threw }, trace);
   return (
     <>
       <span class={className}>
         <span class="tabular-nums text-muted">
           <span class="sr-only">step</span> {event.step}
         </span>{" "}
-        {event.node !== null && <strong class="font-mono text-[0.8125rem]">{event.node}</strong>}
-        {" "}
-        {action.text} <code class="text-[0.8125rem]">{action.data}</code>
+        {event.node !== null && (
+          <strong class="font-mono text-[0.8125rem]">{nameNode(trace, event.node)}</strong>
+        )} {action.text} <code class="text-[0.8125rem]">{action.data}</code>
       </span>
       {effects.map(({ text, data }, index) => (
         <span key={index} class={`pl-3 ${className}`}>

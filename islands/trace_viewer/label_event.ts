@@ -7,8 +7,10 @@ import {
   isNumberedTimer,
   isPeerInstruction,
   isUndefined,
+  listShownFields,
   readCommandContent,
   readLinkEnds,
+  readNoteData,
 } from "@/components/describe_event.ts";
 import { formatLoggedValues } from "@/components/ConsoleOutput.tsx";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
@@ -27,7 +29,7 @@ export function labelEvent(event: TraceEvent): string[] {
   const outcomes = threw === undefined ? describeOutcomes(event) : [`throws: ${threw}`];
   const lines = kind === "deliver" ? outcomes.length > 0 ? outcomes : [describeChange(event)] : [
     kind === "fire"
-      ? isNumberedTimer(payload) ? "timer" : `${payload} timer`
+      ? isNumberedTimer(payload) ? "timer" : `timer “${payload}”`
       : describeAction(event),
     ...outcomes,
   ];
@@ -104,7 +106,7 @@ function describeOutcomes({ effects }: TraceEvent): readonly string[] {
 
 function labelOutcome({ kind, name, payload }: TraceEffect): string {
   if (kind === "apply") {
-    return `${isOrder(payload) ? "charges" : "applies"} ${formatShort(payload)}`;
+    return `${isOrder(payload) ? "charges" : "applies"} ${formatQuoted(payload)}`;
   }
   if (kind === "reply") {
     return isUndefined(payload) ? `answers command ${name}` : `answers ${formatQuoted(payload)}`;
@@ -112,7 +114,7 @@ function labelOutcome({ kind, name, payload }: TraceEffect): string {
   if (name === REPORT_LABEL) return `report: ${formatQuoted(payload)}`;
   const { stamp, clock } = Object(payload);
   return describeCanCommit(name, payload) ??
-    (formatShort(stamp ?? clock) || `${name} ${formatShort(payload ?? undefined)}`.trim());
+    (formatShort(stamp ?? clock) || `${name} ${formatShort(readNoteData(name, payload))}`.trim());
 }
 
 /** Formats content like `formatShort`, but quotes a text, which could read as part of its label. */
@@ -125,7 +127,7 @@ function formatQuoted(content: unknown): string {
  * `m1 “hello”`, and a customer's order by its shop and number, such as `n3/1`.
  */
 export function formatShort(content: unknown): string {
-  if (typeof content === "string") return content;
+  if (typeof content === "string") return content || '""';
   const { text, ...others } = Object(content);
   const { id, body, items, shop, number, cents } = others;
   if (body !== undefined) return formatShort(body);
@@ -164,7 +166,12 @@ function labelCommand(event: TraceEvent): string {
       ", ",
     );
   }
-  if (op !== undefined) return [op, ...Object.values(rest).map(formatShort)].join(" ");
+  if (op !== undefined) {
+    const { id, ...values } = rest;
+    const idText = id === undefined ? "" : ` (id: ${id})`;
+    return [op, ...listShownFields(values).map(([, value]) => formatShort(value))].join(" ") +
+      idText;
+  }
   return Object.keys(rest).length === 0 ? "sends its state" : formatShort(rest);
 }
 

@@ -46,7 +46,7 @@ Deno.test("labelEvent() names cut links and exceptions", () => {
 
   assert.deepEqual(label({ kind: "cut", node: null, payload }), ["cut: n1 → n2, n3"]);
   assert.deepEqual(label({ payload: "election", threw: "Error: no" }), [
-    "election timer",
+    "timer “election”",
     "throws: Error: no",
   ]);
 });
@@ -101,6 +101,7 @@ Deno.test("labelEvent() names local events, commands without content and numbere
 
   assert.deepEqual(command({ op: "work" }), ["local event"]);
   assert.deepEqual(command("line 3"), ["command “line 3”"]);
+  assert.deepEqual(command({ id: "a", op: "put", key: "", value: 7 }), ['put "" 7 (id: a)']);
   assert.deepEqual(command(null), ["command c1"]);
   assert.deepEqual(label({ kind: "fire", payload: "0" }), ["timer"]);
 });
@@ -123,4 +124,11 @@ Deno.test("labelNetworkEvent() says when faults really end, and says it once", (
     "all links and nodes work again",
     "no faults from here on",
   ]);
+});
+
+Deno.test("labelEvent() shows null and undefined as such, but no data for a note without any", () => {
+  const note = (name: string, payload: unknown) => ({ kind: "note", name, payload }) as const;
+  const effects = [note("shows", null), note("shows", "undefined"), note("waits", "undefined")];
+
+  assert.deepEqual(label({ kind: "deliver", effects }), ["shows null", "shows undefined", "waits"]);
 });

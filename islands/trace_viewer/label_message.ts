@@ -1,4 +1,5 @@
 import { isOrder } from "@/components/describe_crash.ts";
+import { isUndefined, listShownFields } from "@/components/describe_event.ts";
 import { formatShort } from "./label_event.ts";
 
 /** Label of a message: a short text, and a family that requests share with their replies. */
@@ -27,7 +28,7 @@ const TYPE_FIELDS = ["type", "kind", "op"];
 
 /** Maximum number of fields in the label of a message. */
 const DETAILS_MAX = 3;
-/** Maximum length of a field's value in a label. Longer lists and objects are left out. */
+/** Maximum length of a field's value in a label. Longer ones are left out. */
 const DETAIL_CHARS_MAX = 20;
 
 /** Names of fields that say what a message is about. */
@@ -44,7 +45,7 @@ export function labelMessage(payload: unknown): MessageLabel {
   const typeField = TYPE_FIELDS.find((name) => typeof fields[name] === "string");
   if (typeField === undefined) {
     const content = CONTENT_FIELDS.find((name) => fields[name] !== undefined);
-    const text = formatShort(content === undefined ? payload : fields[content]);
+    const text = formatShort(content === undefined ? removeEmptyFields(payload) : fields[content]);
     return { text, family: "", isReply: false };
   }
   const { [typeField]: typeValue, ...others } = fields;
@@ -52,7 +53,7 @@ export function labelMessage(payload: unknown): MessageLabel {
   return {
     text: typeof others.term === "number"
       ? labelRaftMessage(type, others)
-      : joinDetails(type, listDetails(others)),
+      : joinDetails(type, listDetails(type, others)),
     family: type.replace(REPLY_PATTERN, ""),
     isReply: REPLY_PATTERN.test(type),
   };
@@ -71,24 +72,33 @@ function labelRaftMessage(type: string, fields: Readonly<Record<string, unknown>
 }
 
 /** Returns the fields worth showing as `name: value`, the most telling one first. */
-function listDetails(fields: Readonly<Record<string, unknown>>): string[] {
+function listDetails(type: string, fields: Readonly<Record<string, unknown>>): string[] {
   const rank = ([name, value]: [string, unknown]) =>
     SUBJECT_PATTERN.test(name) || typeof value === "boolean"
       ? 0
       : ROUTING_PATTERN.test(name)
       ? 2
       : 1;
-  return Object.entries(fields).sort((one, other) => rank(one) - rank(other))
+  return listShownFields(fields).sort((one, other) => rank(one) - rank(other))
     .flatMap(([name, value]) => {
       const text = formatDetail(value);
-      if (text.length <= DETAIL_CHARS_MAX) return [`${name}: ${text}`];
-      return typeof value === "string" ? [`${name}: ${text.slice(0, DETAIL_CHARS_MAX)}…`] : [];
+      const isInType = type.includes(" ") && type.split(" ").includes(text);
+      return text.length > DETAIL_CHARS_MAX || isInType ? [] : [`${name}: ${text}`];
     }).slice(0, DETAILS_MAX);
 }
 
 function formatDetail(value: unknown): string {
   if (isOrder(value)) return formatShort(value).replace(/^order /, "");
-  return value === "" ? '""' : removeFieldNames(formatShort(value));
+  return removeFieldNames(formatShort(value));
+}
+
+/** Leaves out a message's empty lists and undefined fields, unless it has nothing else. */
+function removeEmptyFields(payload: unknown): unknown {
+  if (typeof payload !== "object" || payload === null || Array.isArray(payload)) return payload;
+  const fields = Object.entries(payload).filter(([, value]) =>
+    !isUndefined(value) && !(Array.isArray(value) && value.length === 0)
+  );
+  return fields.length === 0 ? payload : Object.fromEntries(fields);
 }
 
 function joinDetails(type: string, details: readonly string[]): string {
@@ -133,7 +143,9 @@ function removeName(detail: string): string {
 
 /** Leaves only the values of an object: `{time: 1, node: "n2"}` becomes `{1, n2}`. */
 function removeFieldNames(text: string): string {
-  return /^[{[]/.test(text) ? text.replace(/[\w$]+: /g, "").replace(/"([^"]+)"/g, "$1") : text;
+  return /^[{[]/.test(text)
+    ? text.replace(/[\w$]+: /g, "").replace(/"([^"]*)"/g, (quoted, inner) => inner || quoted)
+    : text;
 }
 
 /**

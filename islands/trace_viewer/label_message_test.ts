@@ -24,6 +24,7 @@ Deno.test("labelMessage() shows the content of a message without a type", () => 
   assert.equal(textOf({ from: "n1", post: { id: "m1", text: "hello" } }), "m1 “hello”");
   assert.equal(textOf({ text: "hello", place: 2 }), "2 “hello”");
   assert.equal(textOf({ text: "hello" }), "“hello”");
+  assert.equal(textOf({ votes: [1], finished: [], outcome: "undefined" }), "{votes: [1]}");
   assert.equal(textOf(null), "null");
 });
 
@@ -68,6 +69,8 @@ Deno.test("labelMessage() shows the main fields of any message, and ids last", (
     textOf({ type: "store", requestId: 7, tag: { count: 2, node: "n1" }, value: "Ana" }),
     "store (value: Ana, tag: {2, n1}, requestId: 7)",
   );
+  assert.equal(textOf({ type: "add milk", item: "milk", isUnlucky: true }), "add milk");
+  assert.equal(textOf({ type: "has", copy: { by: "", value: "a" } }), 'has (copy: {"", a})');
   assert.equal(textOf({ type: "ack", success: false }), "ack (success: false)");
   assert.equal(textOf({ type: "sync", lines: Array(30).fill("a") }), "sync");
 });

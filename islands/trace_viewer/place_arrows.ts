@@ -59,7 +59,11 @@ export function placeArrows(options: ArrowOptions): PlacedArrow[] {
     const bend = chooseBend(start, end, passedLanes);
     return [{ message, from: start, to: end, bend, text: labelMessage(payload).text }];
   });
-  const labels = placeLabels(arrows, { occupiedPoints, laneXs: lanes.map(({ x }) => x) });
+  const labels = placeLabels(arrows, {
+    occupiedPoints,
+    laneXs: lanes.map(({ x }) => x),
+    width: options.grid.width,
+  });
   return arrows.map(({ text: _, ...arrow }, index) => ({ ...arrow, label: labels[index] }));
 }
 

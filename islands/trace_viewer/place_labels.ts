@@ -52,6 +52,8 @@ const SHARE_NEAR_OTHERS_MAX = 0.6;
  * close to other arrows.
  */
 const SHORTENING_COST = 0.3;
+/** Shortenings beyond this cost nothing more, so that even the shortest text has a chance. */
+const SHORTENING_COST_MAX = 0.4;
 /**
  * Cost of a label below its arrow, or to the left of a steep one. It is preferred if this much less
  * of its length is close to other arrows.
@@ -64,7 +66,7 @@ const BELOW_OR_LEFT_COST = 0.15;
  */
 export function placeLabels(
   arrows: readonly LabeledArrow[],
-  { occupiedPoints = [], laneXs = [] }: LabelObstacles = {},
+  { occupiedPoints = [], laneXs = [], width = Infinity }: LabelObstacles = {},
 ): (PlacedLabel | undefined)[] {
   const textMap = new PointMap<LabeledArrow | undefined>(TEXT_DISTANCE_MIN);
   textMap.add(occupiedPoints, undefined);
@@ -76,8 +78,9 @@ export function placeLabels(
     let bestLabel: PlacedLabel | undefined;
     let costMin = SHARE_NEAR_OTHERS_MAX;
     for (const { label, cost } of listPossibleLabels(arrow)) {
-      if (cost >= costMin) break;
+      if (cost >= costMin) continue;
       const points = listPointsAlongLabel(label);
+      if (points.some(({ x }) => x < 0 || x > width)) continue;
       const arrowCount = points.filter((point) => arrowMap.isNear(point, index)).length;
       const laneCount = points.filter(isNearLane).length;
       const totalCost = cost + (arrowCount + laneCount / 2) / points.length;
@@ -95,6 +98,8 @@ export interface LabelObstacles {
   readonly occupiedPoints?: readonly Point[];
   /** Horizontal positions of the lanes. */
   readonly laneXs?: readonly number[];
+  /** Width of the diagram. Default: unlimited. */
+  readonly width?: number;
 }
 
 interface PossibleLabel {
@@ -119,7 +124,8 @@ function* listPossibleLabels(arrow: LabeledArrow): Generator<PossibleLabel> {
     const width = estimateTextWidth(labelText, FONT_SIZE);
     const fractionMin = (width / 2 + ARROW_END_SPACE) / length;
     for (const isBelowOrLeft of [false, true]) {
-      const cost = index * SHORTENING_COST + (isBelowOrLeft ? BELOW_OR_LEFT_COST : 0);
+      const cost = Math.min(index * SHORTENING_COST, SHORTENING_COST_MAX) +
+        (isBelowOrLeft ? BELOW_OR_LEFT_COST : 0);
       for (const position of LABEL_POSITIONS) {
         const fraction = Math.max(fractionMin, Math.min(1 - fractionMin, position));
         const placement = placeText(arrow, { fraction, width, isBelowOrLeft });

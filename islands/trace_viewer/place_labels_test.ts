@@ -41,3 +41,11 @@ Deno.test("placeLabels() keeps a label away from arrows other than its own", () 
   assert.ok(own!.at.y < 20);
   assert.ok(moved!.at.y > 20);
 });
+
+Deno.test("placeLabels() shortens a label that would leave the diagram", () => {
+  const text = "charge (order: A1, line: 1, id: c1)";
+  const arrow = { from: { x: 30, y: 0 }, to: { x: 60, y: 400 }, bend: 0, text };
+
+  assert.equal(placeLabels([arrow])[0]?.text, text);
+  assert.equal(placeLabels([arrow], { width: 180 })[0]?.text, "charge (A1, line: 1)");
+});
