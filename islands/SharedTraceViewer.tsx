@@ -40,7 +40,7 @@ export default function SharedTraceViewer({ encodedRun }: { encodedRun?: string 
 }
 
 const NO_RUN_MESSAGE = "This page shows a shared run of a program, step by step. To create " +
-  "a link, open a failed check step by step and press “Copy link”.";
+  "a link, open a failed check step by step and choose “Copy link” under “More”.";
 const DAMAGED_LINK_MESSAGE =
   "This link is incomplete, or was created by another version of this site. Ask for a new " +
   "link, and copy all of it.";

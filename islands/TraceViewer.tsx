@@ -9,10 +9,9 @@ import { getLearnerStorage } from "./owner/get_learner_storage.ts";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
 import { collectMessages } from "./trace_viewer/collect_messages.ts";
 import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
-import { CopyLink } from "./trace_viewer/CopyLink.tsx";
 import { describeStep } from "./trace_viewer/describe_step.ts";
-import { FailureHeadline } from "./trace_viewer/FailureHeadline.tsx";
-import { SaveTest } from "./trace_viewer/SaveTest.tsx";
+import { FailureCause } from "./trace_viewer/FailureCause.tsx";
+import type { MenuItem } from "./trace_viewer/MoreMenu.tsx";
 import { findKeyEvents, UNFOLDED_EVENTS_MAX } from "./trace_viewer/key_events.ts";
 import { layOutRows } from "./trace_viewer/lay_out_rows.ts";
 import { findLinesBeforeCrash } from "./trace_viewer/find_lines_before_crash.ts";
@@ -23,6 +22,7 @@ import { SpaceTimeDiagram } from "./trace_viewer/SpaceTimeDiagram.tsx";
 import { computeClusterState } from "./trace_viewer/cluster_state.ts";
 import { collectRoleLanes } from "./trace_viewer/collect_role_lanes.ts";
 import { type Replayer, useReplayer } from "./trace_viewer/use_replayer.ts";
+import { useRunActions } from "./trace_viewer/use_run_actions.tsx";
 import {
   type RunBranch,
   type RunBranches,
@@ -61,8 +61,7 @@ export default function TraceViewer(props: TraceViewerProps) {
   if (counterexample.trace.events.length > 0) return <Run {...props} />;
   return (
     <section aria-label="The run" class="bg-panel">
-      <FailureHeadline shared={props} />
-      {props.hint}
+      <FailureCause shared={props} hint={props.hint} />
       <EmptyTrace message={props.message} counterexample={counterexample} />
     </section>
   );
@@ -133,13 +132,24 @@ function Branch(props: BranchProps) {
   );
   const ranLines = useRanLines(run, event, { onLines, selection: steps });
   const onKey = (key: KeyboardEvent) => handleKey(key, createKeyActions(steps, events.length));
+  const { items, notice } = useRunActions(shared, {
+    submission,
+    canSave: culprit > 0 && !isExample,
+  });
+  const viewItems = events.length > UNFOLDED_EVENTS_MAX ? listViewItems(view, changeView) : [];
+  const menuGroups = [{ label: "Events shown", items: viewItems }, {
+    label: "Keep this run",
+    items,
+  }];
+  const controls = <PlaybackControls steps={steps} eventCount={events.length} onKey={onKey} />;
   return (
     <>
       {depth === 0 && (
-        <>
-          <FailureHeadline shared={shared} onStep={(step) => steps.go(step - 1)} />
-          {hint}
-        </>
+        <FailureCause
+          shared={shared}
+          hint={hint}
+          onStep={(step) => steps.go(step - 1)}
+        />
       )}
       <p class="sr-only" role="status">{describeStep(event, counterexample.trace)}</p>
       <div class="trace-run">
@@ -157,17 +167,8 @@ function Branch(props: BranchProps) {
           isLoading={run.isLoading}
           unfold={({ from, to }) => reveal(from, to)}
         />
-        {/* The space key presses the button that has the focus. */}
-        <PlaybackControls
-          steps={steps}
-          eventCount={events.length}
-          onKey={(key) => key.key !== " " && onKey(key)}
-        >
-          {events.length > UNFOLDED_EVENTS_MAX && <ViewChoice view={view} onChange={changeView} />}
-          <CopyLink shared={shared} />
-          {culprit > 0 && !isExample && <SaveTest shared={shared} submission={submission} />}
-        </PlaybackControls>
         <RunPanels
+          bar={{ controls, menuGroups, notice }}
           branches={branches}
           replayer={replayer}
           submission={submission}
@@ -205,18 +206,12 @@ function useBranchSteps({ branches: { run, depth, hasReturned }, isVisible }: Br
   return { steps, layout, view, causes, changeView, reveal };
 }
 
-function ViewChoice({ view, onChange }: { view: View; onChange: (view: View) => void }) {
-  return (
-    <select
-      aria-label="Events shown"
-      value={view}
-      onChange={({ currentTarget }) => onChange(currentTarget.value as View)}
-    >
-      {Object.entries(VIEW_LABELS).map(([key, label]) => (
-        <option key={key} value={key}>{label}</option>
-      ))}
-    </select>
-  );
+function listViewItems(currentView: View, changeView: (view: View) => void): MenuItem[] {
+  return (Object.keys(VIEW_LABELS) as View[]).map((view) => ({
+    label: VIEW_LABELS[view],
+    isChecked: view === currentView,
+    choose: () => changeView(view),
+  }));
 }
 
 /**

@@ -7,12 +7,11 @@ export function FailureHeadline({ shared, onStep }: {
   /** Selects a step that the text mentions. Absent if the run has no steps. */
   onStep?: (step: number) => void;
 }) {
-  const { culprit } = shared.counterexample;
   // Separate each mentioned step from the text around it. Brackets and punctuation stay with the
   // step, since they must be on the same line.
   const parts = describeFailure(shared).split(/(\(?\bstep \d+\b[).,:;]*)/);
   return (
-    <p class={`trace-headline ${culprit > 0 ? "trace-failed" : ""}`}>
+    <p class="trace-headline">
       {parts.map((part, index) =>
         index % 2 === 0 || onStep === undefined
           ? part

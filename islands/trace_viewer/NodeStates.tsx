@@ -15,7 +15,7 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
   inFlight: readonly MessagePath[];
   /** The last node that acted, not counting scripted peers. */
   currentNode: NodeView | undefined;
-  /** Content beside the current node. */
+  /** Content below the current node. */
   children: ComponentChildren;
 }) {
   const hasStates = state.nodes.some((view) => !view.isScripted && !isBlank(view));
@@ -31,12 +31,10 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
   );
   return (
     <>
-      <div class="flex flex-wrap gap-x-6 gap-y-3">
-        {hasStates && currentNode !== undefined && (
-          <div class="trace-states flex-1 basis-40">{toSection(currentNode)}</div>
-        )}
-        <div class="min-w-0 flex-1 basis-60">{children}</div>
-      </div>
+      {hasStates && currentNode !== undefined && (
+        <div class="trace-states">{toSection(currentNode)}</div>
+      )}
+      {children}
       {hasStates && others.length > 0 && <div class="trace-states">{others.map(toSection)}</div>}
       {peers.length > 0 && (
         <p class="text-sm text-muted">

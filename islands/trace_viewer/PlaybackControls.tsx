@@ -1,12 +1,9 @@
-import type { ComponentChildren } from "preact";
 import type { StepSelection } from "./use_steps.ts";
 
 interface ControlsProps {
   readonly steps: StepSelection;
   readonly eventCount: number;
   readonly onKey: (key: KeyboardEvent) => void;
-  /** Further buttons in the same row. */
-  readonly children: ComponentChildren;
 }
 
 const BACK_ICON_PATH = "M13 5l-7 5 7 5z";
@@ -15,11 +12,12 @@ const PLAY_ICON_PATH = "M6 4l10 6-10 6z";
 const PAUSE_ICON_PATH = "M7 5v10M13 5v10";
 
 /** Buttons to step through the run and to play it. */
-export function PlaybackControls({ steps, eventCount, onKey, children }: ControlsProps) {
+export function PlaybackControls({ steps, eventCount, onKey }: ControlsProps) {
   const { row, isPlaying, step, togglePlayback } = steps;
   return (
     <div class="trace-controls">
-      <div class="contents" onKeyDown={onKey}>
+      {/* The space key presses the button that has the focus. */}
+      <div class="contents" onKeyDown={(key) => key.key !== " " && onKey(key)}>
         <IconButton
           label="Back"
           path={BACK_ICON_PATH}
@@ -39,7 +37,6 @@ export function PlaybackControls({ steps, eventCount, onKey, children }: Control
         />
       </div>
       <span class="trace-count">{row + 1} of {eventCount}</span>
-      {children}
     </div>
   );
 }

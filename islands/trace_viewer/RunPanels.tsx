@@ -12,13 +12,14 @@ import { RunComparison } from "./RunComparison.tsx";
 import { NodeStates } from "./NodeStates.tsx";
 import { SourceLines } from "./SourceLines.tsx";
 import { type ClusterState, findCurrentNode } from "./cluster_state.ts";
-import { PanelTabs } from "./PanelTabs.tsx";
+import { type PanelTab, PanelTabs, type RunBarProps } from "./PanelTabs.tsx";
 import type { Replayer } from "./use_replayer.ts";
 import type { RunBranches } from "./use_run_branches.ts";
 import type { StepSelection } from "./use_steps.ts";
 import { type ReplayProgram, WhatIf } from "./WhatIf.tsx";
 
 export interface RunPanelsProps {
+  readonly bar: RunBarProps;
   readonly branches: RunBranches;
   readonly replayer: Replayer;
   readonly submission: string | undefined;
@@ -38,7 +39,7 @@ export interface RunPanelsProps {
 /** The panels beside the diagram: node states, the step's details, the comparison and others. */
 export function RunPanels(props: RunPanelsProps) {
   const { branches, replayer, submission, listPrograms, steps, messages, state } = props;
-  const { ranLines, showsLines, isExample } = props;
+  const { bar, ranLines, showsLines, isExample } = props;
   const { run, depth } = branches;
   const { counterexample, message, promise, judgements, source, logs } = run;
   const { culprit, trace: { events } } = counterexample;
@@ -48,7 +49,7 @@ export function RunPanels(props: RunPanelsProps) {
     sentRow <= row && (endRow === undefined || endRow > row)
   );
   const { operations } = counterexample;
-  const tabs = [
+  const tabs: PanelTab[] = [
     ...operations
       ? [{ label: "Operations", content: <OperationBars operations={operations} /> }]
       : [],
@@ -72,7 +73,22 @@ export function RunPanels(props: RunPanelsProps) {
       ),
     },
     {
+      label: "As text",
+      isTall: true,
+      content: (
+        <CounterexampleSteps
+          counterexample={counterexample}
+          message={message}
+          promise={promise}
+          logs={logs}
+          onSelectStep={(step) => steps.go(step - 1)}
+        />
+      ),
+    },
+    {
       label: "What if",
+      isTall: true,
+      isInMenu: true,
       content: (
         <WhatIf
           branches={branches}
@@ -85,29 +101,20 @@ export function RunPanels(props: RunPanelsProps) {
     },
     ...depth > 0 || culprit === 0 || isExample ? [] : [{
       label: "Compare runs",
+      isTall: true,
+      isInMenu: true,
       content: <RunComparison submission={submission} counterexample={counterexample} />,
     }],
     {
       label: "Checks",
+      isInMenu: true,
       content: (
         <CheckStrip judgements={judgements} events={events} steps={steps} isDemo={run.isDemo} />
       ),
     },
-    {
-      label: "As text",
-      content: (
-        <CounterexampleSteps
-          counterexample={counterexample}
-          message={message}
-          promise={promise}
-          logs={logs}
-          onSelectStep={(step) => steps.go(step - 1)}
-        />
-      ),
-    },
   ];
   const isStepping = steps.hasMoved && !steps.isPlaying;
-  return <PanelTabs label="This run" tabs={tabs} selectedRow={isStepping ? row : undefined} />;
+  return <PanelTabs {...bar} tabs={tabs} selectedRow={isStepping ? row : undefined} />;
 }
 
 /** Everything that happened in the selected event, with complete data. */

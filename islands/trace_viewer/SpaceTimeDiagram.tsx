@@ -1,5 +1,5 @@
 import type { RefObject } from "preact";
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { MessagePath } from "./collect_messages.ts";
 import { describeMessage, describeStep } from "./describe_step.ts";
 import { HiddenEventsRow, NetworkEvent, RowBackground, StartOutput } from "./DiagramRows.tsx";
@@ -7,7 +7,7 @@ import { EventMark } from "./EventMark.tsx";
 import type { LaneGrid } from "./lane_grid.ts";
 import { labelNetworkEvent } from "./label_event.ts";
 import { assignFamilyColors, labelMessage } from "./label_message.ts";
-import { type DiagramLayout, type DiagramRow, ROW_STRETCH_MAX } from "./lay_out_rows.ts";
+import type { DiagramLayout, DiagramRow } from "./lay_out_rows.ts";
 import { MessageArrow, type MessageArrowProps } from "./MessageArrow.tsx";
 import { NodeHeads } from "./NodeHeads.tsx";
 import type { PlacedArrow } from "./place_arrows.ts";
@@ -16,9 +16,6 @@ import type { LaneSection } from "./collect_role_lanes.ts";
 import { BOTTOM_SPACE, getNetworkMarkX, type PlacesOptions, usePlaces } from "./use_places.ts";
 import type { StepSelection } from "./use_steps.ts";
 import { scrollToEvent, useViewport, VIEWPORT_MARGIN } from "./use_viewport.ts";
-
-/** Maximum height of the column heads, in pixels. */
-const HEADS_HEIGHT_MAX = 76;
 
 export interface SpaceTimeDiagramProps extends PlacesOptions {
   /**
@@ -40,15 +37,16 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const { counterexample, failureLabel, messages, causes, steps, nodes } = props;
   const { isLoading, unfold, onKey } = props;
   const { scroller, width, height, top, bottom } = useViewport();
-  const { layout, heightMin, grid, texts, arrows } = usePlaces(props, width, height - BOTTOM_SPACE);
+  const { layout, grid, texts, arrows } = usePlaces(props, width, height - BOTTOM_SPACE);
   const { pointed, point } = usePointedMessage(scroller);
-  const frame = useFrameHeight(heightMin);
+  // The lanes of a short run continue to the lower edge. `height` may be rounded up.
+  const endY = Math.max(layout.height + BOTTOM_SPACE, height - 1);
   useSelectionInView(props, { scroller, layout, grid, height });
   const isNearViewport = (from: number, to: number) =>
     to > top - VIEWPORT_MARGIN && from < bottom + VIEWPORT_MARGIN;
   const visibleRows = layout.rows.filter(({ y, height }) => isNearViewport(y, y + height));
   return (
-    <div ref={frame} class="trace-diagram">
+    <div class="trace-diagram">
       <div
         ref={scroller}
         tabindex={0}
@@ -64,11 +62,17 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
         />
         <svg
           width={grid.width}
-          height={layout.height + BOTTOM_SPACE}
+          height={endY}
           role="group"
           aria-label="Events and messages"
         >
-          <Background {...props} visibleRows={visibleRows} layout={layout} grid={grid} />
+          <Background
+            {...props}
+            visibleRows={visibleRows}
+            layout={layout}
+            grid={grid}
+            endY={endY}
+          />
           <Arrows
             {...props}
             arrows={arrows.filter(({ from, to }) => isNearViewport(from.y, to.y))}
@@ -125,17 +129,6 @@ function useSelectionInView(
   }, [steps.row, layout, grid, height]);
 }
 
-/** Returns a ref for the diagram's frame, which limits its height to what the run needs. */
-function useFrameHeight(heightMin: number) {
-  const frame = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    // Set the style by script: the page's Content Security Policy forbids style attributes in HTML.
-    const heightMax = HEADS_HEIGHT_MAX + heightMin * ROW_STRETCH_MAX + BOTTOM_SPACE;
-    frame.current!.style.setProperty("--height-max", `${heightMax}px`);
-  }, [heightMin]);
-  return frame;
-}
-
 interface PointedMessage {
   readonly message: MessagePath;
   /** True if its arrow is in the lower half of the diagram. */
@@ -167,10 +160,13 @@ interface BackgroundProps
   extends Pick<SpaceTimeDiagramProps, "counterexample" | "lanes" | "steps" | "layout"> {
   readonly visibleRows: readonly DiagramRow[];
   readonly grid: LaneGrid;
+  /** Lower edge of the diagram, in pixels. */
+  readonly endY: number;
 }
 
 /** The rows and lanes behind the arrows and events. */
-function Background({ counterexample, lanes, steps, layout, visibleRows, grid }: BackgroundProps) {
+function Background(props: BackgroundProps) {
+  const { counterexample, lanes, steps, layout, visibleRows, grid, endY } = props;
   const { culprit, trace: { events } } = counterexample;
   return (
     <>
@@ -192,6 +188,7 @@ function Background({ counterexample, lanes, steps, layout, visibleRows, grid }:
           section={section}
           grid={grid}
           layout={layout}
+          endY={endY}
         />
       ))}
     </>
@@ -318,12 +315,13 @@ function Events(props: EventsProps) {
 }
 
 /** A section of a node's lane. Its color shows the node's role. */
-function LaneLine({ section: { node, from, to, look }, grid, layout }: {
+function LaneLine({ section: { node, from, to, look }, grid, layout, endY }: {
   section: LaneSection;
   grid: LaneGrid;
   layout: DiagramLayout;
+  endY: number;
 }) {
   const y = from < 0 ? 0 : layout.eventYs[from];
-  const endY = layout.eventYs[to] ?? layout.height + BOTTOM_SPACE;
-  return <path class={`trace-lane trace-${look}`} d={`M${grid.xOf(node)} ${y}V${endY}`} />;
+  const toY = layout.eventYs[to] ?? endY;
+  return <path class={`trace-lane trace-${look}`} d={`M${grid.xOf(node)} ${y}V${toY}`} />;
 }

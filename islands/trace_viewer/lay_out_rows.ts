@@ -1,7 +1,7 @@
 /** Height of an event's row, in pixels. */
 export const EVENT_ROW_HEIGHT = 40;
 /** Maximum factor by which rows grow if there is space. */
-export const ROW_STRETCH_MAX = 1.5;
+const ROW_STRETCH_MAX = 1.5;
 /** Height of a row that stands for hidden events, in pixels. */
 const FOLDED_ROW_HEIGHT = 28;
 /** Height of a row that stands for repeated events, and describes them in up to two lines. */

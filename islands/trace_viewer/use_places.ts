@@ -42,8 +42,6 @@ export interface PlacesOptions {
 
 export interface DiagramPlaces {
   readonly layout: DiagramLayout;
-  /** Height of the diagram before its rows are stretched to fill the available space, in pixels. */
-  readonly heightMin: number;
   readonly grid: LaneGrid;
   /** Labels by row. Hidden events have none. */
   readonly texts: readonly (readonly EventText[])[];
@@ -77,7 +75,7 @@ export function usePlaces(
     ];
     return placeArrows({ messages, events, nodes, grid, layout, occupiedPoints });
   }, [messages, texts]);
-  return { layout, heightMin: layoutWithLabelSpace.height, grid, texts, arrows };
+  return { layout, grid, texts, arrows };
 }
 
 /** Returns a layout with space for labels that have more lines than fit between two events. */

@@ -7,11 +7,12 @@ import { describeFailure } from "@/components/describe_failure.ts";
 import { sortChecks } from "@/components/sort_checks.ts";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import type { RunCheckResult } from "../run/protocol.ts";
-import { FailureHeadline } from "../trace_viewer/FailureHeadline.tsx";
+import { FailureCause } from "../trace_viewer/FailureCause.tsx";
 import type { TraceViewerProps } from "../TraceViewer.tsx";
 import { JumpButton } from "./JumpButton.tsx";
 import { formatCheckCounts, formatCheckTitle } from "./list_checks.ts";
 import type { SourcePosition } from "./find_error_position.ts";
+import { useRunInView } from "./use_run_in_view.ts";
 import type { Workspace } from "./use_workspace.ts";
 
 export interface CheckRunsProps {
@@ -92,15 +93,17 @@ function OpenableCheck(
   const { name, promise, verdict, message, counterexample, submission = props.submission } = check;
   // The result of a saved test has a name of its own, but its run names the check.
   const checkName = counterexample?.check ?? name;
-  const hint = verdict === "failed" && (
-    <CheckHint
-      checkHints={checkHints}
-      checkName={checkName}
-      class="shrink-0 border-b border-line px-4 py-1.5"
-    />
+  const hint = (
+    <div class="mt-1 flex flex-wrap items-baseline gap-x-5 empty:hidden">
+      {verdict === "failed" && (
+        <CheckHint checkHints={checkHints} checkName={checkName} class="min-w-0 leading-snug" />
+      )}
+      <JumpButton message={message} jump={jump} />
+    </div>
   );
+  const item = useRunInView(isOpen);
   return (
-    <li id={`check-${name}`} class={isOpen ? "flex flex-1 flex-col" : ""}>
+    <li ref={item} id={`check-${name}`} class={isOpen ? "flex flex-1 flex-col" : ""}>
       <h2>
         <button type="button" aria-expanded={isOpen} onClick={toggle} class={ROW_CLASS}>
           <VerdictIcon verdict={verdict} class="mt-0.5 h-5 w-5" />
@@ -111,12 +114,13 @@ function OpenableCheck(
         </button>
       </h2>
       {isOpen && counterexample === null && (
-        <p class="whitespace-pre-line break-words pb-3 pl-[2.875rem] pr-4">
-          {describeFailure(check) || "This check was not run."}
-        </p>
+        <div class="pb-3 pl-[2.875rem] pr-4">
+          <p class="whitespace-pre-line break-words">
+            {describeFailure(check) || "This check was not run."}
+          </p>
+          {hint}
+        </div>
       )}
-      {isOpen && counterexample === null && hint}
-      {isOpen && <JumpButton message={message} jump={jump} />}
       {isOpen && counterexample !== null && (
         <RunView
           promise={promise}
@@ -147,7 +151,9 @@ function RunView(props: TraceViewerProps) {
   }, []);
   return (
     <div class="flex flex-1 flex-col border-t border-line">
-      {viewer === undefined ? <FailureHeadline shared={props} /> : <viewer.Component {...props} />}
+      {viewer === undefined
+        ? <FailureCause shared={props} hint={undefined} />
+        : <viewer.Component {...props} />}
       {hasFailed && (
         <p role="alert" class="px-4 py-3 text-sm text-warn">
           The run could not be loaded. Check your connection and try again.

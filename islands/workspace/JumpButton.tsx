@@ -7,14 +7,12 @@ export function JumpButton(
   const place = findErrorPosition(message);
   if (place === undefined) return null;
   return (
-    <p class="pb-3 pl-[2.875rem] pr-4">
-      <button
-        type="button"
-        onClick={() => jump(place)}
-        class="rounded-md border border-line bg-panel px-3 py-1 text-sm font-semibold hover:border-muted"
-      >
-        Go to line {place.line}
-      </button>
-    </p>
+    <button
+      type="button"
+      onClick={() => jump(place)}
+      class="text-sm font-semibold text-accent"
+    >
+      Go to line {place.line}
+    </button>
   );
 }

@@ -34,7 +34,9 @@ export function ResultDetails(props: ResultDetailsProps) {
           </ButtonLink>
         </p>
       )}
-      <JumpButton message={message} jump={jump} />
+      <p class="pb-3 pl-[3.125rem] empty:hidden">
+        <JumpButton message={message} jump={jump} />
+      </p>
       {hasPassed && !graded?.isEarlier && (
         <Demos slug={slug} readProgram={read} onLines={markLines} />
       )}

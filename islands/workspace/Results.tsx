@@ -86,18 +86,18 @@ function Summary({ status, children }: { status: RunStatus; children: ComponentC
   const { title, detail, verdict } = createResultHeadline(status);
   const reason = getReason(status);
   return (
-    <div class="flex flex-wrap items-start gap-x-5 gap-y-1 px-4 py-2.5">
+    <div class="flex flex-wrap items-start gap-x-5 gap-y-1 px-4 py-2">
       <div role="status" class="flex min-w-0 flex-1 basis-60 items-start gap-2.5">
         {verdict !== undefined && (
           <span aria-hidden="true" class="contents">
             <VerdictIcon verdict={verdict} class="h-6 w-6" />
           </span>
         )}
-        <div class="min-w-0">
+        <div class="flex min-w-0 flex-wrap items-baseline gap-x-3">
           {title !== "" && <p class="font-semibold">{title}</p>}
-          {detail !== "" && <p class="break-words text-sm text-muted">{detail}</p>}
+          {detail !== "" && <p class="min-w-0 break-words text-sm text-muted">{detail}</p>}
           {reason !== "" && (
-            <p class="mt-2 whitespace-pre-line break-words font-mono text-sm leading-relaxed">
+            <p class="mt-2 w-full whitespace-pre-line break-words font-mono text-sm leading-relaxed">
               {reason}
             </p>
           )}

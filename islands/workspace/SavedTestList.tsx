@@ -1,8 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { describeFailure } from "@/components/describe_failure.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
-import { SAVED_TESTS_EVENT } from "../trace_viewer/SaveTest.tsx";
-import { createSavedTests, type SavedTest } from "./saved_tests.ts";
+import { createSavedTests, SAVED_TESTS_EVENT, type SavedTest } from "./saved_tests.ts";
 
 /** The saved tests, which Run repeats first, each with a button to remove it. */
 export function SavedTestList({ slug }: { slug: string }) {

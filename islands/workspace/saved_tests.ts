@@ -5,6 +5,9 @@ import type { BrowserStorage } from "./drafts.ts";
 /** Maximum number of saved tests, since each one slows down Run. The oldest are removed first. */
 export const SAVED_TESTS_MAX = 20;
 
+/** Event that notifies the page of a change of the saved tests. */
+export const SAVED_TESTS_EVENT = "truthlab:kept";
+
 /** A counterexample saved as a test, with its original message. */
 export interface SavedTest extends SavedCounterexample {
   readonly message: string;

@@ -30,8 +30,8 @@ export default define.page<typeof handler>(({ data: { links, revoked } }) => (
     {links.length === 0
       ? (
         <p class="mt-8 max-w-[60ch] text-[0.9375rem] text-muted">
-          None yet. To share a run, open a failed check step by step and press “Copy link”. To share
-          a program, choose it in the{" "}
+          None yet. To share a run, open a failed check step by step and choose “Copy link” under
+          “More”. To share a program, choose it in the{" "}
           <a href="/lab" class="underline underline-offset-4">Raft lab</a>.
         </p>
       )

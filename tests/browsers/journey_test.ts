@@ -146,6 +146,7 @@ async function runSort(tab: Tab, { url }: TestSite): Promise<void> {
 
 /** Copies the link to the run that is shown, opens it, and returns it. */
 async function openCopiedLink(tab: Tab): Promise<string> {
+  await tab.click(`${RESULT} button`, /^More\s*$/);
   await tab.click(`${RESULT} button`, /^Copy link$/);
   await tab.read(`${RESULT} [role="status"]`, /^Copied\./);
   const link = await tab.readClipboard();

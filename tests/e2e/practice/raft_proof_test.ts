@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { removeTopComments } from "@/lib/hidden_program.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -66,7 +67,7 @@ async function watch(page: Page): Promise<void> {
 }
 
 async function addQuestion(page: Page): Promise<void> {
-  await page.getByRole("tab", { name: "What if" }).click();
+  await chooseInMenu(page, "What if");
   const eventList = page.getByLabel("What happens");
   await eventList.locator("option", { hasText: /^n1 crashes\s*$/ }).waitFor({ state: "attached" });
   await eventList.selectOption({ label: "n1 crashes" });
@@ -82,8 +83,7 @@ async function addQuestion(page: Page): Promise<void> {
 }
 
 async function fixProgram(page: Page): Promise<void> {
-  const viewer = page.getByRole("region", { name: "The run, step by step" });
-  await viewer.getByRole("button", { name: "Save as test" }).click();
+  await chooseInMenu(page, "Save as test");
   await page.getByRole("tab", { name: "Attempts" }).click();
   await page.getByRole("region", { name: "Saved tests" }).waitFor();
   await pasteProgram(page, RIGHT);

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -22,7 +23,7 @@ Deno.test("a counterexample is saved, runs first, passes after the fix, and can 
     await page.locator(".cm-content").waitFor();
     await run(page);
     const result = page.getByRole("tabpanel", { name: "Result" });
-    await result.getByRole("button", { name: "Save as test" }).first().click();
+    await chooseInMenu(page, "Save as test");
     const savedTests = page.getByRole("region", { name: "Saved tests" });
     const attempts = page.getByRole("tab", { name: "Attempts" });
     await attempts.click();
@@ -35,7 +36,9 @@ Deno.test("a counterexample is saved, runs first, passes after the fix, and can 
     await run(page);
     const failedTest = page.locator("#check-kept-1");
     await failedTest.locator("h2 [aria-expanded=true]").waitFor();
-    await failedTest.getByRole("link", { name: "Saved as test" }).waitFor();
+    // Saving it again adds no second test.
+    await chooseInMenu(page, "Save as test");
+    await failedTest.getByRole("link", { name: "See your saved tests" }).waitFor();
     await failedTest.getByText("Hint", { exact: true }).waitFor();
     await result.getByText(/the saved test failed/).waitFor();
     await assertAccessible(page);
@@ -70,11 +73,11 @@ Deno.test("a failure of a hidden check can be saved, and fails until it is fixed
     await page.getByText("This is your last submission.").waitFor();
     await page.getByRole("link", { name: "Submission page" }).click();
     await page.getByRole("link", { name: "Watch it step by step" }).first().click();
-    await page.getByRole("button", { name: "Save as test" }).click();
+    await chooseInMenu(page, "Save as test");
     await assertAccessible(page);
 
     // The link opens the tab with the saved tests.
-    await page.getByRole("link", { name: "Saved as test" }).click();
+    await page.getByRole("link", { name: "See your saved tests" }).click();
     await page.getByRole("region", { name: "Saved tests" }).waitFor();
     await page.locator(".cm-content").waitFor();
     await run(page);

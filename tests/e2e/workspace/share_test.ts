@@ -1,6 +1,7 @@
 /** Short links to a counterexample, and saving it as a test. */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { chooseInMenu } from "../choose_in_menu.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
 
@@ -25,7 +26,7 @@ async function copyLink(page: Page): Promise<string> {
   const button = check.locator("h2 button");
   if (await button.getAttribute("aria-expanded") === "false") await button.click();
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await check.getByRole("button", { name: "Copy link" }).click();
+  await chooseInMenu(page, "Copy link");
   await check.getByText("Copied.").waitFor();
   return await page.evaluate(() => navigator.clipboard.readText());
 }
@@ -41,7 +42,7 @@ Deno.test("a long run has a short link; others can save it as a test, until it i
     await friend.page.getByText("fails here").first().waitFor();
     assert.equal(await friend.page.getByRole("button", { name: "Revoke" }).count(), 0);
     await assertAccessible(friend.page);
-    await friend.page.getByRole("button", { name: "Save as test" }).click();
+    await chooseInMenu(friend.page, "Save as test");
     await run(friend.page);
     await friend.page.locator("#check-kept-1").locator("[aria-expanded=true]").first().waitFor();
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { createLongRunLink } from "./long_run.ts";
+import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -57,7 +58,7 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     assert.equal(answer?.status(), 404, "another learner does not see it");
     await otherVisitor.page.goto(await copyLink(page));
     await otherVisitor.page.getByText("fails here").waitFor();
-    await otherVisitor.page.getByRole("tab", { name: "What if" }).click();
+    await chooseInMenu(otherVisitor.page, "What if");
     await otherVisitor.page.getByText("The link does not contain the program").waitFor();
     await assertAccessible(otherVisitor.page);
     await otherVisitor.page.goto(`${site.url}/theatre#nonsense`);
@@ -77,7 +78,7 @@ function selectedEvent(page: Page, step: number): Locator {
 
 async function copyLink(page: Page): Promise<string> {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await page.getByRole("button", { name: "Copy link" }).click();
+  await chooseInMenu(page, "Copy link");
   await page.getByText("Copied.").waitFor();
   return await page.evaluate(() => navigator.clipboard.readText());
 }
@@ -87,12 +88,12 @@ Deno.test("a run is compared with the reference up to the first difference", asy
   try {
     await submit(page);
     await page.getByRole("link", { name: "Watch it step by step" }).first().click();
-    await page.getByRole("tab", { name: "Checks" }).click();
+    await chooseInMenu(page, "Checks");
     const checks = page.getByRole("region", { name: "Checks over time" });
     await checks.getByText(/other checks passed/).click();
     await checks.getByText(/exception/).waitFor();
 
-    await page.getByRole("tab", { name: "Compare" }).click();
+    await chooseInMenu(page, "Compare runs");
 
     const comparison = page.getByRole("region", { name: "Compared with a correct program" });
     await comparison.getByText(
@@ -113,7 +114,7 @@ Deno.test("a long run opens at the important steps, and renders only visible one
     await page.goto(`${site.url}/theatre#${await createLongRunLink(2_000)}`);
     const diagram = page.getByRole("group", { name: /Space-time diagram/ });
     await selectedEvent(page, 2_000).waitFor();
-    await page.getByLabel("Events shown").selectOption("all");
+    await chooseInMenu(page, "All events");
     const count = () => diagram.evaluate((element) => element.querySelectorAll("*").length);
     const atTheEnd = await count();
     await diagram.focus();
@@ -137,7 +138,7 @@ Deno.test("the view of causes follows the selected step", async () => {
   try {
     await page.goto(`${site.url}/theatre#${await createLongRunLink(16)}`);
     await selectedEvent(page, 16).waitFor();
-    await page.getByLabel("Events shown").selectOption("causes");
+    await chooseInMenu(page, "Causes of this step");
     const dimmed = page.locator(".trace-event.trace-unrelated");
     assert.equal(await dimmed.count(), 0);
 
@@ -178,8 +179,8 @@ Deno.test("stepping reaches the last event, and opens hidden ones", async () => 
     await selectedEvent(page, 5).waitFor();
     assert.equal(await fold.count(), 0);
 
-    await page.getByLabel("Events shown").selectOption("all");
-    await page.getByLabel("Events shown").selectOption("key");
+    await chooseInMenu(page, "All events");
+    await chooseInMenu(page, "Key events");
     await page.getByRole("button", { name: /^Show \d+ more events/ }).press("Enter");
     // The diagram has the focus now.
     await page.keyboard.press("ArrowDown");
@@ -194,7 +195,7 @@ Deno.test("a message shows its content on hover and on focus", async () => {
   const { page, errors, close } = await visit(site.browser);
   try {
     await page.goto(`${site.url}/theatre#${await createLongRunLink(40)}`);
-    await page.getByLabel("Events shown").selectOption("all");
+    await chooseInMenu(page, "All events");
     const diagram = page.getByRole("group", { name: /Space-time diagram/ });
     await diagram.focus();
     await page.keyboard.press("Home");
@@ -268,7 +269,7 @@ Deno.test("a program that passes can be replayed too", async () => {
     await selectedEvent(page, 2).waitFor();
     await assertAccessible(page);
 
-    await page.getByRole("tab", { name: "What if" }).click();
+    await chooseInMenu(page, "What if");
     await page.getByRole("button", { name: "Run it" }).click();
     await page.getByText("No exception on this branch.").waitFor();
     await page.getByRole("button", { name: "Back to the run" }).click();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { waitUntil } from "@/tests/support/wait_until.ts";
+import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -151,7 +152,7 @@ test("with a hint open in a low window, the run's panels come into view", async 
   await page.locator(".cm-editor.cm-focused").waitFor();
 
   await page.getByRole("tabpanel", { name: "Result" }).evaluate((pane) => pane.scrollTop = 0);
-  await run.getByRole("tab", { name: "What if" }).click();
+  await chooseInMenu(page, "What if");
   await waitUntilInView(run.getByRole("tabpanel", { name: "What if" }));
 });
 
@@ -163,7 +164,7 @@ test("What if shows the run without its crash", async (page) => {
     solution.replace(saving, "const unsaved = (..._: unknown[]) => {};\n    unsaved("),
   );
   await page.getByRole("button", { name: "Run", exact: true }).click();
-  await page.getByRole("tab", { name: "What if" }).click();
+  await chooseInMenu(page, "What if");
   const crash = page.getByLabel("When").locator("option", { hasText: /n1 crashes$/ });
   await page.getByLabel("When").selectOption(await crash.first().innerText());
   await page.getByLabel("What happens").locator("option", { hasText: "nothing happens" })

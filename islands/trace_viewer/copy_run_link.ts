@@ -1,4 +1,3 @@
-import { useState } from "preact/hooks";
 import { copyText } from "../copy_text.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { encodeSharedRun, type SharedRun } from "./share_link.ts";
@@ -8,41 +7,16 @@ const LINK_LENGTH_MAX = 1_000;
 
 /**
  * Copies a link to a counterexample. The link contains all data; if that is too long, the server
- * stores it under a short address until it is revoked.
+ * stores it under a short address until it is revoked. Returns which kind of link was copied, and
+ * undefined if the browser has no clipboard.
  */
-export function CopyLink({ shared }: { shared: SharedRun }) {
-  const [copiedLink, setCopiedLink] = useState<"long" | "short">();
-  const copy = async () => {
-    const creating = createLink(shared);
-    const isCopied = await copyText(creating.then(({ link }) => link));
-    const { link, isShort } = await creating;
-    if (isCopied) setCopiedLink(isShort ? "short" : "long");
-    // Without a clipboard, the learner can copy the link from the address bar.
-    else open(link, "_blank", "noopener");
-  };
-  return (
-    <>
-      <button
-        type="button"
-        onClick={copy}
-        title="The link contains the run, not your program"
-        class="min-h-[2.25rem] rounded-md px-2.5 text-sm font-semibold hover:bg-sunken"
-      >
-        Copy link
-      </button>
-      <span role="status" class="text-sm text-muted">
-        {copiedLink !== undefined && "Copied."}
-        {copiedLink === "short" && (
-          <>
-            {" "}
-            <a href="/account/links" class="underline underline-offset-4 hover:text-ink">
-              Revoke
-            </a>
-          </>
-        )}
-      </span>
-    </>
-  );
+export async function copyRunLink(shared: SharedRun): Promise<"long" | "short" | undefined> {
+  const creating = createLink(shared);
+  const isCopied = await copyText(creating.then(({ link }) => link));
+  const { link, isShort } = await creating;
+  if (isCopied) return isShort ? "short" : "long";
+  // Without a clipboard, the learner can copy the link from the address bar.
+  open(link, "_blank", "noopener");
 }
 
 async function createLink(shared: SharedRun): Promise<{ link: string; isShort: boolean }> {

@@ -1,0 +1,29 @@
+import type { RefObject } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+
+/**
+ * Returns a ref for an open check. If the lower edge of the pane cuts off the check's diagram or
+ * its controls, the check scrolls to the top, so that its cause and its run come first.
+ */
+export function useRunInView(isOpen: boolean): RefObject<HTMLLIElement> {
+  const check = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (!isOpen) return;
+    const element = check.current!;
+    const pane = element.closest(".pane-body")!;
+    // Closing the previous check may have moved this one above the pane.
+    element.firstElementChild!.scrollIntoView({ block: "nearest" });
+    // The check grows when its run and the details of its cause have loaded, and when its pane is
+    // shown.
+    const observer = new ResizeObserver(() => {
+      const controls = element.querySelector(".trace-controls");
+      if (controls === null) return;
+      const { top, bottom } = pane.getBoundingClientRect();
+      if (controls.getBoundingClientRect().bottom <= bottom) return;
+      pane.scrollTop += Math.max(0, element.getBoundingClientRect().top - top);
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [isOpen]);
+  return check;
+}

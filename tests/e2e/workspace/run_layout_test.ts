@@ -1,0 +1,102 @@
+/** The room that a failed run gets, and the menu that makes this room. */
+import assert from "node:assert/strict";
+import type { Locator, Page } from "playwright-core";
+import { waitUntil } from "@/tests/support/wait_until.ts";
+import { pasteProgram } from "../edit_program.ts";
+import { openSharedSite } from "../shared_site.ts";
+import { assertAccessible, visit } from "../visit.ts";
+import { createLongRunLink } from "./long_run.ts";
+
+const site = await openSharedSite();
+
+function test(name: string, body: (page: Page) => Promise<void>): void {
+  Deno.test(name, async () => {
+    const { page, errors, close } = await visit(site.browser);
+    try {
+      await page.setViewportSize({ width: 1280, height: 900 });
+      await body(page);
+      assert.deepEqual(errors, []);
+    } finally {
+      await close();
+    }
+  });
+}
+
+/** Returns how many pixels of an element's height are inside its pane. */
+function measureVisibleHeight(element: Locator): Promise<number> {
+  return element.evaluate((node) => {
+    const box = node.getBoundingClientRect();
+    const pane = node.closest("#result")!.getBoundingClientRect();
+    return Math.round(Math.min(box.bottom, pane.bottom) - Math.max(box.top, pane.top));
+  });
+}
+
+/** Waits until the open check's title and 400 pixels of its diagram are in view. */
+async function waitForRoom(page: Page, when: string): Promise<void> {
+  const diagram = page.getByRole("group", { name: /Space-time diagram/ });
+  const title = page.locator("#result h2 [aria-expanded=true]");
+  await waitUntil(
+    `the diagram has 400 pixels ${when}`,
+    async () => await measureVisibleHeight(diagram) >= 400,
+  );
+  const { height } = (await title.boundingBox())!;
+  assert.ok(await measureVisibleHeight(title) >= height - 1, `the check is in view ${when}`);
+}
+
+test("the diagram has 400 pixels below the cause, whatever is above it", async (page) => {
+  await page.goto(`${site.url}/exercises/raft-election`);
+  await page.locator(".cm-content").waitFor();
+  const run = page.getByRole("button", { name: "Run", exact: true });
+  await run.click();
+  await waitForRoom(page, "after Run");
+  await page.getByText("Hint", { exact: true }).click();
+  await waitForRoom(page, "with an open hint");
+  await page.locator("#result h2 [aria-expanded=false]").nth(5).click();
+  await waitForRoom(page, "below other failed checks");
+
+  const starter = await page.locator("textarea[name=source]").inputValue();
+  const head = "onMessage(from: NodeId, message: Message): void {";
+  const error = `throw new Error("A long story.\\n".repeat(30));`;
+  await pasteProgram(page, starter.replace(head, `${head} ${error}`));
+  await run.click();
+  await page.locator(".trace-headline", { hasText: "A long story." }).waitFor();
+  await waitForRoom(page, "below a long sentence");
+});
+
+test("the menu of a run works with the keyboard", async (page) => {
+  await page.goto(`${site.url}/theatre#${await createLongRunLink(16)}`);
+  await page.getByText("Loading the state").waitFor({ state: "detached" });
+  const press = async (key: string, focused: Locator) => {
+    await page.keyboard.press(key);
+    await focused.and(page.locator(":focus")).waitFor();
+  };
+  const closedButton = page.getByRole("button", { name: "More", exact: true, expanded: false });
+  const item = (name: string) => page.getByRole("menuitem", { name });
+  const view = (name: string, checked: boolean) =>
+    page.getByRole("menuitemradio", { name, checked });
+  await page.getByRole("tab", { name: "State" }).focus();
+  await press("Tab", closedButton);
+  assert.deepEqual(await page.getByRole("tab").allInnerTexts(), ["State", "As text"]);
+
+  await press("Enter", item("What if"));
+  await assertAccessible(page);
+  await press("ArrowDown", item("Compare runs"));
+  await press("End", item("Save as test"));
+  await press("ArrowDown", item("What if"));
+  await press("Escape", closedButton);
+  await press("ArrowUp", item("Save as test"));
+  await press("ArrowUp", item("Copy link"));
+  await press("a", view("All events", false));
+  await press("Space", closedButton);
+  await press("ArrowDown", item("What if"));
+  await view("All events", true).waitFor();
+  await press("Tab", page.getByRole("tabpanel", { name: "State" }));
+  await press("Shift+Tab", closedButton);
+
+  await press("Space", item("What if"));
+  await press("Enter", page.getByRole("tabpanel", { name: "What if" }));
+  await page.getByRole("tab", { name: "What if", selected: true }).waitFor();
+  await closedButton.click();
+  await page.locator(".trace-headline").click();
+  await closedButton.waitFor();
+});
