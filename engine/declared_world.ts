@@ -6,7 +6,7 @@ import type { Action, Roles } from "./types.ts";
  */
 export interface DeclaredWorld {
   readonly nodes: ClusterSizes;
-  /** What runs call the nodes: `{ n1: "Bank", others: "Shop" }`. Default: only their ids. */
+  /** Roles in the task: `{ n1: "Bank", others: "Shop" }`. Default: runs show only ids. */
   readonly roles?: Roles;
   /** The faults that may happen. All others never do. */
   readonly faults: readonly Fault[];

@@ -158,7 +158,7 @@ export function NetworkEvent(
         text-anchor={x === undefined ? "middle" : "start"}
       >
         {label}
-        {failureLabel !== "" && <tspan class="trace-fails">: {failureLabel}</tspan>}
+        {failureLabel !== "" && <tspan class="trace-fails">{` · ${failureLabel}`}</tspan>}
       </text>
     </g>
   );

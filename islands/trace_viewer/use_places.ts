@@ -111,7 +111,7 @@ function placeEventLabels(options: PlacesOptions, grid: LaneGrid): EventText[][]
     const eventFailure = step === culprit ? failureLabel : "";
     if (node === null) {
       return [placeNetworkLabel(event, {
-        text: [labelNetworkEvent(events, row), eventFailure].filter(Boolean).join(": "),
+        text: [labelNetworkEvent(events, row), eventFailure].filter(Boolean).join(" · "),
         y: layout.eventYs[row] + 4,
         grid,
       })];

@@ -107,7 +107,15 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   fresh: { may: ["lib"], because: "it stands in for a library" },
   components: {
-    may: ["lib", "fresh", "type engine", "engine/counterexamples/fold_events.ts"],
+    may: [
+      "lib",
+      "fresh",
+      "type engine",
+      "engine/counterexamples/fold_events.ts",
+      "engine/counterexamples/name_node.ts",
+      "engine/linearizability/client_operations.ts",
+      "engine/world/to_json.ts",
+    ],
     because: "an island inside a component arrives as children",
   },
   islands: {
