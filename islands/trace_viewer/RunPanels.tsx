@@ -38,40 +38,18 @@ export interface RunPanelsProps {
 
 /** The panels beside the diagram: node states, the step's details, the comparison and others. */
 export function RunPanels(props: RunPanelsProps) {
-  const { branches, replayer, submission, listPrograms, steps, messages, state } = props;
-  const { bar, ranLines, showsLines, isExample } = props;
+  const { branches, replayer, submission, listPrograms, steps, bar, isExample } = props;
   const { run, depth } = branches;
-  const { counterexample, message, promise, judgements, source, logs } = run;
+  const { counterexample, message, promise, judgements, logs } = run;
   const { culprit, trace: { events } } = counterexample;
   const { row } = steps;
   const event = events[row];
-  const inFlight = messages.filter(({ sentRow, endRow }) =>
-    sentRow <= row && (endRow === undefined || endRow > row)
-  );
   const { operations } = counterexample;
   const tabs: PanelTab[] = [
     ...operations
       ? [{ label: "Operations", content: <OperationBars operations={operations} /> }]
       : [],
-    {
-      label: "State",
-      // Wait for the initial state. Otherwise, the rows would move when it arrives.
-      content: run.isLoading ? <p class="text-sm text-muted">Loading the state…</p> : (
-        <>
-          <NodeStates
-            event={event}
-            state={state}
-            inFlight={inFlight}
-            currentNode={findCurrentNode(state, events, row)}
-          >
-            <StepDetails event={event} trace={counterexample.trace} logs={logs[event.step] ?? []} />
-          </NodeStates>
-          {showsLines && source !== "" && ranLines !== undefined && (
-            <SourceLines source={source} lines={ranLines} crashes={event.torn ?? false} />
-          )}
-        </>
-      ),
-    },
+    { label: "State", content: <StatePanel {...props} /> },
     {
       label: "As text",
       isTall: true,
@@ -115,6 +93,34 @@ export function RunPanels(props: RunPanelsProps) {
   ];
   const isStepping = steps.hasMoved && !steps.isPlaying;
   return <PanelTabs {...bar} tabs={tabs} selectedRow={isStepping ? row : undefined} />;
+}
+
+/** The state of the nodes after the selected event, and what happened in it. */
+function StatePanel(
+  { branches, steps: { row }, messages, state, ranLines, showsLines }: RunPanelsProps,
+) {
+  const { counterexample: { trace }, source, logs, isLoading } = branches.run;
+  // Wait for the initial state. Otherwise, the rows would move when it arrives.
+  if (isLoading) return <p class="text-sm text-muted">Loading the state…</p>;
+  const event = trace.events[row];
+  const inFlight = messages.filter(({ sentRow, endRow }) =>
+    sentRow <= row && (endRow === undefined || endRow > row)
+  );
+  return (
+    <>
+      <NodeStates
+        event={event}
+        state={state}
+        inFlight={inFlight}
+        currentNode={findCurrentNode(state, trace.events, row)}
+      >
+        <StepDetails event={event} trace={trace} logs={logs[event.step] ?? []} />
+      </NodeStates>
+      {showsLines && source !== "" && ranLines !== undefined && (
+        <SourceLines source={source} lines={ranLines} crashes={event.torn ?? false} />
+      )}
+    </>
+  );
 }
 
 /** Everything that happened in the selected event, with complete data. */
