@@ -35,23 +35,23 @@ interface ReportProps {
   readonly showsPoints: boolean;
 }
 
+interface SubmissionReportProps extends ReportProps {
+  /** Content to show until there is a verdict. */
+  readonly children?: ComponentChildren;
+  readonly checkHints?: CheckHints;
+  /** Comments on lines of the program. */
+  readonly comments?: readonly SourceComment[];
+  /** Content below the program. */
+  readonly commentForm?: ComponentChildren;
+  readonly commentFormState?: CommentFormState;
+  /** Earlier verdicts, newest first. */
+  readonly past?: readonly PastVerdict[];
+}
+
 /**
  * Shows one submission: the verdict, its checks, the source, and the command that grades it again.
  */
-export function SubmissionReport(
-  props: ReportProps & {
-    /** Content to show until there is a verdict. */
-    children?: ComponentChildren;
-    checkHints?: CheckHints;
-    /** Comments on lines of the program. */
-    comments?: readonly SourceComment[];
-    /** Content below the program. */
-    commentForm?: ComponentChildren;
-    commentFormState?: CommentFormState;
-    /** Earlier verdicts, newest first. */
-    past?: readonly PastVerdict[];
-  },
-) {
+export function SubmissionReport(props: SubmissionReportProps) {
   const { submission, title, shownVerdict, isForStaff = false, children, past = [] } = props;
   const { comments, commentForm, commentFormState, showsPoints } = props;
   const { id, verdict, slug, source } = submission;
