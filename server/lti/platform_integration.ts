@@ -2,7 +2,7 @@ import type { Database } from "@/server/db/schema.ts";
 import type { TicketService } from "@/server/http/tickets.ts";
 import { createLtiLaunchService, type LtiLaunchService } from "./launches.ts";
 import { createPlatformClient, type PlatformClient } from "./platform_client.ts";
-import { createPlatformServices, type PlatformServices } from "./score_and_roster_requests.ts";
+import { createRequestSender, type SendRequest } from "./authorized_requests.ts";
 import { type LtiKey, openLtiKey } from "./lti_key.ts";
 
 /**
@@ -14,7 +14,7 @@ export interface PlatformIntegration {
   readonly key: LtiKey;
   readonly client: PlatformClient;
   readonly launches: LtiLaunchService;
-  readonly services: PlatformServices;
+  readonly send: SendRequest;
 }
 
 /**
@@ -35,7 +35,7 @@ export async function createPlatformIntegration({ db, dataDir, tickets, hosts }:
     key,
     client,
     launches: createLtiLaunchService({ db, tickets, client }),
-    services: createPlatformServices({ key, client }),
+    send: createRequestSender({ key, client }),
   };
 }
 

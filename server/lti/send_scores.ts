@@ -11,18 +11,20 @@ import {
 } from "./unsent_scores.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { CommonServices } from "@/server/learners/request_context.ts";
+import type { PlatformTable } from "@/server/db/schema.ts";
+import type { SendRequest } from "./authorized_requests.ts";
+import { PlatformError } from "./platform_client.ts";
+import { SCORE_MAX } from "@/lib/score_max.ts";
+import { LINE_ITEM_SCOPE, readJsonText, SCORE_SCOPE } from "./claims.ts";
 
-/**
- * Sends scores to the gradebooks of learning platforms until it is closed. `server/lti/score_and_roster_requests.ts`
- * writes the messages.
- */
+/** Sends scores to the gradebooks of learning platforms until it is closed. */
 export interface ScoreSender {
   close(): Promise<void>;
 }
 
 type SenderOptions = Pick<CommonServices, "db" | "log"> & {
   readonly grading: ExerciseCatalog;
-  readonly platforms: Pick<PlatformIntegration, "services">;
+  readonly platforms: Pick<PlatformIntegration, "send">;
 };
 
 /** Polling interval for changed scores. */
@@ -111,7 +113,7 @@ export function computeRetryDelay(failures: number): number {
 }
 
 async function sendScore(
-  { db, platforms: { services }, grading }: SenderOptions,
+  { db, platforms: { send }, grading }: SenderOptions,
   unsent: UnsentScore,
 ): Promise<void> {
   const platform = await findPlatformById(db, unsent.platformId);
@@ -122,8 +124,61 @@ async function sendScore(
     const { cohortId, slug } = unsent;
     const title = (await grading.exercises()).find((exercise) => exercise.slug === slug)?.title ??
       slug;
-    url = await services.ensureLineItem(platform, unsent.lineItemsUrl!, { slug, title });
+    url = await ensureLineItem(send, platform, unsent.lineItemsUrl!, { slug, title });
     await storeLineItem(db, { cohortId, slug, url });
   }
-  await services.sendScore(platform, url, unsent);
+  await postScore(send, platform, url, unsent);
+}
+
+async function postScore(
+  send: SendRequest,
+  platform: PlatformTable,
+  lineItemUrl: string,
+  { subject, score }: UnsentScore,
+): Promise<void> {
+  const url = new URL(lineItemUrl);
+  // The URL's parameters belong to the platform, and must stay.
+  url.pathname += "/scores";
+  const response = await send(platform, SCORE_SCOPE, url.href, {
+    method: "POST",
+    headers: { "Content-Type": "application/vnd.ims.lis.v1.score+json" },
+    body: JSON.stringify({
+      userId: subject,
+      scoreGiven: score,
+      scoreMaximum: SCORE_MAX,
+      timestamp: new Date().toISOString(),
+      activityProgress: "Completed",
+      gradingProgress: "FullyGraded",
+    }),
+  });
+  await response.body?.cancel();
+}
+
+/** Returns the URL of an exercise's column in the gradebook. Adds the column if it is missing. */
+async function ensureLineItem(
+  send: SendRequest,
+  platform: PlatformTable,
+  lineItemsUrl: string,
+  { slug, title }: { readonly slug: string; readonly title: string },
+): Promise<string> {
+  const response = await send(platform, LINE_ITEM_SCOPE, addSlugParameter(lineItemsUrl, slug), {
+    headers: { Accept: "application/vnd.ims.lis.v2.lineitemcontainer+json" },
+  });
+  const items = await response.json();
+  // Look for the slug again, since some platforms ignore the filter in the URL.
+  const existingItem = Array.isArray(items) && items.find((item) => item?.resourceId === slug);
+  const item = existingItem || await (await send(platform, LINE_ITEM_SCOPE, lineItemsUrl, {
+    method: "POST",
+    headers: { "Content-Type": "application/vnd.ims.lis.v2.lineitem+json" },
+    body: JSON.stringify({ label: title, scoreMaximum: SCORE_MAX, resourceId: slug }),
+  })).json();
+  const url = readJsonText(item, "id");
+  if (url === undefined) throw new PlatformError("The gradebook sent a column without an id");
+  return url;
+}
+
+function addSlugParameter(url: string, slug: string): string {
+  const filteredUrl = new URL(url);
+  filteredUrl.searchParams.set("resource_id", slug);
+  return filteredUrl.href;
 }
