@@ -1,10 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { CheckHint } from "@/components/CheckHint.tsx";
 import { CulpritMark } from "@/components/CulpritMark.tsx";
 import { causalSlice } from "@/engine/counterexamples/causal_slice.ts";
 import { foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
 import { describeFailedEvent } from "@/components/describe_failed_event.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { getLearnerStorage } from "./owner/get_learner_storage.ts";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
 import { collectMessages } from "./trace_viewer/collect_messages.ts";
@@ -44,7 +46,8 @@ export interface TraceViewerProps extends SharedRun {
    * Without this callback, the viewer shows the lines itself.
    */
   readonly onLines?: (ran: RanLines | undefined) => void;
-  /** Content below the failure's message. */
+  readonly checkHints?: CheckHints;
+  /** Content below the failure's message. Default: the check's hint in `checkHints`. */
   readonly hint?: ComponentChildren;
   /**
    * True if the program is an example from the course with a deliberate mistake. Its run is neither
@@ -57,11 +60,19 @@ export interface TraceViewerProps extends SharedRun {
  * Shows a run step by step: what happened, the state of every node, and alternative continuations.
  */
 export default function TraceViewer(props: TraceViewerProps) {
-  const { counterexample } = props;
-  if (counterexample.trace.events.length > 0) return <Run {...props} />;
+  const { counterexample, checkHints } = props;
+  const hint = props.hint ??
+    (
+      <CheckHint
+        checkHints={checkHints}
+        checkName={counterexample.check}
+        class="mt-1 max-w-[80ch]"
+      />
+    );
+  if (counterexample.trace.events.length > 0) return <Run {...props} hint={hint} />;
   return (
     <section aria-label="The run" class="bg-panel">
-      <FailureCause shared={props} hint={props.hint} />
+      <FailureCause shared={props} hint={hint} />
       <EmptyTrace message={props.message} counterexample={counterexample} />
     </section>
   );

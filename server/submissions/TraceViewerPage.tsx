@@ -1,6 +1,5 @@
 import { HttpError } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
-import { CheckHint } from "@/components/CheckHint.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
@@ -47,13 +46,13 @@ export function TraceViewerPage({ failure: { title, submissionId, checkHints, ch
       <div class="trace-page-head">
         <Breadcrumbs trail={trail} />
         <h1>{check.promise}</h1>
-        <CheckHint checkHints={checkHints} checkName={check.name} class="max-w-[80ch]" />
       </div>
       <TraceViewer
         promise={check.promise}
         message={check.message}
         counterexample={check.counterexample}
         submission={submissionId}
+        checkHints={checkHints}
       />
     </div>
   );
