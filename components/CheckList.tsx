@@ -49,8 +49,8 @@ export function CheckList({ checks, checkHints, renderReplayLink }: CheckListPro
               )}
               {check.counterexample !== null && (
                 <>
-                  <CounterexampleSteps {...check} counterexample={check.counterexample} />
                   {renderReplayLink(check)}
+                  <CounterexampleSteps {...check} counterexample={check.counterexample} />
                 </>
               )}
               <Coverage check={check} />

@@ -73,8 +73,8 @@ export function SubmissionReport(props: SubmissionReportProps) {
             </p>
           )}
           {verdict.checks.length > 0 && (
-            <section class="mt-10">
-              <h2 class="mb-4 text-2xl font-semibold tracking-tight">
+            <section class="mt-6">
+              <h2 class="mb-2 text-lg font-semibold tracking-tight">
                 {summarizeChecks(verdict.checks)}
               </h2>
               <CheckList
@@ -113,12 +113,12 @@ export function SubmissionReport(props: SubmissionReportProps) {
 function ReportHeader({ submission, title, shownVerdict, isForStaff, showsPoints }: ReportProps) {
   const { verdict, slug, createdAt, learnerName } = submission;
   return (
-    <header class="mt-6 grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-5 border-b-2 border-ink pb-8 sm:grid-cols-[auto_1fr_auto] sm:gap-x-5">
+    <header class="mt-4 grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-4 sm:grid-cols-[auto_1fr_auto] sm:gap-x-5">
       <span aria-hidden="true">
         <VerdictIcon verdict={shownVerdict} class="h-11 w-11 sm:h-14 sm:w-14" />
       </span>
       <div class="min-w-0">
-        <h1 class="text-3xl font-semibold tracking-[-0.03em] sm:text-4xl">
+        <h1 class="text-2xl font-semibold tracking-[-0.03em] sm:text-3xl">
           {title}:{" "}
           <span class={chooseVerdictColor(shownVerdict)}>
             {getVerdictText(shownVerdict).toLowerCase()}
