@@ -47,7 +47,7 @@ export function RunPanels(props: RunPanelsProps) {
   const { operations } = counterexample;
   const tabs: PanelTab[] = [
     ...operations
-      ? [{ label: "Operations", content: <OperationBars operations={operations} /> }]
+      ? [{ label: "Operations", isTall: true, content: <OperationBars operations={operations} /> }]
       : [],
     { label: "State", content: <StatePanel {...props} /> },
     {
