@@ -118,10 +118,17 @@ class ReadMonitor implements Monitor {
 
   /** Returns two calls that contradict each other, with the writes of the values that they read. */
   listOperations(newerCall: Call, read: Call): ClientOperation[] {
-    const writes = [newerCall, read].flatMap(({ request, answer }) =>
-      request.op === "read" ? this.listWrites(answer).slice(-1) : []
+    const writes = [newerCall, read].flatMap(({ request, answer, answeredAt }) =>
+      request.op === "read"
+        ? this.listWrites(answer).findLast(({ calledAt }) => calledAt < answeredAt) ?? []
+        : []
     );
-    return [...new Set([...writes, newerCall, read])]
+    // If the old value's write was still open, a read shows that it had taken effect.
+    const writtenAt = this.findWrittenAt(read.answer);
+    const proof = this.answeredCalls.filter(({ request, answeredAt }) =>
+      request.op === "read" && answeredAt === writtenAt
+    );
+    return [...new Set([...writes, ...proof, newerCall, read])]
       .sort((one, other) => one.calledAt - other.calledAt)
       .map((call) => ({ ...toClientOperation(call), ...call === read && { isCulprit: true } }));
   }

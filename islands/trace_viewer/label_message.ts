@@ -83,7 +83,9 @@ function listDetails(type: string, fields: Readonly<Record<string, unknown>>): s
     .flatMap(([name, value]) => {
       const text = formatDetail(value);
       const isInType = type.includes(" ") && type.split(" ").includes(text);
-      return text.length > DETAIL_CHARS_MAX || isInType ? [] : [`${name}: ${text}`];
+      return text.length > DETAIL_CHARS_MAX || isInType || isUndefined(value)
+        ? []
+        : [`${name}: ${text}`];
     }).slice(0, DETAILS_MAX);
 }
 

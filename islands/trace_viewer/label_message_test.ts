@@ -71,6 +71,7 @@ Deno.test("labelMessage() shows the main fields of any message, and ids last", (
   );
   assert.equal(textOf({ type: "add milk", item: "milk", isUnlucky: true }), "add milk");
   assert.equal(textOf({ type: "has", copy: { by: "", value: "a" } }), 'has (copy: {"", a})');
+  assert.equal(textOf({ type: "ask", store: "undefined" }), "ask");
   assert.equal(textOf({ type: "ack", success: false }), "ack (success: false)");
   assert.equal(textOf({ type: "sync", lines: Array(30).fill("a") }), "sync");
 });

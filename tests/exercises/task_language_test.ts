@@ -1,4 +1,6 @@
 import { deepEqual } from "node:assert/strict";
+import { checkLinearizability } from "@/engine/linearizability/check_linearizability.ts";
+import { registerModel } from "@/engine/linearizability/model.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { parseChildMessage } from "@/sandbox/parse_child_message.ts";
 import { toPublicCounterexample } from "@/server/submissions/public_submission.ts";
@@ -26,6 +28,22 @@ Deno.test("a learner's counterexample has the roles, and what a crash prevented"
 
   deepEqual(trace.roles, { n1: "Bank", others: "Shop" });
   deepEqual(trace.events.find(({ torn }) => torn)?.prevented?.[0].kind, "save");
+});
+
+Deno.test("a stale read of an open write comes with the read that shows its effect", async () => {
+  const { operations = [] } = await findFailure(
+    "quorum-register",
+    "returns_without_storing",
+    "latest-write",
+  );
+  const history = operations.map(({ label, calledStep, answeredStep = Infinity }) => {
+    const value = label.split(" ")[1];
+    const kind = label.startsWith("read") ? "read" as const : "write" as const;
+    const times = { calledAt: calledStep, returnedAt: answeredStep + 0.5 };
+    return { id: `${calledStep}`, client: "", input: { kind, value }, output: value, ...times };
+  });
+
+  deepEqual(checkLinearizability(registerModel("null"), history).verdict, "illegal");
 });
 
 Deno.test("reads that disagree come with the write of the newer value", async () => {
