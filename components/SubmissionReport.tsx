@@ -52,18 +52,12 @@ interface SubmissionReportProps extends ReportProps {
  * Shows one submission: the verdict, its checks, the source, and the command that grades it again.
  */
 export function SubmissionReport(props: SubmissionReportProps) {
-  const { submission, title, shownVerdict, isForStaff = false, children, past = [] } = props;
+  const { submission, isForStaff = false, children, past = [] } = props;
   const { comments, commentForm, commentFormState, showsPoints } = props;
   const { id, verdict, slug, source } = submission;
   return (
     <>
-      <ReportHeader
-        submission={submission}
-        title={title}
-        shownVerdict={shownVerdict}
-        isForStaff={isForStaff}
-        showsPoints={showsPoints}
-      />
+      <ReportHeader {...props} />
       <PastVerdicts past={past} showsPoints={showsPoints} />
       {verdict === null ? <div class="mt-8">{children ?? PENDING_TEXT}</div> : (
         <>

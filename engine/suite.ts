@@ -13,7 +13,7 @@ export interface Suite {
   /** Names that the learner's file must export, with their types. */
   readonly exports: Readonly<Record<string, "function" | "class">>;
   readonly checks: readonly Check[];
-  /** What the checks mean for the score. Without it, the score is the share of passed checks. */
+  /** The basic work and main safety rules. Without them, the score is the share of passed checks. */
   readonly scoring?: Scoring;
   /** @deprecated Use `scoring`. Names of the checks that the starter passes, for no points. */
   readonly passedByStarter?: readonly string[];
