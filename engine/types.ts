@@ -232,7 +232,7 @@ export interface SourcePosition {
 /** An exception in a node's handler or constructor. */
 export interface NodeException {
   readonly node: NodeId;
-  /** What it threw: "TypeError: x is not a function (line 7)". */
+  /** The thrown value: "TypeError: x is not a function (line 7)". */
   readonly text: string;
 }
 
@@ -363,7 +363,7 @@ export interface Counterexample {
   readonly operations?: readonly ClientOperation[];
 }
 
-/** What the nodes did from the culprit to the end of a run, while an expected event was missing. */
+/** Summary of a run from its culprit to its end, during which an expected event did not happen. */
 export interface Stall {
   /** The last step of the run. The trace may end earlier. */
   readonly lastStep: number;
@@ -395,12 +395,15 @@ export interface StalledNode {
   readonly node: NodeId;
   /** The step at which it last restarted. */
   readonly restartStep?: number;
+  /** The last step at which it handled a message, a timer or a command. */
+  readonly lastStep?: number;
   /** Its fields, as shortened JSON data. */
   readonly fields: unknown;
   readonly timers: readonly { readonly name: string; readonly inMs: number }[];
   /**
-   * The steps in which it could have acted, in order: its restart, and a repeated or its last
-   * event. `lines` are the program's lines that ran, in the order of their last execution.
+   * The steps in which it could have acted, in order: its restart, the request that it got, and a
+   * repeated event or its last ones. `lines` are the program's lines that ran, in the order of
+   * their last execution.
    */
   readonly handlers: readonly { readonly step: number; readonly lines: readonly number[] }[];
 }

@@ -143,6 +143,7 @@ const readStall = objectReader({
     objectReader({
       node: readName,
       restartStep: optionalField(readStep),
+      lastStep: optionalField(readStep),
       fields: readData,
       timers: listReader(objectReader({ name: readName, inMs: readAtMs }), 1_000),
       handlers: listReader(

@@ -9,14 +9,16 @@ const VALUE_LENGTH_MAX = 300;
 /** Maximum number of fields of an object that `shortenValue` keeps. */
 const FIELDS_MAX = 24;
 
-/** What a node has done in a run. */
+/** The notable steps of a node in a run. */
 export interface NodeActivity {
   /** The last step at which the node restarted. */
   restartStep?: number;
   /** The last step at which it handled a message, a timer or a command. */
   lastStep?: number;
-  /** The first of these steps in which it sent a message. */
-  firstSendStep?: number;
+  /** The last step at which it handled a message or a command. */
+  lastInputStep?: number;
+  /** The step from which the log counts, if the node handled it, or its last command after that. */
+  requestStep?: number;
   /** The other node that it last sent a message to, or received one from. */
   lastContact?: NodeId;
 }
@@ -48,7 +50,6 @@ export class ActivityLog implements Monitor {
     if (kind === "start" && observation.restarted) activity.restartStep = step;
     else if (kind === "send") {
       if (observation.to !== node) activity.lastContact = observation.to;
-      if (this.#call !== undefined) activity.firstSendStep ??= step;
       this.#call?.sends.push(observation);
     } else if (kind === "deliver" || kind === "fire" || kind === "command") {
       const from = kind === "deliver" ? observation.from : undefined;
@@ -59,6 +60,10 @@ export class ActivityLog implements Monitor {
         : observation.command.body;
       if (from !== undefined && from !== node) activity.lastContact = from;
       activity.lastStep = step;
+      if (kind !== "fire") activity.lastInputStep = step;
+      if (step === this.#fromStep || (kind === "command" && step > this.#fromStep)) {
+        activity.requestStep = step;
+      }
       this.#call = { node, kind, from, step, timeMs, payload, sends: [] };
     }
   }

@@ -5,7 +5,7 @@ import { GuestError, LimitExceededError } from "../world/guest.ts";
 import { describeNode, Recorder } from "../world/recorder.ts";
 import { toJson } from "../world/to_json.ts";
 import type { World } from "../world/world.ts";
-import { ActivityLog, shortenValue } from "./activity_log.ts";
+import { ActivityLog, type NodeActivity, shortenValue } from "./activity_log.ts";
 import { replay } from "./replay.ts";
 
 /** Maximum number of nodes whose state a stall shows. */
@@ -46,22 +46,17 @@ export function findStall(options: StallOptions): Stall {
   const waiting: NodeId = suspects[0] ?? allRepeats[0]?.node ?? world.nodes[0];
   const repeatsOfWaiting = allRepeats.filter(({ node, from }) => [node, from].includes(waiting));
   const candidates = rankNodes(options, { waiting, repeats: repeatsOfWaiting, log }).map((node) => {
-    const { restartStep, lastStep, firstSendStep } = log.activityOf(node);
-    const idleStep = findIdleRepeat(node, [...repeatsOfWaiting, ...allRepeats])?.step ?? lastStep;
-    const steps = [restartStep, idleStep].filter((step) => step !== undefined);
-    return { node, restartStep, firstSendStep, steps: steps.sort((one, other) => one - other) };
+    const activity = log.activityOf(node);
+    const repeat = findIdleRepeat(node, [...repeatsOfWaiting, ...allRepeats]);
+    return { ...activity, node, steps: listChances(activity, repeat) };
   });
-  const lines = traceLines(
-    candidates.flatMap(({ steps, firstSendStep = 0 }) => [...steps, firstSendStep]),
-    options,
-  );
-  // A node that sends messages without running a line of the program belongs to the exercise.
-  const nodes = candidates
-    .filter(({ firstSendStep = -1 }) => lines.get(firstSendStep)?.size !== 0)
+  const lines = traceLines(candidates.flatMap(({ steps }) => steps), options);
+  const nodes = findProgramNodes(candidates, waiting, lines)
     .slice(0, NODES_MAX)
-    .map(({ node, restartStep, steps }) => ({
+    .map(({ node, restartStep, lastStep, steps }) => ({
       node,
       ...restartStep !== undefined && { restartStep },
+      ...lastStep !== undefined && { lastStep },
       fields: shortenValue(describeNode(guest, world, world.indexOf(node))),
       timers: [...world.states[world.indexOf(node)].timers.values()].slice(0, TIMERS_MAX)
         .map(({ name, atMs }) => ({
@@ -70,10 +65,8 @@ export function findStall(options: StallOptions): Stall {
         })),
       handlers: steps.map((step) => ({ step, lines: [...lines.get(step) ?? []] })),
     }));
-  const timersOfNodes = allRepeats.filter(({ node, kind }) =>
-    kind === "fire" && nodes.some((each) => each.node === node)
-  );
-  const repeats = chooseRepeats([...repeatsOfWaiting, ...timersOfNodes], nodes);
+  const repeatsAtNodes = allRepeats.filter(({ node }) => nodes.some((each) => each.node === node));
+  const repeats = chooseRepeats([...repeatsOfWaiting, ...repeatsAtNodes], nodes);
   return { lastStep: world.step, endMs: world.nowMs, repeats, nodes };
 }
 
@@ -110,11 +103,41 @@ function rankNodes(
   );
 }
 
+/**
+ * Leaves out the nodes that belong to the exercise, such as clients and scripted peers. They are
+ * those that ran no line of the program. An empty handler runs none either, so the first candidate
+ * stays if it keeps such a node waiting.
+ */
+function findProgramNodes<Candidate extends { node: NodeId; steps: readonly number[] }>(
+  candidates: readonly Candidate[],
+  waiting: NodeId,
+  lines: ReadonlyMap<number, ReadonlySet<number>>,
+): Candidate[] {
+  const own = candidates.filter(({ steps }) =>
+    steps.length === 0 || steps.some((step) => lines.get(step)?.size !== 0)
+  );
+  if (own.length === 0) return candidates.slice(0, 1);
+  const keepsWaiting = candidates[0].node !== waiting && !own.some(({ node }) => node === waiting);
+  return keepsWaiting ? [...new Set([candidates[0], ...own])] : own;
+}
+
 /** Returns the repeated event that best shows a node's idleness: a message that it ignores. */
 function findIdleRepeat(node: NodeId, repeats: RepeatedEvent[]): RepeatedEvent | undefined {
   const own = repeats.filter((repeat) => repeat.node === node);
   const deliveries = own.filter(({ kind }) => kind === "deliver");
   return deliveries.find(({ sends }) => sends.length === 0) ?? deliveries[0] ?? own[0];
+}
+
+/** Returns the steps in which a node could have acted, in order. */
+function listChances(
+  { restartStep, requestStep, lastInputStep, lastStep }: NodeActivity,
+  repeat: RepeatedEvent | undefined,
+): number[] {
+  // A node's last timer often finds nothing left to do, because of its last message or command.
+  const steps = repeat?.kind === "deliver"
+    ? [restartStep, requestStep, repeat.step]
+    : [restartStep, requestStep, lastInputStep, repeat?.step ?? lastStep];
+  return [...new Set(steps)].filter((step) => step !== undefined).sort((one, other) => one - other);
 }
 
 /** Returns a few of the repeats in the order of the run, preferring those between shown nodes. */

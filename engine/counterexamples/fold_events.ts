@@ -71,6 +71,14 @@ export function foldFailingRun(
   return stall || rows.some(({ kind }) => kind === "fold") ? rows : undefined;
 }
 
+/**
+ * Returns whether an event is a fault, or ends one. Shrinking removes the faults that a failure does
+ * not need, so every view shows these events, even if the failure does not causally depend on them.
+ */
+export function isFaultOrRepair({ kind, torn }: TraceEvent): boolean {
+  return torn === true || kind === "settle" || kind in FAULT_NAMES;
+}
+
 function foldLongRun(
   events: readonly TraceEvent[],
   keptSteps: ReadonlySet<number>,

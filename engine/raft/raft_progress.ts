@@ -43,7 +43,7 @@ export function raftProgress(options: RaftProgressOptions): Monitor {
  */
 const ELECTIONS_SHOWN_MIN = 10;
 
-/** What is missing. `words` is the end of the violation's sentence. */
+/** The missing progress. `words` is the end of the violation's sentence. */
 type Problem = { readonly words: string } & Pick<Violation, "label" | "idleNodes">;
 
 class RaftProgress implements Monitor {
