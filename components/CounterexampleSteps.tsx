@@ -1,32 +1,39 @@
 import type { ComponentChildren } from "preact";
-import { type Fold, foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
+import {
+  type Fold,
+  foldFailingRun,
+  isFaultOrRepair,
+} from "@/engine/counterexamples/fold_events.ts";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";
 import { ConsoleOutput } from "./ConsoleOutput.tsx";
 import { describeEvent } from "./describe_event.ts";
-import { describeFailedEvent } from "./describe_failed_event.ts";
+import { describeFailedEvent, isReactionMissing } from "./describe_failed_event.ts";
 import { OperationBars } from "./OperationBars.tsx";
 import { PhraseText } from "./PhraseText.tsx";
+import { StallReport } from "./StallReport.tsx";
 import { CounterexampleStep } from "./CounterexampleStep.tsx";
 
 /** Lists the events that lead to a failure, in order. */
-export function CounterexampleSteps({ counterexample, message, promise, logs = [], onSelectStep }: {
+export function CounterexampleSteps({ counterexample, message, logs = [], onSelectStep }: {
   readonly counterexample: Counterexample;
   readonly message?: string;
-  readonly promise?: string;
   /** Console output of the program by step. Step 0 is the start of the nodes. */
   readonly logs?: readonly (readonly LoggedValues[])[];
   /** Called with the number of the step that the reader has clicked. */
   readonly onSelectStep?: (step: number) => void;
 }) {
-  const failureLabel = describeFailedEvent({ counterexample, message, promise });
+  const failureLabel = describeFailedEvent({ counterexample });
   const { trace, slice, culprit } = counterexample;
   const sliceSteps = new Set(slice);
-  const sliceEvents = trace.events.filter(({ step }) => sliceSteps.has(step));
+  // If something never happened, the events that cause nothing are the ones that matter.
+  const keyEvents = slice.length === 0 || isReactionMissing(counterexample)
+    ? trace.events
+    : trace.events.filter((event) => sliceSteps.has(event.step) || isFaultOrRepair(event));
   // A run that folds is shown in full: its repeats matter even if they cause nothing, like losses.
   const foldedRows = foldFailingRun(counterexample, message);
-  const rows = foldedRows ?? (sliceEvents.length > 0 ? sliceEvents : trace.events);
+  const rows = foldedRows ?? keyEvents;
   const hiddenCount = foldedRows ? 0 : trace.events.length - rows.length;
   const renderStep = (event: TraceEvent) => (
     <EventItem
@@ -42,6 +49,7 @@ export function CounterexampleSteps({ counterexample, message, promise, logs = [
   return (
     <div>
       {counterexample.operations && <OperationBars operations={counterexample.operations} />}
+      <StallReport counterexample={counterexample} />
       {rows.length === 0
         ? (
           <p class="text-[0.9375rem]">
@@ -71,9 +79,7 @@ export function CounterexampleSteps({ counterexample, message, promise, logs = [
       <p class="mt-3 text-sm text-muted">
         Run: {counterexample.plan} (seed {counterexample.seed}).
         {hiddenCount > 0 &&
-          ` Not listed: ${hiddenCount} other ${
-            hiddenCount === 1 ? "event" : "events"
-          } without influence.`}
+          ` Not listed: ${hiddenCount} other ${hiddenCount === 1 ? "event" : "events"}.`}
       </p>
     </div>
   );

@@ -20,22 +20,22 @@ const COUNTEREXAMPLE: Counterexample = {
     slug: "a",
     seed: 7,
     nodes: [],
-    events: [event(1, "crash"), event(2, "restart"), event(3, "deliver")],
+    events: [event(1, "crash"), event(2, "fire"), event(3, "deliver")],
   },
   culprit: 3,
-  slice: [1, 3],
+  slice: [3],
 };
 
-Deno.test("CounterexampleSteps lists the relevant events, and marks the failure", () => {
+Deno.test("CounterexampleSteps lists the causes and every fault, and marks the failure", () => {
   const html = renderToString(h(CounterexampleSteps, { counterexample: COUNTEREXAMPLE }));
 
   const text = html.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
   assert.match(text, /step 1 n1 crashes/);
   assert.match(text, /step 3 n3 receives from n9 fails here/);
-  assert(!text.includes("restarts"));
+  assert(!text.includes("timer"));
   assert.match(
     text,
-    /Run: few replicas \(seed 7\)\. Not listed: 1 other event without influence\./,
+    /Run: few replicas \(seed 7\)\. Not listed: 1 other event\./,
   );
 });
 

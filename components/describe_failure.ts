@@ -9,20 +9,10 @@ export function describeFailure({ promise, message, counterexample }: {
   readonly message: string;
   readonly counterexample?: Counterexample | null;
 }): string {
-  const observation = message.endsWith(promise)
-    ? message.slice(0, -promise.length).trim()
-    : message;
-  const isMonitorExercise = counterexample?.trace.slug.startsWith("judge-") === true;
-  return (isMonitorExercise ? blameMonitor(observation) : observation) || message;
-}
-
-/**
- * Names the learner's monitor as the program that threw. The engine names a node, since the monitor
- * runs inside the handlers of the nodes that it watches.
- */
-function blameMonitor(message: string): string {
-  return message.replace(
-    /^n\d+(?:'s \w+ threw| threw| could not start: the program threw) at /,
-    "Your monitor threw an exception at ",
-  );
+  // The engine blames a node, since a learner's monitor runs inside the handlers of the nodes.
+  if (counterexample?.exception && counterexample.trace.slug.startsWith("judge-")) {
+    const { culprit, exception } = counterexample;
+    return `Your monitor threw an exception at step ${culprit}: ${exception.text}.`;
+  }
+  return (message.endsWith(promise) && message.slice(0, -promise.length).trim()) || message;
 }

@@ -13,11 +13,8 @@ export function sortChecks(checks: readonly CheckResult[]): CheckResult[] {
   );
 }
 
-/**
- * Matches failure messages about a learner's monitor that reported a failure in a correct run, or
- * missed one.
- */
-const MONITOR_MISTAKE_PATTERN = /^(False alarm|Missed): /;
+/** Labels of a learner's monitor that reported a failure in a correct run, or missed one. */
+const MONITOR_MISTAKE_LABELS = ["false alarm", "not reported"];
 
 /**
  * Adds to each failed check's message how many other checks probably fail for the same reason. A
@@ -26,7 +23,8 @@ const MONITOR_MISTAKE_PATTERN = /^(False alarm|Missed): /;
 function addSharedCauseCounts<Check extends CheckResult>(
   checks: readonly Check[],
 ): readonly Check[] {
-  const mistakeKindOf = ({ message }: Check) => message.match(MONITOR_MISTAKE_PATTERN)?.[1];
+  const mistakeKindOf = ({ counterexample }: Check) =>
+    MONITOR_MISTAKE_LABELS.find((label) => label === counterexample?.label);
   return checks.map((check) => {
     const kind = mistakeKindOf(check);
     const otherCount = checks.filter((other) =>

@@ -56,7 +56,7 @@ export default function MistakeRun({ slug, source, predicted }: {
       <div class="overflow-hidden rounded-xl border border-line">
         <TraceViewer
           {...shownFailure}
-          counterexample={chooseShownParts(shownFailure)}
+          counterexample={shownFailure.counterexample}
           isExample
         />
       </div>
@@ -66,19 +66,6 @@ export default function MistakeRun({ slug, source, predicted }: {
 
 function hasFailed(check: CheckResult): check is FailedCheck {
   return check.verdict === "failed" && check.counterexample !== null;
-}
-
-/**
- * Chooses which nodes and events to show. Adds nodes that appear only in the check's message, since
- * the trace omits nodes without events. If the check failed because something never happened, there
- * is no event to blame, so the diagram shows every event that changed something.
- */
-function chooseShownParts({ message, counterexample }: FailedCheck): Counterexample {
-  const { trace, culprit, slice } = counterexample;
-  const namedNodes = message.match(/\bn\d+\b/g) ?? [];
-  const nodes = [...new Set([...trace.nodes, ...namedNodes])].sort();
-  const isEventMissing = trace.events[culprit - 1]?.kind === "settle";
-  return { ...counterexample, trace: { ...trace, nodes }, slice: isEventMissing ? [] : slice };
 }
 
 function findShortestFailure(failed: readonly FailedCheck[]): FailedCheck {

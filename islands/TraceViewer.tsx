@@ -33,7 +33,6 @@ import {
 import { createKeyActions, type StepSelection, useSteps } from "./trace_viewer/use_steps.ts";
 import type { ReplayProgram } from "./trace_viewer/WhatIf.tsx";
 import { createDrafts } from "./workspace/drafts.ts";
-import { findErrorPosition } from "./workspace/find_error_position.ts";
 import type { RanLines } from "./workspace/ran_lines.ts";
 
 export interface TraceViewerProps extends SharedRun {
@@ -73,7 +72,7 @@ export default function TraceViewer(props: TraceViewerProps) {
   return (
     <section aria-label="The run" class="bg-panel">
       <FailureCause shared={props} hint={hint} />
-      <EmptyTrace message={props.message} counterexample={counterexample} />
+      <EmptyTrace counterexample={counterexample} />
     </section>
   );
 }
@@ -338,15 +337,8 @@ function listReplayPrograms(
 }
 
 /** Shows a run that failed before its first step: the initial state of each node, and the error. */
-function EmptyTrace(
-  { message, counterexample }: { message: string; counterexample: Counterexample },
-) {
-  const { program, trace: { nodes } } = counterexample;
-  const line = findErrorPosition(message)?.line;
-  // The message begins with the id of the node that failed.
-  const failedNode = nodes.find((id) =>
-    message.startsWith(id) && !/^\w/.test(message.slice(id.length))
-  );
+function EmptyTrace({ counterexample }: { counterexample: Counterexample }) {
+  const { program, position, exception, trace: { nodes } } = counterexample;
   return (
     <div class="space-y-5 px-4 py-4">
       <p>
@@ -358,12 +350,12 @@ function EmptyTrace(
             <span class="rounded-md bg-sunken px-2.5 py-1 font-mono text-sm font-semibold">
               {id}
             </span>
-            {id === failedNode && " "}
-            {id === failedNode && <CulpritMark />}
+            {id === exception?.node && " "}
+            {id === exception?.node && <CulpritMark />}
           </li>
         ))}
       </ul>
-      {program !== "" && line !== undefined && <SourceLines source={program} lines={[line]} />}
+      {program !== "" && position && <SourceLines source={program} lines={[position.line]} />}
     </div>
   );
 }

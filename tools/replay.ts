@@ -23,6 +23,7 @@ import {
 import { ROOT } from "@/lib/root.ts";
 import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
 import { formatOperations } from "./terminal/format_operations.ts";
+import { formatStall } from "./terminal/format_stall.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 
@@ -161,6 +162,7 @@ function printReplay(
 ): void {
   const { check, plan, seed, culprit, trace, operations } = counterexample;
   const bars = operations === undefined ? "" : `${formatOperations(operations)}\n\n`;
+  const stall = counterexample.stall === undefined ? "" : `${formatStall(counterexample)}\n\n`;
   const comparison = replay.isSame
     ? `Run again: the same, byte for byte (${trace.events.length} steps).`
     : `Run again: it differs at step ${replay.differsAt}. The program, the grader or the engine has ` +
@@ -169,7 +171,7 @@ function printReplay(
   const rows = isUnfolded ? trace.events : foldEvents(counterexample, message);
   console.log(
     escapeControlCharacters(
-      `${title}\n\n${bars}${formatTrace(trace, { culprit, rows })}\n\n${comparison}\n`,
+      `${title}\n\n${stall}${bars}${formatTrace(trace, { culprit, rows })}\n\n${comparison}\n`,
     ),
   );
 }

@@ -48,7 +48,8 @@ export function replaySavedTest(
       : { ...emptyResult, message: HIDDEN_CHECK_MESSAGE };
   } catch (error) {
     if (!(error instanceof LimitExceededError)) throw error;
-    return { ...emptyResult, verdict: "ran out", message: error.message, coverage };
+    const { message, position } = error;
+    return { ...emptyResult, verdict: "ran out", message, coverage, ...position && { position } };
   }
 }
 

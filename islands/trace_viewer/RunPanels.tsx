@@ -40,7 +40,7 @@ export interface RunPanelsProps {
 export function RunPanels(props: RunPanelsProps) {
   const { branches, replayer, submission, listPrograms, steps, bar, isExample } = props;
   const { run, depth } = branches;
-  const { counterexample, message, promise, judgements, logs } = run;
+  const { counterexample, message, judgements, logs } = run;
   const { culprit, trace: { events } } = counterexample;
   const { row } = steps;
   const event = events[row];
@@ -57,7 +57,6 @@ export function RunPanels(props: RunPanelsProps) {
         <CounterexampleSteps
           counterexample={counterexample}
           message={message}
-          promise={promise}
           logs={logs}
           onSelectStep={(step) => steps.go(step - 1)}
         />

@@ -1,3 +1,4 @@
+import { isFaultOrRepair } from "@/engine/counterexamples/fold_events.ts";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
 
 /** Maximum number of events of a run that the diagram shows completely at first. */
@@ -9,8 +10,8 @@ export const UNFOLDED_EVENTS_MAX = 12;
 const CAUSES_MIN = 3;
 
 /**
- * Returns the rows of the events that explain a run: the causes of the failure or, if nothing
- * failed, the events that changed something.
+ * Returns the rows of the events that explain a run: the faults and the causes of the failure or,
+ * if nothing failed, the events that changed something.
  */
 export function findKeyEvents({ trace: { events }, slice, culprit }: Counterexample): Set<number> {
   if (events.length <= UNFOLDED_EVENTS_MAX) return new Set(events.keys());
@@ -19,7 +20,11 @@ export function findKeyEvents({ trace: { events }, slice, culprit }: Counterexam
     ? ({ step }: TraceEvent) => causes.has(step)
     : createRepetitionFilter();
   return new Set(
-    events.flatMap((event, row) => isKeyEvent(event) || event.step === culprit ? [row] : []),
+    events.flatMap((event, row) =>
+      isKeyEvent(event) || event.step === culprit || (culprit > 0 && isFaultOrRepair(event))
+        ? [row]
+        : []
+    ),
   );
 }
 

@@ -21,6 +21,14 @@ Deno.test("findKeyEvents() keeps the causes of a failure", () => {
   assert.deepEqual([...rows], [0, 3, 29]);
 });
 
+Deno.test("findKeyEvents() keeps a crash and a loss that are not among the causes", () => {
+  const events = HEARTBEATS.with(9, createTestEvent(10, { kind: "crash" }))
+    .with(19, createTestEvent(20, { kind: "drop" }));
+  const rows = findKeyEvents(createTestCounterexample(events, { slice: [1, 4, 30], culprit: 30 }));
+
+  assert.deepEqual([...rows], [0, 3, 9, 19, 29]);
+});
+
 Deno.test("findKeyEvents() leaves out repetitions if nothing failed", () => {
   const crash = createTestEvent(31, { kind: "crash" });
   const rows = findKeyEvents(createTestCounterexample([...HEARTBEATS, crash], { culprit: 0 }));

@@ -1,6 +1,12 @@
 import { EVENTS_MAX } from "@/engine/counterexamples/events_shown.ts";
 import { type Counterexample, TRACE_VERSION } from "@/engine/types.ts";
-import { isListOf as isShortList, isNumber, isObject, isText } from "@/lib/data_shapes.ts";
+import {
+  type Fields,
+  isListOf as isShortList,
+  isNumber,
+  isObject,
+  isText,
+} from "@/lib/data_shapes.ts";
 
 /** Data in a link to a counterexample: everything except the program, which stays private. */
 export interface SharedRun {
@@ -85,7 +91,38 @@ function isCounterexample(value: unknown): boolean {
   return isObject(value) && isText(value.check) && isText(value.plan) && isNumber(value.seed) &&
     isNumber(value.culprit) && isList(value.slice, isNumber) &&
     isList(value.schedule, (action) => isObject(action) && isText(action.kind)) &&
-    isList(value.operations ?? [], isOperation) && isTrace(value.trace);
+    isList(value.operations ?? [], isOperation) && hasValidDetails(value) && isTrace(value.trace);
+}
+
+/** Checks the fields that older links do not have. */
+function hasValidDetails(
+  { label = "", namedSteps = [], position, exception, stall }: Fields,
+): boolean {
+  return isText(label) && isList(namedSteps, isNumber) &&
+    (position === undefined || isObject(position) && isNumber(position.line)) &&
+    (exception === undefined ||
+      isObject(exception) && [exception.node, exception.text].every(isText)) &&
+    (stall === undefined || isObject(stall) && isNumber(stall.lastStep) &&
+        isList(stall.repeats, isRepeatedEvent) && isList(stall.nodes, isStalledNode));
+}
+
+function isRepeatedEvent(value: unknown): boolean {
+  return isObject(value) && [value.node, value.from ?? ""].every(isText) &&
+    [value.step, value.count].every(isNumber) &&
+    (value.kind === "fire"
+      ? isText(value.payload)
+      : value.kind === "deliver" || value.kind === "command") &&
+    isList(value.sends, (send) => isObject(send) && isText(send.to));
+}
+
+function isStalledNode(value: unknown): boolean {
+  return isObject(value) && isText(value.node) &&
+    [value.restartStep ?? 0, value.lastStep ?? 0].every(isNumber) &&
+    isList(value.timers, (timer) => isObject(timer) && isText(timer.name)) &&
+    isList(
+      value.handlers,
+      (each) => isObject(each) && isNumber(each.step) && isList(each.lines, isNumber),
+    );
 }
 
 function isOperation(value: unknown): boolean {

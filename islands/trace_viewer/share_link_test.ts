@@ -22,6 +22,21 @@ Deno.test("decodeSharedRun() returns what was encoded, without the program", asy
   });
 });
 
+Deno.test("decodeSharedRun() accepts a stall only in the shape that pages can show", async () => {
+  const decode = async (stall: unknown) => {
+    const counterexample = { ...COUNTEREXAMPLE, stall: stall as never };
+    return await decodeSharedRun(await encodeSharedRun({ ...SHARED, counterexample }));
+  };
+  const repeats = [{ node: "n1", kind: "fire", payload: "retry", step: 1, count: 9, sends: [] }];
+  const nodes = [{ node: "n1", fields: {}, timers: [], handlers: [{ step: 1, lines: [2] }] }];
+
+  assert.ok(await decode({ lastStep: 9, endMs: 9, repeats, nodes }));
+  assert.equal(
+    await decode({ lastStep: 9, endMs: 9, repeats, nodes: [{ node: "n1" }] }),
+    undefined,
+  );
+});
+
 Deno.test("decodeSharedRun() rejects incomplete or invalid text", async () => {
   const fragment = await encodeSharedRun(SHARED);
   const whole = await decodeSharedRun(fragment);

@@ -10,6 +10,7 @@ import type {
 import type { Counterexample } from "@/engine/types.ts";
 import { collectMessages } from "./collect_messages.ts";
 import { describeBranch } from "./describe_choice.ts";
+import { findStartStep } from "./find_start_step.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";
 import { listShownNodes } from "./list_shown_nodes.ts";
 import type { SharedRun } from "./share_link.ts";
@@ -84,8 +85,7 @@ export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches
 
   const originalRun: RunBranch = {
     ...shared,
-    // Start at the failure, or at the first event if nothing failed.
-    startRow: Math.min(counterexample.trace.events.length, Math.max(1, counterexample.culprit)) - 1,
+    startRow: findStartStep(counterexample) - 1,
     source: counterexample.program,
     lines: replayedRun?.lines ?? EMPTY_LIST,
     logs: replayedRun?.logs ?? EMPTY_LIST,

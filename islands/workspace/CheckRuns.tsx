@@ -6,12 +6,12 @@ import { describeCoverage } from "@/components/describe_coverage.ts";
 import { describeFailure } from "@/components/describe_failure.ts";
 import { sortChecks } from "@/components/sort_checks.ts";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
+import type { SourcePosition } from "@/engine/types.ts";
 import type { RunCheckResult } from "../run/protocol.ts";
 import { FailureCause } from "../trace_viewer/FailureCause.tsx";
 import type { TraceViewerProps } from "../TraceViewer.tsx";
 import { JumpButton } from "./JumpButton.tsx";
 import { formatCheckCounts, formatCheckTitle } from "./list_checks.ts";
-import type { SourcePosition } from "./find_error_position.ts";
 import { useRunInView } from "./use_run_in_view.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -98,7 +98,7 @@ function OpenableCheck(
       {verdict === "failed" && (
         <CheckHint checkHints={checkHints} checkName={checkName} class="min-w-0 leading-snug" />
       )}
-      <JumpButton message={message} jump={jump} />
+      <JumpButton place={counterexample?.position ?? check.position} jump={jump} />
     </div>
   );
   const item = useRunInView(isOpen);

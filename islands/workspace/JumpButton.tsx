@@ -1,10 +1,9 @@
-import { findErrorPosition, type SourcePosition } from "./find_error_position.ts";
+import type { SourcePosition } from "@/engine/types.ts";
 
-/** Button that jumps to the line in an error message, if it names one. */
+/** Button that jumps to a position in the program, if there is one. */
 export function JumpButton(
-  { message, jump }: { message: string; jump: (place: SourcePosition) => void },
+  { place, jump }: { place: SourcePosition | undefined; jump: (place: SourcePosition) => void },
 ) {
-  const place = findErrorPosition(message);
   if (place === undefined) return null;
   return (
     <button

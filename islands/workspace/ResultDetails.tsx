@@ -2,6 +2,7 @@ import { ButtonLink } from "@/components/Button.tsx";
 import { CheckProgressBar } from "../live/CheckProgressBar.tsx";
 import { Demos } from "../trace_viewer/Demos.tsx";
 import { CheckRuns } from "./CheckRuns.tsx";
+import { findErrorPosition } from "./find_error_position.ts";
 import { JumpButton } from "./JumpButton.tsx";
 import { listChecks } from "./list_checks.ts";
 import type { ResultsProps } from "./Results.tsx";
@@ -35,7 +36,7 @@ export function ResultDetails(props: ResultDetailsProps) {
         </p>
       )}
       <p class="pb-3 pl-[3.125rem] empty:hidden">
-        <JumpButton message={message} jump={jump} />
+        <JumpButton place={findErrorPosition(message)} jump={jump} />
       </p>
       {hasPassed && !graded?.isEarlier && (
         <Demos slug={slug} readProgram={read} onLines={markLines} />

@@ -5,12 +5,12 @@ import { indentUnit } from "@codemirror/language";
 import { EditorState, type Extension, Prec, type StateCommand } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { basicSetup } from "codemirror";
+import type { SourcePosition } from "@/engine/types.ts";
 import { attachLanguage, type TypeCheckState } from "../language/attach_language.ts";
 import { listProblems } from "../language/problem_list.ts";
 import type { Definition } from "../language/protocol.ts";
 import { drawnSelectionTheme, editorTheme } from "./editor_theme.ts";
 import { readHistory, writeHistory } from "./undo_history.ts";
-import type { SourcePosition } from "./find_error_position.ts";
 import { markRanLines, type RanLines, ranLinesExtension, rememberRun } from "./ran_lines.ts";
 
 export interface EditorOptions {
@@ -156,7 +156,7 @@ async function format(view: EditorView): Promise<void> {
   });
 }
 
-function jump(view: EditorView, { line, column }: SourcePosition): void {
+function jump(view: EditorView, { line, column = 1 }: SourcePosition): void {
   const { doc } = view.state;
   const targetLine = doc.line(Math.min(Math.max(line, 1), doc.lines));
   const anchor = Math.min(targetLine.from + Math.max(column, 1) - 1, targetLine.to);

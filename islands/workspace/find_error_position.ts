@@ -1,12 +1,17 @@
-/** A position in a program; line and column start at 1. */
-export interface SourcePosition {
-  readonly line: number;
-  readonly column: number;
-}
+import type { SourcePosition } from "@/engine/types.ts";
 
-/** Returns the position that an error message contains, if any. */
-export function findErrorPosition(message: string): SourcePosition | undefined {
-  const match = /\bline (\d+)(?:, column (\d+))?/i.exec(message);
-  if (match === null) return undefined;
-  return { line: Number(match[1]), column: Number(match[2] ?? 1) };
+/** The places in which the sandbox writes a position: never in the part that quotes the program. */
+const POSITION_PATTERNS = [
+  /^Line (\d+), column (\d+): /,
+  /^(?:The file cannot be loaded: )?Your program [\w ]+ in line (\d+): /,
+  /^The file throws while it loads: .* \(line (\d+)\)\.?$/s,
+];
+
+/**
+ * Returns the position in the reason why a program cannot be loaded, if it has one. Such a program
+ * has no checks, which carry their positions as data.
+ */
+export function findErrorPosition(reason: string): SourcePosition | undefined {
+  const [, line, column] = POSITION_PATTERNS.map((each) => each.exec(reason)).find(Boolean) ?? [];
+  return line === undefined ? undefined : { line: Number(line), column: Number(column ?? 1) };
 }

@@ -1,11 +1,11 @@
 import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import type { SourcePosition } from "@/engine/types.ts";
 import type { TypeCheckState } from "../language/attach_language.ts";
 import type { Definition } from "../language/protocol.ts";
 import type { CodeEditor, EditorOptions } from "./code_editor.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { createDrafts } from "./drafts.ts";
-import type { SourcePosition } from "./find_error_position.ts";
 import { readNonce } from "./read_nonce.ts";
 
 const DRAFT_SAVE_DELAY_MS = 250;
@@ -199,7 +199,7 @@ async function loadEditor(
   }
 }
 
-function jumpInTextArea(area: HTMLTextAreaElement, { line, column }: SourcePosition): void {
+function jumpInTextArea(area: HTMLTextAreaElement, { line, column = 1 }: SourcePosition): void {
   const linesBefore = area.value.split("\n").slice(0, line - 1);
   const offset = linesBefore.reduce((sum, text) => sum + text.length + 1, 0) + column - 1;
   area.focus();

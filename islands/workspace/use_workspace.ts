@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import type { AttemptSummary } from "@/components/AttemptList.tsx";
+import type { SourcePosition } from "@/engine/types.ts";
 import type { Definition } from "../language/protocol.ts";
-import type { SourcePosition } from "./find_error_position.ts";
 import type { RanLines } from "./ran_lines.ts";
 import { useDraftSync } from "./use_draft_sync.ts";
 import { usePanes } from "./use_panes.ts";

@@ -1,5 +1,9 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { h } from "preact";
+import { renderToString } from "preact-render-to-string";
+import { CounterexampleSteps } from "@/components/CounterexampleSteps.tsx";
+import { describeStall, formatSentence } from "@/components/describe_stall.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
 import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
 import { runSuite } from "@/engine/run_suite.ts";
@@ -11,6 +15,7 @@ import { everyLineAdded } from "@/exercises/fenced-lock/file_checks.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
 import { toPublicCounterexample } from "@/server/submissions/public_submission.ts";
+import { formatStall } from "@/tools/terminal/format_stall.ts";
 
 /** A lock service that does not set the timer of its lease again after a restart. */
 const PROGRAM = `export class LockService {
@@ -69,6 +74,20 @@ Deno.test("a failure of progress has the loop, and the state and lines of the id
   assert.deepEqual(stall!.nodes[0].handlers.map(({ lines }) => lines.at(-1)), [5, 10]);
 });
 
+Deno.test("learners read who ignored whom, in which state, and in which lines", () => {
+  assert.match(
+    formatSentence(describeStall(failure.counterexample!)!.summary),
+    new RegExp(
+      '^Lock n1 received `{type: "acquire"}` from Worker n3 \\d+ times, and sent nothing. ' +
+        'Lock n1 restarted at step \\d+. In the end, it holds `holder: "n3"`, and has no timer.$',
+    ),
+  );
+  assert.match(
+    formatStall(failure.counterexample!),
+    /without sending, saving or setting a timer:\n.*"release".*\n +10 {2}if \(this.holder !== null\)/,
+  );
+});
+
 Deno.test("the loop of a stall has rows once, and its further rounds share one", () => {
   const rows = foldEvents(failure.counterexample!);
 
@@ -83,6 +102,15 @@ Deno.test("a stall matches the schema, reaches the learner, and is the same when
   assert.equal(validateCounterexample(claim), undefined);
   assert.deepEqual(toPublicCounterexample(claim), claim);
   assert.deepEqual(reproduceFailure(suite, guest, { seed: 1, claim }).counterexample, claim);
+});
+
+Deno.test("a counterexample from before these fields still opens, with its crash", () => {
+  const { label: _, namedSteps: __, stall: ___, ...old } = failure.counterexample!;
+  const props = { counterexample: old, message: failure.message };
+  const text = renderToString(h(CounterexampleSteps, props)).replace(/<[^>]*>/g, "");
+
+  assert.equal(validateCounterexample(old), undefined);
+  assert.match(text, /Lock n1 crashes.*fails after this/);
 });
 
 Deno.test("an exception and an endless loop have a position in the program", () => {

@@ -26,6 +26,7 @@ export const bundleLearnCommand: BuildStep = {
     "components/describe_crash.ts",
     "components/describe_event.ts",
     "components/describe_results.ts",
+    "components/describe_stall.ts",
     "components/lay_out_operations.ts",
     "server/http/request_error.ts",
     "islands/live/describe_grading_status.ts",

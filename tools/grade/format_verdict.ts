@@ -1,16 +1,17 @@
 import { describeEvent, type Phrase } from "@/components/describe_event.ts";
 import { describeResults } from "@/components/describe_results.ts";
-import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
+import { foldEvents, isFaultOrRepair } from "@/engine/counterexamples/fold_events.ts";
 import { type CheckHints, findCheckHint } from "@/lib/check_hints/check_hints.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { CheckResult, Counterexample, TraceEvent } from "@/engine/types.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { formatOperations } from "../terminal/format_operations.ts";
+import { formatStall } from "../terminal/format_stall.ts";
 
 /**
- * Maximum number of rows to print. Of longer traces, only the last ones are shown, since they
- * contain the failure.
+ * Maximum number of rows to print. Of longer traces, only the faults and the last rows are
+ * shown, since these contain the failure.
  */
 const EVENTS_SHOWN_MAX = 40;
 
@@ -101,13 +102,17 @@ function formatFailure(check: CheckResult, paint: Paint): string {
   const origin = paint(`  Found by ${counterexample.plan}, seed ${counterexample.seed}.`, "dim");
   const { operations } = counterexample;
   const bars = operations && indentText(formatOperations(operations), "    ");
-  return [`${head}\n${message}`, bars, events, origin].filter(Boolean).join("\n\n");
+  const stall = counterexample.stall && indentText(formatStall(counterexample), "  ").trimEnd();
+  return [`${head}\n${message}`, stall, bars, events, origin].filter(Boolean).join("\n\n");
 }
 
 function formatEvents(counterexample: Counterexample, message: string, paint: Paint): string {
   const { trace, trace: { events } } = counterexample;
   const nameOf = ({ node }: TraceEvent) => node === null ? "" : nameNode(trace, node);
-  const rows = foldEvents(counterexample, message).slice(-EVENTS_SHOWN_MAX);
+  const rows = foldEvents(counterexample, message).filter((row, index, { length }) =>
+    index >= length - EVENTS_SHOWN_MAX ||
+    (row.kind === "fold" ? row.events : [row]).some(isFaultOrRepair)
+  );
   const shownEvents = rows.flatMap((row) => row.kind === "fold" ? row.events : [row]);
   const stepWidth = String(events.length).length;
   const nodeWidth = Math.max(0, ...shownEvents.map((event) => nameOf(event).length));

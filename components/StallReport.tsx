@@ -1,0 +1,64 @@
+import type { ComponentChildren } from "preact";
+import type { Counterexample } from "@/engine/types.ts";
+import { describeStall, type HandlerLines, type Sentence } from "./describe_stall.ts";
+
+/** For a failure of progress: the loop, and the state and lines of the nodes that should have acted. */
+export function StallReport({ counterexample }: { counterexample: Counterexample }) {
+  const stall = describeStall(counterexample);
+  if (stall === undefined) return null;
+  return (
+    <section aria-label="What happened instead" class="mb-4 space-y-2 text-[0.9375rem]">
+      <p class="font-semibold">{stall.title}</p>
+      {stall.loop.length > 0 && (
+        <ul class="list-disc space-y-1 pl-5">
+          {stall.loop.map((sentence, index) => (
+            <li key={index} class="break-words">
+              <SentenceText sentence={sentence} />
+            </li>
+          ))}
+        </ul>
+      )}
+      {stall.nodes.map(({ state, handlers }, index) => (
+        <div key={index} class="space-y-1">
+          <p class="break-words">
+            <SentenceText sentence={state} />
+          </p>
+          {handlers.map((handler) => <LinesOfStep key={handler.title} handler={handler} />)}
+        </div>
+      ))}
+    </section>
+  );
+}
+
+export function SentenceText(
+  { sentence, renderText = (text) => text }: {
+    sentence: Sentence;
+    renderText?: (text: string) => ComponentChildren;
+  },
+) {
+  return (
+    <>
+      {sentence.map((part, index) =>
+        typeof part === "string"
+          ? renderText(part)
+          : <code key={index} class="text-[0.86em]">{part.code}</code>
+      )}
+    </>
+  );
+}
+
+function LinesOfStep({ handler: { title, lines } }: { handler: HandlerLines }) {
+  return (
+    <div>
+      <p class="text-sm text-muted">{title}</p>
+      <ol class="mt-0.5 rounded-md bg-sunken py-1 font-mono text-[0.8125rem] leading-relaxed">
+        {lines.map(({ number, text }) => (
+          <li key={number} class="flex">
+            <span class="w-10 shrink-0 pr-2 text-right tabular-nums text-muted">{number}</span>
+            <span class="min-w-0 break-words pr-3">{text}</span>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
