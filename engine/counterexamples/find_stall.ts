@@ -6,6 +6,7 @@ import { describeNode, Recorder } from "../world/recorder.ts";
 import { toJson } from "../world/to_json.ts";
 import type { World } from "../world/world.ts";
 import { ActivityLog, type NodeActivity, shortenValue } from "./activity_log.ts";
+import { findType } from "./fold_events.ts";
 import { replay } from "./replay.ts";
 
 /** Maximum number of nodes whose state a stall shows. */
@@ -85,10 +86,10 @@ function rankNodes(
   { world, suspects }: StallOptions,
   { waiting, repeats, log }: { waiting: NodeId; repeats: RepeatedEvent[]; log: ActivityLog },
 ): NodeId[] {
-  const askedNodes = repeats.filter(({ kind }) => kind === "fire")
-    .flatMap(({ sends }) => sends.map(({ to }) => to));
-  const ignoredRequest = repeats.find(({ node, sends }) =>
-    askedNodes.includes(node) && sends.length === 0
+  const retries = repeats.filter(({ kind }) => kind === "fire").flatMap(({ sends }) => sends);
+  const ignoredRequest = repeats.find(({ node, payload, sends }) =>
+    sends.length === 0 &&
+    retries.some((retry) => retry.to === node && findType(retry.payload) === findType(payload))
   );
   const ranked = new Set([
     ignoredRequest?.node,
