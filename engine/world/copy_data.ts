@@ -110,7 +110,7 @@ function copyObject(value: object, depth: number): Data {
   if (prototype !== Object.prototype && prototype !== null) {
     return copyInstance(value, depth);
   }
-  return copyFields(value as Record<string, Data>, depth);
+  return copyFields(value, depth);
 }
 
 function createTooManyPartsError(): NotData {
@@ -130,10 +130,14 @@ function copyArray(value: readonly Data[], depth: number): Data[] {
   return copy;
 }
 
-/** Copies an object that inherits no fields. For large ones, spreading is five times as slow. */
-function copyFields(value: Record<string, Data>, depth: number): Data {
+function copyFields(value: object, depth: number): Data {
   const copy: Record<string, Data> = {};
-  for (const key in value) setField(copy, key, copyPart(value[key], depth, key));
+  // Spreading is slow for large objects, and V8 may compile a `for...in` loop again and again.
+  const keys = Object.keys(value);
+  for (let index = 0; index < keys.length; index++) {
+    const key = keys[index];
+    setField(copy, key, copyPart((value as Record<string, Data>)[key], depth, key));
+  }
   return copy;
 }
 
@@ -192,7 +196,7 @@ function copyInstance(value: object, depth: number): Data {
   rejectUncopyable(value, depth);
   const asJson = (value as { toJSON?: unknown }).toJSON;
   if (typeof asJson === "function") return copyPart(asJson.call(value), depth, RESULT_OF_TO_JSON);
-  return copyFields({ ...value }, depth);
+  return copyFields(value, depth);
 }
 
 /** Copies the part that a container at this depth has in the given place. */

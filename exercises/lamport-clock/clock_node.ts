@@ -122,11 +122,7 @@ function recordEvent(
  * three.
  */
 function keepTimestamp(node: ClockNode, of: string, stamp: Data): void {
-  node.held = [...node.held.slice(-2), {
-    of,
-    stamp,
-    text: formatTimestamp(stamp),
-  }];
+  node.held = node.held.slice(-2).concat({ of, stamp, text: formatTimestamp(stamp) });
 }
 
 /** Formats a timestamp, to notice and describe changes. */

@@ -46,7 +46,7 @@ class HistoryMonitor implements Monitor {
 
   observe(moment: Moment, observation: Observation): undefined {
     const event = readEvent(moment, observation, this.#events);
-    if (event !== undefined) this.#events = [...this.#events, event];
+    if (event !== undefined) this.#events = this.#events.concat(event);
   }
 
   finish(): Violation | undefined {
@@ -113,7 +113,7 @@ class PairMonitor implements Monitor {
     const earlier = this.events;
     const event = readEvent(moment, observation, earlier);
     if (event === undefined) return;
-    this.events = [...earlier, event];
+    this.events = earlier.concat(event);
     return this.checkEvent(event, earlier);
   }
 }
