@@ -83,18 +83,18 @@ function describeRepeat(
   const name = nameNode(trace, node);
   const code = { code: kind === "fire" ? String(payload) : formatDataBriefly(shorten(payload)) };
   const action = {
-    deliver: [`${name} received `, code, ` from ${nameNode(trace, from)}`],
-    fire: [`${name} handled its timer `, code],
-    command: [`${name} got the command `, code],
+    deliver: [`${name} received `, code, ` ${count} times from ${nameNode(trace, from)}`],
+    fire: [`${name} handled its timer `, code, ` ${count} times`],
+    command: [`${name} got the command `, code, ` ${count} times`],
   }[kind];
-  if (sends.length === 0) return [...action, ` ${count} times, and sent nothing.`];
+  if (sends.length === 0) return [...action, ", and sent nothing."];
   const { to, payload: message } = sends.find((send) => send.to === from) ?? sends[0];
   const receivers = sends.filter((send) => JSON.stringify(send.payload) === JSON.stringify(message))
     .map((send) => nameNode(trace, send.to));
   const sent = { code: formatDataBriefly(shorten(message)) };
   return kind === "deliver" && to === from
-    ? [...action, ` ${count} times, and answered `, sent, "."]
-    : [...action, ` ${count} times, and sent `, sent, ` to ${joinWords(receivers)}.`];
+    ? [...action, ", and answered ", sent, "."]
+    : [...action, ", and sent ", sent, ` to ${joinWords(receivers)}.`];
 }
 
 /** Keeps only the type and the flags of a message with many fields. */

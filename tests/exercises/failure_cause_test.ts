@@ -78,7 +78,7 @@ Deno.test("learners read who ignored whom, in which state, and in which lines", 
   assert.match(
     formatSentence(describeStall(failure.counterexample!)!.summary),
     new RegExp(
-      '^Lock n1 received `{type: "acquire"}` from Worker n3 \\d+ times, and sent nothing. ' +
+      '^Lock n1 received `{type: "acquire"}` \\d+ times from Worker n3, and sent nothing. ' +
         'Lock n1 restarted at step \\d+. In the end, it holds `holder: "n3"`, and has no timer.$',
     ),
   );

@@ -116,6 +116,9 @@ function formatEvents(counterexample: Counterexample, message: string, paint: Pa
   const shownEvents = rows.flatMap((row) => row.kind === "fold" ? row.events : [row]);
   const stepWidth = String(events.length).length;
   const nodeWidth = Math.max(0, ...shownEvents.map((event) => nameOf(event).length));
+  const label = counterexample.label === undefined
+    ? ""
+    : paint(` (${escapeControlCharacters(counterexample.label)})`, "red");
   const lines = rows.flatMap((event) => {
     if (event.kind === "fold") return [`    ${paint(event.title, "bold")}: ${event.summary}`];
     const { action, effects } = describeEvent(event, trace);
@@ -125,7 +128,7 @@ function formatEvents(counterexample: Counterexample, message: string, paint: Pa
       `${escapeControlCharacters(nameOf(event)).padEnd(nodeWidth)}  `;
     const effectIndent = " ".repeat(4 + stepWidth + 2 + nodeWidth + 2);
     return [
-      linePrefix + formatPhrase(action),
+      linePrefix + formatPhrase(action) + (isCulprit ? label : ""),
       ...effects.map((effect) => paint(`${effectIndent}  ${formatPhrase(effect)}`, "dim")),
     ];
   });
