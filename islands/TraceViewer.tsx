@@ -17,6 +17,7 @@ import type { MenuItem } from "./trace_viewer/MoreMenu.tsx";
 import { findKeyEvents, UNFOLDED_EVENTS_MAX } from "./trace_viewer/key_events.ts";
 import { layOutRows } from "./trace_viewer/lay_out_rows.ts";
 import { findLinesBeforeCrash } from "./trace_viewer/find_lines_before_crash.ts";
+import { RunNotice } from "./trace_viewer/RunNotice.tsx";
 import { RunPanels } from "./trace_viewer/RunPanels.tsx";
 import type { SharedRun } from "./trace_viewer/share_link.ts";
 import { SourceLines } from "./trace_viewer/SourceLines.tsx";
@@ -24,7 +25,7 @@ import { SpaceTimeDiagram } from "./trace_viewer/SpaceTimeDiagram.tsx";
 import { computeClusterState } from "./trace_viewer/cluster_state.ts";
 import { collectRoleLanes } from "./trace_viewer/collect_role_lanes.ts";
 import { type Replayer, useReplayer } from "./trace_viewer/use_replayer.ts";
-import { useRunActions } from "./trace_viewer/use_run_actions.tsx";
+import { useRunActions } from "./trace_viewer/use_run_actions.ts";
 import {
   type RunBranch,
   type RunBranches,
@@ -45,6 +46,7 @@ export interface TraceViewerProps extends SharedRun {
    * Without this callback, the viewer shows the lines itself.
    */
   readonly onLines?: (ran: RanLines | undefined) => void;
+  /** The exercise's hints. Without them and without `hint`, the run has no hint. */
   readonly checkHints?: CheckHints;
   /** Content below the failure's message. Default: the check's hint in `checkHints`. */
   readonly hint?: ComponentChildren;
@@ -60,14 +62,14 @@ export interface TraceViewerProps extends SharedRun {
  */
 export default function TraceViewer(props: TraceViewerProps) {
   const { counterexample, checkHints } = props;
-  const hint = props.hint ??
+  const hint = props.hint ?? (checkHints &&
     (
       <CheckHint
         checkHints={checkHints}
         checkName={counterexample.check}
         class="mt-1 max-w-[80ch]"
       />
-    );
+    ));
   if (counterexample.trace.events.length > 0) return <Run {...props} hint={hint} />;
   return (
     <section aria-label="The run" class="bg-panel">
@@ -142,7 +144,7 @@ function Branch(props: BranchProps) {
   );
   const ranLines = useRanLines(run, event, { onLines, selection: steps });
   const onKey = (key: KeyboardEvent) => handleKey(key, createKeyActions(steps, events.length));
-  const { items, notice } = useRunActions(shared, {
+  const { items, result } = useRunActions(shared, {
     submission,
     canSave: culprit > 0 && !isExample,
   });
@@ -151,6 +153,7 @@ function Branch(props: BranchProps) {
     label: "Keep this run",
     items,
   }];
+  const notice = <RunNotice result={result} slug={counterexample.trace.slug} />;
   const controls = <PlaybackControls steps={steps} eventCount={events.length} onKey={onKey} />;
   return (
     <>

@@ -67,7 +67,7 @@ export function PanelTabs({ tabs, selectedRow, controls, menuGroups, notice }: P
         </div>
       </div>
       <div ref={frame} class={`trace-panels ${tabs[current].isTall ? "trace-tall" : ""}`}>
-        <Notice>{notice}</Notice>
+        {notice}
         {tabs.map(({ label, content }, index) => (
           <div
             key={label}
@@ -83,15 +83,6 @@ export function PanelTabs({ tabs, selectedRow, controls, menuGroups, notice }: P
       </div>
     </>
   );
-}
-
-/** The result of an action. Screen readers announce it, and it scrolls into view. */
-function Notice({ children }: { children: ComponentChildren }) {
-  const text = useRef<HTMLParagraphElement>(null);
-  useEffect(() => {
-    if (children !== undefined) text.current!.scrollIntoView({ block: "nearest" });
-  }, [children]);
-  return <p ref={text} role="status" class="trace-notice">{children}</p>;
 }
 
 /** Stores which panel is open, and scrolls to it. */

@@ -60,12 +60,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
           grid={grid}
           expectsLogs={isLoading && messages.some(mentionsLog)}
         />
-        <svg
-          width={grid.width}
-          height={endY}
-          role="group"
-          aria-label="Events and messages"
-        >
+        <svg width={grid.width} height={endY} role="group" aria-label="Events and messages">
           <Background
             {...props}
             visibleRows={visibleRows}

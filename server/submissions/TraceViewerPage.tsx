@@ -52,7 +52,7 @@ export function TraceViewerPage({ failure: { title, submissionId, checkHints, ch
         message={check.message}
         counterexample={check.counterexample}
         submission={submissionId}
-        checkHints={checkHints}
+        checkHints={checkHints ?? {}}
       />
     </div>
   );

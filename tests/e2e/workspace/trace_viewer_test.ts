@@ -265,6 +265,7 @@ Deno.test("a program that passes can be replayed too", async () => {
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.getByRole("button", { name: "Network splits" }).click();
     await selectedEvent(page, 1).waitFor();
+    assert.equal(await page.getByText("Hint", { exact: true }).count(), 0, "nothing failed");
     await page.getByRole("button", { name: "Next" }).press("Enter");
     await selectedEvent(page, 2).waitFor();
     await assertAccessible(page);

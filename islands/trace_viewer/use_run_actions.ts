@@ -1,4 +1,3 @@
-import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { createSavedTests, SAVED_TESTS_EVENT, toSavedTest } from "../workspace/saved_tests.ts";
@@ -6,13 +5,12 @@ import { copyRunLink } from "./copy_run_link.ts";
 import type { MenuItem } from "./MoreMenu.tsx";
 import type { SharedRun } from "./share_link.ts";
 
-/** Fragment that opens the tab with the saved tests on the exercise page. */
-const SAVED_TESTS_HASH = "#attempts";
+export type ActionResult = "copied" | "copied short link" | "saved" | "not saved";
 
 export interface RunActions {
   readonly items: readonly MenuItem[];
   /** Result of the last action; undefined before the first. */
-  readonly notice: ComponentChildren;
+  readonly result: ActionResult | undefined;
 }
 
 /**
@@ -24,18 +22,17 @@ export function useRunActions(shared: SharedRun, { submission, canSave }: {
   readonly submission: string | undefined;
   readonly canSave: boolean;
 }): RunActions {
-  const [notice, setNotice] = useState<ComponentChildren>();
+  const [result, setResult] = useState<ActionResult>();
   useEffect(() => {
-    // The learner may have removed the test that the notice calls saved.
-    const clear = () => setNotice(undefined);
+    // The learner may have removed the saved test.
+    const clear = () => setResult(undefined);
     addEventListener(SAVED_TESTS_EVENT, clear);
     return () => removeEventListener(SAVED_TESTS_EVENT, clear);
   }, []);
   const copy = async () => {
-    setNotice(undefined);
+    setResult(undefined);
     const link = await copyRunLink(shared);
-    if (link === undefined) return;
-    setNotice(<>Copied. {link === "short" && <a href="/account/links">Revoke</a>}</>);
+    if (link !== undefined) setResult(link === "short" ? "copied short link" : "copied");
   };
   const save = () => {
     const { slug } = shared.counterexample.trace;
@@ -43,11 +40,7 @@ export function useRunActions(shared: SharedRun, { submission, canSave }: {
     const test = toSavedTest(shared, submission);
     const isSaved = tests.has(test) || tests.add(test);
     dispatchEvent(new Event(SAVED_TESTS_EVENT));
-    setNotice(
-      isSaved
-        ? <SavedNotice slug={slug} />
-        : <span class="text-warn">This browser could not save it.</span>,
-    );
+    setResult(isSaved ? "saved" : "not saved");
   };
   const items = [
     { label: "Copy link", title: "The link contains the run, not your program", choose: copy },
@@ -55,24 +48,5 @@ export function useRunActions(shared: SharedRun, { submission, canSave }: {
       ? [{ label: "Save as test", title: "From now on, Run starts with this test", choose: save }]
       : [],
   ];
-  return { items, notice };
-}
-
-function SavedNotice({ slug }: { slug: string }) {
-  return (
-    <>
-      Saved. Run starts with this test.{" "}
-      <a href={`/exercises/${slug}${SAVED_TESTS_HASH}`} onClick={reopenSavedTests}>
-        See your saved tests
-      </a>
-    </>
-  );
-}
-
-/**
- * Opens the tab with the saved tests even if the URL already has their fragment. The workspace only
- * opens it when the fragment changes.
- */
-function reopenSavedTests(): void {
-  if (location.hash === SAVED_TESTS_HASH) dispatchEvent(new Event("hashchange"));
+  return { items, result };
 }

@@ -1,0 +1,40 @@
+import { useEffect, useRef } from "preact/hooks";
+import type { ActionResult } from "./use_run_actions.ts";
+
+/** Fragment that opens the tab with the saved tests on the exercise page. */
+const SAVED_TESTS_HASH = "#attempts";
+
+/** The result of an action in a run's menu. Screen readers announce it, and it scrolls into view. */
+export function RunNotice({ result, slug }: { result: ActionResult | undefined; slug: string }) {
+  const notice = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (result !== undefined) notice.current!.scrollIntoView({ block: "nearest" });
+  }, [result]);
+  return (
+    <p ref={notice} role="status" class="trace-notice">
+      {result === "copied" && "Copied."}
+      {result === "copied short link" && (
+        <>
+          Copied. <a href="/account/links">Revoke</a>
+        </>
+      )}
+      {result === "saved" && (
+        <>
+          Saved. Run starts with this test.{" "}
+          <a href={`/exercises/${slug}${SAVED_TESTS_HASH}`} onClick={reopenSavedTests}>
+            See your saved tests
+          </a>
+        </>
+      )}
+      {result === "not saved" && <span class="text-warn">This browser could not save it.</span>}
+    </p>
+  );
+}
+
+/**
+ * Opens the tab with the saved tests even if the URL already has their fragment. The workspace only
+ * opens it when the fragment changes.
+ */
+function reopenSavedTests(): void {
+  if (location.hash === SAVED_TESTS_HASH) dispatchEvent(new Event("hashchange"));
+}
