@@ -144,15 +144,13 @@ function Branch(props: BranchProps) {
   );
   const ranLines = useRanLines(run, event, { onLines, selection: steps });
   const onKey = (key: KeyboardEvent) => handleKey(key, createKeyActions(steps, events.length));
-  const { items, result } = useRunActions(shared, {
-    submission,
-    canSave: culprit > 0 && !isExample,
-  });
+  const canSave = culprit > 0 && !isExample;
+  const { items, result } = useRunActions(shared, { submission, canSave });
   const viewItems = events.length > UNFOLDED_EVENTS_MAX ? listViewItems(view, changeView) : [];
-  const menuGroups = [{ label: "Events shown", items: viewItems }, {
-    label: "Keep this run",
-    items,
-  }];
+  const menuGroups = [
+    { label: "Events shown", items: viewItems },
+    { label: "Keep this run", items },
+  ];
   const notice = <RunNotice result={result} slug={counterexample.trace.slug} />;
   const controls = <PlaybackControls steps={steps} eventCount={events.length} onKey={onKey} />;
   return (
