@@ -8,7 +8,6 @@ import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Check, Plan, Scenario, Suite } from "@/engine/suite.ts";
 import type { NodeId } from "@/engine/types.ts";
 import { type FaultProfile, NO_FAULTS, PROFILES } from "@/engine/world/fault_profile.ts";
-import { LOCK_SERVICE_ID, STORAGE_ID } from "@/exercises/fenced-lock/answers.ts";
 import { EXPORTS } from "@/exercises/fenced-lock/examples.ts";
 import {
   ADDED_WITHIN_MS,
@@ -17,7 +16,6 @@ import {
   oldTokensRefused,
 } from "@/exercises/fenced-lock/file_checks.ts";
 import { largerTokens, oneHolder } from "@/exercises/fenced-lock/lease_checks.ts";
-import { withIdleCheck } from "@/exercises/fenced-lock/with_idle_check.ts";
 import { createLineCommand, spawn } from "@/exercises/fenced-lock/workers.ts";
 import { WORLD } from "@/exercises/fenced-lock/world.ts";
 
@@ -406,22 +404,22 @@ export const suite: Suite = {
     createCheck(
       "one-holder",
       "While a worker's lease lasts, no other worker gets the lock.",
-      withIdleCheck(LOCK_SERVICE_ID, oneHolder),
+      oneHolder,
     ),
     createCheck(
       "larger-tokens",
       "Each lease has a larger token than all leases before it.",
-      withIdleCheck(LOCK_SERVICE_ID, largerTokens),
+      largerTokens,
     ),
     createCheck(
       "fenced",
       "The storage carries out no write after it has answered a larger token.",
-      withIdleCheck(STORAGE_ID, oldTokensRefused),
+      oldTokensRefused,
     ),
     createCheck(
       "nothing-lost",
       "The file contains only written lines, and no confirmed line disappears.",
-      withIdleCheck(STORAGE_ID, noLinesLost),
+      noLinesLost,
     ),
   ],
 };
