@@ -99,7 +99,8 @@ export function crdtSuite<Body>(type: DataType<Body>, options: CrdtSuiteOptions<
       promise,
       weight: 2,
       monitor: causeMonitor(type, suiteSpec, {
-        evidence: "Without crashes, the value would be right.",
+        evidence: "Without crashes, the value would be right. A restart merges the saved state " +
+          "into a new replica, so look at both state and merge.",
       }),
       plans: [...scripts, ...plans.crashes],
     }),

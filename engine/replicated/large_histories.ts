@@ -52,7 +52,7 @@ class LargeHistoryMonitor<Body> implements Monitor {
     if (mistake === undefined || this.#findMistake(FEW_REPLICAS, FEW_UPDATES) !== undefined) return;
     const message = `After step ${this.commandStep}, in a test without a network, ${mistake}. ` +
       "With few replicas and updates, the same test passes.";
-    return { message, steps: [this.commandStep] };
+    return { message, steps: [this.commandStep], label: "a larger test follows" };
   }
 
   #findMistake(replicaCount: number, updateCount: number): string | undefined {

@@ -54,7 +54,9 @@ class LawMonitor<Body> implements Monitor {
   finish(): Violation | undefined {
     const sandbox = this.#openSandbox(this.#guest.instantiate());
     try {
-      return callGuest(this.#guest, () => this.#check(this.#states, sandbox));
+      const violation = callGuest(this.#guest, () => this.#check(this.#states, sandbox));
+      // The step itself did nothing wrong.
+      return violation && { ...violation, label: "this state is tested" };
     } catch (error) {
       // The exception happened outside the run, so no replay can show it. Report it as a violation
       // of the law.
