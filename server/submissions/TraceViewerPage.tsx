@@ -2,7 +2,7 @@ import { HttpError } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
-import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
+import { type CheckHints, findCheckHint } from "@/lib/check_hints/check_hints.ts";
 import type { GradingService, Submission } from "./grading_service.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
 
@@ -10,7 +10,7 @@ import TraceViewer from "@/islands/TraceViewer.tsx";
 export interface SubmissionFailure {
   readonly title: string;
   readonly submissionId: string;
-  readonly checkHints?: CheckHints;
+  readonly checkHints: CheckHints;
   readonly check: CheckResult & { readonly counterexample: Counterexample };
 }
 
@@ -31,7 +31,9 @@ export async function findFailedCheck(
   const exercise = await grading.exercise(submission.slug);
   const { counterexample } = check;
   const title = exercise?.title ?? submission.slug;
-  const checkHints = exercise?.checkHints;
+  // The page sends them to the browser, and other hints would reveal the names of hidden checks.
+  const hint = findCheckHint(exercise?.checkHints, name);
+  const checkHints = hint === undefined ? {} : { [name]: hint };
   return { title, checkHints, submissionId: submission.id, check: { ...check, counterexample } };
 }
 
@@ -52,7 +54,7 @@ export function TraceViewerPage({ failure: { title, submissionId, checkHints, ch
         message={check.message}
         counterexample={check.counterexample}
         submission={submissionId}
-        checkHints={checkHints ?? {}}
+        checkHints={checkHints}
       />
     </div>
   );
