@@ -16,7 +16,7 @@ export default {
     "ic1":
       "Compare the votes that the two loyal lieutenants counted. Each must count for itself exactly the order that it passed on to the others, even if the commander speaks late, twice or never. Silence must mean the same to all of them.",
     "ic2":
-      "The traitor is a lieutenant here, so two of the three votes are right: your own, and the other loyal lieutenant's. Does your lieutenant wait long enough for that one, and count each general once? One lie must not outweigh the two.",
+      "The commander is loyal here, so at least two of the three votes are right: your own, and the other loyal lieutenant's. Does your lieutenant wait long enough for that one, and count each general once? One lie must not outweigh the two.",
     "late-traitor":
       "An order that arrives late reaches some lieutenants in time, and others not. From when on does yours ignore the commander?",
   },

@@ -24,7 +24,7 @@ export default {
     "correct":
       "List the senders of `AppendEntries` in the term in question, and log what your monitor has for it. It needs the exact leader of every term, however old, and no other message may change that record. A node that led terms 3 and 5 need not have led term 4.",
     "votes-for-all":
-      "Two nodes send `AppendEntries` with the same term in this run. Does your monitor return a sentence at the very first one from the second node?",
+      "If two nodes send `AppendEntries` with the same term, does your monitor return a sentence at the very first one from the second node, and not before?",
     "forgets-vote":
       "The two leaders of a term may write to different nodes. Compare the senders of all `AppendEntries` of the term, whoever receives them.",
     "old-votes":
