@@ -1,15 +1,11 @@
 import type { ComponentChildren } from "preact";
-import {
-  type Fold,
-  foldFailingRun,
-  isFaultOrRepair,
-} from "@/engine/counterexamples/fold_events.ts";
+import { type Fold, foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";
 import { ConsoleOutput } from "./ConsoleOutput.tsx";
 import { describeEvent } from "./describe_event.ts";
-import { describeFailedEvent, isReactionMissing } from "./describe_failed_event.ts";
+import { describeFailedEvent } from "./describe_failed_event.ts";
 import { OperationBars } from "./OperationBars.tsx";
 import { PhraseText } from "./PhraseText.tsx";
 import { StallReport } from "./StallReport.tsx";
@@ -25,16 +21,9 @@ export function CounterexampleSteps({ counterexample, message, logs = [], onSele
   readonly onSelectStep?: (step: number) => void;
 }) {
   const failureLabel = describeFailedEvent({ counterexample });
-  const { trace, slice, culprit } = counterexample;
-  const sliceSteps = new Set(slice);
-  // If something never happened, the events that cause nothing are the ones that matter.
-  const keyEvents = slice.length === 0 || isReactionMissing(counterexample)
-    ? trace.events
-    : trace.events.filter((event) => sliceSteps.has(event.step) || isFaultOrRepair(event));
-  // A run that folds is shown in full: its repeats matter even if they cause nothing, like losses.
-  const foldedRows = foldFailingRun(counterexample, message);
-  const rows = foldedRows ?? keyEvents;
-  const hiddenCount = foldedRows ? 0 : trace.events.length - rows.length;
+  const { trace, culprit } = counterexample;
+  // A step that survived shrinking matters, even if no message leads from it to the failure.
+  const rows = foldFailingRun(counterexample, message) ?? trace.events;
   const renderStep = (event: TraceEvent) => (
     <EventItem
       key={event.step}
@@ -78,8 +67,6 @@ export function CounterexampleSteps({ counterexample, message, logs = [], onSele
       <PointOfNoReturn counterexample={counterexample} />
       <p class="mt-3 text-sm text-muted">
         Run: {counterexample.plan} (seed {counterexample.seed}).
-        {hiddenCount > 0 &&
-          ` Not listed: ${hiddenCount} other ${hiddenCount === 1 ? "event" : "events"}.`}
       </p>
     </div>
   );

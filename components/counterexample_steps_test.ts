@@ -26,16 +26,16 @@ const COUNTEREXAMPLE: Counterexample = {
   slice: [3],
 };
 
-Deno.test("CounterexampleSteps lists the causes and every fault, and marks the failure", () => {
+Deno.test("CounterexampleSteps lists every step, also those that are no cause, and marks the failure", () => {
   const html = renderToString(h(CounterexampleSteps, { counterexample: COUNTEREXAMPLE }));
 
   const text = html.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
   assert.match(text, /step 1 n1 crashes/);
   assert.match(text, /step 3 n3 receives from n9 fails here/);
-  assert(!text.includes("timer"));
+  assert.match(text, /step 2 n2 handles its timer/);
   assert.match(
     text,
-    /Run: few replicas \(seed 7\)\. Not listed: 1 other event\./,
+    /Run: few replicas \(seed 7\)\./,
   );
 });
 
@@ -50,13 +50,12 @@ Deno.test("CounterexampleSteps says that a run failed at its start", () => {
 });
 
 Deno.test("CounterexampleSteps shows what the program logged, also at its start", () => {
-  const logs = [[["hello", { term: 0 }]], [], [["left out"]], [["a vote"]]];
+  const logs = [[["hello", { term: 0 }]], [], [], [["a vote"]]];
   const html = renderToString(h(CounterexampleSteps, { counterexample: COUNTEREXAMPLE, logs }));
 
   const text = html.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
   assert.match(text, /step 0 The nodes start\. hello {term: 0} step 1 n1 crashes/);
   assert.match(text, /step 3 n3 receives from n9 fails here a vote/);
-  assert(!text.includes("left out"));
 });
 
 Deno.test("CounterexampleSteps folds repeated steps into a line that opens", () => {

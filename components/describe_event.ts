@@ -149,8 +149,11 @@ function describeEffect({ kind, to, name, payload }: TraceEffect): Phrase {
   switch (kind) {
     case "send":
       return createPhrase(`sends to ${to}`, payload);
-    case "setTimer":
-      return createPhrase(isNumberedTimer(name) ? "sets its timer" : `sets the timer ${name}`);
+    case "setTimer": {
+      const timer = isNumberedTimer(name) ? "its timer" : `the timer ${name}`;
+      const delay = typeof payload === "number" ? ` to ${Math.round(payload)} ms` : "";
+      return createPhrase(`sets ${timer}${delay}`);
+    }
     case "clearTimer":
       return createPhrase(isNumberedTimer(name) ? "clears its timer" : `clears the timer ${name}`);
     case "save":

@@ -98,8 +98,12 @@ Deno.test("describeEvent() uses words that learners know", () => {
   assert.equal(textOf(command({ op: "work" })), "has a local event");
   assert.equal(textOf(command(null)), `gets the command "c1"`);
   assert.equal(
-    textOf({ kind: "fire", payload: "0", effects: [{ kind: "setTimer", name: "0" }] }),
-    "handles its timer, sets its timer",
+    textOf({
+      kind: "fire",
+      payload: "0",
+      effects: [{ kind: "setTimer", name: "0", payload: 649.7 }],
+    }),
+    "handles its timer, sets its timer to 650 ms",
   );
   assert.equal(
     textOf({ kind: "drop", message: "n1>n2#3", payload: "yes" }),

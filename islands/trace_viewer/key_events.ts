@@ -13,8 +13,12 @@ const CAUSES_MIN = 3;
  * Returns the rows of the events that explain a run: the faults and the causes of the failure or,
  * if nothing failed, the events that changed something.
  */
-export function findKeyEvents({ trace: { events }, slice, culprit }: Counterexample): Set<number> {
-  if (events.length <= UNFOLDED_EVENTS_MAX) return new Set(events.keys());
+export function findKeyEvents(
+  { trace: { events, slug }, slice, culprit }: Counterexample,
+): Set<number> {
+  // A learner's monitor watches all nodes, so any event can cause its mistake.
+  const isMonitorFailure = culprit > 0 && slug.startsWith("judge-");
+  if (events.length <= UNFOLDED_EVENTS_MAX || isMonitorFailure) return new Set(events.keys());
   const causes = new Set(slice);
   const isKeyEvent = slice.length >= CAUSES_MIN
     ? ({ step }: TraceEvent) => causes.has(step)

@@ -44,3 +44,9 @@ Deno.test("findKeyEvents() keeps all of a short run", () => {
     5,
   );
 });
+
+Deno.test("findKeyEvents() keeps all events that a learner's failing monitor has seen", () => {
+  const run = createTestCounterexample(HEARTBEATS, { slice: [1, 4, 30], culprit: 30 });
+
+  assert.equal(findKeyEvents({ ...run, trace: { ...run.trace, slug: "judge-payments" } }).size, 30);
+});
