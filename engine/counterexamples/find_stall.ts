@@ -37,7 +37,7 @@ export interface StallOptions extends RepeatableRun {
 
 /**
  * Summarizes what the nodes did while an expected event did not happen. It covers the whole run,
- * of which a trace has only the beginning.
+ * while a trace has only its beginning.
  */
 export function findStall(options: StallOptions): Stall {
   const { world, culprit, suspects, runContext: { guest } } = options;

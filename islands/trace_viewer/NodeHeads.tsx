@@ -66,8 +66,8 @@ function NodeName({ id, name, isNarrow }: { id: string; name: string; isNarrow: 
   return isNarrow
     ? (
       <>
-        <text y="11" font-size="10.5" font-weight="600">{role}</text>
-        <text class="trace-id" y="24">{id}</text>
+        <text y="13" font-size="10.5" font-weight="600">{role}</text>
+        <text class="trace-id" y="25.5">{id}</text>
       </>
     )
     : (

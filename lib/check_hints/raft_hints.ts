@@ -81,7 +81,7 @@ export const REPLICATION_HINTS: CheckHints = {
   "apply-what-was-asked":
     "Look at what you pass to `context.apply`. It must be the client's command or its body, and not the log entry around it.",
   "answered-stays":
-    "The client was told that its command is done, but a node applies the log without it, or in another order. Was the entry really committed when the leader replied? If so, find the election or the message that removed it.",
+    "The leader confirmed a command to its client, but a node applies the log without it, or in another order. Was the entry really committed when the leader replied? If so, find the election or the message that removed it.",
   "catches-up":
     "Look at the node that is behind. If it keeps refusing entries, `nextIndex` must go back until the logs agree, and the leader must send everything from there. If it has the entries, check that the leader commits them, and that heartbeats pass on `leaderCommit`.",
   "sends-again":
@@ -105,7 +105,7 @@ export const PERSISTENCE_HINTS: CheckHints = {
   "apply-in-order":
     "The state machine is empty after a restart, so the node must apply again from index 1, each entry once. Do you load a `lastApplied` that belongs to the old state machine, or apply entries in two places?",
   "answered-stays":
-    "The client was told that its command is done, but the entry got lost. Was it on the disks of a majority by then? The leader counts itself, so it must have saved the entry, too.",
+    "The leader confirmed a command to its client, but the entry got lost. Was it on the disks of a majority by then? The leader counts itself, so it must have saved the entry, too.",
   "goes-on":
     "Follow a restarted node: which state does it load, which timers does it set, and can it still vote and accept entries?",
   "rebuilds-what-is-committed":
