@@ -322,7 +322,7 @@ export default {
     ],
   },
   never_gives_the_lock: {
-    fails: "one-holder",
+    fails: "added",
     why: "The lock service never gives anybody the lock, so two workers never have it together.",
     edits: [[
       "    if (this.lease.worker === undefined) {",
@@ -466,7 +466,7 @@ export default {
     ]],
   },
   refuses_everything: {
-    fails: "fenced",
+    fails: "added",
     why: "The storage refuses every request, so it never carries out a late write.",
     edits: [["token < this.file.token", "token > 0"]],
   },
