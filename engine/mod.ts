@@ -1,6 +1,6 @@
 /**
- * The public interface of the engine: `check` for a protocol of your own, and the parts from which
- * the suites of exercises are made. `docs/engine.md` is the guide.
+ * The main entry point of the engine: `check` for a protocol of your own, and the parts from which
+ * the suites of exercises are made. `docs/engine.md` is the guide, and lists the other entry points.
  *
  * @module
  */
@@ -8,40 +8,115 @@
 // Checking a protocol
 export { check, type CheckSummary } from "./check/check.ts";
 export type { CheckOptions, FaultLimits, Nodes } from "./check/options.ts";
-export type { Command, Context, Node, NodeId } from "./types.ts";
+
+// Nodes, and what monitors observe
+export type {
+  ClientOperation,
+  Command,
+  Context,
+  Data,
+  Moment,
+  Monitor,
+  Node,
+  NodeId,
+  Observation,
+  Violation,
+} from "./types.ts";
 
 // Files of an exercise
-export type { Exercise } from "../lib/exercise.ts";
-export type { Mutants } from "../lib/mutant.ts";
-export type { Variants } from "../lib/variant.ts";
+export {
+  type Edit,
+  type Exercise,
+  type Mutant,
+  type Mutants,
+  UNITS,
+  type Variant,
+  type Variants,
+} from "./exercise_files.ts";
 
 // Suites
-export type { DeclaredWorld } from "./declared_world.ts";
+export {
+  CLOCK_DRIFT_MAX,
+  type DeclaredWorld,
+  type Fault,
+  FAULTS_EXCEPT_CLOCKS,
+  OUTAGE_MS_MAX,
+} from "./declared_world.ts";
 export { runSuite, type SuiteResult } from "./run_suite.ts";
-export type { Check, Plan, Scenario, Suite } from "./suite.ts";
+export type {
+  Check,
+  FailingRun,
+  MonitorFactory,
+  Plan,
+  PlanResult,
+  RunContext,
+  Scenario,
+  ScriptedPlan,
+  Suite,
+} from "./suite.ts";
+export { assertMethods } from "./world/assert_methods.ts";
+export { callGuest, type Exports, type Guest, GuestExceptionError } from "./world/guest.ts";
 export { trustedGuest } from "./world/trusted_guest.ts";
 
 // Plans
+export { deliverChosen } from "./schedulers/deliver_chosen.ts";
 export { planCrashPoints } from "./schedulers/plan_crash_points.ts";
 export { planLongHistory } from "./schedulers/plan_long_history.ts";
 export { planPct } from "./schedulers/plan_pct.ts";
-export { planSearch } from "./schedulers/plan_search.ts";
-export { planSwarm } from "./schedulers/plan_swarm.ts";
+export { planSearch, type SearchPlan } from "./schedulers/plan_search.ts";
+export {
+  type ClientCommand,
+  type ClientContext,
+  type Clients,
+  planSwarm,
+  type SwarmSetup,
+} from "./schedulers/plan_swarm.ts";
 export { planWalks } from "./schedulers/plan_walks.ts";
+export { awaitReaction, runScript, type ScenarioScript } from "./schedulers/script.ts";
 export { scriptedPlan } from "./schedulers/scripted_plan.ts";
+export { drawByMagnitude, SHORT_OUTAGE_MS_MAX } from "./schedulers/swarm/fault_mix.ts";
+export { readProgramConstants } from "./schedulers/swarm/program_constants.ts";
+export { MANY_COMMANDS_MIN } from "./schedulers/swarm/swarm_run.ts";
+export { ValueDraws } from "./schedulers/swarm/value_draws.ts";
 export type { PlannedCommand } from "./schedulers/walk.ts";
-export { type FaultProfile, PROFILES } from "./world/fault_profile.ts";
-export type { Random } from "./world/random.ts";
+export { ADVERSARIAL_NODE_IDS } from "./world/adversarial_node_ids.ts";
+export { type FaultProfile, NO_FAULTS, PROFILES, type Range } from "./world/fault_profile.ts";
+export { Random } from "./world/random.ts";
+export { type ScriptedMessage, ScriptedPeer, scriptPeerMessage } from "./world/scripted_peer.ts";
+
+// Steering a run from a plan
+export { performOnMessage } from "./counterexamples/replay.ts";
+export { Process } from "./world/process.ts";
+export { type PendingEvent, World } from "./world/world.ts";
+
+// Data and its text
+export { findType } from "./counterexamples/fold_events.ts";
+export { canonicalText, formatValue } from "./monitors/canonical_text.ts";
+export { formatMs } from "./monitors/format_ms.ts";
+export { copyData } from "./world/copy_data.ts";
+export { digest, encode } from "./world/encode.ts";
+export { formatData } from "./world/format_data.ts";
 
 // Monitors
-export { keyValueModel, type Model, registerModel } from "./linearizability/model.ts";
-export { allDoneWithin, type TaskLog } from "./monitors/all_done.ts";
+export { describeOperation, listOperationSteps } from "./linearizability/client_operations.ts";
+export {
+  type CellInput,
+  keyValueModel,
+  type Model,
+  registerModel,
+} from "./linearizability/model.ts";
+export { allDoneWithin, type OpenTask, type TaskLog } from "./monitors/all_done.ts";
 export { applyInOrder } from "./monitors/apply_in_order.ts";
-export { causalDelivery } from "./monitors/causal_delivery.ts";
+export {
+  type BroadcastEvent,
+  causalDelivery,
+  reportEarlyDelivery,
+} from "./monitors/causal_delivery.ts";
+export { combineMonitors } from "./monitors/combine_monitors.ts";
 export { convergence } from "./monitors/convergence.ts";
 export { durability } from "./monitors/durability.ts";
 export { eventually } from "./monitors/eventually.ts";
 export { exactlyOnce } from "./monitors/exactly_once.ts";
 export { linearizable } from "./monitors/linearizable.ts";
 export { monotonicReads } from "./monitors/monotonic_reads.ts";
-export type { Moment, Monitor, Observation, Violation } from "./types.ts";
+export { ReceiptLog } from "./monitors/receipt_log.ts";

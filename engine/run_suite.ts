@@ -315,3 +315,6 @@ function explainNotRun(stopped: CheckResult | undefined): string {
 function createRanOutResult(check: Check, message: string): CheckResult {
   return { ...createEmptyResult(check), verdict: "ran out", message };
 }
+
+/** @deprecated Use `summarizeResults`. */
+export { summarizeResults as totalOf } from "./scoring/summarize_results.ts";

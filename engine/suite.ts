@@ -186,3 +186,10 @@ export interface Sample {
   readonly first: number;
   readonly runs: number;
 }
+
+export {
+  /** @deprecated Use `PlanResult`. */
+  type PlanResult as Survey,
+  /** @deprecated Use `RunContext`. */
+  type RunContext as Trial,
+};

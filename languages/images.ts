@@ -12,7 +12,7 @@ export async function hashRuntime(root: string, language: Language): Promise<str
   const sources = await hashFiles(
     root,
     [`languages/${language.name}/runtime`],
-    undefined,
+    (path) => /\.(?:ts|py)$/.test(path),
     (source) => source.replace(/^ *(?:\/\/.*|# .*|\/\*(?:(?!\*\/)[^])*\*\/)\n/gm, ""),
   );
   return await sha256([...versions, sources].join("\n"));

@@ -1,4 +1,4 @@
-import type { Edit } from "./mutant.ts";
+import type { Edit } from "@/engine/exercise_files.ts";
 
 /** Thrown if a mutant or variant is invalid. The message explains the problem and the fix. */
 export class ProgramError extends Error {

@@ -85,3 +85,12 @@ export function matrixUrl(cohortId: string, asked: MatrixFilter, page = 1): stri
   const text = params.toString();
   return `/teach/cohorts/${cohortId}${text === "" ? "" : `?${text}`}`;
 }
+
+export {
+  /** @deprecated Use `MatrixFilter`. */
+  type MatrixFilter as Asked,
+  /** @deprecated Use `matrixUrl`. */
+  matrixUrl as matrixAddress,
+  /** @deprecated Use `STUCK_AFTER_SUBMISSIONS`. */
+  STUCK_AFTER_SUBMISSIONS as STUCK_RUN,
+};

@@ -1,4 +1,4 @@
-import type { Edit, Mutants } from "./mutant.ts";
+import type { Edit, Mutants } from "@/engine/exercise_files.ts";
 
 /** Default export of `puzzles/<slug>/puzzle.ts`: a small program that belongs to no exercise. */
 export interface Puzzle {

@@ -29,3 +29,10 @@ export function formatId(ms: number, place: number): string {
   const randomPart = Array.from(random, (byte) => byte.toString(16).padStart(2, "0")).join("");
   return ms.toString(36).padStart(9, "0") + place.toString(36).padStart(5, "0") + randomPart;
 }
+
+export {
+  /** @deprecated Use `createIdGenerator`. */
+  createIdGenerator as openIds,
+  /** @deprecated Use `formatId`. */
+  formatId as idAt,
+};

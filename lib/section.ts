@@ -117,3 +117,6 @@ export interface FigureDescription {
    */
   readonly inWords: string;
 }
+
+/** @deprecated Use `FigureDescription`. */
+export type { FigureDescription as FigureAbout };

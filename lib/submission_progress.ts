@@ -8,3 +8,6 @@ export interface SubmissionProgress {
   /** The first failed check. Its counterexample follows with the verdict. */
   readonly failed?: { readonly name: string; readonly promise: string };
 }
+
+/** @deprecated Use `SubmissionProgress`. */
+export type { SubmissionProgress as Standing };

@@ -1,19 +1,6 @@
+import type { Variant } from "@/engine/exercise_files.ts";
 import { applyEdits } from "./apply_edits.ts";
 import { formatHiddenLine, removeTopComments } from "./hidden_program.ts";
-import type { Edit } from "./mutant.ts";
-
-/** An unusual correct program, written as edits to the solution or to another variant. */
-export interface Variant {
-  /** Comment above the program, which says what is unusual about it. */
-  readonly why: string;
-  /** The file to edit, such as `variants/by_index`. Default: `solution`. */
-  readonly of?: string;
-  /** Replacements. Each search text must occur exactly once in that file. */
-  readonly edits: readonly Edit[];
-}
-
-/** Default export of `solutions/<slug>/variants.ts`: variants by name. */
-export type Variants = Readonly<Record<string, Variant>>;
 
 /**
  * Returns a variant's complete program, with its comment at the top, as a file in `variants/` would
@@ -30,3 +17,6 @@ export function createVariantText(base: string, { why, edits }: Variant, comment
 export function formatVariant(why: string, source: string, comment = "//"): string {
   return `${formatHiddenLine(comment)}\n${why.replace(/^/gm, `${comment} `)}\n${source}`;
 }
+
+/** @deprecated Use `engine/mod.ts`. */
+export type { Variant, Variants } from "@/engine/exercise_files.ts";

@@ -1,4 +1,4 @@
-import type { Edit } from "./mutant.ts";
+import type { Edit } from "@/engine/exercise_files.ts";
 
 /**
  * Default export of `exercises/<slug>/<language>/wording.ts`: the places where an exercise's texts

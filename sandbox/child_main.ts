@@ -1,4 +1,4 @@
-import { readPositionField } from "./inner/load_error.ts";
+import { readPositionField } from "@/languages/load_error.ts";
 import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts";
@@ -9,7 +9,7 @@ import type { CheckResult } from "@/engine/types.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
 import type { CreateGuest, Program } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
-import { RUNTIMES } from "@/languages/runtimes.ts";
+import { RUNTIMES } from "./runtimes.ts";
 import type { ChildJob, ChildMessage } from "./protocol.ts";
 
 // References to Deno's functions, taken before any program runs. Programs cannot reach them, so

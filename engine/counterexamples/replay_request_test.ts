@@ -4,7 +4,7 @@ import { suite as lamportSuite } from "@/exercises/lamport-clock/examples.ts";
 import { suite } from "@/exercises/raft-election/examples.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
-import { openTypeScript } from "@/languages/typescript/open_typescript.ts";
+import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { splitSchedule } from "./split_schedule.ts";
 import { findPlan } from "./find_plan.ts";

@@ -4,7 +4,7 @@ import { suite } from "@/exercises/vector-clock/examples.ts";
 import { suite as counterSuite } from "@/graders/gcounter/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
-import { openTypeScript } from "@/languages/typescript/open_typescript.ts";
+import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
 import { runSuite } from "../run_suite.ts";
 import { replayCounterexample } from "./replay_request.ts";
 

@@ -1,10 +1,10 @@
 /**
  * This folder keeps the exercises of earlier releases working. Nothing imports it directly: `scopes`
- * in deno.json leads each released path of `engine/` and `lib/` to today's file, or to a file here
- * that adds the old names.
+ * in deno.json leads each released path that no longer exists to today's file, or to a file here
+ * that adds the old names. Deno reads only one import map, so these paths stand beside the packages.
  *
- * A path that still exists, like `@/engine/suite.ts`, has a file of its own here. `raft.ts` stands
- * for Raft's files that have moved, and this file for all others.
+ * `raft.ts` stands for Raft's files that have moved, and this file for all others. A file that has
+ * kept its path has its old names at its end.
  */
 export * from "../counterexamples/build_failure_report.ts";
 export * from "../counterexamples/describe_coverage.ts";

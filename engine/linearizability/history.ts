@@ -274,3 +274,6 @@ function findEarlierEqualOperations(pending: readonly Operation<unknown, unknown
     return earlierEqual;
   });
 }
+
+/** @deprecated Use `StepBudget`. */
+export type { StepBudget as Budget };

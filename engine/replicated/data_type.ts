@@ -47,3 +47,10 @@ export interface ReplicaSnapshot {
    */
   readonly knows: readonly string[];
 }
+
+export {
+  /** @deprecated Use `ReplicaCommand`. */
+  type ReplicaCommand as Order,
+  /** @deprecated Use `ReplicaSnapshot`. */
+  type ReplicaSnapshot as Known,
+};

@@ -22,3 +22,6 @@ export function describeUpdates<Body>(
     ? descriptions.join()
     : `${descriptions.slice(0, -1).join(", ")} and ${descriptions.at(-1)}`;
 }
+
+/** @deprecated Use `describeUpdates`. */
+export { describeUpdates as tellUpdates };

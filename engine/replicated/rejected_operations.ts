@@ -43,3 +43,6 @@ class RejectionMonitor<Body> implements Monitor {
       `${show(value)} when it was asked for ${tell(body)}`;
   }
 }
+
+/** @deprecated Use `rejectedOperations`. */
+export { rejectedOperations as refusals };

@@ -159,3 +159,14 @@ export class ReplicaSandbox<Body> {
 export function describeStateOf({ node, step }: ObservedRead): string {
   return `the state of ${node} (step ${step})`;
 }
+
+export {
+  /** @deprecated Use `describeStateOf`. */
+  describeStateOf as stateOf,
+  /** @deprecated Use `LawCheck`. */
+  type LawCheck as LawJudge,
+  /** @deprecated Use `lawMonitor`. */
+  lawMonitor as labMonitor,
+  /** @deprecated Use `ReplicaSandbox`. */
+  ReplicaSandbox as Lab,
+};

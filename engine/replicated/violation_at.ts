@@ -16,3 +16,6 @@ export function violationAbout(
 ): Violation {
   return { ...violationAt(message, events), nodes: events.map(({ node }) => node) };
 }
+
+/** @deprecated Use `violationAt`. */
+export { violationAt as violationOf };

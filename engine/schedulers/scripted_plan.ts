@@ -91,3 +91,6 @@ function runUntilDeviation(world: World, script: ScenarioScript): string {
     throw error;
   }
 }
+
+/** @deprecated Use `scriptedPlan`. */
+export { scriptedPlan as planScript };

@@ -17,3 +17,6 @@ export function sortPlansByCost(plans: readonly Plan[]): Plan[] {
   const costOf = ({ kind = "walks" }: Plan) => COSTS[kind];
   return [...new Set(plans)].sort((one, other) => costOf(one) - costOf(other));
 }
+
+/** @deprecated Use `sortPlansByCost`. */
+export { sortPlansByCost as portfolio };

@@ -695,3 +695,6 @@ export class World {
 /** An action by its kind, for code that builds schedules. */
 export type ActionOf<Kind extends Action["kind"]> = Extract<Action, { kind: Kind }>;
 export type { Effect };
+
+/** @deprecated Use `PendingEvent`. */
+export type { PendingEvent as Pending };

@@ -1,4 +1,4 @@
-import type { Command, Context, Node } from "@/engine/types.ts";
+import type { Command, Context, Node } from "@/engine/mod.ts";
 
 /** Id of the commander's node. All other nodes are lieutenants. */
 export const COMMANDER_ID = "n1";

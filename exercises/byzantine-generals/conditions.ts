@@ -1,6 +1,13 @@
-import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import {
+  canonicalText,
+  formatValue,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
 import { COMMANDER_ID } from "./commander.ts";
 import { type GeneralsScenario, OBEYS_LABEL } from "./council.ts";
 import { MESSAGE_DELAY_MS_MAX, OBEYED_WITHIN_MS } from "./times.ts";

@@ -1,5 +1,4 @@
-import type { Scenario } from "@/engine/suite.ts";
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import type { Command, Context, Node, NodeId, Scenario } from "@/engine/mod.ts";
 import type { Obey, Order } from "./api.ts";
 import { Commander, COMMANDER_ID } from "./commander.ts";
 import { MESSAGE_DELAY_MS_MAX, OBEYED_WITHIN_MS } from "./times.ts";

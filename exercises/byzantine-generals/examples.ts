@@ -1,7 +1,4 @@
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Suite } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import { type NodeId, planWalks, scriptedPlan, type Suite } from "@/engine/mod.ts";
 import { commandersOrder, everybodyDecides, sameOrder, validOrders } from "./conditions.ts";
 import { createGeneralsScenario } from "./council.ts";
 import { OBEYED_WITHIN_MS } from "./times.ts";

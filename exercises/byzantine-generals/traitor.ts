@@ -1,4 +1,4 @@
-import type { Context, Node, NodeId } from "@/engine/types.ts";
+import type { Context, Node, NodeId } from "@/engine/mod.ts";
 import type { Order } from "./api.ts";
 import { COMMANDER_ID } from "./commander.ts";
 import { MESSAGE_DELAY_MS_MAX, OBEYED_WITHIN_MS } from "./times.ts";

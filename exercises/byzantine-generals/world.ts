@@ -1,4 +1,4 @@
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
+import type { DeclaredWorld } from "@/engine/mod.ts";
 
 /** The traitor is the only fault. */
 export const WORLD = {

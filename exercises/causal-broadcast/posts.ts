@@ -1,13 +1,22 @@
-import { allDoneWithin, type OpenTask, type TaskLog } from "@/engine/monitors/all_done.ts";
 import {
+  allDoneWithin,
   type BroadcastEvent,
   causalDelivery,
+  type Context,
+  type Data,
+  type Moment,
+  type Monitor,
+  type Node,
+  type NodeId,
+  type Observation,
+  type OpenTask,
+  ReceiptLog,
   reportEarlyDelivery,
-} from "@/engine/monitors/causal_delivery.ts";
-import { ReceiptLog } from "@/engine/monitors/receipt_log.ts";
-import type { RunContext, Scenario } from "@/engine/suite.ts";
-import type { Context, Data, Moment, Monitor, Node, NodeId } from "@/engine/types.ts";
-import type { Observation, Violation } from "@/engine/types.ts";
+  type RunContext,
+  type Scenario,
+  type TaskLog,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Post } from "./api.ts";
 import { WORLD } from "./world.ts";
 

@@ -1,4 +1,4 @@
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
+import type { DeclaredWorld } from "@/engine/mod.ts";
 
 export const WORLD = {
   nodes: { min: 2, usual: 3, max: 9, hasSparseIds: true },

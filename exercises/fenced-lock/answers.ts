@@ -1,4 +1,4 @@
-import type { Data, NodeId } from "@/engine/types.ts";
+import type { Data, NodeId } from "@/engine/mod.ts";
 import type { Granted, StorageAnswer } from "./api.ts";
 
 export const LOCK_SERVICE_ID = "n1";

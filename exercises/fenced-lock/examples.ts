@@ -1,7 +1,4 @@
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Scenario, Suite } from "@/engine/suite.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
+import { planWalks, PROFILES, type Scenario, scriptedPlan, type Suite } from "@/engine/mod.ts";
 import { LOCK_SERVICE_ID, STORAGE_ID } from "./answers.ts";
 import { ADDED_WITHIN_MS, everyLineAdded, noLinesLost, oldTokensRefused } from "./file_checks.ts";
 import { largerTokens, oneHolder } from "./lease_checks.ts";

@@ -1,6 +1,15 @@
-import { allDoneWithin, type OpenTask, type TaskLog } from "@/engine/monitors/all_done.ts";
-import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import {
+  allDoneWithin,
+  canonicalText,
+  formatValue,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type OpenTask,
+  type TaskLog,
+  type Violation,
+} from "@/engine/mod.ts";
 import { LOCK_SERVICE_ID, readAnswer, STORAGE_ID } from "./answers.ts";
 import type { StorageAnswer, StorageRequest } from "./api.ts";
 import { WORLD } from "./world.ts";

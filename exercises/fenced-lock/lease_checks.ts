@@ -1,4 +1,4 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
 import { LOCK_SERVICE_ID, readAnswer } from "./answers.ts";
 import type { LockRequest } from "./api.ts";
 import { WORLD } from "./world.ts";

@@ -1,4 +1,4 @@
-import type { Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, Observation, Violation } from "@/engine/mod.ts";
 import { type LOCK_SERVICE_ID, readAnswer, type STORAGE_ID } from "./answers.ts";
 import { everyLineAdded } from "./file_checks.ts";
 

@@ -1,4 +1,4 @@
-import type { Command, Context, Data, Node, NodeId } from "@/engine/types.ts";
+import type { Command, Context, Data, Node, NodeId } from "@/engine/mod.ts";
 import { LOCK_SERVICE_ID, readAnswer, STORAGE_ID } from "./answers.ts";
 import type { StorageRequest } from "./api.ts";
 

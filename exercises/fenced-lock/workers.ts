@@ -1,5 +1,4 @@
-import type { Scenario } from "@/engine/suite.ts";
-import type { Command, Context, Node } from "@/engine/types.ts";
+import type { Command, Context, Node, Scenario } from "@/engine/mod.ts";
 import { LOCK_SERVICE_ID, STORAGE_ID } from "./answers.ts";
 import { Worker } from "./worker.ts";
 

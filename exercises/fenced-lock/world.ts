@@ -1,4 +1,4 @@
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
+import type { DeclaredWorld } from "@/engine/mod.ts";
 
 export const WORLD = {
   nodes: { min: 3, usual: 4, max: 9, hasSparseIds: true },

@@ -1,4 +1,4 @@
-import { REPLICA_WORLD, type ReplicaWorld } from "@/engine/replicated/replica_world.ts";
+import { REPLICA_WORLD, type ReplicaWorld } from "@/engine/replicated/mod.ts";
 
 export const WORLD = {
   ...REPLICA_WORLD,

@@ -1,4 +1,4 @@
-import type { Check, Plan } from "@/engine/suite.ts";
+import type { Check, Plan } from "@/engine/mod.ts";
 import { NewerWins, Refutes, SpreadsNews } from "./gossip_rules.ts";
 import { Answers, FewMessages, FreshSeq, ProbesEveryone } from "./message_rules.ts";
 import { Detects, Recovers, SuspectsWithReason, TimeToRefute } from "./suspicion_rules.ts";

@@ -1,6 +1,9 @@
-import type { Scenario } from "@/engine/suite.ts";
-import type { Context as EngineContext, Node } from "@/engine/types.ts";
-import { ScriptedPeer } from "@/engine/world/scripted_peer.ts";
+import {
+  type Context as EngineContext,
+  type Node,
+  type Scenario,
+  ScriptedPeer,
+} from "@/engine/mod.ts";
 import type { Context, Message, News, NodeId, Status } from "./api.ts";
 import { STATUSES } from "./news.ts";
 

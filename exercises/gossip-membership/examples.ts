@@ -1,6 +1,4 @@
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Suite } from "@/engine/suite.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
+import { planWalks, PROFILES, type Suite } from "@/engine/mod.ts";
 import { createCheck, EXPORTS } from "./checks.ts";
 import { createCluster } from "./cluster.ts";
 import { planCluster, planScriptedPeers, scriptNews, SETTLE } from "./scripts.ts";

@@ -1,5 +1,5 @@
 /** Rules for the news that a node hears and sends. */
-import type { Violation } from "@/engine/types.ts";
+import type { Violation } from "@/engine/mod.ts";
 import type { News, NodeId } from "./api.ts";
 import { covers, describeNews, isNewer } from "./news.ts";
 import { listOwnPings } from "./probe_log.ts";

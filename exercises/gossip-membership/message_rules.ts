@@ -1,5 +1,5 @@
 /** Rules for which messages a node sends, and when. */
-import type { Violation } from "@/engine/types.ts";
+import type { Violation } from "@/engine/mod.ts";
 import type { NodeId, PingRequest } from "./api.ts";
 import {
   ACK_WAIT_MS,

@@ -1,5 +1,4 @@
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { ScriptedPlan } from "@/engine/suite.ts";
+import { type ScriptedPlan, scriptedPlan } from "@/engine/mod.ts";
 import type { Message, NodeId, Status } from "./api.ts";
 import { createCluster } from "./cluster.ts";
 import { WORLD } from "./world.ts";

@@ -1,6 +1,5 @@
 /** Rules for when a node may, and when it must, suspect a peer or declare it dead. */
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import type { Violation } from "@/engine/types.ts";
+import { formatMs, type Violation } from "@/engine/mod.ts";
 import type { NodeId, Status } from "./api.ts";
 import { includesNews } from "./news.ts";
 import { ACK_WAIT_MS, type Probe, PROBE_MS_MAX, ProbeLog, wasInterrupted } from "./probe_log.ts";

@@ -1,6 +1,11 @@
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
+import {
+  formatMs,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Message, News, NodeId } from "./api.ts";
 import { type Cluster, OPINION_LABEL } from "./cluster.ts";
 import { includesNews } from "./news.ts";

@@ -1,4 +1,4 @@
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import type { Command, Context, Node, NodeId } from "@/engine/mod.ts";
 
 /** The id of a post, and the ids of the posts that must be delivered before it. */
 export interface Post {

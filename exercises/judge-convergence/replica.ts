@@ -1,4 +1,4 @@
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import type { Command, Context, Node, NodeId } from "@/engine/mod.ts";
 
 /** A change to the shopping list. */
 export interface Update {

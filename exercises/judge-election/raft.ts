@@ -1,4 +1,4 @@
-import type { Context, Node, NodeId } from "@/engine/types.ts";
+import type { Context, Node, NodeId } from "@/engine/mod.ts";
 import type { Message } from "./api.ts";
 
 const HEARTBEAT_INTERVAL_MS = 50;

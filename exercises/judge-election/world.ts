@@ -1,5 +1,5 @@
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
-import { WATCHED_FAULTS } from "@/lib/judging/watched_faults.ts";
+import type { DeclaredWorld } from "@/engine/mod.ts";
+import { WATCHED_FAULTS } from "@/lib/judging/mod.ts";
 
 export const WORLD = {
   ...WATCHED_FAULTS,

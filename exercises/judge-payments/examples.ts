@@ -1,6 +1,5 @@
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Suite } from "@/engine/suite.ts";
-import { EXPORTS } from "@/lib/judging/watch_run.ts";
+import { scriptedPlan, type Suite } from "@/engine/mod.ts";
+import { EXPORTS } from "@/lib/judging/mod.ts";
 import { createCheck, createPaymentScenario } from "./payments.ts";
 import { ForgetfulBank, HastyShop } from "./programs.ts";
 import { WORLD } from "./world.ts";

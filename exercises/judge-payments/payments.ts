@@ -1,7 +1,5 @@
-import type { Scenario } from "@/engine/suite.ts";
-import type { Moment, NodeId, Observation, Violation } from "@/engine/types.ts";
-import { compareWith, type CorrectMonitor } from "@/lib/judging/compare_reports.ts";
-import { spawnWatched } from "@/lib/judging/watch_run.ts";
+import type { Moment, NodeId, Observation, Scenario, Violation } from "@/engine/mod.ts";
+import { compareWith, type CorrectMonitor, spawnWatched } from "@/lib/judging/mod.ts";
 import type { Event } from "./api.ts";
 import { Bank, BANK_ID, type Message, type Order, Shop } from "./programs.ts";
 

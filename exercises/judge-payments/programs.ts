@@ -1,4 +1,4 @@
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import type { Command, Context, Node, NodeId } from "@/engine/mod.ts";
 
 const RETRY_MS = 100;
 

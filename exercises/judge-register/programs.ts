@@ -1,4 +1,4 @@
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import type { Command, Context, Node, NodeId } from "@/engine/mod.ts";
 
 /** The register's value before the first write. */
 export const INITIAL_VALUE = "nobody";

@@ -1,12 +1,16 @@
 import {
+  type ClientOperation,
+  type Context,
   describeOperation,
   listOperationSteps,
-} from "@/engine/linearizability/client_operations.ts";
-import type { Scenario } from "@/engine/suite.ts";
-import type { ClientOperation, Context, Moment, Node } from "@/engine/types.ts";
-import type { NodeId, Observation, Violation } from "@/engine/types.ts";
-import { compareWith, type CorrectMonitor } from "@/lib/judging/compare_reports.ts";
-import { spawnWatched } from "@/lib/judging/watch_run.ts";
+  type Moment,
+  type Node,
+  type NodeId,
+  type Observation,
+  type Scenario,
+  type Violation,
+} from "@/engine/mod.ts";
+import { compareWith, type CorrectMonitor, spawnWatched } from "@/lib/judging/mod.ts";
 import type { Event } from "./api.ts";
 import { INITIAL_VALUE, type Request } from "./programs.ts";
 

@@ -1,8 +1,14 @@
-import type { Command, Context, Data, Node, NodeId } from "@/engine/types.ts";
-import { assertMethods } from "@/engine/world/assert_methods.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
-import { formatData } from "@/engine/world/format_data.ts";
-import type { Exports } from "@/engine/world/guest.ts";
+import {
+  assertMethods,
+  type Command,
+  type Context,
+  copyData,
+  type Data,
+  type Exports,
+  formatData,
+  type Node,
+  type NodeId,
+} from "@/engine/mod.ts";
 
 /** The learner's class and function. Only they know the format of a timestamp. */
 export interface Program {

@@ -1,8 +1,17 @@
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import type { RunContext, Scenario } from "@/engine/suite.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
-import { callGuest, type Guest, GuestExceptionError } from "@/engine/world/guest.ts";
+import {
+  callGuest,
+  copyData,
+  type Guest,
+  GuestExceptionError,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type RunContext,
+  type Scenario,
+  type Violation,
+} from "@/engine/mod.ts";
+import { violationAbout } from "@/engine/replicated/mod.ts";
 import type { Program, RecordedEvent } from "./clock_node.ts";
 
 /** An event and its place in the happens-before relation. */

@@ -1,15 +1,15 @@
+import { assertMethods, type Data, type NodeId } from "@/engine/mod.ts";
 import {
+  type DataType,
+  describeUpdates,
   listLastUpdates,
   type ObservedRead,
+  replicasOf,
+  type Replicated,
+  type Spec,
   type Update,
-} from "@/engine/replicated/causal_history.ts";
-import type { DataType, Replicated } from "@/engine/replicated/data_type.ts";
-import { describeUpdates } from "@/engine/replicated/describe_updates.ts";
-import { replicasOf } from "@/engine/replicated/replica.ts";
-import type { Spec } from "@/engine/replicated/spec_monitor.ts";
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import type { Data, NodeId } from "@/engine/types.ts";
-import { assertMethods } from "@/engine/world/assert_methods.ts";
+  violationAbout,
+} from "@/engine/replicated/mod.ts";
 
 /**
  * A client's write or delete. `set` is null for a delete, and `now` is the time on the replica's

@@ -1,17 +1,18 @@
-import { describeAmountError } from "@/engine/replicated/amounts.ts";
+import { assertMethods, type Data, type NodeId, type Violation } from "@/engine/mod.ts";
 import {
+  causeMonitor,
+  type CauseRemoval,
+  type DataType,
+  describeAmountError,
+  describeUpdates,
   listLastUpdates,
   type ObservedRead,
+  replicasOf,
+  type Replicated,
+  type Spec,
   type Update,
-} from "@/engine/replicated/causal_history.ts";
-import { causeMonitor, type CauseRemoval } from "@/engine/replicated/cause_monitor.ts";
-import type { DataType, Replicated } from "@/engine/replicated/data_type.ts";
-import { describeUpdates } from "@/engine/replicated/describe_updates.ts";
-import { replicasOf } from "@/engine/replicated/replica.ts";
-import type { Spec } from "@/engine/replicated/spec_monitor.ts";
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import type { Data, NodeId, Violation } from "@/engine/types.ts";
-import { assertMethods } from "@/engine/world/assert_methods.ts";
+  violationAbout,
+} from "@/engine/replicated/mod.ts";
 
 export type Sku = string | number;
 

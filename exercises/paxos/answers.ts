@@ -1,6 +1,14 @@
 /** The monitors that look only at what clients ask and are told. */
-import type { OpenTask, TaskLog } from "@/engine/monitors/all_done.ts";
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type {
+  Data,
+  Moment,
+  Monitor,
+  NodeId,
+  Observation,
+  OpenTask,
+  TaskLog,
+  Violation,
+} from "@/engine/mod.ts";
 import { quote } from "./messages.ts";
 
 /** Checks that all answers are the same. */

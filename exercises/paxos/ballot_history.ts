@@ -1,4 +1,4 @@
-import type { Moment, NodeId, Observation } from "@/engine/types.ts";
+import type { Moment, NodeId, Observation } from "@/engine/mod.ts";
 import type { Ballot, PromiseMessage, Proposal } from "./api.ts";
 import { type CheckedMessage, readMessage } from "./messages.ts";
 

@@ -1,6 +1,12 @@
 /** The rules of the two phases. Each judges a message or an answer by the history before it. */
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type {
+  Moment,
+  Monitor,
+  MonitorFactory,
+  NodeId,
+  Observation,
+  Violation,
+} from "@/engine/mod.ts";
 import type { Ballot, Proposal } from "./api.ts";
 import { BallotHistory, LOWEST_BALLOT } from "./ballot_history.ts";
 import { type CheckedMessage, quote, readMessage } from "./messages.ts";

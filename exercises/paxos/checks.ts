@@ -1,5 +1,4 @@
-import { allDoneWithin } from "@/engine/monitors/all_done.ts";
-import type { Check, Plan } from "@/engine/suite.ts";
+import { allDoneWithin, type Check, type Plan } from "@/engine/mod.ts";
 import { Agreement, Validity, WaitingClients } from "./answers.ts";
 import {
   adoptsValue,

@@ -1,6 +1,11 @@
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Scenario, ScriptedPlan } from "@/engine/suite.ts";
-import type { Context, Node, NodeId } from "@/engine/types.ts";
+import {
+  type Context,
+  type Node,
+  type NodeId,
+  type Scenario,
+  type ScriptedPlan,
+  scriptedPlan,
+} from "@/engine/mod.ts";
 import { DELAY_MS_MAX, WORLD } from "./world.ts";
 
 export const EXPORTS = { PaxosNode: "class" } as const;

@@ -1,7 +1,11 @@
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan, Suite } from "@/engine/suite.ts";
-import { type FaultProfile, PROFILES } from "@/engine/world/fault_profile.ts";
+import {
+  type FaultProfile,
+  type Plan,
+  planWalks,
+  PROFILES,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
 import { createCheck } from "./checks.ts";
 import { ANSWER_MS, createCluster, EXPORTS, planDuel, planScript, propose } from "./cluster.ts";
 import { DELAY_MS_MAX, WORLD } from "./world.ts";

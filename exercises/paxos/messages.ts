@@ -1,6 +1,12 @@
-import { formatValue } from "@/engine/monitors/canonical_text.ts";
-import type { Data, Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
-import { formatData } from "@/engine/world/format_data.ts";
+import {
+  type Data,
+  formatData,
+  formatValue,
+  type Moment,
+  type Monitor,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Message, RejectMessage } from "./api.ts";
 
 /** The messages that checks look at. */

@@ -1,4 +1,4 @@
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
+import type { DeclaredWorld } from "@/engine/mod.ts";
 
 /** Maximum time that a message takes while there are no faults. */
 export const DELAY_MS_MAX = 20;

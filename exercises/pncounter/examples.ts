@@ -1,12 +1,11 @@
-import { randomReplicaCommands } from "@/engine/replicated/random_replica_commands.ts";
-import { rejectedOperations } from "@/engine/replicated/rejected_operations.ts";
-import { replicaDemos } from "@/engine/replicated/replica_demos.ts";
-import { specMonitor } from "@/engine/replicated/spec_monitor.ts";
-import { strongConvergence } from "@/engine/replicated/strong_convergence.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Scenario, Suite } from "@/engine/suite.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
+import { planWalks, PROFILES, type Scenario, scriptedPlan, type Suite } from "@/engine/mod.ts";
+import {
+  randomReplicaCommands,
+  rejectedOperations,
+  replicaDemos,
+  specMonitor,
+  strongConvergence,
+} from "@/engine/replicated/mod.ts";
 import { exactDifference, EXPORTS, pncounter, spawn } from "./replica.ts";
 import { WORLD } from "./world.ts";
 

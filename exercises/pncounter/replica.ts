@@ -1,11 +1,13 @@
-import { replicasOf } from "@/engine/replicated/replica.ts";
-import { describeAmountError } from "@/engine/replicated/amounts.ts";
-import type { DataType, Replicated } from "@/engine/replicated/data_type.ts";
-import { formatNumber } from "@/engine/replicated/format_number.ts";
-import type { Spec } from "@/engine/replicated/spec_monitor.ts";
-import { sumSpec } from "@/engine/replicated/sum_spec.ts";
-import type { NodeId } from "@/engine/types.ts";
-import { assertMethods } from "@/engine/world/assert_methods.ts";
+import { assertMethods, type NodeId } from "@/engine/mod.ts";
+import {
+  type DataType,
+  describeAmountError,
+  formatNumber,
+  replicasOf,
+  type Replicated,
+  type Spec,
+  sumSpec,
+} from "@/engine/replicated/mod.ts";
 
 /** A client's update. An amount that JSON cannot represent is a string, such as "NaN". */
 export type CounterUpdate =

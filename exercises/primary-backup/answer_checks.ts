@@ -1,7 +1,14 @@
-import type { Model } from "@/engine/linearizability/model.ts";
-import { linearizable } from "@/engine/monitors/linearizable.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import {
+  type Data,
+  linearizable,
+  type Model,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Command, Write } from "./api.ts";
 import { describeCommand, describeResult, quote } from "./describe_command.ts";
 import { ViewLog } from "./view_log.ts";

@@ -1,4 +1,4 @@
-import type { Check } from "@/engine/suite.ts";
+import type { Check } from "@/engine/mod.ts";
 import {
   linearizableStore,
   noRepeatedWrites,

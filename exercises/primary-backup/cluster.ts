@@ -1,5 +1,4 @@
-import type { Scenario } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import type { NodeId, Scenario } from "@/engine/mod.ts";
 import type { Command } from "./api.ts";
 import { type ServerClass, ServerHost } from "./server_host.ts";
 import { createFirstRecord, VIEW_SERVICE_ID, ViewService } from "./view_service.ts";

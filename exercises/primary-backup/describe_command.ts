@@ -1,5 +1,4 @@
-import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
-import type { Data } from "@/engine/types.ts";
+import { canonicalText, type Data, formatValue } from "@/engine/mod.ts";
 import type { Command } from "./api.ts";
 
 /** Describes a command: `the command "c1" (append "+1" to cart)`. */

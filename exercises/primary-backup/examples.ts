@@ -1,5 +1,4 @@
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Suite } from "@/engine/suite.ts";
+import { scriptedPlan, type Suite } from "@/engine/mod.ts";
 import { CHECKS, EXPORTS } from "./checks.ts";
 import { append, AWAIT_ANSWERS, cluster, get, put, RECOVER } from "./cluster.ts";
 import { WORLD } from "./world.ts";

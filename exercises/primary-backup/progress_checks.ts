@@ -1,7 +1,13 @@
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { FairTime } from "@/engine/raft/fair_time.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import {
+  formatMs,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { FairTime } from "@/engine/raft/mod.ts";
 import type { Command } from "./api.ts";
 import { ANSWERED_WITHIN_MS, RECOVERED_WITHIN_MS } from "./cluster.ts";
 import { describeCommand } from "./describe_command.ts";

@@ -1,4 +1,4 @@
-import type { Command as EngineCommand, Context, Data, Node, NodeId } from "@/engine/types.ts";
+import type { Command as EngineCommand, Context, Data, Node, NodeId } from "@/engine/mod.ts";
 import type { Context as ServerContext, ServerNode, View } from "./api.ts";
 import { type Announcement, type Ping, VIEW_SERVICE_ID } from "./view_service.ts";
 

@@ -1,4 +1,4 @@
-import type { Moment, NodeId, Observation } from "@/engine/types.ts";
+import type { Moment, NodeId, Observation } from "@/engine/mod.ts";
 import { createFirstRecord, VIEW_SERVICE_ID, type ViewRecord } from "./view_service.ts";
 
 /** Follows the view service's decisions, and the crashes that it may not know of yet. */

@@ -1,4 +1,4 @@
-import type { Context, Node, NodeId } from "@/engine/types.ts";
+import type { Context, Node, NodeId } from "@/engine/mod.ts";
 import type { View } from "./api.ts";
 
 export const VIEW_SERVICE_ID = "n1";

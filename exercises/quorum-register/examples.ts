@@ -1,8 +1,11 @@
-import { exactlyOnce } from "@/engine/monitors/exactly_once.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Scenario, Suite } from "@/engine/suite.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
+import {
+  exactlyOnce,
+  planWalks,
+  PROFILES,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
 import type { Request } from "./api.ts";
 import {
   ANSWERED_WITHIN_MS,

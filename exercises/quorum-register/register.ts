@@ -1,11 +1,24 @@
-import { allDoneWithin, type OpenTask, type TaskLog } from "@/engine/monitors/all_done.ts";
-import { formatValue } from "@/engine/monitors/canonical_text.ts";
-import { linearizable } from "@/engine/monitors/linearizable.ts";
-import { type CellInput, registerModel } from "@/engine/linearizability/model.ts";
-import type { Scenario } from "@/engine/suite.ts";
-import type { Command, Context, Data, Moment, Monitor, Node, NodeId } from "@/engine/types.ts";
-import type { ClientOperation, Observation, Violation } from "@/engine/types.ts";
-import type { FaultProfile } from "@/engine/world/fault_profile.ts";
+import {
+  allDoneWithin,
+  type CellInput,
+  type ClientOperation,
+  type Command,
+  type Context,
+  type Data,
+  type FaultProfile,
+  formatValue,
+  linearizable,
+  type Moment,
+  type Monitor,
+  type Node,
+  type NodeId,
+  type Observation,
+  type OpenTask,
+  registerModel,
+  type Scenario,
+  type TaskLog,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Request } from "./api.ts";
 import { WORLD } from "./world.ts";
 

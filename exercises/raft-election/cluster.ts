@@ -1,8 +1,5 @@
-import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
-import { type RaftMessage, readRaft } from "@/engine/raft/raft_message.ts";
-import type { RaftProperty } from "@/engine/raft/raft_properties.ts";
-import type { Check, Plan, Scenario } from "@/engine/suite.ts";
 import type {
+  Check,
   Context,
   Data,
   Moment,
@@ -10,8 +7,11 @@ import type {
   Node,
   NodeId,
   Observation,
+  Plan,
+  Scenario,
   Violation,
-} from "@/engine/types.ts";
+} from "@/engine/mod.ts";
+import { RAFT_ADAPTER, type RaftMessage, type RaftProperty, readRaft } from "@/engine/raft/mod.ts";
 import type { Entry } from "./api.ts";
 import { ElectionPeer } from "./election_peer.ts";
 

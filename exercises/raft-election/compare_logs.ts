@@ -1,4 +1,4 @@
-import type { NodeId } from "@/engine/types.ts";
+import type { NodeId } from "@/engine/mod.ts";
 
 /** Index and term of the last entry in a log. */
 export interface LogEnd {

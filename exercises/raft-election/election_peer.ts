@@ -1,4 +1,4 @@
-import type { Command, Context, Data, Node, NodeId } from "@/engine/types.ts";
+import type { Command, Context, Data, Node, NodeId } from "@/engine/mod.ts";
 
 /** A script's instruction to a scripted peer. */
 export type PeerInstruction =

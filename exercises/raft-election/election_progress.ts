@@ -1,7 +1,12 @@
-import { joinNames } from "@/engine/raft/leader_authority.ts";
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import {
+  formatMs,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { joinNames, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import type { ElectionProperty, ElectionScenario } from "./cluster.ts";
 import { LeaderAgreement } from "./leader_agreement.ts";
 

@@ -1,4 +1,4 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 import { describeComparison, findLogEnd, isUpToDate, type LogEnd } from "./compare_logs.ts";
 

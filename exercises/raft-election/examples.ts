@@ -1,8 +1,5 @@
-import { RAFT_PROPERTIES } from "@/engine/raft/raft_properties.ts";
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import { raftDemos } from "@/engine/raft/raft_demos.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan, Scenario, Suite } from "@/engine/suite.ts";
+import { type Plan, type Scenario, scriptedPlan, type Suite } from "@/engine/mod.ts";
+import { RAFT_PROPERTIES, RAFT_TIMING, raftDemos } from "@/engine/raft/mod.ts";
 import { cluster, electionCheck, sharedProperty } from "./cluster.ts";
 import type { PeerInstruction } from "./election_peer.ts";
 import { CONTINUED_HEARTBEATS } from "./continued_heartbeats.ts";

@@ -1,5 +1,5 @@
 import { ELECTION_HINTS } from "@/lib/check_hints/raft_hints.ts";
-import type { Exercise } from "@/lib/exercise.ts";
+import type { Exercise } from "@/engine/mod.ts";
 
 export default {
   title: "Raft: electing a leader",

@@ -1,6 +1,5 @@
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import type { RaftMessage } from "@/engine/raft/raft_message.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import { RAFT_TIMING, type RaftMessage } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 import { describeComparison, findLogEnd, isUpToDate } from "./compare_logs.ts";
 import { ELECTION_RESTRICTION } from "./election_restriction.ts";

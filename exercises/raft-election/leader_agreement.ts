@@ -1,4 +1,4 @@
-import type { Moment, NodeId, Observation } from "@/engine/types.ts";
+import type { Moment, NodeId, Observation } from "@/engine/mod.ts";
 import { type ElectionScenario, readMessage } from "./cluster.ts";
 
 /**

@@ -1,5 +1,5 @@
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import { RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, readMessage } from "./cluster.ts";
 
 /**

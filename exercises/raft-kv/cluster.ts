@@ -1,8 +1,14 @@
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Scenario } from "@/engine/suite.ts";
-import type { Command as EngineCommand, Context, Data, Node, NodeId } from "@/engine/types.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
-import type { Random } from "@/engine/world/random.ts";
+import {
+  type Command as EngineCommand,
+  type Context,
+  copyData,
+  type Data,
+  type Node,
+  type NodeId,
+  type PlannedCommand,
+  type Random,
+  type Scenario,
+} from "@/engine/mod.ts";
 import type { Command, Context as StoreContext, StoreNode } from "./api.ts";
 import { belongsToRaft, Raft } from "./raft.ts";
 import { WORLD } from "./world.ts";

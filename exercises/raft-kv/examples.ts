@@ -1,7 +1,4 @@
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Suite } from "@/engine/suite.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
+import { planWalks, PROFILES, scriptedPlan, type Suite } from "@/engine/mod.ts";
 import {
   cluster,
   createAdd,

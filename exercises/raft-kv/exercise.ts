@@ -1,4 +1,4 @@
-import type { Exercise } from "@/lib/exercise.ts";
+import type { Exercise } from "@/engine/mod.ts";
 
 export default {
   title: "A store on top of Raft",

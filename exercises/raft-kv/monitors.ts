@@ -1,20 +1,20 @@
-import type { Model } from "@/engine/linearizability/model.ts";
-import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
-import { FairTime } from "@/engine/raft/fair_time.ts";
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { joinNames } from "@/engine/raft/leader_authority.ts";
-import { linearizable } from "@/engine/monitors/linearizable.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type {
-  ClientOperation,
-  Command as EngineCommand,
-  Data,
-  Moment,
-  Monitor,
-  NodeId,
-  Observation,
-  Violation,
-} from "@/engine/types.ts";
+import {
+  canonicalText,
+  type ClientOperation,
+  type Command as EngineCommand,
+  type Data,
+  formatMs,
+  formatValue,
+  linearizable,
+  type Model,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { FairTime, joinNames } from "@/engine/raft/mod.ts";
 import type { Command, Put } from "./api.ts";
 import { ANSWERED_WITHIN_MS, type Cluster } from "./cluster.ts";
 import { ELECTION_TIMEOUT_MS, readSentMessage } from "./raft.ts";

@@ -1,5 +1,4 @@
-import type { Context, Data, NodeId, Observation } from "@/engine/types.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
+import { type Context, copyData, type Data, type NodeId, type Observation } from "@/engine/mod.ts";
 
 export const HEARTBEAT_INTERVAL_MS = 100;
 /** Minimum election timeout. The maximum is twice as long. */

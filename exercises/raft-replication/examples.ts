@@ -1,19 +1,16 @@
-import { followerLog } from "@/engine/raft/follower_log.ts";
-import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
-import { RAFT_PROPERTIES, raftCheck } from "@/engine/raft/raft_properties.ts";
-import { raftDemos } from "@/engine/raft/raft_demos.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptPeerMessage } from "@/engine/world/scripted_peer.ts";
-import type { Suite } from "@/engine/suite.ts";
+import { planWalks, PROFILES, scriptedPlan, scriptPeerMessage, type Suite } from "@/engine/mod.ts";
 import {
   cluster,
+  followerLog,
+  RAFT_ADAPTER,
+  RAFT_PROPERTIES,
+  raftCheck,
+  raftDemos,
   randomCommands,
   recoveryScript,
   singleNodeWithScriptedPeers,
   watchProgress,
-} from "@/engine/raft/clusters.ts";
+} from "@/engine/raft/mod.ts";
 import { WORLD } from "./world.ts";
 
 export const EXPORTS = { RaftNode: "class" } as const;

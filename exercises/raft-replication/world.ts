@@ -1,5 +1,5 @@
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
-import { LOG_DEADLINES } from "@/engine/raft/raft_deadlines.ts";
+import type { DeclaredWorld } from "@/engine/mod.ts";
+import { LOG_DEADLINES } from "@/engine/raft/mod.ts";
 
 export const WORLD = {
   nodes: { min: 2, usual: 3, max: 5 },

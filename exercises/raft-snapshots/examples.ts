@@ -1,10 +1,5 @@
-import { RAFT_PROPERTIES, raftCheck } from "@/engine/raft/raft_properties.ts";
-import { elect, heartbeat } from "@/engine/raft/script_steps.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Suite } from "@/engine/suite.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
-import { scriptPeerMessage } from "@/engine/world/scripted_peer.ts";
+import { planWalks, PROFILES, scriptedPlan, scriptPeerMessage, type Suite } from "@/engine/mod.ts";
+import { elect, heartbeat, RAFT_PROPERTIES, raftCheck } from "@/engine/raft/mod.ts";
 import {
   appliedInOrder,
   confirmedEntriesKept,

@@ -1,13 +1,24 @@
-import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
-import { EndlessRefusal } from "@/engine/raft/endless_refusal.ts";
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { joinNames } from "@/engine/raft/leader_authority.ts";
-import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
-import { raftMessageShape } from "@/engine/raft/raft_message_shape.ts";
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import { DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/clusters.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import {
+  canonicalText,
+  type Data,
+  formatMs,
+  formatValue,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import {
+  DONE_WITHIN_MS,
+  EndlessRefusal,
+  joinNames,
+  RAFT_ADAPTER,
+  RAFT_TIMING,
+  raftMessageShape,
+  RECOVERY_MS,
+} from "@/engine/raft/mod.ts";
 import type { AppendEntries, InstallSnapshot, Message } from "./api.ts";
 import {
   type Cluster,

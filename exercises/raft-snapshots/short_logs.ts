@@ -1,10 +1,18 @@
-import { canonicalText } from "@/engine/monitors/canonical_text.ts";
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { DONE_WITHIN_MS } from "@/engine/raft/clusters.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
-import { callGuest, type Guest } from "@/engine/world/guest.ts";
-import { Process } from "@/engine/world/process.ts";
+import {
+  callGuest,
+  canonicalText,
+  type Data,
+  formatMs,
+  type Guest,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type NodeId,
+  type Observation,
+  Process,
+  type Violation,
+} from "@/engine/mod.ts";
+import { DONE_WITHIN_MS } from "@/engine/raft/mod.ts";
 import type { Entry, Message } from "./api.ts";
 import type { Cluster } from "./state_machine.ts";
 

@@ -1,11 +1,18 @@
-import { DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/clusters.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Scenario } from "@/engine/suite.ts";
-import type { Command, Context, Data, Node, NodeId, Observation } from "@/engine/types.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
-import type { Exports } from "@/engine/world/guest.ts";
-import type { Random } from "@/engine/world/random.ts";
-import { ScriptedPeer } from "@/engine/world/scripted_peer.ts";
+import {
+  type Command,
+  type Context,
+  copyData,
+  type Data,
+  type Exports,
+  type Node,
+  type NodeId,
+  type Observation,
+  type PlannedCommand,
+  type Random,
+  type Scenario,
+  ScriptedPeer,
+} from "@/engine/mod.ts";
+import { DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/mod.ts";
 
 /**
  * Beginning of the trace note for a restored snapshot. The index of the last included entry

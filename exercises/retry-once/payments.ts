@@ -1,8 +1,19 @@
-import { allDoneWithin, type OpenTask, type TaskLog } from "@/engine/monitors/all_done.ts";
-import { formatValue } from "@/engine/monitors/canonical_text.ts";
-import type { Scenario } from "@/engine/suite.ts";
-import type { Command, Context, Data, Moment, Monitor, Node, NodeId } from "@/engine/types.ts";
-import type { Observation, Violation } from "@/engine/types.ts";
+import {
+  allDoneWithin,
+  type Command,
+  type Context,
+  type Data,
+  formatValue,
+  type Moment,
+  type Monitor,
+  type Node,
+  type NodeId,
+  type Observation,
+  type OpenTask,
+  type Scenario,
+  type TaskLog,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Order } from "./api.ts";
 import { SMALL_BACKLOG, WORLD } from "./world.ts";
 

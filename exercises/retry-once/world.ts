@@ -1,4 +1,4 @@
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
+import type { DeclaredWorld } from "@/engine/mod.ts";
 
 /** Number of open orders that need no extra time. */
 export const SMALL_BACKLOG = 8;

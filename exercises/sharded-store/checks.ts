@@ -1,4 +1,4 @@
-import type { Check } from "@/engine/suite.ts";
+import type { Check } from "@/engine/mod.ts";
 import { onlyOwnerAnswers } from "./owner_monitor.ts";
 import { ownersAnswer, ownersKeepServing } from "./progress_monitor.ts";
 import { linearizableStore, noRepeatedWrites, noStaleReads } from "./read_monitors.ts";

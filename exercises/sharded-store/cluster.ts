@@ -1,5 +1,4 @@
-import type { Scenario } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import type { NodeId, Scenario } from "@/engine/mod.ts";
 import type { Add, Command, Config, Get, GroupId, Put } from "./api.ts";
 import { CONTROLLER, Controller, type Move } from "./controller.ts";
 import { type GroupClass, GroupServer, SHUT_DOWN } from "./group_server.ts";

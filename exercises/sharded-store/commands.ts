@@ -1,4 +1,4 @@
-import type { Observation } from "@/engine/types.ts";
+import type { Observation } from "@/engine/mod.ts";
 import type { Command } from "./api.ts";
 
 /** Returns the command if the observation shows one from a client, and not from an operator. */

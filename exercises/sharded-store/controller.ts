@@ -1,4 +1,4 @@
-import type { Command, Context, Node, NodeId, Observation } from "@/engine/types.ts";
+import type { Command, Context, Node, NodeId, Observation } from "@/engine/mod.ts";
 import type { Config, GroupId } from "./api.ts";
 
 export const CONTROLLER: NodeId = "n1";

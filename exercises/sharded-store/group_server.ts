@@ -1,6 +1,12 @@
-import { findType } from "@/engine/counterexamples/fold_events.ts";
-import type { Command as EngineCommand, Context, Data, Node, NodeId } from "@/engine/types.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
+import {
+  type Command as EngineCommand,
+  type Context,
+  copyData,
+  type Data,
+  findType,
+  type Node,
+  type NodeId,
+} from "@/engine/mod.ts";
 import type { Command, Config, Context as GroupContext, GroupNode } from "./api.ts";
 import {
   type Announcement,

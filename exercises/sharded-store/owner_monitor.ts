@@ -1,5 +1,4 @@
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, MonitorFactory, Observation, Violation } from "@/engine/mod.ts";
 import type { Command, Config, GroupId } from "./api.ts";
 import type { Cluster } from "./cluster.ts";
 import { describeCommand, readClientCommand, sortSteps } from "./commands.ts";

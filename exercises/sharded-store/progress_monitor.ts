@@ -1,6 +1,11 @@
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
-import type { Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
+import {
+  formatMs,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Command, Config, GroupId } from "./api.ts";
 import { ANSWERED_WITHIN_MS, ARRIVED_WITHIN_MS, type Cluster } from "./cluster.ts";
 import { describeCommand, readClientCommand, sortSteps } from "./commands.ts";

@@ -1,7 +1,15 @@
-import type { Model } from "@/engine/linearizability/model.ts";
-import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
-import { linearizable } from "@/engine/monitors/linearizable.ts";
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import {
+  canonicalText,
+  type Data,
+  formatValue,
+  linearizable,
+  type Model,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Command, Put } from "./api.ts";
 import { describeCommand, nameKey, readClientCommand, sortSteps } from "./commands.ts";
 

@@ -1,4 +1,4 @@
-import { type DeclaredWorld, FAULTS_EXCEPT_CLOCKS } from "@/engine/declared_world.ts";
+import { type DeclaredWorld, FAULTS_EXCEPT_CLOCKS } from "@/engine/mod.ts";
 
 export const WORLD = {
   nodes: { min: 3, usual: 3, max: 6, hasSparseIds: true },

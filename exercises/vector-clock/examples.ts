@@ -1,8 +1,5 @@
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Scenario, Suite } from "@/engine/suite.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
+import { planWalks, PROFILES, type Scenario, scriptedPlan, type Suite } from "@/engine/mod.ts";
+import { violationAbout } from "@/engine/replicated/mod.ts";
 import { describeEvent, historyMonitor, pairMonitor } from "./history.ts";
 import { Replica, type ReplicaCommand } from "./replica.ts";
 import { WORLD } from "./world.ts";

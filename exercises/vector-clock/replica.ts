@@ -1,7 +1,13 @@
-import type { Command, Context, Data, Node, NodeId } from "@/engine/types.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
-import { formatData } from "@/engine/world/format_data.ts";
-import type { Exports } from "@/engine/world/guest.ts";
+import {
+  type Command,
+  type Context,
+  copyData,
+  type Data,
+  type Exports,
+  formatData,
+  type Node,
+  type NodeId,
+} from "@/engine/mod.ts";
 
 /** The learner's four functions. Only they know the format of a clock. */
 export interface Program {

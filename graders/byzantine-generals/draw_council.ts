@@ -1,7 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { NodeId } from "@/engine/types.ts";
-import type { Range } from "@/engine/world/fault_profile.ts";
-import type { Random } from "@/engine/world/random.ts";
+import type { NodeId, Random, Range } from "@/engine/mod.ts";
 import { COMMANDER_ID } from "@/exercises/byzantine-generals/commander.ts";
 import {
   createGeneralsScenario,

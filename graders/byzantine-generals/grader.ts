@@ -1,9 +1,13 @@
 // hidden: truthlab-hidden-7f3a
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Check, Plan, Suite } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import {
+  type Check,
+  type NodeId,
+  type Plan,
+  planSwarm,
+  planWalks,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
 import type { Order } from "@/exercises/byzantine-generals/api.ts";
 import {
   commandersOrder,

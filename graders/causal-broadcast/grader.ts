@@ -1,17 +1,27 @@
 // hidden: truthlab-hidden-7f3a
-import { type FaultProfile, NO_FAULTS } from "@/engine/world/fault_profile.ts";
-import { ADVERSARIAL_NODE_IDS } from "@/engine/world/adversarial_node_ids.ts";
-import { exactlyOnce } from "@/engine/monitors/exactly_once.ts";
-import { planPct } from "@/engine/schedulers/plan_pct.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import { planSearch } from "@/engine/schedulers/plan_search.ts";
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import { unlessTooLarge } from "@/engine/replicated/large_tests.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { Check, Plan, Scenario, Suite } from "@/engine/suite.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
+import {
+  ADVERSARIAL_NODE_IDS,
+  type Check,
+  exactlyOnce,
+  type FaultProfile,
+  type Moment,
+  type Monitor,
+  NO_FAULTS,
+  type NodeId,
+  type Observation,
+  type Plan,
+  type PlannedCommand,
+  planPct,
+  planSearch,
+  planSwarm,
+  planWalks,
+  type Random,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+  type Violation,
+} from "@/engine/mod.ts";
+import { unlessTooLarge } from "@/engine/replicated/mod.ts";
 import type { Post } from "@/exercises/causal-broadcast/api.ts";
 import { EXPORTS } from "@/exercises/causal-broadcast/examples.ts";
 import {

@@ -1,17 +1,24 @@
 // hidden: truthlab-hidden-7f3a
-import { createAmountDrawer, INVALID_AMOUNTS } from "@/engine/replicated/amount_drawer.ts";
-import { drawAmount } from "@/engine/replicated/amounts.ts";
-import { CausalHistory, type ObservedRead } from "@/engine/replicated/causal_history.ts";
-import { createThreeReplicaScenario } from "@/engine/replicated/crdt_plans.ts";
-import { crdtSuite } from "@/engine/replicated/crdt_suite.ts";
 import {
+  type Moment,
+  type Monitor,
+  type Observation,
+  scriptedPlan,
+  type Violation,
+} from "@/engine/mod.ts";
+import {
+  CausalHistory,
+  crdtSuite,
+  createAmountDrawer,
+  createThreeReplicaScenario,
+  drawAmount,
+  INVALID_AMOUNTS,
+  type ObservedRead,
   planAmbiguousIds,
   planManyReplicas,
   planManyUpdates,
-} from "@/engine/replicated/shared_scripts.ts";
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
+  violationAbout,
+} from "@/engine/replicated/mod.ts";
 import { exactSum, EXPORTS, gcounter, type Increment } from "@/exercises/gcounter/replica.ts";
 import { WORLD } from "@/exercises/gcounter/world.ts";
 

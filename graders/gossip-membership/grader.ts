@@ -1,10 +1,13 @@
 // hidden: truthlab-hidden-7f3a
-import { OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan, Suite } from "@/engine/suite.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
+import {
+  OUTAGE_MS_MAX,
+  type Plan,
+  planSwarm,
+  planWalks,
+  PROFILES,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
 import type { NodeId } from "@/exercises/gossip-membership/api.ts";
 import { CHECK_NAMES, createCheck, EXPORTS } from "@/exercises/gossip-membership/checks.ts";
 import { createCluster } from "@/exercises/gossip-membership/cluster.ts";

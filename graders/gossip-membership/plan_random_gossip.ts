@@ -1,8 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Random } from "@/engine/world/random.ts";
+import { type Plan, type PlannedCommand, planWalks, type Random } from "@/engine/mod.ts";
 import type { Message, News, NodeId } from "@/exercises/gossip-membership/api.ts";
 import { createCluster } from "@/exercises/gossip-membership/cluster.ts";
 import { STATUSES } from "@/exercises/gossip-membership/news.ts";

@@ -1,12 +1,16 @@
 // hidden: truthlab-hidden-7f3a
-import { planSwarm, type SwarmSetup } from "@/engine/schedulers/plan_swarm.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import {
+  type Command,
+  type Context,
+  type Node,
+  type NodeId,
+  type Plan,
+  planSwarm,
+  type SwarmSetup,
+} from "@/engine/mod.ts";
+import { createUnluckyClients, planLongRun, spawnWatched, type Turn } from "@/lib/judging/mod.ts";
 import { readEvent } from "@/exercises/judge-causality/posts.ts";
 import { WORLD } from "@/exercises/judge-causality/world.ts";
-import { planLongRun } from "@/lib/judging/plan_long_run.ts";
-import { createUnluckyClients, type Turn } from "@/lib/judging/unlucky_clients.ts";
-import { spawnWatched } from "@/lib/judging/watch_run.ts";
 
 const MISTAKES = ["no waiting", "one may be missing", "author only", "others only"] as const;
 

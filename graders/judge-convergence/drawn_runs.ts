@@ -1,12 +1,16 @@
 // hidden: truthlab-hidden-7f3a
-import { planSwarm, type SwarmSetup } from "@/engine/schedulers/plan_swarm.ts";
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import {
+  type Command,
+  type Context,
+  type Node,
+  type NodeId,
+  planSwarm,
+  type SwarmSetup,
+} from "@/engine/mod.ts";
+import { createUnluckyClients, planLongRun, spawnWatched } from "@/lib/judging/mod.ts";
 import type { Update } from "@/exercises/judge-convergence/replica.ts";
 import { readEvent } from "@/exercises/judge-convergence/replicas.ts";
 import { WORLD } from "@/exercises/judge-convergence/world.ts";
-import { planLongRun } from "@/lib/judging/plan_long_run.ts";
-import { createUnluckyClients } from "@/lib/judging/unlucky_clients.ts";
-import { spawnWatched } from "@/lib/judging/watch_run.ts";
 
 type Mistake = (items: readonly string[]) => readonly string[];
 

@@ -1,10 +1,15 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Plan, Scenario, Suite } from "@/engine/suite.ts";
-import type { FaultProfile } from "@/engine/world/fault_profile.ts";
-import type { Random } from "@/engine/world/random.ts";
+import {
+  type FaultProfile,
+  type Plan,
+  type PlannedCommand,
+  planWalks,
+  type Random,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
+import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import {
   ArrivalOrderReplica,
   RepeatingReplica,
@@ -13,8 +18,6 @@ import {
 } from "@/exercises/judge-convergence/replica.ts";
 import { createCheck, createReplicaScenario } from "@/exercises/judge-convergence/replicas.ts";
 import { WORLD } from "@/exercises/judge-convergence/world.ts";
-import { EXPORTS } from "@/lib/judging/watch_run.ts";
-import { WATCHED_PROFILE } from "@/lib/judging/watched_faults.ts";
 import { longRunPlan, swarmPlan } from "./drawn_runs.ts";
 
 // ---- Other programs ---------------------------------------------------------------------------

@@ -1,14 +1,19 @@
 // hidden: truthlab-hidden-7f3a
-import { type ClientContext, planSwarm, type SwarmSetup } from "@/engine/schedulers/plan_swarm.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import {
+  type ClientContext,
+  type Command,
+  type Context,
+  type Node,
+  type NodeId,
+  type Plan,
+  planSwarm,
+  planWalks,
+  type SwarmSetup,
+} from "@/engine/mod.ts";
+import { createUnluckyClients, planLongRun, spawnWatched } from "@/lib/judging/mod.ts";
 import type { Message } from "@/exercises/judge-election/api.ts";
 import { readEvent } from "@/exercises/judge-election/cluster.ts";
 import { WORLD } from "@/exercises/judge-election/world.ts";
-import { planLongRun } from "@/lib/judging/plan_long_run.ts";
-import { createUnluckyClients } from "@/lib/judging/unlucky_clients.ts";
-import { spawnWatched } from "@/lib/judging/watch_run.ts";
 
 /** Tells a node to stand in a term, or to lead it. */
 interface Instruction {

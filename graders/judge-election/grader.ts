@@ -1,13 +1,9 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Suite } from "@/engine/suite.ts";
-import type { FaultProfile } from "@/engine/world/fault_profile.ts";
+import { type FaultProfile, planWalks, scriptedPlan, type Suite } from "@/engine/mod.ts";
+import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import { createCheck, createClusterScenario } from "@/exercises/judge-election/cluster.ts";
 import { DoubleVotingRaft, Raft } from "@/exercises/judge-election/raft.ts";
 import { WORLD } from "@/exercises/judge-election/world.ts";
-import { EXPORTS } from "@/lib/judging/watch_run.ts";
-import { WATCHED_PROFILE } from "@/lib/judging/watched_faults.ts";
 import { interludePlan, longRunPlans, similarTermsPlan, swarmPlan } from "./drawn_runs.ts";
 
 const FAULTS: FaultProfile = { ...WATCHED_PROFILE, crashRate: 15 };

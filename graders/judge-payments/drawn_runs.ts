@@ -1,13 +1,17 @@
 // hidden: truthlab-hidden-7f3a
-import { planSwarm, type SwarmSetup } from "@/engine/schedulers/plan_swarm.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import {
+  type Command,
+  type Context,
+  type Node,
+  type NodeId,
+  type Plan,
+  planSwarm,
+  type SwarmSetup,
+} from "@/engine/mod.ts";
+import { createUnluckyClients, planLongRun, spawnWatched } from "@/lib/judging/mod.ts";
 import { readEvent } from "@/exercises/judge-payments/payments.ts";
 import { BANK_ID, type Message, type Order } from "@/exercises/judge-payments/programs.ts";
 import { WORLD } from "@/exercises/judge-payments/world.ts";
-import { planLongRun } from "@/lib/judging/plan_long_run.ts";
-import { createUnluckyClients } from "@/lib/judging/unlucky_clients.ts";
-import { spawnWatched } from "@/lib/judging/watch_run.ts";
 
 const MISTAKES = [
   "confirms at once",

@@ -1,11 +1,9 @@
 // hidden: truthlab-hidden-7f3a
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
+import { type Command, type Context, type Node, type NodeId, planSwarm } from "@/engine/mod.ts";
+import { createUnluckyClients, spawnWatched } from "@/lib/judging/mod.ts";
 import { INITIAL_VALUE, type Request } from "@/exercises/judge-register/programs.ts";
 import { readEvent } from "@/exercises/judge-register/register.ts";
 import { WORLD } from "@/exercises/judge-register/world.ts";
-import { createUnluckyClients } from "@/lib/judging/unlucky_clients.ts";
-import { spawnWatched } from "@/lib/judging/watch_run.ts";
 
 const SERVER_ID = "n1";
 

@@ -1,11 +1,20 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Plan, Scenario, Suite } from "@/engine/suite.ts";
-import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
-import { type FaultProfile, NO_FAULTS } from "@/engine/world/fault_profile.ts";
-import type { Random } from "@/engine/world/random.ts";
+import {
+  type Command,
+  type Context,
+  type FaultProfile,
+  NO_FAULTS,
+  type Node,
+  type NodeId,
+  type Plan,
+  type PlannedCommand,
+  planWalks,
+  type Random,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
+import { EXPORTS } from "@/lib/judging/mod.ts";
 import {
   type Copy,
   INITIAL_VALUE,
@@ -15,7 +24,6 @@ import {
 } from "@/exercises/judge-register/programs.ts";
 import { createCheck, createRegisterScenario } from "@/exercises/judge-register/register.ts";
 import { WORLD } from "@/exercises/judge-register/world.ts";
-import { EXPORTS } from "@/lib/judging/watch_run.ts";
 import { swarmPlan } from "./drawn_runs.ts";
 
 // ---- Other programs ---------------------------------------------------------------------------

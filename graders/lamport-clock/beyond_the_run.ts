@@ -1,13 +1,18 @@
 // hidden: truthlab-hidden-7f3a
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import type { Data, Violation } from "@/engine/types.ts";
-import { encode } from "@/engine/world/encode.ts";
-import { callGuest, type Guest, GuestExceptionError } from "@/engine/world/guest.ts";
+import {
+  callGuest,
+  type Data,
+  encode,
+  type Guest,
+  GuestExceptionError,
+  type Violation,
+} from "@/engine/mod.ts";
 import {
   callInLargeTest,
   type LargeTestMistake,
   unlessTooLarge,
-} from "@/engine/replicated/large_tests.ts";
+  violationAbout,
+} from "@/engine/replicated/mod.ts";
 import type { Program } from "@/exercises/lamport-clock/clock_node.ts";
 import { type ClockEvent, describeEvent, quote } from "@/exercises/lamport-clock/order_monitor.ts";
 import { WORLD } from "@/exercises/lamport-clock/world.ts";

@@ -1,21 +1,31 @@
 // hidden: truthlab-hidden-7f3a
-import { copyData } from "@/engine/world/copy_data.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
-import { ADVERSARIAL_NODE_IDS } from "@/engine/world/adversarial_node_ids.ts";
-import { callGuest, type Guest } from "@/engine/world/guest.ts";
-import { combineMonitors } from "@/engine/monitors/combine_monitors.ts";
-import { withLargeTest } from "@/engine/replicated/large_tests.ts";
-import { createReceiverDrawer } from "@/engine/replicated/receiver_drawer.ts";
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import { planPct } from "@/engine/schedulers/plan_pct.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import { planSearch } from "@/engine/schedulers/plan_search.ts";
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { Check, Plan, RunContext, Scenario, Suite } from "@/engine/suite.ts";
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
+import {
+  ADVERSARIAL_NODE_IDS,
+  callGuest,
+  type Check,
+  combineMonitors,
+  copyData,
+  type Data,
+  type Guest,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Plan,
+  type PlannedCommand,
+  planPct,
+  planSearch,
+  planSwarm,
+  planWalks,
+  PROFILES,
+  type Random,
+  type RunContext,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+  type Violation,
+} from "@/engine/mod.ts";
+import { createReceiverDrawer, violationAbout, withLargeTest } from "@/engine/replicated/mod.ts";
 import {
   type Clock,
   type ClockCommand,

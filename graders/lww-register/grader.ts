@@ -1,11 +1,13 @@
 // hidden: truthlab-hidden-7f3a
-import { causeMonitor, type CauseRemoval } from "@/engine/replicated/cause_monitor.ts";
-import { createThreeReplicaScenario } from "@/engine/replicated/crdt_plans.ts";
-import { crdtSuite } from "@/engine/replicated/crdt_suite.ts";
-import { drawRepetition, type UpdateSource } from "@/engine/replicated/replica_swarm.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import { ADVERSARIAL_NODE_IDS } from "@/engine/world/adversarial_node_ids.ts";
-import type { Random } from "@/engine/world/random.ts";
+import { ADVERSARIAL_NODE_IDS, type Random, scriptedPlan } from "@/engine/mod.ts";
+import {
+  causeMonitor,
+  type CauseRemoval,
+  crdtSuite,
+  createThreeReplicaScenario,
+  drawRepetition,
+  type UpdateSource,
+} from "@/engine/replicated/mod.ts";
 import {
   correctWinner,
   EXPORTS,

@@ -1,15 +1,17 @@
 // hidden: truthlab-hidden-7f3a
-import { createAmountDrawer, INVALID_AMOUNTS } from "@/engine/replicated/amount_drawer.ts";
-import { causeMonitor, otherCausesMonitor } from "@/engine/replicated/cause_monitor.ts";
-import { createThreeReplicaScenario } from "@/engine/replicated/crdt_plans.ts";
-import { crdtSuite } from "@/engine/replicated/crdt_suite.ts";
-import { GOSSIP_FAULTS } from "@/engine/replicated/gossip_faults.ts";
-import { randomReplicaCommands } from "@/engine/replicated/random_replica_commands.ts";
-import type { UpdateSource } from "@/engine/replicated/replica_swarm.ts";
-import { planManyReplicas } from "@/engine/replicated/shared_scripts.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Random } from "@/engine/world/random.ts";
+import { planWalks, type Random, scriptedPlan } from "@/engine/mod.ts";
+import {
+  causeMonitor,
+  crdtSuite,
+  createAmountDrawer,
+  createThreeReplicaScenario,
+  GOSSIP_FAULTS,
+  INVALID_AMOUNTS,
+  otherCausesMonitor,
+  planManyReplicas,
+  randomReplicaCommands,
+  type UpdateSource,
+} from "@/engine/replicated/mod.ts";
 import {
   addsLostToRemoves,
   cart,

@@ -1,8 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { PendingEvent, World } from "@/engine/world/world.ts";
+import { type PendingEvent, type Plan, planWalks, type Random, type World } from "@/engine/mod.ts";
 import { Director, type Phase, readPhase } from "./director.ts";
 import { createNestedCluster } from "./nested_ids.ts";
 

@@ -1,8 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import { performOnMessage } from "@/engine/counterexamples/replay.ts";
-import { awaitReaction, runScript } from "@/engine/schedulers/script.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { PendingEvent, World } from "@/engine/world/world.ts";
+import {
+  awaitReaction,
+  type PendingEvent,
+  performOnMessage,
+  type Random,
+  runScript,
+  type World,
+} from "@/engine/mod.ts";
 import { propose } from "@/exercises/paxos/cluster.ts";
 import { readMessage } from "@/exercises/paxos/messages.ts";
 import { WORLD } from "@/exercises/paxos/world.ts";

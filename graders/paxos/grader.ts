@@ -1,11 +1,14 @@
 // hidden: truthlab-hidden-7f3a
-import { OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
-import { planCrashPoints } from "@/engine/schedulers/plan_crash_points.ts";
-import { planSearch } from "@/engine/schedulers/plan_search.ts";
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Plan, Suite } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import {
+  type NodeId,
+  OUTAGE_MS_MAX,
+  type Plan,
+  planCrashPoints,
+  type PlannedCommand,
+  planSearch,
+  planSwarm,
+  type Suite,
+} from "@/engine/mod.ts";
 import { createCheck } from "@/exercises/paxos/checks.ts";
 import {
   ANSWER_MS,

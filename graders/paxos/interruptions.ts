@@ -3,13 +3,18 @@
  * Runs in which ballots are interrupted at any point, and the nodes must then recover. Between the
  * interruptions, events follow time, so programs can use any messages and timers of their own.
  */
-import { CLOCK_DRIFT_MAX, OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { runScript } from "@/engine/schedulers/script.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Context, NodeId } from "@/engine/types.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { PendingEvent, World } from "@/engine/world/world.ts";
+import {
+  CLOCK_DRIFT_MAX,
+  type Context,
+  type NodeId,
+  OUTAGE_MS_MAX,
+  type PendingEvent,
+  type Plan,
+  planWalks,
+  type Random,
+  runScript,
+  type World,
+} from "@/engine/mod.ts";
 import { ANSWER_MS } from "@/exercises/paxos/cluster.ts";
 import { readMessage } from "@/exercises/paxos/messages.ts";
 import { DELAY_MS_MAX } from "@/exercises/paxos/world.ts";

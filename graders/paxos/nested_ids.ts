@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { NodeId } from "@/engine/types.ts";
+import type { NodeId } from "@/engine/mod.ts";
 import { type Cluster, createCluster } from "@/exercises/paxos/cluster.ts";
 
 /** These contain each other, and sort differently as texts. As bits of a mask, 4 and 100 are equal. */

@@ -1,9 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 /** Schedules that random runs seldom find. Each runs several times, with the nodes in other roles. */
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { World } from "@/engine/world/world.ts";
+import { type Plan, planWalks, type Random, type World } from "@/engine/mod.ts";
 import { Director } from "./director.ts";
 import { createNestedCluster } from "./nested_ids.ts";
 

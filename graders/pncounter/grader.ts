@@ -1,15 +1,17 @@
 // hidden: truthlab-hidden-7f3a
-import { createAmountDrawer, INVALID_AMOUNTS } from "@/engine/replicated/amount_drawer.ts";
-import { drawAmount } from "@/engine/replicated/amounts.ts";
-import { causeMonitor, type CauseRemoval } from "@/engine/replicated/cause_monitor.ts";
-import { createThreeReplicaScenario } from "@/engine/replicated/crdt_plans.ts";
-import { crdtSuite } from "@/engine/replicated/crdt_suite.ts";
+import { scriptedPlan } from "@/engine/mod.ts";
 import {
+  causeMonitor,
+  type CauseRemoval,
+  crdtSuite,
+  createAmountDrawer,
+  createThreeReplicaScenario,
+  drawAmount,
+  INVALID_AMOUNTS,
   planAmbiguousIds,
   planManyReplicas,
   planManyUpdates,
-} from "@/engine/replicated/shared_scripts.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
+} from "@/engine/replicated/mod.ts";
 import {
   type CounterUpdate,
   exactDifference,

@@ -1,11 +1,16 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { readProgramConstants } from "@/engine/schedulers/swarm/program_constants.ts";
-import { ValueDraws } from "@/engine/schedulers/swarm/value_draws.ts";
-import type { Plan, Scenario } from "@/engine/suite.ts";
-import type { Node, NodeId } from "@/engine/types.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { PendingEvent, World } from "@/engine/world/world.ts";
+import {
+  type Node,
+  type NodeId,
+  type PendingEvent,
+  type Plan,
+  planWalks,
+  type Random,
+  readProgramConstants,
+  type Scenario,
+  ValueDraws,
+  type World,
+} from "@/engine/mod.ts";
 import type { Command, View } from "@/exercises/primary-backup/api.ts";
 import { cluster, RECOVERED_WITHIN_MS } from "@/exercises/primary-backup/cluster.ts";
 import { PING_TIMER, type ServerHost } from "@/exercises/primary-backup/server_host.ts";

@@ -1,6 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Plan } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import type { NodeId, Plan } from "@/engine/mod.ts";
 import { VIEW_SERVICE_ID } from "@/exercises/primary-backup/view_service.ts";
 import { type Adversary, planAttack } from "./adversary.ts";
 import { holdReplies } from "./held_replies.ts";

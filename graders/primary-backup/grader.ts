@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Suite } from "@/engine/suite.ts";
+import type { Suite } from "@/engine/mod.ts";
 import { CHECKS, EXPORTS } from "@/exercises/primary-backup/checks.ts";
 import { FAILOVER_PLAN, HEALTHY_PLAN, PUBLIC_PLANS } from "@/exercises/primary-backup/examples.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";

@@ -1,7 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import { type NodeId, type Plan, scriptedPlan } from "@/engine/mod.ts";
 import {
   append,
   AWAIT_ANSWERS,

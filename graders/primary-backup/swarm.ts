@@ -3,10 +3,13 @@ import {
   type ClientCommand,
   type ClientContext,
   type Clients,
+  type Moment,
+  type NodeId,
+  type Observation,
+  type Plan,
   planSwarm,
-} from "@/engine/schedulers/plan_swarm.ts";
-import type { Plan, Scenario } from "@/engine/suite.ts";
-import type { Moment, NodeId, Observation } from "@/engine/types.ts";
+  type Scenario,
+} from "@/engine/mod.ts";
 import type { Command } from "@/exercises/primary-backup/api.ts";
 import {
   ANSWERED_WITHIN_MS,

@@ -1,7 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { ValueDraws } from "@/engine/schedulers/swarm/value_draws.ts";
-import type { NodeId } from "@/engine/types.ts";
-import type { Random } from "@/engine/world/random.ts";
+import type { NodeId, Random, ValueDraws } from "@/engine/mod.ts";
 import type { Command } from "@/exercises/primary-backup/api.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
 

@@ -1,10 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import { deliverChosen } from "@/engine/schedulers/deliver_chosen.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { World } from "@/engine/world/world.ts";
+import {
+  deliverChosen,
+  type NodeId,
+  type Plan,
+  planWalks,
+  type Random,
+  type World,
+} from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
 import { createCommand, spawn } from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";

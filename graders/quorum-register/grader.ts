@@ -1,12 +1,19 @@
 // hidden: truthlab-hidden-7f3a
-import { exactlyOnce } from "@/engine/monitors/exactly_once.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Check, Plan, Scenario, Suite } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
-import { type FaultProfile, NO_FAULTS, PROFILES } from "@/engine/world/fault_profile.ts";
-import type { Random } from "@/engine/world/random.ts";
+import {
+  type Check,
+  exactlyOnce,
+  type FaultProfile,
+  NO_FAULTS,
+  type NodeId,
+  type Plan,
+  type PlannedCommand,
+  planWalks,
+  PROFILES,
+  type Random,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
 import { EXPORTS } from "@/exercises/quorum-register/examples.ts";
 import {

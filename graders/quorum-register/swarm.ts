@@ -1,7 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import { type ClientContext, type Clients, planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import type { Plan, Scenario } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import {
+  type ClientContext,
+  type Clients,
+  type NodeId,
+  type Plan,
+  planSwarm,
+  type Scenario,
+} from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
 import { ANSWERED_WITHIN_MS, spawnWithSilentNodes } from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";

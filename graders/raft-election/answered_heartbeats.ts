@@ -1,7 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { FairTime } from "@/engine/raft/fair_time.ts";
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import { FairTime, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, readMessage } from "@/exercises/raft-election/cluster.ts";
 
 /**

@@ -1,14 +1,15 @@
 // hidden: truthlab-hidden-7f3a
-import { RAFT_PROPERTIES } from "@/engine/raft/raft_properties.ts";
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import { elect, passSeconds } from "@/engine/raft/script_steps.ts";
-import { planPct } from "@/engine/schedulers/plan_pct.ts";
-import { planSearch } from "@/engine/schedulers/plan_search.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan, Suite } from "@/engine/suite.ts";
-import type { Data } from "@/engine/types.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
+import {
+  type Data,
+  type Plan,
+  planPct,
+  planSearch,
+  planWalks,
+  PROFILES,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
+import { elect, passSeconds, RAFT_PROPERTIES, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { cluster, electionCheck, sharedProperty } from "@/exercises/raft-election/cluster.ts";
 import { EXPORTS } from "@/exercises/raft-election/examples.ts";
 import { CONTINUED_HEARTBEATS } from "@/exercises/raft-election/continued_heartbeats.ts";

@@ -1,8 +1,15 @@
 // hidden: truthlab-hidden-7f3a
-import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/raft/inherit_checks.ts";
-import type { Check, Scenario } from "@/engine/suite.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
-import { scriptPeerMessage } from "@/engine/world/scripted_peer.ts";
+import {
+  type Check,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Scenario,
+  scriptPeerMessage,
+  type Violation,
+} from "@/engine/mod.ts";
+import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
 import { cluster, readMessage } from "@/exercises/raft-election/cluster.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";
 import { ELECTION_PROGRESS } from "@/exercises/raft-election/election_progress.ts";

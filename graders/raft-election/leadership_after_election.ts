@@ -1,8 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { joinNames } from "@/engine/raft/leader_authority.ts";
-import { FairTime } from "@/engine/raft/fair_time.ts";
-import { majorityOf } from "@/engine/raft/raft_message.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import { FairTime, joinNames, majorityOf } from "@/engine/raft/mod.ts";
 import {
   type ElectionProperty,
   type ElectionScenario,

@@ -1,7 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import { formatMs } from "@/engine/monitors/format_ms.ts";
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import type { Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
+import {
+  formatMs,
+  type Moment,
+  type Monitor,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { RAFT_TIMING } from "@/engine/raft/mod.ts";
 
 const { progressMsMax } = RAFT_TIMING;
 

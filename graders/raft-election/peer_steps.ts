@@ -1,9 +1,12 @@
 // hidden: truthlab-hidden-7f3a
 /** Lines of scripts in which n1 runs the learner's program, and its peers are scripted. */
-import type { ScenarioScript } from "@/engine/schedulers/script.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan, Scenario } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
+import {
+  type NodeId,
+  type Plan,
+  type Scenario,
+  type ScenarioScript,
+  scriptedPlan,
+} from "@/engine/mod.ts";
 import type { PeerInstruction } from "@/exercises/raft-election/election_peer.ts";
 
 /**

@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import type { Context, Node, NodeId } from "@/engine/types.ts";
+import type { Context, Node, NodeId } from "@/engine/mod.ts";
+import { RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { cluster, type ElectionScenario, readMessage } from "@/exercises/raft-election/cluster.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";
 

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
+import type { Moment, Monitor, Observation, Violation } from "@/engine/mod.ts";
 import { type ElectionProperty, readMessage } from "@/exercises/raft-election/cluster.ts";
 
 /**

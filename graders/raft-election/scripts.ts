@@ -1,7 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { passSeconds } from "@/engine/raft/script_steps.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { ScenarioScript } from "@/engine/schedulers/script.ts";
+import type { Plan, ScenarioScript } from "@/engine/mod.ts";
+import { passSeconds } from "@/engine/raft/mod.ts";
 import { cluster } from "@/exercises/raft-election/cluster.ts";
 import {
   CRASH_N1,

@@ -1,9 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import type { DeclaredWorld, Fault } from "@/engine/declared_world.ts";
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import { drawByMagnitude } from "@/engine/schedulers/swarm/fault_mix.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Random } from "@/engine/world/random.ts";
+import {
+  type DeclaredWorld,
+  drawByMagnitude,
+  type Fault,
+  type Plan,
+  planSwarm,
+  type Random,
+} from "@/engine/mod.ts";
 import { cluster } from "@/exercises/raft-election/cluster.ts";
 import { WORLD } from "@/exercises/raft-election/world.ts";
 

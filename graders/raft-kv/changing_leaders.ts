@@ -1,10 +1,13 @@
 // hidden: truthlab-hidden-7f3a
-import { deliverChosen } from "@/engine/schedulers/deliver_chosen.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { awaitReaction } from "@/engine/schedulers/script.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { PendingEvent, World } from "@/engine/world/world.ts";
+import {
+  awaitReaction,
+  deliverChosen,
+  type PendingEvent,
+  type Plan,
+  planWalks,
+  type Random,
+  type World,
+} from "@/engine/mod.ts";
 import type { Command } from "@/exercises/raft-kv/api.ts";
 import { cluster, createAdd, createGet } from "@/exercises/raft-kv/cluster.ts";
 import { belongsToRaft, ELECTION_TIMER, HEARTBEAT_TIMER } from "@/exercises/raft-kv/raft.ts";

@@ -1,7 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Check, Plan, Suite } from "@/engine/suite.ts";
-import { type FaultProfile, PROFILES } from "@/engine/world/fault_profile.ts";
+import {
+  type Check,
+  type FaultProfile,
+  type Plan,
+  planWalks,
+  PROFILES,
+  type Suite,
+} from "@/engine/mod.ts";
 import { cluster, createAdd, createGet, withClients } from "@/exercises/raft-kv/cluster.ts";
 import { EXPORTS } from "@/exercises/raft-kv/examples.ts";
 import {

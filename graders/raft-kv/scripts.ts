@@ -1,7 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan } from "@/engine/suite.ts";
+import { OUTAGE_MS_MAX, type Plan, scriptedPlan } from "@/engine/mod.ts";
 import type { Command } from "@/exercises/raft-kv/api.ts";
 import {
   ANSWERED_WITHIN_MS,

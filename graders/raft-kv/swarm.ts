@@ -3,11 +3,13 @@ import {
   type ClientCommand,
   type ClientContext,
   type Clients,
+  type Moment,
+  type NodeId,
+  type Observation,
+  type Plan,
   planSwarm,
-} from "@/engine/schedulers/plan_swarm.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Moment, NodeId, Observation } from "@/engine/types.ts";
-import type { Random } from "@/engine/world/random.ts";
+  type Random,
+} from "@/engine/mod.ts";
 import type { Command } from "@/exercises/raft-kv/api.ts";
 import {
   ANSWERED_WITHIN_MS,

@@ -1,15 +1,15 @@
 // hidden: truthlab-hidden-7f3a
-import { cluster, recoveryScript } from "@/engine/raft/clusters.ts";
+import { type Plan, scriptedPlan } from "@/engine/mod.ts";
 import {
+  cluster,
   dropInFlight,
   elect,
   heartbeat,
   proposeUnreplicated,
+  recoveryScript,
   replicate,
-} from "@/engine/raft/script_steps.ts";
-import { withMoreHeartbeats } from "@/engine/raft/script_variants.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan } from "@/engine/suite.ts";
+  withMoreHeartbeats,
+} from "@/engine/raft/mod.ts";
 
 const threeNodeScenario = cluster(3);
 const fiveNodeScenario = cluster(5);

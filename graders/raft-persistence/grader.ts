@@ -1,19 +1,27 @@
 // hidden: truthlab-hidden-7f3a
-import { type FollowerAspect, followerLog } from "@/engine/raft/follower_log.ts";
-import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
-import type { RaftProgressOptions } from "@/engine/raft/raft_progress.ts";
-import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/raft_properties.ts";
+import {
+  type Check,
+  type FaultProfile,
+  type Plan,
+  planWalks,
+  PROFILES,
+  type Scenario,
+  type Suite,
+} from "@/engine/mod.ts";
 import {
   cluster,
+  type FollowerAspect,
+  followerLog,
+  inheritChecks,
+  RAFT_ADAPTER,
+  RAFT_PROPERTIES as P,
+  raftCheck,
+  type RaftProgressOptions,
   randomCommands,
   watchProgress,
+  withPowerFailures,
   withRecoveryPhase,
-} from "@/engine/raft/clusters.ts";
-import { inheritChecks } from "@/engine/raft/inherit_checks.ts";
-import { withPowerFailures } from "@/engine/raft/script_variants.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Check, Plan, Scenario, Suite } from "@/engine/suite.ts";
-import { type FaultProfile, PROFILES } from "@/engine/world/fault_profile.ts";
+} from "@/engine/raft/mod.ts";
 import { EXPORTS } from "@/exercises/raft-persistence/examples.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";

@@ -1,11 +1,13 @@
 // hidden: truthlab-hidden-7f3a
-import { singleNodeWithScriptedPeers } from "@/engine/raft/clusters.ts";
-import { crashInHandler } from "@/engine/raft/script_steps.ts";
-import { planSearch } from "@/engine/schedulers/plan_search.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Plan } from "@/engine/suite.ts";
-import { type ScriptedMessage, scriptPeerMessage } from "@/engine/world/scripted_peer.ts";
+import {
+  type Plan,
+  type PlannedCommand,
+  planSearch,
+  type ScriptedMessage,
+  scriptedPlan,
+  scriptPeerMessage,
+} from "@/engine/mod.ts";
+import { crashInHandler, singleNodeWithScriptedPeers } from "@/engine/raft/mod.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
 
 type Peer = "n2" | "n3";

@@ -1,8 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { cluster } from "@/engine/raft/clusters.ts";
-import { dropInFlight, replicate } from "@/engine/raft/script_steps.ts";
-import { planSearch, type SearchPlan } from "@/engine/schedulers/plan_search.ts";
-import type { Plan } from "@/engine/suite.ts";
+import { type Plan, planSearch, type SearchPlan } from "@/engine/mod.ts";
+import { cluster, dropInFlight, replicate } from "@/engine/raft/mod.ts";
 
 const STATE_LIMITS = { statesMax: 100_000, statesMaxOnceFailed: 5_000 };
 

@@ -1,16 +1,16 @@
 // hidden: truthlab-hidden-7f3a
-import { cluster, recoveryScript } from "@/engine/raft/clusters.ts";
+import { type Plan, type Scenario, scriptedPlan } from "@/engine/mod.ts";
 import {
+  cluster,
   dropInFlight,
   elect,
   heartbeat,
   passSeconds,
   proposeUnreplicated,
+  recoveryScript,
   replicate,
-} from "@/engine/raft/script_steps.ts";
-import { withMoreHeartbeats } from "@/engine/raft/script_variants.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan, Scenario } from "@/engine/suite.ts";
+  withMoreHeartbeats,
+} from "@/engine/raft/mod.ts";
 
 const twoNodeScenario = cluster(2);
 const threeNodeScenario = cluster(3);

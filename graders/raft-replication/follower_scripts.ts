@@ -1,8 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import { scriptPeerMessage } from "@/engine/world/scripted_peer.ts";
-import type { Plan } from "@/engine/suite.ts";
-import { singleNodeWithScriptedPeers } from "@/engine/raft/clusters.ts";
+import { type Plan, scriptedPlan, scriptPeerMessage } from "@/engine/mod.ts";
+import { singleNodeWithScriptedPeers } from "@/engine/raft/mod.ts";
 
 /** An entry with a client's command as a leader would send it, or without a command. */
 interface Entry {

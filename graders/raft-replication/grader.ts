@@ -1,28 +1,35 @@
 // hidden: truthlab-hidden-7f3a
-import { PROFILES } from "@/engine/world/fault_profile.ts";
-import { type FollowerAspect, followerLog } from "@/engine/raft/follower_log.ts";
-import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
-import { leaderReplies } from "@/engine/raft/leader_replies.ts";
-import { leaderStays } from "@/engine/raft/leader_stays.ts";
-import { leaderRetries } from "@/engine/raft/leader_retries.ts";
-import { RAFT_TIMING } from "@/engine/raft/raft_timing.ts";
-import type { RaftProgressOptions } from "@/engine/raft/raft_progress.ts";
-import { majorityOf } from "@/engine/raft/raft_message.ts";
-import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/raft_properties.ts";
-import { planPct } from "@/engine/schedulers/plan_pct.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { Check, Plan, Scenario, Suite } from "@/engine/suite.ts";
+import {
+  type Check,
+  type Plan,
+  planPct,
+  planWalks,
+  PROFILES,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
 import {
   cluster,
   clusterWithDeadNodes,
   DONE_WITHIN_MS,
+  type FollowerAspect,
+  followerLog,
+  leaderReplies,
+  leaderRetries,
+  leaderStays,
+  majorityOf,
+  RAFT_ADAPTER,
+  RAFT_PROPERTIES as P,
+  RAFT_TIMING,
+  raftCheck,
+  type RaftProgressOptions,
   randomCommands,
   RECOVERY_MS,
   recoveryScript,
   watchProgress,
   withRecoveryPhase,
-} from "@/engine/raft/clusters.ts";
+} from "@/engine/raft/mod.ts";
 import { EXPORTS } from "@/exercises/raft-replication/examples.ts";
 import { WORLD } from "@/exercises/raft-replication/world.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";

@@ -1,12 +1,13 @@
 // hidden: truthlab-hidden-7f3a
-import type { DeclaredWorld } from "@/engine/declared_world.ts";
-import { cluster } from "@/engine/raft/clusters.ts";
-import { planRaftSwarm, type RaftSwarmOptions } from "@/engine/raft/raft_swarm.ts";
-import type { SwarmSetup } from "@/engine/schedulers/plan_swarm.ts";
-import { SHORT_OUTAGE_MS_MAX } from "@/engine/schedulers/swarm/fault_mix.ts";
-import { MANY_COMMANDS_MIN } from "@/engine/schedulers/swarm/swarm_run.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Data } from "@/engine/types.ts";
+import {
+  type Data,
+  type DeclaredWorld,
+  MANY_COMMANDS_MIN,
+  type Plan,
+  SHORT_OUTAGE_MS_MAX,
+  type SwarmSetup,
+} from "@/engine/mod.ts";
+import { cluster, planRaftSwarm, type RaftSwarmOptions } from "@/engine/raft/mod.ts";
 
 /**
  * Maximum backlog in the swarm. A correct leader may go back one entry with each heartbeat, and then

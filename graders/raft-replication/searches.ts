@@ -1,7 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { planSearch, type SearchPlan } from "@/engine/schedulers/plan_search.ts";
-import type { Plan } from "@/engine/suite.ts";
-import { cluster } from "@/engine/raft/clusters.ts";
+import { type Plan, planSearch, type SearchPlan } from "@/engine/mod.ts";
+import { cluster } from "@/engine/raft/mod.ts";
 
 /** Limits far above the number of states in these searches, so that every search can finish. */
 const STATE_LIMITS = { statesMax: 30_000, statesMaxOnceFailed: 5_000 };

@@ -1,13 +1,14 @@
 // hidden: truthlab-hidden-7f3a
-import { RECOVERY_MS } from "@/engine/raft/clusters.ts";
-import { planRaftSwarm } from "@/engine/raft/raft_swarm.ts";
-import { elect, heartbeat } from "@/engine/raft/script_steps.ts";
-import type { ClientContext } from "@/engine/schedulers/plan_swarm.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Data } from "@/engine/types.ts";
-import { type FaultProfile, PROFILES } from "@/engine/world/fault_profile.ts";
+import {
+  type ClientContext,
+  type Data,
+  type FaultProfile,
+  type Plan,
+  planWalks,
+  PROFILES,
+  scriptedPlan,
+} from "@/engine/mod.ts";
+import { elect, heartbeat, planRaftSwarm, RECOVERY_MS } from "@/engine/raft/mod.ts";
 import {
   cluster,
   createAssignment,

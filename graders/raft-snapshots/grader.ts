@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/raft_properties.ts";
-import type { Check, Plan, Suite } from "@/engine/suite.ts";
+import type { Check, Plan, Suite } from "@/engine/mod.ts";
+import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/mod.ts";
 import { EXPORTS } from "@/exercises/raft-snapshots/examples.ts";
 import {
   appliedInOrder,

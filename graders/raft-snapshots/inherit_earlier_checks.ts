@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { inheritChecks, type ScriptedRun } from "@/engine/raft/inherit_checks.ts";
-import type { Check, Plan, Scenario } from "@/engine/suite.ts";
+import type { Check, Plan, Scenario } from "@/engine/mod.ts";
+import { inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
 import { spawn, withStateMachine } from "@/exercises/raft-snapshots/state_machine.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";

@@ -1,13 +1,21 @@
 // hidden: truthlab-hidden-7f3a
-import { planSearch } from "@/engine/schedulers/plan_search.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { runScript } from "@/engine/schedulers/script.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
-import type { Random } from "@/engine/world/random.ts";
-import { type ScriptedMessage, scriptPeerMessage } from "@/engine/world/scripted_peer.ts";
+import {
+  type Data,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Plan,
+  type PlannedCommand,
+  planSearch,
+  planWalks,
+  type Random,
+  runScript,
+  type ScriptedMessage,
+  scriptedPlan,
+  scriptPeerMessage,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Message } from "@/exercises/raft-snapshots/api.ts";
 import {
   createAssignment,

@@ -1,8 +1,6 @@
 // hidden: truthlab-hidden-7f3a
-import { dropInFlight, heartbeat } from "@/engine/raft/script_steps.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Check, Plan } from "@/engine/suite.ts";
-import { scriptPeerMessage } from "@/engine/world/scripted_peer.ts";
+import { type Check, type Plan, scriptedPlan, scriptPeerMessage } from "@/engine/mod.ts";
+import { dropInFlight, heartbeat } from "@/engine/raft/mod.ts";
 import { cluster, scriptCommands } from "@/exercises/raft-snapshots/state_machine.ts";
 import { createAppendEntries, type LeaderMessage } from "./one_node.ts";
 

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
 import type { Message } from "@/exercises/raft-snapshots/api.ts";
 import { readRestoredIndex } from "@/exercises/raft-snapshots/state_machine.ts";
 

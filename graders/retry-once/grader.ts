@@ -1,13 +1,20 @@
 // hidden: truthlab-hidden-7f3a
-import { OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
-import { planCrashPoints } from "@/engine/schedulers/plan_crash_points.ts";
-import { planLongHistory } from "@/engine/schedulers/plan_long_history.ts";
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { Check, Plan, Scenario, Suite } from "@/engine/suite.ts";
-import type { NodeId } from "@/engine/types.ts";
-import { type FaultProfile, NO_FAULTS, PROFILES } from "@/engine/world/fault_profile.ts";
+import {
+  type Check,
+  type FaultProfile,
+  NO_FAULTS,
+  type NodeId,
+  OUTAGE_MS_MAX,
+  type Plan,
+  planCrashPoints,
+  planLongHistory,
+  planSwarm,
+  planWalks,
+  PROFILES,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+} from "@/engine/mod.ts";
 import { EXPORTS } from "@/exercises/retry-once/examples.ts";
 import {
   chargedOnce,

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Plan, Suite } from "@/engine/suite.ts";
+import type { Plan, Suite } from "@/engine/mod.ts";
 import { CHECKS, EXPORTS } from "@/exercises/sharded-store/checks.ts";
 import { createCluster, THREE_GROUPS, TWO_GROUPS } from "@/exercises/sharded-store/cluster.ts";
 import { SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";

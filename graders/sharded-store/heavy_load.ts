@@ -1,7 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { runScript } from "@/engine/schedulers/script.ts";
-import type { Plan, Scenario } from "@/engine/suite.ts";
-import type { Random } from "@/engine/world/random.ts";
+import { type Plan, type Random, runScript, type Scenario } from "@/engine/mod.ts";
 import type { Add } from "@/exercises/sharded-store/api.ts";
 import {
   ANSWERED_WITHIN_MS,

@@ -1,11 +1,13 @@
 // hidden: truthlab-hidden-7f3a
-import { OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
-import { drawByMagnitude } from "@/engine/schedulers/swarm/fault_mix.ts";
-import { readProgramConstants } from "@/engine/schedulers/swarm/program_constants.ts";
-import { ValueDraws } from "@/engine/schedulers/swarm/value_draws.ts";
-import type { Plan } from "@/engine/suite.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { World } from "@/engine/world/world.ts";
+import {
+  drawByMagnitude,
+  OUTAGE_MS_MAX,
+  type Plan,
+  type Random,
+  readProgramConstants,
+  ValueDraws,
+  type World,
+} from "@/engine/mod.ts";
 import {
   ANSWERED_WITHIN_MS,
   ARRIVED_WITHIN_MS,

@@ -1,6 +1,11 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import type { FailingRun, Plan, PlanResult, Scenario } from "@/engine/suite.ts";
+import {
+  type FailingRun,
+  type Plan,
+  type PlanResult,
+  planWalks,
+  type Scenario,
+} from "@/engine/mod.ts";
 
 const RUNS_PER_BATCH = 10;
 /** Average work that a run may take, which ordinary programs stay below: see `World.work`. */

@@ -1,6 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import type { Plan } from "@/engine/suite.ts";
+import { type Plan, planSwarm } from "@/engine/mod.ts";
 import {
   ANSWERED_WITHIN_MS,
   ARRIVED_WITHIN_MS,

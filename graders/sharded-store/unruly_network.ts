@@ -1,7 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { digest } from "@/engine/world/encode.ts";
-import type { Random } from "@/engine/world/random.ts";
-import type { PendingEvent, World } from "@/engine/world/world.ts";
+import { digest, type PendingEvent, type Random, type World } from "@/engine/mod.ts";
 import { CONTROLLER } from "@/exercises/sharded-store/controller.ts";
 
 /** Shares of the messages and entries that suffer each fault. */

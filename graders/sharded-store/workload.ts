@@ -1,7 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { ValueDraws } from "@/engine/schedulers/swarm/value_draws.ts";
-import type { NodeId } from "@/engine/types.ts";
-import type { Random } from "@/engine/world/random.ts";
+import type { NodeId, Random, ValueDraws } from "@/engine/mod.ts";
 import type { Command, Config, GroupId } from "@/exercises/sharded-store/api.ts";
 import type { Cluster } from "@/exercises/sharded-store/cluster.ts";
 import { applyMove, CONTROLLER, type Move } from "@/exercises/sharded-store/controller.ts";

@@ -1,12 +1,20 @@
 // hidden: truthlab-hidden-7f3a
-import { combineMonitors } from "@/engine/monitors/combine_monitors.ts";
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import type { Check, RunContext } from "@/engine/suite.ts";
-import type { Data, Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
-import { encode } from "@/engine/world/encode.ts";
-import { callGuest, type Guest, GuestExceptionError } from "@/engine/world/guest.ts";
-import { callInLargeTest, unlessTooLarge } from "@/engine/replicated/large_tests.ts";
+import {
+  callGuest,
+  type Check,
+  combineMonitors,
+  copyData,
+  type Data,
+  encode,
+  type Guest,
+  GuestExceptionError,
+  type Moment,
+  type Monitor,
+  type Observation,
+  type RunContext,
+  type Violation,
+} from "@/engine/mod.ts";
+import { callInLargeTest, unlessTooLarge, violationAbout } from "@/engine/replicated/mod.ts";
 import {
   describeEvent,
   type HistoryEvent,

@@ -1,19 +1,28 @@
 // hidden: truthlab-hidden-7f3a
-import { combineMonitors } from "@/engine/monitors/combine_monitors.ts";
-import { createReceiverDrawer } from "@/engine/replicated/receiver_drawer.ts";
-import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
-import { planPct } from "@/engine/schedulers/plan_pct.ts";
-import { planSearch } from "@/engine/schedulers/plan_search.ts";
-import { violationAbout } from "@/engine/replicated/violation_at.ts";
-import { planWalks } from "@/engine/schedulers/plan_walks.ts";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
-import type { PlannedCommand } from "@/engine/schedulers/walk.ts";
-import type { Check, MonitorFactory, Plan, Scenario, Suite } from "@/engine/suite.ts";
-import type { Data, Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
-import { ADVERSARIAL_NODE_IDS } from "@/engine/world/adversarial_node_ids.ts";
-import { copyData } from "@/engine/world/copy_data.ts";
-import { PROFILES } from "@/engine/world/fault_profile.ts";
-import type { Random } from "@/engine/world/random.ts";
+import {
+  ADVERSARIAL_NODE_IDS,
+  type Check,
+  combineMonitors,
+  copyData,
+  type Data,
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type Observation,
+  type Plan,
+  type PlannedCommand,
+  planPct,
+  planSearch,
+  planSwarm,
+  planWalks,
+  PROFILES,
+  type Random,
+  type Scenario,
+  scriptedPlan,
+  type Suite,
+  type Violation,
+} from "@/engine/mod.ts";
+import { createReceiverDrawer, violationAbout } from "@/engine/replicated/mod.ts";
 import { EXPORTS } from "@/exercises/vector-clock/examples.ts";
 import {
   describeEvent,

@@ -1,5 +1,5 @@
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
-import { readPositionField } from "@/sandbox/inner/load_error.ts";
+import { readPositionField } from "@/languages/load_error.ts";
 import type { RunOutcome } from "./protocol.ts";
 
 /**

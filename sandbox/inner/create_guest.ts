@@ -8,7 +8,7 @@ import {
   LimitExceededError,
 } from "@/engine/world/guest.ts";
 import { KNOWN_GLOBALS } from "./known_globals.ts";
-import { LoadError } from "./load_error.ts";
+import { LoadError } from "@/languages/load_error.ts";
 import { METER, Meter } from "./meter.ts";
 import { prepare, type PreparedProgram } from "./prepare.ts";
 import { HAS_CALL_SITES, PROGRAM_URL } from "./stack_frames.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { SourcePosition } from "@/engine/types.ts";
 import { createGuest } from "./create_guest.ts";
-import { readPositionField } from "./load_error.ts";
+import { readPositionField } from "@/languages/load_error.ts";
 
 /** Returns the position of the error that keeps a program from loading. */
 function locateLoadError(source: string): SourcePosition | undefined {

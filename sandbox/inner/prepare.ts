@@ -5,7 +5,7 @@ import { escapeSesFalsePositives } from "./escape_ses_false_positives.ts";
 import { extractExports } from "./extract_exports.ts";
 import { instrument, type InstrumentOptions } from "./instrument.ts";
 import { findStatelessDeclarations } from "./is_stateless.ts";
-import { createSyntaxError } from "./load_error.ts";
+import { createSyntaxError } from "@/languages/load_error.ts";
 import { rejectUnsupportedSyntax } from "./reject_unsupported_syntax.ts";
 import { isTooDeep, type StrippedProgram, stripTypes } from "./strip_types.ts";
 import { type AstNode, walkSyntax } from "./syntax_tree.ts";

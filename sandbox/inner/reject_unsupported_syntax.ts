@@ -1,4 +1,4 @@
-import { createSyntaxError } from "./load_error.ts";
+import { createSyntaxError } from "@/languages/load_error.ts";
 import { METER } from "./meter.ts";
 import type { StrippedProgram } from "./strip_types.ts";
 import { type AstNode, nameOf, walkSyntax } from "./syntax_tree.ts";

@@ -2,7 +2,7 @@ import { decode } from "@jridgewell/sourcemap-codec";
 import { type Options, transform } from "sucrase";
 import type { SourcePosition } from "@/engine/types.ts";
 import { GuestError } from "@/engine/world/guest.ts";
-import { createSyntaxError } from "./load_error.ts";
+import { createSyntaxError } from "@/languages/load_error.ts";
 
 /** JavaScript with a mapping to the positions in the learner's TypeScript. */
 export interface StrippedProgram {

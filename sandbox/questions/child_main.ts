@@ -1,5 +1,5 @@
 import type { Suite } from "@/engine/suite.ts";
-import { RUNTIMES } from "@/languages/runtimes.ts";
+import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import { makeQuestions } from "./make_questions.ts";
 import type { MadeQuestions, QuestionJob } from "./question.ts";
 

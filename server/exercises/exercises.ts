@@ -1,4 +1,4 @@
-import { type Exercise, UNITS } from "@/lib/exercise.ts";
+import { type Exercise, UNITS } from "@/engine/exercise_files.ts";
 import { importFile } from "@/lib/import_file.ts";
 import { splitHints } from "@/lib/split_hints.ts";
 

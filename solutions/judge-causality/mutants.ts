@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Mutants } from "@/lib/mutant.ts";
+import type { Mutants } from "@/engine/mod.ts";
 
 const STORE = `if (kind === "broadcast") this.causes.set(post, new Set(seen));`;
 const CAUSES = "const causes = [...this.causes.get(post) ?? []];";

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Variants } from "@/lib/variant.ts";
+import type { Variants } from "@/engine/mod.ts";
 
 export default {
   bit_per_post: {

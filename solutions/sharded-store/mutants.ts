@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Mutants } from "@/lib/mutant.ts";
+import type { Mutants } from "@/engine/mod.ts";
 
 const INSTALL =
   "    if (number === this.config.number && !this.shards.has(shard)) this.shards.set(shard, data);\n";

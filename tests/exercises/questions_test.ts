@@ -13,7 +13,7 @@ import type { Counterexample, Observation } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import { toJson } from "@/engine/world/to_json.ts";
 import { getLanguage, type LanguageName, LANGUAGES, locateFiles } from "@/languages/languages.ts";
-import { openTypeScript } from "@/languages/typescript/open_typescript.ts";
+import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
 import { hasQuestions } from "@/lib/program_question.ts";
 import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { ROOT } from "@/lib/root.ts";

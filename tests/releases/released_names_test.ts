@@ -13,7 +13,7 @@ function formatImport(line: string, lineIndex: number): string {
   return `export { ${list.join(", ")} } from "@/${path}";`;
 }
 
-Deno.test("every module of engine/ and lib/ in a release still exports all its names", async () => {
+Deno.test("every public module of a release still exports all its names", async () => {
   const lists = await Promise.all(
     Object.keys(releases).map((version) => readSource(`tests/releases/${version}.txt`)),
   );

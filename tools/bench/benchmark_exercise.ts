@@ -1,5 +1,5 @@
 import { listExercises } from "@/server/exercises/exercises.ts";
-import type { Exercise } from "@/lib/exercise.ts";
+import type { Exercise } from "@/engine/exercise_files.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { readExerciseFolders } from "../check/exercise_folders.ts";

@@ -5,12 +5,12 @@ type Options = BuildOptions & { metafile: true };
 let buildContexts = new Map<string, Promise<BuildContext<Options>>>();
 
 /**
- * Bundles modules for the browser. Repeated calls in one process parse only changed files.
+ * Bundles modules for a build step. Repeated calls in one process parse only changed files.
  *
  * @param sources of the build step.
  * @throws Error if the bundle contains another file, whose changes the build would miss.
  */
-export async function bundleForBrowser(
+export async function bundleSources(
   sources: readonly string[],
   options: Options,
 ): Promise<BuildResult<Options>> {

@@ -1,6 +1,6 @@
 import { listFiles } from "@/lib/hash_files.ts";
 import type { BuildStep } from "./build.ts";
-import { bundleForBrowser } from "./bundle.ts";
+import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
 
@@ -34,7 +34,7 @@ export const bundleIslands: BuildStep = {
     const islands = (await listFiles(root, ["islands"])).filter((path) =>
       ISLAND_FILE_PATTERN.test(path)
     );
-    const buildResult = await bundleForBrowser(bundleIslands.sources, {
+    const buildResult = await bundleSources(bundleIslands.sources, {
       ...createEsbuildOptions(root),
       entryPoints: ["fresh/client.ts", ...islands],
       splitting: true,

@@ -6,7 +6,7 @@ import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_
 import { readExerciseFiles } from "../exercise/exercise_files.ts";
 import type { Edition, SiteExercise } from "../learn/site_exercises.ts";
 import type { BuildStep } from "./build.ts";
-import { bundleForBrowser } from "./bundle.ts";
+import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
 
@@ -23,6 +23,7 @@ export const bundleLearnCommand: BuildStep = {
     "exercises",
     "lib",
     "sandbox/inner",
+    "sandbox/runtimes.ts",
     "islands/figures/kit",
     "islands/raft_lab",
     "islands/run",
@@ -44,7 +45,7 @@ export const bundleLearnCommand: BuildStep = {
 
   async run(root) {
     const exercises = await listExercises(root);
-    await bundleForBrowser(bundleLearnCommand.sources, {
+    await bundleSources(bundleLearnCommand.sources, {
       ...createEsbuildOptions(root, [createChecksPlugin(exercises.map(({ slug }) => slug))]),
       entryPoints: [
         { in: "tools/learn/program.ts", out: "program" },
@@ -89,7 +90,7 @@ async function readEdition(root: string, slug: string, name: LanguageName): Prom
 
 /** Bundles the only script in `/learn.tgz`, so that `npx` needs no registry. */
 async function bundleLauncher(root: string): Promise<void> {
-  await bundleForBrowser(bundleLearnCommand.sources, {
+  await bundleSources(bundleLearnCommand.sources, {
     ...createEsbuildOptions(root),
     entryPoints: [{ in: "tools/learn/launch.ts", out: "launch" }],
     outdir: "_fresh/learn",

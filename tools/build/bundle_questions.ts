@@ -1,6 +1,6 @@
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import type { BuildStep } from "./build.ts";
-import { bundleForBrowser } from "./bundle.ts";
+import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 
 /**
@@ -20,7 +20,7 @@ export const bundleQuestions: BuildStep = {
       import "@/sandbox/inner/lockdown.ts";
       import { serveQuestions } from "@/sandbox/questions/child_main.ts";
       await serveQuestions({${suites.join()}});`;
-    await bundleForBrowser(bundleQuestions.sources, {
+    await bundleSources(bundleQuestions.sources, {
       ...createEsbuildOptions(root),
       stdin: { contents, resolveDir: root, sourcefile: "questions:entry" },
       outfile: "_fresh/questions/child.js",

@@ -3,7 +3,7 @@ import { LANGUAGES } from "@/languages/languages.ts";
 import { listFiles, sha256 } from "@/lib/hash_files.ts";
 import { LANGUAGE_LIBRARIES } from "@/lib/language_libraries.ts";
 import type { BuildStep } from "./build.ts";
-import { bundleForBrowser } from "./bundle.ts";
+import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
 
@@ -24,7 +24,7 @@ export const bundleTypeChecker: BuildStep = {
 
   async run(root) {
     const pyrightChunk = await copyPyright(root);
-    await bundleForBrowser(bundleTypeChecker.sources, {
+    await bundleSources(bundleTypeChecker.sources, {
       ...createEsbuildOptions(root),
       entryPoints: LANGUAGES.map(({ name }) => ({
         in: `language:${name}`,

@@ -8,7 +8,7 @@ import {
 } from "@/languages/languages.ts";
 import { listFiles } from "@/lib/hash_files.ts";
 import type { BuildStep } from "./build.ts";
-import { bundleForBrowser } from "./bundle.ts";
+import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
 
@@ -65,7 +65,7 @@ const SINGLE_FILE_OPTIONS = {
 
 /** Imports of each language's runtime. A worker contains only its own. */
 const RUNTIME_IMPORTS: Readonly<Record<LanguageName, string>> = {
-  typescript: `{ openTypeScript as open } from "@/languages/typescript/open_typescript.ts"`,
+  typescript: `{ openTypeScript as open } from "@/sandbox/inner/open_typescript.ts"`,
   python: `{ openPython as open } from "@/languages/python/runtime/open_python.ts"`,
 };
 
@@ -85,14 +85,14 @@ async function bundleRunWorkers(
     out: locateWorker(folder.split("/").at(-1)!, name).slice("/".length, -".js".length),
   });
   const options = createEsbuildOptions(root, [createRunPlugin(root, name)]);
-  await bundleForBrowser(bundleWorkers.sources, {
+  await bundleSources(bundleWorkers.sources, {
     ...options,
     entryPoints: folders.map(toEntryPoint),
     splitting: true,
     outdir: "_fresh/workers",
     chunkNames: `run/${subfolder}chunk-[hash]`,
   });
-  await bundleForBrowser(bundleWorkers.sources, {
+  await bundleSources(bundleWorkers.sources, {
     ...options,
     ...SINGLE_FILE_OPTIONS,
     entryPoints: Object.keys(SINGLE_FILE_WORKERS).map(toEntryPoint),

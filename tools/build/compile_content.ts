@@ -3,7 +3,7 @@ import remarkGfm from "remark-gfm";
 import MiniSearch from "minisearch";
 import type { BuiltFile } from "@/fresh/build_cache.ts";
 import { DEFAULT_LANGUAGE, getLanguage } from "@/languages/languages.ts";
-import type { Exercise } from "@/lib/exercise.ts";
+import type { Exercise } from "@/engine/exercise_files.ts";
 import { listFiles, sha256 } from "@/lib/hash_files.ts";
 import { INDEX_OPTIONS, type Passage } from "@/lib/search.ts";
 import type { SectionQuestions } from "@/lib/section.ts";

@@ -2,7 +2,7 @@ import { parse } from "yaml";
 import type { Suite } from "@/engine/suite.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { applyEdits } from "@/lib/apply_edits.ts";
-import type { Exercise } from "@/lib/exercise.ts";
+import type { Exercise } from "@/engine/exercise_files.ts";
 import { listFiles } from "@/lib/hash_files.ts";
 import type {
   MistakeGroup,

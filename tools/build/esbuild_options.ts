@@ -1,5 +1,5 @@
 import type { BuildOptions, Plugin } from "esbuild";
-import { sourceAliases } from "@/lib/source_aliases.ts";
+import { createBundleOptions } from "@/lib/source_aliases.ts";
 
 /**
  * Common options for all browser bundles. When you add plugins, keep the existing ones: they
@@ -10,19 +10,13 @@ export function createEsbuildOptions(
   plugins: readonly Plugin[] = [],
 ): BuildOptions & { metafile: true } {
   return {
+    ...createBundleOptions(root),
     plugins: [rejectHiddenFolders(root), ...plugins],
-    absWorkingDir: root,
     outbase: root,
-    bundle: true,
-    format: "esm",
     target: "es2022",
     minify: true,
     legalComments: "none",
-    jsx: "automatic",
-    jsxImportSource: "preact",
-    alias: { ...sourceAliases(root), "fresh/runtime": `${root}/fresh/runtime.ts` },
     metafile: true,
-    logLevel: "silent",
   };
 }
 

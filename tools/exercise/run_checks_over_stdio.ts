@@ -8,7 +8,7 @@ import type { RunAnswer } from "@/islands/run/protocol.ts";
 import { openRuntime } from "@/islands/run/runtime.ts";
 import { type RunWorkerScope, serveRuns } from "@/islands/run/serve.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import { RUNTIMES } from "@/languages/runtimes.ts";
+import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import type { ProgramInput } from "./runtime_input.ts";
 
 /**

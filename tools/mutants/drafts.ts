@@ -4,7 +4,7 @@ import type { ExerciseFolders } from "../check/exercise_folders.ts";
 import { buildMutants } from "./build_mutants.ts";
 import { formatWrongProgram, parseWrongProgram } from "./program_text.ts";
 import { putCatalogEntries } from "./put_catalog_entries.ts";
-import type { Mutant } from "@/lib/mutant.ts";
+import type { Mutant } from "@/engine/exercise_files.ts";
 import { listCorrectPrograms } from "./correct_programs.ts";
 import { findEdits } from "./find_edits.ts";
 

@@ -1,5 +1,5 @@
 import { diffArrays } from "diff";
-import type { Edit } from "@/lib/mutant.ts";
+import type { Edit } from "@/engine/exercise_files.ts";
 import { occursOnce } from "@/lib/apply_edits.ts";
 
 /** A line of a diff, which occurs in the base, in the program, or in both. */

@@ -1,6 +1,5 @@
 import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
-import type { Edit, Mutant } from "@/lib/mutant.ts";
-import type { Variant } from "@/lib/variant.ts";
+import type { Edit, Mutant, Variant } from "@/engine/exercise_files.ts";
 
 const LINE_WIDTH = 100;
 

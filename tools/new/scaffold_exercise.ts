@@ -1,6 +1,5 @@
 import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
-import type { Mutant, Mutants } from "@/lib/mutant.ts";
-import type { Variants } from "@/lib/variant.ts";
+import type { Mutant, Mutants, Variants } from "@/engine/exercise_files.ts";
 import { formatCatalog } from "../mutants/format_catalog.ts";
 
 /**

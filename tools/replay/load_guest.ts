@@ -2,7 +2,7 @@ import "@/sandbox/inner/lockdown.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { type Guest, GuestError } from "@/engine/world/guest.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
-import { RUNTIMES } from "@/languages/runtimes.ts";
+import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import { ROOT } from "@/lib/root.ts";
 import { listLanguagesOf } from "@/server/exercises/language_files.ts";
 import { loadCheckoutRuntime } from "../exercise/load_checkout_runtime.ts";

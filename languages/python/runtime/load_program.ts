@@ -1,5 +1,5 @@
 import { GuestError } from "@/engine/world/guest.ts";
-import { createSyntaxError, LoadError } from "@/sandbox/inner/load_error.ts";
+import { createSyntaxError, LoadError } from "@/languages/load_error.ts";
 import type { Program } from "../../language.ts";
 import { findException, FUEL_PER_CALL } from "./errors.ts";
 import type { FuelMeter } from "./fuel_meter.ts";

@@ -3,7 +3,8 @@ import { DEFAULT_LANGUAGE, locateFiles } from "@/languages/languages.ts";
 import { ProgramError } from "@/lib/apply_edits.ts";
 import { listFiles } from "@/lib/hash_files.ts";
 import { importFile } from "@/lib/import_file.ts";
-import { createVariantText, type Variants } from "@/lib/variant.ts";
+import type { Variants } from "@/engine/exercise_files.ts";
+import { createVariantText } from "@/lib/variant.ts";
 
 /**
  * Reads the variants of an exercise: the files in `variants/`, and the edits in `variants.ts`.

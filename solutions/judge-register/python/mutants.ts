@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Mutants } from "@/lib/mutant.ts";
+import type { Mutants } from "@/engine/mod.ts";
 
 export default {
   accepts_all: {

@@ -11,7 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { copyData } from "@/engine/world/copy_data.ts";
 import type { CreateGuest } from "@/languages/language.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import { RUNTIMES } from "@/languages/runtimes.ts";
+import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import { Endpoint } from "../endpoint.ts";
 import type { Failure, Instruction, NodeStatus, Ports, Report, Source } from "../protocol.ts";
 import { Disk } from "./disk.ts";

@@ -1,5 +1,5 @@
-import { createGuest } from "@/sandbox/inner/create_guest.ts";
-import type { OpenRuntime } from "../language.ts";
+import type { OpenRuntime } from "@/languages/language.ts";
+import { createGuest } from "./create_guest.ts";
 
 /** TypeScript runs in the engine's own heap, so its runtime is the inner sandbox. */
 export const openTypeScript: OpenRuntime = () => ({ source, exports }, listeners) =>

@@ -1,3 +1,0 @@
-export * from "../monitors/canonical_text.ts";
-/** @deprecated Use `formatValue`. */
-export { formatValue as shown } from "../monitors/canonical_text.ts";

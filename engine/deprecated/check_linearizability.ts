@@ -1,3 +1,0 @@
-export * from "../linearizability/check_linearizability.ts";
-/** @deprecated Use `LinearizabilityResult`. */
-export type { LinearizabilityResult as Linearizability } from "../linearizability/check_linearizability.ts";

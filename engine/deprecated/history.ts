@@ -1,3 +1,0 @@
-export * from "../linearizability/history.ts";
-/** @deprecated Use `StepBudget`. */
-export type { StepBudget as Budget } from "../linearizability/history.ts";

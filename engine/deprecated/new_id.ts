@@ -1,7 +1,0 @@
-export * from "../../lib/new_id.ts";
-export {
-  /** @deprecated Use `createIdGenerator`. */
-  createIdGenerator as openIds,
-  /** @deprecated Use `formatId`. */
-  formatId as idAt,
-} from "../../lib/new_id.ts";

@@ -1,3 +1,0 @@
-export * from "../../lib/section.ts";
-/** @deprecated Use `FigureDescription`. */
-export type { FigureDescription as FigureAbout } from "../../lib/section.ts";

@@ -1,3 +1,0 @@
-export * from "../../lib/verdict_change.ts";
-/** @deprecated Use `isChangeAllowed`. */
-export { isChangeAllowed as isApplied } from "../../lib/verdict_change.ts";

@@ -1,3 +1,0 @@
-export * from "../replicated/violation_at.ts";
-/** @deprecated Use `violationAt`. */
-export { violationAt as violationOf } from "../replicated/violation_at.ts";

@@ -1,0 +1,55 @@
+/** The types of the files that describe an exercise and its test programs. */
+
+/** The groups of exercises, in the order in which the site lists them. */
+export const UNITS = ["Clocks", "CRDTs", "Raft", "Services", "Judge it"] as const;
+
+/** Default export of `exercises/<slug>/exercise.ts`. */
+export interface Exercise {
+  readonly title: string;
+  readonly unit: typeof UNITS[number];
+  /** Position within the unit, from 1. */
+  readonly order: number;
+  /** The task in one sentence. */
+  readonly summary: string;
+  /** Estimated time for the exercise. */
+  readonly minutes: number;
+  /** Weight in a cohort's total. Each submission gets up to 100 points. */
+  readonly points: number;
+  /** Slugs of exercises that should be done before. */
+  readonly needs: readonly string[];
+  /**
+   * Hints for learners whose program fails a check, public or hidden, by the check's name. Text
+   * between backticks is code.
+   */
+  readonly checkHints?: Readonly<Record<string, string>>;
+}
+
+/** A wrong program, written as edits to a correct one. */
+export interface Mutant {
+  /** Name of the check that must fail. */
+  readonly fails: string;
+  /** Description of the bug, in one or two sentences. */
+  readonly why: string;
+  /** The correct program to edit, such as `variants/by_index`. Default: `solution`. */
+  readonly of?: string;
+  /** Replacements. Each search text must occur exactly once in the correct program. */
+  readonly edits: readonly Edit[];
+}
+
+export type Edit = readonly [search: string, replacement: string];
+
+/** Default export of `solutions/<slug>/mutants.ts`: the exercise's mutants by name. */
+export type Mutants = Readonly<Record<string, Mutant>>;
+
+/** An unusual correct program, written as edits to the solution or to another variant. */
+export interface Variant {
+  /** Comment above the program, which says what is unusual about it. */
+  readonly why: string;
+  /** The file to edit, such as `variants/by_index`. Default: `solution`. */
+  readonly of?: string;
+  /** Replacements. Each search text must occur exactly once in that file. */
+  readonly edits: readonly Edit[];
+}
+
+/** Default export of `solutions/<slug>/variants.ts`: variants by name. */
+export type Variants = Readonly<Record<string, Variant>>;

@@ -1,0 +1,47 @@
+/**
+ * The entry point for exercises about Raft.
+ *
+ * @module
+ */
+
+// Clusters, scripts and plans
+export {
+  cluster,
+  clusterWithDeadNodes,
+  DONE_WITHIN_MS,
+  randomCommands,
+  RECOVERY_MS,
+  recoveryScript,
+  singleNodeWithScriptedPeers,
+  watchProgress,
+  withRecoveryPhase,
+} from "./clusters.ts";
+export { ELECTION_DEADLINES, LOG_DEADLINES } from "./raft_deadlines.ts";
+export { raftDemos } from "./raft_demos.ts";
+export { planRaftSwarm, type RaftSwarmOptions } from "./raft_swarm.ts";
+export { RAFT_TIMING } from "./raft_timing.ts";
+export {
+  crashInHandler,
+  dropInFlight,
+  elect,
+  heartbeat,
+  passSeconds,
+  proposeUnreplicated,
+  replicate,
+} from "./script_steps.ts";
+export { withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
+
+// Checks and monitors
+export { EndlessRefusal } from "./endless_refusal.ts";
+export { FairTime } from "./fair_time.ts";
+export { type FollowerAspect, followerLog } from "./follower_log.ts";
+export { type Heir, inheritChecks, type ScriptedRun } from "./inherit_checks.ts";
+export { joinNames } from "./leader_authority.ts";
+export { leaderReplies } from "./leader_replies.ts";
+export { leaderRetries } from "./leader_retries.ts";
+export { leaderStays } from "./leader_stays.ts";
+export { RAFT_ADAPTER } from "./raft_adapter.ts";
+export { majorityOf, type RaftMessage, readRaft } from "./raft_message.ts";
+export { raftMessageShape } from "./raft_message_shape.ts";
+export type { RaftProgressOptions } from "./raft_progress.ts";
+export { RAFT_PROPERTIES, raftCheck, type RaftProperty } from "./raft_properties.ts";
