@@ -1,5 +1,6 @@
 import { hashFiles, sha256 } from "@/lib/hash_files.ts";
-import { sourceAliases } from "@/lib/source_aliases.ts";
+import { createBundleOptions } from "@/lib/source_aliases.ts";
+import { CHILD_MODULES, type ChildHashes, hashChild } from "./hash_loaded_files.ts";
 import { DEFAULT_LIMITS } from "./limits.ts";
 import { createChildCommand, findCodeCacheFolder, OsSandboxError } from "./os_sandbox.ts";
 
@@ -47,6 +48,12 @@ export async function buildChildBundle(
   // Do not wait until the cache is filled, so that the site starts sooner.
   if (!await exists(findCodeCacheFolder(copyPath))) warmCodeCache(copyPath);
   return copyPath;
+}
+
+/** Reads the hashes in a bundle's first line. A running site may not start the bundler. */
+export async function readChildHashes(bundle: string): Promise<ChildHashes> {
+  const text = await Deno.readTextFile(bundle);
+  return JSON.parse(text.slice("//".length, text.indexOf("\n")));
 }
 
 async function writeBundle(path: string, root: string, graders: string): Promise<void> {
@@ -117,39 +124,34 @@ export async function measureCachedCode(cache: string): Promise<number> {
 }
 
 async function bundleSources(root: string, graders: string): Promise<string> {
+  const slugs = [...Deno.readDirSync(`${root}/${graders}`)]
+    .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();
   // Import esbuild only if needed: usually the bundle is up to date.
   const esbuild = await import("esbuild");
   // The synchronous API leaves no esbuild process running.
   const built = esbuild.buildSync({
-    stdin: { contents: await createEntryPoint(root, graders), resolveDir: root, loader: "ts" },
-    alias: sourceAliases(root),
-    bundle: true,
-    format: "esm",
+    ...createBundleOptions(root),
+    stdin: { contents: createEntryPoint(slugs, graders), resolveDir: root, loader: "ts" },
     target: "esnext",
     minifySyntax: true,
     minifyWhitespace: true,
     write: false,
-    logLevel: "silent",
   });
-  return built.outputFiles[0].text;
+  return `//${JSON.stringify(await hashChild(root, slugs, graders))}\n${
+    built.outputFiles![0].text
+  }`;
 }
 
 /**
  * Creates the bundle's entry point. Graders are imported dynamically, so that each is evaluated
  * only when needed.
  */
-async function createEntryPoint(root: string, folder: string): Promise<string> {
-  const slugs: string[] = [];
-  for await (const entry of Deno.readDir(`${root}/${folder}`)) {
-    if (entry.isDirectory) slugs.push(entry.name);
-  }
-  slugs.sort();
+function createEntryPoint(slugs: readonly string[], folder: string): string {
   const graders = slugs.map((slug) =>
     `${JSON.stringify(slug)}: () => import("@/${folder}/${slug}/grader.ts")`
   );
   return [
-    `import "@/sandbox/remove_buffer_global.ts";`,
-    `import "@/sandbox/inner/lockdown.ts";`,
+    ...CHILD_MODULES.map((path) => `import "@/${path}";`),
     `import { serveOneJob } from "@/sandbox/child_main.ts";`,
     `await serveOneJob({${graders.join()}});`,
   ].join("\n");

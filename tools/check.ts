@@ -4,17 +4,16 @@ import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { checkSections } from "./check/check_sections.ts";
 import { checkTranslationFiles } from "./check/check_translation.ts";
 import { checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
+import { checkExerciseDeclarations, checkExerciseFiles } from "./check/check_exercise.ts";
 import {
-  checkExerciseDeclarations,
-  checkExerciseFiles,
+  assertKnownSlugs,
   type ExerciseFolders,
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
 import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
 import { checkSearches } from "./check/judge_programs.ts";
-import { describeStaleScores } from "./score/find_stale_scores.ts";
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
+import { EXIT_USAGE } from "./terminal/usage_error.ts";
 
 const HELP =
   `Checks the source's types, the chapter's sections and the exercises, and says how to fix errors.
@@ -32,8 +31,7 @@ Exit code: 0 no errors, 1 errors found, ${EXIT_USAGE} wrong usage.`;
 async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promise<number> {
   const allExercises = await readExerciseFolders();
   const slugs = allExercises.map(({ slug }) => slug);
-  const unknownSlug = selectedSlugs.find((slug) => !slugs.includes(slug));
-  if (unknownSlug !== undefined) throw new UsageError(`There is no exercise "${unknownSlug}"`);
+  assertKnownSlugs(selectedSlugs, slugs);
   const isAll = selectedSlugs.length === 0;
   const selectedExercises = isAll
     ? allExercises
@@ -64,7 +62,6 @@ async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promis
     ? "1 exercise"
     : `${selectedExercises.length} exercises`;
   if (complaints.length === 0) console.log(`No errors in ${subject}${gradingNote}`);
-  if (isAll) await noteStaleScores();
   return complaints.length === 0 ? 0 : 1;
 }
 
@@ -91,12 +88,6 @@ async function importAndCheckExercise(
     grader: grader.suite,
   };
   return checkExerciseDeclarations(loaded, folders, slugs);
-}
-
-/** Prints a note, not an error: an exercise is checked many times before it gets its score. */
-async function noteStaleScores(): Promise<void> {
-  const description = await describeStaleScores(Deno.cwd());
-  if (description !== undefined) console.log(`Note: ${description}`);
 }
 
 async function checkVerdicts(programs: readonly TestProgram[]): Promise<string[]> {

@@ -1,7 +1,6 @@
 import { locateImage } from "@/languages/images.ts";
 import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
-import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
-import { readScoreSetups } from "@/server/submissions/grader_score/score_setup.ts";
+import { locateScores } from "@/server/submissions/grader_score/score.ts";
 import { ROOT } from "@/lib/root.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { VERSION } from "@/server/site/version.ts";
@@ -18,12 +17,13 @@ const HELP = `Makes truthlab-VERSION.tgz, a package that npm installs.
   deno task pack [--to FOLDER]
 
 The package contains release notes, from the subjects of the commits since the last version in
-tools/pack/releases.json. No package is made while server/submissions/grader_score/score.json is out of date.
+tools/pack/releases.json. A release needs a current score of the graders. A version with a
+suffix, such as -dev, is no release, and needs none.
 
   --to FOLDER  write the built program to a new folder instead, without its source. The
                score may be out of date, or lack exercises
 
-Exit code: 0 done, 1 the score is out of date, 64 wrong usage.`;
+Exit code: 0 done, 1 the score of a release is out of date, 64 wrong usage.`;
 
 /** Files that the commands read, in addition to the child process's bundle and the images. */
 const PROGRAM_FILES = [
@@ -44,7 +44,7 @@ const PROGRAM_FILES = [
   "engine",
   "exercises",
   "graders",
-  "server/submissions/grader_score/score.json",
+  ...LANGUAGES.map(locateScores),
   "languages",
   "lib",
   "routes",
@@ -73,7 +73,8 @@ const SOURCE_FILES = [
 
 async function pack(folder: string | undefined): Promise<number> {
   // Hosts build the site with their own exercises into a folder. Those need no score.
-  const staleScores = folder === undefined ? await describeStaleScores(ROOT) : undefined;
+  const isRelease = folder === undefined && !VERSION.includes("-");
+  const staleScores = isRelease ? await describeStaleScores(ROOT) : undefined;
   if (staleScores !== undefined) {
     console.error(staleScores);
     return 1;
@@ -92,7 +93,7 @@ async function createPackage(folder: string | undefined): Promise<void> {
   const packageFolder = folder ?? await Deno.makeTempDir({ prefix: "truthlab-" });
   if (folder === undefined) await bundleEngine(ROOT, packageFolder);
   await stopBundler();
-  const paths = [...PROGRAM_FILES, ...await listGraderFiles(), ...await listScoreSetupFiles()];
+  const paths = [...PROGRAM_FILES, ...await listGraderFiles()];
   for (const path of paths) await copyToPackage(path, packageFolder);
   if (folder !== undefined) return;
   for (const path of SOURCE_FILES) await copyToPackage(path, packageFolder);
@@ -115,12 +116,6 @@ async function listGraderFiles(): Promise<string[]> {
     .map((language) => locateImage(ROOT, language));
   const paths = await Promise.all([buildChildBundle(ROOT), ...images]);
   return paths.map((path) => path.slice(ROOT.length + 1));
-}
-
-/** Lists the source files that /about/grader reads to tell whether a score is current. */
-async function listScoreSetupFiles(): Promise<ReadonlySet<string>> {
-  const setups = await readScoreSetups(ROOT, await listExerciseSlugs(ROOT));
-  return new Set([...setups.values()].flatMap(({ files }) => [...files.keys()]));
 }
 
 /** Returns the subjects of all commits since the last release, oldest first. */

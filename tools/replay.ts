@@ -14,6 +14,7 @@ import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import { hashGraders } from "@/server/submissions/grader/hash_graders.ts";
 import { sha256 } from "@/lib/hash_files.ts";
 import { importFile } from "@/lib/import_file.ts";
@@ -103,7 +104,10 @@ async function readFailuresFile(file: string): Promise<FailureFile> {
 async function warnAboutChangedHashes({ failures, hashes, language }: FailureFile): Promise<void> {
   if (hashes === undefined) return;
   const { slug } = failures[0].counterexample.trace;
-  const { engine, graders } = await hashGraders(ROOT, [slug], getLanguage(language));
+  const { engine, graders } = await hashGraders(ROOT, [slug], {
+    child: await readChildHashes(await buildChildBundle(ROOT)),
+    language: getLanguage(language),
+  });
   const submission = await sha256(failures[0].counterexample.program);
   const currentHashes: VerdictHashes = { submission, engine, grader: graders.get(slug) ?? "" };
   for (const name of ["submission", "grader", "engine"] as const) {

@@ -13,14 +13,13 @@ import {
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import {
   type GraderScore,
-  hashScoredFiles,
   type ScoreHashes,
   sumGraderScores,
   writeGraderScores,
 } from "@/server/submissions/grader_score/score.ts";
-import { readPinnedDenoVersion } from "@/server/submissions/grader_score/score_setup.ts";
+import { VERSION } from "@/server/site/version.ts";
 import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
-import { readExerciseFolders } from "./check/exercise_folders.ts";
+import { assertKnownSlugs, readExerciseFolders } from "./check/exercise_folders.ts";
 import {
   type GradedProgram,
   gradePrograms,
@@ -32,6 +31,7 @@ import { ROOT } from "@/lib/root.ts";
 import { checkPoints } from "./score/check_points.ts";
 import { findStaleScores, hasOnlyRightVerdicts } from "./score/find_stale_scores.ts";
 import { formatScores } from "./score/format_score.ts";
+import { hashScoredFiles, readPinnedDenoVersion } from "./score/hash_scored_files.ts";
 import { samplePrograms } from "./score/sample_programs.ts";
 import { scoreExercise } from "./score/score_exercise.ts";
 import { checkPort, listOriginals, scoreTranslation } from "./score/score_translation.ts";
@@ -41,6 +41,7 @@ import { UsageError } from "./terminal/usage_error.ts";
 
 const HELP =
   `Grades the graders: every starter, solution, variant and wrong program of the exercises.
+A release needs this score. For a change, "deno task gate" is enough.
 
   deno task score [SLUG...] [--json] [--sample] [--stale] [--write]
 
@@ -112,7 +113,8 @@ async function scoreLanguage(
         ...checkPort(each, originals),
       ],
     })));
-    const about = { date: new Date().toISOString(), hashes: hashes.get(slug)!, scoring };
+    const date = new Date().toISOString();
+    const about = { version: VERSION, date, hashes: hashes.get(slug)!, scoring };
     const score = {
       ...scoreExercise(slug, own, about),
       ...!isDefault && scoreTranslation(own, originals),
@@ -136,13 +138,7 @@ async function choosePrograms(
   language: LanguageName,
   hashes: ReadonlyMap<string, ScoreHashes>,
 ): Promise<TestProgram[]> {
-  const knownSlugs = (await readExerciseFolders()).map(({ slug }) => slug);
-  const unknownSlug = wanted.find((slug) => !knownSlugs.includes(slug));
-  if (unknownSlug !== undefined) {
-    throw new UsageError(
-      `There is no exercise "${unknownSlug}": choose one of ${knownSlugs.join(", ")}`,
-    );
-  }
+  assertKnownSlugs(wanted, (await readExerciseFolders()).map(({ slug }) => slug));
   const staleScores = isStaleOnly
     ? await findStaleScores(ROOT, hashes, getLanguage(language))
     : undefined;

@@ -4,48 +4,54 @@ import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
-import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { ROOT } from "@/lib/root.ts";
 import { define } from "@/server/site/define.ts";
+import { readApis } from "@/server/submissions/grader/hash_graders.ts";
 import {
-  hashScoredFiles,
   type PartOfTotal,
   readGraderScores,
+  type ScoreFigures,
   type ScoreHashes,
-  type StoredGraderScore,
   sumGraderScores,
 } from "@/server/submissions/grader_score/score.ts";
+import type { GradingService } from "@/server/submissions/grading_service.ts";
+import { listVersions } from "@/server/submissions/regrades/stale_verdicts.ts";
 import {
   UNSEEN_ROUNDS,
   UNSEEN_ROUNDS_OF_LATER_EXERCISES,
   type UnseenRound,
 } from "@/server/submissions/grader_score/unseen_programs.ts";
 
-/** Hashes of the sources, computed once, since the sources do not change while the site runs. */
-const currentHashes = new Map<Language, ReturnType<typeof hashScoredFiles>>();
-
 export const handler = define.handlers({
   async GET(ctx) {
-    const exercises = await ctx.state.services.grading.exercises();
-    return page(await Promise.all(LANGUAGES.map((language) => readScores(language, exercises))));
+    const { grading } = ctx.state.services;
+    return page(await Promise.all(LANGUAGES.map((language) => readScores(language, grading))));
   },
 });
 
-async function readScores(language: Language, exercises: readonly ExerciseEntry[]) {
-  const hashes = currentHashes.get(language) ?? hashScoredFiles(ROOT, undefined, language);
-  currentHashes.set(language, hashes);
-  const { scores, missing } = await readGraderScores(ROOT, await hashes, language);
+async function readScores(language: Language, grading: GradingService) {
+  const scores = await readGraderScores(ROOT, language);
+  const exercises = await grading.exercises();
+  const apis = await readApis(ROOT, exercises.map(({ slug }) => slug), language);
+  const versions = grading.currentGraders().flatMap(listVersions);
+  const isCurrent = ({ engine, grader }: ScoreHashes): boolean =>
+    versions.some(({ engineHash, graderHash }) => engineHash === engine && graderHash === grader);
   const suffix = language === DEFAULT_LANGUAGE ? "" : ` in ${language.title}`;
   const rows = exercises.flatMap(({ slug, title }) =>
-    scores.filter((score) => score.slug === slug)
-      .map((score) => ({ title, titleWithLanguage: title + suffix, score }))
+    scores.filter((score) => score.slug === slug).map((score) => ({
+      title,
+      titleWithLanguage: title + suffix,
+      score,
+      hasChanged: !isCurrent(score.hashes),
+    }))
   );
-  const unscored = exercises.filter(({ slug }) => missing.includes(slug))
+  const unscored = exercises.filter(({ slug }) =>
+    apis.has(slug) && scores.every((score) => score.slug !== slug)
+  )
     .map(({ title }) => title + suffix);
   return { language, rows, unscored };
 }
 
-type Total = ReturnType<typeof sumGraderScores>;
 type LanguageScores = Awaited<ReturnType<typeof readScores>>;
 type ScoredExercise = LanguageScores["rows"][number];
 
@@ -70,7 +76,7 @@ function Scores({ languages }: { languages: readonly LanguageScores[] }) {
   const unscoredTitles = languages.flatMap(({ unscored }) => unscored);
   return (
     <>
-      <OutdatedScoresNote rows={rows} unscoredTitles={unscoredTitles} />
+      <VersionNote rows={rows} unscoredTitles={unscoredTitles} />
       {rows.length > 0 && (
         <>
           <ScoreSummary total={sumGraderScores(rows.map(({ score }) => score))} />
@@ -85,25 +91,20 @@ function Scores({ languages }: { languages: readonly LanguageScores[] }) {
   );
 }
 
-/** Lists exercises with an outdated or missing score. */
-function OutdatedScoresNote(
+/** Says which version the figures are from, and which exercises have none. */
+function VersionNote(
   { rows, unscoredTitles }: { rows: readonly ScoredExercise[]; unscoredTitles: readonly string[] },
 ) {
-  const outdatedRows = rows.filter(({ score }) => score.changed.length > 0);
-  if (outdatedRows.length + unscoredTitles.length === 0) return null;
+  const versions = new Intl.ListFormat("en").format(
+    new Set(rows.map(({ score }) => score.version)),
+  );
   return (
-    <div
-      role="note"
-      class="mt-8 max-w-[70ch] space-y-2 rounded-xl border border-warn/50 bg-warn/10 px-5 py-4 text-[0.9375rem] leading-relaxed"
-    >
-      {outdatedRows.length > 0 && (
+    <div role="note" class="mt-6 max-w-[70ch] space-y-2 text-[0.9375rem] leading-relaxed">
+      {rows.length > 0 && (
         <p>
-          <strong class="font-semibold">Out of date:</strong>{" "}
-          {outdatedRows.map(({ titleWithLanguage, score }) =>
-            `${titleWithLanguage} (${describeChanges(score)})`
-          ).join(
-            ", ",
-          )}. The figures are from an earlier version. This grader has not been tested since.
+          {`The figures for known programs were measured with Truthlab ${versions}.`}
+          {rows.some(({ hasChanged }) => hasChanged) &&
+            " The grading code has changed since, so they may differ on this site."}
         </p>
       )}
       {unscoredTitles.length > 0 && (
@@ -115,18 +116,7 @@ function OutdatedScoresNote(
   );
 }
 
-function describeChanges({ changed }: StoredGraderScore): string {
-  const partNames = {
-    engine: "the engine",
-    grader: "its grader",
-    programs: "its programs",
-    setup: "the setup",
-  };
-  const parts = changed.map((part) => partNames[part]);
-  return `${new Intl.ListFormat("en").format(parts)} changed since`;
-}
-
-function ScoreSummary({ total }: { total: Total }) {
+function ScoreSummary({ total }: { total: ScoreFigures }) {
   const figures: readonly [string, PartOfTotal, string][] = [
     [
       "Unseen mistakes caught",
@@ -210,7 +200,7 @@ function RoundTable({ rounds }: { rounds: readonly UnseenRound[] }) {
   );
 }
 
-const SCORE_COLUMNS: readonly [string, (row: Total) => ComponentChildren][] = [
+const SCORE_COLUMNS: readonly [string, (row: ScoreFigures) => ComponentChildren][] = [
   ["Checks", ({ checks }) => checks],
   ["Wrong caught", ({ wrong }) => <PartOfTotalCell share={wrong} />],
   ["By the named check", ({ wrongByName }) => <PartOfTotalCell share={wrongByName} />],
@@ -253,9 +243,6 @@ function ScoreTable({ language, rows }: Pick<LanguageScores, "language" | "rows"
               >
                 {title}
               </a>
-              {score.changed.length > 0 && (
-                <span class="ml-2 text-sm font-normal text-warn">out of date</span>
-              )}
             </ScoreRow>
           ))}
           {rows.length > 1 && <ScoreRow row={total}>Total</ScoreRow>}
@@ -265,7 +252,7 @@ function ScoreTable({ language, rows }: Pick<LanguageScores, "language" | "rows"
   );
 }
 
-function ScoreRow({ row, children }: { row: Total; children: ComponentChildren }) {
+function ScoreRow({ row, children }: { row: ScoreFigures; children: ComponentChildren }) {
   return (
     <tr class="grid gap-x-10 border-b border-line py-4 sm:grid-cols-2 md:grid-cols-3 xl:table-row xl:py-0">
       <th
@@ -316,11 +303,10 @@ function HashList({ rows }: { rows: readonly ScoredExercise[] }) {
       <p class="mt-3 max-w-[64ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
         With the repository, <code class="text-[0.85em] text-ink">deno task score</code>{" "}
         repeats this test. The figures apply to the files with these hashes. The setup includes the
-        seed, the limits and the libraries. Every verdict contains the hashes of its engine and
-        grader.
+        seed and the limits. Every verdict contains the hashes of its engine and grader.
       </p>
       <dl class="mt-6 border-t border-line">
-        {rows.map(({ titleWithLanguage: title, score }) => (
+        {rows.map(({ titleWithLanguage: title, score, hasChanged }) => (
           <div
             key={title}
             class="grid gap-x-8 gap-y-1 border-b border-line py-4 text-sm lg:grid-cols-[14rem_1fr]"
@@ -328,8 +314,10 @@ function HashList({ rows }: { rows: readonly ScoredExercise[] }) {
             <dt>
               <span class="block text-[0.9375rem] font-medium">{title}</span>
               <span class="text-muted">
+                {`${score.version}, `}
                 <Timestamp iso={score.date} />
               </span>
+              {hasChanged && <span class="block text-warn">changed since</span>}
             </dt>
             <dd class="space-y-1">
               {parts.map(([part, name]) => (
@@ -337,9 +325,6 @@ function HashList({ rows }: { rows: readonly ScoredExercise[] }) {
                   <span class="text-muted">{name}</span>
                   <span class="break-all font-mono text-[0.8125rem]">
                     {score.hashes[part]}
-                    {score.changed.includes(part) && (
-                      <span class="ml-2 font-sans text-warn">changed since</span>
-                    )}
                   </span>
                 </span>
               ))}

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
-import { basename, dirname } from "node:path";
+import { basename } from "node:path";
 import { listFiles } from "@/lib/hash_files.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+import { copyFiles } from "@/tests/support/copy_files.ts";
 import { openGrader } from "./grader/grader.ts";
 
 const SLUG = "lamport-clock";
@@ -11,10 +12,7 @@ async function copyProject(): Promise<string> {
   const root = await Deno.makeTempDir();
   const bundle = `_fresh/${basename(await buildChildBundle(Deno.cwd()))}`;
   const folders = ["engine", "sandbox", "exercises", "graders", "languages", "lib"];
-  for (const path of ["deno.json", bundle, ...await listFiles(Deno.cwd(), folders)]) {
-    await Deno.mkdir(dirname(`${root}/${path}`), { recursive: true });
-    await Deno.copyFile(path, `${root}/${path}`);
-  }
+  copyFiles(["deno.json", bundle, ...await listFiles(Deno.cwd(), folders)], root);
   return root;
 }
 

@@ -16,9 +16,9 @@ export function testVerdicts(programs: readonly TestProgram[]): void {
     const range = `${first + 1} to ${first + batch.length} of ${programs.length}`;
 
     Deno.test(`programs ${range} get the right verdict: ${slugs}`, async () => {
-      const checked = await programCheckers.checkPrograms(batch);
+      const complaints = await programCheckers.run(batch);
 
-      assert.deepEqual(checked.flatMap(({ complaints }) => complaints), []);
+      assert.deepEqual(complaints.flat(), []);
     });
   }
 }

@@ -1,4 +1,5 @@
 import { unpackTar } from "modern-tar";
+import { copyFiles } from "@/tests/support/copy_files.ts";
 import { listProject } from "@/tools/sources/list_sources.ts";
 
 const EXERCISE_FILE = /^(?:exercises|graders|solutions)\//;
@@ -14,11 +15,10 @@ export async function copyWithRelease(version: string, folder: string): Promise<
     await Deno.mkdir(`${folder}/${path}`.replace(/[^/]+$/, ""), { recursive: true });
     await Deno.writeFile(`${folder}/${path}`, bytes);
   };
-  for (const path of await listProject()) {
-    if (path.endsWith(".ts") && !EXERCISE_FILE.test(path)) {
-      await write(path, await Deno.readFile(path));
-    }
-  }
+  const sources = (await listProject()).filter((path) =>
+    path.endsWith(".ts") && !EXERCISE_FILE.test(path)
+  );
+  copyFiles([...sources, "package.json"], folder);
   const archive = await Deno.open(`tests/releases/${version}.tar.gz`);
   const entries = await unpackTar(archive.readable.pipeThrough(new DecompressionStream("gzip")));
   for (const { header, data } of entries) {

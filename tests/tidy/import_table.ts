@@ -1,4 +1,5 @@
-import { type ImportTarget, resolveImport, scanImports } from "@/tools/sources/scan_imports.ts";
+import { ENTRY_POINTS } from "@/lib/entry_points.ts";
+import { type ImportTarget, parseImports, resolveImport } from "@/tools/sources/parse_imports.ts";
 
 /** The allowed imports of a folder, in addition to its own files. */
 interface Rule {
@@ -90,14 +91,14 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
 };
 
 const RULES: Readonly<Record<string, Rule>> = {
-  lib: { may: [], packages: [], because: "lib is at the bottom" },
+  lib: { may: ["engine/exercise_files.ts"], packages: [], because: "every folder may use it" },
   "lib/judging": {
     may: ["engine"],
     packages: [],
     because: "it tests monitors, and knows no exercise",
   },
   engine: {
-    may: ["lib"],
+    may: [],
     packages: ["pure-rand"],
     because: "the engine is pure and the same in both homes",
   },
@@ -118,16 +119,16 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   puzzles: { may: ["engine", "lib"], packages: [], because: "browsers run its checks" },
   languages: {
-    may: ["engine", "lib", "sandbox/inner"],
+    may: ["engine", "lib"],
     packages: ["node:buffer", "@lezer/javascript", "@lezer/python"],
-    because: "a language runs in the browser too, and knows no exercise",
+    because: "a language runs in the browser too, and knows neither exercises nor the sandbox",
   },
   sandbox: {
     may: ["engine", "languages", "lib", "sandbox/inner"],
     because: "the sandbox must not depend on exercises",
   },
   "sandbox/inner": {
-    may: ["engine", "lib"],
+    may: ["engine", "languages", "lib"],
     because: "the compartment runs in the browser too",
   },
   fresh: { may: ["lib"], because: "it stands in for a library" },
@@ -186,7 +187,7 @@ export function findForbidden(
   source: string,
   packages: Readonly<Record<string, string>> = {},
 ): string[] {
-  return scanImports(source).flatMap(({ specifier, isTypeOnly, line }) => {
+  return parseImports(path, source).flatMap(({ specifier, isTypeOnly, line }) => {
     const target = resolveImport(path, specifier, packages);
     const complaint = findComplaint(path, target, isTypeOnly);
     return complaint === undefined ? [] : [`${path}:${line} imports ${specifier}: ${complaint}`];
@@ -217,6 +218,10 @@ function findComplaint(
         subfolderOf(target.path)
       }, since ${rule.because}`;
     }
+  }
+  const isEngine = ["engine", "lib/judging"].includes(targetFolder);
+  if (SLUG_FOLDERS.includes(home) && isEngine && !ENTRY_POINTS.includes(target.path)) {
+    return `use one of ${listOf(ENTRY_POINTS)}, since authors copy the exercises`;
   }
   if (rule.may[0] === "*" || isTest(path)) return undefined;
   if (path.startsWith("server/") && target.path.startsWith("server/")) {

@@ -19,7 +19,7 @@ Deno.test("findForbidden() names the file, the import and the rule", () => {
   assert.deepEqual(complaints, [
     "engine/a.ts:1 imports x: engine may not import packages, since the engine is pure and the " +
     "same in both homes",
-    "engine/a.ts:2 imports @/server/db/schema.ts: engine may import lib, since the engine is pure and " +
+    "engine/a.ts:2 imports @/server/db/schema.ts: engine may import nothing, since the engine is pure and " +
     "the same in both homes",
   ]);
 });
@@ -43,6 +43,13 @@ Deno.test("findForbidden() allows components to import only the engine's types",
 
   assert.deepEqual(findForbidden(path, 'import type { Trace } from "@/engine/types.ts";'), []);
   assert.equal(findForbidden(path, 'import { Trace } from "@/engine/types.ts";').length, 1);
+});
+
+Deno.test("findForbidden() lets exercises import the engine only through its entry points", () => {
+  const complain = (target: string) => findForbidden("graders/a/b.ts", `import "@/${target}";`);
+
+  assert.deepEqual(["engine/mod.ts", "engine/raft/mod.ts"].flatMap(complain), []);
+  assert.equal(["engine/suite.ts", "lib/judging/watch_run.ts"].flatMap(complain).length, 2);
 });
 
 Deno.test("findForbidden() rejects imports from another exercise", () => {

@@ -3,7 +3,8 @@ import { getLanguage, locateFiles } from "@/languages/languages.ts";
 import { splitHints } from "@/lib/split_hints.ts";
 import { buildMutants } from "../mutants/build_mutants.ts";
 import { buildVariants } from "../mutants/correct_programs.ts";
-import { type ExerciseFolders, HINT_COUNT } from "./exercise_folders.ts";
+import { HINT_COUNT } from "./check_exercise.ts";
+import type { ExerciseFolders } from "./exercise_folders.ts";
 
 /**
  * Checks an exercise's files in another language than TypeScript, without running anything. Returns

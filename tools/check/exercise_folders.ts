@@ -1,4 +1,4 @@
-import { scanImports } from "../sources/scan_imports.ts";
+import type { Mutant, Mutants, Variant, Variants } from "@/engine/exercise_files.ts";
 import {
   DEFAULT_LANGUAGE,
   findLanguageOfFolder,
@@ -6,15 +6,7 @@ import {
   type LanguageName,
   locateFiles,
 } from "@/languages/languages.ts";
-import type { Exercise } from "@/lib/exercise.ts";
-import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
-import type { Mutant, Mutants } from "@/lib/mutant.ts";
-import type { Variant, Variants } from "@/lib/variant.ts";
-import type { Suite } from "@/engine/suite.ts";
-import { buildMutants, locateMutant } from "@/tools/mutants/build_mutants.ts";
-import { buildVariants, listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
-import { readExpectedFailure } from "@/tools/mutants/program_text.ts";
-import { checkWorld } from "./check_world.ts";
+import { UsageError } from "../terminal/usage_error.ts";
 
 /**
  * All files of an exercise, which are in `exercises/`, `graders/` and `solutions/`. Paths start at
@@ -33,13 +25,6 @@ export interface ExerciseFolders {
 }
 
 const EXERCISE_FOLDERS = ["exercises", "graders", "solutions"];
-const VARIANTS_MIN = 4;
-const MUTANTS_MIN = 8;
-/**
- * Minimum number of wrong programs for a Raft exercise, which has more possible bugs than others.
- */
-const RAFT_MUTANTS_MIN = 15;
-export const HINT_COUNT = 3;
 
 /**
  * Reads the exercises that have a folder in `exercises/`, `graders/` or `solutions/`.
@@ -75,6 +60,13 @@ export async function readExerciseFolders(
   );
 }
 
+/** Throws a UsageError if a command's arguments name an exercise that does not exist. */
+export function assertKnownSlugs(slugs: readonly string[], known: readonly string[]): void {
+  const unknown = slugs.find((slug) => !known.includes(slug));
+  if (unknown === undefined) return;
+  throw new UsageError(`There is no exercise "${unknown}": choose one of ${known.join(", ")}`);
+}
+
 async function readCatalog<Program>(
   path: string,
   files: ReadonlyMap<string, string>,
@@ -89,229 +81,4 @@ async function listFilesBelow(folder: string): Promise<string[]> {
     paths.push(...isDirectory ? await listFilesBelow(path) : [path]);
   }
   return paths.sort();
-}
-
-/**
- * Checks an exercise's files without running anything. Returns errors, each with its location and a
- * fix.
- *
- * @param importers the exercises that may import its files. Default: only itself.
- */
-export function checkExerciseFiles(
-  folders: ExerciseFolders,
-  importers: readonly ExerciseFolders[] = [folders],
-): string[] {
-  const { slug, files } = folders;
-  return [
-    ...findMissingFiles(slug, files),
-    ...findUnusedFiles(folders, importers),
-    ...checkProgramCounts(folders),
-    ...checkTexts(slug, files),
-    ...[...files].flatMap(([path, text]) => checkFirstLines(path, text)),
-    ...buildVariants(folders).complaints.values(),
-    ...buildMutants(folders).complaints.values(),
-  ];
-}
-
-const REQUIRED_FILES = [
-  "exercise.ts",
-  "README.md",
-  "hints.md",
-  "api.ts",
-  "starter.ts",
-  "examples.ts",
-];
-
-function findMissingFiles(slug: string, files: ReadonlyMap<string, string>): string[] {
-  const required = [
-    ...REQUIRED_FILES.map((name) => `exercises/${slug}/${name}`),
-    `graders/${slug}/grader.ts`,
-    `solutions/${slug}/solution.ts`,
-  ];
-  return required.filter((path) => !files.has(path)).map((path) =>
-    `${path} is missing: write it, or see what \`deno task new exercise\` creates`
-  );
-}
-
-/** Finds unexpected files, and helper modules that nothing imports. */
-function findUnusedFiles(
-  { slug, files }: ExerciseFolders,
-  importers: readonly ExerciseFolders[],
-): string[] {
-  const importedPaths = new Set(
-    importers.flatMap((each) => [...each.files])
-      .filter(([path]) => path.split("/")[1] === slug || path.startsWith("graders/"))
-      .flatMap(([path, text]) => listImportedPaths(path, text)),
-  );
-  return [...files.keys()].filter((path) => {
-    const [folder, , ...rest] = path.split("/");
-    const name = rest.join("/");
-    if (folder === "solutions") {
-      return !/^(?:solution|mutants|variants|survivors|(?:variants|wrong)\/[a-z0-9_]+)\.ts$/.test(
-        name,
-      );
-    }
-    if (folder === "exercises" && REQUIRED_FILES.includes(name)) return false;
-    if (name === "grader.ts" || /_test\.ts$/.test(name)) return false;
-    return !importedPaths.has(path);
-  }).map((path) => `${path}: nothing in ${slug} uses it: delete it, or import it`);
-}
-
-function listImportedPaths(path: string, text: string): string[] {
-  return path.endsWith(".ts")
-    ? scanImports(text).map(({ specifier }) =>
-      specifier.startsWith("@/")
-        ? specifier.slice(2)
-        : specifier.replace(/^\.\//, path.replace(/[^/]+$/, ""))
-    )
-    : [];
-}
-
-function checkProgramCounts(folders: ExerciseFolders): string[] {
-  const { slug } = folders;
-  const variantCount =
-    listCorrectPrograms(folders).filter(({ name }) => name !== "solution").length;
-  const wrongCount = countWrongPrograms(folders);
-  return [
-    ...variantCount < VARIANTS_MIN
-      ? [`solutions/${slug} has ${variantCount} variants: write at least ${VARIANTS_MIN}`]
-      : [],
-    ...wrongCount < MUTANTS_MIN
-      ? [`solutions/${slug}/mutants.ts has ${wrongCount} programs: write at least ${MUTANTS_MIN}`]
-      : [],
-  ];
-}
-
-/** Counts wrong programs: mutants, and those in files of their own. */
-function countWrongPrograms({ slug, files, mutants }: ExerciseFolders): number {
-  const wrongFiles = [...files.keys()].filter((path) =>
-    path.startsWith(`solutions/${slug}/wrong/`)
-  );
-  return Object.keys(mutants).length + wrongFiles.length;
-}
-
-function checkTexts(slug: string, files: ReadonlyMap<string, string>): string[] {
-  const complaints: string[] = [];
-  const folder = `exercises/${slug}`;
-  const readme = files.get(`${folder}/README.md`);
-  const headings = readme?.match(/^##? .*$/gm) ?? [];
-  if (readme !== undefined && headings.at(-1) !== "## Done means") {
-    complaints.push(`${folder}/README.md: end it with a section "## Done means"`);
-  }
-  const hints = files.get(`${folder}/hints.md`)?.split(/^---$/m).filter((hint) =>
-    hint.trim() !== ""
-  );
-  if (hints !== undefined && hints.length !== HINT_COUNT) {
-    complaints.push(
-      `${folder}/hints.md has ${hints.length} hints: write ${HINT_COUNT}, with a line --- between them`,
-    );
-  }
-  const starter = files.get(`${folder}/starter.ts`);
-  if (starter !== undefined && !starter.includes("TODO")) {
-    complaints.push(`${folder}/starter.ts: mark with TODO what the learner must write`);
-  }
-  return complaints;
-}
-
-function checkFirstLines(path: string, text: string): string[] {
-  const [topFolder, , subfolder] = path.split("/");
-  if (topFolder === "exercises") return [];
-  const lines = text.split("\n");
-  const isWrongProgram = subfolder === "wrong";
-  const complaints: string[] = [];
-  if (isWrongProgram && readExpectedFailure(text) === undefined) {
-    complaints.push(`${path}: in line 1, name the check that it must fail: // FAILS: <check>`);
-  }
-  if (lines[isWrongProgram ? 1 : 0] !== HIDDEN_LINE) {
-    complaints.push(`${path}: line ${isWrongProgram ? 2 : 1} must be: ${HIDDEN_LINE}`);
-  }
-  return complaints;
-}
-
-export interface LoadedExercise {
-  readonly slug: string;
-  readonly exercise: Exercise;
-  readonly examples: Suite;
-  readonly grader: Suite;
-}
-
-const PUBLIC_CHECKS_RANGE = [3, 10] as const;
-
-/** Checks an exercise's metadata, and the checks and plans of its suites. */
-export function checkExerciseDeclarations(
-  loaded: LoadedExercise,
-  folders: ExerciseFolders,
-  slugs: readonly string[],
-): string[] {
-  const { slug, exercise, examples, grader } = loaded;
-  const place = `exercises/${slug}/exercise.ts`;
-  const complaints: string[] = [];
-  for (const need of exercise.needs) {
-    if (!slugs.includes(need)) complaints.push(`${place} needs ${need}: there is no such exercise`);
-  }
-  for (const [path, suite] of [["exercises", examples], ["graders", grader]] as const) {
-    complaints.push(...checkSuite(`${path}/${slug}`, suite, slug));
-  }
-  const readme = folders.files.get(`exercises/${slug}/README.md`) ?? "";
-  complaints.push(...checkWorld(readme, examples, grader));
-  const wrongCount = countWrongPrograms(folders);
-  if (exercise.unit === "Raft" && wrongCount < RAFT_MUTANTS_MIN) {
-    complaints.push(
-      `solutions/${slug}/mutants.ts has ${wrongCount} programs: write at least ${RAFT_MUTANTS_MIN} for Raft`,
-    );
-  }
-  const publicCheckCount = examples.checks.length;
-  if (publicCheckCount < PUBLIC_CHECKS_RANGE[0] || publicCheckCount > PUBLIC_CHECKS_RANGE[1]) {
-    complaints.push(
-      `exercises/${slug}/examples.ts has ${publicCheckCount} checks: write ${
-        PUBLIC_CHECKS_RANGE.join(" to ")
-      }`,
-    );
-  }
-  const names = ["no-exception", ...grader.checks.map((check) => check.name)];
-  const expectedFailures = [
-    ...[...folders.files].map(([path, text]) => [path, readExpectedFailure(text)]),
-    ...Object.entries(folders.mutants).map((
-      [name, { fails }],
-    ) => [locateMutant(slug, name), fails]),
-  ];
-  for (const [path, name] of expectedFailures) {
-    if (name === undefined || names.includes(name)) continue;
-    complaints.push(
-      `${path} must fail ${name}, which is not a check: choose one of ${names.join(", ")}`,
-    );
-  }
-  return complaints;
-}
-
-function checkSuite(place: string, suite: Suite, slug: string): string[] {
-  const complaints: string[] = [];
-  if (suite.slug !== slug) {
-    complaints.push(`${place}: its suite has the slug ${suite.slug}: expected ${slug}`);
-  }
-  const names = suite.checks.map((check) => check.name);
-  for (const { name, promise, plans } of suite.checks) {
-    if (!/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(name)) {
-      complaints.push(`${place}: the check "${name}": use a name like no-lost-writes`);
-    }
-    if (!/^[A-Z].*\.$/.test(promise) && !/^[a-z]+ .*\.$/.test(promise)) {
-      complaints.push(`${place}: ${name}: write its promise as a sentence with a period`);
-    }
-    if (plans.length === 0) complaints.push(`${place}: ${name} has no plan: add one`);
-    if (names.indexOf(name) !== names.lastIndexOf(name)) {
-      complaints.push(`${place}: two checks are called ${name}: rename one`);
-    }
-  }
-  return [...complaints, ...checkPlanNames(place, suite)];
-}
-
-/**
- * Checks that plans have unique names: a counterexample refers to its plan by name, and would
- * otherwise be replayed with the wrong one.
- */
-function checkPlanNames(place: string, { checks }: Suite): string[] {
-  const plans = [...new Set(checks.flatMap((check) => check.plans))];
-  const names = plans.map((plan) => plan.name);
-  const duplicateNames = new Set(names.filter((name, index) => names.indexOf(name) !== index));
-  return [...duplicateNames].map((name) => `${place}: two plans are called "${name}": rename one`);
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { scanImports } from "../sources/scan_imports.ts";
-import { checkExerciseFiles } from "../check/exercise_folders.ts";
+import { parseImports } from "../sources/parse_imports.ts";
+import { checkExerciseFiles } from "../check/check_exercise.ts";
 import { scaffoldExercise } from "./scaffold_exercise.ts";
 
 Deno.test("scaffoldExercise() creates a valid exercise", async () => {
@@ -15,7 +15,8 @@ Deno.test("scaffoldExercise() creates a valid exercise", async () => {
 });
 
 Deno.test("a new exercise imports only engine/mod.ts and its own files", () => {
-  const imports = Object.values(scaffoldExercise("say-hello")).flatMap(scanImports)
+  const imports = Object.entries(scaffoldExercise("say-hello"))
+    .flatMap(([path, text]) => parseImports(path, text))
     .map(({ specifier }) => specifier);
 
   const others = imports.filter((path) => !/^(?:\.|@\/exercises\/say-hello)\//.test(path));

@@ -2,11 +2,11 @@ import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import {
   type GraderScore,
-  hashScoredFiles,
   locateScores,
   readGraderScores,
   type ScoreHashes,
 } from "@/server/submissions/grader_score/score.ts";
+import { hashScoredFiles } from "./hash_scored_files.ts";
 import { isPerfectScore } from "./score_exercise.ts";
 
 /** Returns whether every program got the expected verdict, and every port that of its original. */
@@ -23,14 +23,16 @@ export async function findStaleScores(
   current: ReadonlyMap<string, ScoreHashes>,
   language: Language = DEFAULT_LANGUAGE,
 ): Promise<ReadonlyMap<string, string>> {
-  const { scores, missing } = await readGraderScores(root, current, language);
-  const reasons = new Map(missing.map((slug) => [slug, "no score"]));
-  for (const score of scores) {
-    const parts = new Intl.ListFormat("en").format(score.changed);
-    if (score.changed.length > 0) reasons.set(score.slug, `${parts} changed`);
-    else if (!hasOnlyRightVerdicts(score)) {
-      reasons.set(score.slug, "a program got the wrong verdict");
-    }
+  const scores = await readGraderScores(root, language);
+  const reasons = new Map<string, string>();
+  for (const [slug, hashes] of current) {
+    const score = scores.find((each) => each.slug === slug);
+    const changed = (Object.keys(hashes) as (keyof ScoreHashes)[])
+      .filter((part) => hashes[part] !== score?.hashes[part]);
+    const parts = new Intl.ListFormat("en").format(changed);
+    if (score === undefined) reasons.set(slug, "no score");
+    else if (changed.length > 0) reasons.set(slug, `${parts} changed`);
+    else if (!hasOnlyRightVerdicts(score)) reasons.set(slug, "a program got the wrong verdict");
   }
   return reasons;
 }

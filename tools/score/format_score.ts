@@ -1,12 +1,11 @@
 import {
   type GraderScore,
   type PartOfTotal,
+  type ScoreFigures,
   sumGraderScores,
 } from "@/server/submissions/grader_score/score.ts";
 
-type ScoreRow = Omit<GraderScore, "slug" | "date" | "hashes">;
-
-const SCORE_COLUMNS: readonly [string, (row: ScoreRow) => string][] = [
+const SCORE_COLUMNS: readonly [string, (row: ScoreFigures) => string][] = [
   ["starters fail", ({ starters }) => formatShare(starters)],
   ["right pass", ({ right }) => formatShare(right)],
   ["wrong caught", ({ wrong }) => formatShare(wrong)],

@@ -18,14 +18,9 @@ export async function samplePrograms(
   programs: readonly TestProgram[],
   getGraderVersion: (slug: string) => string,
 ): Promise<TestProgram[]> {
-  const programsWithKeys = await Promise.all(programs.map(async (program) => ({
-    program,
-    key: await sha256(getGraderVersion(program.slug) + program.path),
-  })));
-  programsWithKeys.sort((one, other) => one.key < other.key ? -1 : 1);
   const sampledCounts = new Map<string, number>();
   const sample = new Set(
-    programsWithKeys.map(({ program }) => program).filter(({ slug, kind }) => {
+    (await shufflePrograms(programs, getGraderVersion)).filter(({ slug, kind }) => {
       const group = `${slug} ${kind}`;
       const count = (sampledCounts.get(group) ?? 0) + 1;
       sampledCounts.set(group, count);
@@ -34,4 +29,17 @@ export async function samplePrograms(
     }),
   );
   return programs.filter((program) => sample.has(program));
+}
+
+/** Returns programs in a random order that changes only with the versions of their graders. */
+export async function shufflePrograms(
+  programs: readonly TestProgram[],
+  getGraderVersion: (slug: string) => string,
+): Promise<TestProgram[]> {
+  const programsWithKeys = await Promise.all(programs.map(async (program) => ({
+    program,
+    key: await sha256(getGraderVersion(program.slug) + program.path),
+  })));
+  programsWithKeys.sort((one, other) => one.key < other.key ? -1 : 1);
+  return programsWithKeys.map(({ program }) => program);
 }

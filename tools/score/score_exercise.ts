@@ -7,7 +7,7 @@ import {
 } from "../check/grade_programs.ts";
 import { checkPoints } from "./check_points.ts";
 
-interface ScoreContext extends Pick<GraderScore, "date" | "hashes"> {
+interface ScoreContext extends Pick<GraderScore, "version" | "date" | "hashes"> {
   readonly scoring: Pick<Scoring, "safetyRules"> | undefined;
 }
 
@@ -15,7 +15,7 @@ interface ScoreContext extends Pick<GraderScore, "date" | "hashes"> {
 export function scoreExercise(
   slug: string,
   graded: readonly GradedProgram[],
-  { date, hashes, scoring }: ScoreContext,
+  { version, date, hashes, scoring }: ScoreContext,
 ): GraderScore {
   const programs = graded.filter(({ program }) => program.slug === slug);
   const countPrograms = (
@@ -30,6 +30,7 @@ export function scoreExercise(
     programs.reduce((total, each) => total + read(each), 0);
   return {
     slug,
+    version,
     date,
     hashes,
     checks: Math.max(0, ...programs.map(({ verdict }) => verdict.checks.length)),

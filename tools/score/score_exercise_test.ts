@@ -6,6 +6,7 @@ import { samplePrograms } from "./sample_programs.ts";
 import { isPerfectScore, scoreExercise } from "./score_exercise.ts";
 
 const ABOUT = {
+  version: "1.2.0",
   date: "2026-11-25",
   hashes: { engine: "e", grader: "g", programs: "p", setup: "s" },
   scoring: { safetyRules: ["causal"] },

@@ -2,7 +2,7 @@ import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type { Stats } from "@/engine/types.ts";
 import { DEFAULT_LANGUAGE, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
 import { sha256 } from "@/lib/hash_files.ts";
-import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import type { ChildCounts } from "@/sandbox/child_pool.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
 import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
@@ -120,7 +120,7 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     buildChildBundle(root, undefined, options.cacheDir),
     options.slugs ?? listExerciseSlugs(root),
   ]);
-  const hashes = await hashGraders(root, slugs);
+  const hashes = await hashGraders(root, slugs, { child: await readChildHashes(bundle) });
   requireOsSandbox(osSandbox, options.requiresOsSandbox ?? false);
   const child = { osSandbox, deno: Deno.execPath(), bundle, niceness };
   const languages = await Promise.all(

@@ -1,60 +1,32 @@
 import { hashRuntime } from "@/languages/images.ts";
 import type { Language } from "@/languages/language.ts";
-import { DEFAULT_LANGUAGE, findLanguageOfFolder, locateFiles } from "@/languages/languages.ts";
-import { hashFiles, sha256 } from "@/lib/hash_files.ts";
+import { DEFAULT_LANGUAGE, locateFiles } from "@/languages/languages.ts";
+import { sha256 } from "@/lib/hash_files.ts";
+import type { ChildHashes } from "@/sandbox/hash_loaded_files.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 
 /** SHA-256 hashes of everything that determines a verdict apart from submission and seed. */
 export interface GraderHashes {
   readonly engine: string;
-  /**
-   * Hash of each exercise's public and hidden files, by slug. Leaves out `UNHASHED_EXERCISE_FILES`.
-   */
+  /** Hash of the files that each exercise loads beyond those of `engine`, by slug. */
   readonly graders: ReadonlyMap<string, string>;
 }
 
 /**
- * Files of an exercise that are left out of its hash, since no verdict depends on them: fixing a
- * typo in a hint must not make verdicts outdated. Code that runs in a child process imports only
- * types from these files. The unit from `exercise.ts` is hashed separately, since it determines the
- * CPU limit.
- */
-export const UNHASHED_EXERCISE_FILES = [
-  "README.md",
-  "hints.md",
-  "api.ts",
-  "starter.ts",
-  "exercise.ts",
-];
-
-/** Folders that all graders of a unit share, by unit. The engine has a hash of its own. */
-const SHARED_FOLDERS_BY_UNIT: Readonly<Record<string, readonly string[]>> = {
-  "Judge it": ["lib/judging"],
-  // Later exercises inherit the checks of these.
-  "Raft": ["raft-election", "raft-replication", "raft-persistence"].flatMap((
-    slug,
-  ) => [`graders/${slug}`, `exercises/${slug}`]),
-};
-
-/**
- * Removes comments that have lines of their own. A better comment must not outdate verdicts or
- * scores.
- */
-export function removeCommentLines(source: string): string {
-  return source.replace(/^ *(?:\/\/.*|\/\*(?:(?!\*\/)[^])*\*\/)\n/gm, "");
-}
-
-/**
- * Hashes the engine with its inner sandbox, and every exercise's grader. For another language than
- * the default, the hashes also cover its runtime and its API files, and exercises without such a
- * file are left out.
+ * Returns the hashes for verdicts. Beyond the child's code, they cover each exercise's unit, which
+ * determines the CPU limit. Exercises that cannot be solved in the language are left out.
  */
 export async function hashGraders(
   root: string,
   slugs: readonly string[],
-  language: Language = DEFAULT_LANGUAGE,
+  { child, language = DEFAULT_LANGUAGE }: { child: ChildHashes; language?: Language },
 ): Promise<GraderHashes> {
-  const hashes = await hashDefaultLanguage(root, slugs);
+  const units = new Map((await listExercises(root)).map(({ slug, unit }) => [slug, unit]));
+  const graders = new Map<string, string>();
+  for (const slug of slugs) {
+    graders.set(slug, await sha256(`${units.get(slug)}\n${child.graders[slug]}`));
+  }
+  const hashes = { engine: child.engine, graders };
   if (language === DEFAULT_LANGUAGE) return hashes;
   return await addLanguageToHashes(hashes, root, language, await readApis(root, slugs, language));
 }
@@ -91,28 +63,4 @@ export async function readApis(
     }
   }
   return apis;
-}
-
-async function hashDefaultLanguage(root: string, slugs: readonly string[]): Promise<GraderHashes> {
-  const engineHash = await hashFiles(
-    root,
-    ["engine", "sandbox/inner"],
-    undefined,
-    removeCommentLines,
-  );
-  const units = new Map((await listExercises(root)).map(({ slug, unit }) => [slug, unit]));
-  const hashEntries = await Promise.all(slugs.map(async (slug) => {
-    const unit = units.get(slug) ?? "";
-    const folders = [`graders/${slug}`, `exercises/${slug}`, ...SHARED_FOLDERS_BY_UNIT[unit] ?? []];
-    const filesHash = await hashFiles(
-      root,
-      [...new Set(folders)],
-      (path) =>
-        findLanguageOfFolder(path) === DEFAULT_LANGUAGE &&
-        !UNHASHED_EXERCISE_FILES.includes(path.replace(/^exercises\/[^/]+\//, "")),
-      removeCommentLines,
-    );
-    return [slug, await sha256(`${unit}\n${filesHash}`)] as const;
-  }));
-  return { engine: engineHash, graders: new Map(hashEntries) };
 }

@@ -100,7 +100,7 @@ export async function countStaleVerdicts(
   return counts;
 }
 
-function listVersions(grader: GraderVersion): VersionHashes[] {
+export function listVersions(grader: GraderVersion): VersionHashes[] {
   return [grader, ...grader.otherLanguages ?? []];
 }
 

@@ -1,12 +1,8 @@
 import assert from "node:assert/strict";
 import type { Suite } from "@/engine/suite.ts";
-import type { Exercise } from "@/lib/exercise.ts";
-import {
-  checkExerciseDeclarations,
-  checkExerciseFiles,
-  type ExerciseFolders,
-  readExerciseFolders,
-} from "./exercise_folders.ts";
+import type { Exercise } from "@/engine/exercise_files.ts";
+import { checkExerciseDeclarations, checkExerciseFiles } from "./check_exercise.ts";
+import { type ExerciseFolders, readExerciseFolders } from "./exercise_folders.ts";
 
 const [real] = await readExerciseFolders();
 
