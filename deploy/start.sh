@@ -6,10 +6,14 @@ set -eu
 cd "$(dirname "$0")/.."
 export DENO_NO_UPDATE_CHECK=1
 case "${1:-start}" in
-  start) program=main.ts ;;
+  start) program=_fresh/site/main.js ;;
   grader) program=tools/grader.ts ;;
   *) echo "usage: deploy/start.sh [grader]" >&2; exit 64 ;;
 esac
 flags="$(deno run --cached-only --allow-read --allow-env tools/permissions.ts "${1:-start}")"
-# shellcheck disable=SC2086 -- each word is a flag.
+# Each line is one flag, whose paths may contain spaces.
+IFS='
+'
+set -f
+# shellcheck disable=SC2086
 exec deno run --no-prompt $flags "$program"

@@ -6,6 +6,7 @@ import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { hashFiles } from "@/lib/hash_files.ts";
 import type { Benchmark } from "./bench/benchmark.ts";
 import type { Extent } from "./bench/benchmark_exercise.ts";
+import { listTempFolders } from "./permissions.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 
@@ -65,7 +66,7 @@ async function runBenchmark([name, args]: Task): Promise<BenchmarkResult[]> {
       "--cached-only",
       "--allow-read",
       "--allow-env",
-      `--allow-write=_fresh,${Deno.env.get("TMPDIR") || "/tmp"}`,
+      `--allow-write=_fresh,${listTempFolders().join()}`,
       "--allow-net=127.0.0.1",
       "--allow-run",
       "--allow-sys=uid",

@@ -1,10 +1,11 @@
 /**
- * Prints the minimal permissions for a task. Some depend on the settings and on the programs that
- * this machine has. Used as `deno run $(deno run ... tools/permissions.ts start) main.ts`.
+ * The minimal permissions of each task. Some depend on the settings and on the programs that
+ * this machine has. As a program, it prints those of one task, one flag in each line.
  *
  * All tasks run with `--cached-only`, since `deno install` has fetched their packages. Otherwise
  * Deno would query the registry at each start.
  */
+import { existsSync } from "node:fs";
 import { ROOT } from "@/lib/root.ts";
 import { readSettings, type Settings } from "@/server/site/settings.ts";
 import { findOnPath } from "./test/find_on_path.ts";
@@ -38,7 +39,7 @@ export const SETTINGS_VARIABLES = [
   "LOG_FILE",
 ];
 
-/** The project's folder. Written as "." in a checkout, whose path may contain a space. */
+/** The project's folder. Written as "." in a checkout, whose path may contain a comma. */
 const PROJECT_FOLDER = Deno.cwd() === ROOT ? "." : ROOT;
 
 /** Variables that the PostgreSQL driver reads in addition to the address. */
@@ -131,11 +132,10 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
 
   /** Starts the nodes, whose files are in a temporary folder. The programs can be in any folder. */
   real() {
-    const { TMPDIR, TMP, TEMP } = Deno.env.toObject();
     return Promise.resolve([
       "--cached-only",
       "--allow-read",
-      `--allow-write=${TMPDIR || TMP || TEMP || "/tmp"}`,
+      `--allow-write=${listTempFolders().join()}`,
       "--allow-env",
       "--allow-net=127.0.0.1",
       `--allow-run=${Deno.execPath()}`,
@@ -157,18 +157,37 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
     return Promise.resolve(["--cached-only", "--allow-read", "--allow-write", "--allow-env"]);
   },
 
-  /** Grades the project's own programs, and stores the scores. */
+  /** Writes an exercise to any folder, and runs its checks in a child process. */
+  exercise() {
+    const run = `--allow-run=${Deno.execPath()}`;
+    return Promise.resolve(["--cached-only", "--allow-read", "--allow-write", "--allow-env", run]);
+  },
+
+  /** Runs each benchmark in a process of its own. */
+  bench() {
+    const run = `--allow-run=${Deno.execPath()}`;
+    return Promise.resolve(["--cached-only", "--allow-read", "--allow-env", run]);
+  },
+
+  hunt() {
+    return Promise.resolve(["--cached-only", "--allow-read=.", "--allow-env"]);
+  },
+
+  async mutant() {
+    return [...await PERMISSIONS.hunt(), "--allow-write=solutions"];
+  },
+
+  /** Stores the scores. esbuild lists the files that they depend on. */
   async score() {
-    const [, , , run] = await PERMISSIONS.grade();
-    const read = `--allow-read=${PROJECT_FOLDER},${Deno.execPath()}`;
-    const env = `--allow-env=${ESBUILD_VARIABLES.join()}`;
-    return [
-      "--cached-only",
-      read,
-      "--allow-write=server/submissions/grader_score/score.json",
-      env,
-      run,
-    ];
+    return await createScoringPermissions(
+      "server/submissions/grader_score",
+      await findEsbuildBinary(),
+    );
+  },
+
+  /** Stores the names of plans. Git says which exercises have changed. */
+  async gate() {
+    return await createScoringPermissions("tools/gate/plans.json", await findOnPath(["git"]));
   },
 
   /** No network and no other programs. The data folder and the backup can be in any folder. */
@@ -208,7 +227,7 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
       ["apt-get", "setpriv", "git"].map((name) => findOnPath([name])),
     );
     // The run may install it.
-    programs.push(await findOnPath(["pkill"]) ?? "/usr/bin/pkill");
+    programs.push(await findOnPath(["pkill"]) ?? "/usr/bin/pkill", await findEsbuildBinary());
     const postgres = await findPostgresFolder();
     const allowedPrograms = [Deno.execPath(), ...programs.filter((path) => path !== undefined)]
       .concat(postgres === undefined ? [] : [`${postgres}/initdb`, `${postgres}/postgres`]);
@@ -216,8 +235,9 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
       "--cached-only",
       // Browsers and sandboxing tools can be anywhere on the PATH.
       "--allow-read",
-      `--allow-write=${Deno.env.get("TMPDIR") || "/tmp"}`,
-      "--allow-env=PATH,TMPDIR,CI,CHROMIUM,FIREFOX,WEBKIT_DRIVER,XVFB",
+      `--allow-write=${listTempFolders().join()}`,
+      // All variables, since esbuild lists the imports of tests.
+      "--allow-env",
       "--allow-sys=uid",
       // Needed to find a free port.
       "--allow-net=127.0.0.1",
@@ -237,6 +257,37 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
     return ["--cached-only", read, run, "--allow-env", "--allow-write=_fresh"];
   },
 };
+
+/** Returns the flags for `deno run` that a task gets with the settings of this process. */
+export function listPermissions(task: string): Promise<string[]> {
+  if (Object.hasOwn(PERMISSIONS, task)) return PERMISSIONS[task]();
+  throw new Error(`No permissions are listed for "${task}": add them in tools/permissions.ts`);
+}
+
+/** Returns the path of the module that a task runs. */
+export function locateProgram(task: string): string {
+  return task === "start" ? "_fresh/site/main.js" : `tools/${task.replace(":", "_")}.ts`;
+}
+
+/** Returns the temporary folder and its real path. On macOS, it is behind a symbolic link. */
+export function listTempFolders(): string[] {
+  const { TMPDIR, TMP, TEMP } = Deno.env.toObject();
+  const folder = TMPDIR || TMP || TEMP || "/tmp";
+  return existsSync(folder) ? [folder, Deno.realPathSync(folder)] : [folder];
+}
+
+/** Permissions for grading the project's own programs, with the help of one more program. */
+async function createScoringPermissions(output: string, helper?: string): Promise<string[]> {
+  const [, , , run] = await PERMISSIONS.grade();
+  return [
+    "--cached-only",
+    `--allow-read=${PROJECT_FOLDER},${Deno.execPath()}`,
+    `--allow-write=${output}`,
+    // All variables, since esbuild and SES read them.
+    "--allow-env",
+    helper === undefined ? run : `${run},${helper}`,
+  ];
+}
 
 /** Permissions for a process with a database and graders. */
 async function createServerPermissions(
@@ -297,11 +348,4 @@ export async function findEsbuildBinary(): Promise<string> {
   return `node_modules/.deno/@esbuild+${platform}@${version}/node_modules/@esbuild/${platform}/${program}`;
 }
 
-if (import.meta.main) {
-  const [name] = Deno.args;
-  if (!Object.hasOwn(PERMISSIONS, name)) {
-    console.error(`No permissions are listed for "${name}": add them in tools/permissions.ts`);
-    Deno.exit(1);
-  }
-  console.log((await PERMISSIONS[name]()).join(" "));
-}
+if (import.meta.main) console.log((await listPermissions(Deno.args[0])).join("\n"));

@@ -3,14 +3,12 @@ import {
   createFirstInstructorToken,
   isInstructorToken,
 } from "@/server/accounts/instructor_token.ts";
+import { createTaskCommand } from "@/tests/server/run_task.ts";
 
 /** Runs `deno task token` with a data folder, and returns its result. */
 async function runTokenCommand(dataDir: string) {
-  const { code, stdout, stderr } = await new Deno.Command(Deno.execPath(), {
-    args: ["run", "--no-prompt", "--cached-only", "-R", "-W", "-E", "tools/token.ts"],
-    env: { NO_COLOR: "1", DATA_DIR: dataDir },
-    stdin: "null",
-  }).output();
+  const command = await createTaskCommand("token", [], { DATA_DIR: dataDir });
+  const { code, stdout, stderr } = await command.output();
   const [output, errorOutput] = [stdout, stderr].map((each) =>
     new TextDecoder().decode(each).trim()
   );

@@ -116,7 +116,7 @@ function run(name, args) {
   const flags = [
     ...common,
     `--import-map=${join(root, "deno.json")}`,
-    ...permissions.stdout.toString().trim().split(/ (?=--)/),
+    ...permissions.stdout.toString().trim().split("\n"),
   ];
   const child = spawn(deno, [...flags, program(COMMANDS[name][0]), ...args], {
     ...options,

@@ -13,6 +13,12 @@ const HELP_TEXT = `Serves the site until Ctrl-C, and prints its address.
 
 It has no arguments. Set PORT, DATA_DIR and the other variables listed in docs/hosting.md.`;
 
+/**
+ * Time within which further signals count as copies of the first. One Ctrl-C arrives from the
+ * terminal, and again from each parent process. A second Ctrl-C ends the site at once.
+ */
+const SIGNAL_COPIES_MS = 500;
+
 /** Rejects arguments, since the site would ignore them: settings are environment variables. */
 export function refuseArguments([first]: readonly string[]): void {
   if (first === undefined) return;
@@ -50,10 +56,13 @@ export async function serve(
 ): Promise<void> {
   const { hostname, port, dataDir, databaseUrl, grading } = options;
   const server = await closeIfOpeningFails(grading, () => listen(handler, { hostname, port }));
-  let isStopping = false;
+  let firstSignalMs: number | undefined;
   const stop = () => {
-    if (isStopping) Deno.exit(130);
-    isStopping = true;
+    if (firstSignalMs !== undefined) {
+      if (performance.now() - firstSignalMs > SIGNAL_COPIES_MS) Deno.exit(130);
+      return;
+    }
+    firstSignalMs = performance.now();
     // End event streams, which would otherwise stay open forever.
     grading.endSubscriptions();
     server.shutdown();

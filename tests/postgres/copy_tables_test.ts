@@ -9,6 +9,7 @@ import {
 import { saveDraft } from "@/server/submissions/drafts.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findSubmission, listNewestSubmissions } from "@/server/submissions/submissions.ts";
+import { runTask } from "../server/run_task.ts";
 import { withDatabase } from "../support/storage/test_storage.ts";
 import { copyTables } from "@/tools/backup/copy_tables.ts";
 
@@ -75,6 +76,22 @@ Deno.test("copyTables() copies every row of every table, and the site works with
       toPlainData(await leaseSubmission(target, lease)),
       toPlainData(await leaseSubmission(source, lease)),
     );
+  }));
+
+Deno.test("deno task migrate:postgres moves a site's data with its own permissions", () =>
+  withDatabase(async (target, { dataDir, url }) => {
+    const source = await openDatabase(dataDir);
+    const learner = { learnerId: "L", learnerName: "x" };
+    await enqueueSubmission(source, { id: "s", ...learner, slug: "x", source: "", createdAt: "" });
+    await source.destroy();
+
+    const { code, output } = await runTask("migrate:postgres", [], {
+      DATA_DIR: dataDir,
+      DATABASE_URL: url,
+    });
+
+    assert.equal(code, 0, output);
+    assert.equal((await findSubmission(target, "s"))?.slug, "x");
   }));
 
 Deno.test("copyTables() refuses a database that is not empty", () =>

@@ -1,3 +1,6 @@
+import { locateProgram } from "@/tools/permissions.ts";
+import { computeTaskPermissions } from "./start_site.ts";
+
 export interface TaskResult {
   readonly code: number;
   readonly output: string;
@@ -16,10 +19,8 @@ export async function createTaskCommand(
     stdout: "piped",
     stderr: "piped",
   } as const;
-  const listing = ["run", "-R", "-E", "tools/permissions.ts", name];
-  const listedFlags = await new Deno.Command(deno, { ...options, args: listing }).output();
-  const flags = new TextDecoder().decode(listedFlags.stdout).trim().split(" ");
-  const denoArgs = ["run", "--no-prompt", ...flags, `tools/${name}.ts`, ...args];
+  const flags = await computeTaskPermissions(name, env);
+  const denoArgs = ["run", "--no-prompt", ...flags, locateProgram(name), ...args];
   return new Deno.Command(deno, { ...options, args: denoArgs });
 }
 

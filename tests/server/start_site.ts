@@ -1,4 +1,5 @@
 import { waitUntil } from "@/tests/support/wait_until.ts";
+import { locateProgram } from "@/tools/permissions.ts";
 
 /** The real site, as `deno task start` runs it, on a free port with its own data. */
 export interface TestSite {
@@ -37,7 +38,7 @@ export async function startSite(
   );
   const [command, ...args] = [...wrapper ?? [], deno, "run", "--no-prompt", ...permissions];
   const process = new Deno.Command(command, {
-    args: [...args, "main.ts"],
+    args: [...args, locateProgram("start")],
     env,
     stdin: "null",
     stdout: "piped",
@@ -100,7 +101,7 @@ export async function computeTaskPermissions(
     env,
     stdin: "null",
   }).output();
-  return new TextDecoder().decode(stdout).trim().split(" ");
+  return new TextDecoder().decode(stdout).trim().split("\n");
 }
 
 /** Reads the output and the errors of a process. */

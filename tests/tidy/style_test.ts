@@ -51,7 +51,7 @@ Deno.test(`functions stay under ${LINES_MAX} lines`, async () => {
 
 Deno.test("KNOWN_LONG lists only long functions", async () => {
   const longFunctions = new Set<string>();
-  for (const path of await listSources()) {
+  for (const path of Object.keys(KNOWN_LONG).map((key) => key.split(" ")[0])) {
     for (const { name, lines } of measureFunctions(await readSource(path))) {
       if (lines >= LINES_MAX) longFunctions.add(`${path} ${name}`);
     }
@@ -228,9 +228,9 @@ Deno.test("no test is marked as the only one to run", async () => {
 
 Deno.test("no task asks for all permissions", async () => {
   const { tasks } = JSON.parse(await Deno.readTextFile("deno.json"));
-  const commands = Object.entries(tasks as Record<string, string>);
+  const commands = Object.entries(tasks as Record<string, { command: string }>);
 
-  for (const [name, command] of commands) {
+  for (const [name, { command }] of commands) {
     assert.doesNotMatch(command, /\s(?:-A|--allow-all)\b/, `deno.json: the task ${name}`);
   }
 });

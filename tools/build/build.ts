@@ -15,6 +15,7 @@ import { bundleTypeChecker } from "./bundle_type_checker.ts";
 import { bundleLearnCommand } from "./bundle_learn_command.ts";
 import { bundleQuestions } from "./bundle_questions.ts";
 import { bundleServiceWorker } from "./bundle_service_worker.ts";
+import { bundleSite } from "./bundle_site.ts";
 import { bundleWorkers } from "./bundle_workers.ts";
 import { compileContent } from "./compile_content.ts";
 import { compileMistakes } from "./compile_mistakes.ts";
@@ -63,21 +64,25 @@ export type SourceHashes = Map<string, Promise<string>>;
 /**
  * Updates `_fresh/`. Returns the names of the steps that ran. Call `stopBundler` afterwards.
  *
- * @param knownHashes hashes from an earlier build of this process, except those of changed sources.
- * The build adds the missing ones.
+ * @param knownHashes for `deno task dev`: hashes from its earlier build, except those of changed
+ * sources. The build adds the missing ones. That task runs the server from source, and gets no bundle.
  */
 export async function build(
   root: string,
-  knownHashes: SourceHashes = new Map(),
+  knownHashes?: SourceHashes,
 ): Promise<string[]> {
   await Deno.mkdir(`${root}/_fresh`, { recursive: true });
   // Only one build runs at a time. A second one waits, and then finds everything up to date.
   using lock = await Deno.open(`${root}/_fresh/.lock`, { write: true, create: true });
   await lock.lock(true);
-  return await buildLocked(root, knownHashes);
+  return await buildLocked(root, knownHashes ?? new Map(), knownHashes === undefined);
 }
 
-async function buildLocked(root: string, knownHashes: SourceHashes): Promise<string[]> {
+async function buildLocked(
+  root: string,
+  knownHashes: SourceHashes,
+  bundlesSite: boolean,
+): Promise<string[]> {
   const isChildBundleCurrent = CHILD_BUNDLE_SOURCES.every((folder) => knownHashes.has(folder));
   // Each step also depends on the versions of its tools.
   const versions = await Deno.readTextFile(`${root}/deno.json`);
@@ -108,6 +113,7 @@ async function buildLocked(root: string, knownHashes: SourceHashes): Promise<str
     files: collectFiles(),
   };
   await writeJson(`${root}/_fresh/manifest.json`, manifest);
+  if (bundlesSite) finishedSteps.push(await runStep(bundleSite));
   return finishedSteps.flatMap(({ name, hasRun }) => hasRun ? [name] : []);
 }
 

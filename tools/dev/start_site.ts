@@ -23,7 +23,7 @@ export async function readPermissions(): Promise<readonly string[]> {
     args: ["run", "--cached-only", "-R", "-E", "tools/permissions.ts", "start"],
     env: CHILD_ENVIRONMENT,
   }).output();
-  return new TextDecoder().decode(stdout).trim().split(" ");
+  return new TextDecoder().decode(stdout).trim().split("\n");
 }
 
 /** Starts the site. `onLine` receives what it prints. */

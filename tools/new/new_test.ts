@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
+import { listPermissions } from "../permissions.ts";
 
 Deno.test("deno task new creates no section outside a checkout, and says why", async () => {
   const folder = await Deno.makeTempDir();
   try {
     const { code, stderr } = await new Deno.Command(Deno.execPath(), {
-      args: ["run", "--no-prompt", "--cached-only", "-R", "-W", "-E"]
+      args: ["run", "--no-prompt", ...await listPermissions("new")]
         .concat(`--config=${Deno.cwd()}/deno.json`, `${Deno.cwd()}/tools/new.ts`)
         .concat("section", "gossip"),
       cwd: folder,

@@ -1,12 +1,7 @@
 import * as esbuild from "esbuild";
 import { listFiles } from "@/lib/hash_files.ts";
-import { sourceAliases } from "@/lib/source_aliases.ts";
-import type { BuildManifest } from "@/fresh/build_cache.ts";
+import { createCommandOptions } from "../build/command_options.ts";
 import packageCommands from "../commands.json" with { type: "json" };
-
-/** Defines `require` in an ES module. Bundled CommonJS packages use it to load Node's modules. */
-const REQUIRE_PRELUDE = `import { createRequire as createRequire_ } from "node:module";
-const require = createRequire_(import.meta.url);`;
 
 /**
  * Bundles the commands, with their packages, into `_fresh/commands/`. They start faster than from
@@ -16,32 +11,12 @@ export async function bundleCommands(root: string, commands: readonly string[]):
   const outdir = `${root}/_fresh/commands`;
   await Deno.remove(outdir, { recursive: true }).catch(() => {});
   await esbuild.build({
-    absWorkingDir: root,
-    entryPoints: commands.map((path) => ({
-      in: `command:${path}`,
-      out: path.replace(/^.*\//, "").replace(/\.ts$/, ""),
-    })),
+    ...createCommandOptions(root, commands),
     outdir,
     chunkNames: "chunk-[hash]",
-    bundle: true,
     splitting: true,
-    format: "esm",
-    platform: "node",
-    target: "esnext",
     minifySyntax: true,
     minifyWhitespace: true,
-    keepNames: true,
-    legalComments: "none",
-    jsx: "automatic",
-    jsxImportSource: "preact",
-    alias: {
-      ...sourceAliases(root),
-      "fresh": `${root}/fresh/mod.ts`,
-      "fresh/runtime": `${root}/fresh/runtime.ts`,
-    },
-    banner: { js: REQUIRE_PRELUDE },
-    plugins: [createCommandPlugin(root)],
-    logLevel: "silent",
   });
   for (const path of await listFiles(root, ["_fresh/commands"])) {
     const text = await Deno.readTextFile(`${root}/${path}`);
@@ -59,63 +34,4 @@ export function replaceTaskNames(text: string): string {
     new RegExp(`\\bdeno task (?:--quiet )?(?=${names}|\\$)`, "g"),
     "truthlab ",
   );
-}
-
-/**
- * Creates an entry point for each command. It registers the modules that are imported by path, and
- * then runs the command.
- */
-function createCommandPlugin(root: string): esbuild.Plugin {
-  return {
-    name: "command-entries",
-    setup(build) {
-      build.onResolve({ filter: /^(?:command|modules):/ }, ({ path }) => ({
-        path,
-        namespace: "commands",
-      }));
-      build.onLoad({ filter: /.*/, namespace: "commands" }, async ({ path }) => {
-        const [kind, name] = path.split(":");
-        const contents = kind === "command"
-          ? createEntry(name)
-          : createModuleRegistration(await listModules(root, name));
-        return { contents, resolveDir: root, loader: "ts" };
-      });
-    },
-  };
-}
-
-function createEntry(path: string): string {
-  const modules = path === "main.ts" ? ["exercises", "pages"] : ["exercises"];
-  const imports = path === "tools/permissions.ts" ? [] : modules.map((name) => `modules:${name}`);
-  return [...imports, `@/${path}`].map((name) => `import ${JSON.stringify(name)};`).join("\n");
-}
-
-/** Returns whether a module is large, and only one page needs it. */
-const isRarelyUsedModule = (path: string) => path.startsWith("_fresh/content/print/");
-
-function createModuleRegistration(paths: readonly string[]): string {
-  const quote = (path: string) => JSON.stringify(`@/${path}`);
-  const modules = paths.map((path, index) =>
-    `${JSON.stringify(path)}: ${
-      isRarelyUsedModule(path) ? `() => import(${quote(path)})` : `m${index}`
-    }`
-  );
-  return [
-    `import { registerBundledModules } from "@/lib/import_file.ts";`,
-    ...paths.map((path, index) =>
-      isRarelyUsedModule(path) ? "" : `import * as m${index} from ${quote(path)};`
-    ),
-    `registerBundledModules({${modules.join()}});`,
-  ].join("\n");
-}
-
-async function listModules(root: string, name: string): Promise<readonly string[]> {
-  if (name === "exercises") {
-    const paths = await listFiles(root, ["exercises", "graders"]);
-    return paths.filter((path) => /\/(?:exercise|examples|grader|wording)\.ts$/.test(path));
-  }
-  const manifest = await Deno.readTextFile(`${root}/_fresh/manifest.json`);
-  const { islands } = JSON.parse(manifest) as BuildManifest;
-  const paths = await listFiles(root, ["routes", "_fresh/content"]);
-  return [...Object.keys(islands), ...paths.filter((path) => /\.(?:tsx?|js)$/.test(path))];
 }

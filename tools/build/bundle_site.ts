@@ -1,0 +1,36 @@
+import type { BuildStep } from "./build.ts";
+import { bundleSources } from "./bundle.ts";
+import { createCommandOptions } from "./command_options.ts";
+
+/**
+ * Bundles the server, which then starts several times as fast as from its hundreds of modules. It is
+ * one file, so that a later build removes no code that a running site has yet to load. It is not
+ * minified, so that stack traces in the log stay readable.
+ */
+export const bundleSite: BuildStep = {
+  name: "site",
+  sources: [
+    "_fresh/content",
+    "components",
+    "engine",
+    "exercises",
+    "fresh",
+    "graders",
+    "islands",
+    "languages",
+    "lib",
+    "main.ts",
+    "routes",
+    "sandbox",
+    "server",
+  ],
+
+  async run(root) {
+    await bundleSources(bundleSite.sources, {
+      ...createCommandOptions(root, ["main.ts"]),
+      outdir: "_fresh/site",
+      metafile: true,
+    });
+    return {};
+  },
+};

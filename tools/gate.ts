@@ -1,0 +1,99 @@
+/** Checks the graders after a change, at a fraction of a score's cost. See `deno task gate --help`. */
+import { LANGUAGES } from "@/languages/languages.ts";
+import { ProgramError } from "@/lib/apply_edits.ts";
+import { ROOT } from "@/lib/root.ts";
+import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
+import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
+import { assertKnownSlugs, readExerciseFolders } from "./check/exercise_folders.ts";
+import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
+import { catchWrongPrograms } from "./gate/catch_wrong_programs.ts";
+import { chooseSample, listChangedExercises, VARIANTS_MAX } from "./gate/choose_sample.ts";
+import { checkPoints } from "./score/check_points.ts";
+import { shufflePrograms } from "./score/sample_programs.ts";
+import { listChanges, listChangesSince } from "./sources/list_changes.ts";
+import { runCommand } from "./terminal/run_command.ts";
+import { showProgressLine } from "./terminal/show_progress_line.ts";
+import { EXIT_USAGE } from "./terminal/usage_error.ts";
+
+const HELP = `Checks that the graders still judge the known programs correctly, in all languages.
+
+  deno task gate [SLUG...]
+
+  SLUG  only these exercises, with all their variants. Default: all exercises
+
+First, a plan must catch each wrong program by the check that it names. Then all solutions, and a
+sample of variants and wrong programs, are graded like submissions. The sample has up to
+${VARIANTS_MAX} variants of the exercises that differ from the upstream branch. If no file differs, the
+last commit counts as the change.
+
+Exit code: 0 passed, 1 a program had the wrong verdict, ${EXIT_USAGE} wrong usage.`;
+
+async function runGate(grader: Grader, slugs: readonly string[]): Promise<number> {
+  assertKnownSlugs(slugs, grader.slugs);
+  const isAll = slugs.length === 0;
+  const folders = await Promise.all(
+    LANGUAGES.map(({ name }) => readExerciseFolders(isAll ? undefined : slugs, name)),
+  );
+  const programs = folders.flat().flatMap(listTestPrograms);
+  const wrong = programs.filter(({ kind }) => kind === "wrong");
+  console.log(`Running ${wrong.length} wrong programs against their checks`);
+  if (!report(await catchWrongPrograms(wrong))) return 1;
+
+  const { engine, graders } = grader.hashes;
+  const shuffled = await shufflePrograms(programs, (slug) => engine + graders.get(slug));
+  const sample = isAll ? await sampleByChanges(shuffled) : chooseSample(shuffled, slugs, Infinity);
+  const count = (kind: TestProgram["kind"]): string =>
+    [sample, programs].map((list) => list.filter((each) => each.kind === kind).length).join(" of ");
+  console.log(
+    `Grading ${count("solution")} solutions, ${count("variant")} variants and ` +
+      `${count("wrong")} wrong programs in full`,
+  );
+  if (!report(await gradeInFull(grader, sample))) return 1;
+  console.log("The gate passed");
+  return 0;
+}
+
+async function sampleByChanges(shuffled: readonly TestProgram[]): Promise<TestProgram[]> {
+  const changes = await listChanges();
+  const paths = changes?.length === 0 ? await listChangesSince("HEAD~1") : changes;
+  const slugs = listChangedExercises(paths ?? []);
+  const sample = chooseSample(shuffled, slugs);
+  const advice = 'To grade all variants of some exercises, run "deno task gate SLUG...".';
+  if (paths === undefined) console.log(`Git cannot tell which exercises have changed. ${advice}`);
+  if (sample.length < chooseSample(shuffled, slugs, Infinity).length) {
+    console.log(`The changed exercises have more variants than the sample holds. ${advice}`);
+  }
+  return sample;
+}
+
+async function gradeInFull(grader: Grader, programs: readonly TestProgram[]): Promise<string[]> {
+  let gradedCount = 0;
+  const graded = await gradePrograms(
+    grader,
+    programs,
+    ({ program }) => showProgressLine(`${++gradedCount} of ${programs.length}: ${program.path}`),
+  );
+  showProgressLine("");
+  const all: string[] = [];
+  for (const { program, verdict, complaints } of graded) {
+    const { scoring } = await readSuiteSummary(ROOT, program.slug);
+    all.push(...complaints, ...checkPoints(program, verdict, scoring));
+  }
+  return all;
+}
+
+/** Prints some complaints. Returns true if there are none. */
+function report(complaints: readonly string[]): boolean {
+  if (complaints.length > 0) console.log(`\n${complaints.join("\n")}\n\nThe gate failed`);
+  return complaints.length === 0;
+}
+
+await runCommand({
+  help: HELP,
+  argumentCount: [0, Infinity],
+  async run(_, slugs) {
+    const grader = await openGrader({ root: ROOT });
+    return await runGate(grader, slugs).finally(grader.close);
+  },
+  exitCodeOf: (error) => error instanceof ProgramError ? 1 : undefined,
+});

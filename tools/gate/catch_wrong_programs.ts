@@ -1,0 +1,51 @@
+import type { TestProgram } from "../check/grade_programs.ts";
+import { startWorkerPool } from "../check/worker_pool.ts";
+import type { CatchJob, CatchResult } from "./catch_worker.ts";
+
+const PLANS_FILE = "tools/gate/plans.json";
+
+/** The plan that caught each wrong program last, by slug and by `nameProgram`. */
+type LastPlans = Record<string, Record<string, string>>;
+
+/**
+ * Checks that a plan catches each wrong program by the check that it names, and stores which plan did.
+ * Returns a complaint for each other program.
+ *
+ * @param programs all wrong programs of some exercises.
+ */
+export async function catchWrongPrograms(programs: readonly TestProgram[]): Promise<string[]> {
+  const storedText = await Deno.readTextFile(PLANS_FILE).catch(() => "{}");
+  const stored: LastPlans = JSON.parse(storedText);
+  const jobs = programs.map((each) => ({
+    ...each,
+    lastPlan: stored[each.slug]?.[nameProgram(each)],
+  }));
+  const pool = startWorkerPool<CatchJob, CatchResult>(
+    new URL("./catch_worker.ts", import.meta.url),
+  );
+  const results = await pool.run(jobs).finally(pool.close);
+  const found: LastPlans = {};
+  const complaints: string[] = [];
+  for (const [index, job] of jobs.entries()) {
+    const result = results[index];
+    if ("plan" in result) (found[job.slug] ??= {})[nameProgram(job)] = result.plan;
+    else complaints.push(result.complaint);
+  }
+  const text = formatPlans({ ...stored, ...found });
+  if (complaints.length === 0 && text !== storedText) {
+    await Deno.writeTextFile(PLANS_FILE, text);
+    console.log(`Updated ${PLANS_FILE}: commit it to keep the gate fast`);
+  }
+  return complaints;
+}
+
+/** Returns a name that is unique in the exercise, such as `python/votes_twice`. */
+function nameProgram({ path, slug }: TestProgram): string {
+  return path.replace(`solutions/${slug}/`, "").replace("mutants.ts: ", "");
+}
+
+/** Formats the plans as JSON, with one line for each exercise. */
+function formatPlans(plans: LastPlans): string {
+  const lines = Object.keys(plans).sort().map((slug) => `"${slug}":${JSON.stringify(plans[slug])}`);
+  return `{\n${lines.join(",\n")}\n}\n`;
+}

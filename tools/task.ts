@@ -1,0 +1,48 @@
+/**
+ * Runs a task of deno.json: installs the packages, builds what the task needs, and starts its program
+ * with its own permissions. The shell of `deno task` cannot pass those on, since it splits a
+ * command's output at each space, also within a path.
+ *
+ * This process loads no package, and starts only Deno. Its `--allow-run` has no list, since Deno
+ * would then start nothing while a variable such as LD_LIBRARY_PATH is set.
+ */
+import { existsSync } from "node:fs";
+import { listPermissions, locateProgram } from "./permissions.ts";
+
+const TASKS_WITH_SITE = ["bench", "check", "generate", "grader", "ok", "pack", "start", "test"];
+const TASKS_WITH_GRADER = ["gate", "grade", "replay", "score"];
+
+const FORWARDED_SIGNALS: readonly Deno.Signal[] = Deno.build.os === "windows"
+  ? []
+  : ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
+
+/** Runs Deno. If it fails, ends this process with its exit code. */
+async function runDeno(args: string[]): Promise<void> {
+  const child = new Deno.Command(Deno.execPath(), { args, stdin: "inherit" }).spawn();
+  const listeners = FORWARDED_SIGNALS.map((signal) =>
+    [signal, () => forward(signal, child)] as const
+  );
+  for (const listener of listeners) Deno.addSignalListener(...listener);
+  const { code } = await child.status;
+  for (const listener of listeners) Deno.removeSignalListener(...listener);
+  if (code !== 0) Deno.exit(code);
+}
+
+function forward(signal: Deno.Signal, child: Deno.ChildProcess): void {
+  try {
+    child.kill(signal);
+  } catch {
+    // It got the same signal from the terminal, and has already ended.
+  }
+}
+
+async function runProgram(task: string, program: string, args: string[] = []): Promise<void> {
+  await runDeno(["run", ...await listPermissions(task), program, ...args]);
+}
+
+const [task, ...args] = Deno.args;
+if (!existsSync("node_modules/esbuild")) console.error("Downloading packages, once");
+await runDeno(["install", "--quiet"]);
+if (TASKS_WITH_SITE.includes(task)) await runProgram("build", locateProgram("build"));
+if (TASKS_WITH_GRADER.includes(task)) await runProgram("build", "tools/build/build_grader.ts");
+await runProgram(task, locateProgram(task), args);
