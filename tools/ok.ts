@@ -4,7 +4,7 @@ import { EXIT_USAGE } from "./terminal/usage_error.ts";
 import { listFilesOfTests } from "./test/list_files_of_tests.ts";
 import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test/test_counts.ts";
 import { runTests } from "./test/run_tests.ts";
-import { isSlowTest } from "./test/select_tests.ts";
+import { isSlow, listRuns } from "./test/select_tests.ts";
 
 const HELP = `Runs all checks that a change must pass before you commit it.
 
@@ -52,8 +52,8 @@ await runCommand({
   async run() {
     let counts = NO_TESTS;
     for (const step of CHECK_STEPS) counts = addTestCounts(counts, await runStep(step));
-    const files = (await listFilesOfTests()).filter((file) => !isSlowTest(file));
-    counts = addTestCounts(counts, await runTests(files));
+    const runs = listRuns(await listFilesOfTests()).filter((run) => !isSlow(run));
+    counts = addTestCounts(counts, await runTests(runs));
     console.log(`\n${formatTestCounts(counts)}`);
     return counts.failed > 0 ? 1 : 0;
   },

@@ -22,12 +22,13 @@ const FLAGS = [
 ];
 
 /** Starts the browser that `tools/test/test_programs.ts` has chosen. */
-export async function openBrowser(): Promise<OpenBrowser> {
+export async function openBrowser(moreFlags: readonly string[] = []): Promise<OpenBrowser> {
   const profile = await Deno.makeTempDir({ prefix: "chromium-" });
   const process = new Deno.Command(Deno.env.get("CHROMIUM") ?? "chromium", {
     // Chromium's own sandbox does not work as root.
     args: [
       ...FLAGS,
+      ...moreFlags,
       ...Deno.uid() === 0 ? ["--no-sandbox"] : [],
       `--user-data-dir=${profile}`,
       "about:blank",

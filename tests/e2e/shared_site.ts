@@ -11,6 +11,15 @@ export interface SharedSite {
   readonly browser: Browser;
 }
 
+/** Flags that save CPU time: fewer processes and frames, and less compiling of short-lived scripts. */
+const FRUGAL_FLAGS = [
+  "--in-process-gpu",
+  "--enable-features=NetworkServiceInProcess2",
+  "--disable-features=RenderDocument,PaintHolding,SpareRendererForSitePerProcess",
+  "--disable-smooth-scrolling",
+  "--js-flags=--no-turbofan",
+];
+
 let sharedBrowser: Promise<Browser> | undefined;
 let sharedSite: Promise<TestSite> | undefined;
 
@@ -27,7 +36,7 @@ export async function openSharedSite(): Promise<SharedSite> {
 }
 
 async function startBrowser(): Promise<Browser> {
-  const { browser, close } = await openBrowser();
+  const { browser, close } = await openBrowser(FRUGAL_FLAGS);
   Deno.test.afterAll(close);
   return browser;
 }

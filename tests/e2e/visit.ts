@@ -26,6 +26,8 @@ export interface VisitOptions extends BrowserContextOptions {
 
 /** Open pages that earlier tests no longer need, by their browser settings. */
 const idlePages = new Map<string, Page[]>();
+/** Origins for which a page may have stored something. */
+const visitedOrigins = new Set<string>();
 
 /**
  * Opens a page for a new visitor, without cookies or drafts. If possible, it reuses the page of an
@@ -52,6 +54,10 @@ async function openPage(
   if (!checksTypes) await context.addInitScript(silenceTypeChecker);
   if (holdsFrameClock) await context.addInitScript(holdFrameClock);
   context.setDefaultTimeout(PATIENCE_MS);
+  context.on("page", (page) =>
+    page.on("framenavigated", (frame) => {
+      if (frame.url().startsWith("http")) visitedOrigins.add(new URL(frame.url()).origin);
+    }));
   return await context.newPage();
 }
 
@@ -95,12 +101,22 @@ async function leave(page: Page, options: BrowserContextOptions): Promise<boolea
   });
   // A test that has set the clock cannot set it back.
   if (Math.abs(nowMs - Date.now()) > PATIENCE_MS) return false;
-  await context.setStorageState({ cookies: [], origins: [] });
+  await clearStorage(page);
   await context.clearPermissions();
   await page.setViewportSize(options.viewport ?? VIEWPORT);
   const { colorScheme = "light", reducedMotion = "no-preference" } = options;
   await page.emulateMedia({ media: null, colorScheme, reducedMotion });
   return true;
+}
+
+/** Deletes cookies and local storage. The driver's own way would open a new page for that. */
+async function clearStorage(page: Page): Promise<void> {
+  await page.context().clearCookies();
+  const session = await page.context().newCDPSession(page);
+  for (const origin of visitedOrigins) {
+    await session.send("Storage.clearDataForOrigin", { origin, storageTypes: "local_storage" });
+  }
+  await session.detach();
 }
 
 /**
@@ -159,6 +175,7 @@ async function findViolations(page: Page, part?: string): Promise<string[]> {
     const { axe } = globalThis as unknown as { readonly axe: typeof import("axe-core") };
     const { violations } = await axe.run(part ?? document, {
       resultTypes: ["violations"],
+      selectors: false,
       // Do not load the style sheets again, for a rule about a locked orientation of the screen.
       preload: false,
     });

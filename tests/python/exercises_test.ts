@@ -1,4 +1,4 @@
-/** The stored score covers the hidden suites. These tests notice a broken runtime or API sooner. */
+/** The gate covers the hidden suites. These tests notice a broken runtime or API sooner. */
 import assert from "node:assert/strict";
 import { runSuite } from "@/engine/run_suite.ts";
 import { locateFiles } from "@/languages/languages.ts";

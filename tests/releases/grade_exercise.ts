@@ -3,6 +3,7 @@
  * runs in a copy of the source, where `@/exercises/` leads to the exercises of a release.
  */
 import { runHiddenSuite } from "@/tests/exercises/run_hidden_suite.ts";
+import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms } from "@/tools/check/grade_programs.ts";
 
@@ -12,7 +13,8 @@ const solution = programs.find(({ kind }) => kind === "solution")!;
 const wrong = programs.find(({ kind }) => kind === "wrong")!;
 
 const { verdict, score } = await runHiddenSuite(slug, solution.source);
-const { checks } = await runHiddenSuite(slug, wrong.source);
+const only = wrong.fails === NO_EXCEPTION.name ? undefined : [wrong.fails!];
+const { checks } = await runHiddenSuite(slug, wrong.source, only);
 const namedCheck = checks.find(({ name }) => name === wrong.fails);
 
 const result = { solution: { verdict, score }, wrongProgram: namedCheck?.verdict };

@@ -11,6 +11,7 @@ import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { listFiles } from "@/lib/hash_files.ts";
 import releases from "@/tools/pack/releases.json" with { type: "json" };
 import { findEsbuildBinary } from "@/tools/permissions.ts";
+import { FRUGAL_V8_FLAGS } from "@/tools/test/run_deno_test.ts";
 import { copyWithRelease } from "./copy_with_release.ts";
 
 /** An exercise of every release that needs little of the sandbox's CPU limit. */
@@ -56,7 +57,7 @@ function runScript(release: Release, args: readonly string[]): Promise<string> {
     "--allow-env",
     `--allow-run=${PROGRAMS.join()}`,
   ];
-  return runDeno(release, ["run", "--cached-only", ...permissions, ...args]);
+  return runDeno(release, ["run", "--cached-only", FRUGAL_V8_FLAGS, ...permissions, ...args]);
 }
 
 /** Tests releases in parallel. Waits for all of them, even if one fails. */

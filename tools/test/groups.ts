@@ -27,7 +27,7 @@ export interface TestGroup {
 const { bubblewrap, prlimit, pkill, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
 const SANDBOX_TOOLS = [bubblewrap, prlimit];
 
-/** All groups, fastest first, in the order in which they run. */
+/** All groups, fastest first. */
 export const TEST_GROUPS: readonly TestGroup[] = [
   {
     name: "pure",
@@ -36,8 +36,8 @@ export const TEST_GROUPS: readonly TestGroup[] = [
   },
   {
     name: "compartment",
-    folders: ["sandbox/inner", "islands", "exercises", "graders", "languages"],
-    // SES, its dependencies and Lezer read environment variables.
+    folders: ["sandbox/inner", "islands", "exercises", "graders", "languages", "tests/tidy"],
+    // SES, its dependencies, Lezer and TypeScript read environment variables.
     permissions: () => ["--allow-read=.", "--allow-env"],
   },
   {
@@ -57,8 +57,14 @@ export const TEST_GROUPS: readonly TestGroup[] = [
   },
   {
     name: "sandbox",
-    folders: ["sandbox", "server/submissions", "server/archives", "tests/terms", "tools"],
+    folders: ["sandbox", "server/submissions", "server/archives", "tests/terms"],
     permissions: createGradingPermissions,
+    programs: SANDBOX_TOOLS,
+  },
+  {
+    name: "tools",
+    folders: ["tools"],
+    permissions: createBundlingPermissions,
     programs: SANDBOX_TOOLS,
   },
   {
@@ -104,17 +110,17 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     repeats: /from "@\/tests\/support\/storage\/test_storage\.ts"/,
   },
   {
-    name: "Chromium",
-    folders: ["tests/e2e"],
-    permissions: createBrowserPermissions,
-    programs: [...SANDBOX_TOOLS, chromium],
-    sharesResources: true,
-  },
-  {
     name: "Firefox and WebKit",
     folders: ["tests/browsers"],
     permissions: createBrowserPermissions,
     programs: [...SANDBOX_TOOLS, firefox, webkit, xvfb],
+    sharesResources: true,
+  },
+  {
+    name: "Chromium",
+    folders: ["tests/e2e"],
+    permissions: createBrowserPermissions,
+    programs: [...SANDBOX_TOOLS, chromium],
     sharesResources: true,
   },
 ];
@@ -130,7 +136,7 @@ function createGradingPermissions({ tempDir, programs }: TestPaths): string[] {
   ];
 }
 
-/** Permissions for grading with other graders than the project's, which must be bundled first. */
+/** Permissions for grading and for running the bundler, as other graders than the project's need. */
 function createBundlingPermissions(paths: TestPaths): string[] {
   return createGradingPermissions({ ...paths, programs: [...paths.programs, paths.esbuild] });
 }

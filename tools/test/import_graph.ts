@@ -1,27 +1,25 @@
-import { resolveImport, scanImports } from "../sources/scan_imports.ts";
-import { listProject, readSource } from "../sources/list_sources.ts";
+import { buildSync } from "esbuild";
+import { createBundleOptions } from "@/lib/source_aliases.ts";
 
 /** For each TypeScript file, the project's files that it imports at run time. */
 export type ImportGraph = ReadonlyMap<string, readonly string[]>;
 
-let loadedGraph: Promise<ImportGraph> | undefined;
-
-/** Reads the imports of all sources, once. */
-export function readImportGraph(): Promise<ImportGraph> {
-  return loadedGraph ??= scanProject();
-}
-
-async function scanProject(): Promise<ImportGraph> {
-  const { imports } = JSON.parse(await Deno.readTextFile("deno.json"));
-  const sources = (await listProject()).filter((path) => /\.tsx?$/.test(path));
+/** Asks the bundler for the imports of some files, and of all files that they reach. */
+export function readImportGraph(paths: readonly string[]): ImportGraph {
+  const contents = paths.map((path) => `import ${JSON.stringify(`./${path}`)};`).join("\n");
+  const { metafile } = buildSync({
+    ...createBundleOptions(Deno.cwd()),
+    stdin: { contents, resolveDir: Deno.cwd() },
+    packages: "external",
+    logOverride: {},
+    write: false,
+    metafile: true,
+  });
   return new Map(
-    await Promise.all(sources.map(async (path) => {
-      const foundImports = scanImports(await readSource(path)).filter(({ isTypeOnly }) =>
-        !isTypeOnly
-      );
-      const targets = foundImports.map(({ specifier }) => resolveImport(path, specifier, imports));
-      return [path, targets.flatMap((target) => "path" in target ? [target.path] : [])] as const;
-    })),
+    Object.entries(metafile!.inputs).map(([path, { imports }]) => [
+      path,
+      imports.filter(({ external }) => !external).map((each) => each.path),
+    ]),
   );
 }
 

@@ -7,11 +7,11 @@ Deno.test("findReachable() follows indirect imports, and handles cycles", () => 
   deepEqual(findReachable(graph, ["a"]), ["a", "b", "c"]);
 });
 
-Deno.test("readImportGraph() contains runtime imports, and no type imports", async () => {
-  const graph = await readImportGraph();
+// Outside the test, where esbuild's thread would count as a leak.
+const graph = readImportGraph(["server/submissions/grader/grader.ts"]);
 
-  const ownImports = graph.get("tools/test/import_graph.ts") ?? [];
-  ok(ownImports.includes("tools/sources/scan_imports.ts"), ownImports.join());
-  const examine = graph.get("server/submissions/grader/verify_verdict.ts") ?? [];
-  ok(!examine.includes("sandbox/protocol.ts"), examine.join());
+Deno.test("readImportGraph() contains runtime imports, and no type imports", () => {
+  const imports = graph.get("server/submissions/grader/language_grader.ts")!;
+  ok(imports.includes("sandbox/limits.ts"), imports.join());
+  ok(!imports.includes("sandbox/protocol.ts"), imports.join());
 });

@@ -19,7 +19,7 @@ export interface DenoTestResult {
 
 /** The line of a test or step that has ended. */
 const RESULT_LINE = / \.\.\. (?:ok|FAILED|ignored|cancelled)\b.*\(\w[\wµ]*\)$/;
-/** Lines that say nothing about a failure. On one core, Deno also announces each file and test. */
+/** Lines that say nothing about a failure. Deno also announces each file and test. */
 const NOISE_LINES = [
   / \.\.\. (?:ok|ignored) \([\wµ]+\)$/,
   / has been running for over \(/,
@@ -38,6 +38,9 @@ const QUIET_ENV = {
   RUST_BACKTRACE: "0",
 };
 
+/** Saves CPU time in short processes, which end before their slowest compiler has paid off. */
+export const FRUGAL_V8_FLAGS = "--v8-flags=--no-turbofan,--min-semi-space-size=16";
+
 /** Time for Deno to list its pending tests, before it is killed. */
 const EXIT_MS_MAX = 30_000;
 
@@ -46,7 +49,15 @@ export async function runDenoTest(
   { env, signal, onResult }: DenoTestOptions,
 ): Promise<DenoTestResult> {
   const child = new Deno.Command(Deno.execPath(), {
-    args: ["test", "--quiet", "--no-prompt", "--no-check", "--cached-only", ...args],
+    args: [
+      "test",
+      "--quiet",
+      "--no-prompt",
+      "--no-check",
+      "--cached-only",
+      FRUGAL_V8_FLAGS,
+      ...args,
+    ],
     env: { ...env, ...QUIET_ENV },
     stdin: "null",
     stdout: "piped",

@@ -1,88 +1,71 @@
-import { pathToFileURL } from "node:url";
-import { findEsbuildBinary } from "../permissions.ts";
+import PQueue from "p-queue";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
-import { findOnPath } from "./find_on_path.ts";
-import { findTestGroup, TEST_GROUPS, type TestGroup } from "./groups.ts";
-import { runDenoTest } from "./run_deno_test.ts";
-import { findPostgres, startPostgres } from "./start_postgres.ts";
+import { TEST_GROUPS, type TestGroup } from "./groups.ts";
+import { findReachable, type ImportGraph, readImportGraph } from "./import_graph.ts";
+import type { DenoTestResult } from "./run_deno_test.ts";
+import { type PreparedGroup, runModule } from "./run_module.ts";
+import type { TestRun } from "./select_tests.ts";
+import { findPostgres, type PostgresServer, startPostgres } from "./start_postgres.ts";
 import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test_counts.ts";
 import { findTestProgram } from "./test_programs.ts";
-import { findReachable, readImportGraph } from "./import_graph.ts";
 
 /**
- * Maximum number of test modules that run at the same time. Each browser test module uses a browser
- * and several sites, which need much memory.
+ * Number of modules that run at the same time. Tests often wait, so it is one more than there are
+ * cores. It has a limit, since a browser and its sites need much memory.
  */
-const JOBS_MAX = 4;
+const JOB_COUNT = Math.min(navigator.hardwareConcurrency + 1, 5);
+
+/** Changes the global objects permanently, for all tests that run in the same module. */
+const LOCKDOWN_MODULE = "sandbox/inner/lockdown.ts";
 
 /**
- * Number of bundled modules per job. With more than one, all jobs finish at nearly the same time.
+ * Runs test files in groups, each with only the permissions that it needs. The groups share the
+ * cores. Prints one line for each group, and the details of failures.
  */
-const BUNDLES_PER_JOB = 2;
-
-/**
- * Time without any test ending, after which the running ones count as hung. The longest test takes
- * about a minute on two free cores.
- */
-const SILENCE_MS_MAX = 10 * 60_000;
-
-/** A group's files, with what was found or started for them. */
-interface GroupRun {
-  readonly group: TestGroup;
-  readonly files: readonly string[];
-  /** Paths of the programs that the tests may run. */
-  readonly programs: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-}
-
-/**
- * Runs test files in groups, each with only the permissions that it needs. Prints one line for each
- * group, and the details of failures.
- */
-export async function runTests(files: readonly string[]): Promise<TestCounts> {
-  let counts = NO_TESTS;
-  for (const group of TEST_GROUPS) {
-    const groupFiles = await listFilesOfGroup(group, files);
-    if (groupFiles.length > 0) counts = addTestCounts(counts, await runGroup(group, groupFiles));
+export async function runTests(runs: readonly TestRun[]): Promise<TestCounts> {
+  const graph = readImportGraph(runs.map(({ file }) => file));
+  const queue = new PQueue({ concurrency: JOB_COUNT });
+  const running: Promise<TestCounts>[] = [];
+  let resultCount = 0;
+  const onResult = (): void => showProgressLine(`${++resultCount} done`);
+  // Slow groups have priority, so that short modules fill the cores at the end.
+  for (const [priority, group] of TEST_GROUPS.entries()) {
+    const groupFiles = runs.filter((run) => run.group === group).map(({ file }) => file);
+    if (groupFiles.length === 0) continue;
+    const prepared = await prepareGroup(group);
+    if ("advice" in prepared) {
+      running.push(skipGroup(group, groupFiles, prepared.advice));
+      continue;
+    }
+    const modules = splitIntoModules(groupFiles, graph).map((module) =>
+      queue.add(() => runModule(prepared, module, onResult), { priority })
+    );
+    running.push(reportGroup(group, modules).finally(() => prepared.postgres?.stop()));
   }
-  return counts;
+  return (await Promise.all(running)).reduce(addTestCounts, NO_TESTS);
 }
 
-async function listFilesOfGroup(
+/** Finds or installs a group's programs, and starts its database server. */
+async function prepareGroup(
   group: TestGroup,
-  files: readonly string[],
-): Promise<readonly string[]> {
-  const { repeats } = group;
-  if (repeats === undefined) return files.filter((file) => findTestGroup(file) === group);
-  const sources = await Promise.all(files.map((file) => Deno.readTextFile(file)));
-  return files.filter((file, index) =>
-    findTestGroup(file) === group || repeats.test(sources[index])
-  );
-}
-
-async function runGroup(group: TestGroup, files: readonly string[]): Promise<TestCounts> {
+): Promise<PreparedGroup & { readonly postgres?: PostgresServer } | { readonly advice: string }> {
   const programs: string[] = [];
   const env: Record<string, string> = {};
   for (const program of group.programs ?? []) {
     const found = await findTestProgram(program);
     if ("advice" in found) {
       if (program.isOptional) continue;
-      return await skipGroup(group, files, found.advice);
+      return found;
     }
     programs.push(found.path);
     if (program.variable !== undefined) env[program.variable] = found.path;
   }
-  if (!group.needsPostgres) return await runFiles({ group, files, programs, env });
+  if (!group.needsPostgres) return { group, programs, env };
 
-  const postgres = await findPostgres();
-  if ("advice" in postgres) return await skipGroup(group, files, postgres.advice);
-  const server = await startPostgres(postgres);
-  try {
-    env.TEST_POSTGRES_URL = server.url;
-    return await runFiles({ group, files, programs, env });
-  } finally {
-    await server.stop();
-  }
+  const found = await findPostgres();
+  if ("advice" in found) return found;
+  const postgres = await startPostgres(found);
+  return { group, programs, postgres, env: { ...env, TEST_POSTGRES_URL: postgres.url } };
 }
 
 /** Counts a group's tests as skipped. In CI, where everything must run, they count as failed. */
@@ -97,77 +80,27 @@ async function skipGroup(
   return { ...NO_TESTS, [Deno.env.get("CI") ? "failed" : "skipped"]: count };
 }
 
-async function runFiles({ group, files, programs, env }: GroupRun): Promise<TestCounts> {
-  const startMs = performance.now();
-  const tempDir = await Deno.makeTempDir({ prefix: "truthlab-test-" });
-  const jobCount = Math.min(navigator.hardwareConcurrency, JOBS_MAX);
-  const hang = new AbortController();
-  const watchdog = () => setTimeout(() => hang.abort(), SILENCE_MS_MAX);
-  let timer = watchdog();
-  let resultCount = 0;
-  try {
-    const bundles = { folder: `${tempDir}/bundles`, count: BUNDLES_PER_JOB * jobCount };
-    const { counts, details } = await runDenoTest([
-      "--parallel",
-      "--preload=./tools/test/seed_random_tests.ts",
-      ...group.sharesResources ? [] : ["--sanitize-ops", "--sanitize-resources"],
-      ...group.permissions({ tempDir, programs, esbuild: await findEsbuildBinary() }),
-      ...await bundleTests(files, bundles),
-    ], {
-      env: { ...env, TMPDIR: tempDir, DENO_JOBS: String(jobCount) },
-      signal: hang.signal,
-      onResult() {
-        clearTimeout(timer);
-        timer = watchdog();
-        showProgressLine(`${group.name}: ${++resultCount} done`);
-      },
-    });
-    showProgressLine("");
-    const seconds = Math.round((performance.now() - startMs) / 1_000);
-    console.log(`${group.name}: ${formatTestCounts(counts)} (${seconds} s)`);
-    if (details !== "") console.log(`\n${details}\n`);
-    return counts;
-  } finally {
-    clearTimeout(timer);
-    await killProcessesUsing(tempDir);
-    await Deno.remove(tempDir, { recursive: true });
-  }
-}
-
-/** Kills the sites and browsers that failed tests have left behind. Their arguments name the folder. */
-async function killProcessesUsing(tempDir: string): Promise<void> {
-  const pkill = await findOnPath(["pkill"]);
-  if (pkill === undefined) return;
-  await new Deno.Command(pkill, { args: ["-KILL", "-f", tempDir], stdin: "null" }).output();
-}
-
-/** Changes the global objects permanently, for all tests that run in the same module. */
-const LOCKDOWN_MODULE = "sandbox/inner/lockdown.ts";
-
-/**
- * Writes modules that import several test files each, and returns the paths of all modules to run.
- * Loading the code that tests share takes longer than most tests, and so does starting a browser or
- * a site: a module does that once.
- */
-async function bundleTests(
-  files: readonly string[],
-  { folder, count }: { readonly folder: string; readonly count: number },
-): Promise<string[]> {
-  const graph = await readImportGraph();
-  const filesWithLockdown = files.filter((file) =>
-    findReachable(graph, [file]).includes(LOCKDOWN_MODULE)
+/** Shares files among the jobs. Those that use lockdown get modules of their own. */
+function splitIntoModules(files: readonly string[], graph: ImportGraph): string[][] {
+  const kinds = Map.groupBy(
+    files,
+    (file) => findReachable(graph, [file]).includes(LOCKDOWN_MODULE),
   );
-  const otherFiles = files.filter((file) => !filesWithLockdown.includes(file));
-  await Deno.mkdir(folder);
-  const paths: string[] = [];
-  for (let part = 0; part < Math.min(count, otherFiles.length); part++) {
-    const bundledFiles = otherFiles.filter((_, index) => index % count === part);
-    const imports = bundledFiles.map((file) =>
-      `import ${JSON.stringify(pathToFileURL(file).href)};\n`
-    );
-    const path = `${folder}/part_${part + 1}_test.ts`;
-    await Deno.writeTextFile(path, imports.join(""));
-    paths.push(path);
-  }
-  return [...filesWithLockdown, ...paths];
+  return [...kinds.values()].flatMap((kind) => [
+    ...Map.groupBy(kind, (_, index) => index % JOB_COUNT).values(),
+  ]);
+}
+
+async function reportGroup(
+  { name }: TestGroup,
+  modules: readonly Promise<DenoTestResult>[],
+): Promise<TestCounts> {
+  const results = await Promise.all(modules);
+  const counts = results.map(({ counts }) => counts).reduce(addTestCounts);
+  showProgressLine("");
+  console.log(
+    `${name}: ${formatTestCounts(counts)} (after ${Math.round(performance.now() / 1_000)} s)`,
+  );
+  for (const { details } of results) if (details !== "") console.log(`\n${details}\n`);
+  return counts;
 }

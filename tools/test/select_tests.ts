@@ -1,9 +1,21 @@
 import { UsageError } from "../terminal/usage_error.ts";
+import { findTestGroup, TEST_GROUPS, type TestGroup } from "./groups.ts";
 import { findReachable, type ImportGraph } from "./import_graph.ts";
 
-/** Files and folders of the tests that only `deno task test --slow` runs. */
-export const SLOW_TESTS = [
+/** The quick tests in `tests/`. All tests that stand beside their source are quick too. */
+const QUICK_TESTS = [
+  "tests/hostile",
+  "tests/platform",
+  "tests/rafts",
+  "tests/routes",
+  "tests/server/journey_test.ts",
+  "tests/tidy",
+];
+
+/** Tests that take minutes, and import nearly everything. */
+const SLOWEST_TESTS = [
   "tests/browsers",
+  "tests/commands/checkout_test.ts",
   "tests/e2e/account",
   "tests/e2e/chapter",
   "tests/e2e/figures",
@@ -22,8 +34,26 @@ function isBelow(file: string, path: string): boolean {
   return file === path || file.startsWith(`${path}/`);
 }
 
-export function isSlowTest(file: string): boolean {
-  return SLOW_TESTS.some((path) => isBelow(file, path));
+/** A test file, and a group in which it runs. */
+export interface TestRun {
+  readonly file: string;
+  readonly group: TestGroup;
+}
+
+/** Lists each file with its own group, and with each group that repeats it. */
+export function listRuns(files: readonly string[]): TestRun[] {
+  return files.flatMap((file) =>
+    TEST_GROUPS.filter((group) =>
+      group === findTestGroup(file) || group.repeats?.test(Deno.readTextFileSync(file))
+    )
+      .map((group) => ({ file, group }))
+  );
+}
+
+/** Returns true for the runs of `deno task test --slow`, and false for those of `deno task test`. */
+export function isSlow({ file, group }: TestRun): boolean {
+  if (group.needsPostgres) return true;
+  return isBelow(file, "tests") && !QUICK_TESTS.some((path) => isBelow(file, path));
 }
 
 /**
@@ -58,7 +88,7 @@ const SHARING_FIGURES_MAX = 3;
 /**
  * Returns the test files that import a changed file, directly or through others, the browser tests
  * of changed figures and of a few figures that share changed code, and `TESTS_ALWAYS_RUN`. Other
- * slow tests count only if they have changed themselves. Without changes it returns none.
+ * `SLOWEST_TESTS` count only if they have changed themselves. Without changes it returns none.
  */
 export function selectTestsByChange(
   allFiles: readonly string[],
@@ -75,7 +105,9 @@ export function selectTestsByChange(
   ].map(findFigureTest);
   return allFiles.filter((file) =>
     TESTS_ALWAYS_RUN.some((path) => isBelow(file, path)) || figureTests.includes(file) ||
-    (isSlowTest(file) ? changedFiles.includes(file) : importsChangedFile(file))
+    (SLOWEST_TESTS.some((path) => isBelow(file, path))
+      ? changedFiles.includes(file)
+      : importsChangedFile(file))
   );
 }
 

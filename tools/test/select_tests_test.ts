@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { UsageError } from "../terminal/usage_error.ts";
-import { selectTestsByChange, selectTestsByPath } from "./select_tests.ts";
+import { isSlow, listRuns, selectTestsByChange, selectTestsByPath } from "./select_tests.ts";
 
 const TESTS = [
   "db/drafts_test.ts",
@@ -18,6 +18,16 @@ const IMPORTS = new Map([
   [CLOCK_SKEW, ["lib/hash.ts"]],
   ["islands/figures/CalmElection.tsx", ["islands/figures/kit/scene/NodeClock.tsx"]],
 ]);
+
+Deno.test("a test of storage is quick with SQLite, and runs with PostgreSQL among the slow ones", () => {
+  const files = ["server/submissions/shares/shares_test.ts", "tests/e2e/journey_test.ts"];
+
+  assert.deepEqual(listRuns(files).map((run) => [run.group.name, isSlow(run)]), [
+    ["sandbox", false],
+    ["PostgreSQL", true],
+    ["Chromium", true],
+  ]);
+});
 
 Deno.test("selectTestsByPath() takes files and folders, and rejects a path without tests", () => {
   assert.deepEqual(selectTestsByPath(TESTS, ["db", "engine/random_test.ts"]), TESTS.slice(0, 2));

@@ -10,6 +10,7 @@ import type { Database } from "@/server/db/schema.ts";
 import { createClientInfo } from "@/server/http/client_info.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
 import { createTicketService } from "@/server/http/tickets.ts";
+import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
 import { createPlatformIntegration } from "@/server/lti/platform_integration.ts";
 import { createScoreSender } from "@/server/lti/send_scores.ts";
 import { createTaskRunService } from "@/server/practice/task_runs.ts";
@@ -28,13 +29,19 @@ export type TestSchool = Awaited<ReturnType<typeof openTestSchool>>;
 /** Replaces the platform's answer to a request of the site, or returns undefined to keep it. */
 type Interceptor = (request: Request) => Response | undefined | Promise<Response | undefined>;
 
+/** Generating an RSA key takes longer than most tests, so all sites of a process share one. */
+let sharedKey: Uint8Array | undefined;
+
 /**
  * Connects a site and a learning platform in this process. Until the result is disposed of, the
  * clock stands still and `fetch` reaches only the platform.
  */
 export async function openTestSchool(db: Database, dataDir: string, kind: PlatformKind) {
   const origin = `https://${kind}.example`;
+  const keyFile = `${dataDir}/${LTI_KEY_FILE}`;
+  if (sharedKey !== undefined) await Deno.writeFile(keyFile, sharedKey, { mode: 0o600 });
   const services = await openServices(db, dataDir, `${kind}.example:443`);
+  sharedKey ??= await Deno.readFile(keyFile);
   const site = createApp(services).handler();
   const send = (request: Request): Promise<Response> =>
     request.url.startsWith(origin) ? platform.handle(request) : site(request);

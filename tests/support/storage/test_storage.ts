@@ -1,6 +1,6 @@
 import type { Client } from "pg";
 import type { Database } from "@/server/db/schema.ts";
-import { openDatabase } from "@/server/db/open_database.ts";
+import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 
 /** Storage for the data of one test. */
 export interface TestStorage {
@@ -14,13 +14,17 @@ export interface TestStorage {
 const SERVER = "TEST_POSTGRES_URL";
 
 /**
- * Creates empty storage. Test files that use it run twice, with SQLite and with PostgreSQL
- * (`tools/test/groups.ts`).
+ * Creates a database with empty tables, from a template: that is much faster than the migrations.
+ * Test files that use it run twice, with SQLite and with PostgreSQL (`tools/test/groups.ts`).
  */
 export async function createTestStorage(): Promise<TestStorage> {
   const dataDir = await Deno.makeTempDir();
   const server = Deno.env.get(SERVER);
   const database = server === undefined ? undefined : await makeDatabase(server);
+  if (server === undefined) {
+    const bytes = await (sqliteTemplate ??= createSqliteTemplate());
+    await Deno.writeFile(`${dataDir}/${DATABASE_FILE}`, bytes, { mode: 0o600 });
+  }
   return {
     dataDir,
     url: database?.url,
@@ -48,7 +52,16 @@ export async function withDatabase(
   }
 }
 
-/** A database with empty tables. Copying it is much faster than running the migrations. */
+let sqliteTemplate: Promise<Uint8Array> | undefined;
+
+async function createSqliteTemplate(): Promise<Uint8Array> {
+  const folder = await Deno.makeTempDir();
+  const db = await openDatabase(folder);
+  await db.destroy();
+  return await Deno.readFile(`${folder}/${DATABASE_FILE}`)
+    .finally(() => Deno.remove(folder, { recursive: true }));
+}
+
 const TEMPLATE_DATABASE = "template_of_tests";
 
 async function makeDatabase(server: string): Promise<{ url: string; drop(): Promise<void> }> {
@@ -61,7 +74,7 @@ async function makeDatabase(server: string): Promise<{ url: string; drop(): Prom
       await client.query(`create database ${TEMPLATE_DATABASE}`);
       await (await openDatabase("", addressOf(server, TEMPLATE_DATABASE))).destroy();
     }
-    await client.query(`create database ${name} template ${TEMPLATE_DATABASE}`);
+    await client.query(`create database ${name} template ${TEMPLATE_DATABASE} strategy file_copy`);
   });
   return {
     url: addressOf(server, name),
