@@ -84,8 +84,9 @@ const GRADERS_MAX = 256;
 function readPathSetting(name: string, env: Environment): string | undefined {
   const path = env.get(name)?.replace(/(?<=.)\/+$/, "");
   if (path === undefined || path === "") return undefined;
-  if (!/[\s,]/.test(path)) return path;
-  throw new StartError(`${name} is "${path}": choose a path without spaces and commas`);
+  // Commas separate the paths of a permission, and line breaks separate permissions.
+  if (!/[\r\n,]/.test(path)) return path;
+  throw new StartError(`${name} is "${path}": choose a path without commas and line breaks`);
 }
 
 function readGraders(text: string | undefined): number | undefined {
