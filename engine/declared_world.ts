@@ -91,6 +91,7 @@ export interface Deadline {
   readonly ms: number;
 }
 
+/** Maximum duration of an outage in a swarm. */
 export const OUTAGE_MS_MAX = 300_000;
 
 /** Maximum deviation of a drifting clock's rate, as a share of the true rate. */

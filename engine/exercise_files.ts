@@ -36,6 +36,7 @@ export interface Mutant {
   readonly edits: readonly Edit[];
 }
 
+/** A replacement in the text of a program. */
 export type Edit = readonly [search: string, replacement: string];
 
 /** Default export of `solutions/<slug>/mutants.ts`: the exercise's mutants by name. */

@@ -93,6 +93,7 @@ export interface Scenario {
   readonly settleMs?: number;
 }
 
+/** Creates a monitor for one run. */
 export type MonitorFactory = Check["monitor"];
 
 /**

@@ -21,6 +21,7 @@ export interface Clients {
   afterRecovery?(): readonly ClientCommand[];
 }
 
+/** A command that a swarm's client sends. */
 export interface ClientCommand {
   readonly body: Data;
   /** Default: `pickNode()`. */
