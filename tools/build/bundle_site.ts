@@ -23,6 +23,7 @@ export const bundleSite: BuildStep = {
     "routes",
     "sandbox",
     "server",
+    "solutions",
   ],
 
   async run(root) {

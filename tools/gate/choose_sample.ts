@@ -4,8 +4,7 @@ import type { TestProgram } from "../check/grade_programs.ts";
 const SAMPLE_SIZE = 12;
 
 /**
- * Maximum number of variants after a change to exercises. All variants of any one exercise fit, and
- * the gate still costs less than a tenth of a full score.
+ * Maximum number of variants after a change to exercises. All variants of any one exercise fit.
  */
 export const VARIANTS_MAX = 35;
 

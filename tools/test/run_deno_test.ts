@@ -17,11 +17,11 @@ export interface DenoTestResult {
   readonly details: string;
 }
 
-/** The line of a test or step that has ended. */
-const RESULT_LINE = / \.\.\. (?:ok|FAILED|ignored|cancelled)\b.*\(\w[\wµ]*\)$/;
+/** The line of a test or step that has ended. After a remark, the result has a line of its own. */
+const RESULT_LINE = /(?: \.\.\.|^) (?:ok|FAILED|ignored|cancelled)\b.*\(\w[\wµ]*\)$/;
 /** Lines that say nothing about a failure. Deno also announces each file and test. */
 const NOISE_LINES = [
-  / \.\.\. (?:ok|ignored) \([\wµ]+\)$/,
+  /(?: \.\.\.|^) (?:ok|ignored) \([\wµ]+\)$/,
   / has been running for over \(/,
   /^error: Test failed$/,
   /^running \d+ tests? from | \.\.\.$/,
