@@ -1,7 +1,7 @@
 import type { CheckResult } from "@/engine/types.ts";
 import type { Limit } from "@/engine/world/guest.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
-import { createChildCommand, type OsSandbox } from "./os_sandbox.ts";
+import { createChildCommand, createChildEnv, type OsSandbox } from "./os_sandbox.ts";
 import type { ChildJob, ChildMessage } from "./protocol.ts";
 import { parseChildMessage } from "./parse_child_message.ts";
 import { ShapeError, TooLongError } from "./shapes.ts";
@@ -66,7 +66,7 @@ export class ChildProcess {
     this.#process = new Deno.Command(command, {
       args,
       clearEnv: true,
-      env: { NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1" },
+      env: createChildEnv(options.bundle),
       stdin: "piped",
       stdout: "piped",
       stderr: "piped",

@@ -1,7 +1,12 @@
 import assert from "node:assert/strict";
 import { ChildProcess, type JobOutcome } from "./child.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
-import { createChildCommand, detectOsSandbox, type OsSandbox } from "./os_sandbox.ts";
+import {
+  createChildCommand,
+  detectOsSandbox,
+  findCodeCacheFolder,
+  type OsSandbox,
+} from "./os_sandbox.ts";
 
 // These tests check each layer of the outer sandbox separately. The child processes run scripts
 // that simulate a program which has escaped from the inner sandbox.
@@ -67,6 +72,18 @@ Deno.test("a child process without a sandbox of the operating system has no perm
   }, noSandbox);
 
   assert.deepEqual(succeeded, []);
+});
+
+Deno.test("a child process keeps Deno's cache beside its bundle, and needs no home folder", async () => {
+  const folder = await Deno.makeTempDir();
+  const bundle = `${folder}/child.js`;
+  await Deno.writeTextFile(bundle, ACCEPT_JOB_SCRIPT);
+  const child = new ChildProcess({ osSandbox: noSandbox, deno: Deno.execPath(), bundle });
+
+  await child.run({ nonce: "n", slug: "x", source: "", seed: 1 });
+
+  assert.ok((await Deno.stat(findCodeCacheFolder(bundle))).isDirectory);
+  await Deno.remove(folder, { recursive: true });
 });
 
 Deno.test("the heap limit ends a child process that allocates without end", async () => {

@@ -175,6 +175,14 @@ export function createChildCommand(
 }
 
 /**
+ * Returns all environment variables of a child process. Without `DENO_DIR`, Deno looks up the user's
+ * home folder, and refuses to start if there is none, as in a container with an arbitrary user id.
+ */
+export function createChildEnv(bundle: string): Record<string, string> {
+  return { NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1", DENO_DIR: findCodeCacheFolder(bundle) };
+}
+
+/**
  * Returns the folder in which Deno caches the compiled bundle, for child processes to read. Deno
  * finds the code by the bundle's path, so a project that was moved or copied gets another folder.
  */

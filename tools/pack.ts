@@ -142,7 +142,7 @@ async function copyToPackage(path: string, target: string): Promise<void> {
   await Deno.mkdir(`${target}/${path}`.replace(/\/[^/]+$/, ""), { recursive: true });
   if ((await Deno.stat(source)).isFile) return await Deno.copyFile(source, `${target}/${path}`);
   for await (const { name } of Deno.readDir(source)) {
-    if (!/_test\.tsx?$/.test(name)) await copyToPackage(`${path}/${name}`, target);
+    if (!/_test\.tsx?$|\.cache$/.test(name)) await copyToPackage(`${path}/${name}`, target);
   }
 }
 

@@ -3,7 +3,12 @@ import { locateImage } from "@/languages/images.ts";
 import { getLanguage } from "@/languages/languages.ts";
 import { concatBytes } from "@/lib/concat_bytes.ts";
 import { SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
-import { createChildCommand, detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
+import {
+  createChildCommand,
+  createChildEnv,
+  detectOsSandbox,
+  requireOsSandbox,
+} from "@/sandbox/os_sandbox.ts";
 import type { MadeQuestions, QuestionJob } from "@/sandbox/questions/question.ts";
 import {
   choiceReader,
@@ -55,7 +60,7 @@ export function openQuestionMaker(
     const child = new Deno.Command(command, {
       args: args.map((arg) => arg.startsWith("--v8-flags=") ? `${arg},${V8_FLAGS}` : arg),
       clearEnv: true,
-      env: { NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1" },
+      env: createChildEnv(files.bundle),
       stdin: "piped",
       stdout: "piped",
       stderr: "piped",
