@@ -39,7 +39,7 @@ import { define } from "@/server/site/define.ts";
 import PasskeyButton from "@/islands/PasskeyButton.tsx";
 import {
   headersOfAuthError,
-  readClientAddress,
+  limitAttempt,
   statusOfAuthError,
 } from "@/server/accounts/auth_errors.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
@@ -158,24 +158,24 @@ async function claimRosterEntry(
   ctx: Context<State>,
   email: string,
 ): Promise<AuthError | undefined> {
-  const { accounts, db } = ctx.state.services;
-  const authError = await accounts.countAttempt(readClientAddress(ctx));
-  if (authError !== undefined) return { ...authError, field: "email" };
-  if (await claimRosterEntriesByEmail(db, ctx.state.learner!.id, email)) return undefined;
-  return {
-    message: "The class list does not have this address. Try another one, or ask your instructor.",
-    field: "email",
-  };
+  const { learner, services: { db } } = ctx.state;
+  const message =
+    "The class list does not have this address. Try another one, or ask your instructor.";
+  const authError = await limitAttempt<undefined>(
+    ctx,
+    async () => await claimRosterEntriesByEmail(db, learner!.id, email) ? undefined : { message },
+  );
+  return authError && { ...authError, field: "email" };
 }
 
 async function joinCohortByCode(ctx: Context<State>, code: string): Promise<AuthError | undefined> {
-  const { accounts, db } = ctx.state.services;
-  const { learner } = ctx.state;
+  const { learner, services: { db } } = ctx.state;
   const email = (await findPasswordOfLearner(db, learner!.id))?.email;
-  const authError = await accounts.countAttempt(readClientAddress(ctx));
-  if (authError !== undefined) return { ...authError, field: "code" };
-  const cohort = await joinCohort(db, code.trim(), learner!.id, email);
-  if (cohort === undefined) return INVALID_JOIN_CODE_ERROR;
+  const cohort = await limitAttempt(
+    ctx,
+    async () => await joinCohort(db, code.trim(), learner!.id, email) ?? INVALID_JOIN_CODE_ERROR,
+  );
+  if ("message" in cohort) return { ...cohort, field: "code" };
   return cohort.isStaff && {
     message:
       `You are staff of ${cohort.name}, so you were not added to its students. To see what ` +

@@ -6,7 +6,7 @@ import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import ResetCode from "@/islands/ResetCode.tsx";
 import {
   headersOfAuthError,
-  readClientAddress,
+  limitAttempt,
   statusOfAuthError,
 } from "@/server/accounts/auth_errors.ts";
 import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
@@ -39,9 +39,8 @@ export const handler = define.handlers({
     const [code, deed, email, password] = ["code", "deed", "email", "password"].map((name) =>
       decodeUtf8(form.get(name))
     );
-    const { accounts, resetLinks, db } = ctx.state.services;
-    const accountOrError = await accounts.countAttempt(readClientAddress(ctx)) ??
-      await resetLinks.findAccount(code);
+    const { resetLinks, db } = ctx.state.services;
+    const accountOrError = await limitAttempt(ctx, () => resetLinks.findAccount(code));
     if ("message" in accountOrError) return showFormError({ authError: accountOrError });
     const { id, name } = accountOrError;
     if (deed !== "password" && deed !== "enter") {

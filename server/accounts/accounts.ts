@@ -15,10 +15,10 @@ import {
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import { hashPassword, verifyPassword } from "./password_hash.ts";
 import type { ProviderIdentity } from "./provider.ts";
-import { type RateLimiter, rateLimitKeyOfAddress } from "@/server/http/rate_limiter.ts";
+import { createSignInLimiter, type LimitAttempt } from "./sign_in_limiter.ts";
+import type { RateLimiter } from "@/server/http/rate_limiter.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.ts";
 import { isEmailAddress, normalizeEmail } from "@/server/learners/email_address.ts";
@@ -70,11 +70,8 @@ export interface AccountService {
     form: NewPassword,
     ipAddress: string,
   ): Promise<AuthError | undefined>;
-  /**
-   * Counts an attempt to sign in without a password, such as with a reset link. Returns an error if
-   * there were too many from this address.
-   */
-  countAttempt(ipAddress: string): Promise<AuthError | undefined>;
+  /** Limits attempts to sign in without a password, such as with a reset link. */
+  readonly limitAttempt: LimitAttempt;
   /**
    * Signs in with an identity at the OpenID Connect provider. A new identity is linked to the
    * learner's account, which is created if they have none.
@@ -96,59 +93,71 @@ export function createAccountService(
   limits: RateLimiter,
   now: () => number = Date.now,
 ): AccountService {
-  const signInLimiter = createSignInLimiter(limits);
+  const limitAttempt = createSignInLimiter(limits);
   const nowIso = () => new Date(now()).toISOString();
-  const checkRateLimit = async (ipAddress: string, account?: string) =>
-    createRateLimitError(await signInLimiter.take(ipAddress, account));
   return {
-    async signUp(learner, form, ipAddress) {
+    async signUp({ id, role }, form, ipAddress) {
       const email = normalizeEmail(form.email);
       const name = normalizeName(form.name);
-      const authError = checkSignUp({ ...form, name, email }) ?? await checkRateLimit(ipAddress);
-      if (authError !== undefined) return authError;
-      const hash = form.password === "" ? undefined : await hashPassword(form.password);
-      const { id, role } = learner;
-      const account = { id, name, email, hash, code: form.code, createdAt: nowIso() };
-      return await createAccount(db, account) ?? { id, role };
+      return checkSignUp({ ...form, name, email }) ??
+        await limitAttempt({ ipAddress }, async () => {
+          const hash = form.password === "" ? undefined : await hashPassword(form.password);
+          const account = { id, name, email, hash, code: form.code, createdAt: nowIso() };
+          return await createAccount(db, account) ?? { id, role };
+        });
     },
 
-    async signIn(text, password, ipAddress) {
+    signIn(text, password, ipAddress) {
       const email = normalizeEmail(text);
-      const authError = await checkRateLimit(ipAddress, email);
-      if (authError !== undefined) return authError;
-      const account = await findAccountByEmail(db, email);
-      const { isCorrect, isStale } = await verifyPassword(password, account?.hash);
-      // Use one message for unknown addresses and wrong passwords, so that it does not reveal which
-      // addresses have an account.
-      if (account === undefined || !isCorrect) {
-        return { message: WRONG_PASSWORD_MESSAGE, field: "password" };
-      }
-      if (isStale) await replacePasswordHash(db, account.id, await hashPassword(password));
-      return account;
+      return limitAttempt({ ipAddress, account: email }, () => signIn(db, email, password));
     },
 
-    async changePassword({ id, means }, form, ipAddress) {
-      const email = normalizeEmail(form.email);
-      const authError = checkNewPassword(form) ?? await checkRateLimit(ipAddress, id);
-      if (authError !== undefined) return authError;
-      const currentPassword = await findPasswordOfLearner(db, id);
-      const needsCurrentPassword = currentPassword !== undefined && means !== "link";
-      if (
-        needsCurrentPassword &&
-        !(await verifyPassword(form.currentPassword, currentPassword.hash)).isCorrect
-      ) {
-        return { message: "The current password is wrong.", field: "current" };
-      }
-      const hash = await hashPassword(form.password);
-      const row = { learner_id: id, email, hash, changed_at: nowIso() };
-      const isSet = await inTransaction(db, (transaction) => setPassword(transaction, row));
-      return isSet ? undefined : EMAIL_TAKEN_ERROR;
-    },
+    changePassword: async (learner, form, ipAddress) =>
+      checkNewPassword(form) ?? await limitAttempt(
+        { ipAddress, account: learner.id },
+        () => changePassword(db, learner, form, nowIso()),
+      ),
 
-    countAttempt: (ipAddress) => checkRateLimit(ipAddress),
+    limitAttempt,
 
     signInWithProvider: (learner, identity) => signInWithProvider(db, learner, identity, nowIso()),
   };
+}
+
+async function signIn(
+  db: Database,
+  email: string,
+  password: string,
+): Promise<SignedInLearner | AuthError> {
+  const account = await findAccountByEmail(db, email);
+  const { isCorrect, isStale } = await verifyPassword(password, account?.hash);
+  // Use one message for unknown addresses and wrong passwords, so that it does not reveal which
+  // addresses have an account.
+  if (account === undefined || !isCorrect) {
+    return { message: WRONG_PASSWORD_MESSAGE, field: "password" };
+  }
+  if (isStale) await replacePasswordHash(db, account.id, await hashPassword(password));
+  return account;
+}
+
+async function changePassword(
+  db: Database,
+  { id, means }: Learner,
+  form: NewPassword,
+  changedAt: string,
+): Promise<AuthError | undefined> {
+  const currentPassword = await findPasswordOfLearner(db, id);
+  const needsCurrentPassword = currentPassword !== undefined && means !== "link";
+  if (
+    needsCurrentPassword &&
+    !(await verifyPassword(form.currentPassword, currentPassword.hash)).isCorrect
+  ) {
+    return { message: "The current password is wrong.", field: "current" };
+  }
+  const hash = await hashPassword(form.password);
+  const row = { learner_id: id, email: normalizeEmail(form.email), hash, changed_at: changedAt };
+  const isSet = await inTransaction(db, (transaction) => setPassword(transaction, row));
+  return isSet ? undefined : EMAIL_TAKEN_ERROR;
 }
 
 /** Checks a new e-mail address and password. */
@@ -156,42 +165,6 @@ export function checkNewPassword(
   { email, password }: Pick<NewPassword, "email" | "password">,
 ): AuthError | undefined {
   return checkEmail(normalizeEmail(email)) ?? checkPassword(password);
-}
-
-/**
- * Rate limits for sign-ins. One address may try often, since a whole class behind it may sign in
- * within a minute. A single account gets fewer attempts per address, and also a limit for all
- * addresses together, against distributed guessing.
- */
-const ADDRESS_LIMIT = { name: "sign-in from an address", burst: 200, perMinute: 30 };
-const ACCOUNT_AND_ADDRESS_LIMIT = {
-  name: "sign-in to an account from an address",
-  burst: 5,
-  perMinute: 1,
-};
-const ACCOUNT_LIMIT = { name: "sign-in to an account", burst: 50, perMinute: 5 };
-
-export interface SignInLimiter {
-  /**
-   * Counts an attempt to sign in.
-   *
-   * @returns 0 if allowed, otherwise the number of seconds to wait.
-   */
-  take(ipAddress: string, account?: string): Promise<number>;
-}
-
-export function createSignInLimiter(limits: RateLimiter): SignInLimiter {
-  return {
-    async take(ipAddress, account) {
-      const addressKey = rateLimitKeyOfAddress(ipAddress);
-      const waitSeconds = await limits.take(ADDRESS_LIMIT, addressKey);
-      if (waitSeconds > 0 || account === undefined) return waitSeconds;
-      // Check the limit for this account and address first. Attempts that it refuses must not count
-      // for the whole account, since that address could then lock the owner out.
-      return await limits.take(ACCOUNT_AND_ADDRESS_LIMIT, `${addressKey} ${account}`) ||
-        await limits.take(ACCOUNT_LIMIT, account);
-    },
-  };
 }
 
 interface NewAccount {
@@ -281,12 +254,6 @@ export const EMAIL_TAKEN_ERROR: AuthError = {
   message: "This e-mail address cannot be used. If it is yours, sign in instead.",
   field: "email",
 };
-
-function createRateLimitError(waitSeconds: number): AuthError | undefined {
-  if (waitSeconds === 0) return undefined;
-  const message = `Too many attempts. Try again ${formatRetryDelay(waitSeconds)}.`;
-  return { message, retryAfterSeconds: waitSeconds };
-}
 
 function checkSignUp({ name, code, email, password }: SignUpForm): AuthError | undefined {
   if (code === "" && email === "") {

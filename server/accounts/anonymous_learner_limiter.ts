@@ -31,7 +31,7 @@ export interface AnonymousLearnerLimiter {
 export function createAnonymousLearnerLimiter(
   { db, limits, now = Date.now, rate = LEARNER_CREATION_LIMIT }: {
     readonly db: Database;
-    readonly limits: RateLimiter;
+    readonly limits: Pick<RateLimiter, "take">;
     readonly now?: () => number;
     readonly rate?: RateLimit;
   },

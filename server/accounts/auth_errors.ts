@@ -1,5 +1,6 @@
 import type { AuthError } from "./accounts.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { isAuthError } from "./sign_in_limiter.ts";
 import type { AccountContext } from "./account_context.ts";
 
 /** Returns the client's IP address, for rate limits on sign-ins. */
@@ -22,12 +23,20 @@ export function toRequestError({ message, retryAfterSeconds }: AuthError): Reque
     : new RequestError(429, "too-often", message, retryAfterSeconds);
 }
 
-/**
- * Limits sign-in attempts from one address.
- *
- * @throws RequestError if there were too many.
- */
-export async function limitSignInAttempts(ctx: AccountContext): Promise<void> {
-  const authError = await ctx.state.services.accounts.countAttempt(readClientAddress(ctx));
-  if (authError !== undefined) throw toRequestError(authError);
+/** Runs an attempt to sign in, within the limits of the client's address. See `LimitAttempt`. */
+export function limitAttempt<Result>(
+  ctx: AccountContext,
+  attempt: () => Promise<Result | AuthError>,
+): Promise<Result | AuthError> {
+  return ctx.state.services.accounts.limitAttempt({ ipAddress: readClientAddress(ctx) }, attempt);
+}
+
+/** Like `limitAttempt`, but throws its errors as RequestError. */
+export async function limitAttemptOrThrow<Result>(
+  ctx: AccountContext,
+  attempt: () => Promise<Result | AuthError>,
+): Promise<Result> {
+  const result = await limitAttempt(ctx, attempt);
+  if (isAuthError(result)) throw toRequestError(result);
+  return result;
 }

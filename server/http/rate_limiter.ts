@@ -22,6 +22,8 @@ export interface RateLimiter {
    * @returns 0 if allowed, otherwise the number of seconds to wait; then nothing was counted.
    */
   take(limit: NamedRateLimit, key: string): Promise<number>;
+  /** Takes back an attempt that was counted. */
+  giveBack(limit: NamedRateLimit, key: string): Promise<void>;
 }
 
 /**
@@ -50,18 +52,30 @@ export function createRateLimiter({ db, dataDir, now = Date.now }: {
   let signer: Promise<Signer> | undefined;
   let attemptCount = 0;
   const refusedKeys = new RefusedKeys();
+  // Create the signer on first use, since a process that only grades needs no key.
+  const hashKey = async (name: string, key: string): Promise<string> =>
+    (await (signer ??= openSigner(dataDir))).digest(`${name} ${key}`);
   return {
+    async giveBack({ name, perMinute }, key) {
+      const keyHash = await hashKey(name, key);
+      await commitWithoutSync(
+        db,
+        (connection) =>
+          connection.updateTable("limits").where("key", "=", keyHash)
+            .set({ full_at_us: sql`full_at_us - ${toUsPerAttempt(perMinute)}` })
+            .execute(),
+      );
+      refusedKeys.delete(keyHash);
+    },
     async take({ name, burst, perMinute }, key) {
-      // Create the signer on first use, since a process that only grades needs no key.
-      const keyHash = (await (signer ??= openSigner(dataDir))).digest(`${name} ${key}`);
+      const keyHash = await hashKey(name, key);
       const nowUs = Math.floor(now() * 1_000);
       const cachedWaitUs = refusedKeys.getWaitUs(keyHash, nowUs);
       if (cachedWaitUs > 0) return toSeconds(cachedWaitUs);
       if (attemptCount++ % ATTEMPTS_PER_CLEANUP === 0) {
         await deleteIdleRateLimits(db, { nowUs, max: CLEANUP_ROWS_MAX });
       }
-      // Round up, so that the rate never exceeds the limit.
-      const usPerAttempt = Math.ceil((60 * MICROSECONDS_PER_SECOND) / perMinute);
+      const usPerAttempt = toUsPerAttempt(perMinute);
       const waitUs = await countRateLimitedAttempt(db, {
         key: keyHash,
         nowUs,
@@ -165,13 +179,18 @@ export async function deleteIdleRateLimits(
       .execute());
 }
 
+/** Rounds up, so that the rate never exceeds the limit. */
+function toUsPerAttempt(perMinute: number): number {
+  return Math.ceil((60 * MICROSECONDS_PER_SECOND) / perMinute);
+}
+
 function toSeconds(us: number): number {
   return Math.ceil(us / MICROSECONDS_PER_SECOND);
 }
 
 /**
- * Cache of refused keys and the time until which they are refused. That time can only move later,
- * so a hit needs no database query: a flood from one key costs one query.
+ * Cache of refused keys and the time until which they are refused. A hit needs no database
+ * query, so a flood from one key costs one query.
  */
 class RefusedKeys {
   /**
@@ -186,6 +205,10 @@ class RefusedKeys {
     if (this.#refusedUntilUs.size <= REFUSED_KEYS_MAX) return;
     const [oldest] = this.#refusedUntilUs.keys();
     this.#refusedUntilUs.delete(oldest);
+  }
+
+  delete(key: string): void {
+    this.#refusedUntilUs.delete(key);
   }
 
   getWaitUs(key: string, nowUs: number): number {

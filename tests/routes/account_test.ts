@@ -1,7 +1,7 @@
 /** Signing up, in and out, on the complete site with a real database. */
 import assert from "node:assert/strict";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
-import { createSignInLimiter } from "@/server/accounts/accounts.ts";
+import { createSignInLimiter } from "@/server/accounts/sign_in_limiter.ts";
 import { saveDraft } from "@/server/submissions/drafts.ts";
 import {
   archiveCohort,
@@ -276,10 +276,12 @@ Deno.test("an address with too many attempts gets the same retry time from every
   withFakeSite(async (site) => {
     const browser = browse(site);
     await browser.post("/account/sign-up", ADA);
-    const limits = createSignInLimiter(
+    const limitAttempt = createSignInLimiter(
       createRateLimiter({ db: site.db, dataDir: site.dataDir, now: () => FAKE_TIME_MS }),
     );
-    for (let attempt = 0; await limits.take("127.0.0.1") === 0; attempt++) {
+    const fail = () =>
+      limitAttempt({ ipAddress: "127.0.0.1" }, () => Promise.resolve({ message: "" }));
+    for (let attempt = 0; !("retryAfterSeconds" in await fail()); attempt++) {
       assert.ok(attempt < 1_000, "there is no limit");
     }
     const json = { "content-type": "application/json", ...browser.copy() };

@@ -1,5 +1,5 @@
 import { HttpError } from "fresh";
-import { limitSignInAttempts } from "@/server/accounts/auth_errors.ts";
+import { limitAttemptOrThrow } from "@/server/accounts/auth_errors.ts";
 import {
   accountIdOf,
   convertProviderErrors,
@@ -15,13 +15,15 @@ export const handler = define.handlers({
     if (provider === undefined) throw new HttpError(404);
     const ticket = await tickets.read(ctx.req, "provider");
     if (ticket === undefined) throw new HttpError(400, EXPIRED_SIGN_IN_MESSAGE);
-    await limitSignInAttempts(ctx);
     const { from, state, nonce, verifier, account } = ticket;
     // Reject the response if another account has signed in since the flow began.
     if (account !== accountIdOf(ctx)) throw new HttpError(400, EXPIRED_SIGN_IN_MESSAGE);
     const responseUrl = new URL(providerCallbackUrl(ctx) + ctx.url.search);
     const checks = { state, nonce, verifier };
-    const identity = await convertProviderErrors(ctx, provider.finishSignIn(responseUrl, checks));
+    const identity = await limitAttemptOrThrow(
+      ctx,
+      () => convertProviderErrors(ctx, provider.finishSignIn(responseUrl, checks)),
+    );
     // Redeem the ticket only after checking the response, so that a forged response cannot use it
     // up.
     if (await tickets.redeem(ctx.req, "provider") === undefined) {

@@ -1,5 +1,5 @@
 import { HttpError } from "fresh";
-import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
+import { limitAttemptOrThrow } from "@/server/accounts/auth_errors.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { signInLearner } from "@/server/accounts/sign_in.ts";
 import { define } from "@/server/site/define.ts";
@@ -9,19 +9,15 @@ export const handler = define.handlers({
   /** Signs in with a passkey. */
   async POST(ctx) {
     const { passkeys, tickets } = ctx.state.services;
-    await limitSignInAttempts(ctx);
     const response = await readJsonBody(ctx.req);
-    // Each challenge can be used only once, whatever the result.
-    const ticket = await tickets.redeem(ctx.req, "enter");
-    if (ticket === undefined) throw new HttpError(400, "This took too long. Please try again.");
-    const { challenge } = ticket;
-    const learnerOrError = await passkeys.signIn({
-      response,
-      challenge,
-      site: relyingPartyOf(ctx),
+    const learner = await limitAttemptOrThrow(ctx, async () => {
+      // Each challenge can be used only once, whatever the result.
+      const ticket = await tickets.redeem(ctx.req, "enter");
+      if (ticket === undefined) throw new HttpError(400, "This took too long. Please try again.");
+      const { challenge } = ticket;
+      return await passkeys.signIn({ response, challenge, site: relyingPartyOf(ctx) });
     });
-    if ("message" in learnerOrError) throw toRequestError(learnerOrError);
-    const headers = await signInLearner(ctx, learnerOrError, "passkey");
+    const headers = await signInLearner(ctx, learner, "passkey");
     headers.append("Set-Cookie", tickets.discard(ctx.req, "enter"));
     return ctx.json({}, { headers });
   },

@@ -2,7 +2,7 @@ import { HttpError } from "fresh";
 import { describeBrowser } from "@/server/accounts/describe_browser.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
-import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
+import { limitAttemptOrThrow } from "@/server/accounts/auth_errors.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { signInLearner } from "@/server/accounts/sign_in.ts";
 import { define } from "@/server/site/define.ts";
@@ -16,22 +16,23 @@ export const handler = define.handlers({
    */
   async POST(ctx) {
     const { passkeys, tickets } = ctx.state.services;
-    await limitSignInAttempts(ctx);
     const response = await readJsonBody(ctx.req);
-    const ticket = await tickets.redeem(ctx.req, "add");
     const currentLearner = ctx.state.learner;
-    // The ticket is for one account. Reject it if another person has signed in since.
-    const isOwnTicket = ticket !== undefined &&
-      (currentLearner?.hasAccount ? currentLearner.id === ticket.id : true);
-    if (!isOwnTicket) throw new HttpError(400, "This took too long. Please try again.");
-    const { id, name, challenge } = ticket;
-    const learner: Learner = currentLearner?.hasAccount
-      ? currentLearner
-      : { id, name, role: "learner", hasAccount: false };
-    const answer = { response, challenge, site: relyingPartyOf(ctx) };
-    const browser = describeBrowser(ctx.req.headers.get("user-agent") ?? "");
-    const newPasskey = await passkeys.add(learner, answer, browser);
-    if ("message" in newPasskey) throw toRequestError(newPasskey);
+    const { ticket, newPasskey } = await limitAttemptOrThrow(ctx, async () => {
+      const ticket = await tickets.redeem(ctx.req, "add");
+      // The ticket is for one account. Reject it if another person has signed in since.
+      const isOwnTicket = ticket !== undefined &&
+        (currentLearner?.hasAccount ? currentLearner.id === ticket.id : true);
+      if (!isOwnTicket) throw new HttpError(400, "This took too long. Please try again.");
+      const { id, name, challenge } = ticket;
+      const learner: Learner = currentLearner?.hasAccount
+        ? currentLearner
+        : { id, name, role: "learner", hasAccount: false };
+      const answer = { response, challenge, site: relyingPartyOf(ctx) };
+      const browser = describeBrowser(ctx.req.headers.get("user-agent") ?? "");
+      const newPasskey = await passkeys.add(learner, answer, browser);
+      return "message" in newPasskey ? newPasskey : { ticket, newPasskey };
+    });
     const headers = currentLearner?.hasAccount
       ? new Headers()
       : await signInLearner(ctx, newPasskey, "passkey");

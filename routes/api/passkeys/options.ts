@@ -3,7 +3,7 @@ import { EMAIL_LENGTH_MAX, INVALID_JOIN_CODE_ERROR } from "@/server/accounts/acc
 import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { findCohortByCode } from "@/server/classes/roster/members.ts";
-import { limitSignInAttempts, toRequestError } from "@/server/accounts/auth_errors.ts";
+import { limitAttemptOrThrow, toRequestError } from "@/server/accounts/auth_errors.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
@@ -31,9 +31,12 @@ export const handler = define.handlers({
     const learner = await createLearnerIfAnonymous(ctx, typeof name === "string" ? name : "");
     const joinCode = typeof code === "string" ? code.trim() : "";
     // Limit the attempts at guessing a join code, as on the sign-up page.
-    if (joinCode !== "") await limitSignInAttempts(ctx);
-    if (joinCode !== "" && await findCohortByCode(ctx.state.services.db, joinCode) === undefined) {
-      throw toRequestError(INVALID_JOIN_CODE_ERROR);
+    if (joinCode !== "") {
+      await limitAttemptOrThrow(
+        ctx,
+        async () =>
+          await findCohortByCode(ctx.state.services.db, joinCode) ?? INVALID_JOIN_CODE_ERROR,
+      );
     }
     const options = await passkeys.createRegistrationOptions(learner, site);
     const fields = {
