@@ -43,7 +43,7 @@ Deno.test("a Python program is graded and replayed as Python, and its verdict is
 
     const { name: check, counterexample } = checks.find((each) => each.counterexample !== null)!;
     const findFailure = async (request: object) => {
-      const answer = await grading.replay("ada", submission, { check, ...request });
+      const answer = await grading.replay({ id: "ada" }, submission, { check, ...request });
       assert(answer.kind === "played");
       return answer.played!.judgements[0].failedAt;
     };
@@ -51,7 +51,7 @@ Deno.test("a Python program is graded and replayed as Python, and its verdict is
     const source = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
     assert.equal(await findFailure({ source, language: "typescript" }), undefined);
     await assert.rejects(findFailure({ source, language: "go" }), { code: "unknown-language" });
-    assert.ok((await grading.replaySolution("ada", submission, check)).events.length > 0);
+    assert.ok((await grading.replaySolution({ id: "ada" }, submission, check)).events.length > 0);
   }));
 
 Deno.test("submit() refuses a language that the class does not accept, but its draft is saved", () =>

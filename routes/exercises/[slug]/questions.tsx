@@ -3,12 +3,14 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { hasQuestions, QUESTION_COUNTS } from "@/lib/program_question.ts";
+import { askerOf } from "@/server/submissions/grader/replay_queue.ts";
 import { define } from "@/server/site/define.ts";
 import { ProgramQuestions } from "@/server/submissions/questions/ProgramQuestions.tsx";
 
 export const handler = define.handlers({
   /** Asks new questions about the learner's newest program that has passed. */
-  async GET({ params: { slug }, state: { learner, services: { grading } } }) {
+  async GET(ctx) {
+    const { params: { slug }, state: { learner, services: { grading } } } = ctx;
     const exercise = await grading.exercise(slug);
     if (exercise === undefined || !hasQuestions(exercise)) {
       throw new HttpError(404, "There is no such exercise, or it has no questions.");
@@ -22,8 +24,11 @@ export const handler = define.handlers({
         "These questions are about your own program. Pass the exercise first.",
       );
     }
-    const { learnerId } = submission;
-    const questions = await grading.makeQuestions(learnerId, submission, QUESTION_COUNTS.learner);
+    const questions = await grading.makeQuestions(
+      askerOf(ctx),
+      submission,
+      QUESTION_COUNTS.learner,
+    );
     const data = { slug, title: exercise.title, submission, questions };
     return page(data, { headers: { "Cache-Control": "no-store" } });
   },

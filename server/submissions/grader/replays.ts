@@ -21,12 +21,8 @@ import { decodeSource } from "../decode_source.ts";
 import { readLanguage } from "../read_language.ts";
 import type { MakeQuestions } from "../questions/question_maker.ts";
 import type { Grader, GraderOptions } from "./grader.ts";
+import { type Asker, createReplayError, createReplayQueue } from "./replay_queue.ts";
 
-/** Maximum number of concurrent replays. They are short, and grading has priority. */
-const CONCURRENT_REPLAYS_MAX = 2;
-/** Maximum number of waiting replays. Further ones are rejected. */
-const WAITING_REPLAYS_MAX = 20;
-const RETRY_AFTER_SECONDS = 5;
 /** Maximum length of a schedule: longer than any counterexample, with room for branches. */
 const ACTIONS_MAX = 2 * EVENTS_MAX;
 const STEP_NUMBER_MAX = 10_000_000;
@@ -49,7 +45,7 @@ export interface ReplayService {
    * another one that the learner sends, by default in the same language. Throws RequestError.
    */
   replay(
-    learnerId: string,
+    asker: Asker,
     submission: ReplayedSubmission,
     request: unknown,
   ): Promise<ReplayAnswer>;
@@ -58,7 +54,7 @@ export interface ReplayService {
    * only the observable events. Throws RequestError.
    */
   replaySolution(
-    learnerId: string,
+    asker: Asker,
     submission: ReplayedSubmission,
     check: string,
   ): Promise<ReferenceRun>;
@@ -67,7 +63,7 @@ export interface ReplayService {
    * process fails. Throws RequestError.
    */
   makeQuestions(
-    askerId: string,
+    asker: Asker,
     submission: Omit<ReplayedSubmission, "verdict">,
     count: number,
   ): Promise<readonly ProgramQuestion[]>;
@@ -104,7 +100,7 @@ export function createReplayService(
     return { check, plan, seed, schedule };
   };
   return {
-    async replay(learnerId, submission, request) {
+    async replay(asker, submission, request) {
       const { check, source, language, schedule, ...rest } = readReplayRequest(request);
       const storedRef = findCounterexampleRef(submission, check);
       const fullRequest = {
@@ -115,34 +111,36 @@ export function createReplayService(
       const programLanguage = source === undefined
         ? submission.language
         : language ?? submission.language;
-      await countReplay(learnerId);
+      await countReplay(asker.id);
       return toReplayAnswer(
-        await runInQueue(() => run(submission.slug, program, fullRequest, programLanguage)),
+        await runInQueue(asker, () => run(submission.slug, program, fullRequest, programLanguage)),
       );
     },
-    async replaySolution(learnerId, submission, check) {
+    async replaySolution(asker, submission, check) {
       const claim = findCounterexampleRef(submission, check);
-      await countReplay(learnerId);
+      await countReplay(asker.id);
       const { slug, language } = submission;
       const { solution } = locateFiles(slug, getLanguage(language));
       const source = await Deno.readTextFile(`${root}/${solution}`);
       const answer = toReplayAnswer(
-        await runInQueue(() => run(slug, source, { claim }, language)),
+        await runInQueue(asker, () => run(slug, source, { claim }, language)),
       );
       if (answer.kind !== "played" || answer.played === null) throw createReplayError();
       return { events: answer.played.counterexample.trace.events.map(redactPrivateState) };
     },
-    async makeQuestions(askerId, { slug, source, language }, count) {
-      await countReplay(askerId);
+    async makeQuestions(asker, { slug, source, language }, count) {
+      await countReplay(asker.id);
       const [seed] = crypto.getRandomValues(new Uint32Array(1));
-      return await runInQueue(() =>
-        makeQuestions({ slug, source, language, seed, count }).then(
-          ({ questions }) => questions,
-          (error) => {
-            log?.({ level: "error", event: "no-questions", slug, seed, reason: String(error) });
-            return [];
-          },
-        )
+      return await runInQueue(
+        asker,
+        () =>
+          makeQuestions({ slug, source, language, seed, count }).then(
+            ({ questions }) => questions,
+            (error) => {
+              log?.({ level: "error", event: "no-questions", slug, seed, reason: String(error) });
+              return [];
+            },
+          ),
       );
     },
   };
@@ -195,29 +193,4 @@ function toReplayAnswer(outcome: JobOutcome): ReplayAnswer {
     default:
       throw createReplayError();
   }
-}
-
-function createReplayError(): RequestError {
-  const message = "This run cannot be played at the moment: try again in a few seconds.";
-  return new RequestError(503, "not-played", message, RETRY_AFTER_SECONDS);
-}
-
-/** Creates a queue that runs `CONCURRENT_REPLAYS_MAX` tasks at the same time. */
-function createReplayQueue(): <Result>(work: () => Promise<Result>) => Promise<Result> {
-  const waitingReplays: (() => void)[] = [];
-  let runningCount = 0;
-  return async (work) => {
-    if (runningCount >= CONCURRENT_REPLAYS_MAX) {
-      if (waitingReplays.length >= WAITING_REPLAYS_MAX) throw createReplayError();
-      await new Promise<void>((resolve) => waitingReplays.push(resolve));
-    } else runningCount++;
-    try {
-      return await work();
-    } finally {
-      const startNext = waitingReplays.shift();
-      // Let the next waiting replay start, or free its place.
-      if (startNext === undefined) runningCount--;
-      else startNext();
-    }
-  };
 }

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import type { Counterexample } from "@/engine/types.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
-import { waitUntil } from "@/tests/support/wait_until.ts";
 import { openGrader } from "./grader.ts";
 import type { Submission } from "../grading_service.ts";
 import {
@@ -46,7 +45,7 @@ Deno.test("a child process that makes no questions is logged, and counts as a re
     log: ({ event, reason }) => calls.push(event, reason),
   });
 
-  assert.deepEqual(await replays.makeQuestions("asker", submission, 3), []);
+  assert.deepEqual(await replays.makeQuestions({ id: "asker" }, submission, 3), []);
   assert.deepEqual(calls, ["asker", "no-questions", "Error: Exit code 1"]);
 });
 
@@ -57,7 +56,7 @@ function playedOf(answer: ReplayAnswer) {
 
 Deno.test("replay() shows the failure of a hidden check, with the lines that ran", async () => {
   const replayed = playedOf(
-    await createTestReplays().replay("ada", submission, { check: CHECK, tellsLines: true }),
+    await createTestReplays().replay({ id: "ada" }, submission, { check: CHECK, tellsLines: true }),
   );
 
   assert.deepEqual(replayed.counterexample.trace.events, counterexample.trace.events);
@@ -67,13 +66,16 @@ Deno.test("replay() shows the failure of a hidden check, with the lines that ran
 
 Deno.test("replay() continues from one of the choices that it returned", async () => {
   const turn = { step: counterexample.culprit, isInstead: true };
-  const answer = await createTestReplays().replay("ada", submission, { check: CHECK, turn });
+  const answer = await createTestReplays().replay({ id: "ada" }, submission, {
+    check: CHECK,
+    turn,
+  });
   const { choices } = answer as Extract<ReplayAnswer, { kind: "played" }>;
   const choice = choices!.find(({ kind }) => kind === "crash")!;
 
   const branching = { ...turn, choice, then: "nothing" };
   const replayed = playedOf(
-    await createTestReplays().replay("ada", submission, { check: CHECK, branching }),
+    await createTestReplays().replay({ id: "ada" }, submission, { check: CHECK, branching }),
   );
 
   const { trace } = replayed.counterexample;
@@ -82,16 +84,16 @@ Deno.test("replay() continues from one of the choices that it returned", async (
 });
 
 Deno.test("replay() accepts another program, and explains why one cannot run", async () => {
-  const mended = await createTestReplays().replay("ada", submission, {
+  const mended = await createTestReplays().replay({ id: "ada" }, submission, {
     check: CHECK,
     source: SOLUTION,
   });
-  const broken = await createTestReplays().replay("ada", submission, {
+  const broken = await createTestReplays().replay({ id: "ada" }, submission, {
     check: CHECK,
     source: "const = 1;",
   });
   const endless = WRONG.replace("onStart(): void {", "onStart(): void { for (;;) {}");
-  const ran = await createTestReplays().replay("ada", submission, {
+  const ran = await createTestReplays().replay({ id: "ada" }, submission, {
     check: CHECK,
     source: endless,
   });
@@ -113,13 +115,13 @@ Deno.test("replay() rejects unknown cases and invalid requests before it starts 
   const counted = createTestReplays({ countReplay: () => Promise.resolve(void replayCount++) });
 
   for (const request of invalidRequests) {
-    await assert.rejects(counted.replay("ada", submission, request), RequestError);
+    await assert.rejects(counted.replay({ id: "ada" }, submission, request), RequestError);
   }
   assert.equal(replayCount, 0);
 });
 
 Deno.test("replaySolution() shows how a correct program behaves, but not its code", async () => {
-  const { events } = await createTestReplays().replaySolution("ada", submission, CHECK);
+  const { events } = await createTestReplays().replaySolution({ id: "ada" }, submission, CHECK);
 
   assert.equal(events[0].kind, counterexample.trace.events[0].kind);
   const kinds = new Set(events.flatMap(({ effects }) => effects.map(({ kind }) => kind)));
@@ -134,42 +136,17 @@ Deno.test("replaySolution() and replay() only accept replays of the learner's ow
   };
 
   await assert.rejects(
-    createTestReplays({ countReplay }).replay("ada", submission, { check: CHECK }),
+    createTestReplays({ countReplay }).replay({ id: "ada" }, submission, { check: CHECK }),
     /Later/,
   );
   await assert.rejects(
-    createTestReplays({ countReplay }).replaySolution("ada", submission, CHECK),
+    createTestReplays({ countReplay }).replaySolution({ id: "ada" }, submission, CHECK),
     /Later/,
   );
-  await assert.rejects(createTestReplays().replaySolution("ada", submission, "none"), RequestError);
-});
-
-Deno.test("only a few replays run at once, and further requests get an error that says so", async () => {
-  let running = 0;
-  let runningMax = 0;
-  const release: (() => void)[] = [];
-  const { replay } = createReplayService({
-    root,
-    countReplay: () => Promise.resolve(),
-    makeQuestions: () => Promise.reject(new Error("Exit code 1")),
-    async run() {
-      runningMax = Math.max(runningMax, ++running);
-      await new Promise<void>((resolve) => release.push(resolve));
-      running--;
-      return { nonce: "", kind: "played", played: null, choices: [] };
-    },
-  });
-  const replays = Array.from({ length: 23 }, () => replay("ada", submission, { check: CHECK }));
-
-  await assert.rejects(replays[22], /try again/);
-  let doneCount = 0;
-  const allDone = Promise.all(replays.slice(0, 22).map((one) => one.then(() => doneCount++)));
-  await waitUntil("all replays are done", () => {
-    for (const end of release.splice(0)) end();
-    return doneCount === 22;
-  });
-  await allDone;
-  assert.equal(runningMax, 2);
+  await assert.rejects(
+    createTestReplays().replaySolution({ id: "ada" }, submission, "none"),
+    RequestError,
+  );
 });
 
 Deno.test.afterAll(() => grader.close());

@@ -84,8 +84,8 @@ Deno.test("a checkoff has one learner's program and a form, even if the site is 
   withFakeSite(async (site) => {
     const { pathOf, assistant } = await makeCohort(site);
     const calls: unknown[] = [];
-    const makeQuestions: typeof site.grading.makeQuestions = (askerId, { source }, count) => {
-      calls.push([askerId, source, count]);
+    const makeQuestions: typeof site.grading.makeQuestions = ({ id }, { source }, count) => {
+      calls.push([id, source, count]);
       return Promise.reject(new RequestError(503, "busy", "Try again."));
     };
     Object.assign(site.grading, { makeQuestions });

@@ -1,6 +1,7 @@
 import { HIDDEN_CHECK_PROMISE, resolveCheckName } from "@/server/submissions/public_submission.ts";
 import type { ReplayAnswer } from "@/server/submissions/grader/replays.ts";
 import { findCheckNamesRule, loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { askerOf } from "@/server/submissions/grader/replay_queue.ts";
 import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 
@@ -16,12 +17,11 @@ export const handler = define.handlers({
   async POST(ctx) {
     const submission = await loadFullSubmission(ctx);
     const request = await readJsonBody(ctx.req, REQUEST_BYTES_MAX);
-    const { learner, services } = ctx.state;
     const shownCheckName = request.check;
     const check = typeof shownCheckName === "string"
       ? resolveCheckName(submission.verdict, shownCheckName)
       : shownCheckName;
-    const answer = await services.grading.replay(learner?.id ?? "", submission, {
+    const answer = await ctx.state.services.grading.replay(askerOf(ctx), submission, {
       ...request,
       check,
     });

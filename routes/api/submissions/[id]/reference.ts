@@ -1,5 +1,6 @@
 import { resolveCheckName } from "@/server/submissions/public_submission.ts";
 import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { askerOf } from "@/server/submissions/grader/replay_queue.ts";
 import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
@@ -10,8 +11,7 @@ export const handler = define.handlers({
   async GET(ctx) {
     const submission = await loadFullSubmission(ctx);
     const check = resolveCheckName(submission.verdict, ctx.url.searchParams.get("check") ?? "");
-    const { learner, services } = ctx.state;
-    const run = await services.grading.replaySolution(learner?.id ?? "", submission, check);
+    const run = await ctx.state.services.grading.replaySolution(askerOf(ctx), submission, check);
     return ctx.json(run, { headers: { "Cache-Control": "no-store" } });
   },
 });

@@ -26,6 +26,7 @@ import {
   StaffNameField,
   storeStaffName,
 } from "@/server/learners/StaffNameField.tsx";
+import { askerOf } from "@/server/submissions/grader/replay_queue.ts";
 import { define } from "@/server/site/define.ts";
 import type { State } from "@/server/site/state.ts";
 import { ProgramQuestions } from "@/server/submissions/questions/ProgramQuestions.tsx";
@@ -94,7 +95,7 @@ async function loadProgram(ctx: Context<State>, key: CheckoffKey) {
   const submission = await grading.submission(await findPassingSubmissionId(db, key) ?? "");
   if (submission === undefined) return undefined;
   const count = QUESTION_COUNTS.checkoff;
-  const questions = await grading.makeQuestions(actorIdOf(ctx), submission, count)
+  const questions = await grading.makeQuestions(askerOf(ctx), submission, count)
     .catch((error) => error instanceof RequestError ? [] : Promise.reject(error));
   return { submission, questions };
 }
