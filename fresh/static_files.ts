@@ -1,9 +1,12 @@
+import { promisify } from "node:util";
+import { gzip } from "node:zlib";
 import { getBuildCache } from "./context.ts";
 import { HttpError } from "./http_error.ts";
 import { BUILD_ID_PARAMETER } from "./shared.ts";
 import type { Middleware } from "./types.ts";
 
 const IMMUTABLE_CACHE_CONTROL = "public, max-age=31536000, immutable";
+const CHUNK_BYTES = 64 * 1024;
 
 /**
  * Serves the files that the build lists: bundles, and the files of `static/`. No other file can be
@@ -46,11 +49,23 @@ export function staticFiles<State>(): Middleware<State> {
     const isCompressed = isCompressible(file.contentType) && acceptsGzip(ctx.req);
     if (isCompressible(file.contentType)) headers.set("Vary", "Accept-Encoding");
     if (isCompressed) headers.set("Content-Encoding", "gzip");
-    const readUncompressed = () => readOnce(file.path, () => Deno.readFile(`${root}/${file.path}`));
-    const readCompressed = () =>
-      readOnce(`${file.path} packed`, async () => await compressGzip(await readUncompressed()));
-    return new Response(await (isCompressed ? readCompressed() : readUncompressed()), { headers });
+    const content = await readOnce(`${file.path} ${isCompressed}`, async () => {
+      const bytes = await Deno.readFile(`${root}/${file.path}`);
+      return isCompressed ? new Uint8Array(await promisify(gzip)(bytes)) : bytes;
+    });
+    if (content.length <= CHUNK_BYTES) return new Response(content, { headers });
+    headers.set("Content-Length", String(content.length));
+    // Otherwise Deno would compress it anew for each client that accepts only another encoding.
+    headers.append("Cache-Control", "no-transform");
+    return new Response(ReadableStream.from(splitIntoChunks(content)), { headers });
   };
+}
+
+/** A response copies its bytes, and keeps them until a slow client has all. A stream shares them. */
+function* splitIntoChunks(content: Uint8Array): Generator<Uint8Array> {
+  for (let start = 0; start < content.length; start += CHUNK_BYTES) {
+    yield content.subarray(start, start + CHUNK_BYTES);
+  }
 }
 
 /** Returns whether compression helps. Fonts and images are compressed already. */
@@ -62,11 +77,6 @@ function acceptsGzip(request: Request): boolean {
   return /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/.test(
     request.headers.get("accept-encoding") ?? "",
   );
-}
-
-async function compressGzip(content: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer>> {
-  const compressed = new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"));
-  return new Uint8Array(await new Response(compressed).arrayBuffer());
 }
 
 function matchesEtag(ifNoneMatch: string | null, hash: string): boolean {

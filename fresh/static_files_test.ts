@@ -6,6 +6,8 @@ import { staticFiles } from "./static_files.ts";
 
 const root = await Deno.makeTempDir();
 await Deno.writeTextFile(`${root}/a.txt`, "content");
+const LARGE = Uint8Array.from({ length: 200_000 }, (_, index) => index % 251);
+await Deno.writeFile(`${root}/large`, LARGE);
 const file = { path: "a.txt", hash: "cafe", contentType: "text/plain; charset=utf-8" };
 const build = {
   ...EMPTY_BUILD,
@@ -15,6 +17,7 @@ const build = {
     buildId: "b1",
     files: {
       "/a.txt": { ...file, isImmutable: false },
+      "/large": { path: "large", hash: "f00d", contentType: "image/png", isImmutable: true },
       "/_fresh/a-123.txt": { ...file, isImmutable: true },
     },
   },
@@ -41,6 +44,15 @@ Deno.test("staticFiles() serves the listed files, and passes other requests on",
   for (const path of ["/b.txt", "/..%2fa.txt", "/%E0%A4%A", "/constructor", "/__proto__"]) {
     assert.equal(await (await get(path)).text(), "next");
   }
+});
+
+Deno.test("staticFiles() gives all downloads of a large file the same memory", async () => {
+  const [one, other] = await Promise.all(
+    [1, 2].map(async () => await Array.fromAsync((await get("/large")).body!)),
+  );
+
+  assert.deepEqual(await new Blob(one).bytes(), LARGE);
+  assert.equal(new Set([...one, ...other].map(({ buffer }) => buffer)).size, 1);
 });
 
 Deno.test("staticFiles() compresses text for clients that support it", async () => {

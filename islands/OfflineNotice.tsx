@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { BottomNotice } from "@/components/BottomNotice.tsx";
+import { cacheCourse } from "./offline/cache_course.ts";
 import { type Connectivity, watchConnectivity } from "./offline/watch_connectivity.ts";
 
 /**
@@ -30,21 +31,4 @@ export default function OfflineNotice() {
       )}
     </div>
   );
-}
-
-/**
- * Installs the service worker, which caches the course. Waits until the page has loaded, and does
- * nothing if the reader has asked the browser to save data.
- */
-function cacheCourse(): void {
-  const { serviceWorker, connection } = navigator as Partial<Navigator> & {
-    readonly connection?: { readonly saveData?: boolean };
-  };
-  if (serviceWorker === undefined || connection?.saveData === true) return;
-  const register = () => {
-    // The browser refuses, for example in a private window. The course then needs the network.
-    serviceWorker.register("/service-worker.js").catch(() => {});
-  };
-  if (document.readyState === "complete") register();
-  else addEventListener("load", register, { once: true });
 }

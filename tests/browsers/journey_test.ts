@@ -1,5 +1,6 @@
 /** One learner's way through the site, in the engines of Firefox and Safari. */
 import assert from "node:assert/strict";
+import { COPY_TIME_KEY } from "@/islands/offline/cache_course.ts";
 import { removeTopComments } from "@/lib/hidden_program.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
@@ -199,6 +200,7 @@ async function runPython(tab: Tab, { url }: TestSite): Promise<void> {
 }
 
 async function readOffline(tab: Tab, site: TestSite): Promise<void> {
+  await tab.call((key: string) => localStorage.setItem(key, "1"), COPY_TIME_KEY);
   await tab.browser.goto(site.url + SECTION);
   await poll(
     () => tab.call(() => navigator.serviceWorker.controller?.state === "activated"),

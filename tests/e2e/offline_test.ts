@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { listSections } from "@/server/chapter/sections.ts";
+import { COPY_TIME_KEY } from "@/islands/offline/cache_course.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { openFigure } from "./open_figure.ts";
 import { pasteProgram } from "./edit_program.ts";
@@ -46,6 +48,29 @@ function editor(page: Page) {
 function isExpected(error: string): boolean {
   return /ERR_INTERNET_DISCONNECTED|ERR_CONNECTION_REFUSED|ERR_FAILED/.test(error);
 }
+
+Deno.test("the offline copy leaves a first visit alone, and starts within half an hour", async () => {
+  const context = await browser.newContext();
+  try {
+    const page = await context.newPage();
+    await page.clock.install();
+    await page.addInitScript(() => {
+      navigator.serviceWorker.register = () => Promise.reject(document.title = "registered");
+    });
+    await page.goto(`${url}/glossary`);
+    await waitUntil(
+      "a time is chosen",
+      () => page.evaluate((key) => localStorage.getItem(key), COPY_TIME_KEY),
+    );
+    assert.notEqual(await page.title(), "registered");
+
+    await page.clock.fastForward("30:01");
+
+    assert.equal(await page.title(), "registered");
+  } finally {
+    await context.close();
+  }
+});
 
 Deno.test("after one visit, the course and Run work offline, and a draft is sent later", async () => {
   const { page, errors, close } = await visitOnce();

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import { COPY_TIME_KEY } from "@/islands/offline/cache_course.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import { holdFrameClock } from "./frame_clock.ts";
 
@@ -16,7 +17,7 @@ export const SCREEN_WIDTHS = [1280, 390] as const;
 const VIEWPORT = { width: SCREEN_WIDTHS[0], height: 800 };
 
 export interface VisitOptions extends BrowserContextOptions {
-  /** True if the browser should cache the course for offline use, which takes a few seconds. */
+  /** True if the browser should cache the course for offline use at once, which takes a few seconds. */
   readonly keepsCourse?: boolean;
   /** True if the editor should check types, which takes TypeScript seconds of CPU time. */
   readonly checksTypes?: boolean;
@@ -50,7 +51,8 @@ async function openPage(
   { keepsCourse = false, checksTypes = false, holdsFrameClock = false, ...options }: VisitOptions,
 ): Promise<Page> {
   const context = await browser.newContext({ viewport: VIEWPORT, ...options });
-  if (!keepsCourse) await context.addInitScript(removeServiceWorker);
+  if (keepsCourse) await context.addInitScript(startCopyAtOnce, COPY_TIME_KEY);
+  else await context.addInitScript(removeServiceWorker);
   if (!checksTypes) await context.addInitScript(silenceTypeChecker);
   if (holdsFrameClock) await context.addInitScript(holdFrameClock);
   context.setDefaultTimeout(PATIENCE_MS);
@@ -117,6 +119,11 @@ async function clearStorage(page: Page): Promise<void> {
     await session.send("Storage.clearDataForOrigin", { origin, storageTypes: "local_storage" });
   }
   await session.detach();
+}
+
+function startCopyAtOnce(key: string): void {
+  // Blank pages and sandboxed frames have no storage.
+  if (origin.startsWith("http")) localStorage.setItem(key, "1");
 }
 
 /**

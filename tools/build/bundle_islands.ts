@@ -3,6 +3,7 @@ import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
+import { type ChunkGroup, findChunkGroups, mergeChunks } from "./merge_small_chunks.ts";
 
 /**
  * Matches the files of islands, the components that the browser hydrates. All other files in
@@ -15,6 +16,15 @@ const ISLAND_FILE_PATTERN = /^islands\/(figures\/)?[A-Z]\w*\.tsx$/;
  */
 const isLazy = (path: string) =>
   path.startsWith("islands/figures/") || path === "islands/EmbeddedWorkspace.tsx";
+
+/** The scripts of every page, and of every section. */
+const COMMON_ENTRY_POINTS = ["fresh/client.ts"].concat(
+  ["OfflineNotice", "OwnerNotice", "Search", "Continue", "ReadMark", "StopList", "WelcomeBack"]
+    .map((name) => `islands/${name}.tsx`),
+);
+
+/** It outlives a run of the step, since `bundleSources` keeps the plugins of the first one. */
+let chunkGroups: readonly ChunkGroup[] = [];
 
 /** Bundles the islands and the script that hydrates them. They share common chunks. */
 export const bundleIslands: BuildStep = {
@@ -34,13 +44,23 @@ export const bundleIslands: BuildStep = {
     const islands = (await listFiles(root, ["islands"])).filter((path) =>
       ISLAND_FILE_PATTERN.test(path)
     );
-    const buildResult = await bundleSources(bundleIslands.sources, {
-      ...createEsbuildOptions(root),
+    const options = {
       entryPoints: ["fresh/client.ts", ...islands],
       splitting: true,
       outdir: "_fresh/islands",
       entryNames: "[dir]/[name]-[hash]",
       chunkNames: "chunks/[name]-[hash]",
+    };
+    const { metafile } = await bundleSources(bundleIslands.sources, {
+      ...createEsbuildOptions(root),
+      ...options,
+      outdir: "_fresh/unwritten",
+      write: false,
+    });
+    chunkGroups = findChunkGroups(metafile, COMMON_ENTRY_POINTS);
+    const buildResult = await bundleSources(bundleIslands.sources, {
+      ...createEsbuildOptions(root, [mergeChunks(root, () => chunkGroups)]),
+      ...options,
     });
     const urls: Record<string, string> = {};
     for (const [output, { entryPoint }] of Object.entries(buildResult.metafile.outputs)) {
