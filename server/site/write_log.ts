@@ -3,6 +3,7 @@ import { StartError } from "@/lib/start_error.ts";
 type Line = Readonly<Record<string, unknown>>;
 
 let writeLine = writeToStdout;
+let droppedCount = 0;
 
 /**
  * Chooses where the log goes.
@@ -11,25 +12,54 @@ let writeLine = writeToStdout;
  *   warnings if that is a terminal.
  */
 export function setLogDestination(file: string | undefined): void {
-  if (file === undefined) {
-    writeLine = Deno.stdout.isTerminal() ? printProblem : writeToStdout;
-  } else if (file === "-") {
-    writeLine = writeToStdout;
-  } else {
-    try {
-      const logFile = Deno.openSync(file, { append: true, create: true, mode: 0o600 });
-      writeLine = (line) => void logFile.writeSync(new TextEncoder().encode(`${toJson(line)}\n`));
-    } catch (error) {
-      throw new StartError(`Cannot write the log to ${file}: set LOG_FILE to a file that you own`, {
-        cause: error,
-      });
-    }
+  if (file === undefined) writeLine = Deno.stdout.isTerminal() ? printProblem : writeToStdout;
+  else writeLine = file === "-" ? writeToStdout : openLogFile(file);
+}
+
+/** Writes a structured line to the log. If that fails, drops it, and says so in a later line. */
+export function writeLog(line: Line): void {
+  try {
+    if (droppedCount > 0) writeLine({ level: "warn", event: "log-dropped", lines: droppedCount });
+    droppedCount = 0;
+    writeLine(line);
+  } catch {
+    droppedCount++;
   }
 }
 
-/** Writes a structured line to the log. */
-export function writeLog(line: Line): void {
-  writeLine(line);
+/** Opens a regular file anew for each line, so that it can be renamed or deleted at any time. */
+function openLogFile(path: string): (line: Line) => void {
+  const open = (): Deno.FsFile => Deno.openSync(path, { append: true, create: true, mode: 0o600 });
+  let first: Deno.FsFile;
+  try {
+    first = open();
+  } catch (error) {
+    throw new StartError(`Cannot write the log to ${path}: set LOG_FILE to a file that you own`, {
+      cause: error,
+    });
+  }
+  // The reader of a pipe would take each close for the end.
+  if (!first.statSync().isFile) return createAppender((write) => write(first));
+  first.close();
+  return createAppender((write) => {
+    using file = open();
+    write(file);
+  });
+}
+
+/** A full disk may cut off a line. The next one then still starts on a line of its own. */
+function createAppender(
+  withFile: (write: (file: Deno.FsFile) => void) => void,
+): (line: Line) => void {
+  let isInsideLine = false;
+  return (line) =>
+    withFile((file) => {
+      let rest = new TextEncoder().encode(`${isInsideLine ? "\n" : ""}${toJson(line)}\n`);
+      while (rest.length > 0) {
+        rest = rest.subarray(file.writeSync(rest));
+        isInsideLine = rest.length > 0;
+      }
+    });
 }
 
 function toJson(line: Line): string {
