@@ -8,18 +8,25 @@ export async function exitOnError<Result>(run: () => Result | Promise<Result>): 
   try {
     return await run();
   } catch (error) {
-    console.error(
-      error instanceof Error && isErrorForOperator(error)
-        ? `Cannot start: ${error.message}`
-        : error,
-    );
+    const reason = explainToOperator(error);
+    console.error(reason === undefined ? error : `Cannot start: ${reason}`);
     Deno.exit(1);
   }
 }
 
-/** Returns true for errors whose message is meant for the operator. All others are bugs. */
+/** Says what happened and what to do, if the operator can mend an error. All others are bugs. */
+export function explainToOperator(error: unknown): string | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const noSpace = [error, error.cause].find((each) => NO_SPACE_MESSAGES.test(String(each)));
+  if (noSpace instanceof Error) return `The disk is full: free some space (${noSpace.message})`;
+  return isErrorForOperator(error) ? error.message : undefined;
+}
+
+/** Returns true for errors whose message is meant for the operator. */
 export function isErrorForOperator(error: Error): boolean {
   return OPERATOR_ERROR_NAMES.includes(error.name);
 }
 
+const NO_SPACE_MESSAGES =
+  /No space left on device|Dis[ck] quota exceeded|database or disk is full/i;
 const OPERATOR_ERROR_NAMES = ["DatabaseError", "StartError", "OsSandboxError"];

@@ -42,17 +42,10 @@ export const SETTINGS_VARIABLES = [
 /** The project's folder. Written as "." in a checkout, whose path may contain a comma. */
 const PROJECT_FOLDER = Deno.cwd() === ROOT ? "." : ROOT;
 
-/** Variables that the PostgreSQL driver reads in addition to the address. */
-const POSTGRES_VARIABLES = [
-  "PGPASSWORD",
-  "PGBINARY",
-  "PGOPTIONS",
-  "PGSSLMODE",
-  "PGSSLNEGOTIATION",
-  "PGCLIENT_ENCODING",
-  "PGREPLICATION",
-  "PGCONNECT_TIMEOUT",
-];
+/** Variables that the PostgreSQL driver reads for all that the address leaves out. */
+const POSTGRES_VARIABLES = ["PG*"];
+/** Options in the address of a PostgreSQL server that name files for TLS. */
+const POSTGRES_FILE_OPTIONS = ["sslrootcert", "sslcert", "sslkey"];
 
 /** Variables that esbuild reads when it is loaded. */
 const ESBUILD_VARIABLES = ["ESBUILD_BINARY_PATH", "ESBUILD_MAX_BUFFER", "ESBUILD_WORKER_THREADS"];
@@ -309,10 +302,11 @@ async function createServerPermissions(
   return [
     "--cached-only",
     // Limits the memory for new objects. Requests create many short-lived ones, and without the
-    // limit, a busy server holds 60 MB more than it uses.
-    "--v8-flags=--max-semi-space-size=4",
+    // limit, a busy server holds 60 MB more than it uses. Old objects would grow to three times
+    // the live ones before V8 collects them.
+    "--v8-flags=--max-semi-space-size=4,--heap-growing-percent=50",
     ...hosts.length === 0 ? [] : [`--allow-net=${hosts.join()}`],
-    `--allow-read=${PROJECT_FOLDER},${dataDir},${deno}`,
+    `--allow-read=${[PROJECT_FOLDER, dataDir, deno, ...listDatabaseFiles(databaseUrl)].join()}`,
     `--allow-write=${[dataDir, ...logFile === undefined ? [] : [logFile]].join()}`,
     `--allow-env=${env.join()}`,
     `--allow-run=${[deno, ...sandboxTools.filter((path) => path !== undefined)].join()}`,
@@ -326,7 +320,13 @@ function hostWithPort(hostname: string, port: number | string): string {
 /** Returns host and port of a PostgreSQL server. The default port is 5432. */
 function readDatabaseHost(url: string): string {
   const { hostname, port } = new URL(url);
-  return `${hostname}:${port || 5432}`;
+  return `${hostname}:${port || Deno.env.get("PGPORT") || 5432}`;
+}
+
+function listDatabaseFiles(url: string | undefined): string[] {
+  const options = URL.parse(url ?? "")?.searchParams;
+  // In a permission, two commas stand for one in the path.
+  return POSTGRES_FILE_OPTIONS.flatMap((name) => options?.get(name)?.replaceAll(",", ",,") || []);
 }
 
 function readSettingsIfValid(): Settings | undefined {

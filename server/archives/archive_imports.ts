@@ -1,6 +1,7 @@
 import { sha256 } from "@/lib/hash_files.ts";
 import { isPostgres } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { findStorageFault } from "@/server/db/storage_fault.ts";
 import { messageOfError, statusOfError } from "@/server/http/describe_error.ts";
 import { type ArchiveFile, saveArchiveFile } from "./archive_file.ts";
 import { importCohortArchive } from "./import_cohort_archive.ts";
@@ -50,7 +51,11 @@ const STALLED_MS = 60_000;
 /** Starts removing what interrupted imports have left behind, and returns the service. */
 export async function openArchiveServices(options: ArchiveImportOptions): Promise<ArchiveServices> {
   const archiveImports = new ArchiveImports(options);
-  const unfinished = await listUnfinishedImports(options.db);
+  const unfinished = await listUnfinishedImports(options.db).catch((error) => {
+    // The site starts even if the database has just gone away. The next start removes them.
+    if (findStorageFault(error) === undefined) throw error;
+    return [];
+  });
   if (unfinished.length > 0) {
     // Other processes may share a PostgreSQL database, and be running these imports.
     const delayMs = isPostgres(options.db) ? STALLED_MS : 0;

@@ -3,6 +3,9 @@ export class DatabaseError extends Error {
   override name = "DatabaseError";
 }
 
+const UNTRUSTED_CERTIFICATE_ADVICE = "its certificate is not trusted: name the file of its " +
+  "certificate authority in DATABASE_URL, with ?sslmode=verify-full&sslrootcert=FILE";
+
 /**
  * Advice for operators, by system error code or PostgreSQL error code (PostgreSQL documentation,
  * appendix A).
@@ -11,10 +14,16 @@ const ADVICE_BY_ERROR_CODE: Readonly<Record<string, string>> = {
   ECONNREFUSED: "no server answers there: start it, or correct DATABASE_URL",
   ENOTFOUND: "there is no such host: correct DATABASE_URL",
   ETIMEDOUT: "it does not answer in time: check the network",
+  DEPTH_ZERO_SELF_SIGNED_CERT: UNTRUSTED_CERTIFICATE_ADVICE,
+  SELF_SIGNED_CERT_IN_CHAIN: UNTRUSTED_CERTIFICATE_ADVICE,
+  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: UNTRUSTED_CERTIFICATE_ADVICE,
+  UNABLE_TO_VERIFY_LEAF_SIGNATURE: UNTRUSTED_CERTIFICATE_ADVICE,
   "28P01": "the password is wrong: correct DATABASE_URL",
   "28000": "it rejects this user: check its pg_hba.conf",
   "3D000": "this database does not exist: create an empty one",
   "42501": "this user cannot create tables: make it the owner of the database",
+  "53100": "its disk is full: free some space",
+  "55P03": "another process keeps it locked, for example to migrate it",
   "53300": "it has too many connections: increase its max_connections",
 };
 

@@ -1,8 +1,6 @@
-import { PostgresAdapter, sql } from "kysely";
+import { PostgresAdapter } from "kysely";
 import type { Database } from "./schema.ts";
-
-/** An arbitrary number for the advisory lock. It spells "truth". */
-const WRITER_LOCK_ID = 0x7472757468;
+import { takeWriterLock, waitForWriterTurn } from "./writer_lock.ts";
 
 /**
  * Runs statements in a transaction, and no two transactions at the same time. SQLite has a single
@@ -14,12 +12,12 @@ export async function inTransaction<Result>(
   db: Database,
   body: (transaction: Database) => Promise<Result>,
 ): Promise<Result> {
-  return await db.transaction().execute(async (transaction) => {
-    if (isPostgres(db)) {
-      await sql`select pg_advisory_xact_lock(${sql.lit(WRITER_LOCK_ID)})`.execute(transaction);
-    }
-    return await body(transaction);
-  });
+  if (!isPostgres(db)) return await db.transaction().execute(body);
+  return await waitForWriterTurn(db, () =>
+    db.transaction().execute(async (transaction) => {
+      await takeWriterLock(db, transaction);
+      return await body(transaction);
+    }));
 }
 
 /** Returns whether the database is PostgreSQL instead of SQLite. A few statements differ. */

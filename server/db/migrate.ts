@@ -32,7 +32,11 @@ import * as whoIsWho from "./migrations/0029_who_is_who.ts";
 import * as courseGradebooks from "./migrations/0030_course_gradebooks.ts";
 import * as languages from "./migrations/0031_languages.ts";
 import * as checkoffs from "./migrations/0032_checkoffs.ts";
+import * as heartbeats from "./migrations/0033_heartbeats.ts";
+import * as upgradeNotices from "./migrations/0034_upgrade_notices.ts";
 import { DatabaseError } from "./database_error.ts";
+import { inTransaction } from "./in_transaction.ts";
+import type { Database } from "./schema.ts";
 
 /** All migrations in order. Never change a released one; add a new one. */
 const MIGRATIONS: Readonly<Record<string, Migration>> = {
@@ -68,29 +72,33 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0030_course_gradebooks": courseGradebooks,
   "0031_languages": languages,
   "0032_checkoffs": checkoffs,
+  "0033_heartbeats": heartbeats,
+  "0034_upgrade_notices": upgradeNotices,
 };
 
 /**
- * Applies all missing migrations.
+ * Applies all missing migrations in one transaction. If none is missing, it takes no lock.
  *
  * @throws DatabaseError if the database is newer than the program, or a migration fails.
  */
 export async function migrate(db: Kysely<never>): Promise<void> {
-  const unknownMigration = (await listAppliedMigrations(db)).find((name) =>
-    !Object.hasOwn(MIGRATIONS, name)
-  );
+  const applied = await listAppliedMigrations(db);
+  const unknownMigration = applied.find((name) => !Object.hasOwn(MIGRATIONS, name));
   if (unknownMigration !== undefined) {
     throw new DatabaseError(
       `The database was made by a newer version of this program (it has migration ${unknownMigration}): ` +
-        "update the program, or set DATA_DIR to another folder",
+        "update the program, or restore a backup from before the upgrade",
     );
   }
-  const migrator = new Migrator({
-    db,
-    provider: { getMigrations: () => Promise.resolve(MIGRATIONS) },
+  if (applied.length === Object.keys(MIGRATIONS).length) return;
+  await inTransaction(db as unknown as Database, async (transaction) => {
+    const provider = { getMigrations: () => Promise.resolve(MIGRATIONS) };
+    const { error, results } = await new Migrator({ db: transaction, provider }).migrateToLatest();
+    if (error !== undefined) throw error;
+    if (results?.some(({ migrationName }) => migrationName === "0031_languages")) {
+      await upgradeNotices.keepTypeScript(transaction as unknown as Kysely<never>);
+    }
   });
-  const { error } = await migrator.migrateToLatest();
-  if (error !== undefined) throw error;
 }
 
 async function listAppliedMigrations(db: Kysely<never>): Promise<string[]> {

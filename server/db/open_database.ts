@@ -3,7 +3,7 @@ import type { Database } from "./schema.ts";
 import { DatabaseError, describeDatabaseError } from "./database_error.ts";
 import { migrate } from "./migrate.ts";
 import { assertDatabaseNotMoved } from "./moved_database.ts";
-import { AtomicSqliteDialect, openSqlite, SQLITE_BUSY_MS_MAX } from "./sqlite_database.ts";
+import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 
 /** Name of the database file in the data folder. */
 export const DATABASE_FILE = "truthlab.sqlite";
@@ -18,10 +18,15 @@ export async function openDatabase(dataDir: string, url?: string): Promise<Datab
   return url === undefined ? await openSqliteDatabase(dataDir) : await openPostgresDatabase(url);
 }
 
-async function openPostgresDatabase(url: string): Promise<Database> {
+/** Returns a PostgreSQL database as it is. See `createPostgresDialect`. */
+export async function connectToPostgres(url: string, silenceMsMax?: number): Promise<Database> {
   // Loaded only if needed: most sites use SQLite.
   const { createPostgresDialect } = await import("./postgres_database.ts");
-  const db: Database = new Kysely({ dialect: createPostgresDialect(url) });
+  return new Kysely({ dialect: createPostgresDialect(url, silenceMsMax) });
+}
+
+async function openPostgresDatabase(url: string): Promise<Database> {
+  const db = await connectToPostgres(url);
   try {
     await checkPostgresVersion(db);
     await migrate(db as unknown as Kysely<never>);
@@ -55,11 +60,9 @@ async function openSqliteDatabase(dataDir: string): Promise<Database> {
   try {
     createPrivateFile(path);
     const database = openSqlite(path);
-    checkDatabaseHealth(database);
     db = new Kysely({ dialect: new AtomicSqliteDialect({ database }) });
-    setBusyTimeout(database, MIGRATION_MS_MAX);
+    checkDatabaseHealth(database);
     await migrate(db as unknown as Kysely<never>);
-    setBusyTimeout(database, SQLITE_BUSY_MS_MAX);
     return db;
   } catch (error) {
     await db?.destroy();
@@ -79,13 +82,6 @@ function createPrivateFile(path: string): void {
   }
 }
 
-/** Maximum time to wait at start for another process's migration of a large class. */
-const MIGRATION_MS_MAX = 120_000;
-
-function setBusyTimeout(database: SqliteDatabase, ms: number): void {
-  database.prepare(`pragma busy_timeout = ${ms}`).all([]);
-}
-
 /** Checks for damage at start, so that the operator sees it and not a learner. */
 function checkDatabaseHealth(database: SqliteDatabase): void {
   const [result] = database.prepare("pragma quick_check(1)").all([]) as { quick_check: string }[];
@@ -98,11 +94,12 @@ const SQLITE_ERROR_REASONS: Readonly<Record<string, string>> = {
   "database is locked": "another process keeps it locked: stop that process",
   "attempt to write a readonly database":
     "it cannot be written: give this user write permission, or set DATA_DIR to another folder",
-  "disk I/O error": "the disk reports an error: check the disk, then restore the last backup",
+  // SQLite also reports this if there is no space for the files beside the database.
+  "disk I/O error": "the disk is full or failing: free some space, or else check the disk",
   "database disk image is malformed": "it is damaged: restore the last backup",
   "database or disk is full": "the disk is full: free some space",
   "unable to open database file":
-    "it cannot be opened: set DATA_DIR to a folder that can be written",
+    "it cannot be opened: set DATA_DIR to a folder that can be written, and has free space",
   "file is not a database": "it is not a database: move it away, or restore the last backup",
 };
 

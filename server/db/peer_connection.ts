@@ -1,4 +1,5 @@
 import pg from "pg";
+import { CONNECT_MS_MAX } from "./postgres_database.ts";
 
 /** Channel that all processes of a site listen to. */
 const NOTIFICATION_CHANNEL = "truthlab";
@@ -24,7 +25,8 @@ export interface PeerConnectionOptions {
 
 /**
  * Connects to the other processes through PostgreSQL's NOTIFY (at most 8,000 bytes per message).
- * Messages only make updates faster: all data is also in the tables.
+ * Messages only make updates faster: all data is also in the tables. If the database does not
+ * answer, it keeps trying in the background.
  */
 export async function connectToPeers(options: PeerConnectionOptions): Promise<PeerConnection> {
   const connection = new PostgresNotifications(options);
@@ -43,17 +45,32 @@ class PostgresNotifications implements PeerConnection {
     this.#options = options;
   }
 
+  /** Never throws: after a failure, it tries again later. */
   async connect(): Promise<void> {
     const { url, onMessage } = this.#options;
-    const client = new pg.Client({ connectionString: url, application_name: "truthlab news" });
-    client.on("notification", ({ payload = "" }) => {
-      const [sender, ...rest] = payload.split(" ");
-      if (sender !== this.#senderId) onMessage(rest.join(" "));
-    });
-    client.on("error", (error) => this.#handleLostConnection(client, error));
-    await client.connect();
-    await client.query(`listen ${NOTIFICATION_CHANNEL}`);
-    this.#client = client;
+    let client: pg.Client | undefined;
+    try {
+      client = new pg.Client({
+        connectionString: url,
+        application_name: "truthlab news",
+        connectionTimeoutMillis: CONNECT_MS_MAX,
+        query_timeout: CONNECT_MS_MAX,
+        // A process that only listens would otherwise never notice a lost network.
+        keepAlive: true,
+        keepAliveInitialDelayMillis: CONNECT_MS_MAX,
+      });
+      client.on("notification", ({ payload = "" }) => {
+        const [sender, ...rest] = payload.split(" ");
+        if (sender !== this.#senderId) onMessage(rest.join(" "));
+      });
+      client.on("error", (error) => this.#handleLostConnection(client!, error));
+      await client.connect();
+      await client.query(`listen ${NOTIFICATION_CHANNEL}`);
+      if (!this.#isClosed) return void (this.#client = client);
+    } catch {
+      this.#reconnectLater();
+    }
+    client?.end().catch(() => {});
   }
 
   notify(text: string): void {
@@ -81,13 +98,10 @@ class PostgresNotifications implements PeerConnection {
   }
 
   #reconnectLater(): void {
+    if (this.#isClosed) return;
     this.#reconnectTimer = setTimeout(async () => {
-      try {
-        await this.connect();
-        this.#options.onMessage(undefined);
-      } catch {
-        if (!this.#isClosed) this.#reconnectLater();
-      }
+      await this.connect();
+      if (this.#client !== undefined) this.#options.onMessage(undefined);
     }, RECONNECT_DELAY_MS);
   }
 }

@@ -1,17 +1,21 @@
+import type { Socket } from "node:net";
 import pg from "pg";
-import { PostgresDialect } from "kysely";
+import { PostgresAdapter, PostgresDialect } from "kysely";
+import { StorageFaultError } from "./storage_fault.ts";
 
 /** Maximum number of connections per process. */
 const CONNECTIONS_MAX = 10;
 /** Maximum time to wait for a new or free connection. */
-const CONNECT_MS_MAX = 15_000;
+export const CONNECT_MS_MAX = 15_000;
 const INT8_TYPE_ID = pg.types.builtins.INT8;
 
 /**
  * Returns the dialect for a PostgreSQL server, version 15 or later, at
  * `postgres://user:password@host:port/database`. Connects on first use.
+ *
+ * @param silenceMsMax time without an answer after which a statement fails. Default: no limit.
  */
-export function createPostgresDialect(url: string): PostgresDialect {
+export function createPostgresDialect(url: string, silenceMsMax?: number): PostgresDialect {
   const pool = new pg.Pool({
     connectionString: url,
     max: CONNECTIONS_MAX,
@@ -23,8 +27,34 @@ export function createPostgresDialect(url: string): PostgresDialect {
         oid === INT8_TYPE_ID ? Number : pg.types.getTypeParser(oid, format)) as never,
     },
   });
-  // Errors of idle connections are ignored: the next query opens a new one and reports its own
-  // error.
+  // An error without a listener would end the process. The next statement reports it anyway.
   pool.on("error", () => {});
-  return new PostgresDialect({ pool });
+  pool.on("connect", (client: pg.Client) => {
+    client.on("error", () => {});
+    if (silenceMsMax !== undefined) closeAfterSilence(client, silenceMsMax);
+  });
+  return new PoolerSafeDialect({ pool });
+}
+
+/** pg's own `query_timeout` would return the connection to the pool with its statement running. */
+function closeAfterSilence(client: pg.Client, ms: number): void {
+  const socket = client.connection.stream as Socket;
+  socket.setTimeout(
+    ms,
+    () => socket.destroy(new StorageFaultError("cannot-open", "The database does not answer")),
+  );
+}
+
+/**
+ * Leaves out Kysely's lock for migrations, since `migrate` has the writers' lock. Kysely's belongs to
+ * the session, so it would stay behind on a connection of a pooler such as PgBouncer.
+ */
+class PoolerSafeDialect extends PostgresDialect {
+  override createAdapter(): PostgresAdapter {
+    const doNothing = (): Promise<void> => Promise.resolve();
+    return Object.assign(new PostgresAdapter(), {
+      acquireMigrationLock: doNothing,
+      releaseMigrationLock: doNothing,
+    });
+  }
 }

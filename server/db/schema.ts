@@ -45,6 +45,7 @@ export interface Schema extends PlatformTables {
   remarks: CommentTable;
   limits: RateLimitTable;
   used_tickets: UsedTicketTable;
+  heartbeats: HeartbeatTable;
 }
 
 export type Database = Kysely<Schema>;
@@ -63,6 +64,8 @@ export interface LearnerTable {
   account_since: string | null;
   /** 0 if they have turned off e-mail about their class. */
   wants_mail: Generated<number>;
+  /** JSON list of the changes by upgrades that this instructor has dismissed. */
+  seen_changes: Generated<string | null>;
 }
 
 /** A browser that is signed in to an account. */
@@ -288,6 +291,8 @@ export interface CohortTable {
   hidden_names: HiddenNamesRule;
   solutions_open: SolutionAccessRule;
   languages: Generated<LanguageRule>;
+  /** A language that an upgrade has added since the cohort was created. */
+  new_language: Generated<LanguageName | null>;
   /**
    * Hash of the archive that the cohort was imported from, and of the instructor who imported it.
    * Null for other cohorts, and for an unfinished import that was abandoned.
@@ -609,4 +614,12 @@ export interface UsedTicketTable {
   id: string;
   /** Expiry time of the ticket, in milliseconds since 1970. After that, the row is deleted. */
   until_ms: number;
+}
+
+/** The last write of a health check, and the last sign of life of any process that grades. */
+export interface HeartbeatTable {
+  name: "storage" | "grader";
+  at_ms: number;
+  /** Text without meaning, which gives the write its size. */
+  filler: string;
 }

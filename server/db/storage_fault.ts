@@ -1,3 +1,12 @@
+/** A fault that the site has noticed itself, such as a database that does not answer in time. */
+export class StorageFaultError extends Error {
+  override name = "StorageFaultError";
+
+  constructor(readonly fault: "busy" | "cannot-open", message: string) {
+    super(message);
+  }
+}
+
 /**
  * SQLite's result codes for a database that cannot store data (https://sqlite.org/rescode.html).
  */
@@ -19,7 +28,10 @@ const POSTGRES_FAULTS: Readonly<Record<string, string>> = {
   "53100": "full",
   "53200": "no-memory",
   "53300": "busy",
+  "55P03": "busy",
+  "57014": "busy",
   "25006": "read-only",
+  "25P03": "cannot-open",
   "57P01": "cannot-open",
   "57P02": "cannot-open",
   "57P03": "cannot-open",
@@ -42,6 +54,7 @@ const LOST_CONNECTION_MESSAGES =
  * Returns the reason if an error means that the database cannot store data; otherwise undefined.
  */
 export function findStorageFault(error: unknown): string | undefined {
+  if (error instanceof StorageFaultError) return error.fault;
   // If a host has several addresses, there is one error for each of them.
   if (error instanceof AggregateError) return findStorageFault(error.errors[0]);
   const { code, errcode } = (error ?? {}) as { code?: unknown; errcode?: unknown };

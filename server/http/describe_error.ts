@@ -43,8 +43,7 @@ const MESSAGES_BY_STATUS: Record<number, string> = {
   403: "You do not have access to this page, or the request came from another site.",
   404: "There is no page at this address. The link may be old or incomplete.",
   405: "This address does not support that HTTP method.",
-  503: "The server cannot store data at the moment. Nothing was changed. Try again in a " +
-    "few minutes.",
+  503: "The server cannot store data at the moment. Try again in a few minutes.",
 };
 
 /** Returns the message for the visitor. Details of internal errors only go to the log. */

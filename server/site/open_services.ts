@@ -11,7 +11,7 @@ import { createResetLinkService } from "@/server/accounts/reset_links.ts";
 import { createSessionService } from "@/server/accounts/sessions.ts";
 import { createTicketService } from "@/server/http/tickets.ts";
 import { createPlatformIntegration } from "@/server/lti/platform_integration.ts";
-import { openDatabase } from "@/server/db/open_database.ts";
+import { waitForDatabase } from "@/server/db/wait_for_database.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { startGradingService } from "@/server/submissions/grading_service.ts";
 import { createShareService } from "@/server/submissions/shares/shares.ts";
@@ -36,7 +36,7 @@ export async function openServices(settings: Settings, database?: Database): Pro
     writeLog(line);
   };
   await prepareDataDir(dataDir);
-  const db = database ?? await openDatabase(dataDir, settings.databaseUrl);
+  const db = database ?? await waitForDatabase(dataDir, settings.databaseUrl);
   const limits = createRateLimiter({ db, dataDir });
   const clientInfo = createClientInfo(settings.trustsProxy, () => log(PROXY_IGNORED_LOG_LINE));
   const { isSecure } = clientInfo;

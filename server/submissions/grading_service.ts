@@ -22,7 +22,8 @@ import { assertLanguageAllowed, assertSubmissionsOpen } from "@/server/classes/c
 import { type Draft, readDraft, writeDraft } from "./drafts.ts";
 import { type ExerciseCatalog, listExercises, readExercise } from "@/server/exercises/exercises.ts";
 import { type GradingStats, readGradingStats } from "./queue/grading_stats.ts";
-import { type Readiness, readReadiness } from "./queue/readiness.ts";
+import { startGraderHeartbeat } from "./queue/heartbeats.ts";
+import { createReadinessCheck, type Readiness } from "./queue/readiness.ts";
 import { type Grader, openGrader } from "./grader/grader.ts";
 import { type ProgressFollower, SubmissionProgressHub } from "./queue/submission_progress_hub.ts";
 import { createReplayService, type ReplayService } from "./grader/replays.ts";
@@ -180,11 +181,15 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     log,
   });
   const localHub = withChangeFeed(hub, regradeFeed);
+  // A message may arrive before there are workers.
+  let wakeWorkers = (): void => {};
   const peers = await options.connectPeers?.((text) =>
-    handlePeerMessage(text, { hub: localHub, wake: () => gradingWorkers.wake() })
+    handlePeerMessage(text, { hub: localHub, wake: wakeWorkers })
   );
   const sharedHub = withPeerBroadcast(localHub, peers);
   const gradingWorkers = startGradingWorkers({ db, grader, hub: sharedHub, workerCount, log });
+  wakeWorkers = gradingWorkers.wake;
+  const heartbeat = startGraderHeartbeat(db, () => workerCount > 0 && grader.fault() === undefined);
   const regradeApplier = startRegradeApplier({
     db,
     onProgress: () => regradeFeed.reportChange(),
@@ -218,11 +223,11 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     followRegrade: (id, onProgress, onEnd) =>
       regradeFeed.follow(id, (text) => onProgress(JSON.parse(text)), onEnd),
     endSubscriptions: () => [hub, cohortFeed, regradeFeed].forEach((each) => each.close()),
-    ready: () => readReadiness(db, workerCount === 0 ? undefined : grader.fault()),
+    ready: createReadinessCheck({ db, findChildFault: workerCount > 0 ? grader.fault : undefined }),
     stats: () => readGradingStats({ db, hub, grader, dataDir }),
     async close() {
       [hub, cohortFeed, regradeFeed].forEach((each) => each.close());
-      await Promise.all([gradingWorkers.stop(), regradeApplier.stop()]);
+      await Promise.all([gradingWorkers.stop(), regradeApplier.stop(), heartbeat.stop()]);
       await peers?.close();
     },
   };
@@ -311,8 +316,9 @@ function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit
   };
 }
 
+/** If the connection is lost during a commit, the submission may be stored all the same. */
 const NOT_SUBMITTED_MESSAGE =
-  "The server cannot store data at the moment. Your submission was not stored, but your " +
+  "The server cannot store data at the moment. Your submission was not confirmed, but your " +
   "program is still here. Submit it again in a few minutes.";
 const NOT_SAVED_MESSAGE =
   "The server cannot store data at the moment. This draft is only saved in your browser.";

@@ -1,7 +1,7 @@
-import { collectOutput, computeTaskPermissions } from "@/tests/server/start_site.ts";
+import { collectOutput, computeTaskPermissions, type TestSite } from "@/tests/server/start_site.ts";
 
 /** A process of `deno task grader`. */
-export interface GraderProcess {
+export interface GraderProcess extends Pick<TestSite, "printed" | "hasEnded" | "signal"> {
   /** Resolves when the output matches. */
   until(pattern: RegExp): Promise<unknown>;
   /** Stops it gracefully, so that it releases its submissions, and resolves with its exit code. */
@@ -32,6 +32,9 @@ export async function startGrader(
   await output.find(/^Grading\./m);
   return {
     until: output.find,
+    printed: output.text,
+    hasEnded: output.hasEnded,
+    signal: (signal) => process.kill(signal),
     stop: () => end("SIGTERM"),
     kill: async () => void await end("SIGKILL"),
   };

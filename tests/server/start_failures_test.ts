@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { type CommandWrapper, startSite, type TestSite } from "@/tests/server/start_site.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 
 const SLUG = "vector-clock";
 const { hasNamespaces } = await detectOsSandbox();
@@ -153,7 +154,7 @@ Deno.test({
       assert.equal(refused.headers.get("retry-after"), "60");
       const { error } = await refused.json();
       assert.equal(error.code, "storage-full");
-      assert.match(error.message, /was not stored, but your program is still here/);
+      assert.match(error.message, /was not confirmed, but your program is still here/);
       assert.equal(draft.status, 503);
       await draft.body?.cancel();
       assert.match(site.printed(), /"event":"cannot-store","fault":"full"/);
@@ -162,7 +163,54 @@ Deno.test({
         const response = await fetch(`${site.url}/api/submissions/${id}`, { headers: { cookie } });
         assert.equal((await response.json()).source, source);
       }
-      assert.equal((await fetch(`${site.url}/healthz`)).status, 200);
+      const reason = await waitUntil("the health check fails", async () => {
+        const health = await fetch(`${site.url}/healthz`);
+        const { reason } = await health.json();
+        return health.status === 503 && reason;
+      });
+      assert.match(reason, /Free some space/);
+      await site.stop();
+    }),
+});
+
+Deno.test({
+  name: "a start on a full disk asks for free space, whichever write fails first",
+  ignore: !hasNamespaces,
+  async fn() {
+    // With more space, later steps of the start fail: the write-ahead log, then the migrations.
+    for (const bytes of [4_096, 65_536]) {
+      await withFolder(async (dataDir) => {
+        const smallDisk = sandboxWith("--size", String(bytes), "--tmpfs", dataDir);
+
+        const output = await readStartError(dataDir, { GRADERS: "0" }, smallDisk);
+
+        assertOneLine(output, /^Cannot start: .*free some space/);
+        assert.doesNotMatch(output, /restore/);
+      });
+    }
+  },
+});
+
+Deno.test({
+  name: "a log on a full disk fails no request",
+  ignore: !hasNamespaces,
+  fn: () =>
+    withFolder(async (logDir) => {
+      const settings = { GRADERS: "0", LOG_FILE: `${logDir}/log` };
+      const site = await startSite(
+        undefined,
+        settings,
+        sandboxWith("--size", "4096", "--tmpfs", logDir),
+      );
+
+      // A hundred lines need more than twice the space.
+      for (let count = 0; count < 100; count++) {
+        const response = await fetch(`${site.url}/robots.txt`);
+        assert.equal(response.status, 200, await response.text());
+      }
+      const response = await submit(site, "export const a = 1;");
+
+      assert.equal(response.status, 201, await response.text());
       await site.stop();
     }),
 });

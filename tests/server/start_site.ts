@@ -11,6 +11,9 @@ export interface TestSite {
   readonly token: string;
   /** Returns the output so far. */
   readonly printed: () => string;
+  readonly hasEnded: () => boolean;
+  /** Sends a signal, and does not wait for its effect. */
+  signal(signal: Deno.Signal): void;
   /** Stops the site gracefully, and resolves with its exit code. */
   stop(): Promise<number>;
   /** Kills the site, and resolves when its process has ended. Its data stay. */
@@ -54,6 +57,8 @@ export async function startSite(
       pid: process.pid,
       dataDir: folder,
       printed: output.text,
+      hasEnded: output.hasEnded,
+      signal: (signal) => process.kill(signal),
       async stop() {
         process.kill("SIGTERM");
         const { code } = await process.status;

@@ -127,6 +127,7 @@ const SQLITE_TESTS = [
   "tests/postgres/copy_tables_test.ts",
   "tests/server/backup_test.ts",
   "tools/backup/backup_test.ts",
+  "server/db/migrate_test.ts",
 ];
 
 Deno.test("tests of storage run on both databases", async () => {

@@ -1,5 +1,5 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
-import { isErrorForOperator } from "@/lib/start_error.ts";
+import { explainToOperator } from "@/lib/start_error.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { escapeControlCharacters } from "./escape_control_characters.ts";
 import { EXIT_USAGE, UsageError } from "./usage_error.ts";
@@ -80,7 +80,6 @@ function readArguments<CommandOptions extends Options>(
 function describeCommandError(error: unknown, isExpected: boolean): string {
   if (!(error instanceof Error)) return String(error);
   const isSystemError = "code" in error && typeof error.code === "string";
-  return isExpected || isErrorForOperator(error) || isSystemError
-    ? error.message
-    : error.stack ?? error.message;
+  return explainToOperator(error) ??
+    (isExpected || isSystemError ? error.message : error.stack ?? error.message);
 }

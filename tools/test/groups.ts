@@ -17,7 +17,8 @@ export interface TestGroup {
   readonly permissions: (paths: TestPaths) => readonly string[];
   /** Programs that the tests run. If one is missing, the tests are reported as skipped. */
   readonly programs?: readonly TestProgram[];
-  readonly needsPostgres?: boolean;
+  /** Whether the tests share one PostgreSQL server, or start their own, which they may stop. */
+  readonly postgres?: "shared" | "own";
   /** Files of other groups that match this pattern run again in this group. */
   readonly repeats?: RegExp;
   /** True if tests share slow resources, such as a browser or a site. */
@@ -25,6 +26,7 @@ export interface TestGroup {
 }
 
 const { bubblewrap, prlimit, pkill, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
+const { openssl, pgbouncer } = TEST_PROGRAMS;
 const SANDBOX_TOOLS = [bubblewrap, prlimit];
 
 /** All groups, fastest first. */
@@ -99,11 +101,19 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     sharesResources: true,
   },
   {
+    name: "outages",
+    folders: ["tests/outages"],
+    permissions: createSitePermissions,
+    programs: [...SANDBOX_TOOLS, openssl, pgbouncer],
+    postgres: "own",
+    sharesResources: true,
+  },
+  {
     name: "PostgreSQL",
     folders: ["tests/postgres"],
     permissions: createSitePermissions,
     programs: [...SANDBOX_TOOLS, pkill],
-    needsPostgres: true,
+    postgres: "shared",
     sharesResources: true,
     // Repeat tests that use a database directly. Those of routes contain no SQL, which a test in
     // tests/tidy ensures.

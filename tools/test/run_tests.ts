@@ -60,10 +60,18 @@ async function prepareGroup(
     programs.push(found.path);
     if (program.variable !== undefined) env[program.variable] = found.path;
   }
-  if (!group.needsPostgres) return { group, programs, env };
+  if (group.postgres === undefined) return { group, programs, env };
 
   const found = await findPostgres();
   if ("advice" in found) return found;
+  if (group.postgres === "own") {
+    programs.push(
+      `${found.folder}/initdb`,
+      `${found.folder}/postgres`,
+      ...found.asUser.slice(0, 1),
+    );
+    return { group, programs, env: { ...env, TEST_POSTGRES_PROGRAMS: JSON.stringify(found) } };
+  }
   const postgres = await startPostgres(found);
   return { group, programs, postgres, env: { ...env, TEST_POSTGRES_URL: postgres.url } };
 }

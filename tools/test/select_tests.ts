@@ -27,6 +27,7 @@ const SLOWEST_TESTS = [
   "tests/exercises/inherited_mutants_test.ts",
   "tests/exercises/mentions_test.ts",
   "tests/exercises/questions_test.ts",
+  "tests/outages/chaos_test.ts",
   "tests/releases",
 ];
 
@@ -52,7 +53,7 @@ export function listRuns(files: readonly string[]): TestRun[] {
 
 /** Returns true for the runs of `deno task test --slow`, and false for those of `deno task test`. */
 export function isSlow({ file, group }: TestRun): boolean {
-  if (group.needsPostgres) return true;
+  if (group.postgres !== undefined) return true;
   return isBelow(file, "tests") && !QUICK_TESTS.some((path) => isBelow(file, path));
 }
 

@@ -5,6 +5,11 @@ import { installDebianPackages } from "./install_debian_packages.ts";
 export interface PostgresServer {
   /** URL of an empty database. */
   readonly url: string;
+  /**
+   * Stops the server with a signal, and starts it with its data on another port, which changes `url`.
+   * SIGQUIT is a crash: the next start has to recover.
+   */
+  restart(signal: "SIGINT" | "SIGQUIT"): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -62,7 +67,7 @@ export async function findPostgresFolder(): Promise<string | undefined> {
  */
 export async function startPostgres(
   programs: PostgresPrograms,
-  { isDurable = false }: { readonly isDurable?: boolean } = {},
+  { isDurable = false, settings = [] }: Partial<ServerOptions> = {},
 ): Promise<PostgresServer> {
   const folder = await Deno.makeTempDir({ prefix: "truthlab-postgres-" });
   // Allow other users to write to the folder, since the server does not run as root.
@@ -70,19 +75,29 @@ export async function startPostgres(
   try {
     const dataFolder = `${folder}/data`;
     const [command, ...args] = [...programs.asUser, `${programs.folder}/initdb`];
-    const settings = ["-U", "truthlab", "--auth=trust", "--no-sync", "-E", "UTF8", "--locale=C"];
+    const flags = ["-U", "truthlab", "--auth=trust", "--no-sync", "-E", "UTF8", "--locale=C"];
     const initialization = await new Deno.Command(command, {
-      args: [...args, "-D", dataFolder, ...settings],
+      args: [...args, "-D", dataFolder, ...flags],
       cwd: folder,
       stdin: "null",
     }).output();
     if (!initialization.success) throw new Error(new TextDecoder().decode(initialization.stderr));
-    const { port, process } = await startOnFreePort(programs, { data: dataFolder, isDurable });
+    const cluster = { data: dataFolder, isDurable, settings };
+    let server = await startOnFreePort(programs, cluster);
+    const end = async (signal: Deno.Signal): Promise<void> => {
+      server.process.kill(signal);
+      await server.process.status;
+    };
     return {
-      url: `postgres://truthlab@127.0.0.1:${port}/postgres`,
+      get url(): string {
+        return `postgres://truthlab@127.0.0.1:${server.port}/postgres`;
+      },
+      async restart(signal) {
+        await end(signal);
+        server = await startOnFreePort(programs, cluster);
+      },
       async stop() {
-        process.kill("SIGINT");
-        await process.status;
+        await end("SIGINT");
         await Deno.remove(folder, { recursive: true });
       },
     };
@@ -92,10 +107,15 @@ export async function startPostgres(
   }
 }
 
-interface DatabaseCluster {
+interface ServerOptions {
+  readonly isDurable: boolean;
+  /** Further settings, such as `ssl=on`. */
+  readonly settings: readonly string[];
+}
+
+interface DatabaseCluster extends ServerOptions {
   /** Path of the data folder. */
   readonly data: string;
-  readonly isDurable: boolean;
 }
 
 /**
@@ -119,7 +139,7 @@ async function startOnFreePort(
 
 function createServerCommand(
   { folder, asUser }: PostgresPrograms,
-  { data, isDurable }: DatabaseCluster,
+  { data, isDurable, settings }: DatabaseCluster,
   port: number,
 ) {
   const [command, ...args] = [...asUser, `${folder}/postgres`];
@@ -130,7 +150,7 @@ function createServerCommand(
     `port=${port}`,
     "listen_addresses=127.0.0.1",
   ]
-    .concat("unix_socket_directories=", "max_connections=200");
+    .concat("unix_socket_directories=", "max_connections=200", settings);
   return new Deno.Command(command, {
     args: [...args, "-D", data, ...options.flatMap((option) => ["-c", option])],
     cwd: data.replace(/\/data$/, ""),
@@ -140,7 +160,7 @@ function createServerCommand(
   }).spawn();
 }
 
-function findFreePort(): number {
+export function findFreePort(): number {
   const listener = Deno.listen({ hostname: "127.0.0.1", port: 0 });
   const { port } = listener.addr as Deno.NetAddr;
   listener.close();

@@ -17,6 +17,13 @@ export const TEST_PROGRAMS = {
   prlimit: { names: ["prlimit"], debianPackages: ["util-linux"], isOptional: true },
   pkill: { names: ["pkill"], debianPackages: ["procps"] },
   node: { names: ["node"], debianPackages: ["nodejs"] },
+  openssl: { names: ["openssl"], debianPackages: ["openssl"], variable: "OPENSSL" },
+  pgbouncer: {
+    // Debian has it in /usr/sbin, which is not on every PATH.
+    names: ["pgbouncer", "../sbin/pgbouncer"],
+    debianPackages: ["pgbouncer"],
+    variable: "PGBOUNCER",
+  },
   chromium: {
     // The build without a window takes half the CPU time for each page.
     names: ["chromium-headless-shell", "chromium", "chromium-browser"]

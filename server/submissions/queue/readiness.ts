@@ -1,4 +1,6 @@
 import type { Database } from "@/server/db/schema.ts";
+import { findStorageFault } from "@/server/db/storage_fault.ts";
+import { isAnybodyGrading, probeStorage } from "./heartbeats.ts";
 import { countUngradedSubmissions } from "./queue.ts";
 
 /** Result of a health check: whether submissions can be stored and graded, and if not, why. */
@@ -6,29 +8,79 @@ export interface Readiness {
   readonly ok: boolean;
   /** Number of submissions without a verdict. */
   readonly waiting: number;
-  /** The current fault, if any. */
+  /** The current fault of this process, if any. */
   readonly fault?: "cannot-store" | "cannot-grade";
-  /** Description of the fault, and how the operator can fix it. */
+  /** A fault of other processes. This one should still get requests. */
+  readonly warning?: "no-grader";
+  /** Description of the fault or warning, and how the operator can fix it. */
   readonly reason?: string;
 }
 
-/**
- * Checks that the database answers, and that child processes can start. `childFault` describes why
- * they cannot start; undefined if they can.
- */
-export async function readReadiness(
-  db: Database,
-  childFault: string | undefined,
-): Promise<Readiness> {
-  try {
-    const waiting = await countUngradedSubmissions(db);
-    if (childFault === undefined) return { ok: true, waiting };
-    return { ok: false, waiting, fault: "cannot-grade", reason: CANNOT_GRADE_ADVICE };
-  } catch {
-    const reason = "The database does not answer.";
-    return { ok: false, waiting: 0, fault: "cannot-store", reason };
-  }
+export interface ReadinessOptions {
+  readonly db: Database;
+  /** Returns why child processes cannot start, if so. Undefined if this process does not grade. */
+  readonly findChildFault?: () => string | undefined;
+  readonly now?: () => number;
 }
 
-const CANNOT_GRADE_ADVICE = "No child process can be started, so submissions wait in the queue. " +
-  'See "A child keeps dying" in docs/hosting.md.';
+/** Time after which a database counts as not answering. Monitors usually wait 10 seconds. */
+const ANSWER_MS_MAX = 5_000;
+/** Time for which a successful write counts. Anybody can ask, and each write waits for the disk. */
+const PROBE_VALID_MS = 1_000;
+
+/** Returns a function that checks whether submissions can be stored and graded. */
+export function createReadinessCheck(
+  { db, findChildFault, now = Date.now }: ReadinessOptions,
+): () => Promise<Readiness> {
+  let probedAtMs = -Infinity;
+  const check = async (): Promise<Readiness> => {
+    let waiting = 0;
+    try {
+      waiting = await countUngradedSubmissions(db);
+      if (Math.abs(now() - probedAtMs) >= PROBE_VALID_MS) {
+        await probeStorage(db);
+        probedAtMs = now();
+      }
+      if (findChildFault?.() !== undefined) return { ok: false, waiting, ...CANNOT_GRADE };
+      const isGrading = findChildFault !== undefined || await isAnybodyGrading(db, now());
+      return { ok: true, waiting, ...isGrading ? {} : NO_GRADER };
+    } catch (error) {
+      const reason = STORAGE_REASONS[findStorageFault(error) ?? ""] ?? NO_ANSWER.reason;
+      return { ...NO_ANSWER, waiting, reason };
+    }
+  };
+  // Callers share a running check, so that checks do not pile up while the database is silent.
+  let running: Promise<Readiness> | undefined;
+  return async () => {
+    running ??= check().finally(() => running = undefined);
+    const late = Promise.withResolvers<Readiness>();
+    const timer = setTimeout(() => late.resolve(NO_ANSWER), ANSWER_MS_MAX);
+    return await Promise.race([running, late.promise]).finally(() => clearTimeout(timer));
+  };
+}
+
+const NO_ANSWER = {
+  ok: false,
+  waiting: 0,
+  fault: "cannot-store",
+  reason: "The database does not answer.",
+} as const;
+
+const STORAGE_REASONS: Readonly<Record<string, string>> = {
+  "full": "The database's disk is full. Free some space.",
+  "disk-error": "The database cannot be written. Free some space, or else check the disk.",
+  "read-only": "The database is read-only. Allow the site to write to it.",
+  "busy": "The database is busy. If this lasts, look for a process that keeps it locked.",
+  "damaged": "The database is damaged. Restore the last backup.",
+};
+
+const CANNOT_GRADE = {
+  fault: "cannot-grade",
+  reason: "No child process can be started, so submissions wait in the queue. " +
+    'See "A child keeps dying" in docs/hosting.md.',
+} as const;
+
+const NO_GRADER = {
+  warning: "no-grader",
+  reason: "No process grades, so submissions wait in the queue. Start a grader.",
+} as const;

@@ -1,22 +1,55 @@
 import assert from "node:assert/strict";
-import { openDatabase } from "@/server/db/open_database.ts";
-import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
-import { readReadiness } from "./readiness.ts";
+import { sql } from "kysely";
+import { isPostgres } from "@/server/db/in_transaction.ts";
+import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
+import { GRADER_SILENCE_MS_MAX, startGraderHeartbeat } from "./heartbeats.ts";
+import { createReadinessCheck } from "./readiness.ts";
 
-Deno.test("readReadiness() is ok only if the database responds and child processes start", async () => {
-  const scratch = await createTestStorage();
-  const db = await openDatabase(scratch.dataDir, scratch.url);
-  try {
-    assert.deepEqual(await readReadiness(db, undefined), { ok: true, waiting: 0 });
+Deno.test("a process is ready only if the database answers and child processes start", () =>
+  withDatabase(async (db) => {
+    const check = (fault?: string) => createReadinessCheck({ db, findChildFault: () => fault })();
+    assert.deepEqual(await check(), { ok: true, waiting: 0 });
 
-    const withoutChildren = await readReadiness(db, "Resource temporarily unavailable");
+    const withoutChildren = await check("Resource temporarily unavailable");
+    await db.destroy();
+    const withoutDatabase = await check();
 
     assert.deepEqual([withoutChildren.ok, withoutChildren.fault], [false, "cannot-grade"]);
     assert.match(withoutChildren.reason ?? "", /^No child process can be started/);
-  } finally {
-    await db.destroy();
-  }
-  const withoutDatabase = await readReadiness(db, undefined);
-  await scratch.remove();
-  assert.deepEqual([withoutDatabase.ok, withoutDatabase.fault], [false, "cannot-store"]);
-});
+    assert.deepEqual([withoutDatabase.ok, withoutDatabase.fault], [false, "cannot-store"]);
+  }));
+
+Deno.test("a process is not ready if the database can only be read", () =>
+  withDatabase(async (db) => {
+    // The pool has a single connection, since no statements overlap.
+    const setReadOnly = (value: string) =>
+      sql.raw(
+        `${isPostgres(db) ? "set default_transaction_read_only" : "pragma query_only"} = ${value}`,
+      )
+        .execute(db);
+    const check = createReadinessCheck({ db, findChildFault: () => undefined });
+
+    await setReadOnly("on");
+    const { ok, fault, reason } = await check();
+    await setReadOnly("off");
+
+    assert.deepEqual([ok, fault], [false, "cannot-store"]);
+    assert.match(reason!, /read-only/);
+    assert.equal((await check()).ok, true);
+  }));
+
+Deno.test("a process that only serves pages warns while no other process grades", () =>
+  withDatabase(async (db) => {
+    let aheadMs = -60_000;
+    const check = createReadinessCheck({ db, now: () => Date.now() + aheadMs });
+    const { ok, warning } = await check();
+    assert.deepEqual([ok, warning], [true, "no-grader"]);
+
+    const heartbeat = startGraderHeartbeat(db, () => true);
+    await waitUntil("the warning ends", async () => (await check()).warning === undefined);
+    await heartbeat.stop();
+    aheadMs = GRADER_SILENCE_MS_MAX;
+
+    assert.equal((await check()).warning, "no-grader");
+  }));

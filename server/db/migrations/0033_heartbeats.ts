@@ -1,0 +1,10 @@
+import type { Kysely } from "kysely";
+
+/** Adds the table with which `/healthz` learns whether data can be stored, and somebody grades. */
+export async function up(db: Kysely<never>): Promise<void> {
+  await db.schema.createTable("heartbeats")
+    .addColumn("name", "text", (column) => column.primaryKey())
+    .addColumn("at_ms", "bigint", (column) => column.notNull())
+    .addColumn("filler", "text", (column) => column.notNull())
+    .execute();
+}

@@ -1,0 +1,59 @@
+/** Opens the database for a site or a grader, which keep running when the database fails. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { removeUrlSecrets } from "./database_error.ts";
+import { connectToPostgres, openDatabase } from "./open_database.ts";
+import type { Database } from "./schema.ts";
+import { findStorageFault } from "./storage_fault.ts";
+
+/**
+ * How long a start waits for a fault to pass: for another process's migration of a large class, and for
+ * a restart of PostgreSQL. Other faults need the operator, so they end the start at once.
+ */
+const POSTGRES_WAIT_MS: Readonly<Record<string, number>> = {
+  "busy": 120_000,
+  "cannot-open": 20_000,
+};
+const SQLITE_WAIT_MS: Readonly<Record<string, number>> = { "busy": 120_000 };
+const RETRY_MS = 500;
+/** Time after which a start says that it is waiting for an answer. */
+const QUIET_MS_MAX = 3_000;
+/** Time after which a silent database counts as gone. No statement of the site takes that long. */
+const SILENCE_MS_MAX = 20_000;
+
+/**
+ * Like `openDatabase`, but waits for faults that pass, and says so on standard error.
+ *
+ * @throws DatabaseError
+ */
+export async function waitForDatabase(dataDir: string, url?: string): Promise<Database> {
+  if (url === undefined) return await retry(() => openDatabase(dataDir), SQLITE_WAIT_MS);
+  const notice = `Waiting for the database ${removeUrlSecrets(url)} to answer, or to be migrated`;
+  // A migration may be silent for long, so it gets connections of its own.
+  await retry(async () => {
+    const timer = setTimeout(() => console.error(notice), QUIET_MS_MAX);
+    const db = await openDatabase(dataDir, url).finally(() => clearTimeout(timer));
+    await db.destroy();
+  }, POSTGRES_WAIT_MS);
+  return await connectToPostgres(url, SILENCE_MS_MAX);
+}
+
+async function retry<Result>(
+  open: () => Promise<Result>,
+  waitMsByFault: Readonly<Record<string, number>>,
+): Promise<Result> {
+  const startMs = performance.now();
+  let lastFault = "";
+  for (;;) {
+    try {
+      return await open();
+    } catch (error) {
+      const { cause, message } = error as Error;
+      const fault = findStorageFault(cause) ?? "";
+      const waitMs = waitMsByFault[fault] ?? 0;
+      if (performance.now() - startMs >= waitMs) throw error;
+      if (fault !== lastFault) console.error(`Waiting up to ${waitMs / 1_000} seconds. ${message}`);
+      lastFault = fault;
+      await sleep(RETRY_MS);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+/** Writes that show that the database can store data, and that some process grades. */
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Database, HeartbeatTable } from "@/server/db/schema.ts";
+import { DebouncedPoller } from "./debounced_poller.ts";
+
+const GRADER_HEARTBEAT_MS = 5_000;
+/** Time without a heartbeat after which nobody counts as grading. */
+export const GRADER_SILENCE_MS_MAX = 15_000;
+/** Size of the largest program. A nearly full disk may still take a smaller write. */
+const PROBE_BYTES = 64 * 1024;
+
+/** Writes as much as a submission may, and takes the same lock. Throws what a submission would. */
+export function probeStorage(db: Database): Promise<void> {
+  // SQLite skips the pages that stay the same.
+  const filler = "".padEnd(PROBE_BYTES, crypto.randomUUID());
+  return inTransaction(db, (transaction) => writeHeartbeat(transaction, "storage", filler));
+}
+
+/** Tells all web processes that this process grades, as long as `canGrade` returns true. */
+export function startGraderHeartbeat(
+  db: Database,
+  canGrade: () => boolean,
+): { stop(): Promise<void> } {
+  let lastWrite = Promise.resolve();
+  const poller = new DebouncedPoller({
+    poll: () => canGrade() ? lastWrite = writeHeartbeat(db, "grader") : Promise.resolve(),
+    hasSubscribers: () => true,
+    // The workers log it if the database fails.
+    onError: () => {},
+    pollMs: GRADER_HEARTBEAT_MS,
+    debounceMs: GRADER_HEARTBEAT_MS,
+  });
+  poller.start();
+  return {
+    async stop() {
+      poller.close();
+      await lastWrite.catch(() => {});
+    },
+  };
+}
+
+/** Returns whether any process has reported lately that it grades. */
+export async function isAnybodyGrading(db: Database, nowMs: number): Promise<boolean> {
+  const heartbeat = await db.selectFrom("heartbeats")
+    .where("name", "=", "grader")
+    .where("at_ms", ">", nowMs - GRADER_SILENCE_MS_MAX)
+    .select("name")
+    .executeTakeFirst();
+  return heartbeat !== undefined;
+}
+
+async function writeHeartbeat(
+  db: Database,
+  name: HeartbeatTable["name"],
+  filler = "",
+): Promise<void> {
+  const values = { at_ms: Date.now(), filler };
+  await db.insertInto("heartbeats").values({ name, ...values })
+    .onConflict((conflict) => conflict.column("name").doUpdateSet(values))
+    .execute();
+}
