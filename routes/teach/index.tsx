@@ -4,21 +4,39 @@ import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import {
+  listUnseenChanges,
+  markChangesSeen,
+} from "@/server/submissions/regrades/upgrade_changes.ts";
+import { UpgradeNotice } from "@/server/submissions/regrades/UpgradeNotice.tsx";
 import { define } from "@/server/site/define.ts";
 import { isAtLeast } from "@/lib/roles.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const { grading } = ctx.state.services;
+    const { db, grading } = ctx.state.services;
     const isInstructor = isAtLeast(ctx.state.learner!.role, "instructor");
     return page({
       cohorts: await listVisibleCohorts(ctx),
       sandboxAdvice: isInstructor ? grading.sandboxAdvice : undefined,
+      changes: isInstructor
+        ? await listUnseenChanges(db, ctx.state.learner!, grading.currentGraders())
+        : [],
+      exercises: await grading.exercises(),
     });
+  },
+
+  /** Dismisses the notice of an upgrade. */
+  async POST(ctx) {
+    const { db, grading } = ctx.state.services;
+    await markChangesSeen(db, ctx.state.learner!, grading.currentGraders());
+    return ctx.redirect("/teach", 303);
   },
 });
 
-export default define.page<typeof handler>(({ data: { cohorts, sandboxAdvice }, state }) => (
+export default define.page<typeof handler>((
+  { data: { cohorts, sandboxAdvice, changes, exercises }, state },
+) => (
   <Page title="Cohorts" padding="medium">
     <StaffNav currentPath="/teach" user={state.learner!} />
     {sandboxAdvice && (
@@ -37,6 +55,7 @@ export default define.page<typeof handler>(({ data: { cohorts, sandboxAdvice }, 
         </div>
       )}
     </div>
+    <UpgradeNotice changes={changes} exercises={exercises} />
     {cohorts.length === 0
       ? (
         <p class="mt-8 max-w-[50ch] font-serif text-xl leading-relaxed text-muted">

@@ -106,7 +106,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/submissions/:id": "own",
   "/submissions/:id/:check": "own",
   "/t/:id": { read: "anyone", write: "own" },
-  "/teach": "assistant",
+  "/teach": { read: "assistant", write: "instructor" },
   "/teach/audit": "site instructor",
   "/teach/cohorts/:id": "assistant",
   "/teach/cohorts/:id/announcements": { read: "assistant", write: "instructor" },

@@ -80,8 +80,8 @@ const REQUESTS: readonly AuditedRequest[] = [
   ["/teach/cohorts/:id/people", { deed: "remove", learner: "ada" }, "member.remove"],
 ];
 
-/** Routes with their own tests, since they need a token or a file. */
-const TESTED_ELSEWHERE = ["/teach/open", "/teach/cohorts/import", "/teach/platforms"];
+/** Routes with their own tests, since they need a token or a file, or only dismiss a notice. */
+const TESTED_ELSEWHERE = ["/teach", "/teach/open", "/teach/cohorts/import", "/teach/platforms"];
 
 const CREATED_AT = "2026-11-25T10:00:00.000Z";
 

@@ -149,6 +149,27 @@ async function makeCohort({ db }: FakeSite, actorId = "Eve"): Promise<string> {
   return id;
 }
 
+Deno.test("a cohort's instructors learn once of a changed grader or a new language", () =>
+  withFakeSite(async (site) => {
+    await storeOldPass(site);
+    const [eve, max] = [await asInstructor(site, "Eve"), await asInstructor(site, "Max")];
+    await makeCohort(site);
+    await site.db.updateTable("cohorts").set({ new_language: "python", languages: "typescript" })
+      .execute();
+    const [grading, language] = [/The grading of .* has changed/, /accepts only TypeScript/];
+
+    assert.match(await eve.read("/teach"), grading);
+    assert.match(await eve.read("/teach"), language);
+    assert.doesNotMatch(await max.read("/teach"), /What has changed/);
+    assert.equal((await eve.send("/teach", {})).status, 303);
+    assert.doesNotMatch(await eve.read("/teach"), /What has changed/);
+
+    const next = { slug: FAKE_EXERCISE.slug, graderHash: "grader 3", engineHash: "engine 2" };
+    Object.assign(site.grading, { currentGraders: () => [next] });
+    assert.match(await eve.read("/teach"), grading);
+    assert.doesNotMatch(await eve.read("/teach"), language);
+  }));
+
 Deno.test("an instructor can regrade only their own cohort", () =>
   withFakeSite(async (site) => {
     await storeOldPass(site);
