@@ -2,6 +2,8 @@ import type { App } from "fresh";
 import type { State } from "@/server/site/state.ts";
 import { createApp } from "@/server/site/app.ts";
 import { listSections } from "@/server/chapter/sections.ts";
+import { ROOT } from "@/lib/root.ts";
+import { holdBuild } from "@/server/site/hold_build.ts";
 import { WARM_UP_REQUEST } from "@/server/site/log_requests.ts";
 import { openServices } from "@/server/site/open_services.ts";
 import { exitOnError } from "@/lib/start_error.ts";
@@ -14,9 +16,10 @@ const settings = await exitOnError(() => {
   refuseArguments(Deno.args);
   return readSettings();
 });
+const build = await exitOnError(() => holdBuild(ROOT));
 const services = await exitOnError(() => openServices(settings));
 
-export const app: App<State> = createApp(services);
+export const app: App<State> = createApp({ ...services, build });
 
 if (import.meta.main) {
   await exitOnError(async () => {

@@ -3,10 +3,12 @@
  * task grader --help`.
  */
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
-import { openDatabase } from "@/server/db/open_database.ts";
+import { waitForDatabase } from "@/server/db/wait_for_database.ts";
 import { startGradingService } from "@/server/submissions/grading_service.ts";
 import { createGradingOptions, readSettings } from "@/server/site/settings.ts";
 import { exitOnError } from "@/lib/start_error.ts";
+import { ROOT } from "@/lib/root.ts";
+import { holdBuild } from "@/server/site/hold_build.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { setLogDestination, writeLog } from "@/server/site/write_log.ts";
 import { runCommand } from "./terminal/run_command.ts";
@@ -24,10 +26,11 @@ await runCommand({ help: HELP, run: () => exitOnError(gradeUntilStopped) });
 
 async function gradeUntilStopped(): Promise<void> {
   const settings = readSettings();
+  using _build = await holdBuild(ROOT);
   setLogDestination(settings.logFile);
   await prepareDataDir(settings.dataDir);
   const { dataDir, databaseUrl } = settings;
-  const db = await openDatabase(dataDir, databaseUrl);
+  const db = await waitForDatabase(dataDir, databaseUrl);
   const limits = createRateLimiter({ db, dataDir });
   const grading = await startGradingService({
     ...createGradingOptions(settings),

@@ -1,12 +1,9 @@
-import { locateImage } from "@/languages/images.ts";
-import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
-import { locateScores } from "@/server/submissions/grader_score/score.ts";
 import { ROOT } from "@/lib/root.ts";
-import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { bundleCommands } from "./pack/bundle_commands.ts";
 import { bundleEngine } from "./pack/bundle_engine.ts";
+import { copyProgram } from "./pack/copy_program.ts";
 import { formatReleaseNotes } from "./pack/release_notes.ts";
 import releases from "./pack/releases.json" with { type: "json" };
 import { describeStaleScores } from "./score/find_stale_scores.ts";
@@ -25,32 +22,9 @@ suffix, such as -dev, is no release, and needs none.
 
 Exit code: 0 done, 1 the score of a release is out of date, 64 wrong usage.`;
 
-/** Files that the commands read, in addition to the child process's bundle and the images. */
-const PROGRAM_FILES = [
+/** The commands, and the files of a package that are not part of the program. */
+const PACKAGE_FILES = [
   "_fresh/commands",
-  "_fresh/content",
-  "_fresh/images",
-  "_fresh/islands",
-  "_fresh/language",
-  "_fresh/learn",
-  "_fresh/manifest.json",
-  "_fresh/mistakes",
-  "_fresh/offline",
-  "_fresh/questions",
-  "_fresh/styles",
-  "_fresh/workers",
-  "deno.json",
-  "deno.lock",
-  "engine",
-  "exercises",
-  "graders",
-  ...LANGUAGES.map(locateScores),
-  "languages",
-  "lib",
-  "routes",
-  "sandbox",
-  "solutions",
-  "static",
   "tools/commands.json",
   "tools/truthlab.mjs",
   "LICENSE",
@@ -93,10 +67,8 @@ async function createPackage(folder: string | undefined): Promise<void> {
   const packageFolder = folder ?? await Deno.makeTempDir({ prefix: "truthlab-" });
   if (folder === undefined) await bundleEngine(ROOT, packageFolder);
   await stopBundler();
-  const paths = [...PROGRAM_FILES, ...await listGraderFiles()];
-  for (const path of paths) await copyToPackage(path, packageFolder);
+  await copyProgram(packageFolder, [...PACKAGE_FILES, ...folder === undefined ? SOURCE_FILES : []]);
   if (folder !== undefined) return;
-  for (const path of SOURCE_FILES) await copyToPackage(path, packageFolder);
   const notes = formatReleaseNotes(VERSION, await listCommitSubjects());
   await Deno.writeTextFile(`${packageFolder}/RELEASE_NOTES.md`, notes);
   const { success, stdout } = await new Deno.Command("npm", {
@@ -107,15 +79,6 @@ async function createPackage(folder: string | undefined): Promise<void> {
   await Deno.remove(packageFolder, { recursive: true });
   if (!success) throw new Error("npm did not create a package");
   console.log(new TextDecoder().decode(stdout).trim());
-}
-
-/** Lists the child process's bundle and the images, whose names contain a hash. */
-async function listGraderFiles(): Promise<string[]> {
-  const images = LANGUAGES.map(({ name }) => getLanguage(name))
-    .filter(({ imagePackages }) => imagePackages !== undefined)
-    .map((language) => locateImage(ROOT, language));
-  const paths = await Promise.all([buildChildBundle(ROOT), ...images]);
-  return paths.map((path) => path.slice(ROOT.length + 1));
 }
 
 /** Returns the subjects of all commits since the last release, oldest first. */
@@ -135,15 +98,6 @@ async function listCommitSubjects(): Promise<string[]> {
     return [];
   }
   return new TextDecoder().decode(stdout).trim().split("\n");
-}
-
-async function copyToPackage(path: string, target: string): Promise<void> {
-  const source = `${ROOT}/${path}`;
-  await Deno.mkdir(`${target}/${path}`.replace(/\/[^/]+$/, ""), { recursive: true });
-  if ((await Deno.stat(source)).isFile) return await Deno.copyFile(source, `${target}/${path}`);
-  for await (const { name } of Deno.readDir(source)) {
-    if (!/_test\.tsx?$|\.cache$/.test(name)) await copyToPackage(`${path}/${name}`, target);
-  }
 }
 
 await runCommand({

@@ -40,9 +40,17 @@ async function runProgram(task: string, program: string, args: string[] = []): P
   await runDeno(["run", ...await listPermissions(task), program, ...args]);
 }
 
+/** Returns the path of the site's program, in a copy that later builds leave alone. */
+async function copySite(): Promise<string> {
+  const args = ["run", ...await listPermissions("build"), "tools/build/copy_site.ts"];
+  const { code, stdout } = await new Deno.Command(Deno.execPath(), { args, stderr: "inherit" })
+    .output();
+  return code === 0 ? new TextDecoder().decode(stdout).trim() : Deno.exit(code);
+}
+
 const [task, ...args] = Deno.args;
 if (!existsSync("node_modules/esbuild")) console.error("Downloading packages, once");
 await runDeno(["install", "--quiet"]);
 if (TASKS_WITH_SITE.includes(task)) await runProgram("build", locateProgram("build"));
 if (TASKS_WITH_GRADER.includes(task)) await runProgram("build", "tools/build/build_grader.ts");
-await runProgram(task, locateProgram(task), args);
+await runProgram(task, task === "start" ? await copySite() : locateProgram(task), args);

@@ -15,6 +15,8 @@ const read = (path) => JSON.parse(readFileSync(join(PACKAGE, path), "utf8"));
  * Commands by name, each with its module and its description. `deno task` has the same commands.
  */
 const COMMANDS = read("tools/commands.json");
+/** These never build a host's exercises, so they work beside a broken draft. */
+const COMMANDS_WITHOUT_EXERCISES = ["backup", "migrate:postgres", "new", "restore", "token"];
 const EXIT_USAGE = 64;
 
 function formatHelp() {
@@ -101,7 +103,8 @@ function run(name, args) {
     });
   }
   if (needsOwn) mkdirSync(own, { recursive: true });
-  const root = findProgram({ home: PACKAGE, deno, own: name === "new" ? undefined : own });
+  const acceptsAnyExercises = isHelp || COMMANDS_WITHOUT_EXERCISES.includes(name);
+  const root = findProgram({ home: PACKAGE, deno, own, acceptsAnyExercises });
   const env = { ...process.env, DATA_DIR: dataDir(), DENO_NO_UPDATE_CHECK: "1" };
   const options = { env, cwd: needsOwn ? own : undefined };
   const common = ["run", "--no-prompt", "--no-config", "--no-lock"];
@@ -113,6 +116,11 @@ function run(name, args) {
   );
   if (permissions.error) fail(`cannot start Deno: ${permissions.error.message}`);
   if (permissions.status !== 0) fail(permissions.stderr.toString());
+  if (["start", "grader"].includes(name)) {
+    // See `analyzeBundle` in tools/build/bundle_site.ts.
+    const offline = ["--no-config", "--no-lock", "--no-npm", "--no-remote"];
+    spawnSync(deno, ["cache", ...offline, program(COMMANDS[name][0])], options);
+  }
   const flags = [
     ...common,
     `--import-map=${join(root, "deno.json")}`,

@@ -11,6 +11,7 @@ import { createResetLinkService } from "@/server/accounts/reset_links.ts";
 import { createSessionService } from "@/server/accounts/sessions.ts";
 import { createTicketService } from "@/server/http/tickets.ts";
 import { createPlatformIntegration } from "@/server/lti/platform_integration.ts";
+import { readRosterInChild } from "@/server/classes/roster/read_in_child.ts";
 import { waitForDatabase } from "@/server/db/wait_for_database.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { startGradingService } from "@/server/submissions/grading_service.ts";
@@ -48,6 +49,7 @@ export async function openServices(settings: Settings, database?: Database): Pro
     sendsMail: settings.mail !== undefined,
     operator: settings.operator,
     shares: createShareService(db, limits),
+    readRoster: readRosterInChild,
     taskRuns: createTaskRunService(db, limits),
     ...await openArchiveServices({ db, dataDir, deleteLearner: deleteLearnerRows, log }),
     clientInfo,

@@ -1,9 +1,11 @@
 import type { AccountServices } from "@/server/accounts/account_context.ts";
 import type { ArchiveServices } from "@/server/archives/archive_imports.ts";
+import type { readRoster } from "@/server/classes/roster/read_roster.ts";
 import type { CommonServices, RequestState } from "@/server/learners/request_context.ts";
 import type { PlatformIntegration } from "@/server/lti/platform_integration.ts";
 import type { TaskRunService } from "@/server/practice/task_runs.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
+import type { HeldBuild } from "./hold_build.ts";
 import type { Metrics } from "./metrics.ts";
 import type { Operator } from "./operator_settings.ts";
 
@@ -12,6 +14,9 @@ export interface Services extends CommonServices, AccountServices, ArchiveServic
   readonly grading: GradingService;
   /** Learning platforms, if the settings name any. */
   readonly platforms?: PlatformIntegration;
+  /** Undefined in tests that run the routes without `main.ts`. */
+  readonly build?: HeldBuild;
+  readonly readRoster: typeof readRoster;
   readonly taskRuns: TaskRunService;
   readonly metrics: Metrics;
   /** True if learners can get notifications by e-mail. */

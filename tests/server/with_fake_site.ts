@@ -10,6 +10,7 @@ import { createPasskeyService } from "@/server/accounts/passkeys.ts";
 import { createResetLinkService } from "@/server/accounts/reset_links.ts";
 import { createSessionService, type SessionService } from "@/server/accounts/sessions.ts";
 import { createTicketService } from "@/server/http/tickets.ts";
+import { readRoster } from "@/server/classes/roster/read_roster.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "../support/storage/test_storage.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -150,6 +151,7 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
       tickets: await createTicketService({ db, dataDir, isSecure: () => false }),
       tokens: createAccessTokenService(db, limits),
       shares: createShareService(db, limits),
+      readRoster,
       taskRuns: createTaskRunService(db, limits),
       ...await openArchiveServices({
         db,

@@ -14,6 +14,7 @@ import { bundleIslands } from "./bundle_islands.ts";
 import { bundleTypeChecker } from "./bundle_type_checker.ts";
 import { bundleLearnCommand } from "./bundle_learn_command.ts";
 import { bundleQuestions } from "./bundle_questions.ts";
+import { bundleRosterReader } from "./bundle_roster_reader.ts";
 import { bundleServiceWorker } from "./bundle_service_worker.ts";
 import { bundleSite } from "./bundle_site.ts";
 import { bundleWorkers } from "./bundle_workers.ts";
@@ -113,6 +114,8 @@ async function buildLocked(
     files: collectFiles(),
   };
   await writeJson(`${root}/_fresh/manifest.json`, manifest);
+  // No browser loads it, so it must not change the build's id.
+  finishedSteps.push(await runStep(bundleRosterReader));
   if (bundlesSite) finishedSteps.push(await runStep(bundleSite));
   return finishedSteps.flatMap(({ name, hasRun }) => hasRun ? [name] : []);
 }

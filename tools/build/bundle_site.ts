@@ -32,6 +32,16 @@ export const bundleSite: BuildStep = {
       outdir: "_fresh/site",
       metafile: true,
     });
+    await analyzeBundle(`${root}/_fresh/site/main.js`);
     return {};
   },
 };
+
+/**
+ * Lets Deno parse a bundle and cache its list of imports. A site that had to do this itself would keep
+ * 250 MB for good. A failure costs only that memory.
+ */
+export async function analyzeBundle(path: string): Promise<void> {
+  const args = ["cache", "--no-config", "--no-lock", "--no-npm", "--no-remote", path];
+  await new Deno.Command(Deno.execPath(), { args, stdin: "null" }).output();
+}

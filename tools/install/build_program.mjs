@@ -5,40 +5,49 @@
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { renameSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 
 /** Folders that each have a subfolder for every exercise. */
 const EXERCISE_FOLDERS = ["exercises", "graders", "solutions"];
-/** Number of builds to keep, since a site may still run the previous one. */
-const KEPT_BUILDS_MAX = 2;
+/** Entries of an installation that are not its source. */
+const NOT_SOURCE = /^(?:node_modules|_fresh|data|\..*|.*\.tgz)$/;
 
 /**
  * Returns the folder of the built program.
  *
  * @param options `home`: the package. `deno`: the path of Deno. `own`: folder with further exercises.
+ *   `acceptsAnyExercises`: any build of this installation will do, so a broken draft is no obstacle.
  */
-export function findProgram({ home, deno, own }) {
+export function findProgram({ home, deno, own, acceptsAnyExercises = false }) {
+  if (acceptsAnyExercises) own = undefined;
   if (own === undefined && existsSync(join(home, "_fresh/commands"))) return home;
-  const built = join(
-    cacheDir(),
-    "built",
-    `${stampOf(home)}-${own === undefined ? 0 : hashOf(own)}`,
-  );
-  if (existsSync(built)) return built;
-  withSource({ home, own }, (source) => {
-    console.error("Building the site, which takes about a minute");
-    runTask({ source, deno }, ["pack", "--to", `${built}.part`]);
-    renameSync(`${built}.part`, built);
-  });
-  const folder = dirname(built);
-  const ages = readdirSync(folder).map((name) => [statSync(join(folder, name)).mtimeMs, name])
-    .sort();
-  for (const [, name] of ages.slice(0, -KEPT_BUILDS_MAX)) {
-    rmSync(join(folder, name), { recursive: true });
+  const folder = join(cacheDir(), "built");
+  const stamp = stampOf(home);
+  const names = acceptsAnyExercises && existsSync(folder) ? readdirSync(folder) : [];
+  const name = names.find((name) => name.startsWith(`${stamp}-`) && !name.includes(".")) ??
+    `${stamp}-${own === undefined ? 0 : hashContent(own, EXERCISE_FOLDERS)}`;
+  const built = join(folder, name);
+  if (!existsSync(built)) withSource({ home, own }, (source) => build({ source, deno }, built));
+  try {
+    utimesSync(built, new Date(), new Date());
+  } catch {
+    // The cache is read-only, so nothing removes builds from it either.
   }
   return built;
+}
+
+function build({ source, deno }, built) {
+  // Another process may have built it while this one waited.
+  if (existsSync(built)) return;
+  console.error("Building the site, which takes about a minute");
+  rmSync(`${built}.part`, { recursive: true, force: true });
+  runTask({ source, deno }, ["pack", "--to", `${built}.part`]);
+  renameSync(`${built}.part`, built);
+  const program = join(source, "tools/install/remove_unused_builds.ts");
+  const flags = ["--no-config", "--no-lock", "--allow-read", "--allow-write"];
+  spawnSync(deno, ["run", ...flags, program, dirname(built)], { stdio: "inherit" });
 }
 
 /** Runs a task in the program's source. Ends this process if the task fails. */
@@ -60,12 +69,14 @@ export function withSource({ home, own }, use) {
   const lock = `${source}.lock`;
   mkdirSync(cacheDir(), { recursive: true });
   acquire(lock);
-  process.on("exit", () => rmSync(lock, { force: true }));
-  if (!existsSync(stamp) || readFileSync(stamp, "utf8") !== stampOf(home)) {
+  const release = () => rmSync(lock, { force: true });
+  process.on("exit", release);
+  const homeStamp = stampOf(home);
+  if (!existsSync(stamp) || readFileSync(stamp, "utf8") !== homeStamp) {
     rmSync(source, { recursive: true, force: true });
     const filter = (path) => path !== join(home, "node_modules") && path !== join(home, ".git");
     cpSync(home, source, { recursive: true, filter });
-    writeFileSync(stamp, stampOf(home));
+    writeFileSync(stamp, homeStamp);
   }
   // Real processes need our Raft, even if a host's exercise replaces raft-kv.
   cpSync(join(home, "exercises/raft-kv/raft.ts"), join(source, "tools/real/node/raft.ts"));
@@ -80,7 +91,9 @@ export function withSource({ home, own }, use) {
     }
   }
   use(source);
-  rmSync(lock);
+  // When this process ends, the lock may be another's.
+  process.off("exit", release);
+  release();
 }
 
 /** Returns the names of the exercises in a folder. */
@@ -93,18 +106,24 @@ function cacheDir() {
   return join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "truthlab");
 }
 
-/** Returns a text that differs between installations, even of the same version. */
+/** Returns a text that differs between installations only if their source does. */
 function stampOf(home) {
-  return String(Math.round(statSync(join(home, "package.json")).ctimeMs));
+  return hashContent(home, readdirSync(home).filter((name) => !NOT_SOURCE.test(name)));
 }
 
-function hashOf(own) {
-  const hash = createHash("sha256").update(own);
-  const folders = EXERCISE_FOLDERS.map((parent) => join(own, parent)).filter(existsSync);
-  const files = folders.flatMap((folder) =>
-    readdirSync(folder, { recursive: true }).map((name) => join(folder, name))
-  );
-  for (const path of files.sort()) hash.update(`${path} ${statSync(path).mtimeMs}\n`);
+/** Hashes some entries of a folder. A copy has the same hash, wherever and whenever it was made. */
+function hashContent(folder, names) {
+  const hash = createHash("sha256");
+  const add = (name) => {
+    const path = join(folder, name);
+    // Editors leave links without a target.
+    const stats = statSync(path, { throwIfNoEntry: false });
+    if (stats?.isFile()) hash.update(`${name}\0${stats.size}\0`).update(readFileSync(path));
+    if (stats?.isDirectory()) {
+      for (const entry of readdirSync(path).sort()) add(`${name}/${entry}`);
+    }
+  };
+  names.toSorted().forEach(add);
   return hash.digest("hex").slice(0, 12);
 }
 

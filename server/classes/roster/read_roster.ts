@@ -1,5 +1,5 @@
 import { decodeRosterText } from "./decode_text.ts";
-import { pause, type RosterSheet } from "./file_rows.ts";
+import type { RosterSheet } from "./file_rows.ts";
 import { assertPlainText, detectWorkbook } from "./file_kinds.ts";
 import { parseRosterText } from "./parse_rows.ts";
 import { readSheet, type SheetLayout, type SheetReading } from "./read_sheet.ts";
@@ -52,7 +52,7 @@ export async function readRoster(
   const { readWorkbook } = await import("./read_workbook.ts");
   const { sheets, warnings } = await readWorkbook(bytes, container);
   const isChosen = sheets[choices.sheet ?? -1] !== undefined;
-  const sheet = isChosen ? choices.sheet! : await findBestSheet(sheets);
+  const sheet = isChosen ? choices.sheet! : findBestSheet(sheets);
   const sheetNames = sheets.map(({ name }) => name ?? "");
   const otherNames = sheetNames.toSpliced(sheet, 1).map((name) => `"${name}"`).join(", ");
   const sheetWarning = `Only the sheet "${sheetNames[sheet]}" was read, not ${otherNames}. ` +
@@ -67,7 +67,7 @@ export async function readRoster(
 }
 
 /** Returns the index of the first sheet with the most students, counting clear cases first. */
-async function findBestSheet(sheets: readonly RosterSheet[]): Promise<number> {
+function findBestSheet(sheets: readonly RosterSheet[]): number {
   if (sheets.length === 1) return 0;
   const ratings: number[] = [];
   for (const sheet of sheets) {
@@ -75,7 +75,6 @@ async function findBestSheet(sheets: readonly RosterSheet[]): Promise<number> {
     const identified = entries.filter(({ email, studentNumber }) => email ?? studentNumber);
     const fraction = entries.length / (entries.length + 1);
     ratings.push(identified.length + (titleLine > 0 ? fraction : fraction / 2));
-    await pause();
   }
   return ratings.indexOf(Math.max(...ratings));
 }

@@ -12,7 +12,6 @@ import {
   COLUMNS_MAX,
   createRow,
   LINES_MAX,
-  pause,
   type RosterFileRow,
   type RosterSheet,
   TOO_MANY_LINES,
@@ -62,7 +61,7 @@ const ZIPPED_KINDS: readonly (readonly [RegExp, string])[] = [
 
 /** The library gets a new archive with the parts that were measured, and so unpacks nothing. */
 async function readZipped(bytes: Uint8Array): Promise<RosterWorkbook> {
-  const { names, parts } = await unzipWorkbook(bytes);
+  const { names, parts } = unzipWorkbook(bytes);
   const readPart = (name: string) => new TextDecoder().decode(parts.get(name));
   const mediaType = readPart("mimetype");
   if (readPart("META-INF/manifest.xml").includes("encryption-data")) throw createEncryptedError();
@@ -89,7 +88,6 @@ async function readOpenDocument(content: string): Promise<RosterWorkbook> {
     for (const { cells, line: position } of toRosterSheet(batch).rows) {
       sheets[sheet].rows.push(...lines[position - 1].map((line) => ({ cells, line })));
     }
-    await pause();
   }
   return { sheets: sheets.map(({ name, rows }) => limitLines(name, rows)), warnings: [] };
 }
@@ -107,9 +105,7 @@ async function readExcel(archive: Uint8Array): Promise<RosterWorkbook> {
       warnings.push(`The hidden sheet "${name}" was not read.`);
       continue;
     }
-    await pause();
     const workbook = await readXlsx(archive, { sheets: [index], range, readStyles: true });
-    await pause();
     sheets.push(...workbook.sheets.map(toRosterSheet));
   }
   return { sheets, warnings };

@@ -16,8 +16,8 @@ const CELLS_MAX = 5_000_000;
 const BATCH_LENGTH = 256 * 1024;
 
 /**
- * Splits the `content.xml` of an .ods file into small documents, so that the site can pause between
- * them. Takes the repetition of rows away from the library: a few bytes can repeat a cell billions
+ * Splits the `content.xml` of an .ods file into small documents, so that the library needs little
+ * memory. Takes the repetition of rows away from the library: a few bytes can repeat a cell billions
  * of times, and LibreOffice does so for formatted rows that are empty.
  *
  * @throws UnreadableFileError if the cells are too many.

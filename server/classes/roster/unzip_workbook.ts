@@ -1,14 +1,13 @@
 import { Buffer } from "node:buffer";
 import { Unzip, UnzipInflate } from "fflate";
 import { createEncryptedError } from "./file_kinds.ts";
-import { pause, UnreadableFileError } from "./file_rows.ts";
+import { UnreadableFileError } from "./file_rows.ts";
 
 export const UNPACKED_BYTES_MAX = 32 * 1024 * 1024;
 const PARTS_MAX = 2_000;
 
 /** Deflate expands data about 1,000 times at most, so one chunk becomes 4 MB at most. */
 const CHUNK_BYTES = 4 * 1024;
-const CHUNKS_BETWEEN_PAUSES = 32;
 
 /** Matches the parts that hold cells and their formats. Pictures and charts stay packed. */
 const NEEDED_PART =
@@ -26,9 +25,9 @@ export function createTooLargeError(limit: string): UnreadableFileError {
  *
  * @throws UnreadableFileError if the archive is too large or encrypted.
  */
-export async function unzipWorkbook(
+export function unzipWorkbook(
   bytes: Uint8Array,
-): Promise<{ names: string[]; parts: Map<string, Uint8Array> }> {
+): { names: string[]; parts: Map<string, Uint8Array> } {
   // Bit 0 of the first entry's flags.
   if (bytes[6] & 1) throw createEncryptedError();
   const names: string[] = [];
@@ -58,7 +57,6 @@ export async function unzipWorkbook(
     const end = (chunk + 1) * CHUNK_BYTES;
     unzip.push(bytes.subarray(chunk * CHUNK_BYTES, end), end >= bytes.length);
     if (failure !== undefined) throw failure;
-    if (chunk % CHUNKS_BETWEEN_PAUSES === 0) await pause();
   }
   if (openPartCount > 0) throw new Error("The archive ends in the middle of a part.");
   return { names, parts };

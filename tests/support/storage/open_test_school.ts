@@ -6,6 +6,7 @@ import { createPasskeyService } from "@/server/accounts/passkeys.ts";
 import { createResetLinkService } from "@/server/accounts/reset_links.ts";
 import { createSessionService } from "@/server/accounts/sessions.ts";
 import { openArchiveServices } from "@/server/archives/archive_imports.ts";
+import { readRoster } from "@/server/classes/roster/read_roster.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { createClientInfo } from "@/server/http/client_info.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
@@ -90,6 +91,7 @@ async function openServices(db: Database, dataDir: string, host: string) {
     resetLinks: createResetLinkService(db),
     tokens: createAccessTokenService(db, limits),
     shares: createShareService(db, limits),
+    readRoster,
     taskRuns: createTaskRunService(db, limits),
     ...await openArchiveServices({ db, dataDir, deleteLearner: deleteLearnerRows, log: () => {} }),
     metrics: createMetrics(),

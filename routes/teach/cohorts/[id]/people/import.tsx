@@ -12,7 +12,7 @@ import { define } from "@/server/site/define.ts";
 import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { type LineNote, UnreadableFileError } from "@/server/classes/roster/file_rows.ts";
-import { readRoster, type RosterFile } from "@/server/classes/roster/read_roster.ts";
+import type { RosterFile } from "@/server/classes/roster/read_roster.ts";
 import {
   readRosterChoices,
   RosterChoicesForm,
@@ -31,7 +31,7 @@ export const handler = define.handlers({
 
   /** Shows a preview of the people in a file. Imports them after the instructor has confirmed. */
   async POST(ctx) {
-    const { db } = ctx.state.services;
+    const { db, readRoster } = ctx.state.services;
     const cohort = await loadCohort(ctx);
     const form = await readForm(ctx.req, ROSTER_BYTES_MAX);
     const bytes = await readUploadedFile(form);

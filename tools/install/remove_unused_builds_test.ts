@@ -1,0 +1,42 @@
+import assert from "node:assert/strict";
+import { holdBuild } from "@/server/site/hold_build.ts";
+import { removeUnusedBuilds } from "./remove_unused_builds.ts";
+
+async function makeBuild(root: string, buildId: string): Promise<void> {
+  await Deno.mkdir(`${root}/_fresh/styles`, { recursive: true });
+  await Deno.writeTextFile(`${root}/_fresh/styles/a.css`, "");
+  const files = { "/a.css": { path: "_fresh/styles/a.css" } };
+  await Deno.writeTextFile(`${root}/_fresh/manifest.json`, JSON.stringify({ buildId, files }));
+}
+
+Deno.test("a build stays while a site holds it, however many newer ones there are", async () => {
+  const folder = await Deno.makeTempDir();
+  const list = () => [...Deno.readDirSync(folder)].map(({ name }) => name).sort().join("");
+  for (const [time, name] of [..."abcde"].entries()) {
+    await makeBuild(`${folder}/${name}`, name);
+    await Deno.utime(`${folder}/${name}`, time, time);
+  }
+
+  {
+    using build = await holdBuild(`${folder}/a`);
+    await removeUnusedBuilds(folder);
+    assert.equal(list(), "ade");
+    assert.equal(await build.isPresent(), true);
+  }
+  await removeUnusedBuilds(folder);
+
+  assert.equal(list(), "de");
+});
+
+Deno.test("a site notices if its build is replaced, or a part of it is deleted", async () => {
+  const root = await Deno.makeTempDir();
+  await makeBuild(root, "one");
+  using build = await holdBuild(root);
+
+  await makeBuild(root, "two");
+  assert.equal(await build.isPresent(), false);
+  await makeBuild(root, "one");
+  assert.equal(await build.isPresent(), true);
+  await Deno.remove(`${root}/_fresh/styles`, { recursive: true });
+  assert.equal(await build.isPresent(), false);
+});

@@ -1,0 +1,58 @@
+import { locateImage } from "@/languages/images.ts";
+import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
+import { locateScores } from "@/server/submissions/grader_score/score.ts";
+import { ROOT } from "@/lib/root.ts";
+import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+
+/** Files that the commands read, in addition to the child process's bundle and the images. */
+const PROGRAM_FILES = [
+  "_fresh/content",
+  "_fresh/images",
+  "_fresh/islands",
+  "_fresh/language",
+  "_fresh/learn",
+  "_fresh/manifest.json",
+  "_fresh/mistakes",
+  "_fresh/offline",
+  "_fresh/questions",
+  "_fresh/roster",
+  "_fresh/styles",
+  "_fresh/workers",
+  "deno.json",
+  "deno.lock",
+  "engine",
+  "exercises",
+  "graders",
+  ...LANGUAGES.map(locateScores),
+  "languages",
+  "lib",
+  "routes",
+  "sandbox",
+  "solutions",
+  "static",
+];
+
+/** Copies all that the built program reads, and some more paths, from the project to a folder. */
+export async function copyProgram(target: string, morePaths: readonly string[]): Promise<void> {
+  for (const path of [...PROGRAM_FILES, ...await listGraderFiles(), ...morePaths]) {
+    await copyPath(path, target);
+  }
+}
+
+/** Lists the child process's bundle and the images, whose names contain a hash. */
+async function listGraderFiles(): Promise<string[]> {
+  const images = LANGUAGES.map(({ name }) => getLanguage(name))
+    .filter(({ imagePackages }) => imagePackages !== undefined)
+    .map((language) => locateImage(ROOT, language));
+  const paths = await Promise.all([buildChildBundle(ROOT), ...images]);
+  return paths.map((path) => path.slice(ROOT.length + 1));
+}
+
+async function copyPath(path: string, target: string): Promise<void> {
+  const source = `${ROOT}/${path}`;
+  await Deno.mkdir(`${target}/${path}`.replace(/\/[^/]+$/, ""), { recursive: true });
+  if ((await Deno.stat(source)).isFile) return await Deno.copyFile(source, `${target}/${path}`);
+  for await (const { name } of Deno.readDir(source)) {
+    if (!/_test\.tsx?$|\.cache$/.test(name)) await copyPath(`${path}/${name}`, target);
+  }
+}
