@@ -1,0 +1,79 @@
+import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { startSite } from "@/tests/server/start_site.ts";
+import type { Benchmark } from "../benchmark.ts";
+import { simulateHall } from "../hall/simulate_hall.ts";
+import { startNginx } from "../hall/start_nginx.ts";
+import { runInBrowser } from "../run_in_browser.ts";
+
+const SLUG = "gcounter";
+const HALL = { learnerCount: 300, arrivalMs: 150_000, durationMs: 180_000 };
+const METHOD = "300 learners at one address arrive within 150 seconds, behind the documented " +
+  "nginx. Each joins, half of them with a password, repeats the requests of a first visit, and " +
+  "submits Python. Each also leaves a download of Python unfinished.";
+
+export async function measureBenchmarks(): Promise<[string, Benchmark][]> {
+  const site = await startSite(undefined, { TRUST_PROXY: "1" });
+  try {
+    const paths = await runInBrowser<string[]>(
+      "tools/bench/hall/record_first_visit.ts",
+      site.url,
+      SLUG,
+    );
+    await using nginx = await startNginx(site.url);
+    const source = await Deno.readTextFile(`solutions/${SLUG}/python/solution.py`);
+    const program = { slug: SLUG, language: "python", source };
+    const joinCode = await createClass(site.dataDir);
+    const failures = await simulateHall({ ...HALL, url: nginx.url, joinCode, paths, program });
+    const peakMb = await readPeakMemoryMb(site.pid);
+    return [
+      ["hall-first-visit", {
+        unit: "requests",
+        target: { atMost: 100 },
+        method: "A new Chromium opens the page for joining, the first section and an exercise, " +
+          "chooses Python, and presses Run.",
+        measure: () => paths.length,
+      }],
+      ["hall-refused", {
+        unit: ["learners refused, or not done in three minutes", ...failures.slice(0, 1)].join(
+          ": ",
+        ),
+        target: { atMost: 0 },
+        method: METHOD,
+        measure: () => failures.length,
+      }],
+      ["hall-memory", {
+        unit: "MB at the peak of the web process",
+        target: { atMost: 400 },
+        method: METHOD,
+        measure: () => peakMb,
+      }],
+    ];
+  } finally {
+    await site.stop();
+  }
+}
+
+/** Returns the join code of a new cohort. */
+async function createClass(dataDir: string): Promise<string> {
+  const db = await openDatabase(dataDir);
+  try {
+    const id = await createCohort(db, {
+      name: "The hall",
+      timeZone: "UTC",
+      lateRule: "mark",
+      latePercent: 10,
+      hiddenNames: "all",
+      solutionsOpen: "passed",
+    }, { actorId: "bench", slugs: [SLUG] });
+    return (await findCohort(db, id))!.join_code;
+  } finally {
+    await db.destroy();
+  }
+}
+
+/** Deno lets only a process with all permissions read /proc. */
+async function readPeakMemoryMb(pid: number): Promise<number> {
+  const { stdout } = await new Deno.Command("cat", { args: [`/proc/${pid}/status`] }).output();
+  return Number(new TextDecoder().decode(stdout).match(/^VmHWM:\s*(\d+) kB/m)![1]) / 1_024;
+}
