@@ -29,11 +29,11 @@ export function cacheCourse(): void {
 function chooseDelayMs(): number {
   const delayMs = Math.round(DELAY_MS_MIN + Math.random() * (DELAY_MS_MAX - DELAY_MS_MIN));
   try {
-    const copyAtMs = Number(localStorage.getItem(COPY_TIME_KEY)) || Date.now() + delayMs;
-    localStorage.setItem(COPY_TIME_KEY, String(copyAtMs));
-    return Math.min(Math.max(copyAtMs - Date.now(), 0), DELAY_MS_MAX);
+    const copyAtMs = Number(localStorage.getItem(COPY_TIME_KEY));
+    if (copyAtMs > 0) return Math.min(Math.max(copyAtMs - Date.now(), 0), DELAY_MS_MAX);
+    localStorage.setItem(COPY_TIME_KEY, String(Date.now() + delayMs));
   } catch {
     // Without storage, each page waits anew.
-    return delayMs;
   }
+  return delayMs;
 }

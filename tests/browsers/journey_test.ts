@@ -56,6 +56,8 @@ function startRefusingProxy(): Deno.HttpServer<Deno.NetAddr> {
 
 async function readSection(tab: Tab, { url }: TestSite): Promise<void> {
   await tab.browser.goto(`${url}/chapter`);
+  // The last step needs the offline copy, so let it start with the next page.
+  await tab.call((key: string) => localStorage.setItem(key, "1"), COPY_TIME_KEY);
   await tab.click("main ol a", /Vector clocks/);
   await tab.read("h1", /^Vector clocks$/);
   assert.match(await tab.read("main"), /happened before/);
@@ -200,7 +202,6 @@ async function runPython(tab: Tab, { url }: TestSite): Promise<void> {
 }
 
 async function readOffline(tab: Tab, site: TestSite): Promise<void> {
-  await tab.call((key: string) => localStorage.setItem(key, "1"), COPY_TIME_KEY);
   await tab.browser.goto(site.url + SECTION);
   await poll(
     () => tab.call(() => navigator.serviceWorker.controller?.state === "activated"),

@@ -17,11 +17,17 @@ const ISLAND_FILE_PATTERN = /^islands\/(figures\/)?[A-Z]\w*\.tsx$/;
 const isLazy = (path: string) =>
   path.startsWith("islands/figures/") || path === "islands/EmbeddedWorkspace.tsx";
 
-/** The scripts of every page, and of every section. */
-const COMMON_ENTRY_POINTS = ["fresh/client.ts"].concat(
-  ["OfflineNotice", "OwnerNotice", "Search", "Continue", "ReadMark", "StopList", "WelcomeBack"]
-    .map((name) => `islands/${name}.tsx`),
-);
+/** Entry points whose chunks are merged, by where a first visit loads them. */
+const ENTRY_POINTS_BY_PLACE = [
+  ["fresh/client.ts", ...nameIslands("LocalTimes OfflineNotice OwnerNotice Search")],
+  nameIslands("Continue Question ReadMark StopList StopsDone WelcomeBack"),
+  nameIslands("Workspace"),
+  nameIslands("TraceViewer figures/TwoCopies"),
+];
+
+function nameIslands(names: string): string[] {
+  return names.split(" ").map((name) => `islands/${name}.tsx`);
+}
 
 /** It outlives a run of the step, since `bundleSources` keeps the plugins of the first one. */
 let chunkGroups: readonly ChunkGroup[] = [];
@@ -57,7 +63,7 @@ export const bundleIslands: BuildStep = {
       outdir: "_fresh/unwritten",
       write: false,
     });
-    chunkGroups = findChunkGroups(metafile, COMMON_ENTRY_POINTS);
+    chunkGroups = findChunkGroups(metafile, ENTRY_POINTS_BY_PLACE);
     const buildResult = await bundleSources(bundleIslands.sources, {
       ...createEsbuildOptions(root, [mergeChunks(root, () => chunkGroups)]),
       ...options,

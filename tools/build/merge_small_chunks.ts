@@ -15,13 +15,14 @@ export interface ChunkGroup {
 }
 
 /**
- * Returns two groups: the chunks that the common entry points need, and all other small ones.
+ * Returns a group for each list of entry points, with the small chunks that they need and that no
+ * earlier group has. The first group also takes large ones.
  *
  * @param metafile of a build without groups.
  */
 export function findChunkGroups(
   { outputs }: Metafile,
-  commonEntryPoints: readonly string[],
+  entryPointLists: readonly (readonly string[])[],
 ): ChunkGroup[] {
   const entries = Object.entries(outputs)
     .flatMap(([path, { entryPoint }]) => entryPoint === undefined ? [] : { path, entryPoint });
@@ -33,19 +34,19 @@ export function findChunkGroups(
     Object.keys(outputs[path].inputs).every((module) =>
       !module.startsWith("sandbox/") && !entries.some(({ entryPoint }) => entryPoint === module)
     );
-  const common = keepClosed(
-    entries.filter(({ entryPoint }) => commonEntryPoints.includes(entryPoint))
-      .flatMap(({ path }) => listImports(path)).filter(canMove),
-    listImports,
-  );
-  const small = Object.keys(outputs)
-    .filter((path) => outputs[path].bytes <= SMALL_BYTES_MAX && canMove(path));
-  return [common, keepClosed([...common, ...small], listImports).difference(common)]
-    .map((chunks) => ({
+  let taken = new Set<string>();
+  return entryPointLists.map((entryPoints, index) => {
+    const needed = entries.filter(({ entryPoint }) => entryPoints.includes(entryPoint))
+      .flatMap(({ path }) => listImports(path))
+      .filter((path) => canMove(path) && (index === 0 || outputs[path].bytes <= SMALL_BYTES_MAX));
+    const chunks = keepClosed([...taken, ...needed], listImports).difference(taken);
+    taken = taken.union(chunks);
+    return {
       modules: [...chunks].flatMap((path) => Object.keys(outputs[path].inputs)),
       entryPoints: entries.filter(({ path }) => listImports(path).some((each) => chunks.has(each)))
         .map(({ entryPoint }) => entryPoint),
-    }));
+    };
+  });
 }
 
 /** Leaves out the chunks that import others than these, which every user of the group would load. */
