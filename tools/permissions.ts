@@ -305,6 +305,8 @@ async function createServerPermissions(
     // limit, a busy server holds 60 MB more than it uses. Old objects would grow to three times
     // the live ones before V8 collects them.
     "--v8-flags=--max-semi-space-size=4,--heap-growing-percent=50",
+    // Aborts a request's signal only if the client has left. Without it, Deno prints a warning.
+    "--unstable-no-legacy-abort",
     ...hosts.length === 0 ? [] : [`--allow-net=${hosts.join()}`],
     `--allow-read=${[PROJECT_FOLDER, dataDir, deno, ...listDatabaseFiles(databaseUrl)].join()}`,
     `--allow-write=${[dataDir, ...logFile === undefined ? [] : [logFile]].join()}`,

@@ -35,7 +35,7 @@ import * as checkoffs from "./migrations/0032_checkoffs.ts";
 import * as heartbeats from "./migrations/0033_heartbeats.ts";
 import * as upgradeNotices from "./migrations/0034_upgrade_notices.ts";
 import { DatabaseError } from "./database_error.ts";
-import { inTransaction } from "./in_transaction.ts";
+import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
 
 /** All migrations in order. Never change a released one; add a new one. */
@@ -70,7 +70,9 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0028_notification_cohorts": notificationCohorts,
   "0029_who_is_who": whoIsWho,
   "0030_course_gradebooks": courseGradebooks,
-  "0031_languages": languages,
+  "0031_languages": {
+    up: (db: Kysely<never>) => languages.up(db).then(() => upgradeNotices.keepTypeScript(db)),
+  },
   "0032_checkoffs": checkoffs,
   "0033_heartbeats": heartbeats,
   "0034_upgrade_notices": upgradeNotices,
@@ -91,14 +93,15 @@ export async function migrate(db: Kysely<never>): Promise<void> {
     );
   }
   if (applied.length === Object.keys(MIGRATIONS).length) return;
-  await inTransaction(db as unknown as Database, async (transaction) => {
-    const provider = { getMigrations: () => Promise.resolve(MIGRATIONS) };
-    const { error, results } = await new Migrator({ db: transaction, provider }).migrateToLatest();
-    if (error !== undefined) throw error;
-    if (results?.some(({ migrationName }) => migrationName === "0031_languages")) {
-      await upgradeNotices.keepTypeScript(transaction as unknown as Kysely<never>);
-    }
-  });
+  const database = db as unknown as Database;
+  // The dialect for SQLite starts its own transaction.
+  await (isPostgres(database) ? inTransaction(database, runMigrator) : runMigrator(database));
+}
+
+async function runMigrator(db: Database): Promise<void> {
+  const provider = { getMigrations: () => Promise.resolve(MIGRATIONS) };
+  const { error } = await new Migrator({ db, provider }).migrateToLatest();
+  if (error !== undefined) throw error;
 }
 
 async function listAppliedMigrations(db: Kysely<never>): Promise<string[]> {

@@ -39,12 +39,22 @@ function openLogFile(path: string): (line: Line) => void {
     });
   }
   // The reader of a pipe would take each close for the end.
-  if (!first.statSync().isFile) return createAppender((write) => write(first));
+  if (isPipe(first)) return createAppender((write) => write(first));
   first.close();
   return createAppender((write) => {
     using file = open();
     write(file);
   });
+}
+
+/** Tries to seek, since `stat` would need permission to read the log. */
+function isPipe(file: Deno.FsFile): boolean {
+  try {
+    file.seekSync(0, Deno.SeekMode.End);
+    return false;
+  } catch {
+    return true;
+  }
 }
 
 /** A full disk may cut off a line. The next one then still starts on a line of its own. */

@@ -36,7 +36,14 @@ async function runChild(job: RosterJob): Promise<RosterAnswer> {
   const child = new Deno.Command(Deno.execPath(), {
     args: [
       "run",
-      ...["--no-prompt", "--no-config", "--no-lock", "--no-npm", "--no-remote", "--no-code-cache"],
+      ...[
+        "--no-prompt",
+        "--no-config",
+        "--no-lock",
+        "--cached-only",
+        "--no-remote",
+        "--no-code-cache",
+      ],
       `--v8-flags=--max-old-space-size=${HEAP_MB_MAX},--max-semi-space-size=4`,
       `${ROOT}/_fresh/roster/child.js`,
     ],
