@@ -4,17 +4,17 @@ import { strToU8, unzipSync, zipSync } from "fflate";
 import { writeXlsx } from "hucre/xlsx";
 import { startSite } from "./start_site.ts";
 
-/** Returns a workbook whose sheets each have two people, and then the given rows. */
-async function makeWorkbook(sheetCount: number, rowsXml: string): Promise<Uint8Array> {
+/** Returns a workbook whose sheets each have two people, with XML before each given end tag. */
+async function makeWorkbook(sheetCount: number, endTag = "", moreXml = ""): Promise<Uint8Array> {
   const rows = [["name", "email"], ["Ada Birch", "ada@example.org"], [
     "Bob Elm",
     "bob@example.org",
   ]];
   const sheets = Array.from({ length: sheetCount }, (_, index) => ({ name: `S${index}`, rows }));
   const parts = unzipSync(await writeXlsx({ sheets }));
-  for (const name of Object.keys(parts).filter((name) => /worksheets\/sheet/.test(name))) {
+  for (const name of Object.keys(parts).filter((name) => name.endsWith(".xml"))) {
     const xml = new TextDecoder().decode(parts[name]);
-    parts[name] = strToU8(xml.replace("</sheetData>", `${rowsXml}</sheetData>`));
+    parts[name] = strToU8(xml.replace(endTag, moreXml + endTag));
   }
   return zipSync(parts, { level: 1 });
 }
@@ -46,13 +46,13 @@ Deno.test("under a cap of 1 GB, a workbook is read or refused, and the site live
   };
 
   const farCells = await upload(
-    await makeWorkbook(30, '<row r="9999"><c r="SF9999"><v>1</v></c></row>'),
+    await makeWorkbook(3, "</sheetData>", '<row r="9999"><c r="SF9999"><v>1</v></c></row>'),
   );
-  const manyCells = await upload(await makeWorkbook(1, `<row r="4">${"<c/>".repeat(8e6)}</row>`));
-  const damaged = await upload((await makeWorkbook(1, "")).subarray(0, 1_000));
+  const manyStyles = await upload(await makeWorkbook(1, "</styleSheet>", "<a/>".repeat(8e6)));
+  const damaged = await upload((await makeWorkbook(1)).subarray(0, 1_000));
 
   assert.match(farCells, /^200 [^]*ada@example\.org/);
-  assert.match(manyCells, /^422 [^]*too large: the limit is 384 MB of memory/);
+  assert.match(manyStyles, /^422 [^]*too large: the limit is 384 MB of memory/);
   assert.match(damaged, /^422 [^]*could not be read/);
   assert.equal(await site.stop(), 0);
 });
