@@ -55,7 +55,7 @@ export function staticFiles<State>(): Middleware<State> {
     });
     if (content.length <= CHUNK_BYTES) return new Response(content, { headers });
     headers.set("Content-Length", String(content.length));
-    // Otherwise Deno would compress it anew for each client that accepts only another encoding.
+    // Stops Deno from compressing the file on every request from a client without gzip.
     headers.append("Cache-Control", "no-transform");
     return new Response(ReadableStream.from(splitIntoChunks(content)), { headers });
   };

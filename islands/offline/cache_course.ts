@@ -33,7 +33,7 @@ function chooseDelayMs(): number {
     if (copyAtMs > 0) return Math.min(Math.max(copyAtMs - Date.now(), 0), DELAY_MS_MAX);
     localStorage.setItem(COPY_TIME_KEY, String(Date.now() + delayMs));
   } catch {
-    // Without storage, each page waits anew.
+    // Without storage, the delay restarts on every page.
   }
   return delayMs;
 }

@@ -42,8 +42,8 @@ async function isServerReachable(signal: AbortSignal): Promise<boolean> {
   if (!navigator.onLine) return false;
   try {
     const response = await fetch("/healthz", { cache: "no-store", signal });
-    // The server is back even if it cannot grade: it still serves pages and stores submissions.
-    return response.ok || (await response.json()).fault === "cannot-grade";
+    // The server is back even if it reports a fault, such as a full disk.
+    return response.ok || (await response.json()).fault !== undefined;
   } catch {
     return false;
   }

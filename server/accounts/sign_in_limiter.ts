@@ -50,7 +50,7 @@ export function createSignInLimiter(limits: RateLimiter): LimitAttempt {
     try {
       for (const [limit, key] of counts) await limits.giveBack(limit, key);
     } catch (error) {
-      // The person is signed in all the same.
+      // A storage fault here must not fail a successful sign-in.
       if (findStorageFault(error) === undefined) throw error;
     }
   };

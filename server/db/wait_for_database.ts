@@ -28,7 +28,7 @@ const SILENCE_MS_MAX = 20_000;
 export async function waitForDatabase(dataDir: string, url?: string): Promise<Database> {
   if (url === undefined) return await retry(() => openDatabase(dataDir), SQLITE_WAIT_MS);
   const notice = `Waiting for the database ${removeUrlSecrets(url)} to answer, or to be migrated`;
-  // A migration may be silent for long, so it gets connections of its own.
+  // A migration can take a long time, so it uses connections without a timeout.
   await retry(async () => {
     const timer = setTimeout(() => console.error(notice), QUIET_MS_MAX);
     const db = await openDatabase(dataDir, url).finally(() => clearTimeout(timer));

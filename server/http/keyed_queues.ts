@@ -26,7 +26,7 @@ export class KeyedQueues {
 
 /**
  * Runs a task when its turn comes, unless `signal` aborts before that. A task that has started keeps
- * its place to its end, unlike with the library's own signal.
+ * its slot until it ends. With p-queue's own signal, it would lose it.
  */
 export async function runInQueue<Result>(
   queue: PQueue,

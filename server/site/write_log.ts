@@ -27,7 +27,7 @@ export function writeLog(line: Line): void {
   }
 }
 
-/** Opens a regular file anew for each line, so that it can be renamed or deleted at any time. */
+/** Reopens a regular file for every line, so that it can be renamed or deleted at any time. */
 function openLogFile(path: string): (line: Line) => void {
   const open = (): Deno.FsFile => Deno.openSync(path, { append: true, create: true, mode: 0o600 });
   let first: Deno.FsFile;
@@ -38,7 +38,7 @@ function openLogFile(path: string): (line: Line) => void {
       cause: error,
     });
   }
-  // The reader of a pipe would take each close for the end.
+  // The reader of a pipe would see the end of the file after every line.
   if (isPipe(first)) return createAppender((write) => write(first));
   first.close();
   return createAppender((write) => {

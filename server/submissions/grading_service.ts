@@ -316,7 +316,7 @@ function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit
   };
 }
 
-/** If the connection is lost during a commit, the submission may be stored all the same. */
+/** If the connection is lost during a commit, the submission may still have been stored. */
 const NOT_SUBMITTED_MESSAGE =
   "The server cannot store data at the moment. Your submission was not confirmed, but your " +
   "program is still here. Submit it again in a few minutes.";

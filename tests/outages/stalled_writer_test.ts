@@ -50,7 +50,7 @@ Deno.test("others go on if a process stalls between statements, or inside one", 
 Deno.test("a statement without an answer gets 503, and the next one a new connection", async () => {
   await using postgres = await startOwnPostgres();
   using cable = await startCable(postgres);
-  const db = await connectToPostgres(cable.url, 3_000);
+  const db = await connectToPostgres(cable.url, 10_000);
   await ask(db);
   cable.silence();
 

@@ -38,8 +38,8 @@ export const bundleSite: BuildStep = {
 };
 
 /**
- * Lets Deno parse a bundle and cache its list of imports. A site that had to do this itself would keep
- * 250 MB for good. A failure costs only that memory.
+ * Lets Deno parse a bundle and cache its list of imports. A site that had to do this itself would hold
+ * 250 MB until it exits. If this step fails, the site only uses more memory.
  */
 export async function analyzeBundle(path: string): Promise<void> {
   const args = ["cache", "--no-config", "--no-lock", "--no-npm", "--no-remote", path];

@@ -1,6 +1,6 @@
 import type { Kysely } from "kysely";
 
-/** Adds the table with which `/healthz` learns whether data can be stored, and somebody grades. */
+/** Adds the table that `/healthz` uses to check that writes work and that a grader is running. */
 export async function up(db: Kysely<never>): Promise<void> {
   await db.schema.createTable("heartbeats")
     .addColumn("name", "text", (column) => column.primaryKey())
