@@ -6,6 +6,7 @@ import { Chevron } from "./Chevron.tsx";
 import { CounterexampleSteps } from "./CounterexampleSteps.tsx";
 import { describeCoverage } from "./describe_coverage.ts";
 import { describeFailure } from "./describe_failure.ts";
+import { ProgramOutput } from "./ProgramOutput.tsx";
 import { sortChecks } from "./sort_checks.ts";
 import { VerdictIcon } from "./VerdictLabel.tsx";
 
@@ -13,7 +14,7 @@ export interface CheckListProps {
   readonly checks: readonly CheckResult[];
   readonly checkHints?: CheckHints;
   /** Returns a link or button for replaying a check's counterexample. */
-  readonly renderReplayLink: (check: CheckResult) => ComponentChildren;
+  readonly renderReplayLink?: (check: CheckResult) => ComponentChildren;
 }
 
 /**
@@ -47,14 +48,15 @@ export function CheckList({ checks, checkHints, renderReplayLink }: CheckListPro
               {check.verdict === "failed" && (
                 <CheckHint
                   checkHints={checkHints}
-                  checkName={check.name}
+                  failure={check}
                   place={index === 0 ? "first" : "later"}
                   class="max-w-[65ch]"
                 />
               )}
               {check.counterexample !== null && (
                 <>
-                  {renderReplayLink(check)}
+                  {renderReplayLink?.(check)}
+                  <ProgramOutput output={check.counterexample.output} />
                   <CounterexampleSteps {...check} counterexample={check.counterexample} />
                 </>
               )}

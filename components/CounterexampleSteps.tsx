@@ -1,14 +1,16 @@
 import type { ComponentChildren } from "preact";
 import { type Fold, foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
+import { describeWait } from "@/engine/counterexamples/kept_steps.ts";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";
 import { ConsoleOutput } from "./ConsoleOutput.tsx";
 import { describeEvent } from "./describe_event.ts";
 import { describeFailedEvent } from "./describe_failed_event.ts";
+import { describeFirstNaN } from "./describe_first_nan.ts";
 import { OperationBars } from "./OperationBars.tsx";
 import { PhraseText } from "./PhraseText.tsx";
-import { StallReport } from "./StallReport.tsx";
+import { SentenceText, StallReport } from "./StallReport.tsx";
 import { CounterexampleStep } from "./CounterexampleStep.tsx";
 
 /** Lists the events that lead to a failure, in order. */
@@ -38,6 +40,9 @@ export function CounterexampleSteps({ counterexample, message, logs = [], onSele
   return (
     <div>
       {counterexample.operations && <OperationBars operations={counterexample.operations} />}
+      <p class="mb-2 text-[0.9375rem] empty:hidden">
+        <SentenceText sentence={describeFirstNaN(counterexample)} />
+      </p>
       <StallReport counterexample={counterexample} />
       {rows.length === 0
         ? (
@@ -90,6 +95,7 @@ function EventItem({ event, trace, isCulprit, failureLabel, logs, onSelect }: {
   onSelect: (() => void) | undefined;
 }) {
   const { action, effects } = describeEvent(event, trace);
+  const wait = describeWait(trace.events, event.step - 1);
   return (
     <CounterexampleStep
       step={event.step}
@@ -113,6 +119,7 @@ function EventItem({ event, trace, isCulprit, failureLabel, logs, onSelect }: {
       }
     >
       <PhraseText phrase={action} />
+      {wait !== "" && <strong class="ml-2 text-sm font-semibold">({wait})</strong>}
     </CounterexampleStep>
   );
 }

@@ -2,18 +2,20 @@ import type { ComponentChildren } from "preact";
 import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
 import type { Counterexample, StepMention } from "@/engine/types.ts";
 import { DataText } from "./DataText.tsx";
-import { describeStall, type HandlerLines, type Sentence } from "./describe_stall.ts";
+import { describeStall } from "./describe_stall.ts";
+import type { HandlerLines } from "./list_handler_lines.ts";
+import type { Sentence } from "./sentence.ts";
 
-/** For a failure of progress: the loop, and the state and lines of the nodes that should have acted. */
+/** For a failure of progress: the messages, and the state and lines of the nodes that should have acted. */
 export function StallReport({ counterexample }: { counterexample: Counterexample }) {
   const stall = describeStall(counterexample);
   if (stall === undefined) return null;
   return (
     <section aria-label="What happened instead" class="mb-4 space-y-2 text-[0.9375rem]">
       <p class="font-semibold">{stall.title}</p>
-      {stall.loop.length > 0 && (
+      {stall.messages.length > 0 && (
         <ul class="list-disc space-y-1 pl-5">
-          {stall.loop.map((sentence, index) => (
+          {stall.messages.map((sentence, index) => (
             <li key={index} class="break-words">
               <SentenceText sentence={sentence} />
             </li>

@@ -27,6 +27,7 @@ interface ReportedSubmission {
     readonly seeds: readonly number[];
     readonly stats: Stats & { milliseconds: number };
   } | null;
+  readonly firstFailure?: CheckResult;
 }
 
 interface ReportProps {
@@ -64,7 +65,16 @@ export function SubmissionReport(props: SubmissionReportProps) {
       <ReportHeader {...props} />
       <PastVerdicts past={past} showsPoints={showsPoints} />
       {verdict === null
-        ? <div class="mt-8">{children ?? PENDING_TEXT}</div>
+        ? (
+          <div class="mt-8 space-y-6">
+            <div>{children ?? PENDING_TEXT}</div>
+            {submission.firstFailure && (
+              <DataLanguage.Provider value={language.name}>
+                <CheckList checks={[submission.firstFailure]} checkHints={props.checkHints} />
+              </DataLanguage.Provider>
+            )}
+          </div>
+        )
         : (
           <DataLanguage.Provider value={language.name}>
             {verdict.reason !== "" && (

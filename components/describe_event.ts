@@ -1,7 +1,10 @@
+import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { NodeId, Trace, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { describeCrash, isOrder } from "./describe_crash.ts";
+import { formatData, formatDataBriefly } from "./format_trace_data.ts";
+import { isFault } from "./is_fault.ts";
 
 /** A part of an event's description: a short text, followed by data. Either may be empty. */
 export interface Phrase {
@@ -15,35 +18,59 @@ export interface EventDescription {
   readonly effects: readonly Phrase[];
 }
 
-/** Maximum length of data in a description. The trace contains all of it. */
-const DATA_CHARS_MAX = 120;
+/** The parts of a trace that say what its nodes are. Without `events`, no node stays down. */
+type Cast = Pick<Trace, "roles" | "provided"> & Partial<Pick<Trace, "events">>;
+
+/** A phrase whose data is not formatted yet. */
+interface RawPhrase {
+  readonly text: string;
+  readonly data?: unknown;
+}
 
 /** Describes an event. Other nodes are named by their roles in `trace`, if it has any. */
-export function describeEvent(
-  event: TraceEvent,
-  trace: Pick<Trace, "roles"> = {},
-): EventDescription {
-  const { action, effects } = describeEventFully(event, trace);
-  const shortenPhrase = ({ text, data }: Phrase) => ({ text, data: shorten(data) });
-  return { action: shortenPhrase(action), effects: effects.map(shortenPhrase) };
+export function describeEvent(event: TraceEvent, trace: Cast = {}): EventDescription {
+  return formatEvent(event, trace, (data) => formatDataBriefly(data));
 }
 
 /** Like `describeEvent`, but long data is not cut off. */
-export function describeEventFully(
+export function describeEventFully(event: TraceEvent, trace: Cast): EventDescription {
+  return formatEvent(event, trace, formatData);
+}
+
+function formatEvent(
   event: TraceEvent,
-  trace: Pick<Trace, "roles">,
+  trace: Cast,
+  format: (data: unknown) => string,
 ): EventDescription {
   const name = (id = "") => nameNode(trace, id);
   const namedEffects = event.effects.map((effect) => ({ ...effect, to: name(effect.to) }));
   const effects = mergeEqualSends(namedEffects).map(describeEffect);
   if (event.torn) effects.push(createPhrase(describeCrash(event, trace)));
   if (event.threw !== undefined) effects.push(createPhrase(`fails with ${event.threw}`));
-  return { action: describeAction(event, name), effects };
+  const action = describeStayingDown(event, trace) ?? describeAction(event, name, trace);
+  const toPhrase = ({ text, data }: RawPhrase) => ({ text, data: format(data) });
+  return { action: toPhrase(action), effects: effects.map(toPhrase) };
+}
+
+/** The simulator restarts every node, so it runs an empty one in place of a node that stays down. */
+export function isStayingDown(
+  { node, step }: TraceEvent,
+  { provided, events = [] }: Cast,
+): boolean {
+  return node !== null && provided?.[node]?.staysDown === true &&
+    events.slice(0, step).some((each) => each.node === node && each.kind === "restart");
+}
+
+function describeStayingDown(event: TraceEvent, trace: Cast): RawPhrase | undefined {
+  const { kind, from = "", payload } = event;
+  if (!isStayingDown(event, trace)) return undefined;
+  if (kind !== "deliver") return createPhrase("stays down");
+  return createPhrase(`is down, and misses a message from ${nameNode(trace, from)}`, payload);
 }
 
 type NodeNamer = (id?: NodeId) => string;
 
-function describeAction(event: TraceEvent, name: NodeNamer): Phrase {
+function describeAction(event: TraceEvent, name: NodeNamer, trace: Cast): RawPhrase {
   const { kind, payload, from, message } = event;
   switch (kind) {
     case "start":
@@ -73,8 +100,26 @@ function describeAction(event: TraceEvent, name: NodeNamer): Phrase {
     case "skew":
       return createPhrase(`sees its clock jump by ${payload} ms`);
     case "settle":
-      return createPhrase("all links and nodes work again: no faults from here on");
+      return createPhrase(describeSettle(event, trace));
   }
+}
+
+function describeSettle(event: TraceEvent, { provided = {}, events = [] }: Cast): string {
+  const staysDown = Object.values(provided).some((code) => code.staysDown);
+  const repaired = staysDown ? "all links" : "all links and nodes";
+  return `${repaired} work again: ${describeFairTime(event, events)}`;
+}
+
+/** Says how long a `settle` keeps faults away, together with those that follow it without a gap. */
+export function describeFairTime(settle: TraceEvent, events: readonly TraceEvent[]): string {
+  let endMs = settle.timeMs + Number(settle.payload);
+  for (const event of events.slice(settle.step)) {
+    if (event.timeMs > endMs || isFault(event)) {
+      return `no faults for ${formatDuration(endMs - settle.timeMs)}`;
+    }
+    if (event.kind === "settle") endMs = event.timeMs + Number(event.payload);
+  }
+  return "no faults from here on";
 }
 
 /** Describes a message by its id: `n1>n2#3` is "a message from n1 to n2". */
@@ -123,7 +168,7 @@ export function isLocalEventCommand(body: unknown): boolean {
 }
 
 /** Describes a command in the words of its exercise, such as "gets the order" in a shop. */
-function describeCommand({ payload, effects }: TraceEvent): Phrase {
+function describeCommand({ payload, effects }: TraceEvent): RawPhrase {
   const body = readCommandContent(payload);
   // The event's effects already show the message that the scripted peer sends.
   if (isPeerInstruction(payload) && effects.length > 0) {
@@ -137,8 +182,8 @@ function describeCommand({ payload, effects }: TraceEvent): Phrase {
   return createPhrase(isPost ? "broadcasts" : "gets the command", body);
 }
 
-function createPhrase(text: string, data?: unknown): Phrase {
-  return { text, data: formatData(data) };
+function createPhrase(text: string, data?: unknown): RawPhrase {
+  return { text, data };
 }
 
 /** Merges effects that send the same message to several nodes into one. */
@@ -155,7 +200,7 @@ function mergeEqualSends(effects: readonly TraceEffect[]): TraceEffect[] {
   return joinedEffects;
 }
 
-function describeEffect({ kind, to, name, payload }: TraceEffect): Phrase {
+function describeEffect({ kind, to, name, payload }: TraceEffect): RawPhrase {
   switch (kind) {
     case "send":
       return createPhrase(`sends to ${to}`, payload);
@@ -184,7 +229,7 @@ function describeEffect({ kind, to, name, payload }: TraceEffect): Phrase {
  * Describes a note that the program wrote. The programs with clocks write a note called `event` for
  * each event, which contains more than readers need: only its timestamp or clock is shown.
  */
-function describeNote(name: string | undefined, payload: unknown): Phrase {
+function describeNote(name: string | undefined, payload: unknown): RawPhrase {
   const { stamp, clock } = Object(payload);
   if (name === "event" && stamp !== undefined) return createPhrase("timestamp", stamp);
   if (name === "event" && clock !== undefined) return createPhrase("clock", clock);
@@ -202,46 +247,10 @@ export function readNoteData(name: string | undefined, payload: unknown): unknow
 export function describeCanCommit(name: string | undefined, payload: unknown): string | undefined {
   const { id, isAble } = Object(payload);
   if (name !== "can commit" || isAble === undefined) return undefined;
-  return `canCommit(${formatValue(id)}) returns ${isAble}`;
+  return `canCommit(${formatData(id)}) returns ${isAble}`;
 }
 
 /** Returns whether a value of a trace stands for undefined. */
 export function isUndefined(value: unknown): boolean {
   return value === undefined || value === UNDEFINED_TEXT;
-}
-
-/** Formats JSON for readers: with spaces, and without quotes around simple names. */
-export function formatData(data: unknown): string {
-  return data === undefined ? "" : formatValue(data);
-}
-
-/** Like `formatData`, but cuts off a long text. */
-export function formatDataBriefly(data: unknown): string {
-  return shorten(formatData(data));
-}
-
-function shorten(text: string): string {
-  return text.length <= DATA_CHARS_MAX ? text : `${text.slice(0, DATA_CHARS_MAX - 1)}…`;
-}
-
-/**
- * Matches the texts that traces contain in place of values that JSON does not have, such as
- * `undefined`: see `engine/world/to_json.ts`.
- */
-const NON_JSON_VALUE_PATTERN = /^(undefined|NaN|-?Infinity|-0|-?\d+n)$/;
-
-/** Returns an object's fields, except the one with which a grader tells its nodes to misbehave. */
-export function listShownFields(value: object): [string, unknown][] {
-  return Object.entries(value).filter(([name]) => name !== "isUnlucky");
-}
-
-function formatValue(value: unknown): string {
-  if (typeof value === "string" && NON_JSON_VALUE_PATTERN.test(value)) return value;
-  if (Array.isArray(value)) return `[${value.map(formatValue).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = listShownFields(value).map(([name, field]) => {
-    const isPlain = /^[A-Za-z_][\w-]*$/.test(name);
-    return `${isPlain ? name : JSON.stringify(name)}: ${formatValue(field)}`;
-  });
-  return `{${fields.join(", ")}}`;
 }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { TraceEvent } from "@/engine/types.ts";
-import { describeEvent, formatDataBriefly } from "./describe_event.ts";
+import { describeEvent } from "./describe_event.ts";
+import { formatDataBriefly } from "./format_trace_data.ts";
 
 const EVENT: TraceEvent = {
   step: 3,
@@ -45,7 +46,7 @@ Deno.test("formatDataBriefly() leaves strings unchanged, and shortens long value
     `{a: "x,y:z", b-c: [1, null]}`,
   );
   assert.equal(formatDataBriefly(undefined), "");
-  assert.equal(formatDataBriefly("x".repeat(500)).length, 120);
+  assert.equal(formatDataBriefly("x".repeat(500)).length, 160);
 });
 
 Deno.test("formatDataBriefly() shows values that JSON does not have without quotes", () => {
@@ -115,4 +116,29 @@ Deno.test("describeEvent() uses words that learners know", () => {
   );
   assert.equal(textOf({ kind: "heal", payload: { from: all, to: all } }), "all links are healed");
   assert.equal(textOf({ kind: "skew", payload: -500 }), "sees its clock jump by -500 ms");
+});
+
+Deno.test("formatDataBriefly() has short forms, and keeps a number after a long list", () => {
+  const news = [{ node: "n3", status: "suspect", incarnation: 2 }];
+  const writes = Array.from({ length: 60 }, (_, index) => [`key ${index}`, { value: index }]);
+
+  assert.equal(formatDataBriefly({ news }), "{news: [n3 suspect@2]}");
+  assert.equal(formatDataBriefly({ op: "move", to: { 0: "n3" } }), "move shard 0 to n3");
+  assert.match(
+    formatDataBriefly({ writes, number: 3 }),
+    /^\{writes: \[…, .*59\}\]\], number: 3\}$/,
+  );
+});
+
+Deno.test("describeEvent() does not let a node restart that stays down", () => {
+  const events = (["crash", "settle", "restart", "deliver"] as const)
+    .map((kind, row) => ({ ...EVENT, step: row + 1, node: "n1", from: "n2", kind, payload: 500 }));
+  const trace = { events, provided: { n1: { staysDown: true as const } } };
+
+  assert.deepEqual(events.map((event) => describeEvent(event, trace).action.text), [
+    "crashes",
+    "all links work again: no faults from here on",
+    "stays down",
+    "is down, and misses a message from n2",
+  ]);
 });

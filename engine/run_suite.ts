@@ -47,6 +47,8 @@ export interface SuiteOptions {
   readonly only?: readonly string[];
   /** Called with each check's result as soon as it is known. */
   readonly onCheck?: (result: CheckResult) => void;
+  /** Called before each plan. */
+  readonly onPlan?: () => void;
   /** If set, repeats only a few runs of each plan, to confirm an earlier result. */
   readonly sample?: Sample;
   /** Factor for the budgets of swarms. Default: 1. */
@@ -145,6 +147,7 @@ class SuiteRun {
       this.#needsRuns(check) && check.plans.includes(plan)
     );
     if (checks.length === 0) return true;
+    this.#options.onPlan?.();
     try {
       const result = this.#collectResult(plan, checks);
       this.#reportPlanResult(plan, checks, result);
@@ -214,6 +217,7 @@ class SuiteRun {
         scenario: scenarioOfRun(plan, run.seed),
         keepsSeed: plan.scenarioOf !== undefined,
         monitor: check.monitor,
+        backlogMax: this.#suite.world?.commands?.backlogMax,
       });
       // The same schedule gave different results: an engine bug.
       if (shrunk === undefined) {
@@ -225,6 +229,7 @@ class SuiteRun {
         check,
         seed: shrunk.seed,
         roles: this.#suite.world?.roles,
+        exports: this.#suite.exports,
         run: shrunk,
       });
       return this.#fitIn({ ...report, coverage: describeCoverage(this.#coverageOf(check)) });

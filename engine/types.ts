@@ -302,7 +302,7 @@ export interface TraceEvent {
   /** Effects that the handler requested, in order. Each send includes the message's name. */
   readonly effects: readonly TraceEffect[];
   /** The node's fields that changed: path, value before and value after, as JSON data. */
-  readonly changes: readonly { path: string; before: unknown; after: unknown }[];
+  readonly changes: readonly { path: string; before: unknown; after: unknown; isRemoved?: true }[];
   /** The exception that the handler threw, if any. */
   readonly threw?: string;
   /** True if the node crashed inside the handler, after the effects shown here. */
@@ -330,7 +330,29 @@ export interface Trace {
   readonly nodes: readonly NodeId[];
   /** Absent if all nodes have the same role. Name a node with `nameNode`. */
   readonly roles?: Roles;
+  /** The nodes that are the exercise's code, by id. Absent if there are none, and in older traces. */
+  readonly provided?: Readonly<Record<NodeId, ProvidedCode>>;
   readonly events: readonly TraceEvent[];
+}
+
+/** Describes a node that belongs to the exercise: see `markProvided`. */
+export interface ProvidedCode {
+  /** For a wrapper: its field with the learner's object. Absent if it does not run the program. */
+  readonly field?: string;
+  /** True if that field holds data that the learner's functions have returned, and no object. */
+  readonly isData?: true;
+  /** True if all nodes share one object, which has neither timers nor a disk. */
+  readonly isShared?: true;
+  /** Names of the wrapper's own timers. */
+  readonly timers?: readonly string[];
+  /** Beginnings of the wrapper's own keys on the disk. */
+  readonly keys?: readonly string[];
+  /** Types of the wrapper's own messages. */
+  readonly types?: readonly string[];
+  /** A node that only the wrapper talks to. */
+  readonly peer?: NodeId;
+  /** True if it stands in for a node of the learner that has crashed and never comes back. */
+  readonly staysDown?: true;
 }
 
 /** The roles of nodes in a task, by id. `others` is the role of all nodes that are not listed. */
@@ -390,6 +412,33 @@ export interface Counterexample {
   readonly stall?: Stall;
   /** The violation's operations, if it has any. */
   readonly operations?: readonly ClientOperation[];
+  readonly firstNaN?: FirstNaN;
+  /** Output of the program in the steps of the trace. Absent if it printed nothing. */
+  readonly output?: Output;
+}
+
+/** The place at which a node first has a NaN. */
+export interface FirstNaN {
+  /** 0 for the start of the nodes. */
+  readonly step: number;
+  readonly node: NodeId;
+  readonly place: "field" | "message" | "disk" | "answer" | "result";
+  /** The way to it inside that place, such as `clock.n1`. */
+  readonly path: string;
+}
+
+/** The lines that a program has printed. */
+export interface Output {
+  readonly lines: readonly PrintedLine[];
+  /** If there were too many lines: the number of those before the ones that are missing. */
+  readonly gapAt?: number;
+}
+
+export interface PrintedLine {
+  /** Absent outside of a run, such as at the top level of the file. */
+  readonly step?: number;
+  readonly node?: NodeId;
+  readonly text: string;
 }
 
 /** Summary of a run from its culprit to its end, during which an expected event did not happen. */
@@ -402,6 +451,53 @@ export interface Stall {
   readonly repeats: readonly RepeatedEvent[];
   /** The nodes that should have acted, the most likely first. */
   readonly nodes: readonly StalledNode[];
+  /** The step from which `exchanges` and idle timers count. Absent in older stalls. */
+  readonly fromStep?: number;
+  /** The nodes' attempts with their answers, the most telling first. */
+  readonly exchanges?: readonly Exchange[];
+  /** Lost messages whose content never arrived. */
+  readonly losses?: readonly LostMessage[];
+}
+
+/** Messages of one kind. */
+export interface TalliedMessages {
+  readonly count: number;
+  /** Content of the last one, as shortened JSON data. */
+  readonly payload: unknown;
+  readonly areEqual?: true;
+}
+
+/** The messages of one type that a node sent to each of some nodes. `count` is per receiver. */
+export interface Exchange extends TalliedMessages {
+  readonly from: NodeId;
+  readonly to: readonly NodeId[];
+  /** The field that changes most often, and the number of its values. */
+  readonly varying?: { readonly name: string; readonly count: number };
+  /** The steps at which the first one was sent, and at which the first one arrived. */
+  readonly sentStep: number;
+  readonly arrivalStep?: number;
+  /** Number of those that arrived, at all receivers together. */
+  readonly arrivalCount: number;
+  /** The receivers' direct answers, by type and boolean fields, the most frequent first. */
+  readonly answers: readonly TalliedMessages[];
+  /**
+   * "to the end": no receiver sent the sender anything after the first one. "on arrival": no receiver
+   * sent anything in the steps in which they arrived.
+   */
+  readonly silence?: "to the end" | "on arrival";
+}
+
+export interface LostMessage {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** Its content, as shortened JSON data. */
+  readonly payload: unknown;
+  readonly sentStep: number;
+  readonly lostStep: number;
+  /** Number of equal messages before it on its link. None of them arrived. */
+  readonly earlierCount: number;
+  /** Number of later messages of its type on its link. All have another content. */
+  readonly laterCount: number;
 }
 
 /** Similar events at one node. The payloads are those of the last one, as shortened JSON data. */
@@ -426,9 +522,11 @@ export interface StalledNode {
   readonly restartStep?: number;
   /** The last step at which it handled a message, a timer or a command. */
   readonly lastStep?: number;
-  /** Its fields, as shortened JSON data. */
+  /** The fields of the learner's object, as shortened JSON data. */
   readonly fields: unknown;
   readonly timers: readonly { readonly name: string; readonly inMs: number }[];
+  /** A timer that fired repeatedly, and never sent a message or answered a client. */
+  readonly idleTimer?: { readonly name: string; readonly count: number };
   /**
    * The steps in which it could have acted, in order: its restart, the request that it got, and a
    * repeated event or its last ones. `lines` are the program's lines that ran, in the order of

@@ -5,10 +5,12 @@ import { describeGradingStatus } from "./live/describe_grading_status.ts";
 import { followSubmission, type GradingStatus } from "./live/follow_submission.ts";
 import { getPageOwner } from "./owner/page_owner.ts";
 
-/** Shows the progress of a submission, and reloads the page when grading ends. */
-export default function LiveSubmission({ id, state }: {
+/** Shows the progress of a submission, and reloads the page for its first failure and its verdict. */
+export default function LiveSubmission({ id, state, showsFailure = false }: {
   id: string;
   state: "queued" | "running" | "done";
+  /** True if the page already shows the first failure. */
+  showsFailure?: boolean;
 }) {
   const [status, setStatus] = useState<GradingStatus>({
     progress: { state },
@@ -18,7 +20,10 @@ export default function LiveSubmission({ id, state }: {
     const unmounted = new AbortController();
     // After a sign-out, wait until the page's learner has signed in again.
     const reload = () => getPageOwner().waitForOwner().then(() => location.reload());
-    followSubmission(id, setStatus, { signal: unmounted.signal }).then(
+    // The server renders the run of the first failure.
+    const onStatus = (status: GradingStatus) =>
+      status.firstFailure !== undefined && !showsFailure ? reload() : setStatus(status);
+    followSubmission(id, onStatus, { signal: unmounted.signal }).then(
       reload,
       // The server rejected the request. After a reload, the page explains why.
       () => unmounted.signal.aborted ? undefined : reload(),

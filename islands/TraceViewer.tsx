@@ -4,19 +4,19 @@ import { CheckHint } from "@/components/CheckHint.tsx";
 import { CulpritMark } from "@/components/CulpritMark.tsx";
 import { DataLanguage } from "@/components/DataText.tsx";
 import { causalSlice } from "@/engine/counterexamples/causal_slice.ts";
-import { foldFailingRun } from "@/engine/counterexamples/fold_events.ts";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
 import { describeFailedEvent } from "@/components/describe_failed_event.ts";
 import { getLanguage } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { getLearnerStorage } from "./owner/get_learner_storage.ts";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
+import { chooseRows } from "./trace_viewer/choose_rows.ts";
 import { collectMessages } from "./trace_viewer/collect_messages.ts";
 import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
 import { describeStep } from "./trace_viewer/describe_step.ts";
 import { FailureCause } from "./trace_viewer/FailureCause.tsx";
 import type { MenuItem } from "./trace_viewer/MoreMenu.tsx";
-import { findKeyEvents, UNFOLDED_EVENTS_MAX } from "./trace_viewer/key_events.ts";
+import { UNFOLDED_EVENTS_MAX } from "./trace_viewer/key_events.ts";
 import { layOutRows } from "./trace_viewer/lay_out_rows.ts";
 import { findLinesBeforeCrash } from "./trace_viewer/find_lines_before_crash.ts";
 import { RunNotice } from "./trace_viewer/RunNotice.tsx";
@@ -70,7 +70,7 @@ export default function TraceViewer(props: TraceViewerProps) {
     (
       <CheckHint
         checkHints={checkHints}
-        checkName={counterexample.check}
+        failure={{ ...props, name: counterexample.check }}
         class="mt-1 max-w-[80ch]"
       />
     ));
@@ -277,18 +277,10 @@ type View = keyof typeof VIEW_LABELS;
 function useShownEvents({ counterexample, message, startRow }: RunBranch, selectedRow: number) {
   const { events } = counterexample.trace;
   const [view, setView] = useState<View>("key");
-  const foldedRows = useMemo(() => foldFailingRun(counterexample, message), [counterexample]);
-  const listKeyRows = () =>
-    foldedRows?.flatMap((row) => row.kind === "fold" ? [] : [row.step - 1]) ??
-      findKeyEvents(counterexample);
-  const [rows, setRows] = useState<ReadonlySet<number>>(() =>
-    new Set([...listKeyRows(), startRow])
-  );
-  const describeFold = (from: number, to: number) => {
-    const fold = foldedRows?.filter((row) => row.kind === "fold")
-      .find((fold) => fold.events[0] === events[from] && fold.events.length === to - from);
-    return fold && `Show ${fold.title.toLowerCase()}: ${fold.summary}`;
-  };
+  const { keyRows, describeHidden } = useMemo(() => chooseRows(counterexample, message), [
+    counterexample,
+  ]);
+  const [rows, setRows] = useState<ReadonlySet<number>>(() => new Set([...keyRows, startRow]));
   const causes = useMemo(() => {
     if (view !== "causes") return undefined;
     return new Set(causalSlice(events, [events[selectedRow].step]).map((step) => step - 1));
@@ -298,7 +290,7 @@ function useShownEvents({ counterexample, message, startRow }: RunBranch, select
       layOutRows(
         events.length,
         (row) => view === "all" || rows.has(row) || causes?.has(row),
-        describeFold,
+        describeHidden,
       ),
     [events, view, rows, causes],
   );
@@ -309,7 +301,7 @@ function useShownEvents({ counterexample, message, startRow }: RunBranch, select
     causes,
     changeView(next: View) {
       setView(next);
-      if (next === "key") setRows(new Set([...listKeyRows(), selectedRow]));
+      if (next === "key") setRows(new Set([...keyRows, selectedRow]));
       if (next === "causes") setRows(new Set());
     },
     /** Shows the hidden events from index `from` up to, but not including, `to`. */

@@ -19,8 +19,18 @@ export function createLineGuest(createGuest: CreateGuest, program: Program): Lin
   const onLog = (...values: unknown[]) => {
     if (logs.length < LOG_CALLS_MAX) logs.push(values.map((value) => toJson(value)));
   };
+  const guest = createGuest(program, { onLine, onLog });
+  let isLoaded = false;
   return {
-    ...createGuest(program, { onLine, onLog }),
+    ...guest,
+    instantiate() {
+      const logCount = logs.length;
+      const exports = guest.instantiate();
+      // The top level runs again for each node, but its output counts once.
+      if (isLoaded) logs.length = logCount;
+      isLoaded = true;
+      return exports;
+    },
     takeLines() {
       const lines = [...ranLines];
       ranLines.clear();

@@ -5,8 +5,10 @@ export interface SubmissionProgress {
   readonly place?: number;
   /** Number of completed checks, if this process is grading it. */
   readonly checks?: { readonly done: number; readonly all: number };
-  /** The first failed check. Its counterexample follows with the verdict. */
+  /** The first failed check. It is not confirmed yet. */
   readonly failed?: { readonly name: string; readonly promise: string };
+  /** True once the submission has a `firstFailure`. */
+  readonly hasFailingRun?: true;
 }
 
 /** @deprecated Use `SubmissionProgress`. */

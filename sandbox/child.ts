@@ -8,7 +8,7 @@ import { ShapeError, TooLongError } from "./shapes.ts";
 
 /** Outcome of a child process's job: its result, or the reason why there is none. */
 export type JobOutcome =
-  | Extract<ChildMessage, { kind: "done" | "played" | "not gradable" | "our fault" }>
+  | Extract<ChildMessage, { kind: "done" | "stopped" | "played" | "not gradable" | "our fault" }>
   /** The process exceeded one of its limits. */
   | { readonly kind: "ran out"; readonly limit: Limit; readonly reason: string }
   /** The process crashed or stalled, and no limit explains it. */
@@ -34,7 +34,8 @@ export interface ChildOptions {
 export interface ChildHooks {
   /** Called when the child process has read its job. */
   readonly onAccepted?: () => void;
-  readonly onCheck?: (check: CheckResult) => void;
+  /** @param cpuMs the CPU time of the process so far. */
+  readonly onCheck?: (check: CheckResult, cpuMs: number) => void;
 }
 
 /** Maximum length of the stored stderr output, which is only logged. */
@@ -188,7 +189,7 @@ export class ChildProcess {
       if (!(error instanceof ShapeError)) throw error;
       return { nonce: job.nonce, kind: "our fault", reason: `An answer's ${error.message}` };
     }
-    if (message?.kind === "check") onCheck?.(message.check);
+    if (message?.kind === "check") onCheck?.(message.check, message.cpuMs ?? 0);
     else if (message?.kind !== "accepted") return message;
     else {
       // Only the first message counts: a program that took over the process could repeat it.

@@ -2,7 +2,7 @@ import { readPositionField } from "@/languages/load_error.ts";
 import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts";
-import { runSuite } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION, runSuite } from "@/engine/run_suite.ts";
 import { doesBasicWork } from "@/engine/scoring/does_basic_work.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
@@ -82,10 +82,20 @@ function gradeJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
     shrinkMs += readTimeMs() - beginMs;
     return result;
   };
-  const onCheck = (check: CheckResult) => send("check", { check });
-  const { confirm, seed, only } = job;
+  const { confirm, seed, only, firstLookMs } = job;
+  const stop = () => {
+    send("stopped", {});
+    exit(0);
+  };
+  const onCheck = (check: CheckResult) => {
+    send("check", { check, cpuMs: readCpuMs() });
+    const hasRun = check.counterexample !== null && check.name !== NO_EXCEPTION.name;
+    if (hasRun && firstLookMs !== undefined) stop();
+  };
+  const endCpuMs = readCpuMs() + (firstLookMs ?? Infinity);
+  const onPlan = () => readCpuMs() > endCpuMs && stop();
   const options = confirm === undefined
-    ? { seed, only, onCheck, timeShrinking }
+    ? { seed, only, onCheck, onPlan, timeShrinking }
     : { seed, only: confirm.passed, sample: confirm.sample };
   for (const claim of confirm?.failures ?? []) {
     onCheck(reproduceFailure(suite, guest, { seed, claim }));

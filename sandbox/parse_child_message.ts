@@ -36,6 +36,7 @@ const readData = jsonReader(DEPTH_MAX);
 const readFlag = choiceReader(true, false);
 const readIds = listReader(readName, 1_000);
 const tornField = optionalField(readStep);
+const trueField = optionalField(choiceReader(true));
 
 const readMessage = objectReader({
   from: readName,
@@ -110,7 +111,12 @@ const readEvent = objectReader({
   payload: optionalField(readData),
   effects: listReader(readEffect, LIST_LENGTH_MAX),
   changes: listReader(
-    objectReader({ path: textReader(TEXT_LENGTH_MAX), before: readData, after: readData }),
+    objectReader({
+      path: textReader(TEXT_LENGTH_MAX),
+      before: readData,
+      after: readData,
+      isRemoved: trueField,
+    }),
     LIST_LENGTH_MAX,
   ),
   threw: optionalField(textReader(TEXT_LENGTH_MAX)),
@@ -148,6 +154,57 @@ const readSentencePart: Reader<SentencePart> = (value, path) => {
   return ("step" in Object(value) ? readStepMention : readNodeMention)(value, path);
 };
 
+const readNamedCount = objectReader({ name: readName, count: readStep });
+const TALLY_FIELDS = { count: readStep, payload: readData, areEqual: trueField };
+
+const readExchange = objectReader({
+  from: readName,
+  to: readIds,
+  ...TALLY_FIELDS,
+  varying: optionalField(readNamedCount),
+  sentStep: readStep,
+  arrivalStep: optionalField(readStep),
+  arrivalCount: readStep,
+  answers: listReader(objectReader(TALLY_FIELDS), 1_000),
+  silence: optionalField(choiceReader("to the end", "on arrival")),
+});
+
+const readLoss = objectReader({
+  from: readName,
+  to: readName,
+  payload: readData,
+  sentStep: readStep,
+  lostStep: readStep,
+  earlierCount: readStep,
+  laterCount: readStep,
+});
+
+const readProvidedCode = objectReader({
+  field: optionalField(readName),
+  isData: trueField,
+  isShared: trueField,
+  timers: optionalField(readIds),
+  keys: optionalField(readIds),
+  types: optionalField(readIds),
+  peer: optionalField(readName),
+  staysDown: trueField,
+});
+
+const readFirstNaN = objectReader({
+  step: readStep,
+  node: readName,
+  place: choiceReader("field", "message", "disk", "answer", "result"),
+  path: readWords,
+});
+
+const readOutput = objectReader({
+  lines: listReader(
+    objectReader({ step: optionalField(readStep), node: optionalField(readName), text: readWords }),
+    1_000,
+  ),
+  gapAt: optionalField(readStep),
+});
+
 const readStall = objectReader({
   lastStep: readStep,
   endMs: readAtMs,
@@ -170,6 +227,7 @@ const readStall = objectReader({
       lastStep: optionalField(readStep),
       fields: readData,
       timers: listReader(objectReader({ name: readName, inMs: readAtMs }), 1_000),
+      idleTimer: optionalField(readNamedCount),
       handlers: listReader(
         objectReader({ step: readStep, lines: listReader(readStep, LIST_LENGTH_MAX) }),
         1_000,
@@ -177,6 +235,9 @@ const readStall = objectReader({
     }),
     1_000,
   ),
+  fromStep: optionalField(readStep),
+  exchanges: optionalField(listReader(readExchange, 1_000)),
+  losses: optionalField(listReader(readLoss, 1_000)),
 });
 
 const readCounterexample = objectReader({
@@ -191,6 +252,7 @@ const readCounterexample = objectReader({
     seed: integerReader(0, UINT32_MAX),
     nodes: readIds,
     roles: optionalField(recordReader(readName)),
+    provided: optionalField(recordReader(readProvidedCode)),
     events: listReader(readEvent, LIST_LENGTH_MAX),
   }),
   culprit: readStep,
@@ -204,6 +266,8 @@ const readCounterexample = objectReader({
   exception: optionalField(objectReader({ node: readName, text: textReader(TEXT_LENGTH_MAX) })),
   stall: optionalField(readStall),
   operations: optionalField(listReader(readOperation, 1_000)),
+  firstNaN: optionalField(readFirstNaN),
+  output: optionalField(readOutput),
 }) as Reader<Counterexample>;
 
 const readCheck = objectReader({
@@ -249,7 +313,13 @@ const readReason = textReader(TEXT_LENGTH_MAX);
 
 const ANSWER_READERS = {
   accepted: objectReader({ nonce: readNonce, kind: choiceReader("accepted") }),
-  check: objectReader({ nonce: readNonce, kind: choiceReader("check"), check: readCheck }),
+  check: objectReader({
+    nonce: readNonce,
+    kind: choiceReader("check"),
+    check: readCheck,
+    cpuMs: optionalField(readMilliseconds),
+  }),
+  stopped: objectReader({ nonce: readNonce, kind: choiceReader("stopped") }),
   done: objectReader({
     nonce: readNonce,
     kind: choiceReader("done"),

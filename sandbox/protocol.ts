@@ -27,6 +27,11 @@ export interface ChildJob {
    * suite.
    */
   readonly confirm?: ResultsToConfirm;
+  /**
+   * If set, this is only a first look. The child process stops after the first failure that has a run
+   * and is no exception, or before a plan if the checks have taken this many milliseconds of CPU time.
+   */
+  readonly firstLookMs?: number;
   /** If set, the child process replays a schedule and returns no verdict. */
   readonly play?: ReplayRequest;
 }
@@ -57,7 +62,15 @@ export interface ChildTimes {
 export type ChildMessage =
   /** The first message: the process is ready. Any later crash is the program's fault. */
   | { readonly nonce: string; readonly kind: "accepted" }
-  | { readonly nonce: string; readonly kind: "check"; readonly check: CheckResult }
+  | {
+    readonly nonce: string;
+    readonly kind: "check";
+    readonly check: CheckResult;
+    /** CPU time of the process so far, in milliseconds. */
+    readonly cpuMs?: number;
+  }
+  /** The last message of a first look that has not finished the suite. */
+  | { readonly nonce: string; readonly kind: "stopped" }
   | {
     readonly nonce: string;
     readonly kind: "done";

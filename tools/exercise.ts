@@ -20,12 +20,13 @@ import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 const HELP =
   `Writes an exercise to a folder, with its types, so that you can work in your own editor.
 
-  deno task exercise SLUG [FOLDER] [--language NAME] [--watch]
+  deno task exercise SLUG [FOLDER] [--language NAME] [--watch] [--unfold]
 
   SLUG             the exercise, such as vector-clock
   FOLDER           where to write it. Default: a new folder with the exercise's name
   --language NAME  ${ANY_LANGUAGE}. Default: that of your program in FOLDER, or typescript
   --watch          run the public checks whenever your program is saved, until Ctrl-C
+  --unfold         with --watch: print every step of a failing run, and all of its data
 
 Files that you changed are kept.
 Exit code: 0 done, 1 the folder could not be written, ${EXIT_USAGE} wrong usage.`;
@@ -33,7 +34,7 @@ Exit code: 0 done, 1 the folder could not be written, ${EXIT_USAGE} wrong usage.
 async function writeExercise(
   slug: string,
   folder: string,
-  options: { readonly language?: string; readonly watch: boolean },
+  options: { readonly language?: string; readonly watch: boolean; readonly unfold: boolean },
 ): Promise<void> {
   const slugs = (await listExercises(ROOT)).map((each) => each.slug).sort();
   if (!slugs.includes(slug)) {
@@ -52,6 +53,7 @@ async function writeExercise(
       runtime: await loadCheckoutRuntime(slug, language),
       command: createCheckCommand(slug),
       nextCommand: submitCommand,
+      isUnfolded: options.unfold,
       checkHints: (await readLanguageFiles(ROOT, slug, language))?.checkHints,
     });
   } else {
@@ -63,7 +65,11 @@ async function writeExercise(
 
 await runCommand({
   help: HELP,
-  options: { language: { type: "string" }, watch: { type: "boolean", default: false } },
+  options: {
+    language: { type: "string" },
+    watch: { type: "boolean", default: false },
+    unfold: { type: "boolean", default: false },
+  },
   argumentCount: [1, 2],
   run: (options, [slug, folder = slug]) => writeExercise(slug, folder, options),
 });

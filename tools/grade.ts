@@ -18,11 +18,12 @@ import { UsageError } from "./terminal/usage_error.ts";
 
 const HELP = `Grades a file with an exercise's hidden checks, in the same sandbox as the site.
 
-  deno task grade SLUG FILE [--json] [--seed N]
+  deno task grade SLUG FILE [--json] [--unfold] [--seed N]
 
   SLUG      the exercise, such as vector-clock
   FILE      the program: one file, in Python if it ends with .py, and otherwise in TypeScript
   --json    print the verdict as JSON
+  --unfold  print every step of a failing run, and all of its data
   --seed N  use other schedules than the site: a whole number from 0 to 4294967295
 
 Set GRADER_REQUIRE_OS_SANDBOX=1 to refuse to run without the operating system's sandbox.
@@ -35,9 +36,12 @@ interface GradeArguments {
   readonly file: string;
   readonly seed?: number;
   readonly isJson: boolean;
+  readonly isUnfolded: boolean;
 }
 
-async function gradeFile({ slug, file, seed, isJson }: GradeArguments): Promise<number> {
+async function gradeFile(
+  { slug, file, seed, isJson, isUnfolded }: GradeArguments,
+): Promise<number> {
   const exercises = await listExercises(ROOT);
   const exercise = exercises.find((each) => each.slug === slug);
   if (exercise === undefined) {
@@ -65,6 +69,7 @@ async function gradeFile({ slug, file, seed, isJson }: GradeArguments): Promise<
         title: exercise.title,
         checkHints: (await readLanguageFiles(ROOT, slug, language))?.checkHints,
         hasColor,
+        isUnfolded,
       }),
     );
     return VERDICT_EXIT_CODES[verdict.verdict];
@@ -110,10 +115,14 @@ function readSeed(text: string | undefined): number | undefined {
 
 await runCommand({
   help: HELP,
-  options: { json: { type: "boolean", default: false }, seed: { type: "string" } },
+  options: {
+    json: { type: "boolean", default: false },
+    unfold: { type: "boolean", default: false },
+    seed: { type: "string" },
+  },
   argumentCount: [2, 2],
-  run: ({ json, seed }, [slug, file]) =>
-    gradeFile({ slug, file, seed: readSeed(seed), isJson: json }),
+  run: ({ json, unfold, seed }, [slug, file]) =>
+    gradeFile({ slug, file, seed: readSeed(seed), isJson: json, isUnfolded: unfold }),
   exitCodeOf: (error) =>
     VERDICT_EXIT_CODES[error instanceof RequestError ? "not gradable" : "our fault"],
 });

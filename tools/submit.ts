@@ -7,24 +7,16 @@ import { findLanguageOfFile, type LanguageName } from "@/languages/languages.ts"
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
-import { describeGradingStatus } from "@/islands/live/describe_grading_status.ts";
-import type { GradingStatus } from "@/islands/live/follow_submission.ts";
 import { findExerciseFolder } from "./exercise/exercise_folder.ts";
 import { ANY_PROGRAM_FILE, findProgramFile } from "./exercise/program_file.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
-import { formatVerdict } from "./grade/format_verdict.ts";
+import type { FormatOptions } from "./grade/format_verdict.ts";
 import { readProgram } from "./grade/read_program.ts";
 import { ROOT } from "@/lib/root.ts";
 import { addOwnerToRefusal, describeSubmission } from "./submit/describe_owner.ts";
+import { awaitAndPrintVerdict } from "./submit/print_verdict.ts";
 import { readToken } from "./submit/read_token.ts";
-import {
-  awaitVerdict,
-  fetchTokenOwner,
-  revokeToken,
-  sendProgram,
-  type SiteLogin,
-} from "./submit/site_client.ts";
+import { fetchTokenOwner, revokeToken, sendProgram, type SiteLogin } from "./submit/site_client.ts";
 import { SubmitError } from "./submit/submit_error.ts";
 import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
 import { runCommand } from "./terminal/run_command.ts";
@@ -33,7 +25,7 @@ import { UsageError } from "./terminal/usage_error.ts";
 
 const HELP = `Submits a file to a site in your name, and waits for the verdict.
 
-  deno task submit SLUG [FILE] --server URL [--token-file PATH] [--json]
+  deno task submit SLUG [FILE] --server URL [--token-file PATH] [--json] [--unfold]
   deno task submit logout --server URL [--token-file PATH]
 
   SLUG               the exercise, such as vector-clock
@@ -44,6 +36,7 @@ const HELP = `Submits a file to a site in your name, and waits for the verdict.
   --token-file PATH  file with your token, readable only by you (chmod 600).
                      Default: ~/.config/truthlab/token
   --json             print the verdict as JSON
+  --unfold           print every step of a failing run, and all of its data
 
 Create a token at URL/account/tokens, and put it into TRUTHLAB_TOKEN or into the file. Never pass it
 as an argument, which other users of this machine can see.
@@ -62,6 +55,7 @@ interface SubmitArguments extends SiteArguments {
   readonly slug: string;
   readonly file: string;
   readonly isJson: boolean;
+  readonly isUnfolded: boolean;
 }
 
 async function readSiteLogin({ server, tokenFile }: SiteArguments): Promise<SiteLogin> {
@@ -82,7 +76,7 @@ async function logOut(siteArguments: SiteArguments): Promise<void> {
 }
 
 async function submitAndWait(
-  { slug, file, isJson, ...siteArguments }: SubmitArguments,
+  { slug, file, isJson, isUnfolded, ...siteArguments }: SubmitArguments,
 ): Promise<number> {
   const source = await readProgram(file);
   const language = findLanguageOfFile(file).name;
@@ -100,45 +94,24 @@ async function submitAndWait(
   ).catch((error) => {
     throw addOwnerToRefusal(error, owner);
   });
-  const verdict = await awaitVerdict(site, submission, showGradingStatus);
-  showProgressLine("", process.stderr);
+  const format = isJson ? undefined : { ...await readFormat(slug, language), isUnfolded };
+  const verdict = await awaitAndPrintVerdict(site, submission, format);
   if (isJson) console.log(JSON.stringify({ ...verdict, submittedAs: owner }, null, 2));
   else {
-    console.log(await formatResult(slug, language, verdict));
     if (owner !== undefined) console.log(`\n${describeSubmission(file, owner)}`);
     console.log(`\n  ${escapeControlCharacters(site.server + submission.url)}`);
   }
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
 
-function showGradingStatus(waiting: GradingStatus): void {
-  const { title } = describeGradingStatus(waiting);
-  showProgressLine(
-    waiting.isDisconnected ? `Submitted. Connection lost, trying again` : title,
-    process.stderr,
-  );
-}
-
-/**
- * Formats the verdict. Its texts come from the site, so escapes control characters that could move
- * the cursor.
- */
-async function formatResult(
-  slug: string,
-  language: LanguageName,
-  verdict: SubmissionVerdict,
-): Promise<string> {
+async function readFormat(slug: string, language: LanguageName): Promise<FormatOptions> {
   const exercises = await listExercises(ROOT);
   const { title = slug } = exercises.find((exercise) => exercise.slug === slug) ?? {};
-  const escapedVerdict = JSON.parse(
-    JSON.stringify(verdict),
-    (_, value) => typeof value === "string" ? escapeControlCharacters(value) : value,
-  );
-  return formatVerdict(escapedVerdict, {
+  return {
     title,
     checkHints: (await readLanguageFiles(ROOT, slug, language))?.checkHints,
     hasColor: Deno.stdout.isTerminal() && !Deno.noColor,
-  });
+  };
 }
 
 function parseServerUrl(text: string | undefined): URL {
@@ -170,6 +143,7 @@ await runCommand({
     // Only defined to print a helpful error: tokens must not be arguments.
     token: { type: "string" },
     json: { type: "boolean", default: false },
+    unfold: { type: "boolean", default: false },
   },
   argumentCount: [1, 2],
   async run(values, [slug, givenFile]) {
@@ -177,11 +151,11 @@ await runCommand({
       throw new UsageError("Other users can see your arguments: set TRUTHLAB_TOKEN instead");
     }
     const server = parseServerUrl(values.server);
-    const { json: isJson, "token-file": tokenFile } = values;
+    const { json: isJson, unfold: isUnfolded, "token-file": tokenFile } = values;
     if (slug === "logout" && givenFile === undefined) return await logOut({ server, tokenFile });
     const file = givenFile ??
       findProgramFile(await findExerciseFolder(slug, Deno.cwd()));
-    return await submitAndWait({ slug, file, server, tokenFile, isJson });
+    return await submitAndWait({ slug, file, server, tokenFile, isJson, isUnfolded });
   },
   exitCodeOf: findExitCode,
 });

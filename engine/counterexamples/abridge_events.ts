@@ -42,9 +42,13 @@ export function isSameEvent(one: TraceEvent, other: TraceEvent | undefined): boo
     otherText === formatEssentials(abridgeEvent(one));
 }
 
-/** Older traces do not describe a crash inside a handler, and have null for undefined. */
-function formatEssentials({ prevented: _, keepsCache: __, ...event }: TraceEvent): string {
-  return JSON.stringify(event, (_key, value) => value === UNDEFINED_TEXT ? null : value);
+/**
+ * Older traces do not describe a crash inside a handler, have null for undefined, and list other
+ * changes of fields.
+ */
+function formatEssentials(event: TraceEvent): string {
+  const essentials = { ...event, prevented: undefined, keepsCache: undefined, changes: undefined };
+  return JSON.stringify(essentials, (_key, value) => value === UNDEFINED_TEXT ? null : value);
 }
 
 function abridgeEvent(event: TraceEvent): TraceEvent {

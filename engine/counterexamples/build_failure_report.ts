@@ -1,13 +1,17 @@
-import type { ScenarioReplay } from "../schedulers/run_scenario.ts";
-import { type Check, type Plan, type RunContext, scenarioOfRun } from "../suite.ts";
+import { createWorld, type ScenarioReplay } from "../schedulers/run_scenario.ts";
+import { type Check, type Plan, type RunContext, scenarioOfRun, type Suite } from "../suite.ts";
 import { type CheckResult, type Counterexample, TRACE_VERSION } from "../types.ts";
 import type { NodeId, Roles, TraceEvent, Violation } from "../types.ts";
+import { describeNode, listProvidedNodes } from "../world/recorder.ts";
 import { abridgeEvents } from "./abridge_events.ts";
 import { causalSlice } from "./causal_slice.ts";
 import { EVENTS_MAX, EVENTS_SHOWN } from "./events_shown.ts";
+import { findFirstNaN } from "./find_first_nan.ts";
 import { findPointOfNoReturn } from "./find_point_of_no_return.ts";
 import { findStall, recordEventsUntil, type RepeatableRun } from "./find_stall.ts";
-import { foldEvents } from "./fold_events.ts";
+import { countRows } from "./fold_events.ts";
+import { listExplainedSteps } from "./kept_steps.ts";
+import { recordFailureOutput } from "./record_output.ts";
 import { countEventsToShow } from "./replay_failure.ts";
 import { listNamedNodes, listNamedSteps, splitViolation } from "./split_sentence.ts";
 
@@ -22,16 +26,18 @@ export interface FailureReportOptions {
   readonly check: FailedCheck;
   readonly seed: number;
   readonly roles?: Roles;
+  /** The suite's exports. Without them, the output lacks that of the check's own calls. */
+  readonly exports?: Suite["exports"];
   /** The failing run and its violation. */
   readonly run: ScenarioReplay & { readonly violation: Violation };
 }
 
 /** Maximum number of events after the culprit that a trace gets in order to show a stall. */
-const STALL_EVENTS_MAX = 100;
+const STALL_EVENTS_MAX = 300;
 
 /** Turns a failing run into a message for the learner and a counterexample that can be replayed. */
 export function buildFailureReport(options: FailureReportOptions): CheckResult {
-  const { runContext, plan, check, seed, roles, run } = options;
+  const { runContext, plan, check, seed, roles, exports = {}, run } = options;
   const { schedule, violation, world } = run;
   const culprit = violation.steps.at(-1) ?? world.step;
   const events = run.events.slice(0, countEventsToShow(violation, world));
@@ -45,14 +51,22 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const idleNodes = violation.idleNodes ??
     (events[culprit - 1]?.kind === "settle" ? [] : undefined);
   const stall = idleNodes &&
-    findStall({ ...repeatable, world, culprit, suspects: [...idleNodes, ...namedNodes] });
+    findStall({ ...repeatable, world, culprit, events, suspects: [...idleNodes, ...namedNodes] });
+  const firstNaN = findFirstNaN(events, () => readStartFields(repeatable));
   const counterexample = extendToStall({
     check: check.name,
     plan: plan.name,
     seed,
     schedule,
     program: runContext.guest.source,
-    trace: { version: TRACE_VERSION, slug: runContext.slug, seed, nodes: world.nodes, events },
+    trace: {
+      version: TRACE_VERSION,
+      slug: runContext.slug,
+      seed,
+      nodes: world.nodes,
+      ...listProvidedNodes(world),
+      events,
+    },
     culprit,
     slice: causalSlice(events, violation.steps),
     ...(pointOfNoReturn === undefined ? {} : { doomedFrom: pointOfNoReturn.step }),
@@ -60,6 +74,7 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
     ...violation.operations && { operations: violation.operations },
     ...details,
     ...stall && { stall },
+    ...firstNaN && { firstNaN },
   }, repeatable);
   const trace = {
     ...counterexample.trace,
@@ -67,12 +82,14 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
     ...roles && { roles },
     events: abridgeEvents(counterexample),
   };
+  const lastStep = trace.events.length;
+  const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
   return {
     name: check.name,
     promise: check.promise,
     verdict: "failed",
     message: `${violation.message} ${check.promise}`,
-    counterexample: { ...counterexample, trace },
+    counterexample: { ...counterexample, trace, ...output && { output } },
     coverage: "",
   };
 }
@@ -98,29 +115,43 @@ export function readViolationDetails(
   };
 }
 
-/** Makes the trace show the first round of a stall's loop, if there are enough rows for it. */
+function readStartFields(run: RepeatableRun): { node: NodeId; fields: unknown }[] {
+  const world = createWorld({ ...run, monitors: [] });
+  const { guest } = run.runContext;
+  return world.nodes.map((node, index) => ({ node, fields: describeNode(guest, world, index) }));
+}
+
+/**
+ * Makes the trace show the first round of a stall's loop. If there are too few rows for that, it shows
+ * only the steps that matter most, or none.
+ */
 function extendToStall(counterexample: Counterexample, run: RepeatableRun): Counterexample {
   const { trace, culprit, stall, namedSteps = [] } = counterexample;
   if (stall === undefined || culprit > trace.events.length) return counterexample;
-  const steps = [...stall.repeats, ...stall.nodes.flatMap(({ handlers }) => handlers)]
-    .map(({ step }) => step)
-    .filter((step) => step <= Math.min(culprit + STALL_EVENTS_MAX, EVENTS_MAX));
+  const { exchanges = [], nodes } = stall;
+  const steps = [
+    ...exchanges.slice(0, 2).map(({ sentStep, arrivalStep = sentStep }) => arrivalStep),
+    ...nodes.flatMap(({ handlers }) => handlers.map(({ step }) => step)),
+  ].filter((step) => step <= Math.min(culprit + STALL_EVENTS_MAX, EVENTS_MAX));
   const lastStep = Math.max(0, ...steps);
   const events = lastStep > trace.events.length ? recordEventsUntil(lastStep, run) : trace.events;
-  const extended = {
+  const extensions = [steps, steps.slice(0, 1)].map((shownSteps) => ({
     ...counterexample,
-    trace: { ...trace, events },
-    namedSteps: [...new Set([...namedSteps, ...steps])],
-  };
-  return foldEvents(extended).length <= EVENTS_SHOWN ? extended : counterexample;
+    trace: { ...trace, events: events.slice(0, Math.max(trace.events.length, ...shownSteps)) },
+    namedSteps: [...new Set([...namedSteps, ...shownSteps])],
+  }));
+  return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
 }
 
-/** Returns the nodes that take part in a run, and those that its explanation names. */
-function listLanes({ trace, stall }: Counterexample, namedNodes: readonly NodeId[]): NodeId[] {
+/** Returns the nodes that take part in a run, and those that its explanation names or draws. */
+function listLanes(counterexample: Counterexample, namedNodes: readonly NodeId[]): NodeId[] {
+  const { trace, stall } = counterexample;
   const named = [
     ...namedNodes,
     ...stall?.nodes.map(({ node }) => node) ?? [],
-    ...stall?.repeats.flatMap(({ node, from = node }) => [node, from]) ?? [],
+    ...stall?.exchanges?.flatMap(({ from, to }) => [from, ...to]) ?? [],
+    ...listExplainedSteps(counterexample)
+      .flatMap((step) => trace.events[step - 1]?.effects.flatMap(({ to }) => to ?? []) ?? []),
   ];
   // If the program fails before any node has an event, show all nodes.
   const involved = trace.nodes.filter((node) =>

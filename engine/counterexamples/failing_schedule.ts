@@ -2,6 +2,7 @@ import { createWorld, replayScenario } from "../schedulers/run_scenario.ts";
 import type { MonitorFactory, RunContext, Scenario } from "../suite.ts";
 import type { Action, Schedule } from "../types.ts";
 import { LimitExceededError } from "../world/guest.ts";
+import { BacklogMeter } from "./backlog_meter.ts";
 import { createShrinkReplay, type ShrinkableAction } from "./shrink_replay.ts";
 import type { WorkBudget } from "./work_budget.ts";
 
@@ -20,6 +21,11 @@ export interface ShrinkOptions {
    * exception.
    */
   readonly monitor?: MonitorFactory;
+  /**
+   * Number of commands that may wait at the same time, unless more do in `schedule`. A correct program
+   * may fail a run with more. Default: any number.
+   */
+  readonly backlogMax?: number;
 }
 
 /** The shortest failing schedule so far. It only takes changes after which it still fails. */
@@ -33,6 +39,8 @@ export class FailingSchedule {
    * then does not count, since it may only fail for lack of them.
    */
   #maySkipEvents = true;
+  /** Undefined until the original schedule has been replayed. */
+  #backlogMax: number | undefined;
 
   private constructor(options: ShrinkOptions, budget: WorkBudget, settleStepsMax?: number) {
     this.options = options;
@@ -118,8 +126,11 @@ export class FailingSchedule {
     let world;
     try {
       const settleStepsMax = this.#settleStepsMax;
-      world = createWorld({ ...this.options, monitors, recorder, settleStepsMax });
+      const observer = new BacklogMeter();
+      world = createWorld({ ...this.options, monitors, recorder, observer, settleStepsMax });
       const performed = perform(world, candidate);
+      this.#backlogMax ??= Math.max(this.options.backlogMax ?? Infinity, observer.peak);
+      if (observer.peak > this.#backlogMax) return;
       const violation = monitor === undefined ? world.exception : world.violations[0];
       if (violation === undefined || (replay.hasSkippedEvents && !this.#maySkipEvents)) return;
       this.#maySkipEvents = replay.hasSkippedEvents;

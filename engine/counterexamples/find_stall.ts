@@ -1,13 +1,22 @@
 import { createWorld } from "../schedulers/run_scenario.ts";
 import type { RunContext, Scenario } from "../suite.ts";
-import type { Monitor, NodeId, RepeatedEvent, Schedule, Stall, TraceEvent } from "../types.ts";
+import type { Monitor, NodeId, RepeatedEvent, Schedule } from "../types.ts";
+import type { Stall, StalledNode, TraceEvent } from "../types.ts";
 import { GuestError, LimitExceededError } from "../world/guest.ts";
+import {
+  isWrapperMessage,
+  isWrapperTimer,
+  runsProgram,
+  selectProgramFields,
+} from "../world/provided_code.ts";
 import { describeNode, Recorder } from "../world/recorder.ts";
 import { toJson } from "../world/to_json.ts";
 import type { World } from "../world/world.ts";
 import { ActivityLog, type NodeActivity, shortenValue } from "./activity_log.ts";
 import { findType } from "./fold_events.ts";
+import { MessageLog } from "./message_log.ts";
 import { replay } from "./replay.ts";
+import { listExchanges, listLosses } from "./tally_messages.ts";
 
 /** Maximum number of nodes whose state a stall shows. */
 const NODES_MAX = 2;
@@ -33,42 +42,109 @@ export interface StallOptions extends RepeatableRun {
   readonly culprit: number;
   /** The nodes that should have acted, then the others that the violation names. */
   readonly suspects: readonly NodeId[];
+  /** The events up to the culprit. Default: messages are counted from the start. */
+  readonly events?: readonly TraceEvent[];
 }
 
 /**
- * Summarizes what the nodes did while an expected event did not happen. It covers the whole run,
- * while a trace has only its beginning.
+ * Summarizes what the learner's nodes did while an expected event did not happen. It covers the whole
+ * run, while a trace has only its beginning.
  */
 export function findStall(options: StallOptions): Stall {
   const { world, culprit, suspects, runContext: { guest } } = options;
   const log = new ActivityLog(culprit);
-  replayUntil(world.step, options, { observer: log });
+  const messageLog = new MessageLog(guest);
+  replayUntil(world.step, options, { observer: hideWrappers(log, world), recorder: messageLog });
   const allRepeats = log.listRepeats(world.nowMs);
   const waiting: NodeId = suspects[0] ?? allRepeats[0]?.node ?? world.nodes[0];
   const repeatsOfWaiting = allRepeats.filter(({ node, from }) => [node, from].includes(waiting));
-  const candidates = rankNodes(options, { waiting, repeats: repeatsOfWaiting, log }).map((node) => {
-    const activity = log.activityOf(node);
-    const repeat = findIdleRepeat(node, [...repeatsOfWaiting, ...allRepeats]);
-    return { ...activity, node, steps: listChances(activity, repeat) };
-  });
+  const tally = tallyRun(messageLog, waiting, options);
+  const candidates = rankNodes(options, { waiting, repeats: repeatsOfWaiting, log })
+    .slice(0, NODES_MAX).map((node) => {
+      const activity = log.activityOf(node);
+      const repeat = findIdleRepeat(node, [...repeatsOfWaiting, ...allRepeats]);
+      return { ...activity, node, steps: listChances(activity, repeat) };
+    });
   const lines = traceLines(candidates.flatMap(({ steps }) => steps), options);
-  const nodes = findProgramNodes(candidates, waiting, lines)
-    .slice(0, NODES_MAX)
-    .map(({ node, restartStep, lastStep, steps }) => ({
+  const nodes = candidates.map(({ node, restartStep, lastStep, steps }): StalledNode => {
+    const idleTimer = findIdleTimer(messageLog, node, tally.fromStep);
+    return {
       node,
       ...restartStep !== undefined && { restartStep },
       ...lastStep !== undefined && { lastStep },
-      fields: shortenValue(describeNode(guest, world, world.indexOf(node))),
-      timers: [...world.states[world.indexOf(node)].timers.values()].slice(0, TIMERS_MAX)
-        .map(({ name, atMs }) => ({
-          name: String(toJson(name)),
-          inMs: clampMs(atMs - world.nowMs),
-        })),
+      ...readFinalState(node, options),
+      ...idleTimer && { idleTimer },
       handlers: steps.map((step) => ({ step, lines: [...lines.get(step) ?? []] })),
-    }));
+    };
+  });
   const repeatsAtNodes = allRepeats.filter(({ node }) => nodes.some((each) => each.node === node));
   const repeats = chooseRepeats([...repeatsOfWaiting, ...repeatsAtNodes], nodes);
-  return { lastStep: world.step, endMs: world.nowMs, repeats, nodes };
+  return { lastStep: world.step, endMs: world.nowMs, repeats, nodes, ...tally };
+}
+
+/** Counts from the request that was not served, or else from the start if all is silent after it. */
+function tallyRun(
+  { messages }: MessageLog,
+  waiting: NodeId,
+  { world, culprit, events = [] }: StallOptions,
+): Required<Pick<Stall, "fromStep" | "exchanges" | "losses">> {
+  const isRequest = ({ kind }: TraceEvent) => kind === "command" || kind === "settle";
+  const requestStep = 2 + events.slice(0, culprit - 1).findLastIndex((event) => !isRequest(event));
+  const isActive = messages.some(({ sentStep, isAnswer }) => sentStep >= requestStep && !isAnswer);
+  const fromStep = isActive && requestStep > 1 ? requestStep : 0;
+  const silentNodes = world.nodes.filter((node, index) => {
+    const { provided } = world.states[index];
+    return provided?.staysDown ||
+      (!runsProgram(provided) && !messages.some(({ from }) => from === node));
+  });
+  const wrappedNodes = world.nodes.filter((_, index) => world.states[index].provided?.types);
+  const lastStep = world.step;
+  return {
+    fromStep,
+    exchanges: listExchanges(messages, { fromStep, lastStep, waiting, silentNodes, wrappedNodes }),
+    losses: listLosses(
+      messages.filter(({ from, to }) => !silentNodes.includes(from) && !silentNodes.includes(to)),
+    ),
+  };
+}
+
+function findIdleTimer(
+  { firings }: MessageLog,
+  node: NodeId,
+  fromStep: number,
+): StalledNode["idleTimer"] {
+  const ownFirings = firings.filter((each) => each.node === node && each.step >= fromStep);
+  const idle = [...Map.groupBy(ownFirings, ({ name }) => name).values()]
+    .find((group) => group.length > 1 && group.every(({ isSilent }) => isSilent));
+  return idle && { name: String(toJson(idle[0].name)), count: idle.length };
+}
+
+function readFinalState(
+  node: NodeId,
+  { world, runContext: { guest } }: StallOptions,
+): Pick<StalledNode, "fields" | "timers"> {
+  const index = world.indexOf(node);
+  const { provided, timers } = world.states[index];
+  return {
+    fields: shortenValue(selectProgramFields(provided, describeNode(guest, world, index))),
+    timers: [...timers.values()].filter(({ name }) => !isWrapperTimer(provided, name))
+      .slice(0, TIMERS_MAX)
+      .map(({ name, atMs }) => ({ name: String(toJson(name)), inMs: clampMs(atMs - world.nowMs) })),
+  };
+}
+
+/** Keeps the messages and timers of wrappers from a monitor. */
+function hideWrappers(monitor: Monitor, world: World): Monitor {
+  return {
+    observe(moment, seen) {
+      const code = world.states[world.indexOf(moment.node)]?.provided;
+      const isHidden = seen.kind === "fire"
+        ? isWrapperTimer(code, seen.timer)
+        : "message" in seen && seen.kind !== "threw" &&
+          isWrapperMessage(code, seen.kind === "send" ? seen.to : seen.from, seen.message);
+      return isHidden ? undefined : monitor.observe(moment, seen);
+    },
+  };
 }
 
 /** Returns the events of a run up to a step. */
@@ -79,7 +155,7 @@ export function recordEventsUntil(lastStep: number, run: RepeatableRun): TraceEv
 }
 
 /**
- * Returns the running nodes that may explain why a node waits, the most likely first. A node that
+ * Returns the learner's running nodes that may explain why a node waits, the most likely first. A node that
  * ignores its retries is more likely than the waiting node itself.
  */
 function rankNodes(
@@ -99,27 +175,12 @@ function rankNodes(
     log.activityOf(waiting).lastContact,
     ...world.nodes.filter((node) => log.activityOf(node).restartStep !== undefined),
   ]);
-  return [...ranked].filter((node): node is NodeId =>
-    node !== undefined && world.nodes.includes(node) && world.isRunning(world.indexOf(node))
-  );
-}
-
-/**
- * Leaves out the nodes that belong to the exercise, such as clients and scripted peers. They are
- * those that ran no line of the program. An empty handler runs none either, so the first candidate
- * stays if it keeps such a node waiting.
- */
-function findProgramNodes<Candidate extends { node: NodeId; steps: readonly number[] }>(
-  candidates: readonly Candidate[],
-  waiting: NodeId,
-  lines: ReadonlyMap<number, ReadonlySet<number>>,
-): Candidate[] {
-  const own = candidates.filter(({ steps }) =>
-    steps.length === 0 || steps.some((step) => lines.get(step)?.size !== 0)
-  );
-  if (own.length === 0) return candidates.slice(0, 1);
-  const keepsWaiting = candidates[0].node !== waiting && !own.some(({ node }) => node === waiting);
-  return keepsWaiting ? [...new Set([candidates[0], ...own])] : own;
+  const isOwn = (node: NodeId | undefined): node is NodeId => {
+    const { process, provided } = world.states[world.indexOf(node ?? "")] ?? {};
+    return process?.isRunning && runsProgram(provided) && !provided?.staysDown;
+  };
+  const nodes = [...ranked].filter(isOwn);
+  return nodes.length > 0 ? nodes : world.nodes.filter(isOwn);
 }
 
 /** Returns the repeated event that best shows a node's idleness: a message that it ignores. */

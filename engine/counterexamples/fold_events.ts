@@ -1,6 +1,11 @@
 import type { Counterexample, Stall, TraceEvent } from "../types.ts";
 import { EVENTS_SHOWN } from "./events_shown.ts";
-import { listNamedSteps, splitPlainSentence } from "./split_sentence.ts";
+import {
+  type ExplainedRun,
+  formatDuration,
+  listKeptSteps,
+  listUnusualSteps,
+} from "./kept_steps.ts";
 
 /** Consecutive events that repeat earlier ones, and share one row. */
 export interface Fold {
@@ -35,10 +40,7 @@ const FOLDABLE_KINDS: readonly TraceEvent["kind"][] = [
 ];
 
 /** The parts of a counterexample that determine its rows. */
-export type FoldableRun = Pick<
-  Counterexample,
-  "trace" | "culprit" | "doomedFrom" | "namedSteps" | "stall"
->;
+export type FoldableRun = ExplainedRun;
 
 /**
  * Returns the rows in which to show a counterexample. If it has more than `EVENTS_SHOWN` events,
@@ -46,17 +48,23 @@ export type FoldableRun = Pick<
  * If that leaves too many rows, so do stretches of events that are only roughly like earlier ones.
  * The loop at the end of a stall folds in a run of any length.
  *
- * An event is only folded if a similar one has a row above it, and a fold counts its faults. The
- * culprit, the point of no return and the named steps are never folded. `message` provides these
- * for older counterexamples, which do not list them.
+ * An event is only folded if a similar one has a row above it, and a fold counts its lost and
+ * duplicated messages. Other faults are never folded, nor are the steps of `listKeptSteps`.
  */
 export function foldEvents(run: FoldableRun, message = ""): TraceRow[] {
-  const { trace: { events }, culprit, doomedFrom = culprit, stall } = run;
-  const { namedSteps = listNamedSteps(splitPlainSentence(message)) } = run;
-  const keptSteps = new Set([culprit, doomedFrom, ...namedSteps]);
+  const { trace: { events }, culprit, stall } = run;
+  const keptSteps = listKeptSteps(run, message);
   const ending = stall && foldEnding(events, keptSteps, stall);
   if (ending === undefined) return foldLongRun(events, keptSteps, culprit);
   return [...foldLongRun(events.slice(0, -ending.events.length), keptSteps, culprit), ending];
+}
+
+/** Counts the rows of a run. Beyond `EVENTS_SHOWN`, those for `listUnusualSteps` do not count. */
+export function countRows(run: FoldableRun, message?: string): number {
+  // Each of them may split a fold, too.
+  const addedCount = 2 * listUnusualSteps(run).length;
+  const { length } = foldEvents(run, message);
+  return length <= EVENTS_SHOWN ? length : Math.max(EVENTS_SHOWN, length - addedCount);
 }
 
 /**
@@ -77,7 +85,7 @@ export function foldFailingRun(
  * not need, so every view shows these events, even if the failure does not causally depend on them.
  */
 export function isFaultOrRepair({ kind, torn }: TraceEvent): boolean {
-  return torn === true || kind === "settle" || kind in FAULT_NAMES;
+  return torn === true || !["deliver", "fire", "command", "start"].includes(kind);
 }
 
 function foldLongRun(
@@ -86,14 +94,10 @@ function foldLongRun(
   culprit: number,
 ): TraceRow[] {
   if (events.length <= EVENTS_SHOWN) return [...events];
-  let rows = foldRepeats(events, keptSteps);
+  const rows = foldRepeats(events, keptSteps);
   const leadUp = Array.from({ length: LEAD_UP_LENGTH }, (_, index) => culprit - 1 - index);
-  const keySteps = new Set([...keptSteps, ...leadUp, ...listOuterFaults(rows)]);
-  const isKey = ({ step, threw }: TraceEvent) => keySteps.has(step) || threw !== undefined;
-  const isKeyOrOutage = (event: TraceEvent) => isKey(event) || !isFoldable(event);
-  // Faults only fold if folding everything else is not enough: first those of single messages.
-  rows = foldStretches(events, rows, (event) => isKeyOrOutage(event) || event.kind in FAULT_NAMES);
-  rows = foldStretches(events, rows, isKeyOrOutage);
+  const keySteps = new Set([...keptSteps, ...leadUp]);
+  const isKey = (event: TraceEvent) => keySteps.has(event.step) || !isFoldable(event);
   return foldStretches(events, rows, isKey);
 }
 
@@ -174,20 +178,6 @@ function foldStretches(
   return stretches.flat();
 }
 
-/** Returns the steps of the first and the last fault of each kind that have rows. */
-function listOuterFaults(rows: readonly TraceRow[]): number[] {
-  const events = rows.filter((row) => row.kind !== "fold");
-  return Object.keys(FAULT_NAMES).flatMap((kind) => {
-    const steps = events.filter((event) => isOfKind(event, kind)).map(({ step }) => step);
-    return steps.length > 2 ? [steps[0], steps.at(-1)!] : steps;
-  });
-}
-
-/** Returns whether an event is of a kind. A crash inside a handler also counts as a crash. */
-function isOfKind(event: TraceEvent, kind: string): boolean {
-  return event.kind === kind || (kind === "crash" && event.torn === true);
-}
-
 function isFoldable({ kind, torn, threw }: TraceEvent): boolean {
   return FOLDABLE_KINDS.includes(kind) && !torn && threw === undefined;
 }
@@ -257,7 +247,7 @@ function createFold(allEvents: readonly TraceEvent[], { start, end, roundLength 
       ...countEvents(events, FAULT_NAMES),
     ];
   const forMs = last.timeMs - previous.timeMs;
-  if (forMs > 0) parts.push(`for ${forMs < 1_000 ? `${forMs} ms` : formatSeconds(forMs)}`);
+  if (forMs > 0) parts.push(`for ${formatDuration(forMs)}`);
   const title = `Steps ${events[0].step} to ${last.step}`;
   return { kind: "fold", events, title, summary: parts.join(", ") };
 }
@@ -267,17 +257,10 @@ function nameSteps(lastStep: number, count: number): string {
   return `steps ${lastStep - count + 1} ${count === 2 ? "and" : "to"} ${lastStep}`;
 }
 
-/** Kinds of faults and of their repairs, with their names in singular and plural. */
+/** The faults that a fold can contain, with their names in singular and plural. */
 const FAULT_NAMES = {
   drop: ["message lost", "messages lost"],
   duplicate: ["duplicate", "duplicates"],
-  crash: ["crash", "crashes"],
-  restart: ["restart", "restarts"],
-  pause: ["pause", "pauses"],
-  resume: ["pause ended", "pauses ended"],
-  cut: ["partition", "partitions"],
-  heal: ["partition healed", "partitions healed"],
-  skew: ["clock jump", "clock jumps"],
 } as const;
 
 /** Kinds of events that the summary of a fold counts. One of whole rounds counts only faults. */
@@ -288,11 +271,7 @@ function countEvents(
   namesByKind: Readonly<Record<string, readonly [string, string]>>,
 ): string[] {
   return Object.entries(namesByKind).flatMap(([kind, [singular, plural]]) => {
-    const count = events.filter((event) => isOfKind(event, kind)).length;
+    const count = events.filter((event) => event.kind === kind).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
   });
-}
-
-function formatSeconds(ms: number): string {
-  return `${Math.round(ms / 100) / 10} s`;
 }

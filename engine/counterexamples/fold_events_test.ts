@@ -31,8 +31,8 @@ Deno.test("foldEvents() shows the first round of a loop, and folds the others", 
 
   deepEqual(describeRows(rows), [
     ...[1, 2, 3],
-    "Steps 4 to 101: like steps 2 and 3, 49 more times, 49 messages lost, for 9.8 s",
-    102,
+    "Steps 4 to 99: like steps 2 and 3, 48 more times, 48 messages lost, for 9.6 s",
+    ...[100, 101, 102],
   ]);
 });
 
@@ -64,7 +64,9 @@ Deno.test("foldEvents() folds a wait without a fixed order, and counts its lost 
 
   deepEqual(describeRows(fold([...wait, CRASH])), [
     ...[1, 2, 3],
-    "Steps 4 to 47: more like those above, 7 messages lost, for 4.4 s",
+    "Steps 4 to 40: more like those above, 6 messages lost, for 3.7 s",
+    ...[41, 42],
+    "Steps 43 to 47: like step 42, 5 more times, for 500 ms",
     48,
   ]);
 });
@@ -87,18 +89,16 @@ Deno.test("foldEvents() folds the longest stretches of the same work at other no
   ]);
 });
 
-Deno.test("foldEvents() shows a few crashes, but only the first and the last of many", () => {
-  const foldCrashes = (count: number) =>
-    describeRows(fold([...repeat(count, ...serveAll(1, 10), CRASH), ...serveAll(11, 10)]));
+Deno.test("foldEvents() shows a message that arrives long after it was sent", () => {
+  const exchange = (number: number): Draft[] => [
+    { kind: "fire", node: "n1", effects: [{ kind: "send", message: `n1>n2#${number}` }] },
+    { kind: "deliver", from: "n1", message: `n1>n2#${number}` },
+  ];
+  const [send, late, ...others] = Array.from({ length: 40 }, (_, index) => exchange(index)).flat();
 
-  ok([21, 42, 63].every((step) => foldCrashes(3).includes(step)));
-  const rows = foldCrashes(20);
-  ok(rows.length <= 30);
-  deepEqual(rows.slice(3, 6), [
-    21,
-    "Steps 22 to 419: more like those above, 190 commands, 18 crashes, for 39.8 s",
-    420,
-  ]);
+  const rows = describeRows(fold([send, ...others.toSpliced(50, 0, late)]));
+
+  ok(rows.includes(52) && !rows.includes(49));
 });
 
 Deno.test("foldEvents() leaves a long run of different events long", () => {
@@ -107,7 +107,7 @@ Deno.test("foldEvents() leaves a long run of different events long", () => {
   equal(fold(types.map((type) => ({ kind: "deliver", payload: { type } }))).length, 40);
 });
 
-Deno.test("foldEvents() keeps every event, shows named steps, and counts the crashes it folds", () => {
+Deno.test("foldEvents() keeps every event, and folds no named step and no crash", () => {
   const round = fc.array(fc.constantFrom(ORDER, RETRY, LOSS, POLL, CRASH, { ...POLL, torn: true }));
   const loops = fc.array(fc.tuple(fc.nat(30), round), { minLength: 1 });
   fc.assert(fc.property(loops, fc.nat(100), (loops, namedStep) => {
@@ -117,10 +117,9 @@ Deno.test("foldEvents() keeps every event, shows named steps, and counts the cra
 
     const steps = rows.flatMap((row) => row.kind === "fold" ? row.events : [row]);
     deepEqual(steps.map(({ step }) => step), drafts.map((_, index) => index + 1));
-    for (const { events, summary } of rows.filter((row) => row.kind === "fold")) {
+    for (const { events } of rows.filter((row) => row.kind === "fold")) {
       ok(events.every(({ step }) => step !== namedStep && step !== drafts.length));
-      const crashes = events.filter(({ kind, torn }) => kind === "crash" || torn);
-      equal(Number(summary.match(/(\d+) crash/)?.[1] ?? 0), crashes.length);
+      ok(events.every(({ kind, torn }) => kind !== "crash" && !torn));
     }
   }));
 });

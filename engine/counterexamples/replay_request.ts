@@ -6,7 +6,7 @@ import { EVENTS_MAX } from "./events_shown.ts";
 import { type CounterexampleRef, findPlan } from "./find_plan.ts";
 import type { Guest } from "../world/guest.ts";
 import { enabledActions } from "../world/enabled_actions.ts";
-import { describeNode, Recorder } from "../world/recorder.ts";
+import { describeNode, listProvidedNodes, Recorder } from "../world/recorder.ts";
 import { replay } from "./replay.ts";
 import { type ExecutedCode, traceFailedCall } from "./trace_failed_call.ts";
 import { NO_EXCEPTION } from "../run_suite.ts";
@@ -283,6 +283,7 @@ function buildReplayedRun(
     seed: claim.seed,
     nodes: world.nodes,
     ...suite.world?.roles && { roles: suite.world.roles },
+    ...listProvidedNodes(world),
     events: run.events.slice(0, eventsMax),
   } as const;
   const events = abridgeEvents({ trace, culprit: failedAt ?? 0 }, judgements[0].message);

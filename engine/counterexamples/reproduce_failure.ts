@@ -47,6 +47,7 @@ export function reproduceFailure(
     check,
     seed: claim.seed,
     roles: suite.world?.roles,
+    exports: suite.exports,
     run: { ...run, violation },
   });
 }

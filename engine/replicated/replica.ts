@@ -1,6 +1,7 @@
 import type { Scenario } from "../suite.ts";
 import type { Command, Context, Node, NodeId } from "../types.ts";
 import type { Exports } from "../world/guest.ts";
+import { markProvided } from "../world/provided_code.ts";
 import type { DataType, ReplicaCommand, ReplicaSnapshot, Replicated } from "./data_type.ts";
 
 /** The key under which a replica saves its state. */
@@ -31,6 +32,7 @@ abstract class Replica<Body> implements Node {
   knows: readonly string[] = [];
 
   constructor(readonly context: Context, program: Exports) {
+    markProvided(this, { field: "object", keys: [DISK_KEY] });
     const random = Object.freeze(() => context.random());
     this.object = this.type().create(program, context.id, random);
   }

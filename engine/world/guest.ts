@@ -32,6 +32,11 @@ export interface Guest {
   locate?(thrown: unknown): SourcePosition | undefined;
   /** Loads the program again, so that it reports the line of each statement before it runs. */
   withLineListener?(onLine: (line: number) => void): Guest;
+  /**
+   * Loads the program again, so that it reports the values that it prints. Each `instantiate` reports
+   * those of the file's top level. Returns undefined if the program cannot print.
+   */
+  withLogListener?(onLog: (...values: unknown[]) => void): Guest | undefined;
   /** Returns the values of an object's `#` fields, for checks of what a program keeps in memory. */
   readPrivateFields?(instance: object): readonly unknown[];
 }

@@ -212,11 +212,22 @@ export class Recorder {
   }
 }
 
+/** Returns the field `provided` of a world's trace, if it needs one. */
+export function listProvidedNodes({ nodes, states }: World): Pick<Trace, "provided"> {
+  const entries = states.flatMap(({ provided }, index) =>
+    provided ? [[nodes[index], provided]] : []
+  );
+  return entries.length === 0 ? {} : { provided: Object.fromEntries(entries) };
+}
+
 /** Returns a node's fields as JSON data. */
 export function describeNode(guest: Guest, world: World, index: number): Json {
   const { node, context } = world.states[index].process;
+  // An exercise may give the program a context of its own, which borrows this one's functions.
+  const isContext = (value: object) =>
+    Object.getOwnPropertyDescriptor(value, "random")?.value === context.random && "peers" in value;
   try {
-    return callGuest(guest, () => toJson(node ?? {}, (value) => value === context));
+    return callGuest(guest, () => toJson(node ?? {}, isContext));
   } catch (error) {
     // A getter of the program threw. Leave out this node's state.
     if (error instanceof GuestExceptionError) return {};

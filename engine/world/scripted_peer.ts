@@ -1,4 +1,5 @@
 import type { Command, Context, Data, Node, NodeId } from "../types.ts";
+import { markProvided } from "./provided_code.ts";
 
 /** A message that a scripted peer sends. */
 export interface ScriptedMessage {
@@ -11,7 +12,9 @@ export interface ScriptedMessage {
  * peers around one real node allow unit tests of its handlers.
  */
 export class ScriptedPeer implements Node {
-  constructor(readonly context: Context) {}
+  constructor(readonly context: Context) {
+    markProvided(this);
+  }
 
   onCommand(command: Command): void {
     const { to, message } = command.body as ScriptedMessage;

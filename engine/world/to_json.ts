@@ -103,6 +103,8 @@ export interface Change {
   readonly path: string;
   readonly before: Json;
   readonly after: Json;
+  /** True if the field no longer exists. `after` is null then. */
+  readonly isRemoved?: true;
 }
 
 /** Returns all fields that differ. An added or removed object counts as one change. */
@@ -123,7 +125,13 @@ function collectChanges(before: Json, after: Json, path: string, changes: Change
   const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
   for (const key of keys) {
     const innerPath = path === "" ? key : `${path}.${key}`;
-    collectChanges(fieldOf(before, key), fieldOf(after, key), innerPath, changes);
+    const [old, current] = [fieldOf(before, key), fieldOf(after, key)];
+    if (Object.hasOwn(before, key) && Object.hasOwn(after, key)) {
+      collectChanges(old, current, innerPath, changes);
+    } else if (changes.length < PARTS_MAX) {
+      const isRemoved = !Object.hasOwn(after, key);
+      changes.push({ path: innerPath, before: old, after: current, ...isRemoved && { isRemoved } });
+    }
   }
 }
 

@@ -74,7 +74,7 @@ Deno.test("changesBetween() returns the path of each field that differs", () => 
   deepEqual(changesBetween(before, after), [
     { path: "term", before: 1, after: 2 },
     { path: "log.1", before: null, after: { term: 2 } },
-    { path: "gone", before: true, after: null },
+    { path: "gone", before: true, after: null, isRemoved: true },
     { path: "made", before: null, after: {} },
   ]);
   deepEqual(changesBetween(before, before), []);
@@ -84,8 +84,8 @@ Deno.test("changesBetween() returns changes only if two states differ", () => {
   fc.assert(fc.property(fc.jsonValue(), fc.jsonValue(), (one, other) => {
     const changes = changesBetween(one as Json, other as Json);
 
-    // A field with null and a missing field look the same.
     if (JSON.stringify(one) === JSON.stringify(other)) equal(changes.length, 0);
-    for (const { before, after } of changes) ok(before !== after);
+    // A field that comes or goes with the value null is a change, too.
+    for (const { before, after } of changes) ok(before !== after || before === null);
   }));
 });

@@ -10,6 +10,7 @@ import type {
   Node,
   NodeId,
   Observation,
+  ProvidedCode,
   Violation,
 } from "../types.ts";
 import { copyData, countCopiedParts } from "./copy_data.ts";
@@ -18,6 +19,7 @@ import { EventQueue } from "./event_queue.ts";
 import { type FaultProfile, faultsOfLink, type LinkFaults, NO_FAULTS } from "./fault_profile.ts";
 import { type Exports, type Guest, GuestExceptionError, LimitExceededError } from "./guest.ts";
 import { Process } from "./process.ts";
+import { findProvidedCode } from "./provided_code.ts";
 import { Random } from "./random.ts";
 import type { Recorder } from "./recorder.ts";
 
@@ -106,6 +108,8 @@ export interface NodeState {
   /** Last virtual time at which the node ran while one of its timers was overdue: see `Moment`. */
   overdueMs: number;
   random: Random;
+  /** Set if the node was the exercise's code when it last started. */
+  provided?: ProvidedCode;
 }
 
 /**
@@ -443,6 +447,7 @@ export class World {
       timers: new Map(),
       overdueMs: -Infinity,
       random,
+      provided: undefined,
     };
   }
 
@@ -466,6 +471,7 @@ export class World {
     } finally {
       guest.leave();
     }
+    state.provided = findProvidedCode(state.process.node);
     if (hasThrown) this.#recordException(node, "constructor", thrown);
     else this.#run(state, "onStart", undefined);
   }

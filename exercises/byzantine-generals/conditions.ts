@@ -55,9 +55,19 @@ class LatenessDetector {
   readonly inFlight: { from: NodeId; to: NodeId; message: unknown; sentMs: number }[] = [];
   /** True once a message or timer was late. */
   hasLateEvent = false;
+  /** By node and name: when the timers of loyal generals are due. */
+  readonly dueTimes = new Map<string, number>();
+
+  constructor(readonly traitor: NodeId | undefined) {}
 
   observe({ node, timeMs, overdueMs = -Infinity }: Moment, observation: Observation): void {
-    const { inFlight } = this;
+    const { inFlight, dueTimes } = this;
+    // `overdueMs` misses the timer of a lieutenant that never runs again.
+    for (const dueMs of dueTimes.values()) if (dueMs < timeMs) this.hasLateEvent = true;
+    if (observation.kind === "setTimer" && node !== this.traitor) {
+      dueTimes.set(`${node} ${observation.name}`, timeMs + observation.delayMs);
+    } else if (observation.kind === "clearTimer") dueTimes.delete(`${node} ${observation.name}`);
+    else if (observation.kind === "fire") dueTimes.delete(`${node} ${observation.timer}`);
     const isLate = inFlight.length > 0 && inFlight[0].sentMs + MESSAGE_DELAY_MS_MAX <= timeMs;
     if (isLate || overdueMs > -Infinity) this.hasLateEvent = true;
     if (observation.kind === "send") {
@@ -71,6 +81,10 @@ class LatenessDetector {
       if (index >= 0) inFlight.splice(index, 1);
     }
   }
+}
+
+function createLatenessDetector(scenario: unknown): LatenessDetector {
+  return new LatenessDetector(findTraitor(scenario));
 }
 
 /** Checks that lieutenants send and obey only "attack" or "retreat". */
@@ -119,13 +133,15 @@ const createDecisionMonitor = (...[runContext, scenario]: Parameters<MonitorFact
 
 /** Checks condition IC1: all loyal lieutenants obey the same order. */
 export const sameOrder: MonitorFactory = (runContext, scenario) =>
-  new SameOrder(createDecisionMonitor(runContext, scenario));
+  new SameOrder(createLatenessDetector(scenario), createDecisionMonitor(runContext, scenario));
 
 class SameOrder implements Monitor {
-  readonly latenessDetector = new LatenessDetector();
   firstAction: Action | undefined;
 
-  constructor(readonly decisionMonitor: Monitor | undefined) {}
+  constructor(
+    readonly latenessDetector: LatenessDetector,
+    readonly decisionMonitor: Monitor | undefined,
+  ) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     this.latenessDetector.observe(moment, observation);
@@ -150,16 +166,20 @@ class SameOrder implements Monitor {
 export const commandersOrder: MonitorFactory = (runContext, scenario) =>
   new CommandersOrder(
     findTraitor(scenario) !== COMMANDER_ID,
+    createLatenessDetector(scenario),
     createDecisionMonitor(runContext, scenario),
   );
 
 class CommandersOrder implements Monitor {
-  readonly latenessDetector = new LatenessDetector();
   commandersAction: Action | undefined;
   /** Orders that lieutenants have obeyed, maybe before the commander gave his. */
   readonly obeyedActions: Action[] = [];
 
-  constructor(readonly isLoyal: boolean, readonly decisionMonitor: Monitor | undefined) {}
+  constructor(
+    readonly isLoyal: boolean,
+    readonly latenessDetector: LatenessDetector,
+    readonly decisionMonitor: Monitor | undefined,
+  ) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     this.latenessDetector.observe(moment, observation);
@@ -197,11 +217,13 @@ class CommandersOrder implements Monitor {
 /** Checks that every loyal lieutenant obeys exactly once, and in time. */
 export const everybodyDecides: MonitorFactory = (_trial, scenario) => {
   const exempt = [COMMANDER_ID, findTraitor(scenario)];
-  return new EverybodyDecides(scenario.nodes.filter((node) => !exempt.includes(node)));
+  return new EverybodyDecides(
+    scenario.nodes.filter((node) => !exempt.includes(node)),
+    createLatenessDetector(scenario),
+  );
 };
 
 class EverybodyDecides implements Monitor {
-  readonly latenessDetector = new LatenessDetector();
   /** By lieutenant: its first action, and whether that was in time. */
   readonly actions = new Map<NodeId, Action & { readonly isInTime: boolean }>();
   /** Lieutenants that have received a message from the commander. */
@@ -209,7 +231,7 @@ class EverybodyDecides implements Monitor {
   orderStep = -1;
   settledStep = -1;
 
-  constructor(readonly loyal: readonly NodeId[]) {}
+  constructor(readonly loyal: readonly NodeId[], readonly latenessDetector: LatenessDetector) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     this.latenessDetector.observe(moment, observation);

@@ -1,4 +1,4 @@
-import type { Context, Node, NodeId } from "@/engine/mod.ts";
+import { type Context, markProvided, type Node, type NodeId } from "@/engine/mod.ts";
 import type { Order } from "./api.ts";
 import { COMMANDER_ID } from "./commander.ts";
 import { MESSAGE_DELAY_MS_MAX, OBEYED_WITHIN_MS } from "./times.ts";
@@ -23,6 +23,7 @@ export class Traitor implements Node {
   private hasBegun = false;
 
   constructor(private readonly context: Context, strategy: TraitorStrategy) {
+    markProvided(this);
     this.lies = strategy(context);
   }
 

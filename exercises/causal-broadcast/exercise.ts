@@ -21,7 +21,7 @@ export default {
       "Pass `context.apply` the post exactly as it was in `command.body`, with its id and its whole text. Your own fields belong in the message around it.",
     "numbered":
       "The first argument of `context.apply` counts all deliveries of this node, whoever wrote the posts. It starts at 1.",
-    "no-exception":
-      "Read the error, and look at the line that threw it. If it comes from `context.apply`, check the place: the first delivery has place 1.",
+    "no-exception: Cannot apply":
+      "Check the place that you pass to `context.apply`: the first delivery has place 1.",
   },
 } satisfies Exercise;

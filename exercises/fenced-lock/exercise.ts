@@ -10,11 +10,11 @@ export default {
   needs: [],
   checkHints: {
     "one-holder":
-      "Find the step in which the first lease ended too early. Was it a release with an old token, a timer from an earlier lease, or a restart that forgot the holder? A lease lasts a full second from the moment at which its token is first sent, which may be after a restart.",
+      "Find the step in which the first lease ended too early. Was it a release with an old token, or a timer from an earlier lease? A lease lasts a full second from the moment at which its token is first sent. After a restart, the service must still know the holder.",
     "larger-tokens":
       "Every new lease needs a larger token, however the last one ended and whoever held it. If the lock service crashed, had it saved the token before it sent it? The clock is no source of tokens, because it can jump back.",
     "added":
-      "Look at the request that the worker keeps repeating. If it is `acquire`, what should end the current lease, and does that still work after the lock service has restarted or while others keep asking? If it is a read or a write, check which tokens the storage accepts, and that it answers every request with that request's token.",
+      "Look at the request that the worker keeps repeating. If it is `acquire`, what should end the current lease, even while others keep asking? That must still work after the lock service has restarted. If it is a read or a write, check which tokens the storage accepts, and that it answers every request with that request's token.",
     "fenced":
       "The storage must compare each write with the largest token that it has answered, from any worker, in a read or a write. Is that token on the disk before the answer is sent? A late write has to be refused, even if it looks like a duplicate.",
     "nothing-lost":

@@ -1,4 +1,11 @@
-import type { Command, Context, Data, Node, NodeId } from "@/engine/mod.ts";
+import {
+  type Command,
+  type Context,
+  type Data,
+  markProvided,
+  type Node,
+  type NodeId,
+} from "@/engine/mod.ts";
 import { LOCK_SERVICE_ID, readAnswer, STORAGE_ID } from "./answers.ts";
 import type { StorageRequest } from "./api.ts";
 
@@ -29,7 +36,9 @@ export class Worker implements Node {
    */
   private request: StorageRequest | undefined;
 
-  constructor(private readonly context: Context) {}
+  constructor(private readonly context: Context) {
+    markProvided(this);
+  }
 
   onStart(): void {
     const saved = this.context.load("worker") as SavedState | undefined;

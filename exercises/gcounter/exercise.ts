@@ -23,7 +23,7 @@ export default {
       "An old state may arrive after a newer one. Which of the two counts does `merge` keep for each replica?",
     "survives-restart":
       "After a restart, a new object gets its own earlier count only through `merge`. Does `merge` take over that count, too, and does the next `increment` continue from it?",
-    "no-exception":
-      "Read the error, and look at the line that threw it. If it is your own `RangeError`, the check is too strict: 0 and `Number.MAX_SAFE_INTEGER` are valid amounts.",
+    "no-exception: RangeError|ValueError":
+      "If your own check refused the update, it is too strict: 0 and `Number.MAX_SAFE_INTEGER` are valid amounts.",
   },
 } satisfies Exercise;

@@ -6,6 +6,7 @@ import {
   type Data,
   type Exports,
   formatData,
+  markProvided,
   type Node,
   type NodeId,
 } from "@/engine/mod.ts";
@@ -75,6 +76,7 @@ export class ClockNode implements Node {
   held: readonly KeptTimestamp[] = [];
 
   constructor(context: Context, exports: Exports) {
+    markProvided(this, { field: "clock" });
     this.context = context;
     this.program = exports as unknown as Program;
     const clock = new this.program.LamportClock(context.id);

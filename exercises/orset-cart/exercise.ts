@@ -30,7 +30,7 @@ export default {
       "After a restart, a new object knows only what `merge` takes from the saved state. How does it find a tag that it has not used before the crash?",
     "names-apart":
       'Keep each article\'s name exactly as you got it, and compare names with `===`. The keys of a plain object turn 1 into `"1"` and mishandle `"__proto__"`, but those of a `Map` do not.',
-    "no-exception":
-      "Read the error, and look at the line that threw it. If it is your own `RangeError`, the check is too strict: every whole number from 1 to `Number.MAX_SAFE_INTEGER` is a valid quantity.",
+    "no-exception: RangeError|ValueError":
+      "If your own check refused the update, it is too strict: every whole number from 1 to `Number.MAX_SAFE_INTEGER` is a valid quantity.",
   },
 } satisfies Exercise;

@@ -1,5 +1,6 @@
 import {
   type Context,
+  markProvided,
   type Node,
   type NodeId,
   type Scenario,
@@ -26,7 +27,7 @@ export function createCluster(size: number, lostNodes: readonly NodeId[] = []): 
     lostNodes,
     stepsMax: 200,
     spawn(context, program) {
-      if (started.has(context)) return { onStart: () => context.note("stays down for good") };
+      if (started.has(context)) return markProvided({}, { staysDown: true });
       if (lostNodes.includes(context.id)) started.add(context);
       return spawnNode(context, program);
     },

@@ -12,7 +12,7 @@ export default {
     "message-shape":
       "Compare the message with its type in `api.ts`. Ballots start at 1, and a promise from a node that has accepted nothing has `accepted: null`.",
     "unique-ballots":
-      "If two nodes share a ballot, give each its own numbers, based on its position in the sorted list of all ids. If one node sent two values, did it forget its last ballot in a crash? Otherwise, it picked a value again when a late promise or a new client arrived.",
+      "If two nodes share a ballot, give each its own numbers, based on its position in the sorted list of all ids. If one node sent two values, did it forget its last ballot in a crash? A node must not pick a value again when a late promise or a new client arrives.",
     "reports-accepted":
       "Report the ballot in which the node accepted the value, which may be lower than the one that it has promised since. Save both before you send `Accepted`, and keep them when you promise a new ballot or learn the chosen value. The empty string is a value, too.",
     "majority-promised":
@@ -26,9 +26,9 @@ export default {
     "agreement":
       "Look at any other failed check first, since it is closer to the cause. Otherwise, look at what a proposer does as its own acceptor: it must check, save and report exactly as it does for others. Answer with the value that was accepted, which may not be your client's.",
     "validity":
-      "Answer with the string itself, exactly as a client proposed it. Does a node answer with an initial value, or with one that it lost in a crash?",
+      "Answer with the string itself, exactly as a client proposed it. Does a node answer with an initial value? A value that was not saved is gone after a crash.",
     "answers":
-      "While any client waits, the node needs a timer that starts a higher ballot, with no limit on retries and a limit on the delay, even after minutes without an answer. Answer every waiting client, including one that asks after the value is chosen. A ballot may take 80 ms, and a single node is its own majority.",
+      "While any client waits, the node needs a timer that starts a higher ballot, with no limit on retries. Its delay needs a limit, even after minutes without an answer. Answer every waiting client, including one that asks after the value is chosen. A ballot may take 80 ms, and a single node is its own majority.",
     "duels-end":
       "Each new `Prepare` ruins the ballot before it. Don't retry as soon as you are rejected: wait a random time that is long enough for another node to finish, and draw it again for each retry.",
     "any-majority":

@@ -23,7 +23,7 @@ export default {
       "Check the amount in both `increment` and `decrement` before you change anything, and throw a `RangeError`. `Number.isSafeInteger` rejects fractions, NaN and infinity, but not negative numbers.",
     "survives-restart":
       "After a restart, a new object gets its own earlier updates only through `merge`. Does `merge` take over both its increments and its decrements, and does the next update continue from them?",
-    "no-exception":
-      "Read the error, and look at the line that threw it. If it is your own `RangeError`, the check is too strict: 0 and `Number.MAX_SAFE_INTEGER` are valid amounts, and the value may go below zero.",
+    "no-exception: RangeError|ValueError":
+      "If your own check refused the update, it is too strict: 0 and `Number.MAX_SAFE_INTEGER` are valid amounts, and the value may go below zero.",
   },
 } satisfies Exercise;

@@ -1,9 +1,22 @@
-import type { Command as EngineCommand, Context, Data, Node, NodeId } from "@/engine/mod.ts";
+import {
+  type Command as EngineCommand,
+  type Context,
+  type Data,
+  markProvided,
+  type Node,
+  type NodeId,
+} from "@/engine/mod.ts";
 import type { Context as ServerContext, ServerNode, View } from "./api.ts";
 import { type Announcement, type Ping, VIEW_SERVICE_ID } from "./view_service.ts";
 
 export const PING_TIMER = "view-service:ping";
 const PING_INTERVAL_MS = 100;
+const WRAPPER = {
+  field: "server",
+  timers: [PING_TIMER],
+  keys: ["incarnation"],
+  peer: VIEW_SERVICE_ID,
+};
 
 export type ServerClass = new (context: ServerContext) => ServerNode<Data>;
 
@@ -21,6 +34,7 @@ export class ServerHost implements Node {
     Server: ServerClass,
     firstView: View,
   ) {
+    markProvided(this, WRAPPER);
     this.#firstView = firstView;
     this.incarnation = (context.load("incarnation") as number ?? 0) + 1;
     context.save("incarnation", this.incarnation);

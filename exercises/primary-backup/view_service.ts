@@ -1,4 +1,4 @@
-import type { Context, Node, NodeId } from "@/engine/mod.ts";
+import { type Context, markProvided, type Node, type NodeId } from "@/engine/mod.ts";
 import type { View } from "./api.ts";
 
 export const VIEW_SERVICE_ID = "n1";
@@ -54,6 +54,7 @@ export class ViewService implements Node {
   readonly silent = new Set<NodeId>();
 
   constructor(private readonly context: Context) {
+    markProvided(this);
     this.record = context.load("view") as ViewRecord ?? createFirstRecord(context.peers);
     this.incarnations = { ...this.record.incarnations };
   }

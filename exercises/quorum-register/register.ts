@@ -8,6 +8,7 @@ import {
   type FaultProfile,
   formatValue,
   linearizable,
+  markProvided,
   type Moment,
   type Monitor,
   type Node,
@@ -37,7 +38,7 @@ class SilentNode implements Node {}
 /** Creates nodes of the learner's class, except for some broken ones. */
 export function spawnWithSilentNodes(...silentNodes: readonly NodeId[]): Scenario["spawn"] {
   return (context, program) =>
-    silentNodes.includes(context.id) ? new SilentNode() : spawn(context, program);
+    silentNodes.includes(context.id) ? markProvided(new SilentNode()) : spawn(context, program);
 }
 
 /** Creates a client's command. */

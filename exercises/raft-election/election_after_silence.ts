@@ -110,9 +110,12 @@ class ElectionAfterSilence implements Monitor {
     const receivedText = receivedTexts.length === 0
       ? "no message"
       : `only ${receivedTexts.join(" and ")}`;
+    const rule = this.silenceMsMax === CANDIDATE_SILENCE_MS_MAX
+      ? "the time within which a candidate must try again"
+      : `and must start one after ${electionMsMax} ms at the latest`;
     const message = lastHeartbeat === undefined
       ? `After step ${step}, n1 was in term ${this.term} and received ${receivedText}. It started no election for ` +
-        `${this.silenceMsMax} ms, and must start one after ${electionMsMax} ms at the latest.`
+        `${this.silenceMsMax} ms, ${rule}.`
       : `At step ${step}, n1 sent AppendEntries for term ${lastHeartbeat.term}, as only its leader does. Then it received ${receivedText}. ` +
         `For ${this.silenceMsMax} ms, it sent neither a vote request nor a heartbeat.`;
     return {

@@ -1,4 +1,11 @@
-import type { Command, Context, Data, Node, NodeId } from "@/engine/mod.ts";
+import {
+  type Command,
+  type Context,
+  type Data,
+  markProvided,
+  type Node,
+  type NodeId,
+} from "@/engine/mod.ts";
 
 /** A script's instruction to a scripted peer. */
 export type PeerInstruction =
@@ -19,7 +26,9 @@ export class ElectionPeer implements Node {
   private repeated: { readonly to: NodeId; readonly message: Data; readonly everyMs: number }[] =
     [];
 
-  constructor(private readonly context: Context) {}
+  constructor(private readonly context: Context) {
+    markProvided(this);
+  }
 
   onMessage(from: NodeId, message: unknown): void {
     const { type, term, lastLogIndex, lastLogTerm } = Object(message);

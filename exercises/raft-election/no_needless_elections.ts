@@ -85,13 +85,14 @@ class NoNeedlessElections implements Monitor {
     // was over. If it has not increased, the node has ignored the leader's term.
     if (lastContact === undefined || lastContact.term < term - 1 || lastContact.term > term) return;
     if (timeMs - lastContact.ms >= electionMsMin) return;
-    const contactText = lastContact.from === node
-      ? `sent AppendEntries for term ${lastContact.term}, as only its leader does`
-      : `heard from ${lastContact.from}, the leader of term ${lastContact.term}`;
+    const electionText = `At step ${step}, only ${timeMs - lastContact.ms} ms later, it started ` +
+      `an election in term ${term}`;
     return {
-      message: `At step ${lastContact.step}, ${node} ${contactText}. At step ${step}, only ` +
-        `${timeMs - lastContact.ms} ms later, it started an election in term ${term}. ` +
-        `It must wait at least ${electionMsMin} ms.`,
+      message: lastContact.from === node
+        ? `At step ${lastContact.step}, ${node} was the leader of term ${lastContact.term}, and ` +
+          `sent AppendEntries. ${electionText}. A leader's election timer must not fire.`
+        : `At step ${lastContact.step}, ${node} heard from ${lastContact.from}, the leader of ` +
+          `term ${lastContact.term}. ${electionText}. It must wait at least ${electionMsMin} ms.`,
       steps: [lastContact.step, step],
       nodes: [node, lastContact.from],
     };

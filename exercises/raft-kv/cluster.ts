@@ -3,6 +3,7 @@ import {
   type Context,
   copyData,
   type Data,
+  markProvided,
   type Node,
   type NodeId,
   type PlannedCommand,
@@ -10,10 +11,17 @@ import {
   type Scenario,
 } from "@/engine/mod.ts";
 import type { Command, Context as StoreContext, StoreNode } from "./api.ts";
-import { belongsToRaft, Raft } from "./raft.ts";
+import { belongsToRaft, ELECTION_TIMER, HEARTBEAT_TIMER, MESSAGE_TYPES, Raft } from "./raft.ts";
 import { WORLD } from "./world.ts";
 
 type StoreClass = new (context: StoreContext) => StoreNode<Data, Data>;
+
+const WRAPPER = {
+  field: "store",
+  timers: [ELECTION_TIMER, HEARTBEAT_TIMER],
+  keys: ["Raft"],
+  types: MESSAGE_TYPES,
+};
 
 /** A node of the cluster, which runs Raft and the learner's store. */
 class Server extends Raft implements Node {
@@ -21,6 +29,7 @@ class Server extends Raft implements Node {
 
   constructor(context: Context, Store: StoreClass) {
     super(context);
+    markProvided(this, WRAPPER);
     this.store = new Store(createStoreContext(context, this));
   }
 
@@ -92,7 +101,7 @@ export function clusterOf(nodes: readonly NodeId[], dead: readonly NodeId[]): Cl
     deadNodes: dead,
     nodes,
     spawn: (context, program) =>
-      dead.includes(context.id) ? new DeadServer() : spawn(context, program),
+      dead.includes(context.id) ? markProvided(new DeadServer()) : spawn(context, program),
     stepsMax: 600,
   };
 }

@@ -14,12 +14,11 @@ export default {
     "once":
       "A command can be in the log twice, from two leaders and far apart. Which method sees both copies on every node? Even a repeated `put` does harm, because it undoes the writes in between.",
     "fresh-reads":
-      "Only a leader may answer, after more than half of the nodes have confirmed its term since this read began. Can an older confirmation count, from another read, another term or before a crash? A new leader must also apply an entry of its own term before it looks up the value.",
+      "Only a leader may answer, after more than half of the nodes have confirmed its term since this read began. Can an older confirmation count, from another read or another term? One from before a crash must not count either. A new leader must also apply an entry of its own term before it looks up the value.",
     "reads-skip-the-log":
       "A read changes nothing, so there is nothing to replicate. How else can a leader find out that it still leads?",
     "one-copy":
       "Compare the wrong answer with the writes before it: which one is missing, or took effect twice? Values may change only in `onApply`, once for each id, for a `put` as well as an `add`. Every answer to a `get` needs a value, which is 0 for a new key.",
-    "no-exception":
-      "Read the error, and look at the line that threw it. The first entry of each leader is `null`, and `onApply` gets it, too.",
+    "no-exception": "The first entry of each leader is `null`, and `onApply` gets it, too.",
   },
 } satisfies Exercise;

@@ -49,7 +49,7 @@ interface AppendEntriesReply {
 
 type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
 
-const MESSAGE_TYPES: readonly Data[] = [
+export const MESSAGE_TYPES: readonly string[] = [
   "RequestVote",
   "RequestVoteReply",
   "AppendEntries",
@@ -312,5 +312,5 @@ export function readSentMessage(observation: Observation): Message | undefined {
 export function belongsToRaft(data: Data): boolean {
   return typeof data === "string"
     ? data.startsWith("raft:")
-    : MESSAGE_TYPES.includes((Object(data) as Partial<Message>).type);
+    : MESSAGE_TYPES.includes(Object(data).type);
 }

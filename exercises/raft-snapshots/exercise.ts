@@ -30,7 +30,7 @@ export default {
     "waits-for-leader":
       "An `InstallSnapshot` of the current term restarts the election timer, just like an `AppendEntries`, even if the node has no use for it. A new leader stops that timer.",
     "up-to-date":
-      "Which last index and term does the voter compare with? They must count the snapshot, even if the log is empty, and must not come from stale entries that a crash has left on the disk. Compare the terms first, and then the indices.",
+      "Which last index and term does the voter compare with? They must count the snapshot, even if the log is empty. They must not come from stale entries that a crash has left on the disk. Compare the terms first, and then the indices.",
     "tells-own-log":
       "`lastLogIndex` also counts the entries that the snapshot has replaced. If no entry follows the snapshot, `lastLogTerm` is the term of the snapshot's last entry.",
     "one-vote-per-term":
@@ -44,6 +44,6 @@ export default {
     "rebuilds-what-is-committed":
       "After a restart, only the snapshot is known to be committed. Restore it, and apply the entries after it only as far as you know them to be committed.",
     "no-exception":
-      "Read the error, and look at the index that the line uses. Is that entry already part of the snapshot, or was it deleted before it was applied? After `context.restore`, applying continues after the snapshot's index.",
+      "Is the entry that the line reads already part of the snapshot, or was it deleted before it was applied? After `context.restore`, applying continues after the snapshot's index.",
   },
 } satisfies Exercise;

@@ -1,4 +1,11 @@
-import type { Command, Context, Node, NodeId, Observation } from "@/engine/mod.ts";
+import {
+  type Command,
+  type Context,
+  markProvided,
+  type Node,
+  type NodeId,
+  type Observation,
+} from "@/engine/mod.ts";
 import type { Config, GroupId } from "./api.ts";
 
 export const CONTROLLER: NodeId = "n1";
@@ -34,6 +41,7 @@ export class Controller implements Node {
   readonly #context: Context;
 
   constructor(context: Context, first: Config) {
+    markProvided(this);
     this.#context = context;
     this.configs = loadConfigs(context, first);
   }
@@ -46,7 +54,7 @@ export class Controller implements Node {
     const config = applyMove(this.configs.at(-1)!, body);
     this.configs.push(config);
     this.#context.save(CONFIGS_KEY, this.configs.slice(1));
-    this.#context.note(`configuration ${config.number}:`, config.owners);
+    this.#context.note(`configuration ${config.number}`, config.owners);
     this.#announce();
   }
 

@@ -10,7 +10,7 @@ export default {
   needs: ["raft-kv"],
   checkHints: {
     "answers":
-      "Find the move that never finished, and ask who should have retried it: every entry and every message can get lost, and a new leader knows only the log. A group must hand over its shards without waiting for its own, and answer a repeated request even in a later configuration. Retries must stay frequent after minutes of outage, and during a stream of commands, which can keep postponing a timer.",
+      "If the groups were still working through earlier moves, they are too slow: do they start the next one at once, or wait for a timer? If a move stopped, ask who should have retried it, since every entry and every message can get lost. A group must hand over its shards without waiting for its own, and answer a repeated request even in a later configuration. Retries must stay frequent after minutes of outage. After a crash, a group knows only its log.",
     "fresh-reads":
       "Follow the missing write: did it reach the log after the shard's data was packed, or did an older copy of the shard replace it? Check in `onApply` that the group still has the shard, and that a handover is the one it is waiting for. If the write vanishes in a crash, some state changed outside `onApply`.",
     "once":
@@ -22,6 +22,6 @@ export default {
     "one-copy":
       "Compare the wrong answer with the writes before it: which one is missing, or took effect twice? Values may change only in `onApply`, and a shard that returns replaces the old copy completely. Every answer to a `get` needs a value, which is 0 for a new key.",
     "no-exception":
-      "Read the error, and look at the line that threw it. Entries and messages can be late or repeated, so their shard may be gone by now. `context.config` returns `undefined` for a configuration that has not reached this group, and a plain object returns a function for the key `constructor`.",
+      "Entries and messages can be late or repeated, so their shard may be gone by now. `context.config` returns `undefined` for a configuration that has not reached this group, and a plain object returns a function for the key `constructor`.",
   },
 } satisfies Exercise;

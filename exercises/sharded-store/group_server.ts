@@ -4,6 +4,7 @@ import {
   copyData,
   type Data,
   findType,
+  markProvided,
   type Node,
   type NodeId,
 } from "@/engine/mod.ts";
@@ -46,6 +47,7 @@ export class GroupServer implements Node {
   #replayTimers: Map<string, () => void> | undefined;
 
   constructor(context: Context, first: Config, Group: GroupClass) {
+    markProvided(this, { field: "group", keys: [CONFIGS_KEY, SHUT_DOWN.op], peer: CONTROLLER });
     this.#context = context;
     this.#configs = loadConfigs(context, first);
     if (!context.load(SHUT_DOWN.op)) this.group = new Group(this.#createGroupContext());

@@ -5,6 +5,7 @@ import {
   type Data,
   type Exports,
   formatData,
+  markProvided,
   type Node,
   type NodeId,
 } from "@/engine/mod.ts";
@@ -57,6 +58,7 @@ export class Replica implements Node {
   last: ReplicaMessage | undefined;
 
   constructor(context: Context, exports: Exports) {
+    markProvided(this, { field: "clock", isData: true });
     this.context = context;
     this.program = exports as unknown as Program;
     this.clock = this.program.create();

@@ -8,10 +8,15 @@ export interface GradingStatusTexts {
 }
 
 export function describeGradingStatus(
-  { progress, isDisconnected }: GradingStatus,
+  { progress, isDisconnected, firstFailure }: GradingStatus,
 ): GradingStatusTexts {
   const { state, place, checks, failed } = progress;
   const disconnectedText = isDisconnected ? CONNECTION_LOST_TEXT : undefined;
+  if (firstFailure !== undefined) {
+    const rest = state === "queued" ? "wait for the grader" : "are still running";
+    const detail = disconnectedText ?? `The other checks ${rest}.`;
+    return { title: "A hidden check failed", detail, verdict: "running" };
+  }
   if (state === "queued") {
     return {
       title: formatQueueTitle(place),
@@ -24,7 +29,7 @@ export function describeGradingStatus(
     : `Grading: ${checks.done} of ${checks.all} checks done`;
   const detail = failed === undefined
     ? "The hidden checks are running."
-    : `Failed: ${failed.promise} The verdict will show the run.`;
+    : `Failed: ${failed.promise} Its run follows.`;
   return { title, detail: disconnectedText ?? detail, verdict: "running" };
 }
 

@@ -1,3 +1,4 @@
+import type { CheckResult } from "@/engine/types.ts";
 import type { SubmissionProgress } from "@/lib/submission_progress.ts";
 import { listenToEvents } from "./listen_to_events.ts";
 import { type ApiOptions, type Submission, waitForVerdict } from "../workspace/api_client.ts";
@@ -7,6 +8,8 @@ export interface GradingStatus {
   readonly progress: SubmissionProgress;
   /** True while the server is unreachable. The client reconnects automatically. */
   readonly isDisconnected: boolean;
+  /** The first check that has failed, with its run. */
+  readonly firstFailure?: CheckResult;
 }
 
 export interface FollowOptions extends ApiOptions {
@@ -29,12 +32,14 @@ export async function followSubmission(
   options: FollowOptions = {},
 ): Promise<Submission> {
   const { Source = globalThis.EventSource, signal } = options;
-  let progress: SubmissionProgress = { state: "queued" };
-  const reportStatus = (status: GradingStatus) => {
-    progress = status.progress;
-    onWaiting(status);
+  let status: GradingStatus = { progress: { state: "queued" }, isDisconnected: false };
+  const reportStatus = (news: Partial<GradingStatus>) => {
+    // Keep the failure that is shown, so that the page does not replay its run again.
+    const firstFailure = status.firstFailure ?? news.firstFailure;
+    const { progress = status.progress, isDisconnected = false } = news;
+    onWaiting(status = { progress, isDisconnected, ...firstFailure && { firstFailure } });
   };
-  const onFailure = () => onWaiting({ progress, isDisconnected: true });
+  const onFailure = () => reportStatus({ isDisconnected: true });
   if (Source !== undefined) {
     const submission = await listenToSubmission(id, { reportStatus, onFailure }, {
       Source,
@@ -44,7 +49,7 @@ export async function followSubmission(
   }
   return await waitForVerdict(
     id,
-    ({ state }) => reportStatus({ progress: { state }, isDisconnected: false }),
+    ({ state, firstFailure }) => reportStatus({ progress: { state }, firstFailure }),
     { ...options, onFailure },
   );
 }
@@ -53,7 +58,7 @@ export async function followSubmission(
 function listenToSubmission(
   id: string,
   { reportStatus, onFailure }: {
-    readonly reportStatus: (waiting: GradingStatus) => void;
+    readonly reportStatus: (news: Partial<GradingStatus>) => void;
     readonly onFailure: () => void;
   },
   { Source, signal }: FollowOptions,
@@ -62,8 +67,8 @@ function listenToSubmission(
   const close = listenToEvents(`/api/submissions/${id}/events`, {
     Source,
     on: {
-      standing: (data) =>
-        reportStatus({ progress: data as SubmissionProgress, isDisconnected: false }),
+      standing: (data) => reportStatus({ progress: data as SubmissionProgress }),
+      failure: (data) => reportStatus({ firstFailure: data as CheckResult }),
       verdict(data) {
         close();
         resolve(data as Submission);

@@ -1,6 +1,7 @@
 /** The words of a question about a learner's program: its run, its question and its options. */
 import { CounterexampleStep } from "@/components/CounterexampleStep.tsx";
-import { describeEventFully, formatData, type Phrase } from "@/components/describe_event.ts";
+import { describeEventFully, type Phrase } from "@/components/describe_event.ts";
+import { formatData } from "@/components/format_trace_data.ts";
 import { PhraseText } from "@/components/PhraseText.tsx";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Outcome, ProgramQuestion } from "@/sandbox/questions/question.ts";

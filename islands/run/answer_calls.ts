@@ -1,8 +1,16 @@
+import { OutputBuffer } from "@/engine/counterexamples/output_buffer.ts";
 import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { formatData } from "@/engine/world/format_data.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
-import type { Call, CallOutcome, CallsAnswer, CallsRequest, ProgramCall } from "./call_protocol.ts";
+import type {
+  Call,
+  CallOutcome,
+  CallsAnswer,
+  CallsRequest,
+  ProgramCall,
+  ProgramSource,
+} from "./call_protocol.ts";
 import { formatCall, type Notation } from "./format_call.ts";
 import type { Runtime } from "./runtime.ts";
 import { toErrorOutcome } from "./to_error_outcome.ts";
@@ -17,22 +25,45 @@ class CallError extends Error {}
 
 interface LoadedProgram extends Notation {
   readonly guest: Guest;
+  /** Records what the program prints in `run`. Repeating earlier calls must print nothing. */
+  listen<Result>(run: () => Result): Result;
 }
 
 /** Returns a function that runs calls of a learner's program in the sandbox. Only for workers. */
 export function createCallAnswerer(runtime: Runtime): (request: CallsRequest) => CallsAnswer {
   let lastGuest: Guest | undefined;
-  return ({ source, exports, calls }) => {
+  let buffer = new OutputBuffer();
+  let isListening = false;
+  const onLog = (...values: unknown[]) => isListening && buffer.add(values);
+  const listen = <Result>(run: () => Result): Result => {
+    isListening = true;
+    try {
+      return run();
+    } finally {
+      isListening = false;
+    }
+  };
+  const load = (program: ProgramSource): Guest => {
+    const guest = runtime.createGuest(program, { onLog });
+    guest.instantiate();
+    return guest;
+  };
+  const answer = ({ source, exports, calls }: CallsRequest): CallsAnswer => {
     try {
       const guest = lastGuest?.source === source
         ? lastGuest
-        : runtime.createGuest({ source, exports });
-      guest.instantiate();
+        : listen(() => load({ source, exports }));
       lastGuest = guest;
-      return { outcomes: calls.map((call) => answerCall({ ...runtime, guest }, call)) };
+      return { outcomes: calls.map((call) => answerCall({ ...runtime, guest, listen }, call)) };
     } catch (error) {
       return { problem: toErrorOutcome(error).reason };
     }
+  };
+  return (request) => {
+    buffer = new OutputBuffer();
+    const result = answer(request);
+    const printed = buffer.output?.lines.map(({ text }) => text);
+    return { ...result, ...printed && { printed } };
   };
 }
 
@@ -65,7 +96,8 @@ function runFromStart(program: LoadedProgram, call: ProgramCall): Data {
       runMetered(program, earlierCall, callOn(target, earlierCall));
     }
   }
-  return runMetered(program, call, (args) => copyData(callOn(target, call)(args), "the result"));
+  const run = (args: Data[]) => copyData(callOn(target, call)(args), "the result");
+  return program.listen(() => runMetered(program, call, run));
 }
 
 /** Runs one call with fuel, and checks that it leaves its arguments alone. */

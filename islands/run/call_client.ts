@@ -61,10 +61,11 @@ export class CallClient {
 
 /** Checks a message's form, since it comes from where the learner's code runs. */
 function readAnswer(data: unknown, callCount: number): CallsAnswer {
-  const { problem, outcomes } = Object(data);
-  if (typeof problem === "string") return { problem };
+  const { problem, outcomes, printed } = Object(data);
+  const output = Array.isArray(printed) && { printed: printed.map(String) };
+  if (typeof problem === "string") return { problem, ...output };
   return Array.isArray(outcomes) && outcomes.length === callCount
-    ? { outcomes: outcomes.map(readOutcome) }
+    ? { outcomes: outcomes.map(readOutcome), ...output }
     : { problem: "Your code gave an answer that the page cannot read. Run it again." };
 }
 

@@ -34,5 +34,8 @@ export type CallOutcome<Result = Data> = { readonly result: Result } | { readonl
 
 /** The outcomes in the order of the calls, or the reason why the program cannot run at all. */
 export type CallsAnswer =
-  | { readonly outcomes: readonly CallOutcome[] }
-  | { readonly problem: string };
+  & ({ readonly outcomes: readonly CallOutcome[] } | { readonly problem: string })
+  & {
+    /** The lines that the calls printed, after those of the file's top level if it was loaded. */
+    readonly printed?: readonly string[];
+  };

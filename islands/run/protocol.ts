@@ -5,6 +5,7 @@ import type {
   Counterexample,
   NodeId,
   Outcome,
+  Output,
   SourcePosition,
   Stats,
   Trace,
@@ -104,7 +105,12 @@ export interface ShortenRequest {
  * Result of a request for the public checks. Every kind except "done" contains the reason why there
  * are no results.
  */
-export type RunOutcome =
+export type RunOutcome = RunResult & {
+  /** The program's output, if there is no failing run that has it. */
+  readonly output?: Output;
+};
+
+type RunResult =
   | {
     readonly kind: "done";
     readonly verdict: Outcome;

@@ -1,12 +1,15 @@
 import "@/sandbox/inner/lockdown.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
+import { OutputBuffer } from "@/engine/counterexamples/output_buffer.ts";
+import { recordSampleOutput } from "@/engine/counterexamples/record_output.ts";
 import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
 import { runSuite, type SuiteResult, summarizeResults } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
-import type { CheckResult, Stats } from "@/engine/types.ts";
+import type { CheckResult, Output, Stats } from "@/engine/types.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
+import type { Program } from "@/languages/language.ts";
 import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { toErrorOutcome } from "./to_error_outcome.ts";
 import type {
@@ -171,15 +174,32 @@ function runPublicChecks(
       startMs: runtime.language.cpuFactor > 1 ? requestMs : undefined,
     });
     const checks = [...savedResults, ...resultWithOtherSeeds.checks];
+    const stats = { schedules: 0, events: 0, states: 0 };
+    const output = checks.some(({ counterexample }) => counterexample !== null)
+      ? undefined
+      : recordSampleOutput(suite, { guest, seed: PUBLIC_CHECK_SEED, slug: suite.slug, stats });
     return {
       kind: "done",
+      ...output && { output },
       ...resultWithOtherSeeds,
       verdict: summarizeResults([], checks).verdict,
       checks,
     };
   } catch (error) {
-    return toErrorOutcome(error, "The file cannot be loaded. ");
+    const output = recordLoadOutput(runtime, { source, exports: suite.exports });
+    return { ...toErrorOutcome(error, "The file cannot be loaded. "), ...output && { output } };
   }
+}
+
+/** Returns what a file prints before its loading fails. */
+function recordLoadOutput({ createGuest }: Runtime, program: Program): Output | undefined {
+  const buffer = new OutputBuffer();
+  try {
+    createGuest(program, { onLog: (...values) => buffer.add(values) }).instantiate();
+  } catch {
+    // The first attempt has reported this error.
+  }
+  return buffer.output;
 }
 
 /**

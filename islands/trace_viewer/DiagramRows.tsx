@@ -10,6 +10,10 @@ import { estimateTextWidth } from "./text_width.ts";
 const FOLD_LINE_HEIGHT = 16;
 const FOLD_PADDING = 24;
 
+/** Position of the note on a long wait in its row, in pixels. */
+const WAIT_X = 8;
+const WAIT_Y = 15;
+
 /** Vertical position of the console output from the nodes' start, in pixels. */
 const START_OUTPUT_Y = 18;
 
@@ -17,11 +21,22 @@ const START_OUTPUT_Y = 18;
  * Background of a row, with the number of its step. A click anywhere in the row selects the event.
  */
 export function RowBackground(
-  { diagramRow: { isFolded, y, height }, step, stepY, width, isSelected, isCulprit, onSelect }: {
+  {
+    diagramRow: { isFolded, y, height },
+    step,
+    stepY,
+    wait,
+    width,
+    isSelected,
+    isCulprit,
+    onSelect,
+  }: {
     diagramRow: DiagramRow;
     step: number;
     /** Vertical position of the event's mark. */
     stepY: number;
+    /** Says how much time has passed before the event, or is "". */
+    wait: string;
     width: number;
     isSelected: boolean;
     isCulprit: boolean;
@@ -38,6 +53,7 @@ export function RowBackground(
     >
       <rect x="0" y={y} width={width} height={height} />
       {!isFolded && <text x={STEP_COLUMN_WIDTH - 6} y={stepY + 4}>{step}</text>}
+      {wait !== "" && <text class="trace-wait" x={WAIT_X} y={y + WAIT_Y}>{wait}</text>}
     </g>
   );
 }

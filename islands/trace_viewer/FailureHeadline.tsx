@@ -1,4 +1,5 @@
 import { describeFailureInParts } from "@/components/describe_failure.ts";
+import { describeFirstNaN } from "@/components/describe_first_nan.ts";
 import { describeStall } from "@/components/describe_stall.ts";
 import { SentenceText } from "@/components/StallReport.tsx";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
@@ -17,10 +18,8 @@ export function FailureHeadline({ shared, onStep }: {
 }) {
   const { counterexample } = shared;
   const { trace } = counterexample;
-  // Older counterexamples do not list their named steps.
-  const steps = counterexample.namedSteps ?? trace.events.map(({ step }) => step);
   const renderStep = (mention: StepMention) =>
-    onStep !== undefined && steps.includes(mention.step)
+    onStep !== undefined && mention.step >= 1 && mention.step <= trace.events.length
       ? <StepButton mention={mention} onStep={onStep} />
       : joinSentence([mention]);
   const introduced = new Set<NodeId>();
@@ -32,17 +31,20 @@ export function FailureHeadline({ shared, onStep }: {
     return nameNode(trace, part.node);
   };
   const summary = describeStall(counterexample)?.summary ?? [];
+  const firstNaN = describeFirstNaN(counterexample);
   return (
     <>
-      <p class="trace-headline">{describeFailureInParts(shared).map(renderPart)}</p>
-      {summary.length > 0 && (
+      {firstNaN.length > 0 && (
         <p class="trace-headline">
-          <SentenceText
-            sentence={summary}
-            renderStep={renderStep}
-          />
+          <SentenceText sentence={firstNaN} renderStep={renderStep} />
         </p>
       )}
+      <p class="trace-headline">{describeFailureInParts(shared).map(renderPart)}</p>
+      {summary.map((sentence, index) => (
+        <p key={index} class="trace-headline trace-summary">
+          <SentenceText sentence={sentence} renderStep={renderStep} />
+        </p>
+      ))}
     </>
   );
 }

@@ -14,7 +14,6 @@ export interface MessageArrowProps extends PlacedArrow {
    * keyboard focus.
    */
   readonly isSelected: boolean;
-  readonly isCulprit: boolean;
   /** Description of the content, for screen readers. */
   readonly title: string;
   readonly onSelect: () => void;
@@ -39,7 +38,6 @@ export function MessageArrow(props: MessageArrowProps) {
     color,
     fadeClass,
     isSelected,
-    isCulprit,
     title,
     onSelect,
     onPoint,
@@ -47,7 +45,7 @@ export function MessageArrow(props: MessageArrowProps) {
   const { fate, payload } = message;
   const { isReply } = labelMessage(payload);
   const controlPoint = controlPointOf({ from, to, bend });
-  const colorClass = fate === "lost" || isCulprit ? "trace-bad" : `trace-family-${color}`;
+  const colorClass = fate === "lost" ? "trace-bad" : `trace-family-${color}`;
   return (
     <g
       class={`trace-message ${colorClass} ${fadeClass} ${isSelected ? "trace-now" : ""}`}

@@ -1,10 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { DataText } from "@/components/DataText.tsx";
-import { formatDataBriefly } from "@/components/describe_event.ts";
+import { formatDataBriefly } from "@/components/format_trace_data.ts";
 import type { TraceEvent } from "@/engine/types.ts";
 import type { MessagePath } from "./collect_messages.ts";
 import { formatShort } from "./label_event.ts";
 import { type ClusterState, hasLateTimer, isTimerLate, type NodeView } from "./cluster_state.ts";
+import { selectProgramChanges, selectProgramState } from "./select_program_state.ts";
 
 /**
  * Fields, disk and timers of every node after an event, with the event's changes highlighted. The
@@ -19,8 +20,10 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
   /** Content below the current node. */
   children: ComponentChildren;
 }) {
-  const hasStates = state.nodes.some((view) => !view.isScripted && !isBlank(view));
-  const others = state.nodes.filter((view) => view !== currentNode && !view.isScripted);
+  const views = state.nodes.filter(({ isScripted }) => !isScripted).map(selectProgramState);
+  const hasStates = views.some((view) => !isBlank(view));
+  const current = views.find(({ id }) => id === currentNode?.id);
+  const others = views.filter((view) => view !== current && !view.provided?.isShared);
   const peers = state.nodes.filter(({ isScripted }) => isScripted).map(({ id }) => id);
   const toSection = (view: NodeView) => (
     <NodeState
@@ -32,9 +35,7 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
   );
   return (
     <>
-      {hasStates && currentNode !== undefined && (
-        <div class="trace-states">{toSection(currentNode)}</div>
-      )}
+      {hasStates && current !== undefined && <div class="trace-states">{toSection(current)}</div>}
       {children}
       {hasStates && others.length > 0 && <div class="trace-states">{others.map(toSection)}</div>}
       {peers.length > 0 && (
@@ -43,7 +44,7 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
           part of the test, not your program.
         </p>
       )}
-      {state.nodes.some((view) => hasLateTimer(view, event.timeMs)) && (
+      {views.some((view) => hasLateTimer(view, event.timeMs)) && (
         <p class="text-sm text-muted">
           A timer may fire late, as on a busy machine. Your program must work anyway.
         </p>
@@ -69,22 +70,11 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
   );
 }
 
-/**
- * Fields to hide. In the clock exercises, the learner's program is only a part of each node. The
- * simulator provides the rest, with these fields.
- */
-const FIELDS_OF_SIMULATOR = ["held", "events", "program", "last"];
-
-function listProgramFields({ fields }: NodeView): readonly (readonly [string, unknown])[] {
-  const hiddenNames = fields.has("program") && fields.has("events") ? FIELDS_OF_SIMULATOR : [];
-  return [...fields].filter(([name]) => !hiddenNames.includes(name));
-}
-
 /** Returns whether there is nothing to show about a node except its name. */
 function isBlank(view: NodeView): boolean {
   const { isRunning, isPaused, disk, timers } = view;
   return isRunning && !isPaused && disk.size === 0 && timers.size === 0 &&
-    listProgramFields(view).length === 0;
+    view.fields.size === 0;
 }
 
 function NodeState({ view, event, nowMs }: {
@@ -95,7 +85,7 @@ function NodeState({ view, event, nowMs }: {
 }) {
   const { name: nodeName, isRunning, isPaused, disk, timers } = view;
   const changesByField = new Map(
-    event?.changes.map((change) => [change.path.split(".")[0], change]) ?? [],
+    selectProgramChanges(view, event?.changes ?? []).map((each) => [each.path.split(".")[0], each]),
   );
   const writtenKeys = new Set(
     event?.effects.flatMap(({ kind, name }) => kind === "save" || kind === "write" ? [name] : []),
@@ -110,7 +100,7 @@ function NodeState({ view, event, nowMs }: {
         {nodeName} {state !== "" && <span class="font-sans font-normal text-bad">{state}</span>}
       </p>
       <dl>
-        {listProgramFields(view).map(([name, value]) => {
+        {[...view.fields].map(([name, value]) => {
           const change = changesByField.get(name);
           return (
             <div key={name} class={change === undefined ? "" : "trace-changed"}>

@@ -1,6 +1,7 @@
 import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { DataText } from "@/components/DataText.tsx";
+import { describeWait } from "@/engine/counterexamples/kept_steps.ts";
 import type { MessagePath } from "./collect_messages.ts";
 import { describeMessage, describeStep } from "./describe_step.ts";
 import { HiddenEventsRow, NetworkEvent, RowBackground, StartOutput } from "./DiagramRows.tsx";
@@ -174,6 +175,7 @@ function Background(props: BackgroundProps) {
           width={grid.width}
           step={events[diagramRow.from].step}
           stepY={layout.eventYs[diagramRow.from]}
+          wait={diagramRow.isFolded ? "" : describeWait(events, diagramRow.from)}
           isSelected={diagramRow.from === steps.row}
           isCulprit={events[diagramRow.from].step === culprit}
           onSelect={() => steps.go(diagramRow.from)}
@@ -199,7 +201,6 @@ interface ArrowsProps
 }
 
 function Arrows({ counterexample, messages, causes, steps, arrows, onPoint }: ArrowsProps) {
-  const { culprit, trace: { events } } = counterexample;
   const colors = useMemo(
     () => assignFamilyColors(messages.map(({ payload }) => payload)),
     [messages],
@@ -209,8 +210,7 @@ function Arrows({ counterexample, messages, causes, steps, arrows, onPoint }: Ar
       {arrows.map((arrow) => {
         const { name, sentRow, endRow, payload } = arrow.message;
         const isSelected = sentRow === steps.row || endRow === steps.row;
-        // Messages that never arrive are only shown for the selected event, to reduce clutter.
-        if (endRow === undefined && !isSelected) return null;
+        if (arrow.isOptional && !isSelected) return null;
         return (
           <MessageArrow
             key={`${name} ${endRow}`}
@@ -223,7 +223,6 @@ function Arrows({ counterexample, messages, causes, steps, arrows, onPoint }: Ar
               steps,
               isLater: sentRow > steps.row,
             })}
-            isCulprit={endRow !== undefined && events[endRow].step === culprit}
             title={describeMessage(arrow.message, counterexample.trace)}
             onSelect={() =>
               steps.go(endRow === undefined || endRow === steps.row ? sentRow : endRow)}

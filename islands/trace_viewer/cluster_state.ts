@@ -1,6 +1,13 @@
 import type { InitialNodeState } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
-import type { Counterexample, NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import type {
+  Counterexample,
+  NodeId,
+  ProvidedCode,
+  TraceEffect,
+  TraceEvent,
+} from "@/engine/types.ts";
+import { runsProgram } from "@/engine/world/provided_code.ts";
 import { findScriptedPeers } from "./scripted_peers.ts";
 
 /** A value that a node has written to its disk. */
@@ -15,8 +22,9 @@ export interface NodeView {
   readonly id: NodeId;
   /** The id with the node's role in the task, if it has one: "Bank n1". */
   readonly name: string;
-  /** True for a scripted peer, which does not run the learner's program. */
+  /** True for a node that does not run the learner's program, such as a scripted peer. */
   readonly isScripted: boolean;
+  readonly provided?: ProvidedCode;
   isRunning: boolean;
   isPaused: boolean;
   /**
@@ -61,8 +69,9 @@ export function findCurrentNode(
   row: number,
 ): NodeView | undefined {
   const views = nodes.filter(({ isScripted }) => !isScripted);
+  // A shared object survives the crash that erases a node's copy of it.
   const event = events.slice(0, row + 1).findLast(({ node }) =>
-    views.some(({ id }) => id === node)
+    views.some(({ id, provided, isRunning }) => id === node && (isRunning || !provided?.isShared))
   );
   return views.find(({ id }) => id === event?.node) ?? views[0];
 }
@@ -89,10 +98,18 @@ export function replayStates(
   eventCount: number,
   onNode: (view: NodeView, row: number) => void,
 ): ClusterState {
-  const scriptedPeers = findScriptedPeers(trace.events, start);
+  const { provided } = trace;
+  const scriptedPeers = provided === undefined
+    ? findScriptedPeers(trace.events, start)
+    : new Set(trace.nodes.filter((id) => !runsProgram(provided[id])));
   const nodes = trace.nodes.map((id) =>
     createInitialView(
-      { id, name: nameNode(trace, id), isScripted: scriptedPeers.has(id) },
+      {
+        id,
+        name: nameNode(trace, id),
+        isScripted: scriptedPeers.has(id),
+        provided: provided?.[id],
+      },
       start.find(({ node }) => node === id),
     )
   );
@@ -126,7 +143,7 @@ export function replayStates(
  * the node's fields and timers are unknown, and left empty.
  */
 function createInitialView(
-  identity: Pick<NodeView, "id" | "name" | "isScripted">,
+  identity: Pick<NodeView, "id" | "name" | "isScripted" | "provided">,
   start: InitialNodeState | undefined,
 ): NodeView {
   return {
@@ -154,10 +171,13 @@ function setLinks(cutLinks: Set<string>, { kind, payload }: TraceEvent): void {
 function applyEvent(view: NodeView, event: TraceEvent, isPowerFailure: boolean): void {
   if (event.kind === "fire") view.timers.delete(String(event.payload));
   if (event.kind === "crash") crash(view, isPowerFailure);
-  if (event.kind === "restart" || event.kind === "start") view.isRunning = true;
+  if (event.kind === "restart") view.isRunning = !view.provided?.staysDown;
+  if (event.kind === "start") view.isRunning = true;
   if (event.kind === "pause" || event.kind === "resume") view.isPaused = event.kind === "pause";
   for (const effect of event.effects) applyEffect(view, effect, event.timeMs);
-  for (const { path, after } of event.changes) setField(view.fields, path, after);
+  for (const { path, after, isRemoved } of event.changes) {
+    setField(view.fields, path, isRemoved ? undefined : after);
+  }
 }
 
 function crash(view: NodeView, isPowerFailure: boolean): void {
@@ -184,10 +204,12 @@ function applyEffect(view: NodeView, effect: TraceEffect, timeMs: number): void 
   }
 }
 
-/** Sets a field by its path in the trace, such as `log.0.term`, and keeps its siblings. */
+/** Sets a field by its path in the trace, such as `log.0.term`, and keeps its siblings. Undefined removes it. */
 function setField(fields: Map<string, unknown>, path: string, after: unknown): void {
   const [name, ...inner] = path.split(".");
-  fields.set(name, setAtPath(fields.get(name), inner, after));
+  const value = setAtPath(fields.get(name), inner, after);
+  if (value === undefined) fields.delete(name);
+  else fields.set(name, value);
 }
 
 function setAtPath(container: unknown, path: readonly string[], newValue: unknown): unknown {
@@ -198,14 +220,14 @@ function setAtPath(container: unknown, path: readonly string[], newValue: unknow
   if (isIndex && (Array.isArray(container) || container === undefined)) {
     const list = [...container ?? []];
     const newItem = setAtPath(list[Number(name)], inner, newValue);
+    if (newItem === undefined) return list.slice(0, Number(name));
     list[Number(name)] = newItem;
-    // The trace records a truncated list as one removal per element, from the first removed one on.
+    // Older traces record a truncated list as a null for each element.
     if (newItem === null) { while (list.length > 0 && (list.at(-1) ?? null) === null) list.pop(); }
     return list;
   }
   const object = typeof container === "object" && container !== null ? container : {};
-  return {
-    ...object,
-    [name]: setAtPath((object as Record<string, unknown>)[name], inner, newValue),
-  };
+  const { [name]: old, ...others } = object as Record<string, unknown>;
+  const value = setAtPath(old, inner, newValue);
+  return value === undefined ? others : { ...object, [name]: value };
 }

@@ -1,4 +1,5 @@
-import { describeEvent, formatDataBriefly } from "@/components/describe_event.ts";
+import { describeEvent } from "@/components/describe_event.ts";
+import { formatDataBriefly } from "@/components/format_trace_data.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace, TraceEvent } from "@/engine/types.ts";
 import type { MessagePath } from "./collect_messages.ts";

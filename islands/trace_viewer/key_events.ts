@@ -1,4 +1,5 @@
 import { isFaultOrRepair } from "@/engine/counterexamples/fold_events.ts";
+import { listKeptSteps } from "@/engine/counterexamples/kept_steps.ts";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
 
 /** Maximum number of events of a run that the diagram shows completely at first. */
@@ -10,22 +11,22 @@ export const UNFOLDED_EVENTS_MAX = 12;
 const CAUSES_MIN = 3;
 
 /**
- * Returns the rows of the events that explain a run: the faults and the causes of the failure or,
- * if nothing failed, the events that changed something.
+ * Returns the rows of the events that explain a run: the named steps, the faults and the causes of the
+ * failure or, if nothing failed, the events that changed something.
  */
-export function findKeyEvents(
-  { trace: { events, slug }, slice, culprit }: Counterexample,
-): Set<number> {
+export function findKeyEvents(counterexample: Counterexample, message?: string): Set<number> {
+  const { trace: { events, slug }, slice, culprit } = counterexample;
   // A learner's monitor watches all nodes, so any event can cause its mistake.
   const isMonitorFailure = culprit > 0 && slug.startsWith("judge-");
   if (events.length <= UNFOLDED_EVENTS_MAX || isMonitorFailure) return new Set(events.keys());
   const causes = new Set(slice);
+  const kept = culprit > 0 ? listKeptSteps(counterexample, message) : new Set();
   const isKeyEvent = slice.length >= CAUSES_MIN
     ? ({ step }: TraceEvent) => causes.has(step)
     : createRepetitionFilter();
   return new Set(
     events.flatMap((event, row) =>
-      isKeyEvent(event) || event.step === culprit || (culprit > 0 && isFaultOrRepair(event))
+      isKeyEvent(event) || kept.has(event.step) || (culprit > 0 && isFaultOrRepair(event))
         ? [row]
         : []
     ),

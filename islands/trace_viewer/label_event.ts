@@ -2,21 +2,21 @@ import { isOrder, listPrevented } from "@/components/describe_crash.ts";
 import {
   describeCanCommit,
   describeEvent,
-  formatDataBriefly,
+  describeFairTime,
   isLocalEventCommand,
   isNumberedTimer,
   isPeerInstruction,
   isUndefined,
-  listShownFields,
   readCommandContent,
   readLinkEnds,
   readNoteData,
 } from "@/components/describe_event.ts";
+import { formatDataBriefly, listShownFields } from "@/components/format_trace_data.ts";
 import { formatLoggedValues } from "@/components/ConsoleOutput.tsx";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { REPORT_LABEL } from "@/lib/judging/watch_run.ts";
-import { isFault } from "./is_fault.ts";
+import { isFault } from "@/components/is_fault.ts";
 
 /**
  * Returns short lines for an event's mark: what happened, and how the node reacted. They omit the
@@ -90,7 +90,7 @@ export function labelNetworkEvent(events: readonly TraceEvent[], row: number): s
   const earlierEvents = events.slice(0, row);
   const wasFaultless = earlierEvents.findLastIndex(({ kind }) => kind === "settle") >
     earlierEvents.findLastIndex(isFault);
-  return wasFaultless ? "still no faults" : labelEvent(event)[0];
+  return wasFaultless ? "still no faults" : describeFairTime(event, events);
 }
 
 /** Formats everything that the program logged in a step, in one line. */

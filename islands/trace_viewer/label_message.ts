@@ -1,5 +1,6 @@
 import { isOrder } from "@/components/describe_crash.ts";
-import { isUndefined, listShownFields } from "@/components/describe_event.ts";
+import { isUndefined } from "@/components/describe_event.ts";
+import { listShownFields } from "@/components/format_trace_data.ts";
 import { readEngineFields, toEngineName } from "./engine_names.ts";
 import { formatShort } from "./label_event.ts";
 

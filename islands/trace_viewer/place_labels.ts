@@ -17,6 +17,8 @@ export interface PlacedLabel {
 /** An arrow with the complete text of its label, or "" for none. */
 export interface LabeledArrow extends ArrowCurve {
   readonly text: string;
+  /** True if its label comes before those of other arrows, and may cover something if it must. */
+  readonly isRequired?: boolean;
 }
 
 const FONT_SIZE = 12;
@@ -59,6 +61,10 @@ const SHORTENING_COST_MAX = 0.4;
  * of its length is close to other arrows.
  */
 const BELOW_OR_LEFT_COST = 0.15;
+/** Cost of a required label that covers a text with all of its length, or leaves the diagram. */
+const COVERING_COST = 10;
+/** Room for a required label, or one beside a node's arrow to itself, on any arrow, in pixels. */
+const SHORT_ARROW_LABEL_WIDTH = 110;
 
 /**
  * Places the label of each arrow so that it covers no other text and is not beside another arrow.
@@ -74,22 +80,26 @@ export function placeLabels(
     arrows.map((arrow) => arrow.text === "" ? [] : listPointsAlong(arrow, ARROW_POINT_SPACING)),
   );
   const isNearLane = ({ x }: Point) => laneXs.some((lane) => Math.abs(lane - x) < LANE_TO_TEXT_MIN);
-  return arrows.map((arrow, index) => {
+  const placeLabel = (arrow: LabeledArrow, index: number) => {
     let bestLabel: PlacedLabel | undefined;
-    let costMin = SHARE_NEAR_OTHERS_MAX;
+    let costMin = arrow.isRequired ? Infinity : SHARE_NEAR_OTHERS_MAX;
     for (const { label, cost } of listPossibleLabels(arrow)) {
       if (cost >= costMin) continue;
       const points = listPointsAlongLabel(label);
-      if (points.some(({ x }) => x < 0 || x > width)) continue;
       const arrowCount = points.filter((point) => arrowMap.isNear(point, index)).length;
       const laneCount = points.filter(isNearLane).length;
-      const totalCost = cost + (arrowCount + laneCount / 2) / points.length;
-      if (totalCost >= costMin || points.some((point) => textMap.isNear(point, arrow))) continue;
-      [bestLabel, costMin] = [label, totalCost];
+      const nearCost = cost + (arrowCount + laneCount / 2) / points.length;
+      if (nearCost >= costMin) continue;
+      const covered = points.filter((at) => at.x < 0 || at.x > width || textMap.isNear(at, arrow));
+      const totalCost = nearCost +
+        (covered.length && 1 + COVERING_COST * covered.length / points.length);
+      if (totalCost < costMin) [bestLabel, costMin] = [label, totalCost];
     }
     if (bestLabel !== undefined) textMap.add(listPointsAlongLabel(bestLabel), arrow);
     return bestLabel;
-  });
+  };
+  const required = arrows.map((arrow, index) => arrow.isRequired && placeLabel(arrow, index));
+  return arrows.map((arrow, index) => required[index] || placeLabel(arrow, index));
 }
 
 /** Parts of the diagram that labels should not cover. */
@@ -113,16 +123,17 @@ interface PossibleLabel {
 
 /** Yields the labels that an arrow can have, the best first: shorter texts need less room. */
 function* listPossibleLabels(arrow: LabeledArrow): Generator<PossibleLabel> {
-  const { from, to, text } = arrow;
+  const { from, to, text, isRequired } = arrow;
   if (text === "") return;
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const roomForText = length - 2 * ARROW_END_SPACE;
+  const widthMin = isRequired || from.x === to.x ? SHORT_ARROW_LABEL_WIDTH : 0;
+  const roomForText = Math.max(length - 2 * ARROW_END_SPACE, widthMin);
   const texts = [roomForText, ...SHORT_LABEL_WIDTHS.filter((width) => width < roomForText)]
     .map((width) => shortenLabel(text, (each) => estimateTextWidth(each, FONT_SIZE) <= width));
   for (const [index, labelText] of [...new Set(texts)].entries()) {
     if (labelText.endsWith("…") && (index > 0 || labelText.length < 5)) continue;
     const width = estimateTextWidth(labelText, FONT_SIZE);
-    const fractionMin = (width / 2 + ARROW_END_SPACE) / length;
+    const fractionMin = Math.min(1, (width / 2 + ARROW_END_SPACE) / length);
     for (const isBelowOrLeft of [false, true]) {
       const cost = Math.min(index * SHORTENING_COST, SHORTENING_COST_MAX) +
         (isBelowOrLeft ? BELOW_OR_LEFT_COST : 0);

@@ -3,7 +3,7 @@ import type { InitialNodeState } from "@/engine/counterexamples/replay_request.t
 import type { NodeId, TraceEvent } from "@/engine/types.ts";
 
 /**
- * Finds the scripted peers: nodes that send what a script says instead of running the learner's
+ * For traces that do not list their provided nodes. Finds the scripted peers: nodes that send what a script says instead of running the learner's
  * program. Their state says nothing about the program.
  */
 export function findScriptedPeers(

@@ -9,7 +9,7 @@ import {
   isText,
 } from "@/lib/data_shapes.ts";
 
-/** Data in a link to a counterexample: everything except the program, which stays private. */
+/** Data in a link to a counterexample: everything except the program and its output. */
 export interface SharedRun {
   /** The property that the check tests, as a sentence. `message` says how the run broke it. */
   readonly promise: string;
@@ -27,7 +27,8 @@ const TEXT_BYTES_MAX = 2_000_000;
 /** Encodes a counterexample as a URL fragment: JSON, deflated, in base64url. */
 export async function encodeSharedRun(shared: SharedRun): Promise<string> {
   const { counterexample } = shared;
-  const text = JSON.stringify({ ...shared, counterexample: { ...counterexample, program: "" } });
+  const withoutProgram = { ...counterexample, program: "", output: undefined };
+  const text = JSON.stringify({ ...shared, counterexample: withoutProgram });
   const bytes = await transformBytes(
     new TextEncoder().encode(text),
     new CompressionStream("deflate-raw"),
@@ -100,14 +101,42 @@ function isCounterexample(value: unknown): boolean {
 
 /** Checks the fields that older links do not have. */
 function hasValidDetails(
-  { label = "", sentence = [], namedSteps = [], position, exception, stall }: Fields,
+  { label = "", sentence = [], namedSteps = [], position, exception, stall, firstNaN }: Fields,
 ): boolean {
   return isText(label) && isList(sentence, isSentencePart) && isList(namedSteps, isNumber) &&
     (position === undefined || isObject(position) && isNumber(position.line)) &&
     (exception === undefined ||
       isObject(exception) && [exception.node, exception.text].every(isText)) &&
-    (stall === undefined || isObject(stall) && isNumber(stall.lastStep) &&
-        isList(stall.repeats, isRepeatedEvent) && isList(stall.nodes, isStalledNode));
+    (firstNaN === undefined || isObject(firstNaN) && isNumber(firstNaN.step) &&
+        [firstNaN.node, firstNaN.place, firstNaN.path].every(isText)) &&
+    (stall === undefined || isStall(stall));
+}
+
+function isStall(value: unknown): boolean {
+  return isObject(value) && [value.lastStep, value.fromStep ?? 0].every(isNumber) &&
+    isList(value.repeats, isRepeatedEvent) && isList(value.nodes, isStalledNode) &&
+    isList(value.exchanges ?? [], isExchange) && isList(value.losses ?? [], isLoss);
+}
+
+function isExchange(value: unknown): boolean {
+  return isObject(value) && isText(value.from) && isList(value.to, isText) &&
+    [value.count, value.sentStep, value.arrivalStep ?? 0, value.arrivalCount].every(isNumber) &&
+    isNamedCount(value.varying) &&
+    isList(value.answers, (answer) => isObject(answer) && isNumber(answer.count));
+}
+
+function isLoss(value: unknown): boolean {
+  return isObject(value) && [value.from, value.to].every(isText) &&
+    [value.sentStep, value.lostStep, value.earlierCount, value.laterCount].every(isNumber);
+}
+
+function isNamedCount(value: unknown): boolean {
+  return value === undefined || isObject(value) && isText(value.name) && isNumber(value.count);
+}
+
+function isProvidedCode(value: unknown): boolean {
+  return isObject(value) && isText(value.field ?? "") &&
+    [value.timers, value.keys, value.types].every((names) => isList(names ?? [], isText));
 }
 
 function isSentencePart(value: unknown): boolean {
@@ -129,7 +158,8 @@ function isRepeatedEvent(value: unknown): boolean {
 function isStalledNode(value: unknown): boolean {
   return isObject(value) && isText(value.node) &&
     [value.restartStep ?? 0, value.lastStep ?? 0].every(isNumber) &&
-    isList(value.timers, (timer) => isObject(timer) && isText(timer.name)) &&
+    isList(value.timers, (each) => isObject(each) && isText(each.name) && isNumber(each.inMs)) &&
+    isNamedCount(value.idleTimer) &&
     isList(
       value.handlers,
       (each) => isObject(each) && isNumber(each.step) && isList(each.lines, isNumber),
@@ -144,6 +174,7 @@ function isOperation(value: unknown): boolean {
 function isTrace(value: unknown): boolean {
   return isObject(value) && value.version === TRACE_VERSION && isList(value.nodes, isText) &&
     Object.values(value.roles ?? {}).every(isText) &&
+    Object.values(value.provided ?? {}).every(isProvidedCode) &&
     isList(value.events, isEvent) && (value.events as unknown[]).length > 0;
 }
 

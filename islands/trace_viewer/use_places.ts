@@ -1,14 +1,21 @@
 import { useMemo } from "preact/hooks";
 import type { Point } from "@/components/Arrow.tsx";
+import { describeEvent, isStayingDown } from "@/components/describe_event.ts";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
-import type { Counterexample, NodeId, TraceEvent } from "@/engine/types.ts";
+import { describeWait, listExplainedSteps } from "@/engine/counterexamples/kept_steps.ts";
+import type { Counterexample, NodeId, Trace, TraceEvent } from "@/engine/types.ts";
 import type { NodeView } from "./cluster_state.ts";
 import type { MessagePath } from "./collect_messages.ts";
 import type { RoleLanes } from "./collect_role_lanes.ts";
 import { formatOutput, labelEvent, labelNetworkEvent } from "./label_event.ts";
 import { createLaneGrid, type LaneGrid, STEP_COLUMN_WIDTH } from "./lane_grid.ts";
 import { type DiagramLayout, insertSpace, stretchRows } from "./lay_out_rows.ts";
-import { LOST_ARROW_SHARE, placeArrows, type PlacedArrow } from "./place_arrows.ts";
+import {
+  LOST_ARROW_SHARE,
+  OPEN_ARROW_HEIGHT,
+  placeArrows,
+  type PlacedArrow,
+} from "./place_arrows.ts";
 import {
   createCenteredText,
   type EventText,
@@ -16,11 +23,14 @@ import {
   measureOverhang,
   placeEventLabel,
 } from "./place_event_label.ts";
+import { selectProgramChanges } from "./select_program_state.ts";
 
 /** Space below the last event, in pixels. */
 export const BOTTOM_SPACE = 8;
 /** Height of the line with the console output of the start, in pixels. */
 const START_OUTPUT_HEIGHT = 18;
+/** Height of the line that says how much time has passed, in pixels. */
+const WAIT_HEIGHT = 20;
 /** Space that an event's label can use above the event's mark, in pixels. */
 const SPACE_ABOVE_MARK = 28;
 /** Width that is enough for most labels, in pixels. */
@@ -73,21 +83,42 @@ export function usePlaces(
       ...texts.flat().flatMap(listPointsAlongText),
       ...listMarks(events, layout, grid),
     ];
-    return placeArrows({ messages, events, nodes, grid, layout, occupiedPoints });
+    const namedRows = listNamedRows(counterexample);
+    return placeArrows({ messages, events, nodes, grid, layout, occupiedPoints, namedRows });
   }, [messages, texts]);
   return { layout, grid, texts, arrows };
 }
 
-/** Returns a layout with space for labels that have more lines than fit between two events. */
+function listNamedRows(counterexample: Counterexample): Set<number> {
+  const steps = counterexample.culprit === 0 ? [] : listExplainedSteps(counterexample);
+  return new Set(steps.map((step) => step - 1));
+}
+
+/**
+ * Returns a layout with space for labels that have more lines than fit between two events, for long
+ * waits, and for the arrows of named steps that end nowhere.
+ */
 function addLabelSpace(options: PlacesOptions, grid: LaneGrid): DiagramLayout {
-  const { layout, logs } = options;
+  const { counterexample, layout, logs, messages } = options;
+  const { events } = counterexample.trace;
+  const namedRows = listNamedRows(counterexample);
+  const openRows = new Set(
+    messages.filter(({ sentRow, endRow }) =>
+      namedRows.has(sentRow) && !layout.isShown[endRow ?? -1]
+    )
+      .map(({ sentRow }) => sentRow),
+  );
   const spaceAbove = new Map<number, number>();
   placeEventLabels(options, grid).forEach((texts, row) => {
-    const overhang = measureOverhang(texts, layout.eventYs[row] - SPACE_ABOVE_MARK);
-    if (overhang > 0) spaceAbove.set(row, overhang);
+    const space = Math.max(0, measureOverhang(texts, layout.eventYs[row] - SPACE_ABOVE_MARK)) +
+      (layout.isShown[row] && describeWait(events, row) !== "" ? WAIT_HEIGHT : 0) +
+      (openRows.has(row - 1) ? OPEN_ARROW_HEIGHT : 0);
+    if (space > 0) spaceAbove.set(row, space);
   });
   const hasStartOutput = (logs[0] ?? []).length > 0;
-  return insertSpace(layout, spaceAbove, hasStartOutput ? START_OUTPUT_HEIGHT : 0);
+  const spaced = insertSpace(layout, spaceAbove, hasStartOutput ? START_OUTPUT_HEIGHT : 0);
+  const spaceBelow = openRows.has(events.length - 1) ? 1.5 * OPEN_ARROW_HEIGHT : 0;
+  return { ...spaced, height: spaced.height + spaceBelow };
 }
 
 /** Returns the centers of the events' marks, which the labels of arrows should not cover. */
@@ -125,13 +156,22 @@ function placeEventLabels(options: PlacesOptions, grid: LaneGrid): EventText[][]
       height: layout.height + BOTTOM_SPACE,
       side: chooseLabelSide(node, from, grid),
       isSending: kind !== "deliver",
-      labels: isRepetition ? [] : labelEvent(event),
+      labels: isRepetition ? [] : labelOwnEvent(event, counterexample.trace),
       isTorn: event.torn,
       consoleOutput: formatOutput(logs[step] ?? []),
       newRole: lanes.newRoles.get(row) ?? "",
       failureLabel: eventFailure,
     });
   });
+}
+
+/** Labels an event with the changes of the learner's fields, and not those of a wrapper. */
+function labelOwnEvent(event: TraceEvent, trace: Trace): string[] {
+  if (isStayingDown(event, trace)) {
+    return event.kind === "deliver" ? [] : [describeEvent(event, trace).action.text];
+  }
+  const changes = selectProgramChanges({ provided: trace.provided?.[event.node!] }, event.changes);
+  return labelEvent({ ...event, changes });
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { Button } from "@/components/Button.tsx";
+import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { WARM_UP_MINUTES, WARM_UP_TITLES } from "@/lib/warm_ups.ts";
 import Continue from "../Continue.tsx";
 import { useHydration } from "../figures/kit/use_is_hydrated.ts";
@@ -68,6 +69,7 @@ function CodePanel({ state }: { state: WarmUpState }) {
         <span>The figure runs {describeProgram(state)}.</span>
       </div>
       <Report state={state} />
+      <ProgramOutput output={state.report?.output} class="pt-2" />
       {((hasComeBack && state.isRight) || state.program.kind === "exercise") && (
         <p class="pt-3">
           <Continue after={`warm-up/${name}`} />

@@ -1,3 +1,4 @@
+import { OutputBuffer } from "@/engine/counterexamples/output_buffer.ts";
 import type { Data } from "@/engine/types.ts";
 import { formatData } from "@/engine/world/format_data.ts";
 import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
@@ -57,6 +58,8 @@ export class LearnerProgram implements Program {
   problem: string | undefined;
   /** Reason why the program cannot run at all, such as a syntax error. */
   fatalProblem: string | undefined;
+  /** The program's output so far. */
+  readonly printed = new OutputBuffer();
   readonly #outcomes = new Map<string, CallOutcome>();
   readonly #openCalls = new Map<string, OpenCall>();
   readonly #listeners = new Set<() => void>();
@@ -137,14 +140,15 @@ export class LearnerProgram implements Program {
     for (const listener of this.#listeners) listener();
   }
 
-  #send(calls: readonly ProgramCall[]): Promise<CallsAnswer> {
+  async #send(calls: readonly ProgramCall[]): Promise<CallsAnswer> {
     const { source, exports } = this.code;
     const problem = new TextEncoder().encode(source).length > SOURCE_BYTES_MAX
       ? `Your code is too long. The limit is ${SOURCE_SIZE_MAX}.`
       : this.fatalProblem;
-    return problem === undefined
-      ? this.client.ask({ source, exports, calls })
-      : Promise.resolve({ problem });
+    if (problem !== undefined) return { problem };
+    const answer = await this.client.ask({ source, exports, calls });
+    for (const text of answer.printed ?? []) this.printed.add([text]);
+    return answer;
   }
 
   #checkOutcome(outcome: CallOutcome, { call, check }: OpenCall): CallOutcome {

@@ -1,5 +1,6 @@
 import { asset } from "fresh/runtime";
 import { useEffect, useLayoutEffect, useReducer, useRef, useState } from "preact/hooks";
+import type { Output } from "@/engine/types.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { saveStopDone } from "../chapter/progress.ts";
 import { CallClient } from "../run/call_client.ts";
@@ -16,6 +17,8 @@ import { createFunctionCode, type LearnerCode, type WarmUp } from "./warm_up.ts"
 export interface RunReport {
   readonly kind: "running" | "wrong" | "right" | "loaded";
   readonly text: string;
+  /** The program's output in this run. */
+  readonly output?: Output;
 }
 
 /** A warm-up with its state on the page. */
@@ -56,7 +59,7 @@ export function useWarmUp(warmUp: WarmUp): WarmUpState {
       report: { kind: "wrong", text: message },
     }));
     if (runNumber !== lastRunNumber.current) return program?.close();
-    setReport(report);
+    setReport({ ...report, output: program?.printed.output });
     // The figure keeps its program if the new one cannot run at all.
     if (program === undefined || program.fatalProblem !== undefined) return program?.close();
     setRunning({ program, isRight: report.kind === "right" });

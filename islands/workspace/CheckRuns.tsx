@@ -97,14 +97,12 @@ function OpenableCheck(
 ) {
   const { check, isFirst, isOpen, toggle, readProgram, jump, markLines, checkHints } = props;
   const { name, promise, verdict, message, counterexample, submission = props.submission } = check;
-  // The result of a saved test has a name of its own, but its run names the check.
-  const checkName = counterexample?.check ?? name;
   const hint = (
     <div class="mt-1 flex flex-wrap items-baseline gap-x-5 empty:hidden">
       {verdict === "failed" && (
         <CheckHint
           checkHints={checkHints}
-          checkName={checkName}
+          failure={check}
           place={isFirst ? "first" : "later"}
           class="min-w-0 leading-snug"
         />

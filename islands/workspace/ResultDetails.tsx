@@ -1,4 +1,6 @@
-import type { SourcePosition } from "@/engine/types.ts";
+import { ProgramOutput } from "@/components/ProgramOutput.tsx";
+import { sortChecks } from "@/components/sort_checks.ts";
+import type { Output, SourcePosition } from "@/engine/types.ts";
 import { CheckProgressBar } from "../live/CheckProgressBar.tsx";
 import { Demos } from "../trace_viewer/Demos.tsx";
 import { CheckRuns } from "./CheckRuns.tsx";
@@ -32,6 +34,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
       <p class="pb-3 pl-[3.125rem] empty:hidden">
         <JumpButton place={findErrorPosition(status)} jump={jump} />
       </p>
+      <ProgramOutput {...findOutput(status)} class="program-output px-4 pb-2" />
       {hasPassed && !graded?.isEarlier && (
         <Demos slug={slug} language={language} readProgram={read} onLines={markLines} />
       )}
@@ -40,7 +43,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
           key={getResultKey(status)}
           language={language}
           checks={checks}
-          submission={graded?.submission.id}
+          submission={status.kind === "grading" ? status.id : graded?.submission.id}
           // An open check replays its run on the server. For an earlier submission, wait until the
           // learner asks for that.
           startsClosed={graded?.isEarlier ?? false}
@@ -52,6 +55,16 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
       )}
     </>
   );
+}
+
+/** Returns the output of the first failing run, or else that of the simplest public run. */
+function findOutput(status: RunStatus): { output: Output | undefined; about?: string } {
+  const { counterexample } = sortChecks(listChecks(status)).find((each) => each.counterexample) ??
+    {};
+  const output = counterexample?.output ??
+    (status.kind === "ran" && "output" in status.outcome ? status.outcome.output : undefined);
+  if (!output?.lines.some(({ step }) => step !== undefined)) return { output };
+  return { output, about: counterexample ? "of the first failing run" : "of the first run" };
 }
 
 /** Returns where a program that cannot be loaded has its error. Checks have their own positions. */
@@ -67,9 +80,11 @@ const resultKeys = new WeakMap<RunStatus, number>();
 
 /**
  * Returns a different key for each result, so that each one starts with its first failed check
- * open.
+ * open. A verdict has the key of its first failure, whose run the learner may be reading.
  */
-function getResultKey(status: RunStatus): number {
+function getResultKey(status: RunStatus): number | string {
+  if (status.kind === "grading") return status.id;
+  if (status.kind === "graded") return status.submission.id;
   const key = resultKeys.get(status) ?? ++lastKey;
   resultKeys.set(status, key);
   return key;

@@ -22,6 +22,7 @@ export interface Submission {
   readonly createdAt: string;
   readonly state: "queued" | "running" | "done";
   readonly verdict: SubmissionVerdict | null;
+  readonly firstFailure?: CheckResult;
 }
 
 /** A submission in the list of attempts, which contains only part of its verdict. */

@@ -4,6 +4,7 @@ import type { RunStatus } from "./use_run_result.ts";
 /** Returns the results of the checks; empty if nothing was checked yet. */
 export function listChecks(status: RunStatus): readonly RunCheckResult[] {
   if (status.kind === "ran" && status.outcome.kind === "done") return status.outcome.checks;
+  if (status.kind === "grading") return [status.gradingStatus.firstFailure ?? []].flat();
   return status.kind === "graded" ? status.submission.verdict?.checks ?? [] : [];
 }
 

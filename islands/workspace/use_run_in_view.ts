@@ -3,7 +3,8 @@ import { useEffect, useRef } from "preact/hooks";
 
 /**
  * Returns a ref for an open check. If the lower edge of the pane cuts off the check's diagram or
- * its controls, the check scrolls to the top, so that its cause and its run come first.
+ * its state, the check scrolls to the top, so that its cause and its run come first. It does not if
+ * the program's output stands above it.
  */
 export function useRunInView(isOpen: boolean): RefObject<HTMLLIElement> {
   const check = useRef<HTMLLIElement>(null);
@@ -21,10 +22,11 @@ export function useRunInView(isOpen: boolean): RefObject<HTMLLIElement> {
     // The check grows when its run and the details of its cause have loaded, and when its pane is
     // shown.
     const observer = new ResizeObserver(() => {
-      const controls = element.querySelector(".trace-controls");
-      if (controls === null) return;
+      const panels = element.querySelector(".trace-panels");
+      const hasOutput = !wasClosed.current && pane.querySelector(".program-output") !== null;
+      if (panels === null || hasOutput) return;
       const { top, bottom } = pane.getBoundingClientRect();
-      if (controls.getBoundingClientRect().bottom <= bottom) return;
+      if (panels.getBoundingClientRect().bottom <= bottom) return;
       pane.scrollTop += Math.max(0, element.getBoundingClientRect().top - top);
     });
     observer.observe(element);

@@ -17,7 +17,12 @@ export type RunStatus =
   | { readonly kind: "stopped" }
   | { readonly kind: "ran"; readonly outcome: RunOutcome }
   | { readonly kind: "sending" }
-  | { readonly kind: "grading"; readonly url: string; readonly gradingStatus: GradingStatus }
+  | {
+    readonly kind: "grading";
+    readonly id: string;
+    readonly url: string;
+    readonly gradingStatus: GradingStatus;
+  }
   | {
     readonly kind: "graded";
     readonly url: string;

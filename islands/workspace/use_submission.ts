@@ -57,7 +57,7 @@ export function useSubmission(
       const standing = displayedState(gradingStatus.progress.state);
       const attempt = { id, language, createdAt, standing, score: null, comments: 0 };
       setAttempts((previous) => [attempt, ...previous.filter((other) => other.id !== id)]);
-      operation.show({ kind: "grading", url, gradingStatus });
+      operation.show({ kind: "grading", id, url, gradingStatus });
     };
     showProgress({ progress: { state: "queued" }, isDisconnected: false });
     try {

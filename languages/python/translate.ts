@@ -37,7 +37,7 @@ const TEXT_FIELDS = new Set(["message", "promise", "label", "sentence", "before"
 /** Fields of a result that contain data of the program. */
 const DATA_FIELDS = new Set(["payload", "fields"]);
 /** Fields that go back to the engine, or that Python has written. */
-const UNCHANGED_FIELDS = new Set(["schedule", "choices", "logs"]);
+const UNCHANGED_FIELDS = new Set(["schedule", "choices", "logs", "output", "provided"]);
 
 /** Translates a sentence, or a text in Markdown. */
 export function translateText(text: string, api: string): string {
@@ -74,6 +74,7 @@ class Translator {
   result(value: unknown, key = ""): unknown {
     if (UNCHANGED_FIELDS.has(key)) return value;
     if (DATA_FIELDS.has(key)) return this.#data(value);
+    if (key === "varying" || key === "firstNaN") return this.#fieldNames(Object(value));
     if (typeof value === "string") return TEXT_FIELDS.has(key) ? this.text(value) : value;
     if (key === "sentence" && Array.isArray(value)) return this.#sentence(value);
     if (Array.isArray(value)) return value.map((item) => this.result(item, key));
@@ -91,12 +92,21 @@ class Translator {
     );
   }
 
-  #change({ path, before, after }: Record<string, unknown>): object {
+  #change({ path, before, after, ...rest }: Record<string, unknown>): object {
     return {
       path: this.#translateNames(String(path)),
       before: this.#data(before),
       after: this.#data(after),
+      ...rest,
     };
+  }
+
+  /** Translates the texts of an object that names a field of the program's data. */
+  #fieldNames(value: object): object {
+    return Object.fromEntries(
+      Object.entries(value)
+        .map(([key, part]) => [key, typeof part === "string" ? this.#translateNames(part) : part]),
+    );
   }
 
   #data(value: unknown): unknown {

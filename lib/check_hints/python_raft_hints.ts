@@ -9,5 +9,5 @@ export const PYTHON_REPLICATION_HINTS = {
   "ignores-no-command":
     "What does `on_command` do on a node that is not the leader? It must answer with `Reply(ok=False)`, or pass the command on.",
   "no-exception":
-    "Read the error, and look at the index that the line uses. Can `next_index` fall below 1, or the commit index pass the end of the log? For index 0, `log[index - 1]` fails on an empty log, and is the last entry of any other. An entry whose command is `None` has no client.",
+    "Can `next_index` fall below 1, or the commit index pass the end of the log? For index 0, `log[index - 1]` fails on an empty log, and is the last entry of any other. An entry whose command is `None` has no client.",
 };

@@ -27,7 +27,7 @@ export const ELECTION_HINTS: CheckHints = {
   "answers-heartbeats":
     "Answer every `AppendEntries` of your own term with an `AppendEntriesReply`.",
   "progress":
-    "If nobody starts an election, look for a node without an election timer, or one that relies on the clock, which may jump. If elections keep failing, check that each has a new term and a new timeout from `context.random`. If leaders keep changing, check that a leader stops its own election timer.",
+    "If nobody starts an election, look for a node without an election timer. A node must not rely on the clock, which may jump. If elections keep failing, check that each has a new term and a new timeout from `context.random`. If leaders keep changing, check that a leader stops its own election timer.",
   "tells-own-log":
     "`lastLogIndex` and `lastLogTerm` describe the last entry of the candidate's log. Indices count from 1, and both fields are 0 for an empty log.",
   "leads-when-elected":
@@ -95,7 +95,7 @@ export const REPLICATION_HINTS: CheckHints = {
   "majority-is-enough":
     "Some nodes never answer in this run. More than half of all nodes, including the leader itself, must be enough both to win an election and to commit an entry.",
   "no-exception":
-    "Read the error, and look at the index that the line uses. Can `nextIndex` fall below 1, or the commit index pass the end of the log? An entry whose command is `null` has no client.",
+    "Can `nextIndex` fall below 1, or the commit index pass the end of the log? An entry whose command is `null` has no client.",
 };
 
 export const PERSISTENCE_HINTS: CheckHints = {
@@ -113,5 +113,5 @@ export const PERSISTENCE_HINTS: CheckHints = {
   "leader-completeness":
     "If the entry disappeared in a crash, check that every node saves it before it counts as a copy, including the leader that appended it. Otherwise, check how voters compare logs: last terms first, then last indices.",
   "no-exception":
-    "Read the error, and look at what the node has loaded. `context.load` returns `undefined` at the first start. A crash between two saves leaves one new value and one old one, which may not fit together.",
+    "`context.load` returns `undefined` at the first start. A crash between two saves leaves one new value and one old one, which may not fit together.",
 };

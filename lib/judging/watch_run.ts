@@ -1,6 +1,7 @@
 import type { Scenario } from "@/engine/suite.ts";
 import type { Context, Data, Node, NodeId, Observation } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
+import { markProvided } from "@/engine/world/provided_code.ts";
 
 /** Class that the learner's file must export in exercises about writing a monitor. */
 export const EXPORTS = { Monitor: "class" } as const;
@@ -67,14 +68,17 @@ class Watcher {
 }
 
 /**
- * A node whose events are passed to the learner's monitor. All fields are private, so the trace
+ * A node whose events are passed to the learner's monitor. Its other fields are private, so the trace
  * shows nothing that the monitor cannot see.
  */
 class WatchedNode implements Node {
+  readonly monitor: LearnersMonitor;
   readonly #node: Node;
   readonly #observe: (observation: Observation) => void;
 
   constructor(context: Context, watcher: Watcher, create: (context: Context) => Node) {
+    markProvided(this, { field: "monitor", isShared: true });
+    this.monitor = watcher.monitor;
     const observe = (observation: Observation) => watcher.observe(context, observation);
     this.#observe = observe;
     this.#node = create({

@@ -101,7 +101,11 @@ async function readSharedRun(encoded: unknown): Promise<SharedRun> {
 async function toSharedCounterexample(
   { promise, message, counterexample: sentCounterexample, language }: SharedRun,
 ): Promise<NewShare> {
-  const counterexample = toPublicCounterexample({ ...sentCounterexample, program: "" });
+  const counterexample = toPublicCounterexample({
+    ...sentCounterexample,
+    program: "",
+    output: undefined,
+  });
   // Stored links to runs of TypeScript programs have a hash without the language.
   const publicRun = {
     promise,

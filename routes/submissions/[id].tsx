@@ -52,7 +52,11 @@ export default define.page<typeof handler>((
       past={past}
       showsPoints={showsPoints}
     >
-      <LiveSubmission id={submission.id} state={submission.state} />
+      <LiveSubmission
+        id={submission.id}
+        state={submission.state}
+        showsFailure={submission.firstFailure !== undefined}
+      />
     </SubmissionReport>
   </SubmissionPage>
 ));

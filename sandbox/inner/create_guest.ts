@@ -92,6 +92,8 @@ export function createGuest(
       return line === undefined ? undefined : { line };
     },
     withLineListener: (onLine) => createGuest(source, exports, { onLine }),
+    withLogListener: (onLog) =>
+      source.includes("console") ? createGuest(source, exports, { onLog }) : undefined,
     readPrivateFields: (instance) => meter.readPrivateFields(instance),
   };
 }

@@ -34,6 +34,7 @@ import * as languages from "./migrations/0031_languages.ts";
 import * as checkoffs from "./migrations/0032_checkoffs.ts";
 import * as heartbeats from "./migrations/0033_heartbeats.ts";
 import * as upgradeNotices from "./migrations/0034_upgrade_notices.ts";
+import * as firstFailures from "./migrations/0035_first_failures.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -76,6 +77,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0032_checkoffs": checkoffs,
   "0033_heartbeats": heartbeats,
   "0034_upgrade_notices": upgradeNotices,
+  "0035_first_failures": firstFailures,
 };
 
 /**

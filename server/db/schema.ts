@@ -166,6 +166,10 @@ export interface SubmissionTable {
    * Exceeding a time or memory limit does not count.
    */
   deaths: number;
+  /** JSON of a `FirstFailure`, from its confirmation until the verdict. */
+  first_failure: Generated<string | null>;
+  /** 1 once it has had a first look, and waits for its whole grading: see `first_failures.ts`. */
+  is_postponed: Generated<number>;
 }
 
 /** The current verdict of a submission, which has at most one. */

@@ -6,7 +6,7 @@ import {
   LANGUAGES,
   locateFiles,
 } from "@/languages/languages.ts";
-import { type CheckHints, DEFAULT_HINTS } from "@/lib/check_hints/check_hints.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { importFile } from "@/lib/import_file.ts";
 import { splitHints } from "@/lib/split_hints.ts";
 import type { Wording } from "@/lib/wording.ts";
@@ -53,7 +53,7 @@ export async function readLanguageFiles(
   );
   if (api === undefined) return undefined;
   const translate = (text: string) => language.translateText?.(text, api) ?? text;
-  const translatedHints = Object.entries({ ...DEFAULT_HINTS, ...exercise.checkHints })
+  const translatedHints = Object.entries(exercise.checkHints ?? {})
     .map(([check, hint]) => [check, translate(hint)]);
   const wording = await readWording(root, slug, language);
   return {

@@ -2,7 +2,7 @@ import { HttpError } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
-import { type CheckHints, findCheckHint } from "@/lib/check_hints/check_hints.ts";
+import { type CheckHints, selectCheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { GradingService, Submission } from "./grading_service.ts";
 import { readExerciseIn } from "./read_exercise_in.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
@@ -35,8 +35,7 @@ export async function findFailedCheck(
   const title = exercise?.title ?? submission.slug;
   // The page sends them to the browser, and other hints would reveal the names of hidden checks.
   const allHints = exercise && (await readExerciseIn(exercise, submission.language)).checkHints;
-  const hint = findCheckHint(allHints, name);
-  const checkHints = hint === undefined ? {} : { [name]: hint };
+  const checkHints = selectCheckHints(allHints ?? {}, [name]);
   const { id: submissionId, language } = submission;
   return { title, checkHints, submissionId, language, check: { ...check, counterexample } };
 }

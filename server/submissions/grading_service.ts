@@ -38,7 +38,7 @@ import { RequestError } from "@/server/http/request_error.ts";
 import { decodeDraft, decodeSource } from "./decode_source.ts";
 import { assertLanguageOffered } from "./read_language.ts";
 import { handlePeerMessage, withChangeFeed, withPeerBroadcast } from "./queue/peer_messages.ts";
-import type { SubmissionVerdict } from "./grader/verdict.ts";
+import type { FirstFailure, SubmissionVerdict } from "./grader/verdict.ts";
 import { ChangeFeed } from "./queue/change_feed.ts";
 import { startGradingWorkers } from "./queue/worker.ts";
 
@@ -54,10 +54,12 @@ export interface Submission {
   readonly createdAt: string;
   readonly state: "queued" | "running" | "done";
   readonly verdict: SubmissionVerdict | null;
+  /** Only until there is a verdict. */
+  readonly firstFailure?: FirstFailure;
 }
 
 /** A submission in a list, with only the outcome of its verdict. */
-export interface Attempt extends Omit<Submission, "source" | "verdict"> {
+export interface Attempt extends Omit<Submission, "source" | "verdict" | "firstFailure"> {
   readonly verdict: Pick<SubmissionVerdict, "verdict" | "score"> | null;
   /** The first check that failed, if any. */
   readonly failed?: string;
@@ -406,5 +408,6 @@ function toSubmission(row: StoredSubmission): Submission {
     createdAt: row.created_at,
     state: row.state,
     verdict: row.json === null ? null : JSON.parse(row.json) as SubmissionVerdict,
+    ...row.first_failure !== null && { firstFailure: JSON.parse(row.first_failure) },
   };
 }

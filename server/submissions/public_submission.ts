@@ -4,7 +4,10 @@ import type { Submission } from "./grading_service.ts";
 import type { SubmissionVerdict } from "./grader/verdict.ts";
 
 /** The fields of a submission that its learner may see. */
-export type PublicSubmission = Omit<Submission, "learnerId">;
+export type PublicSubmission = Omit<Submission, "learnerId" | "firstFailure"> & {
+  /** The first check that has failed. Only until there is a verdict. */
+  readonly firstFailure?: CheckResult;
+};
 
 /**
  * Returns the fields of a submission that a learner may see. An allowlist: new fields stay private
@@ -18,7 +21,8 @@ export function toPublicSubmission(
   submission: Submission,
   names: HiddenNamesRule,
 ): PublicSubmission {
-  const { id, learnerName, slug, language, source, createdAt, state, verdict } = submission;
+  const { id, learnerName, slug, language, source, createdAt, state, verdict, firstFailure } =
+    submission;
   return {
     id,
     learnerName,
@@ -28,6 +32,7 @@ export function toPublicSubmission(
     createdAt,
     state,
     verdict: verdict === null ? null : toPublicVerdict(verdict, names),
+    ...firstFailure && { firstFailure: showCheck(firstFailure.check, firstFailure.place, names) },
   };
 }
 
@@ -45,14 +50,16 @@ function toPublicVerdict(verdict: SubmissionVerdict, names: HiddenNamesRule): Su
     ...position && { position },
     score,
     ...scoreReason !== undefined && { scoreReason },
-    checks: checks.map((check, place) => {
-      const isNamed = names === "all" || (names === "failed" && check.verdict === "failed");
-      return isNamed ? toPublicCheck(check) : hideCheckName(toPublicCheck(check), place);
-    }),
+    checks: checks.map((check, place) => showCheck(check, place, names)),
     hashes: { submission, grader, engine },
     seeds,
     stats: { schedules, events, states, milliseconds, ...times && { times: toPublicTimes(times) } },
   };
+}
+
+function showCheck(check: CheckResult, place: number, names: HiddenNamesRule): CheckResult {
+  const isNamed = names === "all" || (names === "failed" && check.verdict === "failed");
+  return isNamed ? toPublicCheck(check) : hideCheckName(toPublicCheck(check), place);
 }
 
 /** Description of a check whose name is hidden. */
@@ -75,11 +82,12 @@ function hideCheckName(check: CheckResult, place: number): CheckResult {
 
 /** Returns the real name of a check, given the name that the learner sees. */
 export function resolveCheckName(
-  verdict: Pick<SubmissionVerdict, "checks"> | null,
+  { verdict, firstFailure }: Pick<Submission, "verdict" | "firstFailure">,
   shownName: string,
 ): string {
-  const place = shownName.match(/^hidden-(\d{1,4})$/)?.[1];
-  return verdict?.checks[Number(place) - 1]?.name ?? shownName;
+  const place = Number(shownName.match(/^hidden-(\d{1,4})$/)?.[1]) - 1;
+  const check = firstFailure?.place === place ? firstFailure.check : verdict?.checks[place];
+  return check?.name ?? shownName;
 }
 
 function toPublicTimes(times: NonNullable<SubmissionVerdict["stats"]["times"]>): typeof times {
@@ -105,14 +113,23 @@ export function toPublicCounterexample(counterexample: Counterexample): Countere
   const { check, plan, seed, schedule, program, trace, culprit, slice, doomedFrom, isDoomProved } =
     counterexample;
   const { label, sentence, namedSteps, position, exception, stall, operations } = counterexample;
-  const { version, slug, nodes, roles, events } = trace;
+  const { firstNaN, output } = counterexample;
+  const { version, slug, nodes, roles, provided, events } = trace;
   return {
     check,
     plan,
     seed,
     schedule,
     program,
-    trace: { version, slug, seed: trace.seed, nodes, ...roles && { roles }, events },
+    trace: {
+      version,
+      slug,
+      seed: trace.seed,
+      nodes,
+      ...roles && { roles },
+      ...provided && { provided },
+      events,
+    },
     culprit,
     slice,
     ...doomedFrom === undefined ? {} : { doomedFrom },
@@ -124,5 +141,7 @@ export function toPublicCounterexample(counterexample: Counterexample): Countere
     ...exception && { exception },
     ...stall && { stall },
     ...operations && { operations },
+    ...firstNaN && { firstNaN },
+    ...output && { output },
   };
 }

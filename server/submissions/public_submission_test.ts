@@ -66,7 +66,7 @@ Deno.test("resolveCheckName() returns the check's real name", () => {
   const { verdict } = SUBMISSION;
 
   assert.deepEqual(
-    ["hidden-2", "merge", "hidden-9", "x"].map((name) => resolveCheckName(verdict, name)),
+    ["hidden-2", "merge", "hidden-9", "x"].map((name) => resolveCheckName({ verdict }, name)),
     ["merge", "merge", "hidden-9", "x"],
   );
 });

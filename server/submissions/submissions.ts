@@ -11,13 +11,15 @@ export interface StoredSubmission
   readonly learner_name: string;
   /** JSON of the verdict. */
   readonly json: string | null;
+  readonly first_failure: string | null;
 }
 
 export async function findSubmission(
   db: Database,
   id: string,
 ): Promise<StoredSubmission | undefined> {
-  return await selectSubmissions(db).where("submissions.id", "=", id).executeTakeFirst();
+  return await selectSubmissions(db).where("submissions.id", "=", id)
+    .select("submissions.first_failure").executeTakeFirst();
 }
 
 /** A submission without source and verdict, which can be megabytes. Used in lists. */

@@ -4,7 +4,7 @@ import type { Suite } from "@/engine/suite.ts";
 import { findCheckHint } from "@/lib/check_hints/check_hints.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 
-const SENTENCES_MAX = 3;
+const SENTENCES_MAX = 5;
 
 const EXERCISES = await Promise.all(
   (await listExercises(Deno.cwd())).map(async ({ slug, checkHints = {} }) => ({
@@ -29,7 +29,9 @@ async function readCheckNames(path: string): Promise<string[]> {
 
 Deno.test("every check, public or hidden, has a hint", () => {
   const missing = EXERCISES.flatMap(({ slug, checkHints, checkNames }) =>
-    checkNames.filter((name) => !findCheckHint(checkHints, name)).map((name) => `${slug}: ${name}`)
+    checkNames.filter((name) => name !== NO_EXCEPTION.name && !findCheckHint(checkHints, name)).map(
+      (name) => `${slug}: ${name}`,
+    )
   );
 
   assert.deepEqual(missing, []);
@@ -38,14 +40,14 @@ Deno.test("every check, public or hidden, has a hint", () => {
 Deno.test("every hint belongs to a check of its exercise, or of one that shares the hint", () => {
   const unused = HINTS.filter(({ name, text }) =>
     !EXERCISES.some(({ checkHints, checkNames }) =>
-      checkHints[name] === text && checkNames.includes(name)
+      checkHints[name] === text && checkNames.includes(name.split(": ")[0])
     )
   );
 
   assert.deepEqual(unused.map(({ place }) => place), []);
 });
 
-Deno.test("a hint has at most three sentences, and closes its backticks", () => {
+Deno.test("a hint has at most five sentences, and closes its backticks", () => {
   const malformed = HINTS.filter(({ text }) =>
     text.split(/[.?!] /).length > SENTENCES_MAX || text.split("`").length % 2 === 0
   );

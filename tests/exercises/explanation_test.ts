@@ -129,3 +129,12 @@ Deno.test("a failure's message names the cause", async (test) => {
     });
   }
 });
+
+Deno.test("a merge of vector clocks that loses an event is marked at that event", async () => {
+  const source = await readMutant("vector-clock", "merge_loses_last");
+  const { checks } = await runHiddenSuite("vector-clock", source, ["merge-covers"]);
+  const { culprit, label, sentence = [] } = checks[1].counterexample!;
+  const lostEvent = sentence.findLast((part) => typeof part !== "string" && "step" in part)!;
+
+  assert.deepEqual([culprit, label], [lostEvent.step, "merge loses this event"]);
+});

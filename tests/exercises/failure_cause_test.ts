@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { CounterexampleSteps } from "@/components/CounterexampleSteps.tsx";
-import { describeStall, formatSentence } from "@/components/describe_stall.ts";
+import { describeStall } from "@/components/describe_stall.ts";
+import { formatSentence } from "@/components/sentence.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
 import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
 import { runSuite } from "@/engine/run_suite.ts";
@@ -76,10 +77,10 @@ Deno.test("a failure of progress has the loop, and the state and lines of the id
 
 Deno.test("learners read who ignored whom, in which state, and in which lines", () => {
   assert.match(
-    formatSentence(describeStall(failure.counterexample!)!.summary),
+    describeStall(failure.counterexample!)!.summary.map(formatSentence).join(" "),
     new RegExp(
-      '^Lock n1 received `{type: "acquire"}` \\d+ times from Worker n3, and sent nothing. ' +
-        'Lock n1 restarted at step \\d+. In the end, it holds `holder: "n3"`, and has no timer.$',
+      "Worker n3 sent `acquire` to Lock n1 \\d+ times\\..* Lock n1 restarted at step \\d+\\. " +
+        'In the end, Lock n1 holds `holder: "n3"`, and has no timer\\.$',
     ),
   );
   assert.match(
@@ -111,6 +112,16 @@ Deno.test("a counterexample from before these fields still opens, with its crash
 
   assert.equal(validateCounterexample(old), undefined);
   assert.match(text, /Lock n1 crashes.*fails after this/);
+});
+
+Deno.test("a stall from before exchanges were counted claims no copies of its last message", () => {
+  const { stall } = failure.counterexample!;
+  const old = { ...stall!, exchanges: undefined, losses: undefined, fromStep: undefined };
+
+  assert.match(
+    formatStall({ ...failure.counterexample!, stall: old }),
+    /Lock n1 received \d+ messages of one type from Worker n3\. The last was `acquire`, and it sent nothing/,
+  );
 });
 
 Deno.test("an exception and an endless loop have a position in the program", () => {

@@ -4,6 +4,7 @@ import { RaftNode } from "@/islands/figures/kit/raft_node.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { PROFILES } from "@/engine/world/fault_profile.ts";
 import { Recorder } from "@/engine/world/recorder.ts";
+import type { Change } from "@/engine/world/to_json.ts";
 import {
   createWorld,
   recordWalk,
@@ -158,8 +159,11 @@ Deno.test("a trace lists causes before their effects", () => {
 // ---- Pinned hashes: if one changes, learners' stored replays no longer work ------------------
 
 async function hashOf(value: unknown): Promise<string> {
-  // Replays ignore this field: see `isSameEvent`.
-  const text = JSON.stringify(value, (key, part) => key === "prevented" ? undefined : part);
+  // The first traces lack these details, and replays ignore them: see `isSameEvent`.
+  const text = JSON.stringify(value, (key, part) => {
+    if (key === "prevented" || key === "isRemoved") return undefined;
+    return key === "changes" ? part.filter((each: Change) => each.before !== each.after) : part;
+  });
   const bytes = new TextEncoder().encode(text);
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
   return Array.from(digest.slice(0, 8), (byte) => byte.toString(16).padStart(2, "0")).join("");

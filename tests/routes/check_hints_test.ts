@@ -1,5 +1,6 @@
 /** The hints for failed checks on the pages of an exercise and of a submission. */
 import assert from "node:assert/strict";
+import { resolveCheckName } from "@/server/submissions/public_submission.ts";
 import {
   createTestCounterexample,
   createTestEvent,
@@ -31,7 +32,9 @@ const VERDICT = {
       ...CHECK,
       name: "merge-covers",
       verdict: "failed",
-      counterexample: createTestCounterexample([createTestEvent(1, { payload: "tick" })]),
+      counterexample: createTestCounterexample([createTestEvent(1, { payload: "tick" })], {
+        check: "merge-covers",
+      }),
     },
   ],
   hashes: { submission: "", grader: "", engine: "" },
@@ -88,4 +91,25 @@ Deno.test("hints do not reveal the checks whose names a cohort hides", () =>
     for (const html of [...workspaces, await read("/submissions/s1")]) {
       assert.doesNotMatch(html, /merge-covers|Keep every name/);
     }
+  }));
+
+Deno.test("a first failure reaches events, page and replays, without a name that is hidden", () =>
+  withFakeSite(async (site) => {
+    const read = await createLearner(site, "none");
+    const firstFailure = { place: 1, check: VERDICT.checks[1] };
+    Object.assign(site.grading.all[0], { state: "queued", verdict: null, firstFailure });
+    site.grading.follow = (_, follower, end) => {
+      follower({ state: "queued", hasFailingRun: true });
+      follower({ state: "running", hasFailingRun: true });
+      Promise.all([read("/api/submissions/s1"), read("/submissions/s1")]).then(end);
+      return () => {};
+    };
+
+    const events = await read("/api/submissions/s1/events");
+    const page = await read("/submissions/s1");
+
+    assert.equal(events.match(/^event: failure\ndata: \{"name":"hidden-2"/gm)?.length, 1);
+    assert.match(page, /id="check-hidden-2"/);
+    assert.doesNotMatch(events + page, /merge-covers/);
+    assert.equal(resolveCheckName({ verdict: null, firstFailure }, "hidden-2"), "merge-covers");
   }));

@@ -59,7 +59,10 @@ Deno.test("everybody gets an exercise's files in a language, but no hint of a hi
     assert.deepEqual(Object.keys(files), ["starter", "api", "checkHints"]);
     assert.equal(files.starter, await Deno.readTextFile("exercises/gcounter/python/starter.py"));
     assert.equal(files.api, await Deno.readTextFile("exercises/gcounter/python/api.py"));
-    assert.ok("no-exception" in files.checkHints && !("merge-inflationary" in files.checkHints));
+    assert.ok(
+      "no-exception: RangeError|ValueError" in files.checkHints &&
+        !("merge-inflationary" in files.checkHints),
+    );
     assert.equal((await get("/api/exercises/gcounter/files?language=cobol")).status, 400);
     assert.equal((await get("/api/exercises/..%2Fsolutions/files?language=python")).status, 404);
   }));

@@ -128,9 +128,13 @@ async function createRealisticLoad(submissions: number): Promise<SimulatedLoad> 
 }
 
 /** Reads the duration of each phase, or the CPU time of child processes, from the server's log. */
-function readPhaseTimes(log: string, field: "times" | "cpuMs"): Map<string, number[]> {
+function readPhaseTimes(
+  log: string,
+  field: "times" | "cpuMs",
+  event = "graded",
+): Map<string, number[]> {
   const valuesByPhase = new Map<string, number[]>();
-  for (const line of log.split("\n").filter((text) => text.includes('"event":"graded"'))) {
+  for (const line of log.split("\n").filter((text) => text.includes(`"event":"${event}"`))) {
     const msByPhase = JSON.parse(line)[field] as Record<string, number> | undefined;
     for (const [name, ms] of Object.entries(msByPhase ?? {})) {
       valuesByPhase.set(name, [...valuesByPhase.get(name) ?? [], ms]);
@@ -173,6 +177,7 @@ function createLoadBenchmarks(
         unit: "verdicts a second",
       },
     ),
+    createTimeBenchmark("failing-run-p50", measurements.failureTimesMs, 0.5),
     createTimeBenchmark("verdict-p50", measurements.verdictTimesMs, 0.5, 1_500),
     createTimeBenchmark("verdict-p99", measurements.verdictTimesMs, 0.99, 6_000),
     createTimeBenchmark("page-p50", measurements.pageTimesMs, 0.5),
@@ -203,7 +208,7 @@ function createCpuBenchmarks(
 ): [string, Benchmark][] {
   const method =
     "CPU time for a verdict under the load above, of all threads, on average: of the " +
-    "server, of the learners, and of each child where a program was graded to the end.";
+    "server, of the learners, and of each child of a whole verdict or of a first failure.";
   const createBenchmark = (
     name: string,
     value: number,
@@ -219,6 +224,9 @@ function createCpuBenchmarks(
     createBenchmark("learners", cpuMs.learners / verdictTimesMs.length),
     ...[...readPhaseTimes(log, "cpuMs")].map(([name, values]) =>
       createBenchmark(`${name}-child`, mean(values))
+    ),
+    ...[...readPhaseTimes(log, "cpuMs", "first-failure")].map(([name, values]) =>
+      createBenchmark(`${name}-child-of-failure`, mean(values))
     ),
   ];
 }

@@ -18,6 +18,8 @@ export interface SimulatedLoad {
 /** Results of a load test. Response times are in milliseconds, until the last byte. */
 export interface LoadMeasurements {
   readonly verdictTimesMs: number[];
+  /** For the programs that fail a check: the time until the first failing run. */
+  readonly failureTimesMs: number[];
   readonly pageTimesMs: number[];
   readonly draftTimesMs: number[];
   /** Descriptions of failed requests. There should be none. */
@@ -32,6 +34,9 @@ export interface LoadMeasurements {
 
 // Deno has this function, but its type definitions do not.
 const { cpuUsage } = Deno as unknown as { cpuUsage(): { user: number; system: number } };
+
+/** Matches the start of an event with a failing run. */
+const FAILING_RUN = /event: failure|"counterexample":\{/;
 
 /** Time between saving a draft and submitting it. */
 const DRAFT_TO_SUBMISSION_MS = 1_000;
@@ -50,6 +55,7 @@ export async function simulateLearners(
 ): Promise<LoadMeasurements> {
   const measurements: LoadMeasurements & { tookMs: number; cpuMs: LoadMeasurements["cpuMs"] } = {
     verdictTimesMs: [],
+    failureTimesMs: [],
     pageTimesMs: [],
     draftTimesMs: [],
     failures: [],
@@ -141,9 +147,20 @@ class Learner {
   submit(source: string): Promise<void> {
     return this.#enqueue(() =>
       this.#measure(this.#measurements.verdictTimesMs, async () => {
+        const startMs = performance.now();
         const { slug } = this.#load;
         const { id } = JSON.parse(await this.#send("/api/submissions", "POST", { slug, source }));
-        const events = await this.#send(`/api/submissions/${id}/events`, "GET");
+        let hasRun = false;
+        const events = await this.#send(
+          `/api/submissions/${id}/events`,
+          "GET",
+          undefined,
+          (text) => {
+            if (hasRun || !FAILING_RUN.test(text)) return;
+            hasRun = true;
+            this.#measurements.failureTimesMs.push(performance.now() - startMs);
+          },
+        );
         if (!events.includes("\nevent: verdict\n")) throw new Error("received no verdict");
       })
     );
@@ -170,12 +187,21 @@ class Learner {
     }
   }
 
-  async #send(path: string, method: string, body?: unknown): Promise<string> {
+  async #send(
+    path: string,
+    method: string,
+    body?: unknown,
+    onText?: (part: string) => void,
+  ): Promise<string> {
     const headers: Record<string, string> = { Cookie: this.#cookie };
     if (body !== undefined) headers["Content-Type"] = "application/json";
     const init = { method, headers, body: body === undefined ? undefined : JSON.stringify(body) };
     const response = await fetch(this.#url + path, init);
-    const text = await response.text();
+    let text = "";
+    for await (const part of response.body?.pipeThrough(new TextDecoderStream()) ?? []) {
+      text += part;
+      onText?.(part);
+    }
     if (!response.ok) {
       throw new Error(`${method} ${path}: ${response.status} ${text.slice(0, 200)}`);
     }

@@ -1,4 +1,4 @@
-import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
+import { countRows } from "@/engine/counterexamples/fold_events.ts";
 import { readFailureSentence } from "@/engine/counterexamples/read_failure_sentence.ts";
 import { listNamedNodes, listNamedSteps } from "@/engine/counterexamples/split_sentence.ts";
 import { type Grader, GradingAbortedError } from "@/server/submissions/grader/grader.ts";
@@ -152,7 +152,7 @@ export function checkCounterexample(
   const { name, message, promise, counterexample } = check;
   const events = counterexample?.trace.events ?? [];
   const complaints: string[] = [];
-  const rowCount = counterexample === null ? 0 : foldEvents(counterexample, message).length;
+  const rowCount = counterexample === null ? 0 : countRows(counterexample, message);
   if (rowCount === 0 || rowCount > COUNTEREXAMPLE_EVENTS_MAX) {
     complaints.push(
       `shows ${rowCount} events after folding repeats: expected 1 to ${COUNTEREXAMPLE_EVENTS_MAX}`,

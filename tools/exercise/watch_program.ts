@@ -6,6 +6,7 @@ import type { RunOutcome } from "@/islands/run/protocol.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { formatChecks } from "../grade/format_verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
+import { formatOutput } from "../terminal/format_run.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import type { RuntimeInput } from "./runtime_input.ts";
 import {
@@ -28,6 +29,8 @@ export interface WatchOptions {
   /** Command to suggest for a program that passes all public checks. */
   readonly nextCommand: string;
   readonly checkHints?: CheckHints;
+  /** True: a failing run has a row for every step. */
+  readonly isUnfolded?: boolean;
 }
 
 /** Runs the public checks now and after each save, forever. A new save stops the current run. */
@@ -74,10 +77,11 @@ function showProgress({ schedules, events }: Stats): void {
 function printResults(
   outcome: RunOutcome,
   tookMs: number,
-  { nextCommand, checkHints }: WatchOptions,
+  { nextCommand, checkHints, isUnfolded }: WatchOptions,
 ): void {
   showProgressLine("");
   const time = new Date().toTimeString().slice(0, 8);
+  if (outcome.output !== undefined) console.log(`${formatOutput(outcome.output)}\n`);
   if (outcome.kind !== "done") {
     console.log(`${time}  ${outcome.kind}\n\n  ${escapeControlCharacters(outcome.reason)}\n`);
     return;
@@ -92,7 +96,8 @@ function printResults(
   if (unfinishedCheck !== undefined) {
     console.log(`  ${escapeControlCharacters(unfinishedCheck.message)}\n`);
   }
-  console.log(`${formatChecks(checks, process.stdout.isTTY === true, checkHints)}\n`);
+  const hasColor = process.stdout.isTTY === true;
+  console.log(`${formatChecks(checks, { hasColor, checkHints, isUnfolded })}\n`);
   if (verdict === "passed") console.log(`To run the hidden checks: ${nextCommand}\n`);
 }
 

@@ -4,14 +4,10 @@
  */
 import "@/sandbox/inner/lockdown.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { type Guest, GuestError, LimitExceededError } from "@/engine/world/guest.ts";
-import { locateImage } from "@/languages/images.ts";
-import type { CreateGuest } from "@/languages/language.ts";
-import { getLanguage, type LanguageName, locateFiles } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
-import { RUNTIMES } from "@/sandbox/runtimes.ts";
+import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
+import { loadProgram } from "../check/load_program.ts";
 import { type ExpectedFailure, findCatchingPlan } from "./find_catching_plan.ts";
 
 export type CatchJob = TestProgram & ExpectedFailure;
@@ -21,7 +17,6 @@ const workerScope = self as unknown as {
   onmessage: (event: MessageEvent<CatchJob>) => void;
   postMessage(result: CatchResult): void;
 };
-const openRuntimes: Partial<Record<LanguageName, CreateGuest>> = {};
 
 workerScope.onmessage = async ({ data }) => workerScope.postMessage(await catchProgram(data));
 
@@ -40,15 +35,4 @@ async function catchProgram(job: CatchJob): Promise<CatchResult> {
     if (!(error instanceof GuestError || error instanceof LimitExceededError)) throw error;
     return { complaint: `${path} must fail ${fails}, but cannot be judged: ${error.message}` };
   }
-}
-
-async function loadProgram({ exports }: Suite, program: TestProgram): Promise<Guest> {
-  const language = getLanguage(program.language);
-  const createGuest = openRuntimes[language.name] ??= RUNTIMES[language.name](
-    language.imagePackages && await Deno.readFile(await locateImage(ROOT, language)),
-  );
-  const api = await Deno.readTextFile(locateFiles(program.slug, language).api);
-  const guest = createGuest({ source: program.source, api, exports });
-  guest.instantiate();
-  return guest;
 }

@@ -1,20 +1,15 @@
-import { describeEvent, type Phrase } from "@/components/describe_event.ts";
-import { describeFailedEvent } from "@/components/describe_failed_event.ts";
+import { describeFirstNaN } from "@/components/describe_first_nan.ts";
 import { describeResults } from "@/components/describe_results.ts";
-import { foldEvents, isFaultOrRepair } from "@/engine/counterexamples/fold_events.ts";
-import { type CheckHints, findCheckHint } from "@/lib/check_hints/check_hints.ts";
-import { nameNode } from "@/engine/counterexamples/name_node.ts";
-import type { CheckResult, Counterexample, TraceEvent } from "@/engine/types.ts";
+import { formatSentence } from "@/components/sentence.ts";
+import type { CheckResult } from "@/engine/types.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
+import { chooseHint } from "@/components/choose_hint.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { formatOperations } from "../terminal/format_operations.ts";
+import { formatRun } from "../terminal/format_run.ts";
 import { formatStall } from "../terminal/format_stall.ts";
-
-/**
- * Maximum number of rows to print. Of longer traces, only the faults and the last rows are
- * shown, since these contain the failure.
- */
-const EVENTS_SHOWN_MAX = 40;
+import { type Color, createPaint, type Paint } from "../terminal/paint.ts";
 
 const SIGN_BY_VERDICT: Readonly<Record<CheckResult["verdict"], { sign: string; color: Color }>> = {
   passed: { sign: "✓", color: "green" },
@@ -23,14 +18,17 @@ const SIGN_BY_VERDICT: Readonly<Record<CheckResult["verdict"], { sign: string; c
   "not run": { sign: "·", color: "dim" },
 };
 
-const TERMINAL_COLORS = { green: 32, red: 31, yellow: 33, dim: 2, bold: 1 } as const;
-type Color = keyof typeof TERMINAL_COLORS;
-type Paint = (text: string, color: Color) => string;
-
-export interface FormatOptions {
-  readonly title: string;
+export interface ChecksFormat {
   readonly hasColor: boolean;
   readonly checkHints?: CheckHints;
+  /** True: runs have a row for every step, and all of their data. */
+  readonly isUnfolded?: boolean;
+  /** A failure that was printed before the verdict. */
+  readonly printedFailure?: CheckResult;
+}
+
+export interface FormatOptions extends ChecksFormat {
+  readonly title: string;
 }
 
 /**
@@ -43,33 +41,36 @@ export function formatVerdict(verdict: SubmissionVerdict, options: FormatOptions
     formatHeadline(verdict, options.title, paint),
     formatSummary(verdict),
     verdict.reason === "" ? "" : indentText(escapeControlCharacters(verdict.reason), "  "),
-    formatChecks(verdict.checks, options.hasColor, options.checkHints),
+    formatChecks(verdict.checks, options),
     paint(formatFooter(verdict), "dim"),
   ];
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
 /** Formats checks for a terminal: a list of all, then the counterexample of each failed one. */
-export function formatChecks(
-  checks: readonly CheckResult[],
-  hasColor: boolean,
-  checkHints?: CheckHints,
-): string {
-  const paint = createPaint(hasColor);
-  const failed = checks.filter((check) => check.verdict === "failed");
+export function formatChecks(checks: readonly CheckResult[], format: ChecksFormat): string {
+  const { printedFailure } = format;
+  const failures = checks.filter(({ verdict, message }) =>
+    verdict === "failed" && message !== printedFailure?.message
+  );
   const parts = [
-    formatCheckList(checks, paint),
+    formatCheckList(checks, createPaint(format.hasColor)),
     // Later failures often follow from the first, so their hints would point away from the cause.
-    ...failed.flatMap((check, index) => [
-      formatFailure(check, paint),
-      index === 0 ? formatHint(findCheckHint(checkHints, check.name), paint) : "",
-    ]),
+    ...failures.map((check, index) =>
+      index === 0 && printedFailure === undefined
+        ? formatFirstFailure(check, format)
+        : formatFailure(check, format)
+    ),
   ];
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
-function createPaint(hasColor: boolean): Paint {
-  return (text, color) => hasColor ? `\x1b[${TERMINAL_COLORS[color]}m${text}\x1b[0m` : text;
+/** Formats a failed check with its run and its hint. */
+export function formatFirstFailure(check: CheckResult, format: ChecksFormat): string {
+  const hint = chooseHint(format.checkHints, check);
+  const label = createPaint(format.hasColor)("Hint:", "bold");
+  return formatFailure(check, format) +
+    (hint === undefined ? "" : `\n\n  ${label} ${escapeControlCharacters(hint)}`);
 }
 
 function formatHeadline(verdict: SubmissionVerdict, title: string, paint: Paint): string {
@@ -96,55 +97,20 @@ function formatCheckList(checks: readonly CheckResult[], paint: Paint): string {
   }).join("\n");
 }
 
-function formatFailure(check: CheckResult, paint: Paint): string {
-  const head = `${paint(SIGN_BY_VERDICT.failed.sign, "red")} ${paint(check.name, "bold")}`;
-  const message = indentText(escapeControlCharacters(check.message), "  ");
+function formatFailure(check: CheckResult, { hasColor, isUnfolded }: ChecksFormat): string {
+  const paint = createPaint(hasColor);
+  const name = escapeControlCharacters(check.name);
+  const head = `${paint(SIGN_BY_VERDICT.failed.sign, "red")} ${paint(name, "bold")}`;
   const { counterexample } = check;
+  const firstNaN = counterexample && formatSentence(describeFirstNaN(counterexample));
+  const text = [firstNaN, check.message].filter(Boolean).join("\n");
+  const message = indentText(escapeControlCharacters(text), "  ");
   if (counterexample === null) return `${head}\n${message}`;
-  const events = formatEvents(counterexample, check.message, paint);
+  const events = formatRun(counterexample, check.message, { paint, isUnfolded });
   const { operations } = counterexample;
   const bars = operations && indentText(formatOperations(operations), "    ");
   const stall = counterexample.stall && indentText(formatStall(counterexample), "  ").trimEnd();
   return [`${head}\n${message}`, stall, bars, events].filter(Boolean).join("\n\n");
-}
-
-function formatEvents(counterexample: Counterexample, message: string, paint: Paint): string {
-  const { trace, trace: { events } } = counterexample;
-  const nameOf = ({ node }: TraceEvent) => node === null ? "" : nameNode(trace, node);
-  const rows = foldEvents(counterexample, message).filter((row, index, { length }) =>
-    index >= length - EVENTS_SHOWN_MAX ||
-    (row.kind === "fold" ? row.events : [row]).some(isFaultOrRepair)
-  );
-  const shownEvents = rows.flatMap((row) => row.kind === "fold" ? row.events : [row]);
-  const stepWidth = String(events.length).length;
-  const nodeWidth = Math.max(0, ...shownEvents.map((event) => nameOf(event).length));
-  const label = counterexample.label === undefined
-    ? ""
-    : paint(` (${escapeControlCharacters(describeFailedEvent({ counterexample }))})`, "red");
-  const lines = rows.flatMap((event) => {
-    if (event.kind === "fold") return [`    ${paint(event.title, "bold")}: ${event.summary}`];
-    const { action, effects } = describeEvent(event, trace);
-    const isCulprit = event.step === counterexample.culprit;
-    const mark = isCulprit ? paint("▸", "red") : " ";
-    const linePrefix = `  ${mark} ${String(event.step).padStart(stepWidth)}  ` +
-      `${escapeControlCharacters(nameOf(event)).padEnd(nodeWidth)}  `;
-    const effectIndent = " ".repeat(4 + stepWidth + 2 + nodeWidth + 2);
-    return [
-      linePrefix + formatPhrase(action) + (isCulprit ? label : ""),
-      ...effects.map((effect) => paint(`${effectIndent}  ${formatPhrase(effect)}`, "dim")),
-    ];
-  });
-  const hiddenCount = events.length - shownEvents.length;
-  return [...hiddenCount > 0 ? [paint(`    ... ${hiddenCount} steps before`, "dim")] : [], ...lines]
-    .join("\n");
-}
-
-function formatPhrase({ text, data }: Phrase): string {
-  return escapeControlCharacters([text, data].filter((part) => part !== "").join(": "));
-}
-
-function formatHint(hint: string | undefined, paint: Paint): string {
-  return hint === undefined ? "" : `  ${paint("Hint:", "bold")} ${escapeControlCharacters(hint)}`;
 }
 
 function formatFooter(verdict: SubmissionVerdict): string {

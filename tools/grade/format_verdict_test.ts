@@ -105,7 +105,7 @@ Deno.test("formatChecks() prints repeated steps as one line", () => {
   const events = Array.from({ length: 100 }, (_, row) => ({ ...delivery, step: row + 1 }));
   const long = { ...counterexample, trace: { ...counterexample.trace, events }, culprit: 100 };
 
-  const text = formatChecks([{ ...failed, counterexample: long }], false);
+  const text = formatChecks([{ ...failed, counterexample: long }], options);
 
   assert.match(text, / 1 {2}n1 [^]*\n {4}Steps 2 to 99: like step 1, 98 more times\n {2}▸ 100 /);
 });
@@ -119,6 +119,34 @@ Deno.test("formatVerdict() prints the hints of failed checks only", () => {
 });
 
 Deno.test("formatChecks() has a hint for an exception, even if the exercise has none", () => {
-  assert.match(formatChecks([{ ...failed, name: "no-exception" }], false), /Hint: Read the error/);
-  assert.doesNotMatch(formatChecks([{ ...failed, name: "constructor" }], false), /Hint/);
+  const format = (name: string) =>
+    formatChecks([{ ...failed, name, message: "KeyError: 1", counterexample: null }], options);
+
+  assert.match(format("no-exception"), /Hint: A dict lacks this key/);
+  assert.doesNotMatch(format("constructor"), /Hint/);
+});
+
+Deno.test("formatChecks() can unfold a run, and says when a long time has passed", () => {
+  const delivery = counterexample.trace.events[1];
+  const events = Array.from({ length: 100 }, (_, row) => ({
+    ...delivery,
+    step: row + 1,
+    timeMs: row < 99 ? 0 : 60_000,
+  }));
+  const long = { ...counterexample, trace: { ...counterexample.trace, events }, culprit: 100 };
+
+  const text = formatChecks([{ ...failed, counterexample: long }], {
+    ...options,
+    isUnfolded: true,
+  });
+
+  assert.equal(text.match(/receives from/g)?.length, 100);
+  assert.match(text, /\n {4}60 s later:\n {2}▸ 100 /);
+});
+
+Deno.test("formatVerdict() does not repeat a failure that was printed before it", () => {
+  const text = formatVerdict(verdictWith([passed, failed]), { ...options, printedFailure: failed });
+
+  assert.match(text, /✗ merge-commutative {2}Merging/);
+  assert.doesNotMatch(text, /n1 and n2 differ/);
 });

@@ -3,7 +3,6 @@ import "./add_group_by.ts";
 import { readFile } from "node:fs/promises";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { describeGradingStatus } from "@/islands/live/describe_grading_status.ts";
 import { findLanguageOfFile, getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { VERSION } from "@/server/site/version.ts";
@@ -18,16 +17,15 @@ import { createMissingLanguageError, type LoadRuntime } from "../exercise/runtim
 import type { CheckCommand } from "../exercise/start_public_checks.ts";
 import { watchProgram } from "../exercise/watch_program.ts";
 import { VERDICT_EXIT_CODES } from "../grade/exit_codes.ts";
-import { formatVerdict } from "../grade/format_verdict.ts";
 import { readProgram } from "../grade/read_program.ts";
 import { listNodePermissions } from "../real/node_process.ts";
 import { createRealCommand } from "../real/real_command.ts";
 import { addOwnerToRefusal, describeSubmission } from "../submit/describe_owner.ts";
-import { awaitVerdict, sendProgram } from "../submit/site_client.ts";
+import { awaitAndPrintVerdict } from "../submit/print_verdict.ts";
+import { sendProgram } from "../submit/site_client.ts";
 import { SubmitError } from "../submit/submit_error.ts";
 import { quoteArgument } from "../terminal/quote_argument.ts";
 import { type Command, runAndReport } from "../terminal/run_command.ts";
-import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 import { fetchImage } from "./fetch_image.ts";
 import { locateCache } from "./locate_cache.ts";
@@ -42,8 +40,8 @@ const COMMAND_NAME = "Deno" in globalThis
 
 const HELP = `Solve the exercises of ${SITE_URL} in your own editor.
 
-  ${COMMAND_NAME} SLUG [FOLDER] [--language python]
-  ${COMMAND_NAME} submit SLUG [FILE]
+  ${COMMAND_NAME} SLUG [FOLDER] [--language python] [--unfold]
+  ${COMMAND_NAME} submit SLUG [FILE] [--unfold]
   ${COMMAND_NAME} real
   ${COMMAND_NAME} logout
 
@@ -52,6 +50,7 @@ program. The second one submits your program, and waits for the verdict. SLUG is
 as vector-clock. Both also work inside the exercise's folder, and keep the files that you changed.
 The first submission signs you in through your browser. logout signs you out, and revokes the token.
 real runs your store from raft-kv as three processes on this machine: see real --help.
+With --unfold, a failing run is printed with every step, and all of its data.
 
 A new program is TypeScript, unless you add --language python. From then on, the file's ending says
 the language. You need not install Python: the command downloads it from the site, once.
@@ -113,7 +112,12 @@ function createChildCommand(argument: string, denoOptions: readonly string[]): C
   };
 }
 
-async function writeAndWatch(slug: string, folder: string, language: LanguageName): Promise<never> {
+async function writeAndWatch(
+  slug: string,
+  folder: string,
+  language: LanguageName,
+  isUnfolded: boolean,
+): Promise<never> {
   const { files, checkHints } = await readEdition(slug, language);
   const written = await writeExerciseFolder({ slug, files }, folder);
   console.log(`${describeWrittenExercise(written)}\n`);
@@ -122,11 +126,12 @@ async function writeAndWatch(slug: string, folder: string, language: LanguageNam
     runtime: await loadRuntime(slug, language),
     command: createCheckCommand(slug),
     checkHints,
+    isUnfolded,
     nextCommand: `${COMMAND_NAME} submit ${slug} ${quoteArgument(written.path)}`,
   });
 }
 
-async function submit(slug: string, file: string): Promise<number> {
+async function submit(slug: string, file: string, isUnfolded: boolean): Promise<number> {
   const source = await readProgram(file);
   const language = findLanguageOfFile(file).name;
   const { checkHints } = await readEdition(slug, language);
@@ -134,17 +139,9 @@ async function submit(slug: string, file: string): Promise<number> {
   const stored = await sendProgram(site, { slug, source, language }).catch((error) => {
     throw addOwnerToRefusal(error, owner);
   });
-  const showProgress = (text: string) => showProgressLine(text, process.stderr);
-  const verdict = await awaitVerdict(
-    site,
-    stored,
-    (waiting) => showProgress(describeGradingStatus(waiting).title),
-  );
-  showProgress("");
   const { title } = (await readExercises())[slug];
-  console.log(
-    formatVerdict(verdict, { title, checkHints, hasColor: process.stdout.isTTY === true }),
-  );
+  const format = { title, checkHints, isUnfolded, hasColor: process.stdout.isTTY === true };
+  const verdict = await awaitAndPrintVerdict(site, stored, format);
   if (owner !== undefined) console.log(`\n${describeSubmission(file, owner)}`);
   console.log(`\n  ${SITE_URL}${stored.url}`);
   if (owner?.hasAccount === false) {
@@ -153,7 +150,10 @@ async function submit(slug: string, file: string): Promise<number> {
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
 
-async function runSubcommand(words: readonly string[], language?: string): Promise<number | void> {
+async function runSubcommand(
+  words: readonly string[],
+  { language, unfold }: { readonly language?: string; readonly unfold: boolean },
+): Promise<number | void> {
   if (words[0] === "logout") {
     if (words.length > 1) throw new UsageError(`Usage: ${COMMAND_NAME} logout`);
     return await signOut(SITE_URL);
@@ -168,21 +168,24 @@ async function runSubcommand(words: readonly string[], language?: string): Promi
   const ownFolder = await findExerciseFolder(slug, process.cwd());
   if (!isSubmission) {
     const folder = path ?? ownFolder;
-    return await writeAndWatch(slug, folder, chooseLanguage(language, folder));
+    return await writeAndWatch(slug, folder, chooseLanguage(language, folder), unfold);
   }
   if (language !== undefined) {
     throw new UsageError("The file's ending says the language: leave out --language");
   }
-  return await submit(slug, path ?? findProgramFile(ownFolder));
+  return await submit(slug, path ?? findProgramFile(ownFolder), unfold);
 }
 
-const OPTIONS = { language: { type: "string" } } as const;
+const OPTIONS = {
+  language: { type: "string" },
+  unfold: { type: "boolean", default: false },
+} as const;
 
 const command: Command<typeof OPTIONS> = {
   help: HELP,
   options: OPTIONS,
   argumentCount: [1, 3],
-  run: ({ language }, words) => runSubcommand(words, language),
+  run: (options, words) => runSubcommand(words, options),
   exitCodeOf(error: unknown) {
     if (error instanceof SubmitError) return error.exitCode;
     return error instanceof RequestError ? VERDICT_EXIT_CODES["not gradable"] : undefined;

@@ -22,7 +22,7 @@ function graded(
   failed: readonly string[],
   message = "n1 at step 1.",
 ): GradedProgram {
-  const counterexample = { trace: { nodes: ["n1"], events: [{}] } };
+  const counterexample = { trace: { nodes: ["n1"], events: [{ effects: [] }] } };
   const checks = failed.map((name) => ({
     name,
     promise: "",

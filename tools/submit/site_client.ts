@@ -2,7 +2,6 @@ import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingStatus } from "@/islands/live/follow_submission.ts";
 import { EVENT_SILENCE_MS_MAX } from "@/islands/live/listen_to_events.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import type { SubmissionProgress } from "@/lib/submission_progress.ts";
 import type { TokenOwner } from "@/lib/token_owner.ts";
 import { VERDICT_EXIT_CODES } from "../grade/exit_codes.ts";
 import { EXIT_USAGE } from "../terminal/usage_error.ts";
@@ -130,19 +129,18 @@ export async function awaitVerdict(
   onWaiting: (waiting: GradingStatus) => void,
 ): Promise<SubmissionVerdict> {
   const sleep = site.sleep ?? pause;
-  let progress: SubmissionProgress = { state: "queued" };
+  let status: GradingStatus = { progress: { state: "queued" }, isDisconnected: false };
   for (let lostConnections = 0; lostConnections < RECONNECTS_MAX; lostConnections++) {
     try {
-      const verdict = await listenForVerdict(site, id, (next) => {
+      const verdict = await listenForVerdict(site, id, (news) => {
         lostConnections = 0;
-        progress = next;
-        onWaiting({ progress, isDisconnected: false });
+        onWaiting(status = { ...status, ...news });
       });
       if (verdict !== undefined) return verdict;
     } catch (error) {
       if (error instanceof SubmitError) throw error;
     }
-    onWaiting({ progress, isDisconnected: true });
+    onWaiting({ ...status, isDisconnected: true });
     await sleep(RECONNECT_DELAY_MS);
   }
   throw new SubmitError(
@@ -183,7 +181,7 @@ export async function* readEvents(
 async function listenForVerdict(
   site: SiteLogin,
   id: string,
-  onProgress: (progress: SubmissionProgress) => void,
+  onNews: (news: Partial<GradingStatus>) => void,
 ): Promise<SubmissionVerdict | undefined> {
   const silenceAbort = new AbortController();
   let silenceTimer: ReturnType<typeof setTimeout> | undefined;
@@ -202,7 +200,8 @@ async function listenForVerdict(
       throw createRefusalError(site, response, body);
     }
     for await (const { event, data } of readEvents(response.body!, restartSilenceTimer)) {
-      if (event === "standing") onProgress(JSON.parse(data));
+      if (event === "standing") onNews({ progress: JSON.parse(data) });
+      if (event === "failure") onNews({ firstFailure: JSON.parse(data) });
       if (event === "verdict") return (JSON.parse(data) as { verdict: SubmissionVerdict }).verdict;
     }
     return undefined;

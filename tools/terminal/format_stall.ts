@@ -1,4 +1,5 @@
-import { describeStall, formatSentence } from "@/components/describe_stall.ts";
+import { describeStall } from "@/components/describe_stall.ts";
+import { formatSentence } from "@/components/sentence.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { escapeControlCharacters } from "./escape_control_characters.ts";
 
@@ -8,7 +9,7 @@ export function formatStall(counterexample: Counterexample): string {
   if (stall === undefined) return "";
   const lines = [
     `${stall.title}:`,
-    ...stall.loop.map((sentence) => `  - ${formatSentence(sentence)}`),
+    ...stall.messages.map((sentence) => `  - ${formatSentence(sentence)}`),
     ...stall.nodes.flatMap(({ state, handlers }) => [
       `  ${formatSentence(state)}`,
       ...handlers.flatMap(({ title, lines }) => [

@@ -25,7 +25,6 @@ const SLOWEST_TESTS = [
   "tests/e2e/workspace/same_trace_test.ts",
   "tests/exercises/every_program_test.ts",
   "tests/exercises/inherited_mutants_test.ts",
-  "tests/exercises/mentions_test.ts",
   "tests/exercises/questions_test.ts",
   "tests/outages/chaos_test.ts",
   "tests/releases",

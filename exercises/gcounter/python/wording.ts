@@ -15,7 +15,7 @@ export default {
       "Which entry does `increment` change on a new replica? If only large amounts go wrong, look for a bit mask or a float that loses digits.",
     "refuses":
       "Check the amount before you change anything, and raise a `ValueError`. `isinstance(amount, int)` rejects fractions, NaN and infinity, but not numbers that are negative or too large.",
-    "no-exception":
-      "Read the error, and look at the line that raised it. An `AttributeError` means that an attribute was never set, and a `KeyError` that a dict lacks a name. If it is your own `ValueError`, the check is too strict: 0 and `AMOUNT_MAX` are valid amounts.",
+    "no-exception: RangeError|ValueError":
+      "If your own check refused the update, it is too strict: 0 and `AMOUNT_MAX` are valid amounts.",
   },
 } satisfies Wording;

@@ -8,7 +8,5 @@ export default {
   checkHints: {
     "answers":
       "`compare` must return a number on every path, and never `True`, `False` or `None`. A function that ends without `return` returns `None`.",
-    "no-exception":
-      "Read the error, and look at the line that raised it. Names are strings, so you can compare them, but not subtract them. A frozen dataclass cannot be changed: create a new timestamp.",
   },
 } satisfies Wording;

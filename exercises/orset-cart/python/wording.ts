@@ -15,7 +15,7 @@ export default {
       "Check the quantity before you change anything, and raise a `ValueError`. `isinstance(quantity, int)` rejects fractions, NaN and infinity, but not numbers that are below 1 or too large.",
     "names-apart":
       'Keep each article\'s name exactly as you got it. A dict keeps 1 and `"1"` apart, but `str`, f-strings and the keys of JSON do not.',
-    "no-exception":
-      "Read the error, and look at the line that raised it. `sorted` cannot order a mix of numbers and strings, and a remove may name an article that is not in the cart. If it is your own `ValueError`, the check is too strict: every whole number from 1 to `QUANTITY_MAX` is valid.",
+    "no-exception: RangeError|ValueError":
+      "If your own check refused the update, it is too strict: every whole number from 1 to `QUANTITY_MAX` is valid.",
   },
 } satisfies Wording;

@@ -14,7 +14,7 @@ export default {
       "Look at what `increment` and `decrement` change on a new replica, and at how `value` is computed. The result may be negative.",
     "refuses":
       "Check the amount in both `increment` and `decrement` before you change anything, and raise a `ValueError`. `isinstance(amount, int)` rejects fractions, NaN and infinity, but not numbers that are negative or too large.",
-    "no-exception":
-      "Read the error, and look at the line that raised it. If it is your own `ValueError`, the check is too strict: 0 and `AMOUNT_MAX` are valid amounts, and the value may go below zero.",
+    "no-exception: RangeError|ValueError":
+      "If your own check refused the update, it is too strict: 0 and `AMOUNT_MAX` are valid amounts, and the value may go below zero.",
   },
 } satisfies Wording;

@@ -5,6 +5,6 @@ export default {
   checkHints: {
     ...PYTHON_REPLICATION_HINTS,
     "no-exception":
-      "Read the error, and look at what the node has loaded. `context.load` returns `None` at the first start. A crash between two saves leaves one new value and one old one, which may not fit together.",
+      "`context.load` returns `None` at the first start. A crash between two saves leaves one new value and one old one, which may not fit together.",
   },
 } satisfies Wording;

@@ -9,6 +9,6 @@ export default {
     "short-log":
       "Every node takes its own snapshots, again and again, without waiting for the others. Are the entries that a snapshot includes gone both from the disk and from every attribute of your node?",
     "no-exception":
-      "Read the error, and look at the index that the line uses. Is that entry already part of the snapshot, or was it deleted before it was applied? A negative position counts from the end of the list. After `context.restore`, applying continues after the snapshot's index.",
+      "Is the entry that the line reads already part of the snapshot, or was it deleted before it was applied? A negative position counts from the end of the list. After `context.restore`, applying continues after the snapshot's index.",
   },
 } satisfies Wording;

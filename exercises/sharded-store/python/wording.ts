@@ -9,6 +9,6 @@ export default {
   ],
   checkHints: {
     "no-exception":
-      "Read the error, and look at the line that raised it. Entries and messages can be late or repeated, so their shard may be gone by now. `context.config` returns `None` for a configuration that has not reached this group, and a loop over a dict must not remove its keys.",
+      "Entries and messages can be late or repeated, so their shard may be gone by now. `context.config` returns `None` for a configuration that has not reached this group, and a loop over a dict must not remove its keys.",
   },
 } satisfies Wording;

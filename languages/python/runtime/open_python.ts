@@ -7,11 +7,24 @@ import { describeException, type Signature } from "./load_program.ts";
 import type { Handle } from "./object_store.ts";
 import { type Receiver, RunningProgram } from "./running_program.ts";
 
+/** Maximum number of calls of `print` that are kept from the top level of a file. */
+const TOP_LEVEL_LOGS_MAX = 1_000;
+
 /** Runs programs in CPython, compiled to WebAssembly. `docs/languages.md` has the design. */
 export const openPython: OpenRuntime = (bytes) => {
   if (bytes === undefined) throw new Error("Python needs its image");
   const image = unpackImage(bytes);
-  return (program, listeners = {}) => createGuest(new RestartingProgram(image, program), listeners);
+  return (program, listeners = {}) => {
+    const topLevelLogs: unknown[] = [];
+    const keep = (text: unknown) =>
+      topLevelLogs.length < TOP_LEVEL_LOGS_MAX && topLevelLogs.push(text);
+    try {
+      return createGuest(new RestartingProgram(image, program, topLevelLogs, keep), listeners);
+    } catch (error) {
+      for (const text of topLevelLogs) listeners.onLog?.(text);
+      throw error;
+    }
+  };
 };
 
 /** Starts a program again after it has exceeded a limit. Its old objects stay stopped. */
@@ -20,8 +33,14 @@ class RestartingProgram {
   /** By exported name: the class that stands for it in the engine. */
   readonly classes = new Map<string, typeof PythonObject>();
 
-  constructor(readonly image: Image, readonly program: Program) {
-    this.running = new RunningProgram(image, program, 0);
+  /** @param topLevelLogs is filled by `onLog`. The top level runs only once, unlike in TypeScript. */
+  constructor(
+    readonly image: Image,
+    readonly program: Program,
+    readonly topLevelLogs: readonly unknown[],
+    onLog: ProgramListeners["onLog"],
+  ) {
+    this.running = new RunningProgram(image, program, 0, onLog);
     for (const [name, kind] of Object.entries(program.exports)) {
       if (kind === "class") this.classes.set(name, defineClass(this.running.loaded.exports[name]));
     }
@@ -39,7 +58,12 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
   return {
     source: program.program.source,
     literals: program.running.loaded.literals,
-    instantiate: () => createExports(program),
+    instantiate() {
+      if (listeners.onLog !== undefined) {
+        program.topLevelLogs.forEach((text) => listeners.onLog!(text));
+      }
+      return createExports(program);
+    },
     enter: () => program.ensureRunning().enter(listeners),
     leave: () => program.running.leave(),
     explain(thrown) {
@@ -48,6 +72,8 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
     },
     locate: (thrown) => findException(thrown)?.position,
     withLineListener: (onLine) => createGuest(program, { onLine }),
+    withLogListener: (onLog) =>
+      program.program.source.includes("print") ? createGuest(program, { onLog }) : undefined,
     readPrivateFields: (instance) =>
       instance instanceof PythonObject ? [instance.readFields()] : [],
   };

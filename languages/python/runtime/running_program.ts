@@ -43,10 +43,14 @@ export class RunningProgram {
   readonly #initialGlobals: Pickled;
   #installedGlobals: Handle | undefined;
   #caller: Receiver | undefined;
-  #listeners: ProgramListeners = {};
+  #listeners: ProgramListeners;
 
-  /** @throws GuestError, LimitExceededError */
-  constructor(image: Image, program: Program, usedFuel: number) {
+  /**
+   * @param onLog receives what the top level of the file prints.
+   * @throws GuestError, LimitExceededError
+   */
+  constructor(image: Image, program: Program, usedFuel: number, onLog?: ProgramListeners["onLog"]) {
+    this.#listeners = { onLog };
     const python = this.#python = new Interpreter(image);
     const meter = this.meter = new FuelMeter(python, usedFuel);
     this.#connect();

@@ -1,6 +1,11 @@
 import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type { Stats } from "@/engine/types.ts";
-import { DEFAULT_LANGUAGE, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
+import {
+  DEFAULT_LANGUAGE,
+  getLanguage,
+  type LanguageName,
+  LANGUAGES,
+} from "@/languages/languages.ts";
 import { sha256 } from "@/lib/hash_files.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import type { ChildCounts } from "@/sandbox/child_pool.ts";
@@ -18,7 +23,7 @@ import { listExercises, listExerciseSlugs } from "@/server/exercises/exercises.t
 import { type GraderHashes, hashGraders } from "./hash_graders.ts";
 import { type LanguageGrader, openLanguageGrader } from "./language_grader.ts";
 import { readSuiteSummary, selectChecks, type SuiteSummary } from "./suite_summary.ts";
-import type { SubmissionVerdict } from "./verdict.ts";
+import type { FirstFailure, SubmissionVerdict } from "./verdict.ts";
 
 /** Random seed for the runs of every hidden suite. Recorded in each verdict. */
 export const HIDDEN_SUITE_SEED = 20_130_311;
@@ -26,7 +31,7 @@ export const HIDDEN_SUITE_SEED = 20_130_311;
 /** Thrown if grading ended without a verdict, probably not because of the learner's program. */
 export class GradingAbortedError extends Error {
   override name = "GradingAbortedError";
-  constructor(readonly kind: "died" | "not started" | "abandoned", message: string) {
+  constructor(readonly kind: "died" | "not started" | "abandoned" | "postponed", message: string) {
     super(message);
   }
 }
@@ -66,6 +71,16 @@ export interface GradeOptions {
    * called if grading was interrupted.
    */
   readonly onCpu?: (cpuMs: GradingCpuMs) => void;
+  /**
+   * Called with the first failure as soon as it is confirmed, and with the CPU time that this took.
+   * It must not reject.
+   */
+  readonly onFirstFailure?: (failure: FirstFailure, cpuMs: GradingCpuMs) => Promise<void>;
+  /**
+   * If set, grading ends with a GradingAbortedError after the first failure, or after about this much
+   * CPU time without one, unless it is done by then. A slower language gets more.
+   */
+  readonly firstLookMs?: number;
 }
 
 /** Grades programs in sandboxed child processes, without a queue or database. */
@@ -173,7 +188,7 @@ interface GradingContext extends GradedProgram {
 
 async function gradeProgram(
   { slug, source, language, length, summaryOf, log }: GradingContext,
-  { seed = HIDDEN_SUITE_SEED, only, onProgress, onCpu }: GradeOptions,
+  { seed = HIDDEN_SUITE_SEED, only, onProgress, onCpu, onFirstFailure, firstLookMs }: GradeOptions,
 ): Promise<SubmissionVerdict> {
   const startMs = performance.now();
   const header = await createHeader({ slug, source, language });
@@ -181,7 +196,12 @@ async function gradeProgram(
   const verifiedOutcome = await gradeAndVerify({
     run: (job, hooks) => language.run(length, job, hooks),
     job: { slug, source, seed, only },
+    firstLookMs: firstLookMs && firstLookMs * getLanguage(language.name).cpuFactor,
     summary: selectedSummary,
+    onFirstFailure: onFirstFailure && ((check, cpuMs) => {
+      const place = selectedSummary.allChecks.findIndex(({ name }) => name === check.name);
+      return onFirstFailure({ place, check: language.translate(slug, check) }, cpuMs);
+    }),
     onCheck: onProgress && createProgressCounter(
       selectedSummary,
       (progress) => onProgress(language.translate(slug, progress)),
@@ -310,8 +330,12 @@ function toGradingResult(outcome: VerifiedOutcome): GradingResult {
       const { kind, reason, position } = outcome;
       return { ...emptyResult, verdict: kind, reason, position };
     }
-    case "ran out":
-      return { ...emptyResult, verdict: outcome.kind, reason: outcome.reason };
+    case "ran out": {
+      const { kind, reason, keptChecks: checks } = outcome;
+      return { ...emptyResult, verdict: checks ? "failed" : kind, reason, checks: checks ?? [] };
+    }
+    case "stopped":
+      throw new GradingAbortedError("postponed", "Grading stopped after a first look");
     case "our fault":
       // The error may reveal hidden checks, so it only goes to the log.
       return { ...emptyResult, verdict: outcome.kind, reason: GRADER_ERROR_MESSAGE };

@@ -69,7 +69,10 @@ export interface ReplayService {
   ): Promise<readonly ProgramQuestion[]>;
 }
 
-type ReplayedSubmission = Pick<Submission, "slug" | "language" | "source" | "verdict">;
+type ReplayedSubmission = Pick<
+  Submission,
+  "slug" | "language" | "source" | "verdict" | "firstFailure"
+>;
 
 export interface ReplayServiceOptions {
   readonly root: string;
@@ -87,8 +90,9 @@ export function createReplayService(
   { root, run, makeQuestions, log, countReplay }: ReplayServiceOptions,
 ): ReplayService {
   const runInQueue = createReplayQueue();
-  const findCounterexampleRef = ({ verdict }: ReplayedSubmission, name: string) => {
-    const counterexample = verdict?.checks.find((check) => check.name === name)?.counterexample;
+  const findCounterexampleRef = ({ verdict, firstFailure }: ReplayedSubmission, name: string) => {
+    const checks = firstFailure === undefined ? verdict?.checks : [firstFailure.check];
+    const counterexample = checks?.find((check) => check.name === name)?.counterexample;
     if (counterexample === null || counterexample === undefined) {
       throw new RequestError(
         404,

@@ -44,3 +44,10 @@ export function removeVerdictTimes(verdict: SubmissionVerdict): SubmissionVerdic
   const { times: _, ...stats } = verdict.stats;
   return { ...verdict, stats: { ...stats, milliseconds: 0 } };
 }
+
+/** The first check that a submission has failed, before it has a verdict. */
+export interface FirstFailure {
+  /** The check's index in the verdict's list. */
+  readonly place: number;
+  readonly check: CheckResult;
+}

@@ -1,20 +1,27 @@
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import { scoreResults } from "@/engine/scoring/score_results.ts";
 import type { CheckResult } from "@/engine/types.ts";
-import type { ChildHooks, JobOutcome } from "@/sandbox/child.ts";
-import type { ChildJob, ResultsToConfirm } from "@/sandbox/protocol.ts";
-import type { CheckDefinition, SuiteSummary } from "./suite_summary.ts";
+import type { JobOutcome } from "@/sandbox/child.ts";
+import type { ResultsToConfirm } from "@/sandbox/protocol.ts";
+import {
+  confirmFailures,
+  type GradingJob,
+  isSameResult,
+  listClaims,
+  mergeResults,
+} from "./confirm_failures.ts";
+import type { SuiteSummary } from "./suite_summary.ts";
 
 /** Number of runs of each plan that are repeated to confirm a passed check. */
 const SAMPLE_RUNS = 2;
 
-export interface VerificationRequest {
-  /** Runs a job in a new child process. */
-  readonly run: (job: ChildJob, hooks?: ChildHooks) => Promise<JobOutcome>;
-  readonly job: Omit<ChildJob, "nonce" | "confirm">;
-  readonly summary: SuiteSummary;
+export interface VerificationRequest extends GradingJob {
   /** Called with each check that the first child process reports, and its result. */
   readonly onCheck?: (check: Pick<CheckResult, "name" | "verdict">) => void;
+  /** Called with the first failure as soon as it is confirmed, while the other checks go on. */
+  readonly onFirstFailure?: (check: CheckResult, cpuMs: GradingCpuMs) => Promise<void>;
+  /** If set, the first child process may stop early: see `ChildJob`. */
+  readonly firstLookMs?: number;
 }
 
 /** Duration of each phase of grading, in milliseconds. */
@@ -50,8 +57,11 @@ export type VerifiedOutcome = (Exclude<ChildOutcome, { kind: "done" }> | GradedO
    * SECURITY.md.
    */
   readonly incident?: string;
+  /** For a program that ran out: all checks, if some had failed by then. */
+  readonly keptChecks?: readonly CheckResult[];
 };
 
+const NOT_JUDGED = "Not judged: the program exceeded a limit before grading was done.";
 const UNEXPECTED_REPLAY = "A child replayed a run instead of grading";
 
 type GradedOutcome = Omit<Extract<ChildOutcome, { kind: "done" }>, "cpuMs"> & {
@@ -71,21 +81,58 @@ const NO_TIMES: PhaseTimes = { start: 0, prepare: 0, run: 0, shrink: 0, confirm:
 export async function gradeAndVerify(request: VerificationRequest): Promise<VerifiedOutcome> {
   const startMs = performance.now();
   let startupMs = 0;
-  const { run, job, onCheck } = request;
-  const firstOutcome = await run({ ...job, nonce: crypto.randomUUID() }, {
+  const { run, job, onCheck, onFirstFailure, firstLookMs } = request;
+  const failures: CheckResult[] = [];
+  let firstReport: Promise<void> | undefined;
+  const reportFirstFailure = async (failure: CheckResult, first: number) => {
+    const { checks: [check], cpuMs: second } = await confirmFailures(request, [failure]);
+    if (check !== undefined) await onFirstFailure!(check, { first, second });
+  };
+  const firstOutcome = await run({ ...job, firstLookMs, nonce: crypto.randomUUID() }, {
     onAccepted: () => startupMs = performance.now() - startMs,
-    onCheck,
+    onCheck(check, cpuMs) {
+      onCheck?.(check);
+      const isNew = failures.every(({ name }) => name !== check.name);
+      if (check.verdict !== "failed" || check.counterexample === null || !isNew) return;
+      failures.push(check);
+      // An exception ends the suite, so its verdict is just as early.
+      if (onFirstFailure === undefined || check.name === NO_EXCEPTION.name) return;
+      firstReport ??= reportFirstFailure(check, cpuMs);
+    },
   });
-  if (firstOutcome.kind === "played") {
-    return reportIncident(UNEXPECTED_REPLAY, { ...NO_TIMES, start: startupMs });
+  await firstReport;
+  const startTimes = { ...NO_TIMES, start: startupMs };
+  if (firstOutcome.kind === "played") return reportIncident(UNEXPECTED_REPLAY, startTimes);
+  if (firstOutcome.kind === "stopped" && firstLookMs === undefined) {
+    return reportIncident("A child stopped although it had to finish", startTimes);
   }
   if (firstOutcome.kind !== "done") {
-    return { ...firstOutcome, times: { ...NO_TIMES, start: startupMs } };
+    return await keepFailures(request, { ...firstOutcome, times: startTimes }, failures);
   }
   const times = { ...NO_TIMES, ...firstOutcome.times, start: startupMs };
   const error = validateResults(firstOutcome, request.summary);
   if (error !== undefined) return reportIncident(error, times);
-  return await confirmResults(request, firstOutcome, times);
+  return await keepFailures(request, await confirmResults(request, firstOutcome, times), failures);
+}
+
+/** Adds to the outcome of a program that ran out the failures that were found before. */
+async function keepFailures(
+  request: VerificationRequest,
+  outcome: VerifiedOutcome,
+  failures: readonly CheckResult[],
+): Promise<VerifiedOutcome> {
+  if (outcome.kind !== "ran out" || failures.length === 0) return outcome;
+  const { checks } = await confirmFailures(request, failures);
+  const notJudged = {
+    verdict: "not run",
+    message: NOT_JUDGED,
+    counterexample: null,
+    coverage: "",
+  } as const;
+  const keptChecks = request.summary.allChecks.map(({ name, promise }) =>
+    checks.find((check) => check.name === name) ?? { name, promise, ...notJudged }
+  );
+  return checks.length === 0 ? outcome : { ...outcome, keptChecks };
 }
 
 async function confirmResults(
@@ -101,6 +148,7 @@ async function confirmResults(
   );
   const allTimes = { ...times, confirm: performance.now() - startMs };
   if (confirmation.kind === "played") return reportIncident(UNEXPECTED_REPLAY, allTimes);
+  if (confirmation.kind === "stopped") return reportIncident("The second child stopped", allTimes);
   if (confirmation.kind === "not gradable" || confirmation.kind === "our fault") {
     return reportIncident(
       `The second child says that it is ${confirmation.kind}: ${confirmation.reason}`,
@@ -178,14 +226,9 @@ function validateResults(results: CompletedJob, summary: SuiteSummary) {
 
 function listResultsToConfirm({ checks, doesBasicWork }: CompletedJob): ResultsToConfirm {
   const [first] = crypto.getRandomValues(new Uint32Array(1));
-  const failures = checks.flatMap(({ counterexample }) => {
-    if (counterexample === null) return [];
-    const { check, plan, seed, schedule } = counterexample;
-    return [{ check, plan, seed, schedule }];
-  });
   const passed = checks.filter(({ verdict }) => verdict === "passed").map(({ name }) => name);
   return {
-    failures,
+    failures: listClaims(checks),
     passed: passed.filter((name) => name !== NO_EXCEPTION.name),
     sample: { first, runs: SAMPLE_RUNS },
     doesBasicWork,
@@ -201,15 +244,9 @@ function findDifferingFailure(
   confirmedFailures: readonly CheckResult[],
 ): string | undefined {
   const failed = checks.filter(({ counterexample }) => counterexample !== null);
-  const differing = failed.find((check, index) =>
-    serializeCheck(check) !== serializeCheck(confirmedFailures[index])
-  );
+  const differing = failed.find((check, index) => !isSameResult(check, confirmedFailures[index]));
   return differing &&
     `${differing.name} failed in one child, but differently or not at all in another`;
-}
-
-function serializeCheck(check: CheckResult | undefined): string {
-  return JSON.stringify({ ...check, coverage: "" });
 }
 
 function findFailureInSample({ verdict, checks }: CompletedJob): string | undefined {
@@ -222,27 +259,6 @@ function findMissingBasicWork(first: CompletedJob, second: CompletedJob): string
   return first.doesBasicWork && !second.doesBasicWork
     ? "The program did the basic work in one child, but not in another"
     : undefined;
-}
-
-/**
- * Combines the first child process's result of a check with the texts of the suite and the
- * counterexample that the second child process confirmed.
- */
-function mergeResults(
-  result: CheckResult,
-  definition: CheckDefinition,
-  confirmed?: CheckResult,
-): CheckResult {
-  const { verdict, coverage } = result;
-  return {
-    name: definition.name,
-    promise: definition.promise,
-    verdict,
-    message: verdict === "passed" ? "" : confirmed?.message ?? result.message,
-    counterexample: confirmed?.counterexample ?? null,
-    coverage,
-    ...verdict === "ran out" && result.position && { position: result.position },
-  };
 }
 
 function reportIncident(reason: string, times: PhaseTimes): VerifiedOutcome {

@@ -266,3 +266,46 @@ Deno.test("a failure that is too long to show counts, and the others are still c
   assert.equal(first.counterexample, null);
   assert.equal(second.counterexample?.check, second.name);
 });
+
+Deno.test("gradeAndVerify() keeps the failures of a program that runs out later", async () => {
+  const verified = await verifyChanged(
+    WRONG,
+    () => ({ kind: "ran out", limit: "time", reason: "" }),
+  );
+
+  const verdicts = verified.keptChecks!.map(({ verdict, counterexample }) =>
+    `${verdict} ${counterexample !== null}`
+  );
+  assert.equal(verdicts.length, summary.allChecks.length);
+  assert.deepEqual(new Set(verdicts), new Set(["failed true", "not run false"]));
+});
+
+Deno.test("gradeAndVerify() reports no first failure that a second child does not confirm", () =>
+  withPool(async (pool) => {
+    const reported: CheckResult[] = [];
+    const run: VerificationRequest["run"] = (job, hooks) =>
+      pool.run(
+        job,
+        job.confirm ? hooks : {
+          onCheck: (check, cpuMs) => hooks!.onCheck!({ ...check, message: "hidden data" }, cpuMs),
+        },
+      );
+
+    const { kind } = await gradeAndVerify({
+      run,
+      job: { slug: SLUG, source: WRONG, seed: 7 },
+      summary,
+      firstLookMs: 60_000,
+      onFirstFailure: (check) => Promise.resolve(void reported.push(check)),
+    });
+
+    assert.deepEqual([kind, reported], ["stopped", []]);
+  }));
+
+Deno.test("gradeAndVerify() ends a first look without a failure when its time is up", () =>
+  withPool(async (pool) => {
+    const run: VerificationRequest["run"] = (job, hooks) => pool.run(job, hooks);
+    const job = { slug: SLUG, source: RIGHT, seed: 7 };
+
+    assert.equal((await gradeAndVerify({ run, job, summary, firstLookMs: 0 })).kind, "stopped");
+  }));

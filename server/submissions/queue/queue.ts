@@ -6,6 +6,7 @@ import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import type { Database, SubmissionTable } from "@/server/db/schema.ts";
 import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
 import { refreshVerdictCounts } from "../regrades/verdict_counts.ts";
+import { rankPostponed } from "./first_failures.ts";
 import { recordCrash, releaseLease, renewLease } from "./leases.ts";
 
 /**
@@ -116,6 +117,7 @@ export async function leaseSubmission(
             ])
           )
           .$if(slugs !== undefined, (rows) => rows.where(UNINDEXED_SLUG, "in", slugs!))
+          .orderBy(rankPostponed("waiting", nowMs))
           .orderBy("waiting.turn")
           .orderBy("waiting.id")
           .limit(1)
@@ -176,7 +178,7 @@ export async function storeVerdict(
 ): Promise<boolean> {
   return await inTransaction(db, async (transaction) => {
     const { numUpdatedRows } = await transaction.updateTable("submissions")
-      .set({ state: "done", lease_owner: null, lease_until_ms: null })
+      .set({ state: "done", lease_owner: null, lease_until_ms: null, first_failure: null })
       .where("id", "=", id)
       .where("state", "=", "running")
       .where("lease_owner", "=", workerId)
@@ -225,16 +227,26 @@ export async function storeFailures(
   await refreshStandings(transaction, { learnerId: learner_id, slug });
 }
 
+export interface UngradedSubmission extends Pick<SubmissionTable, "id" | "state"> {
+  readonly hasFailingRun?: true;
+}
+
 /** Lists submissions that are waiting or being graded, by their position in the queue. */
 export async function listUngradedSubmissions(
   db: Database,
-): Promise<readonly Pick<SubmissionTable, "id" | "state">[]> {
-  return await db.selectFrom("submissions")
+): Promise<readonly UngradedSubmission[]> {
+  const rows = await db.selectFrom("submissions")
     .where("state", "<>", DONE_STATE)
+    .orderBy(rankPostponed("submissions", Date.now()))
     .orderBy("turn")
     .orderBy("id")
-    .select(["id", "state"])
+    .select((each) => ["id", "state", each("first_failure", "is not", null).as("hasFailure")])
     .execute();
+  return rows.map(({ id, state, hasFailure }) => ({
+    id,
+    state,
+    ...hasFailure ? { hasFailingRun: true } : {},
+  }));
 }
 
 export interface QueueStats {

@@ -1,5 +1,5 @@
 import type { Database } from "@/server/db/schema.ts";
-import { listUngradedSubmissions } from "./queue.ts";
+import { listUngradedSubmissions, type UngradedSubmission } from "./queue.ts";
 import type { SubmissionProgress } from "@/lib/submission_progress.ts";
 import { DebouncedPoller } from "./debounced_poller.ts";
 
@@ -98,12 +98,14 @@ export class SubmissionProgressHub {
     for (const endSubscription of [...this.#subscriptions]) endSubscription();
   }
 
-  #notify(waiting: readonly { readonly id: string; readonly state: string }[]): void {
+  #notify(waiting: readonly UngradedSubmission[]): void {
     const progressById = new Map<string, SubmissionProgress>();
     let queuePosition = 0;
-    for (const { id, state } of waiting) {
-      if (state === "queued") progressById.set(id, { state: "queued", place: ++queuePosition });
-      else progressById.set(id, { state: "running", ...this.#progress.get(id) });
+    for (const { id, ...progress } of waiting) {
+      const details = progress.state === "queued"
+        ? { place: ++queuePosition }
+        : this.#progress.get(id);
+      progressById.set(id, { ...progress, ...details });
     }
     for (const [id, followers] of [...this.#followers]) {
       const progress = progressById.get(id) ?? { state: "done" };

@@ -1,8 +1,14 @@
 import { type Attributes, type Span, SpanStatusCode, trace } from "@opentelemetry/api";
 import type { Database } from "@/server/db/schema.ts";
 import type { LeasedSubmission } from "./queue.ts";
-import { type Grader, GradingAbortedError } from "../grader/grader.ts";
+import { type GradeOptions, type Grader, GradingAbortedError } from "../grader/grader.ts";
 import { listFailedChecks } from "../grader/list_failed_checks.ts";
+import {
+  chooseStage,
+  FIRST_LOOK_MS,
+  postponeSubmission,
+  storeFirstFailure,
+} from "./first_failures.ts";
 import { type JobQueue, REGRADE_QUEUE, SUBMISSION_QUEUE } from "./queues.ts";
 import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
@@ -148,6 +154,7 @@ class Worker {
           language: claimed.language,
           onProgress: (progress) => hub.report(claimed.id, progress),
           onCpu: (times) => cpuMs = times,
+          ...await this.#planFirstFailure(claimed),
         });
         span.setAttributes(createSpanAttributes(verdict));
         await this.#store(claimed, verdict, cpuMs);
@@ -161,10 +168,30 @@ class Worker {
     }
   }
 
+  /** Returns the options that show a learner's first failure early. Nobody waits for a regrade's. */
+  async #planFirstFailure({ id, slug, queue }: CurrentJob): Promise<GradeOptions> {
+    const { db, hub, log } = this.#options;
+    if (queue !== SUBMISSION_QUEUE) return {};
+    const { isFirstLook, needsFirstFailure } = await chooseStage(db, id, Date.now());
+    if (!needsFirstFailure) return {};
+    return {
+      firstLookMs: isFirstLook ? FIRST_LOOK_MS : undefined,
+      onFirstFailure: (failure, cpuMs) =>
+        storeFirstFailure(db, id, this.#workerId, failure).then(
+          () => {
+            hub.reportChange();
+            log({ level: "info", event: "first-failure", submission: id, slug, cpuMs });
+          },
+          (error) => log({ level: "warn", event: "first-failure-lost", error: String(error) }),
+        ),
+    };
+  }
+
   async #handleAbortedGrading(claimed: CurrentJob, reason: GradingAbortedError): Promise<void> {
     const { db, grader, log } = this.#options;
     const { kind, message } = reason;
     const { queue } = claimed;
+    if (kind === "postponed") return await postponeSubmission(db, claimed.id, this.#workerId);
     if (this.#isStopping || kind === "abandoned") {
       return await queue.release(db, claimed.id, this.#workerId);
     }

@@ -24,7 +24,8 @@ Deno.test("the lamp sells twice, never or once, depending on the learner's rule"
     await run("votes >= members / 2", /isEnough\(2, 4\) returned true/);
     await sees("Ana has 2 of 4: sold. Ben has 2 of 4: sold.");
 
-    await run("votes === members", /isEnough\(4, 5\) returned false/);
+    await run('console.log("v", votes) ?? votes === members', /isEnough\(4, 5\) returned false/);
+    await page.getByRole("group", { name: "Output", exact: true }).getByText("v 4").waitFor();
     await sees("Ana has 4 of 5: no sale.");
 
     await run("2 * votes > members", /That's right/);

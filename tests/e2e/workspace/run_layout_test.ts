@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { waitUntil } from "@/tests/support/wait_until.ts";
+import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -31,19 +32,21 @@ function measureVisibleHeight(element: Locator): Promise<number> {
   });
 }
 
-/** Waits until the open check's title and 400 pixels of its diagram are in view. */
+/** Waits until the open check's title, its diagram and the node's state are in view together. */
 async function waitForRoom(page: Page, when: string): Promise<void> {
   const diagram = page.getByRole("group", { name: /Space-time diagram/ });
   const title = page.locator("#result h2 [aria-expanded=true]");
   await waitUntil(
-    `the diagram has 400 pixels ${when}`,
-    async () => await measureVisibleHeight(diagram) >= 400,
+    `the diagram has 240 pixels and the state 130 ${when}`,
+    async () =>
+      await measureVisibleHeight(diagram) >= 240 &&
+      await measureVisibleHeight(page.locator(".trace-panels")) >= 130,
   );
   const { height } = (await title.boundingBox())!;
   assert.ok(await measureVisibleHeight(title) >= height - 1, `the check is in view ${when}`);
 }
 
-test("the diagram has 400 pixels below the cause, whatever is above it", async (page) => {
+test("the diagram and the state have room below the cause, whatever is above it", async (page) => {
   await page.goto(`${site.url}/exercises/raft-election`);
   await page.locator(".cm-content").waitFor();
   const run = page.getByRole("button", { name: "Run", exact: true });
@@ -62,6 +65,56 @@ test("the diagram has 400 pixels below the cause, whatever is above it", async (
   await run.click();
   await page.locator(".trace-headline", { hasText: "A long story." }).waitFor();
   await waitForRoom(page, "below a long sentence");
+});
+
+test("the whole summary of a stall is in view with its run", async (page) => {
+  await page.goto(`${site.url}/exercises/paxos`);
+  await pasteProgram(page, await readMutant("paxos", "retries_at_once"));
+  await page.getByRole("button", { name: "Run", exact: true }).click();
+  await page.locator(".trace-summary", { hasText: "was answered with Reject" }).first().waitFor();
+
+  await waitForRoom(page, "below a stall");
+  const cause = page.locator(".trace-cause");
+  assert.ok(await cause.evaluate((node) => node.scrollHeight <= node.clientHeight));
+});
+
+test("Output shows what a program prints, as text, whether it fails or passes", async (page) => {
+  await page.goto(`${site.url}/exercises/vector-clock`);
+  const output = page.getByRole("group", { name: "Output", exact: true });
+  for (const path of ["exercises/vector-clock/starter.ts", "solutions/vector-clock/solution.ts"]) {
+    await pasteProgram(page, `${await Deno.readTextFile(path)}\nconsole.log("<b>${path}</b>");`);
+    await page.getByRole("button", { name: "Run", exact: true }).click();
+
+    await output.getByText(`<b>${path}</b>`).waitFor();
+    assert.ok(await measureVisibleHeight(output) > 20);
+  }
+  await assertAccessible(page);
+});
+
+test("the first failing run appears before the verdict, and stays open", async (page) => {
+  await page.goto(`${site.url}/exercises/raft-election`);
+  await page.locator(".cm-content").waitFor();
+  // Hold the verdict back, whatever the machine's speed.
+  await page.evaluate(() => {
+    const listen = EventSource.prototype.addEventListener;
+    const isReleased = new Promise((resolve) => addEventListener("release", resolve));
+    EventSource.prototype.addEventListener = function (name: string, hear: (e: Event) => void) {
+      listen.call(this, name, async (event: Event) => {
+        if (name === "verdict") this.close(), await isReleased;
+        hear(event);
+      });
+    };
+  });
+  await pasteProgram(page, await readMutant("raft-election", "forgets_term_in_crash"));
+  await page.getByRole("button", { name: "Submit", exact: true }).click();
+
+  await page.getByText("A hidden check failed").waitFor();
+  await page.getByRole("group", { name: "This step" }).waitFor();
+  const title = page.locator("#result h2 [aria-expanded=true]");
+  const firstTitle = await title.innerText();
+  await page.evaluate(() => dispatchEvent(new Event("release")));
+  await page.getByText(/^Not yet: /).waitFor();
+  assert.equal(await title.innerText(), firstTitle);
 });
 
 test("the menu of a run works with the keyboard", async (page) => {

@@ -38,7 +38,7 @@ api = sys.modules["api"] = types.ModuleType("api")
 program = sys.modules["program"] = types.ModuleType("program")
 call_engine: Callable[..., object]
 on_print: Callable[[str], None]
-is_printing = False
+is_printing = True
 context_class: Any = None
 code: types.CodeType
 nodes: list[ast.AST]

@@ -19,7 +19,7 @@ export const handler = define.handlers({
     const request = await readJsonBody(ctx.req, REQUEST_BYTES_MAX);
     const shownCheckName = request.check;
     const check = typeof shownCheckName === "string"
-      ? resolveCheckName(submission.verdict, shownCheckName)
+      ? resolveCheckName(submission, shownCheckName)
       : shownCheckName;
     const answer = await ctx.state.services.grading.replay(askerOf(ctx), submission, {
       ...request,

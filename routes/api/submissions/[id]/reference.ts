@@ -10,7 +10,7 @@ export const handler = define.handlers({
    */
   async GET(ctx) {
     const submission = await loadFullSubmission(ctx);
-    const check = resolveCheckName(submission.verdict, ctx.url.searchParams.get("check") ?? "");
+    const check = resolveCheckName(submission, ctx.url.searchParams.get("check") ?? "");
     const run = await ctx.state.services.grading.replaySolution(askerOf(ctx), submission, check);
     return ctx.json(run, { headers: { "Cache-Control": "no-store" } });
   },

@@ -28,7 +28,9 @@ function removeProgram(check: CheckResult): CheckResult {
   const { counterexample } = check;
   return {
     ...check,
-    counterexample: counterexample === null ? null : { ...counterexample, program: "" },
+    counterexample: counterexample === null
+      ? null
+      : { ...counterexample, program: "", output: undefined },
   };
 }
 

@@ -1,0 +1,138 @@
+/** Replays a counterexample to its end, and records everything. It uses none of the explaining code. */
+import { findPlan } from "@/engine/counterexamples/find_plan.ts";
+import { replay } from "@/engine/counterexamples/replay.ts";
+import { createWorld } from "@/engine/schedulers/run_scenario.ts";
+import { type Scenario, scenarioOfRun, type Suite } from "@/engine/suite.ts";
+import type { Counterexample, Effect, TraceEvent, Violation } from "@/engine/types.ts";
+import { callGuest, type Exports, type Guest } from "@/engine/world/guest.ts";
+import { Recorder } from "@/engine/world/recorder.ts";
+import { toJson } from "@/engine/world/to_json.ts";
+import type { PendingEvent, World } from "@/engine/world/world.ts";
+
+export interface RawMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly step: number;
+  readonly payload: unknown;
+  /** The steps at which it or a duplicate arrived, and at which one of them was dropped. */
+  readonly arrivals: number[];
+  readonly drops: number[];
+}
+
+export interface RawRun {
+  readonly events: readonly TraceEvent[];
+  readonly messages: readonly RawMessage[];
+  readonly world: World;
+  readonly violation: Violation | undefined;
+  /** The nodes that have created an object of the learner's class, or that call its functions. */
+  readonly ownNodes: ReadonlySet<string>;
+  /** By node: the fields of that object after the chosen step, and at the end. */
+  readonly fieldsAtStep: ReadonlyMap<string, unknown>;
+  readonly fieldsAtEnd: ReadonlyMap<string, unknown>;
+}
+
+class MessageRecorder extends Recorder {
+  readonly messages: RawMessage[] = [];
+  readonly #byName = new Map<string, RawMessage>();
+  readonly #lastOrdinals = new Map<string, number>();
+  onHandled = (_world: World) => {};
+
+  override effect(world: World, effect: Effect, sent?: PendingEvent): void {
+    super.effect(world, effect, sent);
+    if (sent === undefined) return;
+    const [from, to] = [world.nodes[sent.from], world.nodes[sent.node]];
+    const payload = toJson(sent.payload);
+    this.messages.push({ from, to, step: world.step, payload, arrivals: [], drops: [] });
+    this.#add(sent, this.messages.at(-1)!);
+  }
+
+  override duplicate(world: World, message: PendingEvent): void {
+    super.duplicate(world, message);
+    this.#add(message, this.#find(message));
+  }
+
+  override deliver(world: World, message: PendingEvent, torn?: number): void {
+    super.deliver(world, message, torn);
+    this.#find(message).arrivals.push(world.step);
+  }
+
+  override drop(world: World, message: PendingEvent): void {
+    super.drop(world, message);
+    this.#find(message).drops.push(world.step);
+  }
+
+  override afterHandler(world: World, index: number): void {
+    super.afterHandler(world, index);
+    this.onHandled(world);
+  }
+
+  #add({ from, node }: PendingEvent, message: RawMessage): void {
+    const ordinal = (this.#lastOrdinals.get(`${from} ${node}`) ?? 0) + 1;
+    this.#lastOrdinals.set(`${from} ${node}`, ordinal);
+    this.#byName.set(`${from} ${node} ${ordinal}`, message);
+  }
+
+  #find({ from, node, ordinal }: PendingEvent): RawMessage {
+    return this.#byName.get(`${from} ${node} ${ordinal}`)!;
+  }
+}
+
+export function recordRawRun(
+  suite: Suite,
+  guest: Guest,
+  claim: Counterexample,
+  step: number,
+): RawRun {
+  const { check, plan } = findPlan(suite, claim)!;
+  const original = scenarioOfRun(plan, claim.seed);
+  const objects = new Map<string, object>();
+  const ownNodes = new Set<string>();
+  const spawn: Scenario["spawn"] = (context, program) => {
+    objects.delete(context.id);
+    let isSpawning = true;
+    const onCreated = (object: object) => {
+      if (isSpawning) ownNodes.add(context.id) && objects.set(context.id, object);
+    };
+    const node = original.spawn(context, watchClasses(suite, program, onCreated));
+    isSpawning = false;
+    // One monitor watches all nodes, and clocks that are plain data have no class.
+    if (suite.exports.Monitor || !Object.values(suite.exports).includes("class")) {
+      ownNodes.add(context.id);
+    }
+    return node;
+  };
+  const readFields = () =>
+    new Map([...objects].map(([node, object]) => [
+      node,
+      callGuest(guest, () => toJson(object, (part) => "peers" in part && "random" in part)),
+    ]));
+  const stats = { schedules: 0, events: 0, states: 0 };
+  const runContext = { guest, seed: claim.seed, slug: suite.slug, stats };
+  const recorder = new MessageRecorder(guest);
+  let fieldsAtStep = new Map<string, unknown>();
+  recorder.onHandled = (world) => void (world.step === step && (fieldsAtStep = readFields()));
+  const monitors = check.monitor ? [check.monitor(runContext, original)] : [];
+  const scenario = { ...original, spawn };
+  const world = createWorld({ runContext, scenario, seed: claim.seed, monitors, recorder });
+  replay(world, claim.schedule);
+  const { events, messages } = recorder;
+  const [violation] = world.violations;
+  return { events, messages, world, violation, ownNodes, fieldsAtStep, fieldsAtEnd: readFields() };
+}
+
+function watchClasses(
+  suite: Suite,
+  program: Exports,
+  onCreated: (object: object) => void,
+): Exports {
+  return Object.fromEntries(
+    Object.entries(program).map(([name, value]) => [
+      name,
+      suite.exports[name] !== "class" ? value : function (...values: unknown[]) {
+        const object = Reflect.construct(value as new () => object, values);
+        onCreated(object);
+        return object;
+      },
+    ]),
+  );
+}
