@@ -70,7 +70,7 @@ export class MessageLog extends Recorder {
     if (sent === undefined || !belongsToProgram(world, sent)) return;
     const { payload } = sent;
     const [from, to] = [world.nodes[sent.from], world.nodes[sent.node]];
-    const type = findType(payload) === typeof payload ? "" : findType(payload);
+    const type = readType(payload);
     const logged = { from, to, payload, type, digest: digest(payload), sentStep: world.step };
     const origin = describeOrigin(sent);
     this.#messagesByOrigin.set(origin, [...this.#messagesByOrigin.get(origin) ?? [], logged]);
@@ -95,6 +95,11 @@ export class MessageLog extends Recorder {
       ?.filter((each) => each.digest === content);
     return equals?.find((each) => (each.arrivalStep ?? each.dropStep) === undefined) ?? equals?.[0];
   }
+}
+
+function readType(payload: Data): string {
+  const [type, jsonType] = [findType(payload), typeof payload];
+  return type === jsonType ? "" : type;
 }
 
 function describeOrigin({ from, node, causeStep }: PendingEvent): string {

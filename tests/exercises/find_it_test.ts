@@ -2,6 +2,7 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { parse } from "yaml";
+import { countRows } from "@/engine/counterexamples/fold_events.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
@@ -40,7 +41,7 @@ for (const { slug, kind, apis, tasks } of groups) {
     for (const { mutant, source, lines, why } of tasks) {
       const failed = run(source).filter(({ verdict }) => verdict === "failed");
       const lengths = failed.flatMap(({ counterexample }) =>
-        counterexample === null ? [] : [counterexample.trace.events.length]
+        counterexample === null ? [] : [countRows(counterexample)]
       );
       assert.ok(
         Math.min(...lengths) <= COUNTEREXAMPLE_EVENTS_MAX,

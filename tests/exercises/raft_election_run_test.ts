@@ -11,7 +11,7 @@ const MISTAKES: readonly (readonly [mutant: string, check: string, RegExp])[] = 
   [
     "leader_stands_again",
     "waits-for-leader",
-    /^At step \d+, n\d sent AppendEntries for term 1, .* it started an election in term 2\. /,
+    /^At step \d+, n\d was the leader of term 1, .* it started an election in term 2\. /,
   ],
   [
     "longer_and_newer",
