@@ -43,7 +43,7 @@ const DAY_MS = 24 * 3600 * 1000;
 /** Number of learners with counterexamples. The others have none, which keeps the data small. */
 const LEARNERS_WITH_EXAMPLES = 200;
 
-type Submission = Omit<SubmissionTable, "language">;
+type Submission = Omit<SubmissionTable, "language" | "first_failure" | "is_postponed">;
 type DrawnSubmission = { submission: Submission; verdict: Verdict; failures: FailedCheckTable[] };
 type Verdict = Omit<VerdictTable, "grader_hash" | "engine_hash">;
 

@@ -85,7 +85,7 @@ export default define.page<typeof handler>(({ data }) => {
       <LearnerLinks submission={submission} cohorts={cohorts} />
       <SubmissionReport
         showsPoints
-        submission={submission}
+        submission={{ ...submission, firstFailure: submission.firstFailure?.check }}
         title={title}
         shownVerdict={chooseDisplayedVerdict(submission)}
         isForStaff
