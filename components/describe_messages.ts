@@ -1,8 +1,9 @@
 /** The sentences about the messages of a stalled run. Each says only what its data proves. */
+import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Exchange, LostMessage, RepeatedEvent, TalliedMessages } from "@/engine/types.ts";
 import type { NodeId, Trace } from "@/engine/types.ts";
-import { formatDataBriefly, splitMessage } from "./format_trace_data.ts";
+import { formatDataBriefly } from "./format_trace_data.ts";
 import { joinSentences, mentionStep, type Sentence } from "./sentence.ts";
 
 /** "n2 sent `Copy {view: 1}` to n3. It was lost at step 2, and never sent again." */

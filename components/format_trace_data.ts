@@ -21,9 +21,6 @@ const LESS_DETAIL: readonly Detail[] = [[4, 8], [4, 4], [3, 3], [3, 2], [2, 2], 
  */
 const NON_JSON_VALUE_PATTERN = /^(undefined|NaN|-?Infinity|-0|-?\d+n)$/;
 
-/** Fields that can hold the type of a message. */
-const TYPE_FIELDS = ["type", "kind", "op"];
-
 export function formatData(data: unknown): string {
   return data === undefined ? "" : formatValue(data, FULL_DETAIL, 0);
 }
@@ -41,14 +38,6 @@ export function formatDataBriefly(data: unknown, charsMax = DATA_CHARS_MAX): str
 /** Returns an object's fields, except the one with which a grader tells its nodes to misbehave. */
 export function listShownFields(value: object): [string, unknown][] {
   return Object.entries(value).filter(([name]) => name !== "isUnlucky");
-}
-
-/** Separates the type of a message from its other fields. A message need not have a type. */
-export function splitMessage(message: unknown): { type?: string; content: unknown } {
-  const typeField = TYPE_FIELDS.find((name) => typeof Object(message)[name] === "string");
-  if (typeField === undefined) return { content: message };
-  const { [typeField]: type, ...content } = Object(message);
-  return { type, content };
 }
 
 function formatValue(value: unknown, detail: Detail, depth: number): string {

@@ -1,7 +1,8 @@
+import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { StalledNode, Trace, TraceEvent } from "@/engine/types.ts";
 import { isNumberedTimer } from "./describe_event.ts";
-import { formatDataBriefly, splitMessage } from "./format_trace_data.ts";
+import { formatDataBriefly } from "./format_trace_data.ts";
 
 /** The program's lines that ran in one step. */
 export interface HandlerLines {

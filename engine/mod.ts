@@ -91,7 +91,7 @@ export { Process } from "./world/process.ts";
 export { type PendingEvent, World } from "./world/world.ts";
 
 // Data and its text
-export { findType } from "./counterexamples/fold_events.ts";
+export { findType } from "./counterexamples/message_type.ts";
 export { canonicalText, formatValue } from "./monitors/canonical_text.ts";
 export { formatMs } from "./monitors/format_ms.ts";
 export { copyData } from "./world/copy_data.ts";

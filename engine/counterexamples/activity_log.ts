@@ -1,6 +1,6 @@
 import type { Data, Moment, Monitor, NodeId, Observation, RepeatedEvent } from "../types.ts";
 import { type Json, toJson } from "../world/to_json.ts";
-import { findType } from "./fold_events.ts";
+import { findType } from "./message_type.ts";
 
 /** Minimum number of similar events that count as a loop. */
 const REPEATS_MIN = 3;

@@ -13,8 +13,8 @@ import { describeNode, Recorder } from "../world/recorder.ts";
 import { toJson } from "../world/to_json.ts";
 import type { World } from "../world/world.ts";
 import { ActivityLog, type NodeActivity, shortenValue } from "./activity_log.ts";
-import { findType } from "./fold_events.ts";
 import { MessageLog } from "./message_log.ts";
+import { findType } from "./message_type.ts";
 import { replay } from "./replay.ts";
 import { listExchanges, listLosses } from "./tally_messages.ts";
 

@@ -6,6 +6,7 @@ import {
   listKeptSteps,
   listUnusualSteps,
 } from "./kept_steps.ts";
+import { findType } from "./message_type.ts";
 
 /** Consecutive events that repeat earlier ones, and share one row. */
 export interface Fold {
@@ -228,12 +229,6 @@ function findEventType({ kind, payload }: TraceEvent): string {
     : findType(kind === "command" ? Object(payload).body : payload);
   // Names of timers often contain a number, such as that of a request.
   return type.replace(/\d+/g, "0");
-}
-
-/** Returns the type of a message or command: the one that it names, or else its JSON type. */
-export function findType(data: unknown): string {
-  const { type, kind, op } = Object(data);
-  return [type, kind, op].find((name) => typeof name === "string") ?? typeof data;
 }
 
 function createFold(allEvents: readonly TraceEvent[], { start, end, roundLength }: Span): Fold {

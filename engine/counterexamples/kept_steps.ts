@@ -1,6 +1,7 @@
 /** Decides which steps of a counterexample every view must show, however long the run is. */
 import type { Counterexample, NodeId, TraceEvent } from "../types.ts";
 import { runsProgram } from "../world/provided_code.ts";
+import { findType } from "./message_type.ts";
 import { listNamedSteps, splitPlainSentence } from "./split_sentence.ts";
 
 /** Minimum duration of a wait that views point out, and of a message's delay. */
@@ -52,7 +53,7 @@ export function listUnusualSteps(run: ExplainedRun): number[] {
 
 /**
  * Returns the last command before the failure to a node of the exercise, such as the move of a shard,
- * and the last message of each type between the learner's nodes after it.
+ * and the first and the last message of each type between the learner's nodes after it.
  */
 function listLastChange({ trace: { events, provided = {} }, culprit }: ExplainedRun): TraceEvent[] {
   const isOwn = (node?: NodeId | null) => runsProgram(provided[node ?? ""]);
@@ -62,12 +63,12 @@ function listLastChange({ trace: { events, provided = {} }, culprit }: Explained
   const deliveries = events.slice(command.step, culprit).filter(({ kind, node, from }) =>
     kind === "deliver" && node !== from && isOwn(node) && isOwn(from)
   );
-  return [command, ...new Map(deliveries.map((event) => [describeSort(event), event])).values()];
+  const groups = [...Map.groupBy(deliveries, describeSort).values()];
+  return [command, ...new Set(groups.flatMap((group) => [group[0], group.at(-1)!]))];
 }
 
-function describeSort({ kind: eventKind, payload }: TraceEvent): string {
-  const { type, kind, op } = Object(payload);
-  return JSON.stringify([eventKind, type, kind, op]);
+function describeSort({ kind, payload }: TraceEvent): string {
+  return `${kind} ${findType(payload)}`;
 }
 
 /** Returns, by the step at which a message arrives long after it was sent, the step that sent it. */

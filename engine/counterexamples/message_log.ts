@@ -4,7 +4,7 @@ import type { Guest } from "../world/guest.ts";
 import { isWrapperMessage, isWrapperTimer, runsProgram } from "../world/provided_code.ts";
 import { Recorder } from "../world/recorder.ts";
 import type { PendingEvent, World } from "../world/world.ts";
-import { findType } from "./fold_events.ts";
+import { splitMessage } from "./message_type.ts";
 
 /** A message that the learner's program sent or was meant to receive, and what became of it. */
 export interface LoggedMessage {
@@ -70,7 +70,7 @@ export class MessageLog extends Recorder {
     if (sent === undefined || !belongsToProgram(world, sent)) return;
     const { payload } = sent;
     const [from, to] = [world.nodes[sent.from], world.nodes[sent.node]];
-    const type = readType(payload);
+    const { type = "" } = splitMessage(payload);
     const logged = { from, to, payload, type, digest: digest(payload), sentStep: world.step };
     const origin = describeOrigin(sent);
     this.#messagesByOrigin.set(origin, [...this.#messagesByOrigin.get(origin) ?? [], logged]);
@@ -95,11 +95,6 @@ export class MessageLog extends Recorder {
       ?.filter((each) => each.digest === content);
     return equals?.find((each) => (each.arrivalStep ?? each.dropStep) === undefined) ?? equals?.[0];
   }
-}
-
-function readType(payload: Data): string {
-  const [type, jsonType] = [findType(payload), typeof payload];
-  return type === jsonType ? "" : type;
 }
 
 function describeOrigin({ from, node, causeStep }: PendingEvent): string {

@@ -29,12 +29,12 @@ type Series = readonly LoggedMessage[];
  */
 export function listExchanges(messages: Series, options: TallyOptions): Exchange[] {
   const { fromStep, lastStep, waiting, silentNodes, wrappedNodes } = options;
+  const lastSendSteps = new Map(messages.map((each) => [`${each.from} ${each.to}`, each.sentStep]));
   const findSilence = (series: Series): Exchange["silence"] => {
     const [{ from, to, sentStep }] = series;
     const hasArrived = series.some(({ arrivalStep }) => arrivalStep !== undefined);
     if (!hasArrived || from === to || silentNodes.includes(to)) return undefined;
-    const isBack = (each: LoggedMessage) => each.from === to && each.to === from;
-    const hasSentBack = messages.some((each) => isBack(each) && each.sentStep > sentStep);
+    const hasSentBack = (lastSendSteps.get(`${to} ${from}`) ?? -1) > sentStep;
     if (!hasSentBack && !wrappedNodes.includes(to)) return "to the end";
     return series.some(({ hasReaction }) => hasReaction) ? undefined : "on arrival";
   };

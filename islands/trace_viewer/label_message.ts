@@ -1,6 +1,7 @@
 import { isOrder } from "@/components/describe_crash.ts";
 import { isUndefined } from "@/components/describe_event.ts";
 import { listShownFields } from "@/components/format_trace_data.ts";
+import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import { readEngineFields, toEngineName } from "./engine_names.ts";
 import { formatShort } from "./label_event.ts";
 
@@ -25,9 +26,6 @@ const REPLY_TEXTS_BY_FIELD: Readonly<Record<string, readonly [yes: string, no: s
 /** Fields that can hold the content of a message without a type. */
 const CONTENT_FIELDS = ["state", "stamp", "clock", "post"];
 
-/** Fields that can hold the type of a message. */
-const TYPE_FIELDS = ["type", "kind", "op"];
-
 /** Maximum number of fields in the label of a message. */
 const DETAILS_MAX = 3;
 /** Maximum length of a field's value in a label. Longer ones are left out. */
@@ -43,19 +41,17 @@ const ROUTING_PATTERN = /^(r?id|from|to|node|sender|request|round)$|Id$/;
  * `granted (token: 3)`. A message without a type is labeled with its content.
  */
 export function labelMessage(payload: unknown): MessageLabel {
-  const fields = Object(payload) as Readonly<Record<string, unknown>>;
-  const typeField = TYPE_FIELDS.find((name) => typeof fields[name] === "string");
-  if (typeField === undefined) {
-    const content = CONTENT_FIELDS.find((name) => fields[name] !== undefined);
-    const text = formatShort(content === undefined ? removeEmptyFields(payload) : fields[content]);
+  const { type, content } = splitMessage(payload);
+  const fields = Object(content) as Readonly<Record<string, unknown>>;
+  if (type === undefined) {
+    const main = CONTENT_FIELDS.find((name) => fields[name] !== undefined);
+    const text = formatShort(main === undefined ? removeEmptyFields(payload) : fields[main]);
     return { text, family: "", isReply: false };
   }
-  const { [typeField]: typeValue, ...others } = fields;
-  const type = String(typeValue);
   return {
-    text: typeof others.term === "number"
-      ? labelRaftMessage(type, readEngineFields(others))
-      : joinDetails(type, listDetails(type, others)),
+    text: typeof fields.term === "number"
+      ? labelRaftMessage(type, readEngineFields(fields))
+      : joinDetails(type, listDetails(type, fields)),
     family: type.replace(REPLY_PATTERN, ""),
     isReply: REPLY_PATTERN.test(type),
   };

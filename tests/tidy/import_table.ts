@@ -140,6 +140,7 @@ const RULES: Readonly<Record<string, Rule>> = {
       "type engine",
       "engine/counterexamples/fold_events.ts",
       "engine/counterexamples/kept_steps.ts",
+      "engine/counterexamples/message_type.ts",
       "engine/counterexamples/name_node.ts",
       "engine/counterexamples/read_failure_sentence.ts",
       "engine/counterexamples/split_sentence.ts",
