@@ -25,7 +25,9 @@ export function chooseHint(hints: CheckHints | undefined, failure: Failure): str
   const checkName = counterexample?.check ?? name;
   const hasThrown = checkName === EXCEPTION_CHECK || counterexample?.position !== undefined ||
     counterexample?.exception !== undefined;
-  if (counterexample?.firstNaN !== undefined) return NAN_HINT;
+  // A field that is NaN from the start often just means "not yet".
+  const nanStep = counterexample?.firstNaN?.step;
+  if (nanStep !== undefined && (nanStep > 0 || message.includes("NaN"))) return NAN_HINT;
   const hint = hasThrown
     ? chooseExceptionHint(hints ?? {}, counterexample?.exception?.text ?? message)
     : findCheckHint(hints, checkName);

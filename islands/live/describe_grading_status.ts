@@ -29,7 +29,7 @@ export function describeGradingStatus(
     : `Grading: ${checks.done} of ${checks.all} checks done`;
   const detail = failed === undefined
     ? "The hidden checks are running."
-    : `Failed: ${failed.promise} Its run follows.`;
+    : `Failed: ${failed.promise}`;
   return { title, detail: disconnectedText ?? detail, verdict: "running" };
 }
 

@@ -23,7 +23,7 @@ Deno.test("describeGradingStatus() reports the place in line, and then the finis
 Deno.test("describeGradingStatus() describes the first failure by its promise", () => {
   const failed = { name: "merge-commutative", promise: "Merging is commutative." };
 
-  assert.match(formatWaiting({ state: "running", failed }), /Failed: Merging is commutative\. /);
+  assert.match(formatWaiting({ state: "running", failed }), /Failed: Merging is commutative\.$/);
 });
 
 Deno.test("describeGradingStatus() explains that a lost connection loses no work", () => {

@@ -84,6 +84,15 @@ Deno.test("a NaN is reported at the step and the field where it first appears", 
   assert.match(chooseHint({}, failure)!, /^A calculation gives NaN/);
 });
 
+Deno.test("a field that starts as NaN on purpose does not replace the hint", async () => {
+  const source = inTypeScript("this.value = 1;").replace("value = null", "value = NaN");
+
+  const failure = await findFailure("paxos", source);
+
+  assert.equal(failure.counterexample!.firstNaN?.step, 0);
+  assert.equal(chooseHint({ [failure.name]: "Answer it." }, failure), "Answer it.");
+});
+
 Deno.test("the terminal prints the top level's output once, and a handler's under its step", async () => {
   const programs = [
     [`${inTypeScript('console.log("got", command.body);')}\nconsole.log("top\\n\\x1b[2J");`],

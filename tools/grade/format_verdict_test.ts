@@ -135,11 +135,12 @@ Deno.test("formatChecks() can unfold a run, and says when a long time has passed
   }));
   const long = { ...counterexample, trace: { ...counterexample.trace, events }, culprit: 100 };
 
-  const text = formatChecks([{ ...failed, counterexample: long }], {
-    ...options,
-    isUnfolded: true,
-  });
+  const format = (isUnfolded: boolean) =>
+    formatChecks([{ ...failed, counterexample: long }], { ...options, isUnfolded });
+  const text = format(true);
 
+  assert.match(format(false), /Add --unfold/);
+  assert.doesNotMatch(text, /Add --unfold/);
   assert.equal(text.match(/receives from/g)?.length, 100);
   assert.match(text, /\n {4}60 s later:\n {2}▸ 100 /);
 });

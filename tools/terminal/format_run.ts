@@ -49,7 +49,9 @@ export function formatRun(
     ];
   });
   const before = printed.filter(({ step }) => !step).map((row) => formatPrinted(row, "    "));
-  return [...before, ...lines].join("\n");
+  const isFolded = rows.length < events.length;
+  const advice = isFolded ? [paint("    Add --unfold to see every step.", "dim")] : [];
+  return [...before, ...lines, ...advice].join("\n");
 }
 
 /** Formats output that has no run to stand in. */
