@@ -1,7 +1,15 @@
 /** Tells what happened in place of an expected event. It counts and quotes, and names no cause. */
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
+import { findType } from "@/engine/counterexamples/message_type.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
-import type { Counterexample, Stall, StalledNode, Trace } from "@/engine/types.ts";
+import type {
+  Counterexample,
+  Exchange,
+  LostMessage,
+  Stall,
+  StalledNode,
+  Trace,
+} from "@/engine/types.ts";
 import { describeExchange, describeLoss, describeRepeat } from "./describe_messages.ts";
 import { formatDataBriefly } from "./format_trace_data.ts";
 import { type HandlerLines, listHandlerLines } from "./list_handler_lines.ts";
@@ -30,11 +38,14 @@ export function describeStall(
 ): StallDescription | undefined {
   if (stall === undefined || stall.nodes.length + stall.repeats.length === 0) return undefined;
   const { nodes, losses = [] } = stall;
-  const lossSentences = losses.filter(({ lostStep }) => lostStep <= trace.events.length)
-    .map((loss) => describeLoss(loss, trace));
-  const exchanges = describeExchanges(stall, trace);
+  const shownLosses = losses.filter(({ lostStep }) => lostStep <= trace.events.length);
+  const lossSentences = shownLosses.map((loss) => describeLoss(loss, trace));
+  const untold = stall.exchanges?.filter((exchange) =>
+    !shownLosses.some((loss) => tellsAllOf(loss, exchange))
+  );
+  const exchanges = describeExchanges({ ...stall, exchanges: untold }, trace);
   // A single exchange that went well says little beside one that repeats.
-  const [first, second] = stall.exchanges ?? [];
+  const [first, second] = untold ?? [];
   const isSecondDull = first?.count > 1 && second?.count === 1 && second.answers.length > 0;
   const messages = [...lossSentences.slice(0, 1), ...exchanges.slice(0, isSecondDull ? 1 : 2)];
   const states = nodes.map((node) => describeNode(node, { stall, trace }, SUMMARY_VALUE_CHARS_MAX));
@@ -47,6 +58,12 @@ export function describeStall(
       handlers: program === "" ? [] : listHandlerLines(node, trace, program.split("\n")),
     })),
   };
+}
+
+/** Returns whether an exchange consists of one lost message. */
+function tellsAllOf(loss: LostMessage, { from, to, count, payload, sentStep }: Exchange): boolean {
+  return count === 1 && from === loss.from && to.join() === loss.to && sentStep === loss.sentStep &&
+    findType(payload) === findType(loss.payload);
 }
 
 /** Returns the first message and the first node, and of the others as many as there is room for. */

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { TraceEvent } from "@/engine/types.ts";
 import { describeStall } from "./describe_stall.ts";
+import { formatSentence } from "./sentence.ts";
 
 /** Returns the title of the lines that ran in a run's only event. */
 function describeLines(event: Pick<TraceEvent, "kind" | "from" | "payload">): string | undefined {
@@ -29,5 +30,29 @@ Deno.test("describeStall() says which event the listed lines have handled", () =
     'The lines that ran at step 1 for the timer "retry":',
     "The lines that ran at step 1 for its timer:",
     "The lines that ran at step 1 for a command:",
+  ]);
+});
+
+Deno.test("describeStall() tells of a lost message once", () => {
+  const drop = { step: 1, timeMs: 0, node: null, causes: [], effects: [], changes: [] };
+  const sent = { from: "n1", payload: { type: "Copy" }, sentStep: 0 };
+  const exchange = { ...sent, count: 1, areEqual: true, arrivalCount: 0, answers: [] } as const;
+
+  const { messages } = describeStall({
+    program: "",
+    trace: { version: 1, slug: "a", seed: 1, nodes: [], events: [{ ...drop, kind: "drop" }] },
+    stall: {
+      lastStep: 1,
+      endMs: 0,
+      repeats: [],
+      nodes: [{ node: "n1", fields: {}, timers: [], handlers: [] }],
+      losses: [{ ...sent, to: "n2", lostStep: 1, earlierCount: 0, laterCount: 0 }],
+      exchanges: [{ ...exchange, to: ["n2"] }, { ...exchange, to: ["n3"] }],
+    },
+  })!;
+
+  assert.deepEqual(messages.map(formatSentence), [
+    "n1 sent `Copy` to n2. It was lost at step 1, and never sent again.",
+    "n1 sent `Copy` to n3 once.",
   ]);
 });
