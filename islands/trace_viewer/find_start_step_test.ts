@@ -27,3 +27,18 @@ Deno.test("any other run opens at its failure, or at its start", () => {
   assert.equal(findStartStep(createTestCounterexample(EVENTS, { culprit: 2 })), 2);
   assert.equal(findStartStep(createTestCounterexample(EVENTS, { culprit: 0 })), 1);
 });
+
+Deno.test("a stall opens at the loss of a first message, and not at a wrapper's timer", () => {
+  const run = createTestCounterexample([
+    createTestEvent(1, { kind: "drop", node: null, from: "n1" }),
+    createTestEvent(2, { payload: "retry" }),
+    createTestEvent(3, { payload: "ping" }),
+  ]);
+  const trace = { ...run.trace, provided: { n1: { field: "server", timers: ["ping"] } } };
+  const stall = { lastStep: 3, endMs: 3, repeats: [], nodes: [] };
+  const loss = { from: "n1", to: "n2", payload: 1, sentStep: 0, lostStep: 1 };
+  const losses = [{ ...loss, earlierCount: 0, laterCount: 0 }];
+
+  assert.equal(findStartStep({ ...run, trace, stall: { ...stall, losses } }), 1);
+  assert.equal(findStartStep({ ...run, trace, stall }), 2);
+});

@@ -118,11 +118,11 @@ function findForeignParts(
   const realFields = state && state.node === events[startStep - 1]?.node
     ? fieldsAtStep.get(state.node)
     : undefined;
+  const start = events[startStep - 1];
+  const actor = start?.kind === "drop" ? start.from : start?.node;
   const nameFields = (fields: unknown) => Object.keys(Object(fields)).sort().join();
   return [
-    ...hasOwnStep && !ownNodes.has(events[startStep - 1].node!)
-      ? [`opens on step ${startStep}`]
-      : [],
+    ...hasOwnStep && !ownNodes.has(actor!) ? [`opens on step ${startStep}`] : [],
     ...realFields && nameFields(realFields) !== nameFields(state!.fields)
       ? [`shows the fields ${nameFields(state!.fields)} for ${nameFields(realFields)}`]
       : [],
