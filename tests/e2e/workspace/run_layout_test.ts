@@ -33,14 +33,14 @@ function measureVisibleHeight(element: Locator): Promise<number> {
 }
 
 /** Waits until the open check's title, its diagram and the node's state are in view together. */
-async function waitForRoom(page: Page, when: string): Promise<void> {
+async function waitForRoom(page: Page, when: string, stateHeight = 130): Promise<void> {
   const diagram = page.getByRole("group", { name: /Space-time diagram/ });
   const title = page.locator("#result h2 [aria-expanded=true]");
   await waitUntil(
-    `the diagram has 240 pixels and the state 130 ${when}`,
+    `the diagram has 240 pixels and the state ${stateHeight} ${when}`,
     async () =>
       await measureVisibleHeight(diagram) >= 240 &&
-      await measureVisibleHeight(page.locator(".trace-panels")) >= 130,
+      await measureVisibleHeight(page.locator(".trace-panels")) >= stateHeight,
   );
   const { height } = (await title.boundingBox())!;
   assert.ok(await measureVisibleHeight(title) >= height - 1, `the check is in view ${when}`);
@@ -89,6 +89,17 @@ test("Output shows what a program prints, as text, whether it fails or passes", 
     assert.ok(await measureVisibleHeight(output) > 20);
   }
   await assertAccessible(page);
+});
+
+test("the state stays in view below the output", async (page) => {
+  await page.goto(`${site.url}/exercises/judge-election`);
+  await page.locator(".cm-content").waitFor();
+  await page.getByRole("button", { name: "Run", exact: true }).click();
+  const output = page.getByRole("group", { name: "Output", exact: true });
+  await output.waitFor();
+
+  await waitForRoom(page, "below the output", 70);
+  assert.ok(await measureVisibleHeight(output) > 20);
 });
 
 test("the first failing run appears before the verdict, and stays open", async (page) => {
