@@ -80,7 +80,9 @@ async function runBenchmark([name, args]: Task): Promise<BenchmarkResult[]> {
     const error = new TextDecoder().decode(stderr).trim().split("\n")[0];
     return [{ name, value: null, unit: "", target: null, isMet: false, method: "", error }];
   }
-  const results = JSON.parse(new TextDecoder().decode(stdout)) as Omit<BenchmarkResult, "isMet">[];
+  // Earlier lines tell of programs that the benchmark had to install.
+  const lastLine = new TextDecoder().decode(stdout).trim().split("\n").at(-1)!;
+  const results = JSON.parse(lastLine) as Omit<BenchmarkResult, "isMet">[];
   return results.map((result) => {
     const { value, target } = result;
     return { ...result, isMet: target === null ? null : isTargetMet(value!, target) };
