@@ -41,7 +41,7 @@ export function describeStall(
   const shownLosses = losses.filter(({ lostStep }) => lostStep <= trace.events.length);
   const lossSentences = shownLosses.map((loss) => describeLoss(loss, trace));
   const untold = stall.exchanges?.filter((exchange) =>
-    !shownLosses.some((loss) => tellsAllOf(loss, exchange))
+    !shownLosses.some((loss) => coversExchange(loss, exchange))
   );
   const exchanges = describeExchanges({ ...stall, exchanges: untold }, trace);
   // A single exchange that went well says little beside one that repeats.
@@ -60,9 +60,10 @@ export function describeStall(
   };
 }
 
-/** Returns whether an exchange consists of one lost message. */
-function tellsAllOf(loss: LostMessage, { from, to, count, payload, sentStep }: Exchange): boolean {
-  return count === 1 && from === loss.from && to.join() === loss.to && sentStep === loss.sentStep &&
+/** Returns whether an exchange consists only of a lost message and its earlier copies. */
+function coversExchange(loss: LostMessage, { from, to, payload, areEqual }: Exchange): boolean {
+  return areEqual === true && loss.laterCount === 0 && from === loss.from &&
+    to.join() === loss.to &&
     findType(payload) === findType(loss.payload);
 }
 

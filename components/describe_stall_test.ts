@@ -33,12 +33,12 @@ Deno.test("describeStall() says which event the listed lines have handled", () =
   ]);
 });
 
-Deno.test("describeStall() tells of a lost message once", () => {
+/** Describes a stall in which n1 sent `count` copies to n2, all lost, and as many to n3. */
+function describeCopies(count: number): string[] {
   const drop = { step: 1, timeMs: 0, node: null, causes: [], effects: [], changes: [] };
   const sent = { from: "n1", payload: { type: "Copy" }, sentStep: 0 };
-  const exchange = { ...sent, count: 1, areEqual: true, arrivalCount: 0, answers: [] } as const;
-
-  const { messages } = describeStall({
+  const exchange = { ...sent, count, areEqual: true, arrivalCount: 0, answers: [] } as const;
+  return describeStall({
     program: "",
     trace: { version: 1, slug: "a", seed: 1, nodes: [], events: [{ ...drop, kind: "drop" }] },
     stall: {
@@ -46,13 +46,19 @@ Deno.test("describeStall() tells of a lost message once", () => {
       endMs: 0,
       repeats: [],
       nodes: [{ node: "n1", fields: {}, timers: [], handlers: [] }],
-      losses: [{ ...sent, to: "n2", lostStep: 1, earlierCount: 0, laterCount: 0 }],
+      losses: [{ ...sent, to: "n2", lostStep: 1, earlierCount: count - 1, laterCount: 0 }],
       exchanges: [{ ...exchange, to: ["n2"] }, { ...exchange, to: ["n3"] }],
     },
-  })!;
+  })!.messages.map(formatSentence);
+}
 
-  assert.deepEqual(messages.map(formatSentence), [
+Deno.test("describeStall() mentions a lost message once, however often it was sent", () => {
+  assert.deepEqual(describeCopies(1), [
     "n1 sent `Copy` to n2. It was lost at step 1, and never sent again.",
     "n1 sent `Copy` to n3 once.",
+  ]);
+  assert.deepEqual(describeCopies(5), [
+    "n1 sent `Copy` to n2 5 times. None arrived. The last was lost at step 1, and never sent again.",
+    "n1 sent `Copy` to n3 5 times.",
   ]);
 });

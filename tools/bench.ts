@@ -80,7 +80,7 @@ async function runBenchmark([name, args]: Task): Promise<BenchmarkResult[]> {
     const error = new TextDecoder().decode(stderr).trim().split("\n")[0];
     return [{ name, value: null, unit: "", target: null, isMet: false, method: "", error }];
   }
-  // Earlier lines tell of programs that the benchmark had to install.
+  // A benchmark that installs a program says so before it prints its results.
   const lastLine = new TextDecoder().decode(stdout).trim().split("\n").at(-1)!;
   const results = JSON.parse(lastLine) as Omit<BenchmarkResult, "isMet">[];
   return results.map((result) => {

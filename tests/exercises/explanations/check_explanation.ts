@@ -119,7 +119,9 @@ function findForeignParts(
     ? fieldsAtStep.get(state.node)
     : undefined;
   const start = events[startStep - 1];
-  const actor = start?.kind === "drop" ? start.from : start?.node;
+  const isNamedLoss = start?.kind === "drop" &&
+    new RegExp(`was lost at step ${startStep}\\b`).test(paragraphs.join(" "));
+  const actor = isNamedLoss ? start.from : start?.node;
   const nameFields = (fields: unknown) => Object.keys(Object(fields)).sort().join();
   return [
     ...hasOwnStep && !ownNodes.has(actor!) ? [`opens on step ${startStep}`] : [],
