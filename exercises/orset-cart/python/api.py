@@ -9,7 +9,7 @@ type NodeId = str
 type Sku = str | int
 
 # Returns a random number from 0 up to, but not including, 1. You can use it for
-# unique tags. The module random is not available.
+# unique tags. The modules random and uuid draw from it, too.
 type Random = Callable[[], float]
 
 # The largest quantity that a cart accepts.

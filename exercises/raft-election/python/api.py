@@ -94,7 +94,7 @@ class Context(Protocol):
     def random(self) -> float:
         """Returns a random number from 0 up to, but not including, 1.
 
-        The module random is not available.
+        The module random draws from the same numbers.
         """
         ...
 
