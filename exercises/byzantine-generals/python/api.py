@@ -2,13 +2,13 @@ from collections.abc import Callable
 from typing import Literal, Protocol
 
 # The name of a general: n1 is the commander, and all others are lieutenants.
-type NodeId = str
+NodeId = str
 
 # The two things that a general can say.
-type Order = Literal["attack", "retreat"]
+Order = Literal["attack", "retreat"]
 
 # Carries out an order. Call it only once.
-type Obey = Callable[[Order], None]
+Obey = Callable[[Order], None]
 
 
 class Context(Protocol):

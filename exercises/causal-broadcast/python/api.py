@@ -1,8 +1,8 @@
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Protocol, TypeVar
 
 # The name of a node: n1, n2, ...
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -67,10 +67,14 @@ class Context(Protocol):
         ...
 
 
-class CausalBroadcastNode[Message](Protocol):
+# Stands for a type that you choose.
+MessageT = TypeVar("MessageT", contravariant=True)
+
+
+class CausalBroadcastNode(Protocol[MessageT]):
     """Your file has a class named CausalBroadcast with these methods.
 
-    Its constructor gets the context. Message is the type of the messages that
+    Its constructor gets the context. MessageT is the type of the messages that
     you send. You may leave out on_start and on_timer.
     """
 
@@ -78,6 +82,6 @@ class CausalBroadcastNode[Message](Protocol):
 
     def on_command(self, command: Command) -> None: ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...

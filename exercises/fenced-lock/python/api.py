@@ -3,7 +3,7 @@ from typing import Any, ClassVar, Protocol
 
 # The name of a node: n1 is the lock service, n2 the storage, and all others
 # are workers.
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -22,7 +22,7 @@ class Release:
 
 
 # A worker's message to the lock service.
-type LockRequest = Acquire | Release
+LockRequest = Acquire | Release
 
 
 @dataclass(frozen=True)
@@ -48,7 +48,7 @@ class Write:
 
 
 # A worker's message to the storage, with the token of its lease.
-type StorageRequest = Read | Write
+StorageRequest = Read | Write
 
 
 @dataclass(frozen=True)
@@ -71,7 +71,7 @@ class Refused:
 
 
 # The storage's answer, with the token of the request.
-type StorageAnswer = Content | Written | Refused
+StorageAnswer = Content | Written | Refused
 
 
 class Context(Protocol):

@@ -1,19 +1,22 @@
-from typing import Protocol
+from typing import Protocol, TypeVar
 
 # The name of a replica: n1, n2, ... New replicas may appear at any time.
-type NodeId = str
+NodeId = str
 
 # The largest amount that a counter accepts.
 AMOUNT_MAX = 2**53 - 1
 
+# Stands for a type that you choose.
+StateT = TypeVar("StateT")
 
-class GrowOnlyCounter[State](Protocol):
+
+class GrowOnlyCounter(Protocol[StateT]):
     """A replica of a counter that only grows.
 
     Your file has a class named GCounter with these methods. Its constructor
     gets the replica's name.
 
-    State may be any data: None, numbers, strings, tuples, lists, dicts, sets,
+    StateT may be any data: None, numbers, strings, tuples, lists, dicts, sets,
     and your own enums and dataclasses. It is copied when it is sent or saved.
     """
 
@@ -29,14 +32,14 @@ class GrowOnlyCounter[State](Protocol):
         """Returns the sum of all increments that this replica has seen."""
         ...
 
-    def state(self) -> State:
+    def state(self) -> StateT:
         """Returns everything that this replica knows.
 
         The result is saved, and sent to other replicas.
         """
         ...
 
-    def merge(self, state: State) -> None:
+    def merge(self, state: StateT) -> None:
         """Merges the state of another replica, or of this one before a crash.
 
         Does not change state.

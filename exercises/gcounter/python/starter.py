@@ -1,7 +1,7 @@
 from api import AMOUNT_MAX, NodeId
 
 # How much each replica has counted.
-type State = dict[NodeId, int]
+State = dict[NodeId, int]
 
 
 # TODO: this class has three mistakes. Run the checks to find them.

@@ -2,9 +2,9 @@ from dataclasses import dataclass
 from typing import ClassVar, Literal, Protocol
 
 # The name of a node, such as n1.
-type NodeId = str
+NodeId = str
 
-type Status = Literal["alive", "suspect", "dead"]
+Status = Literal["alive", "suspect", "dead"]
 
 
 @dataclass(frozen=True)
@@ -47,7 +47,7 @@ class Ack:
     news: list[News]
 
 
-type Message = Ping | PingRequest | Ack
+Message = Ping | PingRequest | Ack
 
 
 class Context(Protocol):

@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Literal, Protocol
 
 # The name of a node: n1, n2, ... Each has one user.
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 # The name of a node: n1, n2, ... Each has a copy of the shopping list.
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import ClassVar, Protocol
 
 # The name of a node: n1, n2, ...
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -36,9 +36,7 @@ class AppendEntriesReply:
 
 
 # A message of Raft's elections. Its term is the sender's current term.
-type Message = (
-    RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
-)
+Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Literal, Protocol
 
 # The name of a node: n1 is the bank, and all others are shops.
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)

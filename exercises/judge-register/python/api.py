@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import ClassVar, Protocol
 
 # The name of a node: n1, n2, ...
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -39,8 +39,8 @@ class Answer:
     value: str
 
 
-type Call = Read | Write
-type Event = Call | Answer
+Call = Read | Write
+Event = Call | Answer
 
 
 class RegisterMonitor(Protocol):

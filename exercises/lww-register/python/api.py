@@ -1,16 +1,19 @@
-from typing import Protocol
+from typing import Protocol, TypeVar
 
 # The name of a replica: n1, n2, ... New replicas may appear at any time.
-type NodeId = str
+NodeId = str
+
+# Stands for a type that you choose.
+StateT = TypeVar("StateT")
 
 
-class Register[State](Protocol):
+class Register(Protocol[StateT]):
     """A replica of a register: a single value that every replica can overwrite.
 
     Your file has a class named LWWRegister with these methods. Its constructor
     gets the replica's name.
 
-    State may be any data: None, numbers, strings, tuples, lists, dicts, sets,
+    StateT may be any data: None, numbers, strings, tuples, lists, dicts, sets,
     and your own enums and dataclasses. It is copied when it is sent or saved.
     """
 
@@ -33,14 +36,14 @@ class Register[State](Protocol):
         """
         ...
 
-    def state(self) -> State:
+    def state(self) -> StateT:
         """Returns everything that this replica knows.
 
         The result is saved, and sent to other replicas.
         """
         ...
 
-    def merge(self, state: State) -> None:
+    def merge(self, state: StateT) -> None:
         """Merges the state of another replica, or of this one before a crash.
 
         Does not change state.

@@ -1,28 +1,31 @@
 from collections.abc import Callable
-from typing import Protocol
+from typing import Protocol, TypeVar
 
 # The name of a replica: n1, n2, ... New replicas may appear at any time.
-type NodeId = str
+NodeId = str
 
 # The name of an article: any string or whole number. 1 and "1" are different
 # articles.
-type Sku = str | int
+Sku = str | int
 
 # Returns a random number from 0 up to, but not including, 1. You can use it for
 # unique tags. The modules random and uuid draw from it, too.
-type Random = Callable[[], float]
+Random = Callable[[], float]
 
 # The largest quantity that a cart accepts.
 QUANTITY_MAX = 2**53 - 1
 
+# Stands for a type that you choose.
+StateT = TypeVar("StateT")
 
-class ShoppingCart[State](Protocol):
+
+class ShoppingCart(Protocol[StateT]):
     """A replica of a shopping cart.
 
     Your file has a class named Cart with these methods. Its constructor gets
     the replica's name and a Random function.
 
-    State may be any data: None, numbers, strings, tuples, lists, dicts, sets,
+    StateT may be any data: None, numbers, strings, tuples, lists, dicts, sets,
     and your own enums and dataclasses. It is copied when it is sent or saved.
     """
 
@@ -48,14 +51,14 @@ class ShoppingCart[State](Protocol):
         """
         ...
 
-    def state(self) -> State:
+    def state(self) -> StateT:
         """Returns everything that this replica knows.
 
         The result is saved, and sent to other replicas.
         """
         ...
 
-    def merge(self, state: State) -> None:
+    def merge(self, state: StateT) -> None:
         """Merges the state of another replica, or of this one before a crash.
 
         Does not change state.

@@ -2,7 +2,7 @@ from api import QUANTITY_MAX, NodeId, Random, Sku
 
 # TODO stage 1: keep each add under its own tag, instead of these totals.
 # TODO stage 2: keep the removed tags, too.
-type State = dict[Sku, int]
+State = dict[Sku, int]
 
 
 class Cart:

@@ -2,11 +2,11 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Protocol
 
 # The name of a node, such as n1 or n11. The numbers may have gaps.
-type NodeId = str
+NodeId = str
 
 # The number of one attempt to get a value chosen, from 1 to 2**53 - 1. Only one
 # node ever sends Prepare or Accept with it.
-type Ballot = int
+Ballot = int
 
 
 @dataclass(frozen=True)
@@ -71,7 +71,7 @@ class Reject:
 # To add fields to one of these, write a dataclass that inherits from it, and
 # give the new fields defaults. You may also send messages of your own, such as
 # a dataclass Chosen with a value.
-type Message = Prepare | Promise | Accept | Accepted | Reject
+Message = Prepare | Promise | Accept | Accepted | Reject
 
 
 @dataclass(frozen=True)

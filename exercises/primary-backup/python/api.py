@@ -1,8 +1,8 @@
 from dataclasses import dataclass
-from typing import ClassVar, Protocol
+from typing import ClassVar, Protocol, TypeVar
 
 # The name of a node. n1 is the view service, and all others are servers.
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -47,7 +47,7 @@ class Append:
 
 # A client's command. A retry has the same id. Every key starts as "", and the
 # answer to a command is the key's value right after that command.
-type Command = Get | Put | Append
+Command = Get | Put | Append
 
 
 class Context(Protocol):
@@ -108,10 +108,14 @@ class Context(Protocol):
         ...
 
 
-class ServerNode[Message](Protocol):
+# Stands for a type that you choose.
+MessageT = TypeVar("MessageT", contravariant=True)
+
+
+class ServerNode(Protocol[MessageT]):
     """Your file has a class named Server with these methods.
 
-    Its constructor gets the context. Message is the type of your messages. You
+    Its constructor gets the context. MessageT is the type of your messages. You
     may leave out on_start, on_message and on_timer.
     """
 
@@ -132,6 +136,6 @@ class ServerNode[Message](Protocol):
         """A client sends a command to this server."""
         ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...

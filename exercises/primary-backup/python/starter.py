@@ -32,7 +32,7 @@ class Ack:
     index: int
 
 
-type Message = State | Forward | Ack
+Message = State | Forward | Ack
 
 
 class Server:

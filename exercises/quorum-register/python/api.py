@@ -1,11 +1,11 @@
 from dataclasses import dataclass
-from typing import ClassVar, Protocol
+from typing import ClassVar, Protocol, TypeVar
 
 # The name of a node: n1, n2, ...
-type NodeId = str
+NodeId = str
 
 # The content of the register. It is None until somebody writes.
-type Value = str | None
+Value = str | None
 
 
 @dataclass(frozen=True)
@@ -20,7 +20,7 @@ class Write:
 
 
 # What a client asks this node to do.
-type Request = Read | Write
+Request = Read | Write
 
 
 @dataclass(frozen=True)
@@ -78,10 +78,14 @@ class Context(Protocol):
         ...
 
 
-class QuorumRegisterNode[Message](Protocol):
+# Stands for a type that you choose.
+MessageT = TypeVar("MessageT", contravariant=True)
+
+
+class QuorumRegisterNode(Protocol[MessageT]):
     """Your file has a class named QuorumRegister with these methods.
 
-    Its constructor gets the context. Message is the type of the messages that
+    Its constructor gets the context. MessageT is the type of the messages that
     you send. You may leave out on_start and on_timer.
     """
 
@@ -89,6 +93,6 @@ class QuorumRegisterNode[Message](Protocol):
 
     def on_command(self, command: Command) -> None: ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...

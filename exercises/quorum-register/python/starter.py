@@ -19,7 +19,7 @@ class Answer:
     # TODO stage 2: add the sender's copy.
 
 
-type Message = Ask | Answer
+Message = Ask | Answer
 
 
 class QuorumRegister:

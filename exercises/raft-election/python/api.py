@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Protocol
 
 # The name of a node: n1, n2, ...
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -66,9 +66,7 @@ class AppendEntriesReply:
 # dataclass that inherits from it, and give the new fields defaults. You may
 # also send messages of your own, such as a pre-vote. Your nodes receive them
 # like all others, and no check looks at them.
-type Message = (
-    RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
-)
+Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
 
 
 class Context(Protocol):

@@ -1,8 +1,8 @@
 from dataclasses import dataclass
-from typing import ClassVar, Protocol
+from typing import ClassVar, Protocol, TypeVar
 
 # The name of a node: n1, n2, ...
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -36,7 +36,7 @@ class Add:
 
 # A client's command. A client that gets no answer sends the same command again,
 # with the same id, to any node.
-type Command = Get | Put | Add
+Command = Get | Put | Add
 
 
 class Context(Protocol):
@@ -106,11 +106,16 @@ class Context(Protocol):
         ...
 
 
-class StoreNode[Entry, Message](Protocol):
+# These stand for types that you choose.
+EntryT = TypeVar("EntryT", contravariant=True)
+MessageT = TypeVar("MessageT", contravariant=True)
+
+
+class StoreNode(Protocol[EntryT, MessageT]):
     """Your file has a class named Store with these methods.
 
     Its constructor gets the context. Only on_command and on_apply are required.
-    Entry is the type of the entries that you append, and Message the type of
+    EntryT is the type of the entries that you append, and MessageT the type of
     the messages that you send.
     """
 
@@ -120,7 +125,7 @@ class StoreNode[Entry, Message](Protocol):
         """A client sends a command to this node."""
         ...
 
-    def on_apply(self, entry: Entry | None, term: int) -> None:
+    def on_apply(self, entry: EntryT | None, term: int) -> None:
         """An entry is committed.
 
         Every node gets all entries, in the same order, and again from the first
@@ -129,6 +134,6 @@ class StoreNode[Entry, Message](Protocol):
         """
         ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...

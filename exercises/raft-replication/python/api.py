@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Protocol
 
 # The name of a node: n1, n2, ...
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -90,9 +90,7 @@ class AppendEntriesReply:
 # The messages of figure 2 of the Raft paper. To add fields to one, write a
 # dataclass that inherits from it, and give the new fields defaults. You may
 # also send messages of your own.
-type Message = (
-    RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
-)
+Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
 
 
 class Context(Protocol):

@@ -2,11 +2,11 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Protocol
 
 # The name of a node: n1, n2, ...
-type NodeId = str
+NodeId = str
 
 # The state of the state machine. You can send and save it as it is, and need
 # not look inside.
-type State = dict[str, str]
+State = dict[str, str]
 
 
 @dataclass(frozen=True)
@@ -117,7 +117,7 @@ class InstallSnapshotReply:
 # The messages of figures 2 and 13 of the Raft paper. To add fields to one,
 # write a dataclass that inherits from it, and give the new fields defaults. You
 # may also send messages of your own.
-type Message = (
+Message = (
     RequestVote
     | RequestVoteReply
     | AppendEntries

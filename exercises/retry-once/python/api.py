@@ -1,8 +1,8 @@
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Any, Protocol, TypeVar
 
 # The name of a node: n1 is the bank, and all others are shops.
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -79,10 +79,14 @@ class Context(Protocol):
         ...
 
 
-class ShopNode[Message](Protocol):
+# Stands for a type that you choose.
+MessageT = TypeVar("MessageT", contravariant=True)
+
+
+class ShopNode(Protocol[MessageT]):
     """Your file has a class named Shop with these methods.
 
-    Its constructor gets the context. Message is the type of the messages that
+    Its constructor gets the context. MessageT is the type of the messages that
     the bank sends. You may leave out on_start and on_timer.
     """
 
@@ -90,20 +94,20 @@ class ShopNode[Message](Protocol):
 
     def on_command(self, command: Command) -> None: ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...
 
 
-class BankNode[Message](Protocol):
+class BankNode(Protocol[MessageT]):
     """Your file has a class named Bank with these methods.
 
-    Its constructor gets the context. Message is the type of the messages that
+    Its constructor gets the context. MessageT is the type of the messages that
     shops send. You may leave out on_start and on_timer.
     """
 
     def on_start(self) -> None: ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...

@@ -1,8 +1,8 @@
 from dataclasses import dataclass
-from typing import ClassVar, Protocol
+from typing import ClassVar, Protocol, TypeVar
 
 # The name of a group: n2, n3, ... The node n1 is the controller.
-type GroupId = str
+GroupId = str
 
 
 @dataclass(frozen=True)
@@ -49,7 +49,7 @@ class Add:
 
 # A client's command. A client that gets no answer sends the same command again,
 # with the same id, to any group. A key is always in the same shard.
-type Command = Get | Put | Add
+Command = Get | Put | Add
 
 
 class Context(Protocol):
@@ -110,11 +110,16 @@ class Context(Protocol):
         ...
 
 
-class GroupNode[Entry, Message](Protocol):
+# These stand for types that you choose.
+EntryT = TypeVar("EntryT", contravariant=True)
+MessageT = TypeVar("MessageT", contravariant=True)
+
+
+class GroupNode(Protocol[EntryT, MessageT]):
     """Your file has a class named Group with these methods.
 
-    Its constructor gets the context. Entry is the type of the entries that you
-    append, and Message the type of the messages that you send. Only on_command
+    Its constructor gets the context. EntryT is the type of the entries that you
+    append, and MessageT the type of the messages that you send. Only on_command
     and on_apply are required.
     """
 
@@ -134,7 +139,7 @@ class GroupNode[Entry, Message](Protocol):
         """
         ...
 
-    def on_apply(self, entry: Entry) -> None:
+    def on_apply(self, entry: EntryT) -> None:
         """An entry is committed.
 
         After a crash, a new instance gets all entries again, in the same order.
@@ -143,6 +148,6 @@ class GroupNode[Entry, Message](Protocol):
         """
         ...
 
-    def on_message(self, sender: GroupId, message: Message) -> None: ...
+    def on_message(self, sender: GroupId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...

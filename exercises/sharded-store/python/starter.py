@@ -25,10 +25,10 @@ class Handover:
 
 
 # TODO stage 4: groups also send each other receipts.
-type Message = Handover
+Message = Handover
 
 # TODO stage 3: configurations and messages go into the log, too.
-type Entry = Command
+Entry = Command
 
 
 class Group:

@@ -1,16 +1,16 @@
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Literal, Protocol
+from typing import Any, Literal, Protocol, TypeVar
 
 # The name of a node: n1 is the coordinator, and all others are participants.
-type NodeId = str
+NodeId = str
 
 # The result of a transaction, the same on all nodes.
-type Outcome = Literal["commit", "abort"]
+Outcome = Literal["commit", "abort"]
 
 # Returns whether this participant can carry out the transaction with this id.
 # Save the answer: if you ask again, it may be different.
-type CanCommit = Callable[[str], bool]
+CanCommit = Callable[[str], bool]
 
 
 @dataclass(frozen=True)
@@ -78,10 +78,14 @@ class Context(Protocol):
         ...
 
 
-class CoordinatorNode[Message](Protocol):
+# Stands for a type that you choose.
+MessageT = TypeVar("MessageT", contravariant=True)
+
+
+class CoordinatorNode(Protocol[MessageT]):
     """Your file has a class named Coordinator with these methods.
 
-    Its constructor gets the context. Message is the type of the messages that
+    Its constructor gets the context. MessageT is the type of the messages that
     it receives. You may leave out on_start and on_timer.
     """
 
@@ -89,21 +93,21 @@ class CoordinatorNode[Message](Protocol):
 
     def on_command(self, command: Command) -> None: ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...
 
 
-class ParticipantNode[Message](Protocol):
+class ParticipantNode(Protocol[MessageT]):
     """Your file has a class named Participant with these methods.
 
     Its constructor gets the context and can_commit, a function of the type
-    CanCommit. Message is the type of the messages that it receives. You may
+    CanCommit. MessageT is the type of the messages that it receives. You may
     leave out on_start and on_timer.
     """
 
     def on_start(self) -> None: ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...

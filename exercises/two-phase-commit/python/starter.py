@@ -4,7 +4,7 @@ from typing import Literal
 from api import CanCommit, Command, Context, NodeId, Outcome
 
 # A participant's vote, or the outcome once it knows that.
-type State = Literal["yes", "no"] | Outcome
+State = Literal["yes", "no"] | Outcome
 
 
 @dataclass(frozen=True)

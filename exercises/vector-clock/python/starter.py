@@ -1,7 +1,7 @@
 from api import NodeId, Order
 
 # Number of known events of each replica. A missing replica counts as 0.
-type Clock = dict[NodeId, int]
+Clock = dict[NodeId, int]
 
 
 def create() -> Clock:

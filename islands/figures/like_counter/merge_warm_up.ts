@@ -21,7 +21,7 @@ export function merge(mine: Counts, theirs: Counts) {
 }
 
 function writePythonMerge(loopBody: string): string {
-  return `type Counts = dict[str, int]
+  return `Counts = dict[str, int]
 
 def merge(mine: Counts, theirs: Counts) -> Counts:
     merged = dict(mine)

@@ -1,7 +1,7 @@
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Protocol, TypeVar
 
-type NodeId = str
+NodeId = str
 
 
 @dataclass(frozen=True)
@@ -27,9 +27,13 @@ class Context(Protocol):
     def note(self, label: str, data: object = None) -> None: ...
 
 
-class PuzzleNode[Message](Protocol):
+# Stands for a type that you choose.
+MessageT = TypeVar("MessageT", contravariant=True)
+
+
+class PuzzleNode(Protocol[MessageT]):
     def on_command(self, command: Command) -> None: ...
 
-    def on_message(self, sender: NodeId, message: Message) -> None: ...
+    def on_message(self, sender: NodeId, message: MessageT) -> None: ...
 
     def on_timer(self, name: str) -> None: ...

@@ -100,7 +100,7 @@ class GCounter:`,
       "Counts are objects, and merging keeps the other replica's object, so both replicas change it.",
     edits: [
       [
-        "type State = dict[NodeId, int]",
+        "State = dict[NodeId, int]",
         `type State = dict[NodeId, Slot]
 
 

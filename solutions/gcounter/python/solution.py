@@ -2,7 +2,7 @@
 from api import AMOUNT_MAX, NodeId
 
 # How much each replica has counted. A replica that is missing counts as 0.
-type State = dict[NodeId, int]
+State = dict[NodeId, int]
 
 
 class GCounter:

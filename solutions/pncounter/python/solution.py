@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from api import AMOUNT_MAX, NodeId
 
 # How much each replica has counted, one way. A missing replica counts as 0.
-type Counts = dict[NodeId, int]
+Counts = dict[NodeId, int]
 
 
 @dataclass(frozen=True)

@@ -29,7 +29,7 @@ class Answer:
     copy: Copy
 
 
-type Message = Ask | Answer
+Message = Ask | Answer
 
 
 @dataclass

@@ -39,7 +39,7 @@ class Switch:
     config: Config
 
 
-type Entry = Command | Handover | Receipt | Switch
+Entry = Command | Handover | Receipt | Switch
 
 
 class Group:

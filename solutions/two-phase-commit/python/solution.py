@@ -7,7 +7,7 @@ from api import CanCommit, Command, Context, NodeId, Outcome
 RETRY_MS = 100
 
 # A participant's vote, or the outcome once it knows that.
-type State = Literal["yes", "no"] | Outcome
+State = Literal["yes", "no"] | Outcome
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@
 from api import NodeId, Order
 
 # How many events of each replica are known. A missing replica counts as 0.
-type Clock = dict[NodeId, int]
+Clock = dict[NodeId, int]
 
 
 def create() -> Clock:
