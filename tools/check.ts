@@ -2,7 +2,7 @@
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { checkSections } from "./check/check_sections.ts";
-import { checkTranslationFiles } from "./check/check_translation.ts";
+import { checkTranslatedHints, checkTranslationFiles } from "./check/check_translation.ts";
 import { checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
 import { checkExerciseDeclarations, checkExerciseFiles } from "./check/check_exercise.ts";
 import {
@@ -42,6 +42,9 @@ async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promis
     ...selectedExercises.flatMap((folders) => checkExerciseFiles(folders, allExercises)),
     ...translations.flatMap(checkTranslationFiles),
   ];
+  for (const folders of translations) {
+    complaints.push(...await checkTranslatedHints(Deno.cwd(), folders));
+  }
   // All other checks import these files, so they must be valid.
   if (complaints.length === 0) {
     const programs = selectedExercises.flatMap(listTestPrograms);

@@ -1,13 +1,10 @@
 import { type Exercise, UNITS } from "@/engine/exercise_files.ts";
 import { importFile } from "@/lib/import_file.ts";
-import { splitHints } from "@/lib/split_hints.ts";
 
 export type ExerciseEntry = Exercise & { readonly slug: string };
 
-/** An exercise with the texts that its pages need, except for the compiled instructions. */
+/** An exercise with the texts that its pages need, except for the compiled task and hints. */
 export interface ExercisePage extends ExerciseEntry {
-  /** Hints as Markdown. The last one nearly gives the solution away. */
-  readonly hints: readonly string[];
   readonly starter: string;
   /** Text of `api.ts`, which has the types for the learner's program. */
   readonly api: string;
@@ -42,13 +39,12 @@ export async function readExercise(root: string, slug: string): Promise<Exercise
   // Check the slug against the list before using it in a path.
   if (!(await listExerciseSlugs(root)).includes(slug)) return undefined;
   const read = (name: string) => Deno.readTextFile(`${root}/exercises/${slug}/${name}`);
-  const [entry, hints, starter, api] = await Promise.all([
+  const [entry, starter, api] = await Promise.all([
     readEntry(root, slug),
-    read("hints.md"),
     read("starter.ts"),
     read("api.ts"),
   ]);
-  return { ...entry, hints: splitHints(hints), starter, api };
+  return { ...entry, starter, api };
 }
 
 async function readEntry(root: string, slug: string): Promise<ExerciseEntry> {

@@ -8,7 +8,6 @@ import {
 } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { importFile } from "@/lib/import_file.ts";
-import { splitHints } from "@/lib/split_hints.ts";
 import type { Wording } from "@/lib/wording.ts";
 import { readExercise } from "./exercises.ts";
 
@@ -17,8 +16,6 @@ export interface LanguageFiles {
   readonly starter: string;
   /** Text of the file with the types for the learner's program. */
   readonly api: string;
-  /** Hints as Markdown. */
-  readonly hints: readonly string[];
   /** Hints of all checks, public and hidden. */
   readonly checkHints: CheckHints;
 }
@@ -44,12 +41,12 @@ export async function readLanguageFiles(
   if (exercise === undefined) return undefined;
   const language = getLanguage(name);
   if (language === DEFAULT_LANGUAGE) {
-    const { starter, api, hints, checkHints = {} } = exercise;
-    return { starter, api, hints, checkHints };
+    const { starter, api, checkHints = {} } = exercise;
+    return { starter, api, checkHints };
   }
   const paths = locateFiles(slug, language);
-  const [api, starter = "", hints] = await Promise.all(
-    [paths.api, paths.starter, paths.hints].map((path) => readIfPresent(`${root}/${path}`)),
+  const [api, starter = ""] = await Promise.all(
+    [paths.api, paths.starter].map((path) => readIfPresent(`${root}/${path}`)),
   );
   if (api === undefined) return undefined;
   const translate = (text: string) => language.translateText?.(text, api) ?? text;
@@ -59,7 +56,6 @@ export async function readLanguageFiles(
   return {
     starter,
     api,
-    hints: hints === undefined ? exercise.hints.map(translate) : splitHints(hints),
     checkHints: { ...Object.fromEntries(translatedHints), ...wording.checkHints },
   };
 }

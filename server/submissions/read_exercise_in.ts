@@ -4,8 +4,8 @@ import type { ExercisePage } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 
 /**
- * Returns an exercise with the starter, API and hints of a submission's language. If the exercise
- * no longer has that language, returns it unchanged.
+ * Returns an exercise with the starter, API and checks' hints of a submission's language. If the
+ * exercise no longer has that language, returns it unchanged.
  */
 export async function readExerciseIn(
   exercise: ExercisePage,

@@ -1,12 +1,16 @@
 /** A learner who chooses Python never needs to read TypeScript in a task or a hint. */
 import assert from "node:assert/strict";
+import { type Diagnostic, PositionEncoding, Workspace } from "@astral-sh/ruff-wasm-nodejs";
 import { PYTHON } from "@/languages/python/language.ts";
+import { TYPESCRIPT } from "@/languages/typescript/language.ts";
 import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readExerciseTexts } from "@/tools/build/content/read_exercise_texts.ts";
 
 const TYPESCRIPT_ANYWHERE = /```(?:ts|typescript)\b|\b(?:TypeScript|JavaScript|bigints?)\b|\.ts\b/g;
+const PYTHON_ANYWHERE =
+  /```py|\bself\.\w|`None`|__init__|\b(?:Python|dataclass|dicts?|[a-z]+_[a-z]+)\b/;
 const TYPESCRIPT_IN_CODE = new RegExp(
   [
     /\bthis\.|[=!]==|&&|\|\||\?\?|\?\.|=>|;$|^\s*\/\/ |\.length\b/,
@@ -33,6 +37,23 @@ function findTypeScript(markdown: string, api: string): string[] {
   ];
 }
 
+/** Returns the errors that Python 3.10 finds in the syntax of a text's code, inside a function. */
+function findSyntaxErrors(markdown: string): string[] {
+  using ruff = new Workspace(
+    { "target-version": "py310", lint: { select: [] } },
+    PositionEncoding.Utf16,
+  );
+  return [...markdown.matchAll(/```python\n([^]*?)```/g)]
+    .flatMap(([, code]) =>
+      ruff.check(`def hint():\n${code.replace(/^/gm, "    ")}`) as Diagnostic[]
+    )
+    .map(({ message }) => message);
+}
+
+Deno.test("findSyntaxErrors() rejects the syntax of later versions", () => {
+  assert.match(findSyntaxErrors("```python\ntype Id = str\n```").join(), /Python 3\.10/);
+});
+
 Deno.test("findTypeScript() finds code and names of api.ts, and accepts Python", () => {
   const api = "readonly voteGranted: boolean;";
 
@@ -45,7 +66,7 @@ Deno.test("findTypeScript() finds code and names of api.ts, and accepts Python",
 
 for (const slug of await listExerciseSlugs(ROOT)) {
   if (!(await listLanguagesOf(ROOT, slug)).includes("python")) continue;
-  Deno.test(`${slug}: the edits of the task apply, and its Python texts have no TypeScript`, async () => {
+  Deno.test(`${slug}: the edits apply, and its texts keep to their language`, async () => {
     const original = (await readLanguageFiles(ROOT, slug, "typescript"))!;
     const { checkHints } = (await readLanguageFiles(ROOT, slug, "python"))!;
     const { task, hints } = await readExerciseTexts(ROOT, slug, PYTHON);
@@ -60,7 +81,9 @@ for (const slug of await listExerciseSlugs(ROOT)) {
     );
 
     assert.deepEqual(complaints, [], `change exercises/${slug}/python/wording.ts or hints.md`);
-    assert.equal(hints.length, original.hints.length, "an opened hint counts in both languages");
+    assert.deepEqual(hints.flatMap(findSyntaxErrors), []);
+    const { hints: originalHints } = await readExerciseTexts(ROOT, slug, TYPESCRIPT);
+    assert.doesNotMatch(originalHints.join("\n"), PYTHON_ANYWHERE);
     const strayHints = Object.keys(checkHints).filter((name) =>
       name !== "no-exception" && !Object.hasOwn(original.checkHints, name)
     );

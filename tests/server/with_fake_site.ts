@@ -98,7 +98,7 @@ export function createFakeGrading(): GradingService & { readonly all: Submission
     exercise: (slug) =>
       Promise.resolve(
         slug === FAKE_EXERCISE.slug
-          ? { ...FAKE_EXERCISE, hints: [], starter: "let a = 1;", api: "" }
+          ? { ...FAKE_EXERCISE, starter: "let a = 1;", api: "" }
           : undefined,
       ),
     stats: () => Promise.resolve({ queued: submissions.length, ...FAKE_STATS }),

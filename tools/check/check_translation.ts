@@ -1,6 +1,8 @@
+import type { Language } from "@/languages/language.ts";
 import { formatHiddenLine } from "@/lib/hidden_program.ts";
-import { getLanguage, locateFiles } from "@/languages/languages.ts";
-import { splitHints } from "@/lib/split_hints.ts";
+import { DEFAULT_LANGUAGE, getLanguage, locateFiles } from "@/languages/languages.ts";
+import { readExerciseTexts } from "../build/content/read_exercise_texts.ts";
+import { listCodeLanguages } from "../build/content/select_code_blocks.ts";
 import { buildMutants } from "../mutants/build_mutants.ts";
 import { buildVariants } from "../mutants/correct_programs.ts";
 import { HINT_COUNT } from "./check_exercise.ts";
@@ -13,8 +15,8 @@ import type { ExerciseFolders } from "./exercise_folders.ts";
 export function checkTranslationFiles(folders: ExerciseFolders): string[] {
   const { slug, files } = folders;
   const language = getLanguage(folders.language);
-  const { api, starter, hints, solution } = locateFiles(slug, language);
-  const missing = [api, starter, hints, solution].filter((path) => !files.has(path));
+  const { api, starter, solution } = locateFiles(slug, language);
+  const missing = [api, starter, solution].filter((path) => !files.has(path));
   if (missing.length > 0) {
     return missing.map((path) => `${path} is missing: write it, as docs/languages.md describes`);
   }
@@ -22,9 +24,6 @@ export function checkTranslationFiles(folders: ExerciseFolders): string[] {
     ...buildVariants(folders).complaints.values(),
     ...buildMutants(folders).complaints.values(),
   ];
-  if (splitHints(files.get(hints)!).length !== HINT_COUNT) {
-    complaints.push(`${hints}: write ${HINT_COUNT} hints, with a line --- between them`);
-  }
   if (!files.get(starter)!.includes("TODO")) {
     complaints.push(`${starter}: mark with TODO what the learner must write`);
   }
@@ -35,4 +34,33 @@ export function checkTranslationFiles(folders: ExerciseFolders): string[] {
     }
   }
   return complaints;
+}
+
+/** Checks that an exercise has all its hints in another language, and their code in both. */
+export async function checkTranslatedHints(
+  root: string,
+  folders: ExerciseFolders,
+): Promise<string[]> {
+  const { slug, files } = folders;
+  const language = getLanguage(folders.language);
+  const { hints } = await readExerciseTexts(root, slug, language);
+  const ownPath = locateFiles(slug, language).hints;
+  const path = files.has(ownPath) ? ownPath : locateFiles(slug, DEFAULT_LANGUAGE).hints;
+  if (hints.length !== HINT_COUNT) {
+    return [
+      `${path}: write ${HINT_COUNT} hints in ${language.title}, with a line --- between them`,
+    ];
+  }
+  if (path === ownPath) return [];
+  const original = await readExerciseTexts(root, slug, DEFAULT_LANGUAGE);
+  const findMissingCode = (texts: readonly string[], { name, title }: Language) =>
+    texts.flatMap((hint, index) =>
+      listCodeLanguages(hint).some((other) => other !== name)
+        ? [`${path}: hint ${index + 1} has code without a ${title} version: put a block next to it`]
+        : []
+    );
+  return [
+    ...findMissingCode(original.hints, DEFAULT_LANGUAGE),
+    ...findMissingCode(hints, language),
+  ];
 }

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { DEFAULT_LANGUAGE, getLanguage, locateFiles } from "@/languages/languages.ts";
+import { DEFAULT_LANGUAGE, getLanguage } from "@/languages/languages.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readExerciseTexts } from "../build/content/read_exercise_texts.ts";
 import { nameProgramFile } from "./program_file.ts";
@@ -26,11 +26,10 @@ export async function readExerciseFiles(
   const files = await readLanguageFiles(root, slug, name);
   if (files === undefined) throw createMissingLanguageError(slug, name);
   const { api, starter } = files;
-  const hints = await readFile(`${root}/${locateFiles(slug, language).hints}`, "utf8")
-    .catch(() => files.hints.join("\n\n"));
+  const { task, hints } = await readExerciseTexts(root, slug, language);
   return {
-    "README.md": (await readExerciseTexts(root, slug, language)).task,
-    "hints.md": hints,
+    "README.md": task,
+    "hints.md": `${hints.join("\n\n---\n\n")}\n`,
     ...language === DEFAULT_LANGUAGE
       ? await createTypeScriptFiles(root, api)
       : { [`api${language.extension}`]: api },

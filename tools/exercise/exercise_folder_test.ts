@@ -90,7 +90,9 @@ Deno.test("a folder's program says its language, and a second language keeps the
     const { path } = await writeExerciseFolder({ slug: "vector-clock", files }, folder);
 
     assert.deepEqual(Object.keys(files), ["README.md", "hints.md", "api.py", "program.py"]);
-    assert.match(files["hints.md"], /```python/);
+    assert.deepEqual([...new Set(files["hints.md"].match(/```\w+/g))], ["```python"]);
+    assert.equal(files["hints.md"].split("\n\n---\n\n").length, 3);
+    assert.doesNotMatch(VECTOR_CLOCK.files["hints.md"], /```python/);
     assert.equal(findProgramFile(folder), `${folder}/program.py`);
     assert.equal(chooseLanguage(undefined, folder), "python");
 

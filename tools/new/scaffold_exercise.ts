@@ -66,6 +66,11 @@ const HINTS_TEMPLATE = `What does a node know about the others? Look at its cont
 \`\`\`ts
 for (const peer of this.context.peers) this.context.send(peer, "hello");
 \`\`\`
+
+\`\`\`python
+for peer in self.context.peers:
+    self.context.send(peer, "hello")
+\`\`\`
 `;
 
 const API_TEMPLATE = `/** The part of the simulator's context that this exercise needs. */

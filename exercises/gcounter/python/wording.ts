@@ -8,6 +8,13 @@ export default {
     ["an object, a Map, an array or bigints", "a dict, a list, a tuple or a dataclass"],
     ["`Number.MAX_SAFE_INTEGER`", "`AMOUNT_MAX`"],
   ],
+  hints: [
+    ["`this.id`", "`self.id`"],
+    ["is `Math.max(3, undefined)`?", "does `state[node]` do if the state lacks that name?"],
+    ["the constructor,", "`__init__`,"],
+    ["this.counts[node] ?? 0", "self.counts.get(node, 0)"],
+    ["the constructor:", "`__init__`:"],
+  ],
   checkHints: {
     "counts-alone":
       "Which entry does `increment` change on a new replica? If only large amounts go wrong, look for a bit mask or a float that loses digits.",

@@ -6,4 +6,5 @@ export default {
     ["of the type", "of the class"],
     ["other types", "other classes"],
   ],
+  hints: [["this.leaders", "self.leaders"]],
 } satisfies Wording;

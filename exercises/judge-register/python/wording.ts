@@ -11,4 +11,5 @@ export default {
     ['`"answer"`', "`Answer`"],
     ['`op` is `"read"` or `"write"`. ', ""],
   ],
+  hints: [["`Infinity`", '`float("inf")`']],
 } satisfies Wording;

@@ -5,6 +5,7 @@ export default {
     ["new LamportClock", "LamportClock"],
     ["Array.prototype.sort", "functools.cmp_to_key"],
   ],
+  hints: [["this.time = Math.max(this.time,", "self.time = max(self.time,"]],
   checkHints: {
     "answers":
       "`compare` must return a number on every path, and never `True`, `False` or `None`. A function that ends without `return` returns `None`.",

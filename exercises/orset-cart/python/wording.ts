@@ -10,6 +10,10 @@ export default {
     ],
     ["at most `Number.MAX_SAFE_INTEGER`", "at most `QUANTITY_MAX`"],
   ],
+  hints: [
+    ["to your own.", "to your own, with `|=`."],
+    ["new Map", "new dict"],
+  ],
   checkHints: {
     "refuses":
       "Check the quantity before you change anything, and raise a `ValueError`. `isinstance(quantity, int)` rejects fractions, NaN and infinity, but not numbers that are below 1 or too large.",

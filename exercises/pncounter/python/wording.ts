@@ -7,6 +7,7 @@ export default {
     ["throws", "raises"],
     ["`Number.MAX_SAFE_INTEGER`", "`AMOUNT_MAX`"],
   ],
+  hints: [["two objects", "two dicts"]],
   checkHints: {
     "counts-alone":
       "Look at what `increment` and `decrement` change on a new replica, and at how `value` is computed. The result may be negative.",

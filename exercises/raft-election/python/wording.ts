@@ -9,6 +9,14 @@ export default {
     ["`electionTimeout`", "`election_timeout`"],
     ["erases the node's fields", "erases the node's attributes"],
   ],
+  hints: [
+    ["peers.length", "len(peers)"],
+    [
+      "Always update the fields",
+      "Write a dataclass `Saved` for the term and the vote.\nAlways update the attributes",
+    ],
+    ["{ term, votedFor }", "Saved(term, votedFor)"],
+  ],
   checkHints: {
     "message-shape":
       "Compare the message that you send with its class in `api.py`, field by field. If its term is `None`, remember that `context.load` returns `None` when a node starts for the first time.",

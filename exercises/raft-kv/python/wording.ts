@@ -9,4 +9,8 @@ export default {
     ],
     ['`{ id, op: "add", key, amount }`', "`Add(id, key, amount)`"],
   ],
+  hints: [[
+    "In `onCommand`:",
+    "Give `Message` a `term`, and write a dataclass `Read`. Then, in `onCommand`:",
+  ]],
 } satisfies Wording;

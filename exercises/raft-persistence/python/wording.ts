@@ -7,6 +7,10 @@ export default {
     ["`votedFor`", "`voted_for`"],
     ["`commitIndex` or `lastApplied`", "`commit_index` or `last_applied`"],
   ],
+  hints: [
+    ["one object", "one dict"],
+    ["the constructor", "`__init__`"],
+  ],
   checkHints: {
     ...PYTHON_REPLICATION_HINTS,
     "no-exception":

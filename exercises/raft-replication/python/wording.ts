@@ -13,5 +13,13 @@ export default {
     ["`advanceCommit`:", "`advance_commit`:"],
     ["`termAt`", "`term_at`"],
   ],
+  hints: [
+    [
+      "Math.min(leaderCommit, prevLogIndex + entries.length)",
+      "min(leaderCommit, prevLogIndex + len(entries))",
+    ],
+    ["entries.length` on", "len(entries)` on"],
+    ["log.length", "len(log)"],
+  ],
   checkHints: PYTHON_REPLICATION_HINTS,
 } satisfies Wording;

@@ -10,6 +10,10 @@ export default {
     ["Your `commitIndex`", "Your `commit_index`"],
     ["`sendAppend`", "`send_append`"],
   ],
+  hints: [
+    ["your array", "your list"],
+    ["an object", "a dataclass"],
+  ],
   checkHints: {
     ...PYTHON_REPLICATION_HINTS,
     "message-shape":

@@ -4,4 +4,8 @@ export default {
   task: [
     ["(from, ", "(sender, "],
   ],
+  hints: [[
+    "`open` holds the unconfirmed commands",
+    "the dict `open` holds the unconfirmed commands by order number",
+  ]],
 } satisfies Wording;

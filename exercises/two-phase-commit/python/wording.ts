@@ -4,4 +4,5 @@ export default {
   task: [
     ["(from, ", "(sender, "],
   ],
+  hints: [["a record", "a dataclass `Transaction`"]],
 } satisfies Wording;

@@ -1,9 +1,10 @@
-import type { Language } from "@/languages/language.ts";
-import { locateFiles } from "@/languages/languages.ts";
+import type { Edit } from "@/engine/exercise_files.ts";
+import { type DEFAULT_LANGUAGE, locateFiles } from "@/languages/languages.ts";
 import { applyEdits, ProgramError } from "@/lib/apply_edits.ts";
 import { splitHints } from "@/lib/split_hints.ts";
 import type { Wording } from "@/lib/wording.ts";
 import { importDefault } from "../mistakes/import_changed.ts";
+import { CODE_BLOCK, selectCodeBlocks } from "./select_code_blocks.ts";
 
 /** An exercise's texts in one language, as Markdown. */
 export interface ExerciseTexts {
@@ -12,34 +13,46 @@ export interface ExerciseTexts {
 }
 
 /**
- * Returns an exercise's texts in one of its languages. The task is README.md, with the edits of the
- * language's `wording.ts`, and with the language's names.
+ * Returns an exercise's texts in one of its languages: README.md and hints.md, with the edits of the
+ * language's `wording.ts`, and with the language's names. The hints keep only its code blocks.
  *
  * @throws Error if an edit does not apply.
  */
 export async function readExerciseTexts(
   root: string,
   slug: string,
-  language: Language,
+  language: typeof DEFAULT_LANGUAGE,
 ): Promise<ExerciseTexts> {
   const read = (path: string) => Deno.readTextFile(`${root}/${path}`).catch(ignoreMissingFile);
-  const paths = locateFiles(slug, language);
   const readme = await read(`exercises/${slug}/README.md`);
-  const hints = splitHints(await read(paths.hints));
-  if (language.translateText === undefined) return { task: readme, hints };
+  const hints = selectCodeBlocks(await read(`exercises/${slug}/hints.md`), language.name);
+  const { translateText } = language;
+  if (translateText === undefined) return { task: readme, hints: splitHints(hints) };
+  const paths = locateFiles(slug, language);
+  const [api, starter, ownHints] = await Promise.all(
+    [paths.api, paths.starter, paths.hints].map(read),
+  );
   const wordingPath = `exercises/${slug}/${language.subfolder}wording.ts`;
-  const { task: edits = [] } = await read(wordingPath) === ""
+  const wording = await read(wordingPath) === ""
     ? {}
     : await importDefault<Wording>(`${root}/${wordingPath}`);
-  try {
-    return {
-      task: language.translateText(applyEdits(readme, edits), await read(paths.api)),
-      hints,
-    };
-  } catch (error) {
-    if (!(error instanceof ProgramError)) throw error;
-    throw new Error(`${wordingPath}: in README.md, ${error.message}`, { cause: error });
-  }
+  const reword = (name: string, text: string, edits: readonly Edit[] = []) => {
+    try {
+      return applyEdits(text, edits);
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      throw new Error(`${wordingPath}: in ${name}, ${error.message}`, { cause: error });
+    }
+  };
+  const task = translateText(reword("README.md", readme, wording.task), api);
+  // Authors' exercises may have a whole file of hints for the language.
+  if (ownHints !== "") return { task, hints: splitHints(ownHints) };
+  const reworded = reword("hints.md", hints, wording.hints);
+  // Hints also speak of the starter's names, and of those in their own code.
+  const names = [api, starter, reworded].join("\n");
+  const parts = reworded.split(CODE_BLOCK)
+    .map((part) => CODE_BLOCK.test(part) ? part : translateText(part, names));
+  return { task, hints: splitHints(parts.join("")) };
 }
 
 /** Treats a missing file as an empty one: `deno task check` reports those that are required. */
