@@ -7,7 +7,7 @@ import type { Edit } from "@/engine/exercise_files.ts";
 export interface Wording {
   /** Replacements in README.md. Each search text must occur exactly once. */
   readonly task?: readonly Edit[];
-  /** Replacements in hints.md, which by then has only this language's code blocks. */
+  /** Replacements in the prose of hints.md. They ignore its code blocks. */
   readonly hints?: readonly Edit[];
   /** Replaces these `checkHints` of `exercise.ts`, by name of the check. */
   readonly checkHints?: Readonly<Record<string, string>>;

@@ -57,7 +57,9 @@ Deno.test("a hint with code in only one language is reported, also inside a list
   const inList = `- First:\n\n${TS_BLOCK.replace(/^/gm, "  ")}`;
 
   const { complaints } = await readHints({
-    "hints.md": [PYTHON_BLOCK, inList, "```text\nfor both\n```"].join("\n---\n"),
+    "hints.md": [PYTHON_BLOCK, inList, "Use `this`.\n\n```text\nfor both\n```"].join("\n---\n"),
+    // The search text also occurs in the block that lacks a partner.
+    "python/wording.ts": 'export default { hints: [["this", "self"]] };',
   });
 
   assert.deepEqual(complaints, [

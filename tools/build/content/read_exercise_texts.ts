@@ -4,7 +4,7 @@ import { applyEdits, ProgramError } from "@/lib/apply_edits.ts";
 import { splitHints } from "@/lib/split_hints.ts";
 import type { Wording } from "@/lib/wording.ts";
 import { importDefault } from "../mistakes/import_changed.ts";
-import { CODE_BLOCK, selectCodeBlocks } from "./select_code_blocks.ts";
+import { changeProse, selectCodeBlocks } from "./select_code_blocks.ts";
 
 /** An exercise's texts in one language, as Markdown. */
 export interface ExerciseTexts {
@@ -47,12 +47,13 @@ export async function readExerciseTexts(
   const task = translateText(reword("README.md", readme, wording.task), api);
   // Authors' exercises may have a whole file of hints for the language.
   if (ownHints !== "") return { task, hints: splitHints(ownHints) };
-  const reworded = reword("hints.md", hints, wording.hints);
   // Hints also speak of the starter's names, and of those in their own code.
-  const names = [api, starter, reworded].join("\n");
-  const parts = reworded.split(CODE_BLOCK)
-    .map((part) => CODE_BLOCK.test(part) ? part : translateText(part, names));
-  return { task, hints: splitHints(parts.join("")) };
+  const names = [api, starter, hints].join("\n");
+  const translated = changeProse(
+    hints,
+    (prose) => translateText(reword("hints.md", prose, wording.hints), names),
+  );
+  return { task, hints: splitHints(translated) };
 }
 
 /** Treats a missing file as an empty one: `deno task check` reports those that are required. */
