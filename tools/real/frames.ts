@@ -1,4 +1,4 @@
-/** Frames divide a stream or a file into records: four bytes of length, and then the body. */
+/** Frames divide a stream into messages: four bytes of length, and then the body. */
 import { Buffer } from "node:buffer";
 
 export const FRAME_HEADER_BYTES = 4;

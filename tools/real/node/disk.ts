@@ -1,5 +1,3 @@
-import { Buffer } from "node:buffer";
-import { createHash } from "node:crypto";
 import {
   closeSync,
   existsSync,
@@ -13,9 +11,8 @@ import { dirname } from "node:path";
 import process from "node:process";
 import { deserialize, serialize } from "node:v8";
 import type { Data } from "@/engine/types.ts";
-import { encodeFrame, splitFrames } from "../frames.ts";
+import { decodeRecords, encodeRecord } from "./disk_records.ts";
 
-const CHECKSUM_BYTES = 8;
 /** Size that the file may have in any case. A larger one is compacted when most of it is outdated. */
 export const UNCOMPACTED_BYTES_MAX = 4 * 2 ** 20;
 const COMPACTION_FACTOR = 4;
@@ -35,7 +32,7 @@ export class Disk {
   /**
    * Opens or creates the file. Drops a last record that a crash has torn: no message depends on it.
    *
-   * @throws Error if an earlier record is damaged.
+   * @throws Error if the file is damaged in any other way.
    */
   constructor(path: string) {
     this.#path = path;
@@ -86,29 +83,19 @@ export class Disk {
 
 /** Appends a record, and waits until it is durable. Returns its size. */
 function appendRecord(file: number, record: DiskRecord): number {
-  const content = serialize(record);
-  const frame = encodeFrame(Buffer.concat([computeChecksum(content), content]));
-  writeFileSync(file, frame);
+  const bytes = encodeRecord(serialize(record));
+  writeFileSync(file, bytes);
   fsyncSync(file);
-  return frame.length;
+  return bytes.length;
 }
 
 function readRecords(path: string): DiskRecord[] {
-  const { bodies } = splitFrames(readFileSync(path));
-  const records = bodies.map((body) => {
-    const content = body.subarray(CHECKSUM_BYTES);
-    const isIntact = computeChecksum(content).equals(body.subarray(0, CHECKSUM_BYTES));
-    return isIntact ? deserialize(content) as DiskRecord : undefined;
-  });
-  const intact = records.filter((record) => record !== undefined);
-  if (records.slice(0, intact.length).includes(undefined)) {
-    throw new Error(`The file ${path} is damaged before its last record`);
+  const contents = decodeRecords(readFileSync(path));
+  // No crash can tear the first record: the file gets its name only when that is durable.
+  if (contents === undefined || contents.length === 0) {
+    throw new Error(`The file ${path} is damaged`);
   }
-  return intact;
-}
-
-function computeChecksum(content: Uint8Array): Buffer {
-  return createHash("sha256").update(content).digest().subarray(0, CHECKSUM_BYTES);
+  return contents.map((content) => deserialize(content));
 }
 
 /** Makes a new file name durable. Windows cannot sync a folder. */

@@ -52,14 +52,34 @@ Deno.test("a torn last record is dropped as a whole, and later ones are kept", (
     }
   }));
 
-Deno.test("damage before the last record is an error, and not a silent loss", () =>
+Deno.test("every flipped bit is an error, and leaves the file as it is", () =>
   withPath((path) => {
-    const [end] = flushEach(path, { term: 1 }, { vote: "n2" });
+    flushEach(path, { term: 1 }, { vote: "n2" }, { log: [0] });
     const bytes = Deno.readFileSync(path);
-    bytes[end - 1] ^= 1;
-    Deno.writeFileSync(path, bytes);
 
-    assert.throws(() => new Disk(path), /damaged before its last record/);
+    for (let bit = 0; bit < 8 * bytes.length; bit++) {
+      const damaged = bytes.with(bit >> 3, bytes[bit >> 3] ^ (1 << bit % 8));
+      Deno.writeFileSync(path, damaged);
+
+      assert.throws(() => new Disk(path), /is damaged/, `bit ${bit}`);
+      assert.deepEqual(Deno.readFileSync(path), damaged);
+    }
+  }));
+
+Deno.test("a file that is cut at any length keeps its complete records, or is an error", () =>
+  withPath((path) => {
+    flushEach(path, { a: 0 });
+    // Opening the file compacts it into its first record.
+    const ends = flushEach(path, {}, { b: 1 }, { c: 2 });
+    const bytes = Deno.readFileSync(path);
+
+    for (let length = 0; length <= bytes.length; length++) {
+      Deno.writeFileSync(path, bytes.subarray(0, length));
+      const read = () => readAfterRestart(path, "a", "b", "c");
+
+      if (length < ends[0]) assert.throws(read, /is damaged/);
+      else assert.deepEqual(read(), ends.map((end, value) => end <= length ? value : undefined));
+    }
   }));
 
 Deno.test("a file of outdated values is compacted", () =>
