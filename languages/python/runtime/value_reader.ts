@@ -3,6 +3,12 @@ import { OFFSET, type Pointer } from "./c_api.ts";
 import { NotDataError } from "./errors.ts";
 import type { Interpreter } from "./interpreter.ts";
 
+/**
+ * Maximum number of containers and of all values in one copy. They only protect the host's memory.
+ * The limit that programs meet is `DATA_PARTS_MAX`, which `copyData` applies to all languages. It
+ * counts no keys and fields, and a labeled value takes two containers here for one of its parts.
+ */
+const READ_MAX = { containers: 2 * DATA_PARTS_MAX, values: 10 * DATA_PARTS_MAX };
 /** Number of characters that cost as much to copy as one value. */
 const CHARACTERS_PER_PART = 16;
 /** Maximum length of a string that leaves Python. */
@@ -25,6 +31,7 @@ export abstract class ValueReader {
   /** Room for the position, key and value of `PyDict_Next`. */
   readonly #cursor: Pointer;
   #partCountMax = 0;
+  #containersLeft = 0;
 
   constructor(python: Interpreter) {
     const { c } = this.python = python;
@@ -44,15 +51,14 @@ export abstract class ValueReader {
   protected abstract readObject(pointer: Pointer, type: Pointer, depth: number): unknown;
 
   /** Starts to count the parts of a new value. */
-  protected begin(partsMax = DATA_PARTS_MAX): void {
-    this.#partCountMax = this.partCount + partsMax;
+  protected begin(containersMax = READ_MAX.containers): void {
+    this.#partCountMax = this.partCount + READ_MAX.values;
+    this.#containersLeft = containersMax;
   }
 
   protected readValue(pointer: Pointer, depth: number): unknown {
     const { python } = this;
-    if (++this.partCount > this.#partCountMax) {
-      throw new NotDataError(`A value has more than ${DATA_PARTS_MAX} parts: use less at once`);
-    }
+    if (++this.partCount > this.#partCountMax) throw createTooLargeError();
     python.charge(1);
     const type = python.typeOf(pointer);
     if (type === this.#stringType) return this.#readString(pointer);
@@ -60,6 +66,7 @@ export abstract class ValueReader {
     if (pointer === python.none) return null;
     if (pointer === python.true || pointer === python.false) return pointer === python.true;
     if (type === this.#floatType) return python.c.PyFloat_AsDouble(pointer);
+    if (--this.#containersLeft < 0) throw createTooLargeError();
     return this.readObject(pointer, type, depth + 1);
   }
 
@@ -127,4 +134,11 @@ export abstract class ValueReader {
     const hex = String(this.takeValue(python.run("format_int", python.hold(pointer)), 0));
     return hex.startsWith("-") ? -BigInt(hex.slice(1)) : BigInt(hex);
   }
+}
+
+function createTooLargeError(): NotDataError {
+  return new NotDataError(
+    `A value has more than ${DATA_PARTS_MAX} parts, or more than ${READ_MAX.values} keys and ` +
+      "values: use less at once",
+  );
 }
