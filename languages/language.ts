@@ -36,6 +36,8 @@ export interface Program {
   readonly exports: Suite["exports"];
   /** Text of the exercise's API file. A language without an image does not read it. */
   readonly api?: string;
+  /** Maximum fuel of all its calls together. Default: the limit of a submission. */
+  readonly fuelTotal?: number;
 }
 
 /** Listeners for a replay that shows what a program does. They slow it down. */

@@ -33,6 +33,8 @@ export interface GuestOptions {
   readonly isAlwaysFresh?: boolean;
   /** True: the program keeps track of its line. Default: only if the engine reports no lines. */
   readonly tracksLines?: boolean;
+  /** Maximum fuel of all calls together. Default: `FUEL_TOTAL`. */
+  readonly fuelTotal?: number;
   /** Called with the line number of each statement before it runs. Slows the program down. */
   readonly onLine?: (line: number) => void;
   /** Called with the values that the program logs. Default: `console` does nothing. */
@@ -58,7 +60,7 @@ export function createGuest(
 ): SandboxedGuest {
   const { onLine, onLog, tracksLines = !HAS_CALL_SITES } = options;
   const prepared = prepare(source, { tellsLines: onLine !== undefined, tracksLines });
-  const meter = new Meter(onLine);
+  const meter = new Meter(onLine, options.fuelTotal);
   const evaluate = compile(prepared, meter, onLog);
   const evaluateAndCheck = () => {
     const evaluated = runMetered(meter, evaluate);

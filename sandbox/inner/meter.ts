@@ -32,14 +32,15 @@ export class Meter {
   readonly #lineByError = new WeakMap<Error, number>();
   readonly #privateFieldReaders = new WeakMap<object, (instance: object) => unknown[]>();
   /** Fuel that is left for the whole submission. */
-  #remainingFuel = FUEL_TOTAL;
+  #remainingFuel: number;
   #exceededLimit: Limit | undefined;
   /** The line at which the program exceeded the limit, if known. */
   #limitLine: number | undefined;
   readonly #onLine: (line: number) => void;
 
-  constructor(onLine: (line: number) => void = () => {}) {
+  constructor(onLine: (line: number) => void = () => {}, fuelTotal = FUEL_TOTAL) {
     this.#onLine = onLine;
+    this.#remainingFuel = fuelTotal;
   }
 
   /** Starts metering. Called before each call into the program. */

@@ -19,7 +19,7 @@ export class FuelMeter {
   #amount = 0;
 
   /** @param used fuel that the submission has used so far. */
-  constructor(python: Interpreter, public used: number) {
+  constructor(python: Interpreter, public used: number, readonly total = FUEL_TOTAL) {
     this.#python = python;
   }
 
@@ -33,7 +33,7 @@ export class FuelMeter {
     this.#isOn = false;
     if (this.exceeded !== undefined) return;
     this.used += this.#amount - this.#python.c.fuel.value;
-    if (this.used > FUEL_TOTAL) {
+    if (this.used > this.total) {
       this.exceeded = toLimitError(new StopError("fuel"), false, undefined);
     }
   }

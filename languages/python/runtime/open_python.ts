@@ -1,7 +1,7 @@
 import { ForeignObject } from "@/engine/world/foreign.ts";
 import { type Exports, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
-import { findException, FUEL_TOTAL } from "./errors.ts";
+import { findException } from "./errors.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
 import { describeException, type Signature } from "./load_program.ts";
 import type { Handle } from "./object_store.ts";
@@ -47,9 +47,9 @@ class RestartingProgram {
   }
 
   ensureRunning(): RunningProgram {
-    const { exceeded, used } = this.running.meter;
+    const { exceeded, used, total } = this.running.meter;
     if (exceeded === undefined) return this.running;
-    if (used > FUEL_TOTAL) throw exceeded;
+    if (used > total) throw exceeded;
     return this.running = new RunningProgram(this.image, this.program, used);
   }
 }

@@ -52,7 +52,7 @@ export class RunningProgram {
   constructor(image: Image, program: Program, usedFuel: number, onLog?: ProgramListeners["onLog"]) {
     this.#listeners = { onLog };
     const python = this.#python = new Interpreter(image);
-    const meter = this.meter = new FuelMeter(python, usedFuel);
+    const meter = this.meter = new FuelMeter(python, usedFuel, program.fuelTotal);
     this.#connect();
     this.loaded = loadProgram(python, meter, program);
     const shapes = meter.guard(() => new Shapes(python));
