@@ -60,7 +60,39 @@ Deno.test("a store on the learner's Raft answers curl, survives kills, and is li
   assert.equal(code, 0, output);
   assert.match(refusal.error, /^Web pages may not/);
   assert.equal(value, 42);
-  assert.match(output, /2 from curl\n[^]*next write: \d+ ms, \d+ ms, \d+ ms\n\nLinearizable/);
+  assert.match(output, /Killed all nodes[^]*Reads work again[^]*2 from curl\n/);
+  assert.match(output, /next write: \d+ ms, \d+ ms, \d+ ms\n\nLinearizable/);
+});
+
+const FORGETFUL_RAFTS = [
+  ["saves nothing", /this\.context\.save\(/, "void (", /forgotten its term|write was missing/],
+  ["never syncs", /context\.save\(/, "context.write(", /forgotten its term|write was missing/],
+  ["keeps only its term and vote", /this\.log = saved\.log;/, "", /write was missing/],
+] as const;
+
+for (const [fault, code, replacement, reason] of FORGETFUL_RAFTS) {
+  Deno.test(`a Raft that ${fault} fails, with the reason`, async () => {
+    const path = await Deno.makeTempFile({ suffix: ".ts" });
+    await Deno.writeTextFile(path, (await Deno.readTextFile(RAFT)).replace(code, replacement));
+
+    const { code: exitCode, output } = await startProgram("--store", STORE, "--raft", path).ended;
+
+    await Deno.remove(path);
+    assert.equal(exitCode, 1, output);
+    assert.match(output, reason);
+    assert.match(output, /A Raft must save its term, its vote and its log/);
+  });
+}
+
+Deno.test("a hangup deletes the files before the command ends", async () => {
+  const { child, waitFor, ended } = startProgram("--store", STORE);
+  const [, folder] = await waitFor(/^Files: (.*)$/m);
+
+  child.kill("SIGHUP");
+
+  const { output } = await ended;
+  assert.match(output, /^Operations answered/m);
+  assert.equal(existsSync(folder), false);
 });
 
 Deno.test("if the command is killed, its nodes delete their files and end", async () => {

@@ -7,7 +7,7 @@ import type { ProgramInput } from "../exercise/runtime_input.ts";
 import { type Call, Client } from "./client.ts";
 import { type NodeCommand, NodeProcess } from "./node_process.ts";
 import { CLIENT, type Failure, NODES, type NodeStatus, type Report } from "./protocol.ts";
-import type { Source, Sources } from "./protocol.ts";
+import { countEntries, type Source, type Sources } from "./protocol.ts";
 
 export interface ClusterNode {
   readonly id: NodeId;
@@ -26,6 +26,13 @@ export interface Kill {
   failoverMs?: number;
 }
 
+/** A time at which no node was running, so that only their files were left. */
+export interface Outage {
+  readonly atMs: number;
+  /** True once a client has read keys that were written before. */
+  isReadBack: boolean;
+}
+
 export interface ClusterOptions {
   /** Without `raft`, the store runs on the provided Raft. */
   readonly programs: { readonly store: ProgramInput; readonly raft?: ProgramInput };
@@ -42,6 +49,7 @@ export class Cluster {
   readonly folder = mkdtempSync(join(tmpdir(), "truthlab-"));
   readonly client = new Client(() => this.now(), (call) => this.#measureFailover(call));
   readonly kills: Kill[] = [];
+  readonly outages: Outage[] = [];
   /** The first failure of a node. */
   failure: Failure | undefined;
   /** True once all nodes have listened. Only then do they start their elections. */
@@ -64,6 +72,11 @@ export class Cluster {
       .sort((one, other) => other.status.term - one.status.term)[0];
   }
 
+  /** Length of the longest log that a node has applied since it started. */
+  get entryCount(): number {
+    return Math.max(...this.nodes.map(({ status }) => countEntries(status)));
+  }
+
   /** Returns the milliseconds since the cluster was created. */
   now(): number {
     return performance.now() - this.#startMs;
@@ -77,20 +90,33 @@ export class Cluster {
 
   killLeader(): void {
     const { leader } = this;
-    if (leader === undefined) return this.#announce("There is no leader to kill");
+    if (leader === undefined) return this.announce("There is no leader to kill");
     leader.process!.kill();
     this.kills.push({ node: leader.id, atMs: this.now() });
-    this.#markDown(leader, `Killed ${leader.id} with SIGKILL`);
+    this.#markDown([leader], `Killed ${leader.id} with SIGKILL`);
+  }
+
+  /** Kills all nodes at once, so that none can get its log back from another. */
+  killAll(): void {
+    const running = this.nodes.filter(({ process }) => process !== undefined);
+    if (running.length === 0) return this.announce("No node is running");
+    for (const { process } of running) process!.kill();
+    this.#markDown(running, "Killed all nodes with SIGKILL");
   }
 
   /** Restarts all nodes that are down. */
   restart(): void {
     const downNodes = this.nodes.filter(({ process }) => process === undefined);
-    if (downNodes.length === 0) this.#announce("No node is down");
+    if (downNodes.length === 0) this.announce("No node is down");
     for (const node of downNodes) {
       this.#spawn(node);
-      this.#announce(`Restarted ${node.id} from its file`);
+      this.announce(`Restarted ${node.id} from its file`);
     }
+  }
+
+  /** Adds a sentence to the events of the run. */
+  announce(text: string): void {
+    this.#options.onEvent?.(text);
   }
 
   /** Ends the history and the processes, and deletes their files. */
@@ -123,7 +149,7 @@ export class Cluster {
     process.closed.then(() => {
       this.#processes.delete(process);
       if (node.process !== process || this.failure !== undefined) return;
-      this.#markDown(node, `Another program has killed ${node.id}`);
+      this.#markDown([node], `Another program has killed ${node.id}`);
     });
   }
 
@@ -140,14 +166,17 @@ export class Cluster {
       const { role, term } = report.status;
       const isNews = role !== node.status.role || term !== node.status.term;
       node.status = report.status;
-      if (isNews && role === "leader") this.#announce(`${node.id} leads term ${term}`);
+      if (isNews && role === "leader") this.announce(`${node.id} leads term ${term}`);
     }
   }
 
-  #markDown(node: ClusterNode, event: string): void {
-    node.process = node.port = undefined;
+  #markDown(nodes: readonly ClusterNode[], event: string): void {
+    for (const node of nodes) node.process = node.port = undefined;
+    if (this.nodes.every(({ process }) => process === undefined)) {
+      this.outages.push({ atMs: this.now(), isReadBack: false });
+    }
     this.#sharePorts();
-    this.#announce(event);
+    this.announce(event);
   }
 
   /** Each process takes a free port, so no other program can be in its way. */
@@ -166,10 +195,6 @@ export class Cluster {
     // The last answers of the killed node may still be on their way.
     if (answer!.from === kill.node && calledMs < kill.atMs) return;
     for (const each of this.kills) each.failoverMs ??= answer!.atMs - each.atMs;
-    this.#announce(`Writes work again, ${Math.round(kill.failoverMs!)} ms after the kill`);
-  }
-
-  #announce(text: string): void {
-    this.#options.onEvent?.(text);
+    this.announce(`Writes work again, ${Math.round(kill.failoverMs!)} ms after the kill`);
   }
 }

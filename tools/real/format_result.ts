@@ -2,10 +2,13 @@
 import { UNEXPLAINED_TEXT } from "@/components/lay_out_operations.ts";
 import { type HistoryVerdict, OPERATIONS_PER_KEY_MAX, type Proof } from "./check_history.ts";
 import { ANSWER_MS_MAX, type Call } from "./client.ts";
-import type { Kill } from "./cluster.ts";
+import type { Kill, Outage } from "./cluster.ts";
+import { findLossyOutage, hasReadFromFiles } from "./outages.ts";
+import { SAVE_ADVICE } from "./protocol.ts";
 import { CURL } from "./serve_http.ts";
 
 const PROOF_LINES_MAX = 15;
+const CATCH_UP_ADVICE = "A restarted store is empty until it has applied the log again.";
 
 /** Says how many operations the clients made, and how long the kills held them up. */
 export function formatSummary(history: readonly Call[], kills: readonly Kill[]): string {
@@ -43,6 +46,32 @@ export function formatHistoryVerdict(verdict: HistoryVerdict): string {
     case "not linearizable":
       return formatProof(verdict);
   }
+}
+
+/** Says what a linearizable history shows about the nodes' files. */
+export function formatDurability(history: readonly Call[], outages: readonly Outage[]): string {
+  if (hasReadFromFiles(history, outages)) {
+    return "Confirmed writes were still there after all nodes had been down at once.";
+  }
+  return "This run does not show that your data is on disk: " +
+    (outages.length === 0
+      ? "the nodes were never all down at\nonce. In a terminal, press a and then r."
+      : "no client read an earlier write\nafter all nodes had been down.");
+}
+
+/** Says where to look for the cause of a history that is not linearizable. */
+export function formatAdvice(
+  proof: Proof,
+  history: readonly Call[],
+  { outages, hasOwnRaft }: { outages: readonly Outage[]; hasOwnRaft: boolean },
+): string[] {
+  const outage = findLossyOutage(proof, history, outages);
+  const loss = outage === undefined ? [] : [
+    `All nodes were down at ${formatSeconds(outage.atMs, 3)}, and after their restart a ` +
+    `confirmed write was missing.\n${hasOwnRaft ? SAVE_ADVICE : CATCH_UP_ADVICE}`,
+  ];
+  const question = "Is it your store or your Raft? To find out, run again with --raft ours.";
+  return hasOwnRaft ? [...loss, question] : loss;
 }
 
 function formatProof({ calls, culprit }: Proof): string {

@@ -39,8 +39,8 @@ export function formatView(view: View, { columns, rows }: TerminalSize): string[
     "",
   ];
   const keys = isWide
-    ? "[k] kill the leader   [r] restart it   [q] quit and check"
-    : "[k] kill  [r] restart  [q] quit";
+    ? "[k] kill leader  [a] kill all  [r] restart  [q] quit and check"
+    : "[k] kill [a] all [r] restart [q] quit";
   let freeRows = rows - nodes.length - 1;
   const takeIfRoom = (lines: readonly string[], reservedRows = 0) => {
     if (lines.length + reservedRows > freeRows) return [];

@@ -9,6 +9,14 @@ export const CLIENT = "client";
 /** The only address on which anything listens. */
 export const LOOPBACK = "127.0.0.1";
 
+/** Signals that end a run. A terminal sends SIGHUP when it is closed. */
+export const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
+/** Ends each message about a Raft that has lost something in a restart. */
+export const SAVE_ADVICE =
+  "A Raft must save its term, its vote and its log before it answers, and load them when\n" +
+  "it starts. `write` needs a `sync` or a `save` after it.";
+
 /** The two parts of a node. Each has messages and timers of its own. */
 export type Layer = "raft" | "store";
 

@@ -48,9 +48,10 @@ A file that ends with .py is Python. Store and Raft may be in different language
     hasSite ? SITE_HELP : ""
   }
 
-Press k to kill the leader, r to restart it, and q to quit. A run ends after ${RUN_MINUTES_MAX} minutes at the
-latest. Without a terminal, the command kills the leader ${UNATTENDED_KILL_COUNT} times by itself, and then quits.
+Press k to kill the leader, a to kill all nodes, r to restart them, and q to quit. A run ends after
+${RUN_MINUTES_MAX} minutes at the latest. Without a terminal, the command kills all nodes once and the leader ${UNATTENDED_KILL_COUNT}
+times, and then quits.
 
-Exit code: 0 linearizable, 1 not linearizable or a program threw, 2 undecided or stuck, 3 a program
+Exit code: 0 linearizable, 1 not linearizable or a program failed, 2 undecided or stuck, 3 a program
 does not load, 4 a process failed, 64 wrong usage.`;
 }

@@ -6,24 +6,30 @@ import { escapeControlCharacters } from "../terminal/escape_control_characters.t
 import { checkHistory, type HistoryVerdict } from "./check_history.ts";
 import { Cluster, type ClusterNode } from "./cluster.ts";
 import { type FoundProgram, type FoundPrograms, RAFT_SLUG, STORE_SLUG } from "./find_programs.ts";
-import { describeCall, formatHistoryVerdict } from "./format_result.ts";
+import {
+  describeCall,
+  formatAdvice,
+  formatDurability,
+  formatHistoryVerdict,
+} from "./format_result.ts";
 import { formatSeconds, formatSummary } from "./format_result.ts";
 import { formatCurlLines, formatView, type NodeView } from "./format_view.ts";
-import { killLeaders } from "./kill_leaders.ts";
+import { killAllThenLeaders } from "./kill_leaders.ts";
 import type { NodeCommand } from "./node_process.ts";
+import { readBackAfterOutages } from "./outages.ts";
+import { STOP_SIGNALS } from "./protocol.ts";
 import { runBackgroundClients } from "./run_background_clients.ts";
 import { Screen } from "./screen.ts";
 import { serveHttp } from "./serve_http.ts";
 
 /** Maximum length of a run. Without snapshots, the log would outgrow a Raft that saves all of it. */
 export const RUN_MINUTES_MAX = 20;
-/** Number of kills in a run without a terminal. */
+/** Number of leaders killed in a run without a terminal. */
 export const UNATTENDED_KILL_COUNT = 3;
 
 const HTTP_PORTS = [8151, 8152, 8153];
 const REDRAW_MS = 100;
 const EVENTS_KEPT_MAX = 100;
-const STOP_SIGNALS = ["SIGINT", "SIGTERM"] as const;
 const [CTRL_C, CTRL_D] = ["\x03", "\x04"];
 
 const EXIT_CODES: Readonly<Record<HistoryVerdict["kind"], number>> = {
@@ -67,6 +73,11 @@ export async function runForReal(
     if (!isLive) print(line);
     else if (events.push(line) > EVENTS_KEPT_MAX) events.shift();
   };
+  const ending = new AbortController();
+  const end = () => ending.abort();
+  for (const signal of STOP_SIGNALS) process.on(signal, end);
+  // These stay: after the terminal or a pipe has been closed, printing the result fails too.
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", end);
   const cluster: Cluster = new Cluster({ programs, nodeCommand, onEvent });
   const origins = [`Store: ${store.origin}`, `Raft:  ${raft.origin}`];
   const heading = [...origins, `Files: ${cluster.folder}`];
@@ -74,9 +85,6 @@ export async function runForReal(
     preferredPorts: HTTP_PORTS,
     onCall: (call) => onEvent(describeCall(call)),
   });
-  const ending = new AbortController();
-  const end = () => ending.abort();
-  for (const signal of STOP_SIGNALS) process.on(signal, end);
   let problem: string | undefined;
   try {
     const run = { cluster, heading, events, httpPorts: http.ports, ending };
@@ -95,16 +103,18 @@ export async function runForReal(
 
 async function startClients({ cluster, ending: { signal } }: Run): Promise<void> {
   while (cluster.leader === undefined && !signal.aborted) await sleep(REDRAW_MS);
-  await runBackgroundClients(cluster.client, signal);
+  await Promise.all([runBackgroundClients(cluster, signal), readBackAfterOutages(cluster, signal)]);
 }
 
 async function showLive({ cluster, ending, ...texts }: Run): Promise<void> {
-  const screen = new Screen((key) => {
+  const onKey = (key: string) => {
     if (ending.signal.aborted) return;
     if (key === "k") cluster.killLeader();
+    else if (key === "a") cluster.killAll();
     else if (key === "r") cluster.restart();
     else if (["q", CTRL_C, CTRL_D].includes(key)) ending.abort();
-  });
+  };
+  const screen = new Screen(onKey, () => ending.abort());
   const isTimeUp = () => cluster.now() >= RUN_MINUTES_MAX * 60_000;
   try {
     while (!ending.signal.aborted && cluster.failure === undefined && !isTimeUp()) {
@@ -125,25 +135,26 @@ function toNodeView({ id, process, port, status }: ClusterNode): NodeView {
 }
 
 function playUnattended({ cluster, heading, httpPorts, ending }: Run): Promise<string | undefined> {
-  const plan =
-    `There is no terminal for the keys, so the leader is killed ${UNATTENDED_KILL_COUNT} times.`;
+  const plan = "There is no terminal for the keys, so all nodes are killed once, and then the " +
+    `leader ${UNATTENDED_KILL_COUNT} times.`;
   print([...heading, "", ...formatCurlLines(httpPorts), "", plan, ""].join("\n"));
-  return killLeaders(cluster, UNATTENDED_KILL_COUNT, ending.signal);
+  return killAllThenLeaders(cluster, UNATTENDED_KILL_COUNT, ending.signal);
 }
 
 /** Prints how the run ended, and returns the exit code. */
 function printResult(
-  { failure, client, kills }: Cluster,
+  { failure, client: { history }, kills, outages }: Cluster,
   { problem, hasOwnRaft }: { problem: string | undefined; hasOwnRaft: boolean },
 ): number {
   if (failure !== undefined) {
     print(failure.message);
     return VERDICT_EXIT_CODES[failure.verdict];
   }
-  const verdict = checkHistory(client.history);
-  print(`${formatSummary(client.history, kills)}\n\n${formatHistoryVerdict(verdict)}`);
-  if (hasOwnRaft && verdict.kind === "not linearizable") {
-    print("\nIs it your store or your Raft? To find out, run again with --raft ours.");
+  const verdict = checkHistory(history);
+  print(`${formatSummary(history, kills)}\n\n${formatHistoryVerdict(verdict)}`);
+  if (verdict.kind === "linearizable") print(formatDurability(history, outages));
+  if (verdict.kind === "not linearizable") {
+    for (const text of formatAdvice(verdict, history, { outages, hasOwnRaft })) print(`\n${text}`);
   }
   if (problem === undefined) return EXIT_CODES[verdict.kind];
   print(`\nThe run got stuck. ${problem}`);

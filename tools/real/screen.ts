@@ -1,6 +1,7 @@
 import process from "node:process";
 import type { TerminalSize } from "./format_view.ts";
 
+const PARENT_POLL_MS = 500;
 const CSI = "\x1b[";
 /** Switches to the alternate screen, without a cursor and without line wrapping. */
 const ENTER = `${CSI}?1049h${CSI}?25l${CSI}?7l`;
@@ -13,17 +14,23 @@ export class Screen {
   #shownLines: readonly string[] = [];
   #shownSize = "";
   readonly #onData: (data: unknown) => void;
+  readonly #parentWatch: ReturnType<typeof setInterval>;
 
   static isAvailable(): boolean {
     return Boolean(process.stdin.isTTY && process.stdout.isTTY) && process.env.TERM !== "dumb";
   }
 
-  constructor(onKey: (key: string) => void) {
+  /** @param onLost called if the terminal is closed, or the process that started this one ends. */
+  constructor(onKey: (key: string) => void, onLost: () => void) {
     this.#onData = (data) => {
       const text = String(data);
       // Arrows and function keys arrive as escape sequences, which contain letters.
       if (!text.startsWith("\x1b")) [...text.toLowerCase()].forEach(onKey);
     };
+    // The shell takes the terminal back when a parent such as npx is killed, and sends no signal.
+    const parentPid = process.ppid;
+    this.#parentWatch = setInterval(() => process.ppid !== parentPid && onLost(), PARENT_POLL_MS);
+    process.stdin.on("end", onLost).on("error", onLost);
     process.stdin.setRawMode(true);
     process.stdin.on("data", this.#onData).resume();
     process.stdout.write(ENTER);
@@ -47,9 +54,10 @@ export class Screen {
   }
 
   close(): void {
+    clearInterval(this.#parentWatch);
+    process.stdin.off("data", this.#onData).pause();
     process.stdout.write(LEAVE);
     process.stdin.setRawMode(false);
-    process.stdin.off("data", this.#onData).pause();
   }
 }
 

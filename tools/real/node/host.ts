@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers";
-import type { Context, NodeId } from "@/engine/types.ts";
+import type { Context, Data, NodeId } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import type { Endpoint } from "../endpoint.ts";
 import { CLIENT, type Layer, NODES, type Packet } from "../protocol.ts";
@@ -7,6 +7,14 @@ import type { Disk } from "./disk.ts";
 
 /** Longest delay that `setTimeout` knows. It would fire a longer one at once. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
+
+/** The methods of a context that use the disk. */
+export type Storage = Pick<Context, "load" | "save" | "write" | "sync">;
+
+interface Timer {
+  /** Undefined until the end of the turn that has set the timer. */
+  timeout?: ReturnType<typeof setTimeout>;
+}
 
 export interface HostOptions {
   readonly id: NodeId;
@@ -27,6 +35,7 @@ export class Host {
   readonly #options: HostOptions;
   readonly #heldPackets = new Map<string, Packet[]>();
   readonly #deferred: (() => void)[] = [];
+  readonly #timerStarts: (() => void)[] = [];
   #isInTurn = false;
 
   constructor(options: HostOptions) {
@@ -51,13 +60,7 @@ export class Host {
   }
 
   createContext(layer: Layer, onTimer: (name: string) => void): Context {
-    const { id, disk } = this.#options;
-    const timers = new Map<string, ReturnType<typeof setTimeout>>();
-    const clearTimer = (name: string) => {
-      clearTimeout(timers.get(name));
-      timers.delete(name);
-    };
-    const save: Context["save"] = (key, value) => disk.write(key, copyData(value));
+    const { id } = this.#options;
     return {
       id,
       peers: Object.freeze(NODES.filter((node) => node !== id)),
@@ -69,24 +72,63 @@ export class Host {
       },
       reply: (commandId, value) =>
         this.#hold(CLIENT, { kind: "reply", from: id, id: commandId, value: copyData(value) }),
-      setTimer: (name, delayMs) => {
-        clearTimer(name);
-        const fire = () => {
-          timers.delete(name);
-          this.handle(() => onTimer(name));
-        };
-        timers.set(name, setTimeout(fire, Math.min(delayMs, DELAY_MS_MAX)));
-      },
-      clearTimer,
-      load: (key) => copyData(disk.read(key)),
-      save,
-      // Every turn ends with a sync.
-      write: save,
-      sync() {},
+      ...this.#createTimers(onTimer),
+      ...this.createStorage(),
       // Only the simulator's monitors and traces use these two.
       apply() {},
       note() {},
     };
+  }
+
+  /**
+   * Returns access to the disk, with a cache of its own. Writes stay in this process until a `sync`
+   * or `save`, so a kill loses them as a power failure would.
+   */
+  createStorage(): Storage {
+    const { disk } = this.#options;
+    const cache = new Map<string, Data>();
+    const write: Storage["write"] = (key, value) => void cache.set(key, copyData(value));
+    const sync = () => {
+      for (const [key, value] of cache) disk.write(key, value);
+      cache.clear();
+    };
+    return {
+      load: (key) => copyData(cache.has(key) ? cache.get(key) : disk.read(key)),
+      save(key, value) {
+        write(key, value);
+        sync();
+      },
+      write,
+      sync,
+    };
+  }
+
+  /**
+   * A timer starts when its turn's messages leave. Saving takes no time in the simulator, so a slow
+   * disk must not use up a candidate's election timeout before anyone has been asked to vote.
+   */
+  #createTimers(onTimer: (name: string) => void): Pick<Context, "setTimer" | "clearTimer"> {
+    const timers = new Map<string, Timer>();
+    const clearTimer = (name: string) => {
+      clearTimeout(timers.get(name)?.timeout);
+      timers.delete(name);
+    };
+    const setTimer = (name: string, delayMs: number) => {
+      clearTimer(name);
+      const timer: Timer = {};
+      timers.set(name, timer);
+      const fire = () => {
+        if (timers.get(name) !== timer) return;
+        timers.delete(name);
+        this.handle(() => onTimer(name));
+      };
+      this.#timerStarts.push(() => {
+        if (timers.get(name) !== timer) return;
+        // Messages that have arrived during a long turn go first: they may be heartbeats.
+        timer.timeout = setTimeout(() => setImmediate(fire), Math.min(delayMs, DELAY_MS_MAX));
+      });
+    };
+    return { setTimer, clearTimer };
   }
 
   #hold(to: string, packet: Packet): void {
@@ -99,6 +141,7 @@ export class Host {
     this.#options.disk.flush();
     for (const [to, packets] of this.#heldPackets) this.#options.endpoint.send(to, packets);
     this.#heldPackets.clear();
+    for (const start of this.#timerStarts.splice(0)) start();
   }
 
   #guard(body: () => void): void {

@@ -14,6 +14,7 @@ import type { LanguageName } from "@/languages/languages.ts";
 import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import { Endpoint } from "../endpoint.ts";
 import type { Failure, Instruction, NodeStatus, Ports, Report, Source } from "../protocol.ts";
+import { STOP_SIGNALS } from "../protocol.ts";
 import { Disk } from "./disk.ts";
 import { Host } from "./host.ts";
 import { Program, ProgramError } from "./program.ts";
@@ -64,7 +65,9 @@ function loadProgram(
     imagePath === undefined ? undefined : readFileSync(imagePath),
   );
   const exports = { [className]: "class" } as const;
-  return new Program(name, className, () => createGuest({ source, exports, api }));
+  // The grader's total is meant for seconds of work, and a node runs for minutes.
+  const fuelTotal = Infinity;
+  return new Program(name, className, () => createGuest({ source, exports, api, fuelTotal }));
 }
 
 function reportStatus(status: NodeStatus): void {
@@ -112,6 +115,6 @@ async function cleanUpAfterCommand({ folder, commandPid }: LoadInstruction): Pro
   if (process.ppid !== commandPid) rmSync(folder, { recursive: true, force: true });
 }
 
-// The terminal sends Ctrl-C to all processes, but the command decides when the run ends.
-process.on("SIGINT", () => {});
+// The terminal signals all processes, but the command decides when the run ends.
+for (const signal of STOP_SIGNALS) process.on(signal, () => {});
 followInstructions().then(() => process.exit(0), fail);

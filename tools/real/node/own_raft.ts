@@ -4,8 +4,9 @@ import type { Context, Data, Node, NodeId } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import type { Message } from "@/exercises/raft-persistence/api.ts";
 import { belongsToRaft } from "./raft.ts";
-import { CLIENT, type Role } from "../protocol.ts";
-import type { Program } from "./program.ts";
+import { CLIENT, type Role, SAVE_ADVICE } from "../protocol.ts";
+import type { Storage } from "./host.ts";
+import { type Program, ProgramError } from "./program.ts";
 import type { ApplyEntry, ReplicatedLog } from "./replicated_log.ts";
 
 /** Key of the term on the disk, which the learner's Raft uses too. */
@@ -25,6 +26,8 @@ interface Body {
 
 export interface OwnRaftOptions {
   readonly program: Program;
+  /** Keeps the term. Saving it through the Raft's context would also sync the Raft's writes. */
+  readonly storage: Pick<Storage, "load" | "save">;
   readonly apply: ApplyEntry;
   /** Runs a task after the current handler, so that Raft and store never interrupt each other. */
   readonly defer: (task: () => void) => void;
@@ -38,21 +41,21 @@ export interface OwnRaftOptions {
 export class OwnRaft implements ReplicatedLog {
   role: Role = "follower";
   term: number;
-  readonly #context: Context;
   readonly #options: OwnRaftOptions;
   readonly #raft: Node;
   /** Makes the ids of commands differ from those before a restart. */
   readonly #idPrefix: string;
+  /** The highest term that the node had sent before its restart. */
+  readonly #termAtStart: number;
   #commandCount = 0;
   #appliedTerm = 0;
   /** The null with which this node began to lead. */
   #firstEntry: { readonly id: string; readonly term: number; isApplied: boolean } | undefined;
 
   constructor(context: Context, options: OwnRaftOptions) {
-    this.#context = context;
     this.#options = options;
     this.#idPrefix = `${context.id}.${context.random().toString(36).slice(2)}`;
-    this.term = context.load(TERM_KEY) as number | undefined ?? 0;
+    this.term = this.#termAtStart = options.storage.load(TERM_KEY) as number | undefined ?? 0;
     this.#raft = options.program.create<Node>(
       {
         ...context,
@@ -96,11 +99,12 @@ export class OwnRaft implements ReplicatedLog {
 
   #observe(message: Message): void {
     const { type, term } = message;
+    if (term < this.#termAtStart) this.#reportForgottenTerm(message);
     if (term < this.term) return;
     if (term > this.term) {
       this.term = term;
       this.role = "follower";
-      this.#context.save(TERM_KEY, term);
+      this.#options.storage.save(TERM_KEY, term);
     }
     if (type === "RequestVote" && this.role !== "leader") this.role = "candidate";
     if (type === "AppendEntriesReply" && message.success) this.role = "follower";
@@ -108,6 +112,15 @@ export class OwnRaft implements ReplicatedLog {
     this.role = "leader";
     if (this.#firstEntry?.term === term) return;
     this.#firstEntry = { id: this.#submit(null), term, isApplied: false };
+  }
+
+  /** Ends the run after the current handler, so that the Raft cannot catch the error. */
+  #reportForgottenTerm({ type, term }: Message): void {
+    const message = `Your Raft has forgotten its term. It was in term ${this.#termAtStart} ` +
+      `before it was killed,\nand sent ${type} in term ${term} after its restart.\n${SAVE_ADVICE}`;
+    this.#options.defer(() => {
+      throw new ProgramError("failed", message);
+    });
   }
 
   /** Sends an entry to the learner's Raft as a client's command. Returns the command's id. */

@@ -19,11 +19,14 @@ function start(disk = new Map<string, Data>()) {
     id: "n1",
     random: Math.random,
     send() {},
+  };
+  const storage = {
     load: (key: string) => disk.get(key),
     save: (key: string, value: Data) => disk.set(key, value),
   };
   const log = new OwnRaft(context as unknown as Context, {
     program: new Program("Raft", "RaftNode", () => trustedGuest(() => ({ RaftNode }))),
+    storage,
     apply: (entry, term) => applied.push([entry, term]),
     defer: (task) => task(),
   });
@@ -77,4 +80,18 @@ Deno.test("the store never sees the term go back", () => {
   raft.apply(2, commands[0]);
 
   assert.deepEqual(applied, [[null, 5]]);
+});
+
+Deno.test("a Raft fails if it restarts in a lower term, but may send a late reply before", () => {
+  const before = start();
+  before.send("RequestVote", 3);
+  before.send("RequestVoteReply", 2);
+  const { send } = start(before.disk);
+
+  send("RequestVoteReply", 3);
+
+  assert.throws(() => send("RequestVote", 1), {
+    verdict: "failed",
+    message: /forgotten its term. It was in term 3 [^]* RequestVote in term 1 /,
+  });
 });

@@ -46,9 +46,9 @@ export class StoreServer {
   #createLog(host: Host, program: Program | undefined): ReplicatedLog {
     const context = host.createContext("raft", (name) => this.#log.onTimer(name));
     const apply = (entry: Data, term: number) => this.#apply(entry, term);
-    return program === undefined
-      ? new ProvidedRaft(context, apply)
-      : new OwnRaft(context, { program, apply, defer: (task) => host.defer(task) });
+    if (program === undefined) return new ProvidedRaft(context, apply);
+    const storage = host.createStorage();
+    return new OwnRaft(context, { program, storage, apply, defer: (task) => host.defer(task) });
   }
 
   #createStoreContext(host: Host): StoreContext {
