@@ -23,9 +23,9 @@ export function createLineGuest(createGuest: CreateGuest, program: Program): Lin
   let isLoaded = false;
   return {
     ...guest,
-    instantiate() {
+    instantiate(random) {
       const logCount = logs.length;
-      const exports = guest.instantiate();
+      const exports = guest.instantiate(random);
       // The top level runs again for each node, but its output counts once.
       if (isLoaded) logs.length = logCount;
       isLoaded = true;

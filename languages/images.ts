@@ -11,8 +11,8 @@ export async function hashRuntime(root: string, language: Language): Promise<str
   const versions = (language.imagePackages ?? []).map((name) => imports[name]);
   const sources = await hashFiles(
     root,
-    [`languages/${language.name}/runtime`],
-    (path) => /\.(?:ts|py)$/.test(path),
+    [`languages/${language.name}`],
+    (path) => /\/(?:runtime\/.*\.(?:ts|py)|modules\.ts)$/.test(path),
     (source) => source.replace(/^ *(?:\/\/.*|# .*|\/\*(?:(?!\*\/)[^])*\*\/)\n/gm, ""),
   );
   return await sha256([...versions, sources].join("\n"));

@@ -105,9 +105,9 @@ function listen(
     } finally {
       for (const values of takeLogs()) buffer.add(values);
     }
-    const instantiate = () => {
+    const instantiate: Guest["instantiate"] = (random) => {
       const earlierLogs = takeLogs();
-      const exports = guest.instantiate();
+      const exports = guest.instantiate(random);
       logs = earlierLogs;
       return exports;
     };

@@ -13,8 +13,10 @@ export interface Guest {
   /**
    * Evaluates the program. Each call creates new state that no other call shares. Throws
    * `GuestError`.
+   *
+   * @param random the node's random numbers, for a language whose library draws some.
    */
-  instantiate(): Exports;
+  instantiate(random?: () => number): Exports;
   /** Switches the fuel meter on, with enough fuel for one handler. */
   enter(): void;
   /**

@@ -7,7 +7,7 @@ import type { Exports, Guest } from "./guest.ts";
 export function trustedGuest(evaluate: () => Exports, source = ""): Guest {
   return {
     source,
-    instantiate: evaluate,
+    instantiate: () => evaluate(),
     enter() {},
     leave() {},
     explain: (thrown) =>

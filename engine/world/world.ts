@@ -454,7 +454,7 @@ export class World {
   #startNode(node: number, restarted: boolean): void {
     const state = this.states[node];
     const { guest, spawn } = this.#options;
-    const program = guest.instantiate();
+    const program = guest.instantiate(state.process.context.random);
     state.process.isRunning = true;
     this.#startCount++;
     if (restarted) state.restarts++;

@@ -4,6 +4,8 @@
  * or start a thread.
  */
 export const WORKING_MODULES: readonly string[] = `
-  abc bisect collections contextlib copy dataclasses enum functools heapq itertools json math
-  operator re string typing
+  abc array ast base64 binascii bisect collections contextlib copy dataclasses datetime decimal enum
+  fractions functools graphlib hashlib heapq hmac inspect io itertools json logging math numbers
+  operator os pathlib pickle pprint queue random re reprlib secrets statistics string struct sys
+  textwrap threading time traceback types typing typing_extensions uuid warnings weakref zlib
 `.trim().split(/\s+/);

@@ -36,8 +36,8 @@ export function loadSwitchedProgram(
   const ranLines = new Set<number>();
   const switchOn = (number: number): Guest => ({
     ...guest,
-    instantiate() {
-      const exports = guest.instantiate();
+    instantiate(random) {
+      const exports = guest.instantiate(random);
       new (exports.SetChange as new (number: number) => unknown)(number);
       return exports;
     },

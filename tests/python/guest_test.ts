@@ -28,7 +28,6 @@ Deno.test("a file that cannot be loaded gets Python's own error, with its place"
     ["x = 1\n{}['a']", /^The file raises an exception while it loads: KeyError: 'a' \(line 2\)$/],
     ["class Things: pass", /must have a class named Thing/],
     ["class Thing:\n  def onStart(self): pass", /name it on_start/],
-    ["class Thing:\n  async def call(self): pass", /^Line 2, column 3: .*async is not available/],
     ["ids = (n for n in range(9))\nclass Thing: pass", /its own copy of ids/],
   ] as const;
   for (const [source, message] of cases) {

@@ -131,7 +131,7 @@ function createSpace(
   const { runContext, scenario, dice = 0.5 } = options;
   const { nodes, spawn } = scenario;
   const { guest }: { guest: Guest } = runContext;
-  const programs = nodes.map(() => guest.instantiate());
+  const programs = processes.map(({ context }) => guest.instantiate(context.random));
   // Symmetry reduction needs the complete state of a node.
   const symmetricNodes = mode.canCopy ? options.symmetricNodes : [];
   return new Space({

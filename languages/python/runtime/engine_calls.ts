@@ -9,6 +9,18 @@ import type { LoadedProgram, Use } from "./load_program.ts";
 
 const PLAIN: Use = { kind: "plain", isOptional: false };
 
+/** The places at which `inside/simulator.py` asks for a random number and the time. -1 is an error. */
+const RANDOM_PLACE = -2;
+const CLOCK_PLACE = -3;
+
+/** The object on whose behalf Python runs. */
+export interface Caller {
+  /** The context and the functions that its constructor got. */
+  readonly engineValues: readonly object[];
+  /** `random` serves the modules `random` and `uuid` if it has no context. */
+  readonly globals: { readonly random: () => number };
+}
+
 /** Returns whether a constructor's argument is a function or a context, and so no data. */
 export function isEngineValue(value: unknown): value is object {
   return typeof value === "function" ||
@@ -43,9 +55,12 @@ export class EngineCalls {
   }
 
   /** Carries out `call_engine(place, method, *arguments)`. */
-  call(engineValues: readonly object[], pointers: readonly Pointer[]): Pointer {
+  call({ engineValues, globals }: Caller, pointers: readonly Pointer[]): Pointer {
     const python = this.#python;
-    const target = engineValues[python.c.PyLong_AsDouble(pointers[0])];
+    const place = python.c.PyLong_AsDouble(pointers[0]);
+    if (place === RANDOM_PLACE) return this.#ask(engineValues[0], "random", globals.random);
+    if (place === CLOCK_PLACE) return this.#ask(engineValues[0], "now");
+    const target = engineValues[place];
     const signature = this.#loaded.context[python.c.PyLong_AsDouble(pointers[1])];
     const f = typeof target === "object" ? readOwn(target, signature?.key) : target;
     if (typeof f !== "function") return python.raise("TypeError", "This is not your context");
@@ -68,6 +83,14 @@ export class EngineCalls {
       return this.#raise(error as Error);
     }
     return this.#writer.write(result);
+  }
+
+  /** Calls a method of the context if the API has it. Otherwise calls `fallback`, or returns None. */
+  #ask(context: object | undefined, key: string, fallback?: () => number): Pointer {
+    const isOffered = context !== undefined &&
+      this.#loaded.context.some((each) => each.key === key);
+    const f = isOffered ? readOwn(context, key) : undefined;
+    return this.#writer.write(typeof f === "function" ? f() : fallback?.() ?? null);
   }
 
   #readArgument(pointer: Pointer, { kind, isOptional }: Use): unknown {

@@ -1,6 +1,7 @@
 import { GuestError } from "@/engine/world/guest.ts";
 import { createSyntaxError, LoadError } from "@/languages/load_error.ts";
 import type { Program } from "../../language.ts";
+import type { Pointer } from "./c_api.ts";
 import { findException, FUEL_PER_CALL } from "./errors.ts";
 import type { FuelMeter } from "./fuel_meter.ts";
 import type { Interpreter } from "./interpreter.ts";
@@ -51,10 +52,11 @@ export function loadProgram(
   meter: FuelMeter,
   { source, api = "", exports }: Program,
 ): LoadedProgram {
-  const { c, strings } = python;
+  const { strings } = python;
   meter.guard(() => python.run("load_api", strings.write(api)), COMPILE_FUEL);
   try {
     meter.guard(() => python.run("compile_program", strings.write(source)), COMPILE_FUEL);
+    meter.guard(() => freezeClasses(python, python.run("load_imports")), COMPILE_FUEL);
     meter.guard(() => python.run("run_program"));
   } catch (error) {
     throw toLoadError(error);
@@ -65,15 +67,18 @@ export function loadProgram(
         "describe_program",
         strings.write(JSON.stringify(exports)),
       );
-      const classes = python.run("list_frozen_classes");
-      for (let index = 0; index < c.PyList_Size(classes); index++) {
-        python.freezeClass(c.PyList_GetItem(classes, index));
-      }
+      freezeClasses(python, python.run("list_frozen_classes"));
       return loaded;
     }, COMPILE_FUEL);
   } catch (error) {
     const exception = findException(error);
     throw exception === undefined ? error : new GuestError(exception.message);
+  }
+}
+
+function freezeClasses(python: Interpreter, list: Pointer): void {
+  for (let index = 0; index < python.c.PyList_Size(list); index++) {
+    python.freezeClass(python.c.PyList_GetItem(list, index));
   }
 }
 

@@ -1,14 +1,17 @@
 import { ForeignObject } from "@/engine/world/foreign.ts";
 import { type Exports, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
+import { Random } from "@/engine/world/random.ts";
 import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
 import { findException } from "./errors.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
 import { describeException, type Signature } from "./load_program.ts";
-import type { Handle } from "./object_store.ts";
-import { type Receiver, RunningProgram } from "./running_program.ts";
+import { type Globals, type Receiver, RunningProgram } from "./running_program.ts";
 
 /** Maximum number of calls of `print` that are kept from the top level of a file. */
 const TOP_LEVEL_LOGS_MAX = 1_000;
+
+/** A program without any of these words prints nothing in its handlers. */
+const PRINTING_WORDS = /print|logging|stdout|stderr|warnings|breakpoint/;
 
 /** Runs programs in CPython, compiled to WebAssembly. `docs/languages.md` has the design. */
 export const openPython: OpenRuntime = (bytes) => {
@@ -58,11 +61,11 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
   return {
     source: program.program.source,
     literals: program.running.loaded.literals,
-    instantiate() {
+    instantiate(random = createOwnRandom()) {
       if (listeners.onLog !== undefined) {
         program.topLevelLogs.forEach((text) => listeners.onLog!(text));
       }
-      return createExports(program);
+      return createExports(program, random);
     },
     enter: () => program.ensureRunning().enter(listeners),
     leave: () => program.running.leave(),
@@ -73,18 +76,26 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
     locate: (thrown) => findException(thrown)?.position,
     withLineListener: (onLine) => createGuest(program, { onLine }),
     withLogListener: (onLog) =>
-      program.program.source.includes("print") ? createGuest(program, { onLog }) : undefined,
+      PRINTING_WORDS.test(program.program.source) || program.topLevelLogs.length > 0
+        ? createGuest(program, { onLog })
+        : undefined,
     readPrivateFields: (instance) =>
       instance instanceof PythonObject ? [instance.readFields()] : [],
   };
 }
 
+/** Returns repeatable numbers for an instance that is no node, such as that of a monitor. */
+function createOwnRandom(): () => number {
+  let random: Random | undefined;
+  return () => (random ??= new Random(0, "instance")).unit();
+}
+
 /** Returns the program's functions and classes, with variables that no other call shares. */
-function createExports(program: RestartingProgram): Exports {
+function createExports(program: RestartingProgram, random: () => number): Exports {
   let owner: RunningProgram | undefined;
-  let globals: Handle;
+  let globals: Globals;
   const findRunning = (): RunningProgram => {
-    if (owner !== program.running) globals = (owner = program.running).createGlobals();
+    if (owner !== program.running) globals = (owner = program.running).createGlobals(random);
     return owner;
   };
   const exports: Record<string, unknown> = {};

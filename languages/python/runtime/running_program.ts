@@ -17,10 +17,16 @@ import { Shapes } from "./shapes.ts";
 /** Fuel for pickling all idle objects. */
 const SWEEP_FUEL = 50 * FUEL_PER_CALL;
 
+/** The variables outside of objects, which belong to one call of `instantiate`. */
+export class Globals extends Handle {
+  constructor(readonly random: () => number) {
+    super();
+  }
+}
+
 /** An object of the program, or the program itself, when the engine calls it. */
 export interface Receiver {
-  /** The variables outside of objects, which belong to one call of `instantiate`. */
-  readonly globals: Handle;
+  readonly globals: Globals;
   /** The object. For a function at the top level, it is `globals`. */
   readonly handle: Handle;
   /** The context and the functions that its constructor got. */
@@ -71,8 +77,8 @@ export class RunningProgram {
   }
 
   /** Returns new variables for the outside of objects, with their first values. */
-  createGlobals(): Handle {
-    const globals = new Handle();
+  createGlobals(random: () => number): Globals {
+    const globals = new Globals(random);
     globals.pickled = this.#initialGlobals;
     return globals;
   }
@@ -101,7 +107,7 @@ export class RunningProgram {
   }
 
   /** Creates an instance of an exported class. */
-  construct(globals: Handle, name: string, values: readonly unknown[]): Receiver {
+  construct(globals: Globals, name: string, values: readonly unknown[]): Receiver {
     const python = this.#python;
     const engineValues = values.filter(isEngineValue);
     const receiver = { globals, handle: new Handle(), engineValues };
@@ -186,9 +192,12 @@ export class RunningProgram {
   #connect(): void {
     const python = this.#python;
     const callEngine = (values: readonly Pointer[]) =>
-      this.#caller === undefined
-        ? python.raise("TypeError", "Only a handler can use the context")
-        : this.#engineCalls.call(this.#caller.engineValues, values);
+      this.#caller !== undefined
+        ? this.#engineCalls.call(this.#caller, values)
+        // The library passes only a place, and has its own answer outside of a handler.
+        : values.length === 1
+        ? python.none
+        : python.raise("TypeError", "Only a handler can use the context");
     const listen = (name: string, listener: (values: readonly Pointer[]) => void) =>
       python.newFunction(name, (values) => {
         listener(values);

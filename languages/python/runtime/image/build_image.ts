@@ -1,4 +1,5 @@
 import { Buffer } from "node:buffer";
+import { WORKING_MODULES } from "../../modules.ts";
 import { C_NAMES } from "../c_api.ts";
 import { Machine } from "../machine.ts";
 import { packImage } from "./image_format.ts";
@@ -7,7 +8,17 @@ import { createStartupImports } from "./startup_imports.ts";
 import { wrapIndirectCalls } from "./wrap_indirect_calls.ts";
 
 /** The modules of `inside/`. Each imports only those before it. */
-const INSIDE_MODULES = ["library", "saving", "shared_state", "shapes", "interface", "host"];
+const INSIDE_MODULES = [
+  "simulator",
+  "refusals",
+  "library",
+  "built_ins",
+  "saving",
+  "shared_state",
+  "shapes",
+  "interface",
+  "host",
+];
 
 /**
  * Starts CPython, and returns its code with a fuel meter, and its memory. Of the package `pyodide`,
@@ -51,15 +62,21 @@ function findTrampoline(script: string): Uint8Array {
 }
 
 function createStartScript(root: string): string {
-  const sources = INSIDE_MODULES.map((name) => [
-    name,
-    Deno.readTextFileSync(`${root}/languages/python/runtime/inside/${name}.py`),
-  ]);
+  const folder = `${root}/languages/python/runtime/inside`;
+  const read = (name: string) => Deno.readTextFileSync(`${folder}/${name}.py`);
+  const standIns = Array.from(Deno.readDirSync(`${folder}/stand_ins`), ({ name }) => name)
+    .filter((file) => file.endsWith(".py")).sort().map((file) => file.slice(0, -".py".length))
+    .map((name) => [name, read(`stand_ins/${name}`)]);
+  // The archive comes first, so that the other modules reuse the memory that compiling it leaves.
   return `
 import sys, types
-for name, source in ${JSON.stringify(sources)}:
+def load(name, source):
     module = sys.modules[name] = types.ModuleType(name)
     exec(compile(source, f"<{name}>", "exec"), vars(module))
-module.finish_image()
+    return module
+load("archive", ${JSON.stringify(read("archive"))}).fill(dict(${JSON.stringify(standIns)}))
+for name, source in ${JSON.stringify(INSIDE_MODULES.map((name) => [name, read(name)]))}:
+    module = load(name, source)
+module.finish_image(${JSON.stringify(WORKING_MODULES)})
 `;
 }

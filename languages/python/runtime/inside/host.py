@@ -7,7 +7,6 @@ import enum
 import gc
 import importlib
 import json
-import re
 import string
 import sys
 import types
@@ -16,18 +15,20 @@ import warnings
 from collections.abc import Callable
 from typing import Any
 
+import built_ins
 import interface
 import library
 import saving
 import shapes
+import simulator
 from shared_state import SharedState
+from simulator import hide_addresses
 
 # The same limit as for TypeScript.
 DEPTH_MAX = 1_200
 MESSAGE_LENGTH_MAX = 300
-PRINTED_LENGTH_MAX = 1_000
-# Modules that Python itself imports at their first use.
-LATE_IMPORTS = ("_pylong", "unicodedata", "encodings.unicode_escape", "encodings.latin_1")
+# Modules that Python itself imports at their first use, and `random`, whose import needs entropy.
+LATE_IMPORTS = ("_pylong", "unicodedata", "encodings.unicode_escape", "encodings.latin_1", "random")
 TOOL = 0
 EVENTS = sys.monitoring.events
 
@@ -37,8 +38,6 @@ LIBRARY_CLASSES: list[type] = []
 api = sys.modules["api"] = types.ModuleType("api")
 program = sys.modules["program"] = types.ModuleType("program")
 call_engine: Callable[..., object]
-on_print: Callable[[str], None]
-is_printing = True
 context_class: Any = None
 code: types.CodeType
 nodes: list[ast.AST]
@@ -61,29 +60,23 @@ format_int = hex
 
 def connect(engine: Any, on_raise: Any, on_line: Any, printer: Any) -> None:
     """Takes the host's functions. `on_raise` sees each exception before any `except` does."""
-    global call_engine, on_print
-    call_engine, on_print = engine, printer
+    global call_engine
+    call_engine = simulator.call_engine = engine
+    simulator.on_print = printer
     sys.monitoring.register_callback(TOOL, EVENTS.RAISE, on_raise)
     sys.monitoring.register_callback(TOOL, EVENTS.LINE, on_line)
 
 
 def listen(tells_lines: bool, prints: bool) -> None:
-    global is_printing
-    is_printing = prints
+    simulator.is_printing = prints
     for each in saving.list_code(code):
         sys.monitoring.set_local_events(TOOL, each, EVENTS.LINE if tells_lines else 0)
-
-
-def print_text(*values: object, sep: str | None = " ", **_ignored: object) -> None:
-    if is_printing:
-        text = (" " if sep is None else sep).join(map(str, values))
-        on_print(hide_addresses(text[:PRINTED_LENGTH_MAX]))
 
 
 def load_api(source: str) -> None:
     global context_class
     exec(compile(source, "api.py", "exec", dont_inherit=True), vars(api))  # noqa: S102
-    library.modules["api"] = library.ReadOnlyModule(api)
+    library.modules["api"] = library.ReadOnlyModule("api", vars(api))
     for name, value in vars(api).items():
         if isinstance(value, type) and dataclasses.is_dataclass(value):
             shapes.api_classes[name] = value
@@ -97,23 +90,29 @@ def compile_program(source: str) -> None:
     global code, nodes
     source = source.removeprefix("\ufeff")
     code = compile(source, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
-    nodes = list(ast.walk(ast.parse(source)))
-    if first := next((node for node in nodes if isinstance(node, ast.AsyncFunctionDef)), None):
-        advice = "async is not available: a handler runs to its end, and timers call you later"
-        raise SyntaxError(advice, (saving.FILE_NAME, first.lineno, first.col_offset + 1, ""))
+    nodes = built_ins.nodes = list(ast.walk(ast.parse(source)))
+    if any(type(node) is ast.AsyncFunctionDef for node in nodes):
+        tree = built_ins.refuse_async_calls(source)
+        code = compile(tree, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
+
+
+def load_imports() -> list[type]:
+    return library.load_imports(nodes)
 
 
 def run_program() -> None:
-    vars(program)["__builtins__"] = library.create_builtins(print_text)
+    vars(program).update(__builtins__=built_ins.create_builtins(), __file__=saving.FILE_NAME)
     saving.program_globals = vars(program)
     saving.add_constants(saving.list_code(code))
     exec(code, vars(program))  # noqa: S102
+    simulator.finish_loading()
 
 
 def describe_program(exports: str) -> str:
     """Returns a `LoadedProgram` of `load_program.ts`."""
     global state
     state = SharedState(program, nodes)
+    state.variables += simulator.variables
     for (_, name), value in zip(state.variables, state.read()):
         if saving.pickle_all(value) is None:
             raise interface.ProgramError(
@@ -211,10 +210,6 @@ def show(value: Any) -> tuple[str, object]:
     return ("engine", value._place) if is_from_engine else shapes.show(value)
 
 
-def hide_addresses(text: str) -> str:
-    return re.sub(r" at 0x[0-9a-f]+", "", text)
-
-
 def explain(error: BaseException) -> str:
     """Returns an exception's class, message, whether it is a ValueError, its line and column."""
     line = column = None
@@ -236,12 +231,14 @@ def explain(error: BaseException) -> str:
     return json.dumps([name, hide_addresses(message), isinstance(error, ValueError), line, column])
 
 
-def finish_image() -> None:
+def finish_image(working_modules: list[str]) -> None:
     """Prepares the interpreter for its snapshot. Afterward, it has no files to import from."""
     for name in LATE_IMPORTS:
         importlib.import_module(name)
+    library.prepare(working_modules)
     warnings.simplefilter("ignore")
-    sys.stdout = sys.stderr = sys.stdin = None
+    sys.stdout = sys.stderr = simulator.STREAM
+    sys.stdin = None
     sys.unraisablehook = lambda _: None
     sys.path.clear()
     sys.path_importer_cache.clear()

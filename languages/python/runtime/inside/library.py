@@ -1,33 +1,60 @@
-"""The built-in functions and the modules that a program gets.
+"""The modules that a program gets. `../../modules.ts` lists those that work.
 
 None of this is a security boundary: the interpreter has no files, clock or network to hide. It
 turns mistakes into clear errors, and keeps runs repeatable.
 """
 
+import ast
 import builtins
 import dataclasses
+import decimal
 import enum
+import gc
 import importlib
 import operator
+import sys
 import types
-from collections.abc import Callable
 from typing import Any, NoReturn
 
-MODULES = """
-    __future__ abc bisect collections collections.abc contextlib copy dataclasses enum functools
-    heapq itertools json math operator re string typing
+import archive
+import refusals
+
+# Modules of which a program gets only these names, and those of the file in `stand_ins/`. Without
+# an entry, it gets the whole module, or only its stand-in if it has one.
+KEPT_NAMES = {
+    "ast": "literal_eval",
+    "datetime": "MAXYEAR MINYEAR UTC time timedelta timezone tzinfo",
+    "decimal": """Context ConversionSyntax Decimal DecimalException DivisionByZero Inexact
+        InvalidOperation Overflow ROUND_CEILING ROUND_DOWN ROUND_FLOOR ROUND_HALF_DOWN
+        ROUND_HALF_EVEN ROUND_HALF_UP ROUND_UP Rounded getcontext localcontext setcontext""",
+    "inspect": """Parameter Signature cleandoc currentframe get_annotations getdoc getfullargspec
+        getmembers getmro isabstract isclass iscoroutinefunction isfunction isgenerator
+        isgeneratorfunction ismethod isroutine signature unwrap""",
+    "io": "BytesIO IOBase SEEK_CUR SEEK_END SEEK_SET StringIO TextIOBase UnsupportedOperation",
+    "os": "PathLike curdir devnull extsep fspath linesep name pardir pathsep sep",
+    "os.path": "basename dirname isabs join normpath sep split splitext",
+    "reprlib": "Repr recursive_repr repr",
+    "sys": """byteorder exc_info exception exit float_info getrecursionlimit getsizeof hexversion
+        int_info intern maxunicode platform version version_info""",
+    "time": "struct_time",
+    "uuid": "NAMESPACE_DNS NAMESPACE_OID NAMESPACE_URL NAMESPACE_X500 NIL UUID uuid3 uuid5",
+}
+SUBMODULES = ("collections.abc", "json.decoder", "logging.handlers", "os.path")
+ALIASES = {"typing_extensions": "typing"}
+# Not in the standard library, but a file may hold its own tests.
+TEST_FRAMEWORKS = ("pytest",)
+MODULES_WITH_STATE = """
+    _blake2 _io _md5 _sha1 _sha2 _sha3 array graphlib hmac own_logging own_queue own_random
+    own_threading own_weakref pprint reprlib textwrap
+"""
+# The image has these ready. The runtime needs most of them itself.
+COMMON_MODULES = """
+    __future__ abc bisect collections contextlib copy dataclasses enum functools heapq itertools
+    json math operator re string typing
 """
 
-ADVICE = {
-    "random": "use context.random(), or the function that your class is given",
-    "secrets": "use context.random(), or the function that your class is given",
-    "uuid": "make ids from the node's name and a counter",
-    "time": "use context.now() and context.set_timer()",
-    "datetime": "use context.now()",
-    "threading": "handlers run one at a time, and context.set_timer() calls you later",
-    "asyncio": "handlers run one at a time, and context.set_timer() calls you later",
-    "logging": "use print()",
-}
+working_names: list[str] = []
+modules: dict[str, ReadOnlyModule] = {}
 
 
 def seal(value: object) -> object:
@@ -41,12 +68,13 @@ def seal(value: object) -> object:
 class ReadOnlyModule(types.ModuleType):
     """The public names of a module. All nodes see the same one, so none may change it."""
 
-    def __init__(self, module: types.ModuleType) -> None:
-        super().__init__(module.__name__)
+    def __init__(self, name: str, values: dict[str, Any]) -> None:
+        super().__init__(name)
         vars(self).update(
-            (name, seal(value))
-            for name, value in vars(module).items()
-            if not name.startswith("_") and not isinstance(value, types.ModuleType | dict | list)
+            (key, seal(value))
+            for key, value in values.items()
+            if not key.startswith("_")
+            and not isinstance(value, types.ModuleType | dict | list | set)
         )
 
     def __setattr__(self, name: str, value: object) -> NoReturn:
@@ -56,14 +84,63 @@ class ReadOnlyModule(types.ModuleType):
         raise AttributeError(f"The module {self.__name__} cannot be changed")
 
 
-modules = {name: ReadOnlyModule(importlib.import_module(name)) for name in MODULES.split()}
-vars(modules["collections"])["abc"] = modules["collections.abc"]
+class PartialModule(ReadOnlyModule):
+    """A module of which only a part works."""
+
+    def __getattr__(self, name: str) -> object:
+        return refusals.find_unavailable(self.__name__, name)
+
+
+def prepare(working_modules: list[str]) -> None:
+    working_names.extend(working_modules)
+    for name in COMMON_MODULES.split():
+        load_module(name)
+
+
+def load_module(name: str) -> ReadOnlyModule:
+    stand_in = f"own_{name.replace('.', '_')}"
+    if name not in KEPT_NAMES and stand_in not in archive.codes:
+        module = ReadOnlyModule(name, vars(importlib.import_module(ALIASES.get(name, name))))
+    else:
+        kept = KEPT_NAMES.get(name, "").split()
+        values = {key: getattr(importlib.import_module(name), key) for key in kept}
+        if stand_in in archive.codes:
+            values |= vars(importlib.import_module(stand_in))
+        module = PartialModule(name, values)
+    for parent, _, child in (each.partition(".") for each in SUBMODULES):
+        if parent == name:
+            vars(module)[child] = load_module(f"{name}.{child}")
+    modules[name] = module
+    return module
+
+
+def load_imports(nodes: list[ast.AST]) -> list[type]:
+    """Loads the modules that a program imports anywhere, and returns their classes.
+
+    If a module were loaded by the first handler that needs it, that run would differ from the next.
+    """
+    names = [alias.name for node in nodes if type(node) is ast.Import for alias in node.names]
+    names += [node.module or "" for node in nodes if type(node) is ast.ImportFrom]
+    packages = {name.partition(".")[0] for name in names}
+    missing = [name for name in working_names if name in packages and name not in modules]
+    if not missing:
+        return []
+    for name in missing:
+        load_module(name)
+    # Leaves out the image's objects, which the collector has frozen.
+    classes = [each for each in gc.get_objects() if isinstance(each, type)]
+    for cls in classes:
+        if cls.__module__.startswith("own_"):
+            hide_address(cls)
+    return [cls for cls in classes if cls.__module__ != "api"]
+
+
 names_type_of_module = dataclasses.__dict__["_is_type"]
 
 
 def names_type(annotation: str, cls: type, module: types.ModuleType, *rest: object) -> bool:
     """Lets a dataclass recognize the string "typing.ClassVar" if `typing` is the read-only copy."""
-    candidates = module, modules[module.__name__]
+    candidates = module, modules.get(module.__name__, module)
     return any(names_type_of_module(annotation, cls, each, *rest) for each in candidates)
 
 
@@ -76,23 +153,25 @@ def import_module(
     _locals: object = None,
     fromlist: tuple[str, ...] | list[str] | None = (),
     level: int = 0,
-) -> types.ModuleType:
+) -> object:
     # C code imports its helpers, such as copyreg, through the caller's built-ins, with a list.
     if isinstance(fromlist, list):
         return builtins.__import__(name)
-    if name in modules:
-        return modules[name if fromlist or level else name.partition(".")[0]]
-    choices = ", ".join(each for each in modules if each.isalpha())
-    advice = ADVICE.get(name, f"you can import {choices}")
-    raise ImportError(f"{name} is not available: {advice}")
+    package = name.partition(".")[0]
+    wanted = name if fromlist or level else package
+    if wanted in modules:
+        return modules[wanted]
+    if package in sys.stdlib_module_names or package in TEST_FRAMEWORKS:
+        return refusals.Unavailable(wanted)
+    advice = "a program is one file, and can import only api and the standard library"
+    raise ModuleNotFoundError(f"No module named {name!r}: {advice}", name=name)
 
 
-def build_class(*arguments: Any, **keywords: Any) -> Any:
-    """Refuses code that would run whenever the garbage collector does."""
-    cls = builtins.__build_class__(*arguments, **keywords)
-    if hasattr(cls, "__del__"):
-        raise TypeError("A class cannot have __del__: a node that crashes cleans nothing up")
-    return cls
+def has_state(value: object) -> bool:
+    """Returns whether a value is an object of the library that can change."""
+    module = type(value).__module__
+    is_configurable = isinstance(value, types.SimpleNamespace | decimal.Context)
+    return is_configurable or module in MODULES_WITH_STATE.split()
 
 
 def hide_address(cls: Any) -> None:
@@ -112,23 +191,3 @@ def seal_members(cls: Any) -> None:
         object.__setattr__(member, name, value)
 
     cls.__setattr__ = set_attribute
-
-
-def refuse(name: str, advice: str) -> Callable[..., NoReturn]:
-    def refused(*_arguments: object, **_keywords: object) -> NoReturn:
-        raise RuntimeError(f"{name}() is not available: {advice}")
-
-    return refused
-
-
-def create_builtins(print_text: Callable[..., None]) -> dict[str, object]:
-    removed = "breakpoint compile copyright credits eval exec exit globals help input license quit"
-    return {
-        name: value for name, value in vars(builtins).items() if name not in removed.split()
-    } | {
-        "__import__": import_module,
-        "__build_class__": build_class,
-        "id": refuse("id", "an address differs from run to run, so compare objects with `is`"),
-        "open": refuse("open", "a node keeps its data with context.save()"),
-        "print": print_text,
-    }

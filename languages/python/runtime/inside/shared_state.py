@@ -15,6 +15,7 @@ import types
 from collections.abc import Iterator
 from typing import Any
 
+import library
 import saving
 
 type Variable = tuple[object, str]
@@ -145,6 +146,8 @@ def can_change(value: Any) -> bool:
         return any(map(can_change, value))
     if isinstance(value, type | enum.Enum):
         return False
+    if library.has_state(value):
+        return True
     if isinstance(value, types.MethodType | types.BuiltinMethodType):
         return can_change(value.__self__)
     parameters = getattr(value, "__dataclass_params__", None)

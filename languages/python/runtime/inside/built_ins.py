@@ -1,0 +1,135 @@
+"""The built-in functions that a program gets."""
+
+import ast
+import builtins
+import re
+import sys
+import types
+from typing import Any, NoReturn
+
+import library
+import refusals
+import simulator
+
+REMOVED = "copyright credits license"
+REFUSED = "compile eval exec help input open"
+# Functions whose arguments or results are only there to be read by a person.
+DISPLAYING = (
+    r"(__repr__|__str__|p?print|getLogger|getChild|_?log|debug|info|warning|error|exception)$"
+)
+NO_ADDRESS = (
+    "id() gives no number here, since an address differs from run to run: "
+    "make a unique name from a counter, or with uuid.uuid4()"
+)
+
+# The program's syntax tree. Set by the host.
+nodes: list[ast.AST] = []
+
+
+def create_builtins() -> dict[str, object]:
+    kept = {name: value for name, value in vars(builtins).items() if name not in REMOVED.split()}
+    refused = {name: refusals.Unavailable(name) for name in REFUSED.split()}
+    return {
+        **kept,
+        **refused,
+        "__import__": library.import_module,
+        "__build_class__": build_class,
+        "breakpoint": skip_breakpoint,
+        "exit": sys.exit,
+        "globals": read_globals,
+        "id": Identity,
+        "print": print_text,
+        "quit": sys.exit,
+    }
+
+
+def build_class(*arguments: Any, **keywords: Any) -> Any:
+    """Refuses code that would run whenever the garbage collector does."""
+    cls = builtins.__build_class__(*arguments, **keywords)
+    if hasattr(cls, "__del__"):
+        raise TypeError("A class cannot have __del__: a node that crashes cleans nothing up")
+    return cls
+
+
+def print_text(
+    *values: object, sep: str | None = " ", end: str | None = "\n", file: Any = None, **_: object
+) -> None:
+    if file is not None and file is not simulator.STREAM:
+        print(*values, sep=sep, end=end, file=file)
+    elif simulator.is_printing:
+        simulator.write((" " if sep is None else sep).join(map(str, values)))
+
+
+def skip_breakpoint(*_values: object, **_keywords: object) -> None:
+    simulator.write("breakpoint() was skipped: only your own Python has a debugger.")
+
+
+def read_globals() -> types.MappingProxyType[str, object]:
+    """Returns a read-only view, since all nodes would share a variable that is added through it."""
+    return types.MappingProxyType(vars(sys.modules["program"]))
+
+
+class Identity:
+    """The result of `id`. It can be compared and be a key, but has a text only for display."""
+
+    __slots__ = ("_value",)
+
+    def __init__(self, value: object, /) -> None:
+        self._value = value
+
+    def __eq__(self, other: object) -> bool:
+        return type(other) is Identity and other._value is self._value
+
+    def __hash__(self) -> int:
+        return 0
+
+    def __index__(self) -> int:
+        require_display()
+        return 0
+
+    def __format__(self, _format: str) -> str:
+        return repr(self)
+
+    def __repr__(self) -> str:
+        require_display()
+        return "(address)"
+
+    def __lt__(self, _other: object) -> NoReturn:
+        raise RuntimeError(NO_ADDRESS)
+
+    __gt__ = __mod__ = __and__ = __add__ = __lt__
+
+
+def require_display() -> None:
+    frame = simulator.find_program_frame()
+    if frame is None or re.match(DISPLAYING, frame.f_code.co_name):
+        return
+    if not display_lines:
+        display_lines.update([0], *map(list_display_lines, nodes))
+    if frame.f_lineno not in display_lines:
+        raise RuntimeError(NO_ADDRESS)
+
+
+# Filled at the first use, since few programs call `id`.
+display_lines: set[int] = set()
+
+
+def list_display_lines(node: ast.AST) -> range:
+    match node:
+        case ast.Call(ast.Name(name) | ast.Attribute(attr=name)) if re.match(DISPLAYING, name):
+            return range(node.lineno, (node.end_lineno or 0) + 1)
+        case _:
+            return range(0)
+
+
+def refuse_async_calls(source: str) -> ast.Module:
+    """Returns a program in which each `async def` is a function that raises an error."""
+
+    class Transformer(ast.NodeTransformer):
+        def visit_AsyncFunctionDef(self, node: ast.AsyncFunctionDef) -> ast.AST:
+            message = f"async def {node.name}() is not available: {refusals.advise('waiting')}"
+            error = ast.Call(ast.Name("RuntimeError"), [ast.Constant(message)])
+            fields: Any = dict(ast.iter_fields(node)) | {"body": [ast.Raise(error)]}
+            return ast.copy_location(ast.FunctionDef(**fields), node)
+
+    return ast.fix_missing_locations(Transformer().visit(ast.parse(source)))
