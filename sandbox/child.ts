@@ -1,7 +1,12 @@
 import type { CheckResult } from "@/engine/types.ts";
 import type { Limit } from "@/engine/world/guest.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
-import { createChildCommand, createChildEnv, type OsSandbox } from "./os_sandbox.ts";
+import {
+  type ChildLaunch,
+  createChildCommand,
+  createChildEnv,
+  type OsSandbox,
+} from "./os_sandbox.ts";
 import type { ChildJob, ChildMessage } from "./protocol.ts";
 import { parseChildMessage } from "./parse_child_message.ts";
 import { ShapeError, TooLongError } from "./shapes.ts";
@@ -18,16 +23,10 @@ export type JobOutcome =
   /** The parent killed the process, because its result was no longer needed. */
   | { readonly kind: "abandoned" };
 
-export interface ChildOptions {
+export interface ChildOptions extends ChildLaunch {
   readonly osSandbox: OsSandbox;
-  /** Path of the Deno executable. */
-  readonly deno: string;
-  /** Path of the file that the child process runs: see `buildChildBundle`. */
-  readonly bundle: string;
   /** Default: `DEFAULT_LIMITS`. */
   readonly limits?: ProcessLimits;
-  /** Niceness of the child process, from 0 to 19. */
-  readonly niceness?: number;
 }
 
 /** Callbacks that report a child process's progress. */
@@ -67,7 +66,7 @@ export class ChildProcess {
     this.#process = new Deno.Command(command, {
       args,
       clearEnv: true,
-      env: createChildEnv(options.bundle),
+      env: createChildEnv(options),
       stdin: "piped",
       stdout: "piped",
       stderr: "piped",

@@ -2,7 +2,12 @@ import { hashFiles, sha256 } from "@/lib/hash_files.ts";
 import { createBundleOptions } from "@/lib/source_aliases.ts";
 import { CHILD_MODULES, type ChildHashes, hashChild } from "./hash_loaded_files.ts";
 import { DEFAULT_LIMITS } from "./limits.ts";
-import { createChildCommand, findCodeCacheFolder, OsSandboxError } from "./os_sandbox.ts";
+import {
+  createChildCommand,
+  findCodeCacheFolder,
+  findDenoFolder,
+  OsSandboxError,
+} from "./os_sandbox.ts";
 
 /** Minimum number of child processes to start so that Deno caches the compiled bundle. */
 const WARMING_RUNS_MIN = 3;
@@ -81,27 +86,13 @@ async function writeBundle(path: string, root: string, graders: string): Promise
 async function warmCodeCache(path: string): Promise<boolean> {
   const cacheFolder = findCodeCacheFolder(path);
   const temporaryFolder = `${cacheFolder}.${crypto.randomUUID()}`;
-  const osSandbox = { hasLimits: false, hasNamespaces: false };
-  const [command, args] = createChildCommand(osSandbox, DEFAULT_LIMITS, {
-    deno: Deno.execPath(),
-    bundle: path,
-  });
-  const env = { DENO_DIR: temporaryFolder, DENO_NO_UPDATE_CHECK: "1" };
   try {
     await Deno.mkdir(temporaryFolder);
   } catch {
     return false;
   }
   try {
-    const { size } = await Deno.stat(path);
-    for (
-      let run = 1;
-      run <= WARMING_RUNS_MIN || await measureCachedCode(temporaryFolder) < size;
-      run++
-    ) {
-      if (run > WARMING_RUNS_MAX) throw new Error("Deno stores no code");
-      await new Deno.Command(command, { args, env, clearEnv: true, stdin: "null" }).output();
-    }
+    for (const isBrief of [false, true]) await fillCache(path, temporaryFolder, isBrief);
     await Deno.rename(temporaryFolder, cacheFolder);
   } catch {
     // This process may not start child processes, or another one created the cache first. Without a
@@ -109,6 +100,19 @@ async function warmCodeCache(path: string): Promise<boolean> {
     await Deno.remove(temporaryFolder, { recursive: true }).catch(() => {});
   }
   return true;
+}
+
+async function fillCache(bundle: string, cacheFolder: string, isBrief: boolean): Promise<void> {
+  const osSandbox = { hasLimits: false, hasNamespaces: false };
+  const launch = { deno: Deno.execPath(), bundle, isBrief };
+  const [command, args] = createChildCommand(osSandbox, DEFAULT_LIMITS, launch);
+  const folder = findDenoFolder(cacheFolder, isBrief);
+  const env = { DENO_DIR: folder, DENO_NO_UPDATE_CHECK: "1" };
+  const { size } = await Deno.stat(bundle);
+  for (let run = 1; run <= WARMING_RUNS_MIN || await measureCachedCode(folder) < size; run++) {
+    if (run > WARMING_RUNS_MAX) throw new Error("Deno stores no code");
+    await new Deno.Command(command, { args, env, clearEnv: true, stdin: "null" }).output();
+  }
 }
 
 /**

@@ -13,6 +13,11 @@ export interface ChildCounts {
 /** Time to wait before the next attempt after a child process has failed to start. */
 const RETRY_MS = 2_000;
 
+/** Returns whether a job runs WebAssembly, but only for a small part of a suite. */
+function isBrief({ image, confirm, firstLookMs, play }: ChildJob): boolean {
+  return image !== undefined && (confirm ?? firstLookMs ?? play) !== undefined;
+}
+
 /**
  * Keeps a few child processes ready, so that submissions need not wait for one to start. Each
  * process grades a single submission.
@@ -48,7 +53,7 @@ export class ChildPool {
   /** Grades one job in a process of its own. Never rejects. */
   async run(job: ChildJob, hooks?: ChildHooks): Promise<JobOutcome> {
     if (this.#isClosed) return { kind: "abandoned" };
-    const child = this.#warm.shift() ?? this.#start();
+    const child = this.#warm.shift() ?? this.#start(isBrief(job));
     if (child === undefined) return { kind: "not started", reason: this.#fault ?? "" };
     this.#busy.add(child);
     this.#refill();
@@ -76,9 +81,9 @@ export class ChildPool {
     ]);
   }
 
-  #start(): ChildProcess | undefined {
+  #start(isBrief = false): ChildProcess | undefined {
     try {
-      const child = new ChildProcess(this.#options);
+      const child = new ChildProcess({ ...this.#options, isBrief });
       this.#counts.started++;
       return child;
     } catch (error) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { ChildPool } from "./child_pool.ts";
-import { detectOsSandbox } from "./os_sandbox.ts";
+import { detectOsSandbox, findCodeCacheFolder } from "./os_sandbox.ts";
 
 /** Behaves like the real child process: takes one job, or exits when its input ends without one. */
 const CHILD = `
@@ -109,4 +109,27 @@ Deno.test("ChildPool.fault is set while no child process can start", async () =>
     await pool.close();
     await Deno.remove(folder, { recursive: true });
   }
+});
+
+Deno.test("only a part of a suite in WebAssembly gets a child process for brief jobs", async () => {
+  const folder = await Deno.makeTempDir();
+  const bundle = `${folder}/child.js`;
+  await Deno.writeTextFile(bundle, REPORTING_CHILD);
+  const osSandbox = { hasLimits: false, hasNamespaces: false };
+  const pool = new ChildPool({ osSandbox, deno: Deno.execPath(), bundle }, 0);
+  const hasBriefCache = async (job: object) => {
+    await pool.run({ ...JOB, ...job });
+    return [...Deno.readDirSync(findCodeCacheFolder(bundle))].some(({ name }) => name === "brief");
+  };
+  const image = new Uint8Array();
+
+  const answers = [
+    await hasBriefCache({ image }),
+    await hasBriefCache({ firstLookMs: 1 }),
+    await hasBriefCache({ image, firstLookMs: 1 }),
+  ];
+
+  await pool.close();
+  await Deno.remove(folder, { recursive: true });
+  assert.deepEqual(answers, [false, false, true]);
 });

@@ -127,16 +127,28 @@ const NO_USER_NAMESPACES_ARGS = ["--unshare-user", "--disable-userns"];
  */
 const READ_ONLY_ARGS = ["/", "/dev", "/tmp"].flatMap((path) => ["--remount-ro", path]);
 
-/**
- * Returns the command that runs a child process with all available protections. `niceness` is its
- * priority: 0 is that of the site.
- */
+/** The program that a child process runs, and how it is started. */
+export interface ChildLaunch {
+  /** Path of the Deno executable. */
+  readonly deno: string;
+  /** Path of the file that the child process runs: see `buildChildBundle`. */
+  readonly bundle: string;
+  /** Niceness of the child process, from 0 to 19. The site has 0. */
+  readonly niceness?: number;
+  /**
+   * True if its job is too short to repay optimizing WebAssembly, which takes about half a second
+   * for CPython's main loop alone.
+   */
+  readonly isBrief?: boolean;
+}
+
+/** Returns the command that runs a child process with all available protections. */
 export function createChildCommand(
   osSandbox: OsSandbox,
   limits: ProcessLimits,
-  files: { readonly deno: string; readonly bundle: string; readonly niceness?: number },
+  launch: ChildLaunch,
 ): [string, string[]] {
-  const { deno, bundle, niceness = 0 } = files;
+  const { deno, bundle, niceness = 0, isBrief } = launch;
   const v8Flags = [
     `--max-heap-size=${limits.heapMb}`,
     // Child processes live briefly and create many small objects. With more memory for new objects,
@@ -153,12 +165,13 @@ export function createChildCommand(
     "--invocation-count-for-osr=100000",
     "--no-osr-from-maglev",
     "--enable-experimental-regexp-engine-on-excessive-backtracks",
+    ...isBrief ? ["--no-wasm-dynamic-tiering", "--no-wasm-tier-up"] : [],
   ];
   let command = [deno, "run", "--no-prompt", "--no-config", "--no-lock", "--no-remote"];
   command.push("--no-npm", `--v8-flags=${v8Flags.join()}`, bundle);
   if (osSandbox.hasNamespaces) {
     const userNamespaceArgs = osSandbox.blocksUserNamespaces ? NO_USER_NAMESPACES_ARGS : [];
-    command = ["bwrap", ...userNamespaceArgs, ...createNamespaceArgs(deno, bundle), ...command];
+    command = ["bwrap", ...userNamespaceArgs, ...createNamespaceArgs(launch), ...command];
   }
   if (osSandbox.hasLimits) {
     const { cpuSeconds, dataMb } = limits;
@@ -178,8 +191,14 @@ export function createChildCommand(
  * Returns all environment variables of a child process. Without `DENO_DIR`, Deno looks up the user's
  * home folder, and refuses to start if there is none, as in a container with an arbitrary user id.
  */
-export function createChildEnv(bundle: string): Record<string, string> {
-  return { NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1", DENO_DIR: findCodeCacheFolder(bundle) };
+export function createChildEnv({ bundle, isBrief }: ChildLaunch): Record<string, string> {
+  const DENO_DIR = findDenoFolder(findCodeCacheFolder(bundle), isBrief);
+  return { NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1", DENO_DIR };
+}
+
+/** Returns a child process's part of the cache. V8 rejects code that was compiled with other flags. */
+export function findDenoFolder(cacheFolder: string, isBrief = false): string {
+  return isBrief ? `${cacheFolder}/brief` : cacheFolder;
 }
 
 /**
@@ -195,7 +214,7 @@ export function findCodeCacheFolder(bundle: string): string {
  * Returns bubblewrap's options. The sandbox contains only Deno, its shared libraries, the bundle
  * and its cache.
  */
-function createNamespaceArgs(deno: string, bundle: string): string[] {
+function createNamespaceArgs({ deno, bundle, isBrief }: ChildLaunch): string[] {
   const libraries = ["/lib", "/lib64", "/usr/lib", "/usr/lib64", "/etc/ld.so.cache", "/nix/store"];
   return [
     ...NAMESPACE_ARGS,
@@ -206,7 +225,7 @@ function createNamespaceArgs(deno: string, bundle: string): string[] {
     "/tmp",
     "--setenv",
     "DENO_DIR",
-    "/cache",
+    findDenoFolder("/cache", isBrief),
     "--chdir",
     "/",
     ...libraries.flatMap((path) => ["--ro-bind-try", path, path]),

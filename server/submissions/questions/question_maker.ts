@@ -60,7 +60,7 @@ export function openQuestionMaker(
     const child = new Deno.Command(command, {
       args: args.map((arg) => arg.startsWith("--v8-flags=") ? `${arg},${V8_FLAGS}` : arg),
       clearEnv: true,
-      env: createChildEnv(files.bundle),
+      env: createChildEnv(files),
       stdin: "piped",
       stdout: "piped",
       stderr: "piped",
