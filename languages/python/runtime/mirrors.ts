@@ -13,6 +13,9 @@ const LASTING_MIRRORS_MAX = 4;
 /** Maximum size of such a value. Larger ones occur only in checks that make all calls at once. */
 const LASTING_PARTS_MAX = 64;
 
+/** Number of unchangeable arguments that are kept for their next use. */
+const FROZEN_COUNT_MAX = 1_024;
+
 /** A copy in the engine, with its original in Python. */
 export class Mirror {
   #latest: Data;
@@ -54,6 +57,8 @@ export class Mirrors {
   readonly #reader: DataReader;
   readonly #writer: DataWriter;
   readonly #handlesWithNewMirrors = new Set<Handle>();
+  /** Arguments that Python cannot change. Checks compare each timestamp with many others. */
+  readonly #frozen = new Map<object, Pointer>();
 
   constructor(
     readonly python: Interpreter,
@@ -72,13 +77,15 @@ export class Mirrors {
   write(handle: Handle, value: Data): Pointer {
     const writer = this.#writer;
     if (typeof value !== "object" || value === null) return writer.write(value);
+    const frozen = this.#frozen.get(value);
+    if (frozen !== undefined) return this.python.hold(frozen);
     const known = mirrors.get(value);
     if (known instanceof Mirror && known.owner === this) return this.python.hold(known.pointer);
     const { mutableCount, partCount } = writer;
     const pointer = writer.write(value);
     if (writer.mutableCount > mutableCount) {
       this.#add(handle, pointer, value, writer.partCount - partCount);
-    }
+    } else if (writer.partCount - partCount <= LASTING_PARTS_MAX) this.#keepFrozen(value, pointer);
     return pointer;
   }
 
@@ -121,6 +128,14 @@ export class Mirrors {
       }
     });
     this.#handlesWithNewMirrors.clear();
+  }
+
+  #keepFrozen(value: object, pointer: Pointer): void {
+    if (this.#frozen.size >= FROZEN_COUNT_MAX) {
+      this.#frozen.forEach((kept) => this.python.release(kept));
+      this.#frozen.clear();
+    }
+    this.#frozen.set(value, this.python.hold(pointer));
   }
 
   #add(handle: Handle, pointer: Pointer, copy: object, partCount: number): void {
