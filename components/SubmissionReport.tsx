@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { CheckResult, Stats } from "@/engine/types.ts";
+import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { ButtonLink } from "./Button.tsx";
@@ -7,6 +8,7 @@ import { CheckList } from "./CheckList.tsx";
 import { DataLanguage } from "./DataText.tsx";
 import { describeResults } from "./describe_results.ts";
 import { type PastVerdict, PastVerdicts } from "./PastVerdicts.tsx";
+import { ProgramWarnings } from "./ProgramWarnings.tsx";
 import { type CommentFormState, SourceCode, type SourceComment } from "./SourceCode.tsx";
 import { chooseVerdictColor, getVerdictText, type Verdict, VerdictIcon } from "./VerdictLabel.tsx";
 import { Timestamp } from "./Timestamp.tsx";
@@ -23,6 +25,7 @@ interface ReportedSubmission {
     readonly score: number;
     readonly scoreReason?: string;
     readonly checks: readonly CheckResult[];
+    readonly warnings?: readonly ProgramWarning[];
     readonly hashes: { submission: string; grader: string; engine: string };
     readonly seeds: readonly number[];
     readonly stats: Stats & { milliseconds: number };
@@ -77,11 +80,7 @@ export function SubmissionReport(props: SubmissionReportProps) {
         )
         : (
           <DataLanguage.Provider value={language.name}>
-            {verdict.reason !== "" && (
-              <p class="mt-8 whitespace-pre-line break-words rounded-xl border border-warn/50 bg-warn/10 px-5 py-4 font-mono text-[0.9375rem] leading-relaxed">
-                {verdict.reason}
-              </p>
-            )}
+            <VerdictNotes verdict={verdict} />
             {verdict.checks.length > 0 && (
               <section class="mt-6">
                 <h2 class="mb-2 text-lg font-semibold tracking-tight">
@@ -163,6 +162,19 @@ function ReportHeader({ submission, title, shownVerdict, isForStaff, showsPoints
         </div>
       )}
     </header>
+  );
+}
+
+function VerdictNotes({ verdict }: { verdict: NonNullable<ReportedSubmission["verdict"]> }) {
+  return (
+    <>
+      {verdict.reason !== "" && (
+        <p class="mt-8 whitespace-pre-line break-words rounded-xl border border-warn/50 bg-warn/10 px-5 py-4 font-mono text-[0.9375rem] leading-relaxed">
+          {verdict.reason}
+        </p>
+      )}
+      <ProgramWarnings warnings={verdict.warnings} class="mt-8" />
+    </>
   );
 }
 

@@ -33,3 +33,11 @@ Deno.test("chooseHint() uses an exercise's hint for an exception only if its kin
   assert.doesNotMatch(choose("ReferenceError: view is not defined")!, /null/);
   assert.equal(choose("Error: my own"), undefined);
 });
+
+Deno.test("chooseHint() gives Python's word for one of another language, not an attribute", () => {
+  const message = "NameError: name 'true' is not defined";
+  assert.equal(
+    chooseHint({}, { name: "no-exception", message, counterexample: null }),
+    "In Python, write `True` for `true`.",
+  );
+});

@@ -11,7 +11,22 @@ interface ExceptionKind {
 
 const AFTER_CRASH = "After a crash, a node is a new object, and has only what it loads.";
 
+/** Python's words for those of other languages. */
+const PYTHON_WORDS: Readonly<Record<string, string>> = {
+  this: "self",
+  true: "True",
+  false: "False",
+};
+
 const KINDS: readonly ExceptionKind[] = [
+  {
+    pattern: /NameError: name '(this|true|false|null|undefined|nil|none)' is not defined/,
+    hint: (name) => `In Python, write \`${PYTHON_WORDS[name] ?? "None"}\` for \`${name}\`.`,
+  },
+  {
+    pattern: /The simulator passes the arguments/,
+    hint: () => "Give it the parameters that `api.py` describes. In a class, `self` comes first.",
+  },
   {
     pattern: /NameError: name '([A-Z]\w*)' is not defined/,
     hint: (name) => `If \`${name}\` is in \`api.py\`, import it: \`from api import ${name}\`.`,
@@ -59,6 +74,10 @@ const KINDS: readonly ExceptionKind[] = [
     pattern: /TypeError: .*NoneType/,
     hint: () => "One of the values is `None`. Where should it have been set?",
     isMissingValue: true,
+  },
+  {
+    pattern: /It is not a dict: /,
+    hint: () => "A dataclass has attributes, not keys. For its class, test `isinstance`.",
   },
   {
     pattern: /AttributeError: '\w+' object has no attribute '(\w+)'/,

@@ -1,6 +1,6 @@
 import { readPositionField } from "@/languages/load_error.ts";
 import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
-import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
+import { GuestError, LimitExceededError, readWarningsField } from "@/engine/world/guest.ts";
 import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import { NO_EXCEPTION, runSuite } from "@/engine/run_suite.ts";
 import { doesBasicWork } from "@/engine/scoring/does_basic_work.ts";
@@ -106,6 +106,7 @@ function gradeJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
   send("done", {
     ...result,
     ...basicWork,
+    ...confirm === undefined && readWarningsField(guest, result.verdict),
     cpuMs: readCpuMs(),
     times: { prepare: readyMs - startMs, run: runMs, shrink: shrinkMs },
   });

@@ -5,6 +5,7 @@ import type {
   SentencePart,
   TraceEvent,
 } from "@/engine/types.ts";
+import { WARNING_LENGTH_MAX, WARNINGS_MAX } from "@/engine/world/guest.ts";
 import type { ChildMessage } from "./protocol.ts";
 import {
   choiceReader,
@@ -327,6 +328,12 @@ const ANSWER_READERS = {
     score: integerReader(0, 100),
     doesBasicWork: optionalField(choiceReader(true, false)),
     checks: listReader(readCheck, 1_000),
+    warnings: optionalField(
+      listReader(
+        objectReader({ line: readStep, text: textReader(WARNING_LENGTH_MAX) }),
+        WARNINGS_MAX,
+      ),
+    ),
     stats: objectReader({ schedules: readCount, events: readCount, states: readCount }),
     cpuMs: readMilliseconds,
     times: objectReader({

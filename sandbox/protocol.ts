@@ -2,6 +2,7 @@ import type { ReplayRequest, ReplayResult } from "@/engine/counterexamples/repla
 import type { CounterexampleRef } from "@/engine/counterexamples/reproduce_failure.ts";
 import type { Sample } from "@/engine/suite.ts";
 import type { CheckResult, Outcome, SourcePosition, Stats } from "@/engine/types.ts";
+import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 
 /**
@@ -79,6 +80,7 @@ export type ChildMessage =
     readonly score: number;
     readonly doesBasicWork?: boolean;
     readonly checks: readonly CheckResult[];
+    readonly warnings?: readonly ProgramWarning[];
     readonly stats: Stats;
     /** CPU time of the whole process so far, including all threads, in milliseconds. */
     readonly cpuMs: number;

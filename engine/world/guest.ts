@@ -1,4 +1,4 @@
-import type { Data, SourcePosition } from "../types.ts";
+import type { Data, Outcome, SourcePosition } from "../types.ts";
 
 /**
  * An untrusted program under test. Implemented by each folder of `languages/`, with a fuel
@@ -41,6 +41,32 @@ export interface Guest {
   withLogListener?(onLog: (...values: unknown[]) => void): Guest | undefined;
   /** Returns the values of an object's `#` fields, for checks of what a program keeps in memory. */
   readPrivateFields?(instance: object): readonly unknown[];
+  /**
+   * Returns the likely mistakes in the program. Call it after all runs. If a check has failed, it
+   * takes the time to look for more of them.
+   */
+  listWarnings?(hasFailed: boolean): readonly ProgramWarning[];
+}
+
+/** A likely mistake in a program. It changes no verdict. */
+export interface ProgramWarning {
+  readonly line: number;
+  /** Text between backticks is code. */
+  readonly text: string;
+}
+
+/** Maximum number of warnings for a program. */
+export const WARNINGS_MAX = 5;
+/** Maximum number of characters of a warning. */
+export const WARNING_LENGTH_MAX = 400;
+
+/** Returns the field `warnings` for the outcome of a program's runs, or no field if it has none. */
+export function readWarningsField(
+  guest: Guest,
+  verdict: Outcome,
+): { readonly warnings?: readonly ProgramWarning[] } {
+  const warnings = guest.listWarnings?.(verdict !== "passed") ?? [];
+  return warnings.length === 0 ? {} : { warnings };
 }
 
 /** Exports of the learner's file, by name. The values belong to the program: never trust them. */

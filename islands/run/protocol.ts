@@ -10,6 +10,7 @@ import type {
   Stats,
   Trace,
 } from "@/engine/types.ts";
+import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { ClusterRunOptions, HandlerCall } from "./record_cluster.ts";
 import type { ViolatingRun } from "./shorten_run.ts";
@@ -142,6 +143,7 @@ type RunResult =
     readonly kind: "done";
     readonly verdict: Outcome;
     readonly checks: readonly RunCheckResult[];
+    readonly warnings?: readonly ProgramWarning[];
     readonly stats: Stats;
     /** Seed of the additional random schedule that failed. */
     readonly failedSeed?: number;

@@ -7,6 +7,7 @@ import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
 import { runSuite, summarizeResults } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult, Output } from "@/engine/types.ts";
+import { readWarningsField } from "@/engine/world/guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
 import type { Program } from "@/languages/language.ts";
 import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
@@ -169,11 +170,13 @@ function runPublicChecks(
     const output = checks.some(({ counterexample }) => counterexample !== null)
       ? undefined
       : recordSampleOutput(suite, { guest, seed: PUBLIC_CHECK_SEED, slug: suite.slug, stats });
+    const { verdict } = summarizeResults([], checks);
     return {
       kind: "done",
       ...output && { output },
       ...result,
-      verdict: summarizeResults([], checks).verdict,
+      ...readWarningsField(guest, verdict),
+      verdict,
       checks,
     };
   } catch (error) {

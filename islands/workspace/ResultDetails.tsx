@@ -1,6 +1,8 @@
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
+import { ProgramWarnings } from "@/components/ProgramWarnings.tsx";
 import { sortChecks } from "@/components/sort_checks.ts";
 import type { Output, SourcePosition } from "@/engine/types.ts";
+import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { CheckProgressBar } from "../live/CheckProgressBar.tsx";
 import { Demos } from "../trace_viewer/Demos.tsx";
 import { CheckRuns } from "./CheckRuns.tsx";
@@ -27,6 +29,19 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
     : undefined;
   return (
     <>
+      <ProgramWarnings
+        warnings={findWarnings(status)}
+        renderLine={(line) => (
+          <button
+            type="button"
+            onClick={() => jump({ line })}
+            class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
+          >
+            line {line}
+          </button>
+        )}
+        class="mx-4 mb-2"
+      />
       {hasPassed && stages?.hasMore && (
         <NextStage workspace={workspace} number={stages.passedCount + 1} />
       )}
@@ -69,6 +84,13 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
       )}
     </>
   );
+}
+
+function findWarnings(status: RunStatus): readonly ProgramWarning[] | undefined {
+  if (status.kind === "graded") return status.submission.verdict?.warnings;
+  return status.kind === "ran" && status.outcome.kind === "done"
+    ? status.outcome.warnings
+    : undefined;
 }
 
 /** Returns the output of the first failing run, or else that of the simplest public run. */

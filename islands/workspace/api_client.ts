@@ -1,4 +1,5 @@
 import type { CheckResult, SourcePosition, TraceEvent } from "@/engine/types.ts";
+import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
@@ -13,6 +14,7 @@ export interface SubmissionVerdict {
   readonly position?: SourcePosition;
   readonly score: number;
   readonly scoreReason?: string;
+  readonly warnings?: readonly ProgramWarning[];
   readonly checks: readonly CheckResult[];
 }
 

@@ -321,6 +321,14 @@ const VERDICT_JSON_SCHEMA: JsonSchema = {
     language: LANGUAGE_SCHEMA,
     reason: { type: "string" },
     scoreReason: { type: "string" },
+    warnings: {
+      type: "array",
+      items: {
+        type: "object",
+        required: ["line", "text"],
+        properties: { line: { type: "number" }, text: { type: "string" } },
+      },
+    },
     checks: {
       type: "array",
       items: {

@@ -51,6 +51,7 @@ function toPublicVerdict(verdict: SubmissionVerdict, names: HiddenNamesRule): Su
     score,
     ...scoreReason !== undefined && { scoreReason },
     checks: checks.map((check, place) => showCheck(check, place, names)),
+    ...verdict.warnings && { warnings: verdict.warnings.map(({ line, text }) => ({ line, text })) },
     hashes: { submission, grader, engine },
     seeds,
     stats: { schedules, events, states, milliseconds, ...times && { times: toPublicTimes(times) } },

@@ -6,6 +6,7 @@ import { PYTHON } from "@/languages/python/language.ts";
 import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
+import { formatVerdict } from "@/tools/grade/format_verdict.ts";
 import { createPythonGuest } from "./load_python.ts";
 
 const read = (slug: string, file: "api" | "starter" | "solution") =>
@@ -16,11 +17,12 @@ for (const slug of await listExerciseSlugs(ROOT)) {
     const { suite } = await import(`@/exercises/${slug}/examples.ts`);
     const [source, api] = await Promise.all([read(slug, "solution"), read(slug, "api")]);
 
-    const { checks } = runSuite(suite, createPythonGuest({ source, api, exports: suite.exports }), {
-      seed: 1,
-    });
+    const guest = createPythonGuest({ source, api, exports: suite.exports });
+
+    const { checks } = runSuite(suite, guest, { seed: 1 });
 
     assert.deepEqual(checks.filter(({ verdict }) => verdict !== "passed"), []);
+    assert.deepEqual(guest.listWarnings!(false), []);
   });
 }
 
@@ -46,6 +48,29 @@ Deno.test("the grader explains a failure in Python's words, and replays it with 
     const line = source.split("\n").findIndex((text) => text.includes("print(")) + 1;
     assert.ok(replayed.played.lines.flat().includes(line));
     assert.deepEqual(replayed.played.logs!.flat()[0], ["asks 1"]);
+  } finally {
+    await grader.close();
+  }
+});
+
+Deno.test("a verdict has warnings, whether the program passes or fails", async () => {
+  const slug = "lamport-clock";
+  const solution = await read(slug, "solution");
+  const grader = await openGrader({ root: ROOT, slugs: [slug] });
+  const grade = async (source: string) =>
+    formatVerdict(await grader.grade(slug, source, { language: "python" }), {
+      title: slug,
+      hasColor: false,
+    });
+  try {
+    assert.match(
+      await grade(`name = "n1"\nassert name is "n1"\n${solution}`),
+      /passed, 100 of[^]*Warning, line 2: `is` compares two strings/,
+    );
+    assert.match(
+      await grade(solution.replace("def tick(self)", "def tick()")),
+      /failed[^]*Warning, line \d+: `tick` lacks `self`/,
+    );
   } finally {
     await grader.close();
   }

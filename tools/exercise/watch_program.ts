@@ -5,7 +5,7 @@ import type { Stats } from "@/engine/types.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { parseStages } from "@/lib/stages/parse_stages.ts";
-import { formatChecks } from "../grade/format_verdict.ts";
+import { formatChecks, formatWarnings } from "../grade/format_verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { formatOutput } from "../terminal/format_run.ts";
 import { createPaint } from "../terminal/paint.ts";
@@ -109,6 +109,8 @@ function printResults(
   }
   console.log(`${formatChecks(checks, { hasColor: hasColor(), checkHints, isUnfolded })}\n`);
   if (report !== undefined) console.log(`${report.text}\n`);
+  const warnings = formatWarnings(outcome.warnings, createPaint(hasColor()));
+  if (warnings !== "") console.log(`${warnings}\n`);
   if (verdict === "passed" && !outcome.stages?.hasMore) {
     console.log(`To run the hidden checks: ${nextCommand}\n`);
   }

@@ -2,6 +2,7 @@ import { describeFirstNaN } from "@/components/describe_first_nan.ts";
 import { describeResults } from "@/components/describe_results.ts";
 import { formatSentence } from "@/components/sentence.ts";
 import type { CheckResult } from "@/engine/types.ts";
+import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { chooseHint } from "@/components/choose_hint.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
@@ -42,6 +43,7 @@ export function formatVerdict(verdict: SubmissionVerdict, options: FormatOptions
     formatSummary(verdict),
     verdict.reason === "" ? "" : indentText(escapeControlCharacters(verdict.reason), "  "),
     formatChecks(verdict.checks, options),
+    formatWarnings(verdict.warnings, paint),
     paint(formatFooter(verdict), "dim"),
   ];
   return parts.filter((part) => part !== "").join("\n\n");
@@ -71,6 +73,16 @@ export function formatFirstFailure(check: CheckResult, format: ChecksFormat): st
   const label = createPaint(format.hasColor)("Hint:", "bold");
   return formatFailure(check, format) +
     (hint === undefined ? "" : `\n\n  ${label} ${escapeControlCharacters(hint)}`);
+}
+
+/** Formats a program's warnings. They belong below the runs, where a terminal's reader starts. */
+export function formatWarnings(
+  warnings: readonly ProgramWarning[] | undefined,
+  paint: Paint,
+): string {
+  return (warnings ?? []).map(({ line, text }) =>
+    `  ${paint(`Warning, line ${line}:`, "yellow")} ${escapeControlCharacters(text)}`
+  ).join("\n");
 }
 
 function formatHeadline(verdict: SubmissionVerdict, title: string, paint: Paint): string {

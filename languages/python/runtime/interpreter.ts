@@ -175,6 +175,6 @@ export class Interpreter extends Machine {
 /** Maximum line or column that a position may name. */
 const PLACE_MAX = 100_000;
 
-function isPlace(value: unknown): value is number {
+export function isPlace(value: unknown): value is number {
   return Number.isInteger(value) && (value as number) >= 1 && (value as number) <= PLACE_MAX;
 }

@@ -1,4 +1,3 @@
-import { GuestError } from "@/engine/world/guest.ts";
 import { createSyntaxError, LoadError } from "@/languages/load_error.ts";
 import type { Program } from "../../language.ts";
 import type { Pointer } from "./c_api.ts";
@@ -72,7 +71,7 @@ export function loadProgram(
     }, COMPILE_FUEL);
   } catch (error) {
     const exception = findException(error);
-    throw exception === undefined ? error : new GuestError(exception.message);
+    throw exception === undefined ? error : new LoadError(exception.message, exception.position);
   }
 }
 

@@ -4,6 +4,7 @@ import { Random } from "@/engine/world/random.ts";
 import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
 import { findException } from "./errors.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
+import { listSlips, selectWarnings } from "./list_warnings.ts";
 import { describeException, type Signature } from "./load_program.ts";
 import { type Globals, type Receiver, RunningProgram } from "./running_program.ts";
 
@@ -79,6 +80,11 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
       PRINTING_WORDS.test(program.program.source) || program.topLevelLogs.length > 0
         ? createGuest(program, { onLog })
         : undefined,
+    listWarnings: (hasFailed) =>
+      selectWarnings([
+        ...program.running.listNoticed(hasFailed),
+        ...hasFailed ? listSlips(program.image, program.program) : [],
+      ]),
     readPrivateFields: (instance) =>
       instance instanceof PythonObject ? [instance.readFields()] : [],
   };

@@ -1,4 +1,5 @@
 import type { Data } from "@/engine/types.ts";
+import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { Program, ProgramListeners } from "../../language.ts";
 import type { Pointer } from "./c_api.ts";
 import { DataReader } from "./data_reader.ts";
@@ -9,6 +10,7 @@ import { FieldsReader } from "./fields_reader.ts";
 import { FuelMeter } from "./fuel_meter.ts";
 import type { Image } from "./image/image_format.ts";
 import { Interpreter } from "./interpreter.ts";
+import { listNoticed } from "./list_warnings.ts";
 import { type LoadedProgram, loadProgram, type Signature, type Use } from "./load_program.ts";
 import { Mirrors } from "./mirrors.ts";
 import { Handle, ObjectStore, type Pickled } from "./object_store.ts";
@@ -149,6 +151,10 @@ export class RunningProgram {
 
   readFields({ handle, engineValues }: Receiver): unknown {
     return this.meter.guard(() => this.#fieldsReader.read(this.#store.load(handle), engineValues));
+  }
+
+  listNoticed(hasFailed: boolean): ProgramWarning[] {
+    return listNoticed(this.#python, this.meter, hasFailed);
   }
 
   /** @throws NotCopyableError */

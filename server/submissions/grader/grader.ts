@@ -287,15 +287,17 @@ interface VerdictHeader {
 
 type GradingResult =
   & Pick<SubmissionVerdict, "verdict" | "reason" | "position" | "score" | "scoreReason" | "checks">
+  & Pick<SubmissionVerdict, "warnings">
   & {
     readonly stats: Stats;
   };
 
 function toVerdict(verified: VerifiedOutcome, header: VerdictHeader): SubmissionVerdict {
   const { slug, language, hashes, seed, milliseconds } = header;
-  const { verdict, reason, position, score, scoreReason, checks, stats } = toGradingResult(
-    verified,
-  );
+  const { verdict, reason, position, score, scoreReason, checks, warnings, stats } =
+    toGradingResult(
+      verified,
+    );
   return {
     version: 1,
     slug,
@@ -306,6 +308,7 @@ function toVerdict(verified: VerifiedOutcome, header: VerdictHeader): Submission
     score,
     ...scoreReason !== undefined && { scoreReason },
     checks,
+    ...warnings && { warnings },
     hashes,
     seeds: [seed],
     stats: { ...stats, milliseconds: Math.round(milliseconds), times: roundTimes(verified.times) },
@@ -321,10 +324,10 @@ function toGradingResult(outcome: VerifiedOutcome): GradingResult {
   const emptyResult = { score: 0, checks: [], stats: { schedules: 0, events: 0, states: 0 } };
   switch (outcome.kind) {
     case "done": {
-      const { verdict, score, scoreReason, checks, stats } = outcome;
+      const { verdict, score, scoreReason, checks, warnings, stats } = outcome;
       const stoppedCheck = checks.find((check) => check.verdict === "ran out");
       const reason = verdict === "ran out" ? stoppedCheck?.message ?? "" : "";
-      return { verdict, reason, score, scoreReason, checks, stats };
+      return { verdict, reason, score, scoreReason, checks, warnings, stats };
     }
     case "not gradable": {
       const { kind, reason, position } = outcome;

@@ -1,4 +1,5 @@
 import type { CheckResult, Outcome, SourcePosition, Stats } from "@/engine/types.ts";
+import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { PhaseTimes } from "./verify_verdict.ts";
 
@@ -24,6 +25,8 @@ export interface SubmissionVerdict {
    */
   readonly scoreReason?: string;
   readonly checks: readonly CheckResult[];
+  /** Likely mistakes, also in a program that passes. Missing if there are none. */
+  readonly warnings?: readonly ProgramWarning[];
   /** SHA-256, in hexadecimal. */
   readonly hashes: {
     readonly submission: string;

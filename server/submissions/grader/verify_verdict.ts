@@ -179,7 +179,7 @@ function combineResults(
   { first, confirmedChecks, secondCpuMs }: ResultsOfBothChildren,
   times: PhaseTimes,
 ): VerifiedOutcome {
-  const { kind, stats, doesBasicWork } = first;
+  const { kind, stats, doesBasicWork, warnings } = first;
   const cpuMs = { first: first.cpuMs, second: secondCpuMs };
   const checks = first.checks.map((check, index) => {
     const confirmed = confirmedChecks.find(({ name }) => name === check.name);
@@ -189,7 +189,7 @@ function combineResults(
     checks,
     doesBasicWork,
   });
-  return { kind, stats, cpuMs, checks, ...verdictAndScore, times };
+  return { kind, stats, cpuMs, checks, ...warnings && { warnings }, ...verdictAndScore, times };
 }
 
 /**

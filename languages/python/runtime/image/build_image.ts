@@ -17,6 +17,11 @@ const INSIDE_MODULES = [
   "shared_state",
   "shapes",
   "interface",
+  "outline",
+  "slips",
+  "advice",
+  "forgiven",
+  "timer_names",
   "host",
 ];
 

@@ -122,7 +122,7 @@ def list_display_lines(node: ast.AST) -> range:
             return range(0)
 
 
-def refuse_async_calls(source: str) -> ast.Module:
+def refuse_async_calls(tree: ast.Module) -> ast.Module:
     """Returns a program in which each `async def` is a function that raises an error."""
 
     class Transformer(ast.NodeTransformer):
@@ -132,4 +132,4 @@ def refuse_async_calls(source: str) -> ast.Module:
             fields: Any = dict(ast.iter_fields(node)) | {"body": [ast.Raise(error)]}
             return ast.copy_location(ast.FunctionDef(**fields), node)
 
-    return ast.fix_missing_locations(Transformer().visit(ast.parse(source)))
+    return ast.fix_missing_locations(Transformer().visit(tree))

@@ -1,6 +1,5 @@
 """The functions that the host calls. Descriptions cross as JSON, and data through the C API."""
 
-import _suggestions  # pyright: ignore[reportMissingImports]
 import ast
 import dataclasses
 import enum
@@ -15,12 +14,16 @@ import warnings
 from collections.abc import Callable
 from typing import Any
 
+import advice
 import built_ins
+import forgiven
 import interface
 import library
 import saving
 import shapes
 import simulator
+import slips
+import timer_names
 from shared_state import SharedState
 from simulator import hide_addresses
 
@@ -40,7 +43,8 @@ program = sys.modules["program"] = types.ModuleType("program")
 call_engine: Callable[..., object]
 context_class: Any = None
 code: types.CodeType
-nodes: list[ast.AST]
+nodes: list[ast.AST] = []
+program_source: str
 state: SharedState
 
 Record = shapes.Record
@@ -54,6 +58,8 @@ simplify = shapes.simplify
 to_data = shapes.to_data
 pickle_all = saving.pickle_all
 unpickle = saving.unpickle
+list_noticed = forgiven.list_noticed
+list_slips = slips.list_slips
 collect_garbage = gc.collect
 format_int = hex
 
@@ -87,12 +93,14 @@ def load_api(source: str) -> None:
 
 
 def compile_program(source: str) -> None:
-    global code, nodes
-    source = source.removeprefix("\ufeff")
+    global code, nodes, program_source
+    source = program_source = source.removeprefix("\ufeff")
     code = compile(source, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
-    nodes = built_ins.nodes = list(ast.walk(ast.parse(source)))
-    if any(type(node) is ast.AsyncFunctionDef for node in nodes):
-        tree = built_ins.refuse_async_calls(source)
+    tree = ast.parse(source, optimize=0)
+    nodes = built_ins.nodes = list(ast.walk(tree))
+    has_async = any(type(node) is ast.AsyncFunctionDef for node in nodes)
+    if forgiven.rewrite(source, nodes) or has_async:
+        tree = built_ins.refuse_async_calls(tree) if has_async else tree
         code = compile(tree, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
 
 
@@ -101,7 +109,8 @@ def load_imports() -> list[type]:
 
 
 def run_program() -> None:
-    vars(program).update(__builtins__=built_ins.create_builtins(), __file__=saving.FILE_NAME)
+    builtins = built_ins.create_builtins() | forgiven.BUILTINS
+    vars(program).update(__builtins__=builtins, __file__=saving.FILE_NAME)
     saving.program_globals = vars(program)
     saving.add_constants(saving.list_code(code))
     exec(code, vars(program))  # noqa: S102
@@ -121,6 +130,7 @@ def describe_program(exports: str) -> str:
             )
     for cls in state.classes:
         prepare_class(cls)
+    timer_names.allow_enums(program_source, nodes, state.classes, context_class)
     context = getattr(api, "Context", None)
     signatures = {
         method.__name__: interface.describe_signature(method)
@@ -222,9 +232,14 @@ def explain(error: BaseException) -> str:
         message = str(error)[:MESSAGE_LENGTH_MAX]
         if isinstance(error, SyntaxError) and line is None:
             message, line, column = error.msg, error.lineno, max(error.offset or 1, 1)
-        elif isinstance(error, AttributeError) and error.name:
-            similar = _suggestions._generate_suggestions(dir(error.obj), error.name)
-            message += f". Did you mean: {similar!r}?" if similar else ""
+            addition = advice.advise_on_syntax(error)
+        elif isinstance(error, interface.ProgramError):
+            addition, line = "", error.line
+        elif line is None and isinstance(error, TypeError):
+            addition, line = advice.explain_failed_call(error, vars(program), nodes)
+        else:
+            addition = advice.advise(error, line, nodes)
+        message += f". {addition}" if addition else ""
     except BaseException:  # noqa: BLE001 - the program's __str__ may raise anything
         message = "something that cannot be shown"
     name = type(error).__name__[:MESSAGE_LENGTH_MAX]

@@ -1,5 +1,6 @@
 """Reads an exercise's api.py, and checks that a program has what it describes."""
 
+import functools
 import inspect
 import types
 from collections.abc import Callable
@@ -10,6 +11,12 @@ import shapes
 
 class ProgramError(Exception):
     """The program cannot be graded. The message is for the learner."""
+
+    def __init__(self, message: str, function: object = None) -> None:
+        """The error gets the line of `function`, if that is a function in Python."""
+        code = getattr(function, "__code__", None)
+        self.line: int | None = code and code.co_firstlineno
+        super().__init__(f"Line {self.line}: {message}" if self.line else message)
 
 
 def list_protocols(api: types.ModuleType) -> list[type]:
@@ -74,7 +81,19 @@ def describe_export(
     if not isinstance(cls, type):
         raise ProgramError(f"Your file must have a class named {key}: write `class {key}:`.")
     for signature in signatures:
-        name, misspelled = signature["name"], signature["key"]
-        if hasattr(cls, misspelled) and not hasattr(cls, name):
-            raise ProgramError(f"Nobody calls the method {misspelled} of {key}: name it {name}.")
+        check_method(cls, signature["name"], signature["key"])
     return [each for each in signatures if callable(getattr(cls, each["name"], None))]
+
+
+def check_method(cls: type, name: str, engine_name: str) -> None:
+    """Refuses a method that the program has, but in a form that the engine cannot call."""
+    method = getattr(cls, name, None)
+    if method is None and hasattr(cls, engine_name) and engine_name != name:
+        message = f"Nobody calls the method {engine_name} of {cls.__name__}: name it {name}."
+        raise ProgramError(message, getattr(cls, engine_name))
+    if isinstance(method, property | functools.cached_property):
+        raise ProgramError(
+            f"{name} is a property of {cls.__name__}, but the simulator calls it as a method, "
+            f"{name}(). Remove @{type(method).__name__}.",
+            method.fget if isinstance(method, property) else method.func,
+        )

@@ -1,0 +1,75 @@
+import { type ProgramWarning, WARNING_LENGTH_MAX, WARNINGS_MAX } from "@/engine/world/guest.ts";
+import type { Program } from "../../language.ts";
+import { FUEL_PER_CALL } from "./errors.ts";
+import { FuelMeter } from "./fuel_meter.ts";
+import type { Image } from "./image/image_format.ts";
+import { Interpreter, isPlace } from "./interpreter.ts";
+
+const ANALYSIS_FUEL = 5 * FUEL_PER_CALL;
+
+/**
+ * Texts for the kinds of `inside/forgiven.py`. The program has seen hidden runs by then, so it must
+ * not choose the words.
+ */
+const NOTICED_TEXTS: ReadonlyMap<unknown, string> = new Map([
+  [
+    "strings",
+    "`is` compares two strings by identity. In a real process, a string from a message or a disk " +
+    "is a new object. Write `==` for `is`, and `!=` for `is not`.",
+  ],
+  [
+    "numbers",
+    "`is` compares two numbers by identity, which works only for small integers. Write `==` for " +
+    "`is`, and `!=` for `is not`.",
+  ],
+  [
+    "copies",
+    "`is` told two equal values apart here, because they are separate objects. To compare their " +
+    "contents, write `==` for `is`, and `!=` for `is not`.",
+  ],
+  [
+    "hash",
+    "`hash()` of a string is the same on all nodes here, but differs between real processes. If " +
+    "nodes must agree on it, use `hashlib.sha256(text.encode())`.",
+  ],
+]);
+
+/** Returns what `inside/forgiven.py` has noticed in a program's runs so far. */
+export function listNoticed(
+  python: Interpreter,
+  meter: FuelMeter,
+  hasFailed: boolean,
+): ProgramWarning[] {
+  return askForPairs(() => meter.guard(() => python.ask("list_noticed")))
+    // Telling copies apart may be intended, and works the same way in real processes.
+    .filter(([, kind]) => NOTICED_TEXTS.has(kind) && (hasFailed || kind !== "copies"))
+    .map(([line, kind]) => ({ line, text: NOTICED_TEXTS.get(kind)! }));
+}
+
+/** Returns the slips that `inside/slips.py` finds. It starts an interpreter, but not the program. */
+export function listSlips(image: Image, { source, api = "", exports }: Program): ProgramWarning[] {
+  const python = new Interpreter(image);
+  const texts = [source, api, JSON.stringify(exports)];
+  const ask = () => python.ask("list_slips", ...texts.map((text) => python.strings.write(text)));
+  return askForPairs(() => new FuelMeter(python, 0).guard(ask, ANALYSIS_FUEL))
+    .map(([line, text]) => ({
+      line,
+      text: String(text).slice(0, WARNING_LENGTH_MAX).toWellFormed(),
+    }));
+}
+
+/** Returns the first warnings, with one for each line. */
+export function selectWarnings(warnings: readonly ProgramWarning[]): ProgramWarning[] {
+  return [...new Map(warnings.map((each) => [each.line, each])).values()]
+    .sort((one, other) => one.line - other.line)
+    .slice(0, WARNINGS_MAX);
+}
+
+function askForPairs(ask: () => unknown): (readonly [line: number, value: unknown])[] {
+  try {
+    return (ask() as [number, unknown][]).filter(([line]) => isPlace(line));
+  } catch {
+    // The program has ended or damaged its interpreter, or is too large. Its verdict still counts.
+    return [];
+  }
+}
