@@ -6,7 +6,7 @@ import type { Data } from "../types.ts";
 
 /** Stands for an instance of one of the program's classes, and has its methods. */
 export abstract class ForeignObject {
-  /** Returns a copy of its fields, which a trace shows and a search compares. */
+  /** Returns a copy of its fields, which a trace shows. */
   abstract readFields(): unknown;
   /**
    * Returns an independent copy.
@@ -15,6 +15,10 @@ export abstract class ForeignObject {
    * @throws NotCopyableError
    */
   abstract copy(clone: (value: unknown) => unknown): ForeignObject;
+  /** Returns everything that its behavior depends on, which a search compares. */
+  readState(): unknown {
+    return this.readFields();
+  }
 }
 
 /**

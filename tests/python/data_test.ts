@@ -75,7 +75,7 @@ const { data } = fc.letrec<{ data: unknown }>((tie) => ({
   data: fc.oneof(
     { depthSize: "small" },
     fc.oneof(text, fc.boolean(), fc.constant(null), fc.maxSafeInteger()),
-    fc.double().filter((value) => !Number.isInteger(value)),
+    fc.double().filter((value) => !Number.isInteger(value) && !Number.isNaN(value)),
     fc.bigInt().filter((value) => !Number.isSafeInteger(Number(value))),
     fc.array(tie("data"), { maxLength: 4 }),
     fc.dictionary(fc.constantFrom("a", "b", "9", "kind", "__proto__"), tie("data"), { maxKeys: 3 }),
@@ -163,6 +163,12 @@ Deno.test("checks see the API's messages with the names and types of api.ts", ()
   });
   assert.deepEqual(run("total", "Counter(a=2)"), new Map([["a", 2]]));
   assert.throws(() => run("call", "={'type': 'Vote'}"), /Use the class Vote of api.py/);
+});
+
+Deno.test("checks see a whole float as a number, and one list twice as two lists", () => {
+  const vote = run("call", "=[Vote(True, [2.0] + [[]] * 2)]");
+  assert.deepEqual(vote, [{ type: "Vote", isGranted: true, voters: [2, [], []] }]);
+  assert.deepEqual(run("total", "{'a': 2.0}"), new Map([["a", 2]]));
 });
 
 Deno.test("a scripted message gets the program's subclass, with its defaults", () => {

@@ -85,6 +85,106 @@ Deno.test("a search can copy and compare an object with closures, but not with a
   assert.throws(() => cloneGraph(create(other), () => false), NotCopyableError);
 });
 
+Deno.test("a refusal names the value and its place, and no exception", () => {
+  const cases = [
+    ["{'log': [0, Box(lambda: 1)]}", "call()['log'][1].item is the lambda in line 10. Only data"],
+    [
+      "[defaultdict(lambda: self)]",
+      "call()[0].default_factory is the lambda in line 10, which uses",
+    ],
+    ["Box(n for n in [])", "call().item is a generator, which computes its items later"],
+    ["[self.__dict__.setdefault('me', self)]", "call()[0] refers to itself"],
+  ];
+  const top = "from collections import defaultdict\nfrom dataclasses import dataclass\n" +
+    "@dataclass\nclass Box:\n  item: object";
+  const body = `return (${cases.map(([value]) => `lambda: ${value}`).join()})[value]()`;
+  const guest = loadPython(writeThing("pass", body, top), EXPORTS);
+  for (const [index, [, text]] of cases.entries()) {
+    const expected = `The simulator cannot copy a value: ${text}`;
+    assert.throws(() => call(guest, create(guest), index), ({ message }: Error) => {
+      assert.equal(message.slice(0, expected.length), expected);
+      return true;
+    });
+  }
+});
+
+Deno.test("each node gets its own copy of whatever can change outside of its objects", () => {
+  const top = `import functools, json
+def counted(f):
+  def wrapper():
+    wrapper.calls += 1
+    return wrapper.calls
+  wrapper.calls = 0
+  return wrapper
+def define():
+  class Hidden: pass
+  return Hidden
+count = counted(None)
+add = functools.partial(lambda items: items.append(0) or len(items), [])
+table = {"encode": json.dumps, "class": define()}
+keys = table.keys()`;
+  const body = "table[len(table)] = 0\n" +
+    "    return [count(), add(), len(keys), table['encode']([]), table['class']()]";
+  const guest = loadPython(writeThing("pass", body, top), EXPORTS);
+  const expected = [1, 1, 3, "[]", { type: "define.<locals>.Hidden" }];
+  assert.deepEqual([1, 2].map(() => call(guest, create(guest))), [expected, expected]);
+});
+
+Deno.test("an object keeps sharing with its globals after a sweep, and in a search's copy", () => {
+  const top = "class Missing: pass\nMISSING = Missing()\nTABLE = {'log': []}";
+  const init = "self.value, self.log = MISSING, TABLE['log']";
+  const body = "self.log.append(0)\n    return [self.value is MISSING, len(TABLE['log'])]";
+  const guest = loadPython(writeThing(init, body, top), EXPORTS);
+  const thing = create(guest);
+  for (let count = 0; count < 800; count++) create(guest);
+  assert.deepEqual(call(guest, thing), [true, 1]);
+  const copy = cloneGraph(thing, () => false);
+  assert.deepEqual([copy, copy, thing].map((each) => call(guest, each)), [
+    [true, 2],
+    [true, 3],
+    [true, 2],
+  ]);
+});
+
+Deno.test("only data goes through a class's own __getstate__, and a node's copy does not", () => {
+  const top = "class Cache:\n  def __getstate__(self): return {'size': 0}";
+  const init = "self.cache = Cache()\n    self.cache.size = 5";
+  const guest = loadPython(writeThing(init, "return value.size if value else self.cache", top), {
+    Thing: "class",
+  });
+  const copy = cloneGraph(create(guest), () => false);
+  assert.equal(call(guest, copy, call(guest, copy)), 0);
+  assert.deepEqual(toJson(copy), { cache: { size: 5 } });
+});
+
+Deno.test("an object can change its class", () => {
+  const source = writeThing("pass", "self.__class__ = Used\n    return 1") +
+    "class Used(Thing):\n  def call(self, value): return 2";
+  const guest = loadPython(source, EXPORTS);
+  const thing = create(guest);
+  assert.deepEqual([call(guest, thing), call(guest, cloneGraph(thing, () => false))], [1, 2]);
+});
+
+Deno.test("a copy that does not load stops the program, and is no exception of it", () => {
+  const top = "from dataclasses import dataclass\n" +
+    "class Owner: pass\n@dataclass(frozen=True)\nclass Key:\n  owner: Owner";
+  const init = "self.key = Key(Owner())\n    self.key.owner.keys = {self.key}";
+  const guest = loadPython(writeThing(init, "pass", top), EXPORTS);
+  const copy = cloneGraph(create(guest), () => false);
+  assert.throws(() => call(guest, copy), { name: "RanOut", message: /copy of an object does not/ });
+});
+
+Deno.test("objects that cannot be pickled leave when the memory is full, the oldest first", () => {
+  const init = "self.ids, self.ballast = (n for n in [1]), bytes(400_000)";
+  const guest = loadPython(writeThing(init, "return next(self.ids)"), EXPORTS);
+  const things = Array.from({ length: 600 }, () => create(guest));
+  assert.equal(call(guest, things.at(-1)!), 1);
+  assert.throws(() => call(guest, things[0]), {
+    name: "RanOut",
+    message: /self\.ids is a generator/,
+  });
+});
+
 Deno.test("a trace shows an object's attributes", () => {
   const top = "import collections, enum\nRole = enum.Enum('Role', 'LEADER')";
   const init =

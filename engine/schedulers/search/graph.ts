@@ -205,7 +205,7 @@ class Encoder {
       return "M" + this.#encodeEntries(this.#sorted([...value.keys()]), value);
     }
     if (value instanceof Set) return "S" + this.#encodeEntries(this.#sorted([...value.values()]));
-    if (value instanceof ForeignObject) return this.encode(value.readFields());
+    if (value instanceof ForeignObject) return this.encode(value.readState());
     const name = prototype?.constructor?.name ?? "null";
     return name + this.#encodeEntries(Object.keys(value), value);
   }

@@ -1,11 +1,22 @@
 import type { Data } from "@/engine/types.ts";
 import { DATA_DEPTH_MAX } from "@/engine/world/copy_data.ts";
 import { addTypeLabel, readTypeLabel } from "@/engine/world/foreign.ts";
+import { Aliases } from "./aliases.ts";
 import type { Pointer } from "./c_api.ts";
-import { NotDataError } from "./errors.ts";
+import { NotDataError, REFUSAL } from "./errors.ts";
 import type { Interpreter } from "./interpreter.ts";
-import { hasKind, type PlainObject, type Shape, type Shapes } from "./shapes.ts";
+import { hasExtras, hasKind, type PlainObject, type Shape, type Shapes } from "./shapes.ts";
 import { ValueReader } from "./value_reader.ts";
+
+/**
+ * How much of a value a copy keeps.
+ *
+ * - "exact": everything, since only the program reads it.
+ * - "compared": its types, but 2.0 becomes 2 and aliases become copies, since checks compare it.
+ * - "plain": the type that the API names. A tuple becomes an array, a Counter a Map, an enum its
+ *   value, and any int a number.
+ */
+export type Reading = "exact" | "compared" | "plain";
 
 /**
  * Copies data out of Python, so that `DataWriter` can restore it with its types.
@@ -17,12 +28,16 @@ import { ValueReader } from "./value_reader.ts";
  * | dict                                | Map, or object if it has a `type`         |
  * | instance of a class at the top level | object, usually with the class as `type` |
  * | tuple, enum, Counter and the like   | their content with a type label           |
+ * | attributes beside a dataclass's fields | a Map in the field `__dict__`          |
  */
 export class DataReader extends ValueReader {
   /** Number of objects read so far that Python can change. */
   mutableCount = 0;
   readonly #shapes: Shapes;
   readonly #recordType: Pointer;
+  readonly #aliases = new Aliases();
+  /** Objects that were made for this value. They are held, so that no other gets their address. */
+  readonly #temporaries: Pointer[] = [];
 
   constructor(python: Interpreter, shapes: Shapes) {
     super(python);
@@ -31,13 +46,36 @@ export class DataReader extends ValueReader {
   }
 
   /**
-   * @param isPlain true where the API names a type, since the checks then read the value: a tuple
-   * becomes an array, a Counter a Map, an enum its value, and any int a number.
+   * @param name the value's name in an error: `message`, as in `message.votes`.
    * @throws NotDataError
    */
-  read(pointer: Pointer, isPlain = false): Data {
+  read(pointer: Pointer, reading: Reading, name: string): Data {
+    const { partCount } = this;
+    this.isExact = reading === "exact";
     this.begin();
-    return (isPlain ? this.#readPlain(pointer, 0) : this.readValue(pointer, 0)) as Data;
+    try {
+      const value = reading === "plain" ? this.#readPlain(pointer, 0) : this.readValue(pointer, 0);
+      if (!this.#aliases.startLabeling()) return value as Data;
+      this.partCount = partCount;
+      this.begin();
+      return this.readValue(pointer, 0) as Data;
+    } catch (error) {
+      throw error instanceof Refusal ? this.#explain(error, pointer, name) : error;
+    } finally {
+      this.#aliases.clear();
+      this.#releaseTemporaries();
+    }
+  }
+
+  #releaseTemporaries(): void {
+    while (this.#temporaries.length > 0) this.python.release(this.#temporaries.pop()!);
+  }
+
+  #explain({ pointers, message }: Refusal, root: Pointer, name: string): NotDataError {
+    const { python } = this;
+    const path = python.run("find_path", ...[root, ...pointers].map((each) => python.hold(each)));
+    this.#temporaries.push(path);
+    return new NotDataError(`${REFUSAL}: ${name}${python.strings.read(path)} ${message}`);
   }
 
   #readPlain(pointer: Pointer, depth: number): unknown {
@@ -51,25 +89,63 @@ export class DataReader extends ValueReader {
   }
 
   protected readObject(pointer: Pointer, type: Pointer, depth: number): unknown {
-    const { python, types } = this;
+    const { types } = this;
     if (depth > DATA_DEPTH_MAX) {
-      throw new NotDataError(
-        `A value is nested deeper than ${DATA_DEPTH_MAX} levels, or refers to itself`,
-      );
+      const reason = `refers to itself, or is nested deeper than ${DATA_DEPTH_MAX} levels`;
+      throw new Refusal(reason, pointer);
     }
     const shape = this.#shapes.ofType(type);
-    if (shape !== undefined) return this.#readInstance(pointer, shape, depth);
-    if (type === types.tuple) return addTypeLabel("tuple", this.readItems(pointer, depth) as Data);
-    this.mutableCount++;
-    if (type === types.list) return this.readItems(pointer, depth);
-    if (type === types.set) return toSet(this.readItems(pointer, depth));
-    if (type === types.dict) return this.#toObjectIfMessage(this.readEntries(pointer, depth));
-    if (type === this.#recordType) {
-      return toObject(this.readEntries(pointer, depth));
+    if (shape !== undefined) {
+      if (shape.isOpen) return this.#readOpenInstance(pointer, depth);
+      const object = this.#readInstance(pointer, shape, depth);
+      return shape.isFrozen ? object : this.#finishMutable(pointer, object, depth);
     }
-    const labeled = this.takeValue(python.run("to_data", python.hold(pointer)), depth - 1);
-    const [label, content] = labeled as [string, Data];
-    return addTypeLabel(String(label), content);
+    if (type === types.tuple) return addTypeLabel("tuple", this.readItems(pointer, depth) as Data);
+    let copy: unknown;
+    if (type === types.list) copy = this.readItems(pointer, depth);
+    else if (type === types.set) copy = toSet(this.readItems(pointer, depth));
+    else if (type === types.dict) copy = this.#toObjectIfMessage(this.readEntries(pointer, depth));
+    else if (type === this.#recordType) copy = toObject(this.readEntries(pointer, depth));
+    else return this.#readOther(pointer, depth);
+    return this.#finishMutable(pointer, copy, depth);
+  }
+
+  #finishMutable(pointer: Pointer, copy: unknown, depth: number): unknown {
+    this.mutableCount++;
+    // Only a cycle could lead to the whole value again.
+    return this.isExact && depth > 1 ? this.#aliases.visit(pointer, copy as Data) : copy;
+  }
+
+  /** Reads the result of `to_data` in `inside/sending.py`. */
+  #readOther(pointer: Pointer, depth: number): unknown {
+    const { python } = this;
+    const result = python.run("to_data", python.hold(pointer));
+    this.#temporaries.push(result);
+    if (python.typeOf(result) !== this.types.tuple) {
+      throw new Refusal(String(this.readValue(result, depth)), pointer);
+    }
+    const item = (index: number) => python.check(python.c.PyTuple_GetItem(result, index));
+    let content: unknown;
+    try {
+      // Attributes may have the names that would make a dict a message.
+      content = python.typeOf(item(1)) === this.types.dict
+        ? this.readEntries(item(1), depth)
+        : this.readValue(item(1), depth);
+    } catch (error) {
+      if (error instanceof Refusal) error.pointers.push(pointer);
+      throw error;
+    }
+    const copy = addTypeLabel(String(this.readValue(item(0), depth)), content as Data);
+    return item(2) === python.true ? this.#finishMutable(pointer, copy, depth) : copy;
+  }
+
+  #readOpenInstance(pointer: Pointer, depth: number): unknown {
+    const { python } = this;
+    const attributes = python.run("read_attributes", python.hold(pointer));
+    if (attributes === python.none) return this.#readOther(pointer, depth);
+    this.#temporaries.push(attributes);
+    const object = Object.fromEntries(this.readEntries(attributes, depth));
+    return this.#finishMutable(pointer, object, depth);
   }
 
   /** Makes an object of a dict such as `{"type": "ping"}`, so that traces can name it. */
@@ -91,26 +167,36 @@ export class DataReader extends ValueReader {
   }
 
   #readInstance(pointer: Pointer, shape: Shape, depth: number): PlainObject {
-    const { python } = this;
+    const { python, isExact } = this;
     const { constants, fields } = shape;
-    if (!shape.isFrozen) this.mutableCount++;
-    if (shape.isOpen) {
-      const attributes = python.run("read_attributes", python.hold(pointer));
-      const entries = this.readEntries(attributes, depth);
-      python.release(attributes);
-      return Object.fromEntries(entries);
-    }
     const object: Record<string, unknown> = {};
     for (let index = 0; index < constants.length; index++) {
       object[constants[index][0]] = constants[index][1];
     }
     for (let index = 0; index < fields.length; index++) {
-      const { name, key, isPlain } = fields[index];
+      const { name, key, isPlain, isChecked } = fields[index];
       const part = python.check(python.c.PyObject_GetAttr(pointer, name));
+      this.isExact = isExact && !isChecked;
       object[key] = isPlain ? toObject(this.#readPlain(part, depth)) : this.readValue(part, depth);
       python.release(part);
     }
+    this.isExact = isExact;
+    if (hasExtras(python, pointer, shape)) {
+      const extras = python.run("list_extras", python.hold(pointer));
+      this.#temporaries.push(extras);
+      object.__dict__ = this.readEntries(extras, depth);
+    }
     return object;
+  }
+}
+
+/** A part of a value cannot be copied. `DataReader.read` adds its path. */
+class Refusal {
+  /** The part, and some of the objects that contain it, from the inside out. */
+  readonly pointers: Pointer[];
+
+  constructor(readonly message: string, pointer: Pointer) {
+    this.pointers = [pointer];
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Data } from "@/engine/types.ts";
 import { readTypeLabel } from "@/engine/world/foreign.ts";
+import { type AliasLabel, readAliasLabel } from "./aliases.ts";
 import type { Pointer } from "./c_api.ts";
 import type { Interpreter } from "./interpreter.ts";
 import { hasKind, type PlainObject, type Shape, type Shapes } from "./shapes.ts";
@@ -12,6 +13,8 @@ export class DataWriter {
   partCount = 0;
   readonly #python: Interpreter;
   readonly #shapes: Shapes;
+  /** The objects that occur several times in the current value, by their number: see `Aliases`. */
+  readonly #shared = new Map<string, Pointer>();
 
   constructor(python: Interpreter, shapes: Shapes) {
     this.#python = python;
@@ -20,6 +23,17 @@ export class DataWriter {
 
   /** Returns a new reference. */
   write(value: Data): Pointer {
+    try {
+      return this.#write(value);
+    } finally {
+      if (this.#shared.size > 0) {
+        for (const pointer of this.#shared.values()) this.#python.release(pointer);
+        this.#shared.clear();
+      }
+    }
+  }
+
+  #write(value: Data): Pointer {
     const python = this.#python;
     this.partCount++;
     switch (typeof value) {
@@ -66,7 +80,7 @@ export class DataWriter {
     const { c } = this.#python;
     const list = this.#python.check(c.PyList_New(items.length));
     for (let index = 0; index < items.length; index++) {
-      c.PyList_SetItem(list, index, this.write(items[index]));
+      c.PyList_SetItem(list, index, this.#write(items[index]));
     }
     return list;
   }
@@ -82,8 +96,8 @@ export class DataWriter {
     const { c } = this.#python;
     this.mutableCount++;
     for (const entry of entries) {
-      const key = this.write(entry[0] as Data);
-      const part = this.write(entry[1] as Data);
+      const key = this.#write(entry[0] as Data);
+      const part = this.#write(entry[1] as Data);
       if (c.PyDict_SetItem(dict, key, part) < 0) this.#python.check(0);
       this.#python.release(key);
       this.#python.release(part);
@@ -94,11 +108,30 @@ export class DataWriter {
   #writeLabeled(type: string, content: Data): Pointer {
     const python = this.#python;
     if (type === "tuple") return this.#convertList(content as Data[], python.c.PySequence_Tuple);
-    return python.run("from_data", python.strings.write(type), this.write(content));
+    if (type === "float") return python.c.PyFloat_FromDouble(Number(content));
+    const alias = readAliasLabel(type);
+    if (alias !== undefined) return this.#writeShared(alias, content);
+    return python.run("from_data", python.strings.write(type), this.#write(content));
+  }
+
+  #writeShared({ id, isFirst }: AliasLabel, content: Data): Pointer {
+    const python = this.#python;
+    const known = this.#shared.get(id);
+    if (known !== undefined && !isFirst) return python.hold(known);
+    const pointer = this.#write(content);
+    if (known !== undefined) python.release(known);
+    this.#shared.set(id, python.hold(pointer));
+    return pointer;
+  }
+
+  #writeInstance(object: PlainObject, shape: Shape): Pointer {
+    const instance = this.#writeFields(object, shape);
+    if (shape.isOpen || object.__dict__ === undefined) return instance;
+    return this.#python.run("set_attributes", instance, this.#write(object.__dict__ as Data));
   }
 
   /** Like `pickle`, this does not call `__init__`. */
-  #writeInstance(object: PlainObject, shape: Shape): Pointer {
+  #writeFields(object: PlainObject, shape: Shape): Pointer {
     const python = this.#python;
     if (shape.isTuple) {
       const items = this.#writeList(shape.fields.map(({ key }) => object[key] as Data));
@@ -117,7 +150,7 @@ export class DataWriter {
         isComplete = false;
         continue;
       }
-      const part = this.write(object[key] as Data);
+      const part = this.#write(object[key] as Data);
       if (python.c.PyObject_GenericSetAttr(instance, name, part) < 0) python.check(0);
       python.release(part);
     }

@@ -5,9 +5,11 @@ import { type DataReader, toObject } from "./data_reader.ts";
 import type { DataWriter } from "./data_writer.ts";
 import { findException, isStackOverflow, NotDataError } from "./errors.ts";
 import type { Interpreter } from "./interpreter.ts";
-import type { LoadedProgram, Use } from "./load_program.ts";
+import type { LoadedProgram, Signature, Use } from "./load_program.ts";
 
-const PLAIN: Use = { kind: "plain", isOptional: false };
+const PLAIN: Use = { kind: "plain", isOptional: false, name: "the argument" };
+/** The context's methods that give data of any type to the checks, and not to a node. */
+const CHECKED_CALLS: ReadonlySet<string> = new Set(["apply", "note", "reply"]);
 
 /** The places at which `inside/simulator.py` asks for a random number and the time. -1 is an error. */
 const RANDOM_PLACE = -2;
@@ -67,7 +69,7 @@ export class EngineCalls {
     const values: unknown[] = [];
     try {
       for (let index = 2; index < pointers.length; index++) {
-        values.push(this.#readArgument(pointers[index], signature?.parameters[index - 2] ?? PLAIN));
+        values.push(this.#readArgument(pointers[index], signature, index - 2));
       }
     } catch (error) {
       // Any other error has interrupted Python.
@@ -93,10 +95,12 @@ export class EngineCalls {
     return this.#writer.write(typeof f === "function" ? f() : fallback?.() ?? null);
   }
 
-  #readArgument(pointer: Pointer, { kind, isOptional }: Use): unknown {
+  #readArgument(pointer: Pointer, signature: Signature | undefined, index: number): unknown {
+    const { kind, isOptional, name } = signature?.parameters[index] ?? PLAIN;
     if (isOptional && pointer === this.#python.none) return undefined;
-    const value = this.#reader.read(pointer, kind === "plain");
-    return kind === "plain" ? toObject(value) : value;
+    if (kind === "plain") return toObject(this.#reader.read(pointer, kind, name));
+    const reading = CHECKED_CALLS.has(signature!.name) ? "compared" : "exact";
+    return this.#reader.read(pointer, reading, name);
   }
 
   #raise(error: Error): Pointer {

@@ -31,6 +31,9 @@ export function findException(thrown: unknown): PythonException | undefined {
   return exceptions.get(thrown as object);
 }
 
+/** Starts the message about a value that cannot be copied, which is no exception of the program. */
+export const REFUSAL = "The simulator cannot copy a value";
+
 /** A value cannot cross between Python and the engine. Python sees a TypeError. */
 export class NotDataError extends TypeError {}
 

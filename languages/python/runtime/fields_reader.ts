@@ -1,15 +1,15 @@
 import type { Pointer } from "./c_api.ts";
 import type { Interpreter } from "./interpreter.ts";
-import type { Shapes } from "./shapes.ts";
+import { hasExtras, type Shapes } from "./shapes.ts";
 import { ValueReader } from "./value_reader.ts";
 
-/** Maximum depth of a node's fields. Deeper ones are left out, and a search then replays the node. */
-const DEPTH_MAX = 200;
+/** Maximum depth of a node's fields. Deeper ones are left out. */
+export const FIELDS_DEPTH_MAX = 200;
 const PARTS_MAX = 1_000_000;
 
 /**
- * Copies any object out of Python, with its aliases and cycles, for a trace to show and a search to
- * compare. Unlike data, the copy never returns to Python.
+ * Copies any object out of Python, with its aliases and cycles, for a trace to show.
+ * Unlike data, the copy never returns to Python.
  */
 export class FieldsReader extends ValueReader {
   readonly #shapes: Shapes;
@@ -34,33 +34,37 @@ export class FieldsReader extends ValueReader {
 
   protected readObject(pointer: Pointer, type: Pointer, depth: number): unknown {
     const { python, types } = this;
-    if (depth > DEPTH_MAX) return "…";
+    if (depth > FIELDS_DEPTH_MAX) return "…";
     if (type === types.tuple) return this.readItems(pointer, depth);
     const known = this.#copies.get(pointer);
     if (known !== undefined) return known;
-    if (type === types.list) return this.readItems(pointer, depth, this.#keep(pointer, []));
+    if (type === types.list) return this.readItems(pointer, depth, this.keep(pointer, []));
     if (type === types.dict) {
-      return this.readEntries(pointer, depth, this.#keep(pointer, new Map()));
+      return this.readEntries(pointer, depth, this.keep(pointer, new Map()));
     }
     if (type === types.set) {
       // Equal sets can have different orders, which no program should rely on.
       const items = this.readItems(pointer, depth).sort(compareItems);
-      return this.#keep(pointer, new Set(items));
+      return this.keep(pointer, new Set(items));
     }
     const shape = this.#shapes.ofType(type);
-    if (shape === undefined || shape.isOpen) {
-      return this.#readOther(pointer, shape?.prototype, depth);
+    if (shape === undefined || shape.isOpen || hasExtras(python, pointer, shape)) {
+      return this.readOther(pointer, shape?.prototype, depth);
     }
     const object = Object.create(shape.prototype);
     // Whether two equal frozen objects are the same one makes no difference to a program.
-    if (!shape.isFrozen) this.#keep(pointer, object);
+    if (!shape.isFrozen) this.keep(pointer, object);
     for (const { name, key } of shape.fields) {
       object[key] = this.takeValue(python.check(python.c.PyObject_GetAttr(pointer, name)), depth);
     }
     return object;
   }
 
-  #readOther(pointer: Pointer, prototype: object = Object.prototype, depth: number): unknown {
+  protected readOther(
+    pointer: Pointer,
+    prototype: object = Object.prototype,
+    depth: number,
+  ): unknown {
     const { python } = this;
     const shown = python.run("show", python.hold(pointer));
     const [kind, content] = [0, 1].map((index) =>
@@ -72,7 +76,7 @@ export class FieldsReader extends ValueReader {
         copy = this.#engineValues[Number(this.readValue(content, depth))];
         break;
       case "fields":
-        copy = this.#keep(pointer, Object.create(prototype));
+        copy = this.keep(pointer, Object.create(prototype));
         for (const [key, value] of this.readEntries(content, depth)) {
           const field = { value, enumerable: true, configurable: true };
           Object.defineProperty(copy, String(key), field);
@@ -86,7 +90,7 @@ export class FieldsReader extends ValueReader {
   }
 
   /** Holds the original, so that no other object gets its address. */
-  #keep<Copy>(pointer: Pointer, copy: Copy): Copy {
+  protected keep<Copy>(pointer: Pointer, copy: Copy): Copy {
     this.#copies.set(this.python.hold(pointer), copy);
     return copy;
   }

@@ -1,7 +1,7 @@
 import { createSyntaxError, LoadError } from "@/languages/load_error.ts";
 import type { Program } from "../../language.ts";
 import type { Pointer } from "./c_api.ts";
-import { findException, FUEL_PER_CALL } from "./errors.ts";
+import { findException, FUEL_PER_CALL, REFUSAL } from "./errors.ts";
 import type { FuelMeter } from "./fuel_meter.ts";
 import type { Interpreter } from "./interpreter.ts";
 
@@ -26,6 +26,8 @@ export interface Signature {
 export interface Use {
   readonly kind: "open" | "plain" | "none";
   readonly isOptional: boolean;
+  /** The value's name in an error: `message` for a parameter, `state()` for a result. */
+  readonly name: string;
 }
 
 /** A loaded program, as `describe_program` in `inside/host.py` describes it. */
@@ -99,6 +101,7 @@ function toLoadError(error: unknown): unknown {
 export function describeException(error: unknown): string {
   const { name, message, position } = findException(error) ??
     { name: (error as Error).name, message: (error as Error).message, position: undefined };
-  const text = (message === "" ? name : `${name}: ${message}`).toWellFormed();
+  const isRefusal = message.startsWith(REFUSAL);
+  const text = (isRefusal ? message : message === "" ? name : `${name}: ${message}`).toWellFormed();
   return position === undefined ? text : `${text.replace(/\.$/, "")} (line ${position.line})`;
 }

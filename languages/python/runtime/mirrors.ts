@@ -4,6 +4,7 @@ import { mirrors } from "@/engine/world/foreign.ts";
 import type { Pointer } from "./c_api.ts";
 import type { DataReader } from "./data_reader.ts";
 import type { DataWriter } from "./data_writer.ts";
+import { NotDataError } from "./errors.ts";
 import type { FuelMeter } from "./fuel_meter.ts";
 import type { Interpreter } from "./interpreter.ts";
 import type { Handle } from "./object_store.ts";
@@ -90,10 +91,10 @@ export class Mirrors {
   }
 
   /** Copies a result of a method of `handle`. */
-  read(handle: Handle, pointer: Pointer): Data {
+  read(handle: Handle, pointer: Pointer, name: string): Data {
     const reader = this.#reader;
     const { mutableCount, partCount } = reader;
-    const value = reader.read(pointer);
+    const value = reader.read(pointer, "exact", name);
     if (reader.mutableCount > mutableCount) {
       this.#add(handle, pointer, value as object, reader.partCount - partCount);
     }
@@ -103,15 +104,25 @@ export class Mirrors {
   /** Returns the mirror's own copy if the original has not changed. */
   readAgain({ pointer, copy }: Mirror): Data {
     return this.#meter.guard(() => {
-      const current = this.#reader.read(pointer);
+      const current = this.#readOrExplain(pointer);
       const currentText = encode(current);
       if (currentText === encode(copy as Data)) return copy as Data;
       // The way into Python alone can change the order of a set.
       const unchanged = this.#writer.write(copy as Data);
-      const unchangedText = encode(this.#reader.read(unchanged));
+      const unchangedText = encode(this.#readOrExplain(unchanged));
       this.python.release(unchanged);
       return currentText === unchangedText ? copy as Data : current;
     });
+  }
+
+  /** No call of the program is running, so an original that has stopped being data is only a change. */
+  #readOrExplain(pointer: Pointer): Data {
+    try {
+      return this.#reader.read(pointer, "exact", "value");
+    } catch (error) {
+      if (error instanceof NotDataError) return error.message;
+      throw error;
+    }
   }
 
   /** Ends a handler or a check: keeps only the last few mirrors of each object. */

@@ -125,6 +125,7 @@ class PythonObject extends ForeignObject {
   readonly #receiver: Receiver;
   /** Its fields, as long as no method has been called since they were read. */
   #fields: unknown;
+  #state: unknown;
 
   constructor(running: RunningProgram, receiver: Receiver) {
     super();
@@ -133,7 +134,7 @@ class PythonObject extends ForeignObject {
   }
 
   static callMethod(object: PythonObject, signature: Signature, values: unknown[]): unknown {
-    object.#fields = undefined;
+    object.#fields = object.#state = undefined;
     return object.#running.call(object.#receiver, signature, values);
   }
 
@@ -146,7 +147,12 @@ class PythonObject extends ForeignObject {
     const Class = this.constructor as typeof PythonObject;
     const copy = new Class(this.#running, this.#running.copy(this.#receiver));
     copy.#fields = this.#fields;
+    copy.#state = this.#state;
     return copy;
+  }
+
+  override readState(): unknown {
+    return this.#state ??= this.#running.readState(this.#receiver);
   }
 }
 

@@ -15,6 +15,7 @@ import { type LoadedProgram, loadProgram, type Signature, type Use } from "./loa
 import { Mirrors } from "./mirrors.ts";
 import { Handle, ObjectStore, type Pickled } from "./object_store.ts";
 import { Shapes } from "./shapes.ts";
+import { StateReader } from "./state_reader.ts";
 
 /** Fuel for pickling all idle objects. */
 const SWEEP_FUEL = 50 * FUEL_PER_CALL;
@@ -46,6 +47,7 @@ export class RunningProgram {
   readonly #reader: DataReader;
   readonly #fieldsReader: FieldsReader;
   readonly #mirrors: Mirrors;
+  readonly #stateReader: StateReader;
   readonly #engineCalls: EngineCalls;
   /** The variables outside of objects, as the top level of the file has left them. */
   readonly #initialGlobals: Pickled;
@@ -68,6 +70,7 @@ export class RunningProgram {
     const reader = this.#reader = meter.guard(() => new DataReader(python, shapes));
     this.#fieldsReader = meter.guard(() => new FieldsReader(python, shapes));
     this.#mirrors = new Mirrors(python, meter, reader, writer);
+    this.#stateReader = meter.guard(() => new StateReader(python, shapes));
     this.#engineCalls = new EngineCalls(python, this.loaded, reader, writer);
     this.#store = new ObjectStore(python);
     this.#module = meter.guard(() => python.run("get_module"));
@@ -112,7 +115,8 @@ export class RunningProgram {
   construct(globals: Globals, name: string, values: readonly unknown[]): Receiver {
     const python = this.#python;
     const engineValues = values.filter(isEngineValue);
-    const receiver = { globals, handle: new Handle(), engineValues };
+    const handle = new Handle(this.loaded.hasState ? globals : undefined);
+    const receiver = { globals, handle, engineValues };
     return this.#runAs(receiver, () => {
       const pointers = values.map((value) =>
         isEngineValue(value)
@@ -159,10 +163,21 @@ export class RunningProgram {
 
   /** @throws NotCopyableError */
   copy(receiver: Receiver): Receiver {
-    const handle = new Handle();
-    handle.pickled = receiver.handle.pickled ??
+    const pickled = receiver.handle.pickled ??
       this.meter.guard(() => this.#store.pickle(receiver.handle));
-    return { ...receiver, handle };
+    let { globals } = receiver;
+    // Otherwise the copy would change what its original shares with the variables.
+    if (pickled.refersToGlobals) {
+      globals = new Globals(globals.random);
+      globals.pickled = this.meter.guard(() => this.#store.pickle(receiver.globals));
+    }
+    const handle = new Handle(receiver.handle.globals && globals);
+    handle.pickled = pickled;
+    return { globals, handle, engineValues: receiver.engineValues };
+  }
+
+  readState({ handle }: Receiver): unknown {
+    return this.meter.guard(() => this.#stateReader.read(this.#store.load(handle), []));
   }
 
   /** Runs Python with a receiver's variables, and with access to its context only. */
@@ -187,11 +202,11 @@ export class RunningProgram {
     this.#installedGlobals = globals;
   }
 
-  #readResult(handle: Handle, pointer: Pointer, { kind }: Use): unknown {
+  #readResult(handle: Handle, pointer: Pointer, { kind, name }: Use): unknown {
     if (kind === "none" || pointer === this.#python.none) return undefined;
     return kind === "plain"
-      ? this.#reader.read(pointer, true)
-      : this.#mirrors.read(handle, pointer);
+      ? this.#reader.read(pointer, kind, name)
+      : this.#mirrors.read(handle, pointer, name);
   }
 
   /** Gives Python the only four functions that lead out of it. */

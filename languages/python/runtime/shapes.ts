@@ -13,6 +13,11 @@ interface Description {
   readonly isOpen: boolean;
   readonly isFrozen: boolean;
   readonly isTuple: boolean;
+  /**
+   * Offset of the word that counts an instance's attributes. 0 if it cannot have others than
+   * `fields`, and -1 if only Python can tell.
+   */
+  readonly countOffset: number;
 }
 
 export interface Shape extends Omit<Description, "fields"> {
@@ -27,7 +32,9 @@ interface Field {
   /** Its name in the engine. */
   readonly key: string;
   readonly isRequired: boolean;
-  /** True if the checks read it: see `DataReader.read`. */
+  /** True if the API declares it, so that the checks may read it. */
+  readonly isChecked: boolean;
+  /** True if the API also names its type: see `Reading`. */
   readonly isPlain: boolean;
 }
 
@@ -97,6 +104,19 @@ export class Shapes {
       constants.some(([key, value]) => key === "type" && value === type)
     );
   }
+}
+
+/** Bits of the word at `countOffset`: the number of attributes, and whether that is valid. */
+const ATTRIBUTE_COUNT = { mask: 0xff_00_ff_00 | 0, shift: 8, valid: 1 << 24 };
+
+/** Returns whether an instance of a dataclass or named tuple has attributes that are no fields. */
+export function hasExtras(python: Interpreter, pointer: Pointer, shape: Shape): boolean {
+  const { countOffset, fields } = shape;
+  if (countOffset === 0) return false;
+  const { mask, shift, valid } = ATTRIBUTE_COUNT;
+  const word = countOffset < 0 ? 0 : python.words[(pointer + countOffset) >> 2];
+  if ((word & mask) === (valid | fields.length << shift)) return false;
+  return python.run("has_extras", python.hold(pointer)) === python.true;
 }
 
 function hasFields(object: PlainObject, { constants, fields }: Shape): boolean {

@@ -46,6 +46,10 @@ export class Strings {
     return this.#machine.words[(pointer + OFFSET.lengthOfString) >> 2] >>> 0;
   }
 
+  isAscii(pointer: Pointer): boolean {
+    return (this.#machine.bytes[pointer + OFFSET.stateOfString] & STATE.ascii) !== 0;
+  }
+
   /** Reads an object whose type is exactly `str`. */
   read(pointer: Pointer): string {
     const known = this.#texts.get(pointer);

@@ -1,4 +1,5 @@
 import { DATA_PARTS_MAX } from "@/engine/world/copy_data.ts";
+import { addTypeLabel } from "@/engine/world/foreign.ts";
 import { OFFSET, type Pointer } from "./c_api.ts";
 import { NotDataError } from "./errors.ts";
 import type { Interpreter } from "./interpreter.ts";
@@ -23,6 +24,8 @@ const INT_TAG = { lengthShift: 3, signMask: 0b11 };
 export abstract class ValueReader {
   /** Number of values read so far. */
   partCount = 0;
+  /** True if 2.0 and the like get a type label, without which they would return as other values. */
+  protected isExact = false;
   protected readonly python: Interpreter;
   protected readonly types: Readonly<Record<"list" | "tuple" | "dict" | "set", Pointer>>;
   readonly #stringType: Pointer;
@@ -65,7 +68,7 @@ export abstract class ValueReader {
     if (type === this.#intType) return this.#readInt(pointer);
     if (pointer === python.none) return null;
     if (pointer === python.true || pointer === python.false) return pointer === python.true;
-    if (type === this.#floatType) return python.c.PyFloat_AsDouble(pointer);
+    if (type === this.#floatType) return this.#readFloat(pointer);
     if (--this.#containersLeft < 0) throw createTooLargeError();
     return this.readObject(pointer, type, depth + 1);
   }
@@ -109,14 +112,28 @@ export abstract class ValueReader {
     }
   }
 
-  #readString(pointer: Pointer): string {
-    const { strings } = this.python;
+  #readFloat(pointer: Pointer): unknown {
+    const number = this.python.c.PyFloat_AsDouble(pointer);
+    // A Map would take two NaNs for one key.
+    const needsLabel = this.isExact && (Number.isInteger(number) || Number.isNaN(number));
+    return needsLabel ? addTypeLabel("float", number) : number;
+  }
+
+  #readString(pointer: Pointer): unknown {
+    const { python } = this;
+    const { strings } = python;
     const length = strings.measure(pointer);
     if (length > STRING_LENGTH_MAX) {
       throw new NotDataError(`A string has more than ${STRING_LENGTH_MAX} characters`);
     }
-    this.python.charge(Math.floor(length / CHARACTERS_PER_PART));
-    return strings.read(pointer);
+    python.charge(Math.floor(length / CHARACTERS_PER_PART));
+    const text = strings.read(pointer);
+    if (!this.isExact || strings.isAscii(pointer) || [...text].length === length) return text;
+    // JavaScript has joined two surrogates to one character.
+    return addTypeLabel(
+      "str",
+      String(this.takeValue(python.run("escape", python.hold(pointer)), 0)),
+    );
   }
 
   /** Returns a bigint only if a number would not be exact. */

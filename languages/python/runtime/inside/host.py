@@ -16,10 +16,13 @@ from typing import Any
 
 import advice
 import built_ins
+import comparing
 import forgiven
 import interface
 import library
+import parts
 import saving
+import sending
 import shapes
 import simulator
 import slips
@@ -52,11 +55,15 @@ add_defaults = shapes.add_defaults
 create_instance = shapes.create_instance
 create_tuple = tuple.__new__
 find_receiver = shapes.find_receiver
-from_data = shapes.from_data
+escape = sending.escape
+find_path = sending.find_path
+from_data = sending.from_data
+has_extras = shapes.has_extras
+list_extras = shapes.list_extras
 read_attributes = shapes.read_attributes
+set_attributes = parts.set_attributes
 simplify = shapes.simplify
-to_data = shapes.to_data
-pickle_all = saving.pickle_all
+to_data = sending.to_data
 unpickle = saving.unpickle
 list_noticed = forgiven.list_noticed
 list_slips = slips.list_slips
@@ -124,10 +131,11 @@ def describe_program(exports: str) -> str:
     state.variables += simulator.variables
     for (_, name), value in zip(state.variables, state.read()):
         if saving.pickle_all(value) is None:
+            reason = saving.explain_failure(name, value)
             raise interface.ProgramError(
-                f"Each node needs its own copy of {name}, but a {type(value).__name__} cannot be "
-                "copied: create it in __init__."
+                f"Each node needs its own copy of {name}, but {reason}: create it in __init__."
             )
+    shapes.own_functions.extend((each.__qualname__, each) for each in state.functions)
     for cls in state.classes:
         prepare_class(cls)
     timer_names.allow_enums(program_source, nodes, state.classes, context_class)
@@ -160,7 +168,7 @@ def describe_program(exports: str) -> str:
 
 def prepare_class(cls: Any) -> None:
     """Makes the changes that a class needs before it is frozen."""
-    shapes.own_classes[cls.__qualname__] = cls
+    shapes.add_own_class(cls)
     library.hide_address(cls)
     if issubclass(cls, enum.Enum):
         library.seal_members(cls)
@@ -196,6 +204,24 @@ def install_globals(values: list[object]) -> None:
     state.install(values)
 
 
+def pickle_all(*values: object) -> bytes | None:
+    state.store()
+    return saving.pickle_all(*values)
+
+
+def pickle_apart(*values: object) -> bytes | None:
+    state.store()
+    return saving.pickle_apart(*values)
+
+
+def pickle_sharing(value: object, variables: list[object]) -> bytes | None:
+    return saving.pickle_sharing(value, variables, len(state.variables))
+
+
+def explain_pickling(value: object) -> str:
+    return json.dumps(saving.explain_failure("globals" if type(value) is list else "self", value))
+
+
 class EngineFunction:
     """A function that the engine has passed to a constructor, such as `random`."""
 
@@ -218,6 +244,11 @@ def create_context(place: int, values: list[object]) -> object:
 def show(value: Any) -> tuple[str, object]:
     is_from_engine = type(value) is context_class or type(value) is EngineFunction
     return ("engine", value._place) if is_from_engine else shapes.show(value)
+
+
+def list_state(value: Any) -> object:
+    is_from_engine = type(value) is context_class or type(value) is EngineFunction
+    return (False, None, value._place) if is_from_engine else comparing.list_state(value)
 
 
 def explain(error: BaseException) -> str:

@@ -36,17 +36,18 @@ def list_parameters(method: types.FunctionType) -> list[inspect.Parameter]:
 def describe_signature(method: types.FunctionType) -> dict[str, Any]:
     """Returns a `Signature` of `load_program.ts`."""
 
-    def describe_use(annotation: object, is_optional: bool = False) -> dict[str, object]:
+    def describe_use(name: str, annotation: object, is_optional: bool = False) -> dict[str, object]:
         kind = "none" if annotation is None else "open" if shapes.is_open(annotation) else "plain"
-        return {"kind": kind, "isOptional": is_optional}
+        return {"kind": kind, "isOptional": is_optional, "name": name}
 
     return {
         "name": method.__name__,
         "key": shapes.to_key(method.__name__),
         "parameters": [
-            describe_use(each.annotation, each.default is None) for each in list_parameters(method)
+            describe_use(each.name, each.annotation, each.default is None)
+            for each in list_parameters(method)
         ],
-        "result": describe_use(method.__annotations__["return"]),
+        "result": describe_use(f"{method.__name__}()", method.__annotations__["return"]),
     }
 
 

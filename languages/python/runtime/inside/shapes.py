@@ -3,31 +3,26 @@
 import collections
 import dataclasses
 import enum
+import functools
 import inspect
 import itertools
 import re
 import types
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
+import parts
 import saving
+from parts import list_attributes
 
 # The classes at the top level of the API and of the program, by name.
 api_classes: dict[str, Any] = {}
 own_classes: dict[str, Any] = {}
-
-CONTAINERS: dict[str, Any] = {
-    cls.__name__: cls
-    for cls in (frozenset, collections.Counter, collections.OrderedDict, bytes, bytearray)
-}
-DEFAULT_FACTORIES: dict[str, Any] = {
-    cls.__name__: cls
-    for cls in (int, float, bool, str, list, dict, set, collections.Counter, collections.deque)
-}
-ALLOWED_DATA = (
-    "Only data can be sent, saved or returned: None, numbers, strings, tuples, lists, dicts, sets, "
-    "and enums and other classes from the top level of your file"
-)
+# Its functions, each with its name.
+own_functions: list[tuple[str, object]] = []
+TUPLE_FIELD = type(vars(collections.namedtuple("Pair", "first"))["first"])
+# The flag of classes whose instances keep their attributes right behind their header.
+INLINE_VALUES = 1 << 2
 
 
 class Record(dict[str, object]):
@@ -61,6 +56,39 @@ def find_api_base(cls: Any) -> Any:
     return next((base for base in cls.__mro__ if base in api_classes.values()), None)
 
 
+def find_model(cls: Any) -> Any:
+    """Returns the class of the API that a class stands for, by inheriting or by having its name."""
+    name = cls.__qualname__
+    namesakes = (each for each in api_classes.values() if getattr(each, "type", None) == name)
+    return find_api_base(cls) or next(namesakes, None)
+
+
+def find_free_name(name: str, taken: Mapping[str, object]) -> str:
+    """Returns a name without spaces, with a number if another class or function has it."""
+    first = free = name.replace(" ", "_")
+    numbers = itertools.count(2)
+    while free in taken:
+        free = f"{first}#{next(numbers)}"
+    return free
+
+
+def add_own_class(cls: type) -> None:
+    own_classes[find_free_name(cls.__qualname__, own_classes)] = cls
+
+
+def has_stored_fields(cls: Any) -> bool:
+    """Returns whether each field of a dataclass always has a value, and is read without code."""
+    for field in dataclasses.fields(cls):
+        found = next(
+            (vars(each)[field.name] for each in cls.__mro__ if field.name in vars(each)), 0
+        )
+        is_computed = hasattr(found, "__set__") and type(found) is not types.MemberDescriptorType
+        if is_computed or not field.init:
+            return False
+    is_generated = not parts.is_program_function(cls.__init__)
+    return is_generated and cls.__getattribute__ is object.__getattribute__
+
+
 def list_fields(cls: Any) -> dict[str, bool] | None:
     """Returns for each field whether it is required, or None if instances can have any."""
     if issubclass(cls, tuple):
@@ -69,6 +97,8 @@ def list_fields(cls: Any) -> dict[str, bool] | None:
         return None
     is_open_class = hasattr(cls, "__post_init__") or "__dataclass_fields__" not in vars(cls)
     if is_open_class and find_api_base(cls) is None:
+        return None
+    if find_model(cls) is None and not has_stored_fields(cls):
         return None
     missing = dataclasses.MISSING
     return {
@@ -79,23 +109,27 @@ def list_fields(cls: Any) -> dict[str, bool] | None:
 
 def has_shape(cls: Any) -> bool:
     """Returns whether instances are nothing but their attributes, or are named tuples."""
+    if parts.has_own_hooks(cls) and find_model(cls) is None:
+        return False
     if issubclass(cls, tuple):
-        return hasattr(cls, "_fields")
+        names = getattr(cls, "_fields", None)
+        return names is not None and all(
+            type(getattr(cls, each, 0)) is TUPLE_FIELD for each in names
+        )
     return cls.__new__ is object.__new__ and not getattr(cls, "_is_protocol", False)
 
 
 def describe(cls: Any) -> dict[str, object]:
     """Returns a `Description` of `shapes.ts`."""
-    name, base, fields = cls.__qualname__, find_api_base(cls), list_fields(cls)
+    name = next((name for name, each in own_classes.items() if each is cls), cls.__qualname__)
+    base, model, fields = find_api_base(cls), find_model(cls), list_fields(cls)
     if base is None:
         constants = {"class" if "type" in (fields or ()) else "type": name}
     else:
         constants = read_constants(base) | ({} if base is cls else {"class": name})
-    # A program may also write its own class for a message of the API.
-    namesakes = (each for each in api_classes.values() if getattr(each, "type", None) == name)
-    model = base or next(namesakes, None)
     annotations = {field.name: field.type for field in dataclasses.fields(model)} if model else {}
     parameters: Any = getattr(cls, "__dataclass_params__", None)
+    is_tuple = issubclass(cls, tuple)
     return {
         "name": name,
         "origin": "api" if base is cls else "own",
@@ -105,14 +139,23 @@ def describe(cls: Any) -> dict[str, object]:
                 "name": field,
                 "key": to_key(field) if field in annotations else field,
                 "isRequired": is_required,
+                "isChecked": field in annotations,
                 "isPlain": not is_open(annotations.get(field, object)),
             }
             for field, is_required in (fields or {}).items()
         ],
         "isOpen": fields is None,
-        "isFrozen": issubclass(cls, tuple) or fields is not None and parameters.frozen,
-        "isTuple": issubclass(cls, tuple),
+        "isFrozen": is_tuple or fields is not None and parameters.frozen and parameters.eq,
+        "isTuple": is_tuple,
+        "countOffset": find_count_offset(cls, fields or {}),
     }
+
+
+def find_count_offset(cls: Any, fields: dict[str, bool]) -> int:
+    slots = parts.list_slots(cls)
+    if not cls.__dictoffset__:
+        return 0 if slots.keys() <= fields.keys() else -1
+    return cls.__basicsize__ if cls.__flags__ & INLINE_VALUES and not slots else -1
 
 
 def find_receiver(api_class: Any) -> Any:
@@ -135,58 +178,38 @@ def add_defaults(instance: Any) -> object:
     return instance
 
 
-def list_attributes(instance: object) -> dict[str, object]:
-    state: Any = object.__getstate__(instance)
-    return (state[0] or {}) | state[1] if isinstance(state, tuple) else dict(state or {})
+def list_extras(instance: Any) -> dict[str, object]:
+    """Returns the attributes of a dataclass or named tuple that are none of its fields."""
+    fields = () if isinstance(instance, tuple) else list_field_names(type(instance))
+    return {name: part for name, part in list_attributes(instance).items() if name not in fields}
 
 
-def read_attributes(instance: object) -> dict[str, object]:
-    attributes = list_attributes(instance)
-    return {"class" if "type" in attributes else "type": type(instance).__qualname__} | attributes
+@functools.cache
+def list_field_names(cls: Any) -> set[str]:
+    return {field.name for field in dataclasses.fields(cls)}
+
+
+def has_extras(instance: object) -> bool:
+    return bool(list_extras(instance))
+
+
+def read_attributes(instance: object) -> dict[str, object] | None:
+    """Returns None if an object of the engine could not hold the attributes and the class."""
+    cls, attributes = type(instance), list_attributes(instance)
+    if "class" in attributes or own_classes.get(cls.__qualname__) is not cls:
+        return None
+    # An object would put names such as "10" first.
+    if not all(type(name) is str and name.isidentifier() for name in attributes):
+        return None
+    return {"class" if "type" in attributes else "type": cls.__qualname__} | attributes
 
 
 def create_instance(cls: Any, attributes: dict[str, object]) -> object:
-    instance = object.__new__(cls)
     del attributes["class" if "class" in attributes else "type"]
-    for name, value in attributes.items():
-        object.__setattr__(instance, name, value)
-    return instance
-
-
-def to_data(value: Any) -> list[object]:
-    """Returns a label and the content for a value whose type the engine lacks."""
-    cls = type(value)
-    name = cls.__qualname__
-    if issubclass(cls, enum.Enum) and own_classes.get(name) is cls:
-        return [name, value.value if issubclass(cls, enum.Flag) else value.name]
-    if cls is collections.deque:
-        return [f"deque {value.maxlen}", list(value)]
-    if cls is collections.defaultdict:
-        factory = getattr(value.default_factory, "__qualname__", "")
-        if value.default_factory not in (DEFAULT_FACTORIES.get(factory), own_classes.get(factory)):
-            raise TypeError("This defaultdict cannot be sent, saved or returned: use dict(...)")
-        return [f"defaultdict {factory}", dict(value)]
-    if cls in (CONTAINERS.get(name), own_classes.get(name)) and isinstance(value, COPIED_BASES):
-        return [name, simplify(value)]
-    raise TypeError(f"A {cls.__name__} is no data. {ALLOWED_DATA}")
+    return parts.set_attributes(object.__new__(cls), attributes)
 
 
 COPIED_BASES = (dict, list, set, frozenset, tuple, bytes, bytearray, str, int, float)
-
-
-def from_data(label: str, content: Any) -> object:
-    match label.split(" "):
-        case ["int"]:
-            return int(content, 16)
-        case ["deque", length]:
-            return collections.deque(content, None if length == "None" else int(length))
-        case ["defaultdict", factory]:
-            default_factory = DEFAULT_FACTORIES.get(factory) or own_classes.get(factory)
-            return collections.defaultdict(default_factory, content)
-        case _:
-            cls = own_classes.get(label) or CONTAINERS[label]
-            is_name = issubclass(cls, enum.Enum) and not issubclass(cls, enum.Flag)
-            return cls[content] if is_name else cls(content)
 
 
 def simplify(value: Any) -> object:
@@ -198,6 +221,10 @@ def simplify(value: Any) -> object:
     for cls in (str, int, float):
         if isinstance(value, cls):
             return cls(value)
+    if hasattr(value, "__float__"):
+        return float(value)
+    if not isinstance(value, Iterable):
+        return str(value)
     return set(value) if isinstance(value, set | frozenset) else list(value)
 
 

@@ -11,11 +11,13 @@ import collections
 import dataclasses
 import enum
 import functools
+import gc
 import types
 from collections.abc import Iterator
 from typing import Any
 
 import library
+import parts
 import saving
 
 type Variable = tuple[object, str]
@@ -30,6 +32,14 @@ MUTABLE_TYPES = (
     collections.UserList,
     collections.ChainMap,
     Iterator,
+    *parts.VIEWS,
+)
+ATOMS = (int, float, str)
+WRAPPER_TYPES = (
+    types.FunctionType,
+    functools.cached_property,
+    functools.partialmethod,
+    functools.singledispatchmethod,
 )
 CACHE_TYPE = type(functools.cache(len))
 
@@ -42,19 +52,24 @@ class SharedState:
     def __init__(self, module: types.ModuleType, nodes: list[ast.AST]) -> None:
         self.variables: list[Variable] = []
         self.classes: list[type] = []
+        self.functions: list[types.FunctionType] = []
         self.caches: list[Any] = []
         self._installed: list[object] = []
         self._has_nonlocal = any(isinstance(node, ast.Nonlocal) for node in nodes)
         self._seen: set[int] = set()
+        self._changes_classes = False
         self._visit_attributes(module)
         self._add_assigned(module, nodes)
 
     def read(self) -> list[object]:
         return [read_variable(owner, name) for owner, name in self.variables]
 
+    def store(self) -> None:
+        """Stores the current values in the list that was installed last, which may be longer."""
+        self._installed[: len(self.variables)] = self.read()
+
     def install(self, values: list[object]) -> None:
-        """Stores the current values in the list that was installed last, and installs another."""
-        self._installed[:] = self.read()
+        self.store()
         self._installed = values
         for (owner, name), value in zip(self.variables, values):
             if value is not Missing:
@@ -65,6 +80,9 @@ class SharedState:
             cache.cache_clear()
 
     def list_unchanging_classes(self) -> list[type]:
+        # Python refuses to change the class of an object from or to a frozen one.
+        if self._changes_classes:
+            return []
         return [cls for cls in self.classes if all(cls is not each for each, _ in self.variables)]
 
     def _visit_attributes(self, owner: object) -> None:
@@ -77,8 +95,22 @@ class SharedState:
     def _visit(self, owner: object, name: str, value: Any) -> None:
         if can_change(value):
             self.variables.append((owner, name))
+            self._visit_parts(value)
         else:
             self._visit_constant(value)
+
+    def _visit_parts(self, value: object) -> None:
+        """Finds the classes and sentinels that only a table or the like holds."""
+        queue, seen = [value], {id(value)}
+        for part in queue:
+            if type(part) is object or isinstance(part, type):
+                self._visit_constant(part)
+            elif not isinstance(part, types.FunctionType | types.ModuleType):
+                inner = {
+                    id(each): each for each in gc.get_referents(part) if type(each) not in ATOMS
+                }
+                queue += [each for address, each in inner.items() if address not in seen]
+                seen.update(inner)
 
     def _visit_constant(self, value: Any) -> None:
         if id(value) in self._seen:
@@ -89,14 +121,25 @@ class SharedState:
             if value.__module__ == "program":
                 self.classes.append(value)
                 self._visit_attributes(value)
+                for base in value.__bases__:
+                    self._visit_constant(base)
         elif isinstance(value, CACHE_TYPE):
             self.caches.append(value)
         elif isinstance(value, staticmethod | classmethod):
             self._visit_constant(value.__func__)
         elif saving.is_program_function(value):
             self._visit_function(value)
+        elif isinstance(value, tuple | frozenset):
+            for part in value:
+                self._visit_constant(part)
+        elif isinstance(value, WRAPPER_TYPES):
+            # A library's wrapper holds the program's function, and helpers that cannot be pickled.
+            for part in vars(value).values():
+                if isinstance(part, types.FunctionType):
+                    self._visit_constant(part)
 
     def _visit_function(self, function: types.FunctionType) -> None:
+        self.functions.append(function)
         self._visit_attributes(function)
         self._visit(function, "__defaults__", function.__defaults__)
         if can_change(tuple((function.__kwdefaults__ or {}).values())):
@@ -113,12 +156,20 @@ class SharedState:
 
     def _add_assigned(self, module: types.ModuleType, nodes: list[ast.AST]) -> None:
         """Adds what the code assigns with `global x`, `Class.x = ` or `cls.x = `."""
+        counting: dict[str, list[object]] = {}
+        for function in self.functions:
+            for name in vars(function):
+                counting.setdefault(name, []).append(function)
         for node in nodes:
             match node:
                 case ast.Global(names=names):
                     self.variables += [(module, name) for name in names]
+                case ast.Attribute(attr="__class__", ctx=ast.Store()) | ast.Constant("__class__"):
+                    self._changes_classes = True
                 case ast.Attribute(value=base, attr=name, ctx=ast.Store() | ast.Del()):
-                    self.variables += [(each, name) for each in self._find_owners(module, base)]
+                    # A decorator knows its wrapper under another name: `wrapper.calls += 1`.
+                    owners = self._find_owners(module, base) or counting.get(name, ())
+                    self.variables += [(each, name) for each in owners]
 
     def _find_owners(self, module: types.ModuleType, base: ast.expr) -> list[Any]:
         match base:
@@ -150,6 +201,8 @@ def can_change(value: Any) -> bool:
         return True
     if isinstance(value, types.MethodType | types.BuiltinMethodType):
         return can_change(value.__self__)
+    if isinstance(value, functools.partial):
+        return can_change((value.func, *value.args, *value.keywords.values()))
     parameters = getattr(value, "__dataclass_params__", None)
     if parameters is not None and parameters.frozen:
         return any(can_change(getattr(value, field.name)) for field in dataclasses.fields(value))

@@ -1,0 +1,281 @@
+"""Gives a label and a content to each value that is sent or saved, if the engine lacks its type.
+
+| label                      | content                                                    |
+| -------------------------- | ---------------------------------------------------------- |
+| an enum                    | the member's name, or a flag's value                       |
+| a class                    | its items, or its attributes if it has no items            |
+| `deque 3`, `defaultdict f` | its items. The second word is the length limit or factory. |
+| a class and `parts`        | a dict with its items, its setting and its attributes      |
+| a class and `text`         | the text that the class parses, as for a UUID              |
+| a class and `reduced`      | the result of `__reduce__`                                 |
+| `int`, `str`               | the value in hexadecimal, or with escapes                  |
+| `named`                    | the name of a class or function                            |
+| `function`, `method`       | the parts of a default factory                             |
+
+Saved data has these labels, so they must keep their meaning.
+"""
+
+import collections
+import copyreg
+import enum
+import functools
+import gc
+import sys
+import types
+from typing import Any
+
+import library
+import parts
+import saving
+import shapes
+
+ALLOWED_DATA = (
+    "Only data can be sent, saved or returned: None, numbers, strings, tuples, lists, dicts, sets, "
+    "and instances of classes from the top level of your file"
+)
+# Functions that the library's `__reduce__` methods return, and that no program imports.
+HELPERS = {name: vars(copyreg)[name] for name in ("__newobj__", "__newobj_ex__")}
+
+
+class Refusal(Exception):
+    """A value cannot be copied. The message follows "... is a generator"."""
+
+
+class Code:
+    """A function in a place where it can be copied: a default factory, or in `__reduce__`."""
+
+    def __init__(self, function: Any) -> None:
+        self.function = function
+
+
+@functools.cache
+def list_named() -> dict[str, Any]:
+    """Returns the classes and functions that every process of this program knows by name."""
+    spaces: list[Any] = [saving.program_globals["__builtins__"], HELPERS]
+    spaces += [vars(module) for module in library.modules.values()]
+    spaces += [vars(module) for name, module in sys.modules.items() if name.startswith("own_")]
+    found = [*shapes.own_classes.items(), *shapes.own_functions]
+    found += [(name, each) for space in spaces for name, each in space.items() if callable(each)]
+    # A class such as `date` may stand in for its base, whose instances the library still returns.
+    classes = [value for _, value in found if isinstance(value, type)]
+    found += [(base.__name__, base) for cls in classes for base in cls.__bases__]
+    named: dict[str, Any] = {}
+    seen: set[int] = set()
+    for name, value in found:
+        if id(value) not in seen:
+            seen.add(id(value))
+            named[shapes.find_free_name(name, named)] = value
+    return named
+
+
+@functools.cache
+def list_names() -> dict[int, str]:
+    return {id(value): name for name, value in list_named().items()}
+
+
+# Most programs need only these, and so are spared the long list.
+COMMON: dict[str, Any] = {
+    cls.__name__: cls
+    for cls in (int, float, bool, str, list, dict, set, frozenset, bytes, bytearray)
+    + (collections.Counter, collections.OrderedDict, collections.deque, collections.defaultdict)
+}
+
+
+def look_up(name: str) -> Any:
+    return shapes.own_classes.get(name) or COMMON.get(name) or list_named()[name]
+
+
+def find_name(value: Any) -> str | None:
+    name = getattr(value, "__qualname__", "") if isinstance(value, type) else ""
+    if (shapes.own_classes.get(name) or COMMON.get(name)) is value:
+        return name
+    return list_names().get(id(value))
+
+
+def to_data(value: Any) -> tuple[str, object, bool] | str:
+    """Returns a label, the content, and whether the value's identity matters. Or else a reason."""
+    try:
+        if type(value) is Code:
+            return *split_function(value.function), False
+        if isinstance(value, type):
+            return "named", name_class(value), False
+        if isinstance(value, enum.Enum):
+            return name_class(type(value)), read_member(value), False
+        return split_instance(value)
+    except Refusal as refusal:
+        subject = value.function if type(value) is Code else value
+        return f"is {parts.describe(subject)}{refusal}"
+
+
+def name_class(cls: type) -> str:
+    if (name := find_name(cls)) is not None:
+        return name
+    if cls.__module__ == "program":
+        raise Refusal(f". Other nodes do not know {cls.__name__}: define it at the top level")
+    raise Refusal(f". {ALLOWED_DATA}")
+
+
+def read_member(member: Any) -> object:
+    if isinstance(member, enum.Flag):
+        return member._value_
+    if type(member).__members__.get(member._name_) is not member:
+        raise Refusal(" that is not one of its enum's members: use its value")
+    return member._name_
+
+
+def split_instance(value: Any) -> tuple[str, object, bool]:
+    cls = type(value)
+    base = parts.find_base(cls)
+    if callable(value) and cls.__module__ != "program" or cls is object:
+        raise Refusal(f". {ALLOWED_DATA}")
+    if cls in parts.VIEWS or base is None and hasattr(cls, "__next__"):
+        return f"{cls.__name__} reduced", reduce(value), True
+    name = name_class(cls)
+    is_own = cls.__module__ == "program"
+    if not is_own and (text := to_text(value)) is not None:
+        return f"{name} text", text, False
+    has_hooks = parts.has_own_hooks(cls) if is_own else base is object and has_any_hook(cls)
+    if base is None or has_hooks:
+        return f"{name} reduced", reduce(value), cls is not range and cls is not complex
+    content, attributes = parts.read_content(value, base), parts.list_attributes(value)
+    if base in parts.EMPTY_BASES:
+        return name, attributes, True
+    setting = parts.read_setting(value, base)
+    word = find_name(setting) if callable(setting) else ""
+    can_change = base not in parts.FIXED_CONTENT or bool(attributes)
+    if attributes or word is None:
+        optional = {"setting": mark_code(setting), "attributes": attributes or None}
+        found = {key: part for key, part in optional.items() if part is not None}
+        return f"{name} parts", {"items": content} | found, can_change
+    suffixes = {collections.deque: f" {setting}", collections.defaultdict: f" {word}"}
+    return name + suffixes.get(base, ""), content, can_change
+
+
+def has_any_hook(cls: type) -> bool:
+    return any(getattr(cls, name, None) is not getattr(object, name, None) for name in parts.HOOKS)
+
+
+def escape(text: str) -> str:
+    return text.encode("unicode_escape").decode()
+
+
+def to_text(value: Any) -> str | None:
+    """Returns the text that a value of the library can be parsed from, since traces show it."""
+    cls = type(value)
+    if cls.__hash__ in (None, object.__hash__) or cls.__str__ is object.__str__ or cls is bytes:
+        return None
+    try:
+        return str(value) if repr(parse_text(cls, str(value))) == repr(value) else None
+    except TypeError, ValueError:
+        return None
+
+
+def parse_text(cls: Any, text: str) -> object:
+    return getattr(cls, "fromisoformat", cls)(text)
+
+
+def reduce(value: Any) -> list[object]:
+    """Returns the arguments for `rebuild`."""
+    cls = type(value)
+    is_own = parts.has_own_hooks(cls)
+    try:
+        reduced = parts.reduce_view(value) if cls in parts.VIEWS else saving.reduce_by_itself(value)
+    except Exception as error:
+        if is_own:
+            raise
+        if hasattr(cls, "__next__"):
+            raise Refusal(", which computes its items later: use list(...)") from error
+        raise Refusal(f". {ALLOWED_DATA}") from error
+    if isinstance(reduced, str):
+        if saving.program_globals.get(reduced) is not value:
+            raise Refusal(f". {ALLOWED_DATA}")
+        return [reduced]
+    function, arguments, state, items, entries, *_ = *reduced, None, None, None
+    # The library's `__reduce__` may not know of the attributes of the program's subclass.
+    attributes = parts.list_attributes(value) if cls.__module__ == "program" and not is_own else {}
+    lists = [None if each is None else list(each) for each in (items, entries)]
+    return [mark_code(function), mark_code(arguments), mark_code(state), *lists, attributes]
+
+
+def mark_code(value: Any) -> object:
+    if type(value) is tuple:
+        return tuple(map(mark_code, value))
+    is_function = callable(value) and type(value).__module__ != "program"
+    return Code(value) if is_function and not isinstance(value, type) else value
+
+
+def split_function(function: Any) -> tuple[str, object]:
+    if (name := find_name(function)) is not None:
+        return "named", name
+    if type(function) is types.MethodType:
+        return "method", [mark_code(function.__func__), mark_code(function.__self__)]
+    if type(function) is types.FunctionType and not parts.is_program_function(function):
+        raise Refusal(" of the library that other nodes cannot look up")
+    if type(function) is not types.FunctionType:
+        return "function reduced", reduce(function)
+    if "self" in function.__code__.co_freevars:
+        raise Refusal(", which uses self, and so belongs to one node: use dict(...)")
+    # An empty list stands for an empty cell, and None for the function itself.
+    contents = (gc.get_referents(cell) for cell in function.__closure__ or ())
+    cells = [None if each and each[0] is function else mark_code(tuple(each)) for each in contents]
+    state = {name: mark_code(getattr(function, name)) for name in saving.FUNCTION_ATTRIBUTES}
+    return "function", [saving.places[id(function.__code__)], cells, state]
+
+
+def from_data(label: str, content: Any) -> object:
+    match label.split(" "):
+        case ["int"]:
+            return int(content, 16)
+        case ["str"]:
+            return content.encode().decode("unicode_escape")
+        case ["named"]:
+            return look_up(content)
+        case ["method"]:
+            return types.MethodType(*content)
+        case ["function"]:
+            return join_function(*content)
+        case [_, "reduced"] if len(content) == 1:
+            return saving.program_globals[content[0]]
+        case [_, "reduced"]:
+            return parts.set_attributes(parts.rebuild(*content[:-1]), content[-1])
+        case [name, "text"]:
+            return parse_text(look_up(name), content)
+        case [name, "parts"]:
+            rest = content.get("setting"), content.get("attributes", {})
+            return join(look_up(name), content["items"], *rest)
+        case [name, word]:
+            cls = look_up(name)
+            if issubclass(cls, collections.deque):
+                return join(cls, content, None if word == "None" else int(word), {})
+            return join(cls, content, look_up(word) if word else None, {})
+        case _:
+            cls = look_up(label)
+            if issubclass(cls, enum.Enum):
+                return cls(content) if issubclass(cls, enum.Flag) else cls.__members__[content]
+            is_empty = parts.find_base(cls) in parts.EMPTY_BASES
+            return join(cls, None, None, content) if is_empty else join(cls, content, None, {})
+
+
+def join(cls: type, content: object, setting: object, attributes: dict[str, object]) -> object:
+    return parts.fill(parts.create(cls, content), (content, setting, attributes))
+
+
+def join_function(place: int, contents: list[Any], state: dict[str, object]) -> object:
+    cells = tuple(types.CellType() for _ in contents)
+    function = saving.create_function(place, saving.keep(saving.program_globals), cells)
+    for cell, content in zip(cells, contents):
+        saving.fill_cell(cell, [function] if content is None else content)
+    saving.fill_function(function, state)
+    return function
+
+
+def find_path(root: object, *targets: object) -> str:
+    """Returns the code that leads from a value to the first of the targets that is part of it."""
+    paths = {id(value): path for path, value in parts.walk(root)}
+    for target in targets:
+        value = target.function if type(target) is Code else target
+        if id(value) in paths:
+            return parts.format_path(paths[id(value)]) + (
+                "" if target is targets[0] else " (a part)"
+            )
+    return ""
