@@ -62,7 +62,7 @@ Deno.test("a learner chooses Python, runs and submits it, and goes on offline", 
       const response = page.waitForResponse(IMAGE_PATTERN);
       await click(page, "Try again");
       const { length } = await (await response).body();
-      assert.ok(length < 7_500_000, `the image has ${length} bytes`);
+      assert.ok(length < 7_000_000, `the image has ${length} bytes`);
     });
 
     await t.step("each language keeps its draft and its undo history", () => switchDrafts(page));

@@ -28,6 +28,9 @@ const INSIDE_MODULES = [
   "host",
 ];
 
+/** Large blocks come first, since each block leaves a header behind. */
+const CLEARED_BLOCK_BYTES = [262_144, 32_768, 4_096, 256];
+
 /**
  * Starts CPython, and returns its code with a fuel meter, and its memory. Of the package `pyodide`,
  * it takes the compiled interpreter and the standard library, but none of the JavaScript that would
@@ -58,8 +61,23 @@ export function buildImage(root: string): Uint8Array<ArrayBuffer> {
   for (let index = 0; index < c.PyList_Size(classes); index++) {
     machine.freezeClass(c.PyList_GetItem(classes, index));
   }
+  clearFreeMemory(machine);
   const meteredCode = meterModule(code, { exports: C_NAMES, dropsData: true });
   return packImage(meteredCode, trampoline, machine.bytes);
+}
+
+/** Overwrites what the start has freed with zeros, which the image leaves out or compresses. */
+function clearFreeMemory(machine: Machine): void {
+  const { malloc, free } = machine.c;
+  const end = machine.bytes.findLastIndex((byte) => byte !== 0);
+  const blocks: number[] = [];
+  for (const size of CLEARED_BLOCK_BYTES) {
+    do {
+      blocks.push(malloc(size));
+      machine.bytes.fill(0, blocks.at(-1), blocks.at(-1)! + size);
+    } while (blocks.at(-1)! < end);
+  }
+  for (const block of blocks.reverse()) free(block);
 }
 
 /** Finds a small module that CPython keeps in its JavaScript, in hexadecimal. */
