@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
+import { runSuite } from "@/engine/run_suite.ts";
 import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { callGuest } from "@/engine/world/guest.ts";
 import { Random } from "@/engine/world/random.ts";
+import { suite } from "@/graders/gcounter/grader.ts";
 import { WORKING_MODULES } from "@/languages/python/modules.ts";
 import { createPythonGuest } from "./load_python.ts";
 
@@ -108,6 +110,7 @@ Deno.test("each working module does its usual work", () => {
     Time.now(UTC).isoformat() == "1970-01-01T00:01:30.500000+00:00"
     Time.now().timestamp() == 90.5 and date.today().year == 1970
     Time.utcnow() - Time.fromtimestamp(0) == datetime.timedelta(seconds=90.5)
+    getattr(sys.modules[__name__], "Thing") is Thing and "os" not in sys.modules
     json.decoder.JSONDecodeError is json.JSONDecodeError
     globals()["Thing"] is Thing and id(self) == id(self) != id(Thing) and id(self) in {id(self)}
     `,
@@ -161,6 +164,8 @@ Deno.test("a refusal names the call and its line, with advice that fits the exer
     ["pathlib.Path('a').read_text()", /context\.save/, /what state\(\) returns/],
     ["os.path.exists('a')", /context\.save/, /what state\(\) returns/],
     ["socket.socket()", /context\.send/, /passes your data on/],
+    ["os.getpid()", /uuid4/, /uuid4/],
+    ["eval('1')", /literal_eval/, /literal_eval/],
     ["unittest.main()", /__main__/, /__main__/],
     ["str(id(self))", /differs from run to run/, /uuid4/],
     ["[lock.acquire() for lock in [threading.Lock()] * 2]", /already held/, /RLock/],
@@ -262,6 +267,25 @@ class Tag:
   }
 });
 
+Deno.test("replicas without a context get different ids from uuid, also after a restart", async () => {
+  const source = `import uuid
+class GCounter:
+  def __init__(self, id): self.name, self.own, self.counts = uuid.uuid4().hex, 0, {}
+  def increment(self, amount):
+    self.own += amount
+    self.counts[self.name] = self.own
+  def value(self): return sum(self.counts.values())
+  def state(self): return dict(self.counts)
+  def merge(self, state):
+    for name, count in state.items(): self.counts[name] = max(count, self.counts.get(name, 0))`;
+  const api = await Deno.readTextFile("exercises/gcounter/python/api.py");
+  const guest = createPythonGuest({ source, api, exports: suite.exports });
+
+  const { checks } = runSuite(suite, guest, { seed: 1, only: ["survives-restart"] });
+
+  assert.equal(checks.find(({ name }) => name === "survives-restart")?.verdict, "passed");
+});
+
 Deno.test("a seed gives CPython's own numbers", () => {
   assertHold(
     "import random",
@@ -273,12 +297,13 @@ Deno.test("a seed gives CPython's own numbers", () => {
 Deno.test("drawing ends, and stays in range, if all numbers are the same, as in a search", () => {
   const { call, start } = load({
     top: "import random",
-    body: `items = list(range(100)); random.shuffle(items); random.gauss()
-return [len(set(random.sample(items, 5))), random.randint(1, 5), random.choice("abc")]`,
+    body: `first = random.randint(1, 5)
+while random.randint(1, 5) == first: pass
+return [first, len(set(random.sample(range(100), 5)))]`,
   });
   assert.deepEqual(
-    [0, 0.5, 1 - 2 ** -32].map((number) => call(start(() => number))),
-    [[5, 1, "a"], [5, 3, "b"], [5, 5, "c"]],
+    [0, 0.5, 0.5, 1 - 2 ** -32].map((number) => call(start(() => number))),
+    [[1, 5], [3, 5], [3, 5], [5, 5]],
   );
 });
 

@@ -14,6 +14,8 @@ const CHECKED_CALLS: ReadonlySet<string> = new Set(["apply", "note", "reply"]);
 /** The places at which `inside/simulator.py` asks for a random number and the time. -1 is an error. */
 const RANDOM_PLACE = -2;
 const CLOCK_PLACE = -3;
+/** The multiples of the golden ratio spread evenly between 0 and 1. */
+const REPETITION_STEP = 0.6180339887498949;
 
 /** The object on whose behalf Python runs. */
 export interface Caller {
@@ -35,6 +37,9 @@ export function isEngineValue(value: unknown): value is object {
  * place among the values that the running object's constructor got, so it reaches no other node's.
  */
 export class EngineCalls {
+  /** The number that the running handler has drawn last, or -1. */
+  lastDraw = -1;
+  #repetitionCount = 0;
   readonly #python: Interpreter;
   readonly #loaded: LoadedProgram;
   readonly #reader: DataReader;
@@ -60,8 +65,10 @@ export class EngineCalls {
   call({ engineValues, globals }: Caller, pointers: readonly Pointer[]): Pointer {
     const python = this.#python;
     const place = python.c.PyLong_AsDouble(pointers[0]);
-    if (place === RANDOM_PLACE) return this.#ask(engineValues[0], "random", globals.random);
-    if (place === CLOCK_PLACE) return this.#ask(engineValues[0], "now");
+    if (place === RANDOM_PLACE) return this.#writer.write(this.#draw(engineValues[0], globals));
+    if (place === CLOCK_PLACE) {
+      return this.#writer.write(this.#findMethod(engineValues[0], "now")?.() ?? null);
+    }
     const target = engineValues[place];
     const signature = this.#loaded.context[python.c.PyLong_AsDouble(pointers[1])];
     const f = typeof target === "object" ? readOwn(target, signature?.key) : target;
@@ -87,12 +94,22 @@ export class EngineCalls {
     return this.#writer.write(result);
   }
 
-  /** Calls a method of the context if the API has it. Otherwise calls `fallback`, or returns None. */
-  #ask(context: object | undefined, key: string, fallback?: () => number): Pointer {
-    const isOffered = context !== undefined &&
-      this.#loaded.context.some((each) => each.key === key);
-    const f = isOffered ? readOwn(context, key) : undefined;
-    return this.#writer.write(typeof f === "function" ? f() : fallback?.() ?? null);
+  /**
+   * Returns a number for Python's library. In a search, the engine's numbers are all the same. A loop
+   * that draws until it gets another one must end, so each repetition moves on by a step.
+   */
+  #draw(context: object | undefined, globals: Caller["globals"]): number {
+    const number = (this.#findMethod(context, "random") ?? globals.random)();
+    this.#repetitionCount = number === this.lastDraw ? this.#repetitionCount + 1 : 0;
+    this.lastDraw = number;
+    return (number + this.#repetitionCount * REPETITION_STEP) % 1;
+  }
+
+  /** Returns a method of the context, if the API lists it. */
+  #findMethod(context: object | undefined, key: string): (() => number) | undefined {
+    const isListed = this.#loaded.context.some((each) => each.key === key);
+    const method = isListed && context !== undefined ? readOwn(context, key) : undefined;
+    return typeof method === "function" ? method as () => number : undefined;
   }
 
   #readArgument(pointer: Pointer, signature: Signature | undefined, index: number): unknown {

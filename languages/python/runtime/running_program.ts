@@ -100,6 +100,7 @@ export class RunningProgram {
       );
       this.#listeners = listeners;
     }
+    this.#engineCalls.lastDraw = -1;
     meter.start();
   }
 

@@ -17,10 +17,6 @@ REFUSED = "compile eval exec help input open"
 DISPLAYING = (
     r"(__repr__|__str__|p?print|getLogger|getChild|_?log|debug|info|warning|error|exception)$"
 )
-NO_ADDRESS = (
-    "id() gives no number here, since an address differs from run to run: "
-    "make a unique name from a counter, or with uuid.uuid4()"
-)
 
 # The program's syntax tree. Set by the host.
 nodes: list[ast.AST] = []
@@ -95,9 +91,14 @@ class Identity:
         return "(address)"
 
     def __lt__(self, _other: object) -> NoReturn:
-        raise RuntimeError(NO_ADDRESS)
+        refuse_address()
 
     __gt__ = __mod__ = __and__ = __add__ = __lt__
+
+
+def refuse_address() -> NoReturn:
+    reason = "id() gives no number here, since an address differs from run to run"
+    raise RuntimeError(f"{reason}: {refusals.advise('names')}")
 
 
 def require_display() -> None:
@@ -107,7 +108,7 @@ def require_display() -> None:
     if not display_lines:
         display_lines.update([0], *map(list_display_lines, nodes))
     if frame.f_lineno not in display_lines:
-        raise RuntimeError(NO_ADDRESS)
+        refuse_address()
 
 
 # Filled at the first use, since few programs call `id`.

@@ -119,8 +119,9 @@ def load_imports(nodes: list[ast.AST]) -> list[type]:
 
     If a module were loaded by the first handler that needs it, that run would differ from the next.
     """
-    names = [alias.name for node in nodes if type(node) is ast.Import for alias in node.names]
-    names += [node.module or "" for node in nodes if type(node) is ast.ImportFrom]
+    imports = [node for node in nodes if isinstance(node, (ast.Import, ast.ImportFrom))]
+    names = [alias.name for node in imports if type(node) is ast.Import for alias in node.names]
+    names += [node.module or "" for node in imports if type(node) is ast.ImportFrom]
     packages = {name.partition(".")[0] for name in names}
     missing = [name for name in working_names if name in packages and name not in modules]
     if not missing:

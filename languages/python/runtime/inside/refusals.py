@@ -7,12 +7,16 @@ from typing import Any, NoReturn
 
 import simulator
 
-# By topic: the modules and functions that it covers.
+# By topic: the modules and functions that it covers. The longest name counts.
 TOPICS = {
-    "waiting": "asyncio concurrent multiprocessing sched select selectors signal threading time",
+    "waiting": "asyncio concurrent multiprocessing sched select selectors threading time.sleep",
     "files": "csv dbm glob io open os pathlib shelve shutil sqlite3 tempfile",
     "network": "http socket socketserver ssl urllib xmlrpc",
-    "main": "argparse atexit cProfile doctest getopt input pdb pytest sys timeit unittest",
+    "main": "argparse atexit cProfile doctest getopt input pdb pytest sys.stdin timeit unittest",
+    "names": "os.getpid platform.node socket.gethostname uuid",
+    "logging": "logging",
+    "code": "compile eval exec",
+    "other": "os.cpu_count os.fork os.kill os.system",
 }
 # The decorators of test frameworks run while the file loads, although its tests never do.
 TEST_DECORATOR = r"(unittest|pytest)\..*(skip|expectedFailure|patch|fixture|mark\.)"
@@ -47,15 +51,23 @@ def advise(topic: str | None) -> str:
             return "this exercise has no clock, so count events if you need their order"
         case "main":
             return 'put it under `if __name__ == "__main__":`, which only your own Python runs'
+        case "names":
+            return "make a unique name from a counter, or with uuid.uuid4()"
+        case "logging":
+            return "use logging.basicConfig(), or a StreamHandler"
+        case "code":
+            return (
+                "read data with json.loads() or ast.literal_eval(), and find methods with getattr()"
+            )
         case _:
             return "a program runs in a sandbox, with only a part of the standard library"
 
 
 def refuse(name: str, topic: str | None = None) -> NoReturn:
-    """Raises the error for a call. Default topic: that of the name's module."""
-    module = name.partition(".")[0]
-    topics = (each for each, modules in TOPICS.items() if module in modules.split())
-    raise RuntimeError(f"{name}() is not available: {advise(topic or next(topics, None))}")
+    """Raises the error for a call. Default topic: that of the name in `TOPICS`."""
+    topics = {start: each for each, starts in TOPICS.items() for start in starts.split()}
+    start = max((each for each in topics if f"{name}.".startswith(f"{each}.")), key=len, default="")
+    raise RuntimeError(f"{name}() is not available: {advise(topic or topics.get(start))}")
 
 
 class UnavailableError(Exception):

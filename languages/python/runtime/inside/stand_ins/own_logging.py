@@ -26,8 +26,8 @@ class _Configuration:
         self.level_names: dict[int, str] = {}
         self.disabled_level = NOTSET
         self.logger_class: type[Logger] | None = None
-        # True once the program could see a record. It must then get all, whether or not anybody
-        # listens to the output, or a replay would differ from its run.
+        # True once the program has a handler or stream of its own. These must get their records
+        # whether or not anybody listens to the output, or a replay would differ from its run.
         self.is_observed = False
 
 
@@ -139,7 +139,6 @@ class Filterer:
     filters: _Any
 
     def addFilter(self, filter: object) -> None:
-        _observe_if_own(filter, Filter)
         if filter not in self.filters:
             self.filters.append(filter)
 
@@ -163,7 +162,6 @@ class Handler(Filterer):
         self.level = _to_level(level)
 
     def setFormatter(self, fmt: Formatter | None) -> None:
-        _observe_if_own(fmt, Formatter)
         self.formatter = fmt
 
     def set_name(self, name: str) -> None:
@@ -263,7 +261,6 @@ class Logger(_Levels, Filterer):
     handlers, filters = map(_list_setting, ("handlers", "filters"))
 
     def __init__(self, name: str, level: int | str = NOTSET) -> None:
-        _observe_if_own(self, Logger)
         self.name = name
         if level:
             self.setLevel(level)
@@ -336,7 +333,6 @@ class Logger(_Levels, Filterer):
 
 class LoggerAdapter(_Levels):
     def __init__(self, logger: _Any, extra: _Any = None, merge_extra: bool = False) -> None:
-        _observe_if_own(self, LoggerAdapter)
         self.logger, self.extra, self.merge_extra = logger, extra, merge_extra
 
     def process(self, msg: object, kwargs: dict[str, _Any]) -> tuple[object, dict[str, _Any]]:

@@ -62,31 +62,14 @@ class Random(_real.Random):
             bits = bits << _BITS_PER_DRAW | int(_draw() * 2**_BITS_PER_DRAW)
         return bits >> -k % _BITS_PER_DRAW
 
-    # In a search, all draws give the same number. The standard `_randbelow` and `sample` draw until
-    # they like the result, which would never end.
     def _randbelow(self, n: int) -> int:
+        """Scales the number, so that the lowest and highest draws give the ends of the range."""
         if self._seeded:
             return self._seeded.randrange(n)
         if n <= _SMALL_RANGE_MAX:
             return int(_draw() * n)
         length = n.bit_length() + _BITS_PER_DRAW
         return self.getrandbits(length) * n >> length
-
-    def sample(self, population: typing.Any, k: int, *, counts: typing.Any = None) -> list:
-        if self._seeded:
-            return self._seeded.sample(population, k, counts=counts)
-        if counts is not None:
-            return super().sample(population, k, counts=counts)
-        # Raises the standard errors for a set, and for too large a sample.
-        size = len(population)
-        super().sample(population, 0 if 0 <= k <= size else k)
-        moved: dict[int, int] = {}
-        chosen = []
-        for last in range(size - 1, size - 1 - k, -1):
-            place = self._randbelow(last + 1)
-            chosen.append(population[moved.get(place, place)])
-            moved[place] = moved.get(last, last)
-        return chosen
 
     def gauss(self, mu: float = 0.0, sigma: float = 1.0) -> float:
         if self._seeded:

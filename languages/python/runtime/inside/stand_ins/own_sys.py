@@ -1,5 +1,8 @@
 """The parts of the module sys that differ from the interpreter's own."""
 
+import sys
+import types
+
 import simulator
 
 
@@ -18,9 +21,19 @@ class _SearchPath(tuple[str, ...]):
         pass
 
 
+class _ProgramView:
+    """The program's module, read-only: all nodes would share a variable that is added to it."""
+
+    __slots__ = ()
+
+    def __getattr__(self, name: str) -> object:
+        return getattr(sys.modules["program"], name)
+
+
 argv = ("program.py",)
 # Programs use it as infinity. In WebAssembly, it would be less than a time in milliseconds.
 maxsize = 2**63 - 1
+modules = types.MappingProxyType({"program": _ProgramView()})
 path = _SearchPath()
 stdout = stderr = simulator.STREAM
 
