@@ -1,7 +1,7 @@
 import process from "node:process";
 import type { TerminalSize } from "./format_view.ts";
+import { watchTerminal } from "./watch_terminal.ts";
 
-const PARENT_POLL_MS = 500;
 const CSI = "\x1b[";
 /** Switches to the alternate screen, without a cursor and without line wrapping. */
 const ENTER = `${CSI}?1049h${CSI}?25l${CSI}?7l`;
@@ -14,7 +14,7 @@ export class Screen {
   #shownLines: readonly string[] = [];
   #shownSize = "";
   readonly #onData: (data: unknown) => void;
-  readonly #parentWatch: ReturnType<typeof setInterval>;
+  readonly #endWatch: () => void;
 
   static isAvailable(): boolean {
     return Boolean(process.stdin.isTTY && process.stdout.isTTY) && process.env.TERM !== "dumb";
@@ -27,10 +27,7 @@ export class Screen {
       // Arrows and function keys arrive as escape sequences, which contain letters.
       if (!text.startsWith("\x1b")) [...text.toLowerCase()].forEach(onKey);
     };
-    // The shell takes the terminal back when a parent such as npx is killed, and sends no signal.
-    const parentPid = process.ppid;
-    this.#parentWatch = setInterval(() => process.ppid !== parentPid && onLost(), PARENT_POLL_MS);
-    process.stdin.on("end", onLost).on("error", onLost);
+    this.#endWatch = watchTerminal(onLost);
     process.stdin.setRawMode(true);
     process.stdin.on("data", this.#onData).resume();
     process.stdout.write(ENTER);
@@ -54,7 +51,7 @@ export class Screen {
   }
 
   close(): void {
-    clearInterval(this.#parentWatch);
+    this.#endWatch();
     process.stdin.off("data", this.#onData).pause();
     process.stdout.write(LEAVE);
     process.stdin.setRawMode(false);
