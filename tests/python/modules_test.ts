@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { runSuite } from "@/engine/run_suite.ts";
+import { cloneGraph, encodeGraph } from "@/engine/schedulers/search/graph.ts";
 import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { callGuest } from "@/engine/world/guest.ts";
@@ -280,10 +281,12 @@ class GCounter:
     for name, count in state.items(): self.counts[name] = max(count, self.counts.get(name, 0))`;
   const api = await Deno.readTextFile("exercises/gcounter/python/api.py");
   const guest = createPythonGuest({ source, api, exports: suite.exports });
+  const only = ["counts-all", "survives-restart"];
 
-  const { checks } = runSuite(suite, guest, { seed: 1, only: ["survives-restart"] });
+  const { checks } = runSuite(suite, guest, { seed: 1, only });
 
-  assert.equal(checks.find(({ name }) => name === "survives-restart")?.verdict, "passed");
+  const verdicts = only.map((name) => checks.find((check) => check.name === name)?.verdict);
+  assert.deepEqual(verdicts, ["passed", "passed"]);
 });
 
 Deno.test("a seed gives CPython's own numbers", () => {
@@ -314,4 +317,45 @@ Deno.test("the top level cannot draw a value that all nodes would get", () => {
   const { printed, run } = load({ top: "import uuid\ndef demo(): uuid.uuid4()\ndemo()" });
   run();
   assert.match(String(printed[0]), /^Line 2: /);
+});
+
+Deno.test("a search can copy and compare a node with objects of the library", () => {
+  const changes = [
+    "self.lock.acquire()",
+    "self.event.set()",
+    "self.jobs.put(1)",
+    "self.dice.random()",
+    "self.id = uuid.uuid4()",
+    "self.box.n += 1",
+    "self.time += datetime.timedelta(1)",
+  ];
+  const { call, start } = load({
+    top: "import datetime, logging, queue, random, socket, sys, threading, time, types, uuid",
+    init: `self.lock, self.event, self.jobs = threading.Lock(), threading.Event(), queue.Queue()
+self.dice, self.id, self.box = random.Random(1), uuid.uuid4(), types.SimpleNamespace(n=0)
+self.time, self.log = datetime.datetime.now(), logging.LoggerAdapter(logging.getLogger("a"))
+self.others = [threading.Condition(self.lock), threading.Timer(1, print), logging.StreamHandler(),
+  random.Random(), random.choice, time.time, uuid.uuid4, socket.socket, sys.stderr, logging.root]`,
+    body: changes.map((change, index) => `if value == ${index}: ${change}`).join("\n"),
+  });
+  const thing = start();
+  const encode = (each: Thing) => encodeGraph(each, { keep, isOrdered: true });
+  const keep = (value: unknown) => typeof value === "function";
+  changes.forEach((change, index) => {
+    const copy = cloneGraph(thing, keep);
+    call(copy, -1);
+    assert.equal(encode(copy), encode(thing));
+    call(copy, index);
+    assert.notEqual(encode(copy), encode(thing), change);
+  });
+});
+
+Deno.test("values of the library keep their type when they are sent or saved", () => {
+  const { run } = load({
+    top: `import datetime, decimal, fractions, uuid
+VALUES = [{uuid.UUID(int=5): 1}, {uuid.UUID(int=6)}, decimal.Decimal("1.10"), fractions.Fraction(1, 3),
+  datetime.datetime(2020, 1, 2, 3, tzinfo=datetime.UTC), datetime.date(2020, 1, 2), datetime.timedelta(1, 2, 3)]`,
+    body: "return VALUES if value is None else repr(value) == repr(VALUES) and value == VALUES",
+  });
+  assert.equal(run(run()), true);
 });
