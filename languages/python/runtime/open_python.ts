@@ -6,6 +6,7 @@ import { findException } from "./errors.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
 import { listSlips, selectWarnings } from "./list_warnings.ts";
 import { describeException, type Signature } from "./load_program.ts";
+import { restoreAliases } from "./restore_aliases.ts";
 import { type Globals, type Receiver, RunningProgram } from "./running_program.ts";
 
 /** Maximum number of calls of `print` that are kept from the top level of a file. */
@@ -23,7 +24,8 @@ export const openPython: OpenRuntime = (bytes) => {
     const keep = (text: unknown) =>
       topLevelLogs.length < TOP_LEVEL_LOGS_MAX && topLevelLogs.push(text);
     try {
-      return createGuest(new RestartingProgram(image, program, topLevelLogs, keep), listeners);
+      const started = new RestartingProgram(image, restoreAliases(program), topLevelLogs, keep);
+      return createGuest(started, listeners);
     } catch (error) {
       for (const text of topLevelLogs) listeners.onLog?.(text);
       throw error;
