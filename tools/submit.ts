@@ -8,7 +8,7 @@ import { listExercises } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { findExerciseFolder } from "./exercise/exercise_folder.ts";
-import { ANY_PROGRAM_FILE, findProgramFile } from "./exercise/program_file.ts";
+import { ANY_PROGRAM_FILE, findSubmittedFile } from "./exercise/program_file.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
 import type { FormatOptions } from "./grade/format_verdict.ts";
 import { readProgram } from "./grade/read_program.ts";
@@ -154,7 +154,7 @@ await runCommand({
     const { json: isJson, unfold: isUnfolded, "token-file": tokenFile } = values;
     if (slug === "logout" && givenFile === undefined) return await logOut({ server, tokenFile });
     const file = givenFile ??
-      findProgramFile(await findExerciseFolder(slug, Deno.cwd()));
+      findSubmittedFile(await findExerciseFolder(slug, Deno.cwd()));
     return await submitAndWait({ slug, file, server, tokenFile, isJson, isUnfolded });
   },
   exitCodeOf: findExitCode,

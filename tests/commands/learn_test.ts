@@ -181,6 +181,40 @@ Deno.test("Python is downloaded and checked on Node, and program.py is submitted
     assert.match(submitted.output, /SyntaxError: invalid syntax/);
   }));
 
+Deno.test("the watcher and submit refuse the same files in the same words, and submit nothing", () =>
+  withHome(async (home) => {
+    const program = `${home}/clocks/program.ts`;
+    const files = { "program.ts": "" };
+    await writeExerciseFolder({ slug: "vector-clock", files }, `${home}/clocks`);
+    await using child = new Deno.Command("node", {
+      args: [resolve("_fresh/learn/program.mjs"), "vector-clock", `${home}/clocks`],
+      env: { TRUTHLAB_SITE: site.url },
+      stdout: "piped",
+      signal: AbortSignal.timeout(PATIENCE_MS),
+    }).spawn();
+    const reader = child.stdout.pipeThrough(new TextDecoderStream()).getReader();
+    let output = "";
+    const cases = [
+      [new Uint8Array([0x2f, 0x2f, 0xe4]), /save it as UTF-8/],
+      [new TextEncoder().encode("def create():\n    return {}\n"), /looks like Python/],
+    ] as const;
+
+    for (const [bytes, message] of cases) {
+      await Deno.writeFile(program, bytes);
+      // Without a cookie, an attempt to sign in fails the test.
+      const refused = await run(home, ["submit", "vector-clock", program]);
+
+      assert.equal(refused.code, 3, refused.output);
+      assert.match(refused.output, message);
+      while (!output.includes(refused.output.trim().split("\n").at(-1)!)) {
+        const { value } = await reader.read();
+        assert.ok(value !== undefined, output);
+        output += value;
+      }
+    }
+    await reader.cancel();
+  }));
+
 Deno.test("a refusal gives its reason and the learner's name, and keeps the sign-in", () =>
   withHome(async (home) => {
     const owner = (await post("/teach/open", { token: site.token })).cookie;

@@ -1,4 +1,3 @@
-import { readFile } from "node:fs/promises";
 import process from "node:process";
 import { describeResults } from "@/components/describe_results.ts";
 import type { Stats } from "@/engine/types.ts";
@@ -6,10 +5,12 @@ import type { RunOutcome } from "@/islands/run/protocol.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { parseStages } from "@/lib/stages/parse_stages.ts";
 import { formatChecks, formatWarnings } from "../grade/format_verdict.ts";
+import { readProgram } from "../grade/read_program.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { formatOutput } from "../terminal/format_run.ts";
 import { createPaint } from "../terminal/paint.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
+import { describeMisnamedCopy } from "./program_file.ts";
 import type { RuntimeInput } from "./runtime_input.ts";
 import { StageReporter } from "./stage_reporter.ts";
 import {
@@ -23,6 +24,11 @@ import {
  * works with every editor.
  */
 const POLL_INTERVAL_MS = 200;
+/**
+ * Number of reads in a row that must fail before the learner is told. While an editor saves a file,
+ * it may be missing, empty or cut off for a moment.
+ */
+const FAILED_READS_MIN = 4;
 
 export interface WatchOptions {
   /** Path of the learner's program. */
@@ -44,16 +50,31 @@ export async function watchProgram(options: WatchOptions): Promise<never> {
   const reporter = new StageReporter(parseStages(options.readme), format);
   let source: string | undefined;
   let running: PublicCheckRun | undefined;
+  let failure = { message: "", count: 0 };
+  let warning: string | undefined;
   while (true) {
-    // The file may be missing for a moment, since some editors save by renaming.
-    const savedSource = await readFile(options.path, "utf8").catch(() => undefined);
-    if (savedSource !== undefined && savedSource !== source) {
-      source = savedSource;
+    const saved = await readProgram(options.path).catch((error: Error) => error);
+    const message = typeof saved === "string" ? "" : saved.message;
+    failure = { message, count: message === failure.message ? failure.count + 1 : 1 };
+    if (typeof saved === "string" && saved !== source) {
+      source = saved;
       running?.stop();
       running = startChecks(source, reporter, options);
+    } else if (message !== "" && failure.count === FAILED_READS_MIN) {
+      source = undefined;
+      running?.stop();
+      printProblem("not gradable", message);
     }
+    const lastWarning = warning;
+    warning = describeMisnamedCopy(options.path);
+    if (warning !== undefined && warning !== lastWarning) printProblem("warning", warning);
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
+}
+
+function printProblem(kind: string, reason: string): void {
+  showProgressLine("");
+  console.log(`${formatTime()}  ${kind}\n\n  ${escapeControlCharacters(reason)}\n`);
 }
 
 function startChecks(
@@ -91,18 +112,14 @@ function printResults(
   },
 ): void {
   showProgressLine("");
-  const time = new Date().toTimeString().slice(0, 8);
   if (outcome.output !== undefined) console.log(`${formatOutput(outcome.output)}\n`);
-  if (outcome.kind !== "done") {
-    console.log(`${time}  ${outcome.kind}\n\n  ${escapeControlCharacters(outcome.reason)}\n`);
-    return;
-  }
+  if (outcome.kind !== "done") return printProblem(outcome.kind, outcome.reason);
   const { checks, verdict, stats } = outcome;
   const totals = `${formatCount(stats.schedules)} schedules, ${formatCount(stats.events)} events`;
   const seconds = (tookMs / 1000).toFixed(1);
   const report = outcome.stages && reporter.report(outcome.stages);
   const headline = report?.headline ?? describeResults("public checks", checks);
-  console.log(`${time}  ${headline} (${totals}, ${seconds} s)\n`);
+  console.log(`${formatTime()}  ${headline} (${totals}, ${seconds} s)\n`);
   const unfinishedCheck = checks.find((check) => check.verdict === "ran out");
   if (unfinishedCheck !== undefined) {
     console.log(`  ${escapeControlCharacters(unfinishedCheck.message)}\n`);
@@ -114,6 +131,10 @@ function printResults(
   if (verdict === "passed" && !outcome.stages?.hasMore) {
     console.log(`To run the hidden checks: ${nextCommand}\n`);
   }
+}
+
+function formatTime(): string {
+  return new Date().toTimeString().slice(0, 8);
 }
 
 function hasColor(): boolean {

@@ -12,7 +12,7 @@ import {
   findExerciseFolder,
   writeExerciseFolder,
 } from "../exercise/exercise_folder.ts";
-import { chooseLanguage, findProgramFile, nameProgramFile } from "../exercise/program_file.ts";
+import { chooseLanguage, findSubmittedFile, nameProgramFile } from "../exercise/program_file.ts";
 import { createMissingLanguageError, type LoadRuntime } from "../exercise/runtime_input.ts";
 import type { CheckCommand } from "../exercise/start_public_checks.ts";
 import { watchProgram } from "../exercise/watch_program.ts";
@@ -53,7 +53,8 @@ real runs your store from raft-kv as three processes on this machine: see real -
 With --unfold, a failing run is printed with every step, and all of its data.
 
 A new program is TypeScript, unless you add --language python. From then on, the file's ending says
-the language. You need not install Python: the command downloads it from the site, once.
+the language. You need not install Python: the command downloads it from the site, once. To
+debug your program with your own Python, use 3.10 or later: the folder's README.md shows how.
 
 Exit code of submit: 0 passed, 1 failed, 2 ran out, 3 not gradable, 4 grader error, 64 wrong usage,
 69 site not reachable, 75 try again later, 77 not allowed.
@@ -174,7 +175,7 @@ async function runSubcommand(
   if (language !== undefined) {
     throw new UsageError("The file's ending says the language: leave out --language");
   }
-  return await submit(slug, path ?? findProgramFile(ownFolder), unfold);
+  return await submit(slug, path ?? findSubmittedFile(ownFolder), unfold);
 }
 
 const OPTIONS = {
