@@ -33,7 +33,6 @@ const FOLDER = "/src";
  * everywhere, so the rules about optional values would mark code that is right.
  */
 const CONFIGURATION = {
-  pythonVersion: "3.14",
   typeshedPath: "/typeshed",
   typeCheckingMode: "basic",
   reportOptionalCall: false,
@@ -58,10 +57,14 @@ export class Pyright {
   #lastNumber = 0;
 
   /** @param fileNames the files that may be written. They can import each other. */
-  static async start(script: PyrightScript, fileNames: readonly string[]): Promise<Pyright> {
+  static async start(
+    script: PyrightScript,
+    fileNames: readonly string[],
+    pythonVersion = "3.14",
+  ): Promise<Pyright> {
     const pyright = new Pyright(script);
     const files = Object.fromEntries(fileNames.map((name) => [`${FOLDER}/${name}`, ""]));
-    files[`${FOLDER}/pyrightconfig.json`] = JSON.stringify(CONFIGURATION);
+    files[`${FOLDER}/pyrightconfig.json`] = JSON.stringify({ ...CONFIGURATION, pythonVersion });
     await pyright.request("initialize", {
       processId: null,
       locale: "en",
