@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { DEFAULT_LANGUAGE, getLanguage } from "@/languages/languages.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readExerciseTexts } from "../build/content/read_exercise_texts.ts";
+import { describeOwnPython } from "./describe_own_python.ts";
 import { nameProgramFile } from "./program_file.ts";
 import { createMissingLanguageError } from "./runtime_input.ts";
 
@@ -28,7 +29,7 @@ export async function readExerciseFiles(
   const { api, starter } = files;
   const { task, hints } = await readExerciseTexts(root, slug, language);
   return {
-    "README.md": task,
+    "README.md": name === "python" ? task + describeOwnPython(api, starter) : task,
     "hints.md": `${hints.join("\n\n---\n\n")}\n`,
     ...language === DEFAULT_LANGUAGE
       ? await createTypeScriptFiles(root, api)

@@ -3,7 +3,7 @@ import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { readExerciseFiles } from "./exercise_files.ts";
 import { findExerciseFolder, writeExerciseFolder } from "./exercise_folder.ts";
-import { chooseLanguage, findProgramFile } from "./program_file.ts";
+import { chooseLanguage, describeMisnamedCopy, findProgramFile } from "./program_file.ts";
 
 const VECTOR_CLOCK = { slug: "vector-clock", files: await readExerciseFiles(ROOT, "vector-clock") };
 
@@ -103,6 +103,34 @@ Deno.test("a folder's program says its language, and a second language keeps the
     assert.equal(chooseLanguage("Python", folder), "python");
     assert.throws(() => chooseLanguage("go", folder), /choose typescript or python$/);
   }));
+
+Deno.test("a program that was saved with a wrong ending is not overlooked", () =>
+  withFolder(async (folder) => {
+    const [path, copy] = [`${folder}/program.py`, `${folder}/program.py.txt`];
+    await Deno.mkdir(`${folder}/program`, { recursive: true });
+    await Deno.writeTextFile(copy, "");
+    assert.throws(() => findProgramFile(folder), /program\.py\.txt.* rename it to program\.py$/);
+
+    await Deno.writeTextFile(path, "");
+    await Deno.utime(path, 1, 1);
+    assert.equal(findProgramFile(folder), path);
+    assert.match(describeMisnamedCopy(path)!, /also have .*program\.py\.txt\. If/);
+
+    await Deno.utime(copy, 0, 0);
+    assert.equal(describeMisnamedCopy(path), undefined);
+  }));
+
+Deno.test("the README for Python names the version and the modules, and has a script to try", async () => {
+  const { "README.md": readme } = await readExerciseFiles(ROOT, "raft-election", "python");
+
+  assert.match(readme, /`dataclasses`[^]*Python from 3\.10 on/);
+  assert.match(readme, /^context\.load\.return_value = None$/m);
+  assert.match(readme, /^raft_node = program\.RaftNode\(context, \[\]\)\nraft_node\.on_start/m);
+  for (const slug of await listExerciseSlugs(ROOT)) {
+    const files = await readExerciseFiles(ROOT, slug, "python");
+    assert.match(files["README.md"], /^import program$[^`]*\bprogram\.\w+\(/m, slug);
+  }
+});
 
 Deno.test("an exercise without Python says so", () =>
   withFolder(async (root) => {
