@@ -16,6 +16,8 @@ const WORDS: Words = [
   [/\b([Aa]) Map\b/g, "$1 dict"],
   [/\b(?:Map|Set) \{/g, "{"],
   [/\bconsole\.log\b/g, "print"],
+  // A refusal is no exception of the program: see `REFUSAL` in `runtime/errors.ts`.
+  [/\bthrew\b(.*?):? (?=a value that the simulator cannot copy)/g, "was stopped$1 by "],
   // This ends a promise, which follows the exception in a message.
   [/\bwithout throwing\b/g, "without raising"],
 ];

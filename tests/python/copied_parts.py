@@ -7,6 +7,7 @@ import itertools
 import json
 import math
 import operator
+import re
 import types
 from collections import (
     ChainMap,
@@ -399,6 +400,7 @@ DATA = (
     ("numbers", lambda x: [x, Fraction(1, 3), Decimal("1.50"), UUID(int=7)]),
     ("times", lambda x: {date(2020, 1, 2): x, timedelta(1, 2): 0}),
     ("moment", lambda x: [x, datetime(2020, 1, 2, 3, tzinfo=UTC)]),
+    ("pattern", lambda x: {re.compile("a+"): x}),
     ("random", lambda x: [x, touch(Random(1), Random.random)]),
 )
 # `copy.deepcopy` fails for these, or returns something else.
@@ -507,6 +509,7 @@ def list_parts(value):
         int,
         float,
         Exception,
+        re.Pattern,
         bytearray,
         date,
         timedelta,

@@ -73,7 +73,7 @@ const WAYS: Readonly<Record<string, (node: Node) => Data>> = {
 /** The reasons that `docs/languages.md` lists. */
 const REASONS = new RegExp(
   [
-    /is (?:the (?:lambda|function \w+) in line \d+|a (?:function|partial|module))\. Only data/,
+    /is (?:the (?:lambda|(?:function|method) \w+) in line \d+|a (?:function|partial|module))\. Only data/,
     /, which uses self, /,
     /is a generator, which computes its items later: /,
     /Other nodes do not know \w+: define it at the top level/,
@@ -94,7 +94,7 @@ Deno.test("a value that is sent, saved or returned equals its deep copy, or is r
       if (isData) assert.equal(run("show", copy()), expected);
       else {
         assert.throws(copy, ({ message }: Error) => {
-          assert.ok(message.startsWith(`The simulator cannot copy a value: ${name}`), message);
+          assert.ok(message.startsWith(`a value that the simulator cannot copy: ${name}`), message);
           assert.match(message, REASONS);
           return true;
         });

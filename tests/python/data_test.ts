@@ -31,7 +31,7 @@ class Pair(NamedTuple):
 class Box:
     my_value: object
 @dataclass
-class Typed:
+class Typed[T]:
     type: object
 @dataclass(frozen=True)
 class LateVote(Vote):
@@ -169,6 +169,10 @@ Deno.test("checks see a whole float as a number, and one list twice as two lists
   const vote = run("call", "=[Vote(True, [2.0] + [[]] * 2)]");
   assert.deepEqual(vote, [{ type: "Vote", isGranted: true, voters: [2, [], []] }]);
   assert.deepEqual(run("total", "{'a': 2.0}"), new Map([["a", 2]]));
+});
+
+Deno.test("an instance of a generic class is sent without its type arguments", () => {
+  assert.deepEqual(run("call", "=Typed[int | None](1)"), { class: "Typed", type: 1 });
 });
 
 Deno.test("a scripted message gets the program's subclass, with its defaults", () => {

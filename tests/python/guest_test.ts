@@ -4,6 +4,7 @@ import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { callGuest, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import { toJson } from "@/engine/world/to_json.ts";
+import { translateText } from "@/languages/python/translate.ts";
 import { loadPython } from "./load_python.ts";
 
 interface Thing {
@@ -100,9 +101,11 @@ Deno.test("a refusal names the value and its place, and no exception", () => {
   const body = `return (${cases.map(([value]) => `lambda: ${value}`).join()})[value]()`;
   const guest = loadPython(writeThing("pass", body, top), EXPORTS);
   for (const [index, [, text]] of cases.entries()) {
-    const expected = `The simulator cannot copy a value: ${text}`;
+    const expected = `a value that the simulator cannot copy: ${text}`;
     assert.throws(() => call(guest, create(guest), index), ({ message }: Error) => {
       assert.equal(message.slice(0, expected.length), expected);
+      const sentence = translateText(`n1 threw at step 2: ${message}`, "");
+      assert.equal(sentence, `n1 was stopped at step 2 by ${message}`);
       return true;
     });
   }

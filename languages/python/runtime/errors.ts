@@ -32,7 +32,7 @@ export function findException(thrown: unknown): PythonException | undefined {
 }
 
 /** Starts the message about a value that cannot be copied, which is no exception of the program. */
-export const REFUSAL = "The simulator cannot copy a value";
+export const REFUSAL = "a value that the simulator cannot copy";
 
 /** A value cannot cross between Python and the engine. Python sees a TypeError. */
 export class NotDataError extends TypeError {}

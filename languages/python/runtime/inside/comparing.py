@@ -32,6 +32,8 @@ def list_state(value: Any) -> tuple[object, ...] | str:
     if function is parts.create:
         content, setting, attributes = state or (None, None, None)
         return state is not None, attributes, *arguments, content, setting
+    if type(state) is dict and not state:
+        state = None
     can_change = cls.__hash__ in (None, object.__hash__) or cls.__module__ == "program"
     return can_change, None, function, arguments, state, list(items or ()), list(entries or ())
 

@@ -6,6 +6,7 @@ expect these calls, so they can fail, or build something else.
 
 import collections
 import copy
+import enum
 import functools
 import gc
 import types
@@ -181,7 +182,7 @@ def list_children(value: Any) -> Iterator[tuple[str, object]]:
     content = read_content(value, base) if base and base not in (str, bytes, bytearray) else None
     if isinstance(content, dict):
         for key, part in content.items():
-            yield f"[{key!r:.40}]" if type(key) in (str, int) else "[…]", part
+            yield f"[{format_key(key):.40}]", part
             yield " (one of its keys)", key
     elif isinstance(content, list):
         fields = getattr(type(value), "_fields", ())
@@ -193,6 +194,12 @@ def list_children(value: Any) -> Iterator[tuple[str, object]]:
         yield ".default_factory", read_setting(value, base)
     for name, part in list_attributes(value).items():
         yield f".{name!s:.40}", part
+
+
+def format_key(key: object) -> str:
+    if isinstance(key, enum.Enum):
+        return f"{type(key).__name__}.{key._name_}"
+    return key.__name__ if isinstance(key, type) else repr(key) if type(key) in (str, int) else "…"
 
 
 def walk(root: object) -> Iterator[tuple[tuple[str, ...], object]]:
@@ -217,11 +224,13 @@ def describe(value: Any) -> str:
         code = value.__code__
         name = "lambda" if code.co_name == "<lambda>" else f"function {code.co_name}"
         return f"the {name} in line {code.co_firstlineno}"
+    if type(value) is types.MethodType and is_program_function(value.__func__):
+        return describe(value.__func__).replace("function", "method", 1)
     if isinstance(value, type):
         return f"the class {value.__name__}"
     if isinstance(value, types.ModuleType):
         return "a module"
     if callable(value) and type(value).__module__ in ("builtins", "host"):
         return "a function"
-    name = type(value).__name__
+    name = str(type(value).__name__)
     return f"{'an' if name[0] in 'aeioAEIO' else 'a'} {name}"

@@ -16,7 +16,6 @@ Saved data has these labels, so they must keep their meaning.
 """
 
 import collections
-import copyreg
 import enum
 import functools
 import gc
@@ -34,7 +33,12 @@ ALLOWED_DATA = (
     "and instances of classes from the top level of your file"
 )
 # Functions that the library's `__reduce__` methods return, and that no program imports.
-HELPERS = {name: vars(copyreg)[name] for name in ("__newobj__", "__newobj_ex__")}
+HELPERS = (
+    ("copyreg", "__newobj__"),
+    ("copyreg", "__newobj_ex__"),
+    ("re", "_compile"),
+    ("array", "_array_reconstructor"),
+)
 
 
 class Refusal(Exception):
@@ -51,7 +55,8 @@ class Code:
 @functools.cache
 def list_named() -> dict[str, Any]:
     """Returns the classes and functions that every process of this program knows by name."""
-    spaces: list[Any] = [saving.program_globals["__builtins__"], HELPERS]
+    helpers = {name: getattr(sys.modules.get(module), name, None) for module, name in HELPERS}
+    spaces: list[Any] = [saving.program_globals["__builtins__"], helpers]
     spaces += [vars(module) for module in library.modules.values()]
     spaces += [vars(module) for name, module in sys.modules.items() if name.startswith("own_")]
     found = [*shapes.own_classes.items(), *shapes.own_functions]
@@ -137,7 +142,7 @@ def split_instance(value: Any) -> tuple[str, object, bool]:
     has_hooks = parts.has_own_hooks(cls) if is_own else base is object and has_any_hook(cls)
     if base is None or has_hooks:
         return f"{name} reduced", reduce(value), cls is not range and cls is not complex
-    content, attributes = parts.read_content(value, base), parts.list_attributes(value)
+    content, attributes = parts.read_content(value, base), shapes.list_sent(value)
     if base in parts.EMPTY_BASES:
         return name, attributes, True
     setting = parts.read_setting(value, base)
@@ -192,7 +197,7 @@ def reduce(value: Any) -> list[object]:
         return [reduced]
     function, arguments, state, items, entries, *_ = *reduced, None, None, None
     # The library's `__reduce__` may not know of the attributes of the program's subclass.
-    attributes = parts.list_attributes(value) if cls.__module__ == "program" and not is_own else {}
+    attributes = shapes.list_sent(value) if cls.__module__ == "program" and not is_own else {}
     lists = [None if each is None else list(each) for each in (items, entries)]
     return [mark_code(function), mark_code(arguments), mark_code(state), *lists, attributes]
 

@@ -178,10 +178,17 @@ def add_defaults(instance: Any) -> object:
     return instance
 
 
+def list_sent(instance: object) -> dict[str, object]:
+    """Returns the attributes, except for the annotation that a call of `Box[int](...)` leaves."""
+    attributes = list_attributes(instance)
+    attributes.pop("__orig_class__", None)
+    return attributes
+
+
 def list_extras(instance: Any) -> dict[str, object]:
     """Returns the attributes of a dataclass or named tuple that are none of its fields."""
     fields = () if isinstance(instance, tuple) else list_field_names(type(instance))
-    return {name: part for name, part in list_attributes(instance).items() if name not in fields}
+    return {name: part for name, part in list_sent(instance).items() if name not in fields}
 
 
 @functools.cache
@@ -195,7 +202,7 @@ def has_extras(instance: object) -> bool:
 
 def read_attributes(instance: object) -> dict[str, object] | None:
     """Returns None if an object of the engine could not hold the attributes and the class."""
-    cls, attributes = type(instance), list_attributes(instance)
+    cls, attributes = type(instance), list_sent(instance)
     if "class" in attributes or own_classes.get(cls.__qualname__) is not cls:
         return None
     # An object would put names such as "10" first.
