@@ -24,8 +24,9 @@ const KINDS: readonly ExceptionKind[] = [
     hint: (name) => `In Python, write \`${PYTHON_WORDS[name] ?? "None"}\` for \`${name}\`.`,
   },
   {
-    pattern: /The simulator passes the arguments/,
-    hint: () => "Give it the parameters that `api.py` describes. In a class, `self` comes first.",
+    pattern: /(\w+)\(\) (?:takes|missing).*The simulator passes the arguments/,
+    hint: (name) =>
+      `Give \`${name}\` the parameters that \`api.py\` describes. In a class, \`self\` comes first.`,
   },
   {
     pattern: /NameError: name '([A-Z]\w*)' is not defined/,

@@ -1,3 +1,4 @@
+import { useEffect, useRef } from "preact/hooks";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { ProgramWarnings } from "@/components/ProgramWarnings.tsx";
 import { sortChecks } from "@/components/sort_checks.ts";
@@ -29,19 +30,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
     : undefined;
   return (
     <>
-      <ProgramWarnings
-        warnings={findWarnings(status)}
-        renderLine={(line) => (
-          <button
-            type="button"
-            onClick={() => jump({ line })}
-            class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
-          >
-            line {line}
-          </button>
-        )}
-        class="mx-4 mb-2"
-      />
+      <Warnings workspace={workspace} />
       {hasPassed && stages?.hasMore && (
         <NextStage workspace={workspace} number={stages.passedCount + 1} />
       )}
@@ -83,6 +72,33 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
         />
       )}
     </>
+  );
+}
+
+function Warnings({ workspace: { status, jump } }: { workspace: Workspace }) {
+  const warnings = findWarnings(status);
+  const box = useRef<HTMLDivElement>(null);
+  const hasWarnings = warnings !== undefined;
+  // They come with the verdict, when the pane may have scrolled to the first failure.
+  useEffect(() => {
+    if (hasWarnings) box.current!.closest(".pane-body")?.scrollTo({ top: 0 });
+  }, [hasWarnings]);
+  return (
+    <div ref={box}>
+      <ProgramWarnings
+        warnings={warnings}
+        renderLine={(line) => (
+          <button
+            type="button"
+            onClick={() => jump({ line })}
+            class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
+          >
+            line {line}
+          </button>
+        )}
+        class="program-warnings mx-4 mb-2"
+      />
+    </div>
   );
 }
 

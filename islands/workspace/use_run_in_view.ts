@@ -4,7 +4,7 @@ import { useEffect, useRef } from "preact/hooks";
 /**
  * Returns a ref for an open check. If the lower edge of the pane cuts off the check's diagram or
  * its state, the check scrolls to the top, so that its cause and its run come first. It does not if
- * the program's output or the news of a broken stage stands above it.
+ * the program's output, a warning or the news of a broken stage stands above it.
  */
 export function useRunInView(isOpen: boolean): RefObject<HTMLLIElement> {
   const check = useRef<HTMLLIElement>(null);
@@ -24,7 +24,7 @@ export function useRunInView(isOpen: boolean): RefObject<HTMLLIElement> {
     const observer = new ResizeObserver(() => {
       const panels = element.querySelector(".trace-panels");
       const isBelowNews = !wasClosed.current &&
-        pane.querySelector(".program-output, [data-broken-stage]") !== null;
+        pane.querySelector(".program-output, .program-warnings, [data-broken-stage]") !== null;
       if (panels === null || isBelowNews) return;
       const { top, bottom } = pane.getBoundingClientRect();
       if (panels.getBoundingClientRect().bottom <= bottom) return;

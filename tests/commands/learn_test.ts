@@ -166,14 +166,18 @@ Deno.test("Python is downloaded and checked on Node, and program.py is submitted
       stderr: "null",
       signal: AbortSignal.timeout(PATIENCE_MS),
     }).spawn();
+    const program = `${home}/vector-clock/program.py`;
     let output = "";
     for await (const part of child.stdout.pipeThrough(new TextDecoderStream())) {
       output += part;
-      if (/Hint:|our fault/.test(output)) break;
+      if (/Warning, |our fault/.test(output)) break;
+      if (!part.includes("Hint:")) continue;
+      const source = await Deno.readTextFile(program);
+      await Deno.writeTextFile(program, source.replace("def create()", "def create(self)"));
     }
     assert.match(output, /^Wrote vector-clock\/program\.py[^]*public checks[^]*Hint:/);
+    assert.match(output, /Warning, line \d+: `create` is a function and not a method/);
 
-    const program = `${home}/vector-clock/program.py`;
     await Deno.writeTextFile(program, "def broken(:\n");
     const submitted = await run(home, ["submit", "vector-clock"], { cwd: home, cookie: "" });
 

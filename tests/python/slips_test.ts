@@ -112,8 +112,12 @@ class RaftNode(Base):
     self.term = self.votes = 0
     self.role, self.state, self.last = Role.LEADER, LEADER, None
     self.receive = self.follow
+    self.become(LEADER if log else LEADER)
     self.score = functools.partial(self.score)
   def receive(self, message): pass
+  def become(self, state):
+    self.state = state
+    self.votes = votes = 0
   def score(self, limit=twice(1)): return 1
   @property
   def size(self): return self.votes
@@ -186,6 +190,7 @@ Deno.test("an exception says what to write instead, and has a line", () => {
     [writeHandler("message.get('term') #!"), /not a dict/],
     [writeHandler("'term' in message #!"), /not a dict.* \.term /],
     [writeHandler("{'term': 1}.term #!"), /brackets: \['term'\]/],
+    [writeHandler("self.set_timer('a', 1) #!"), /Did you mean: 'context\.set_timer'/],
     [writeHandler("message.lastLogIndex #!"), /Did you mean: 'last_log_index'/],
     [writeHandler("RequestVoteReply(term=1, voteGranted=True) #!"), /Did you mean 'vote_granted'/],
     [writeHandler("{'from_': sender}['from'] #!"), /Did you mean: 'from_'/],

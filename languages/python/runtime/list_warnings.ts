@@ -15,17 +15,17 @@ const NOTICED_TEXTS: ReadonlyMap<unknown, string> = new Map([
   [
     "strings",
     "`is` compares two strings by identity. In a real process, a string from a message or a disk " +
-    "is a new object. Write `==` for `is`, and `!=` for `is not`.",
+    "is a new object. Use `==` or `!=` instead.",
   ],
   [
     "numbers",
-    "`is` compares two numbers by identity, which works only for small integers. Write `==` for " +
-    "`is`, and `!=` for `is not`.",
+    "`is` compares two numbers by identity, which works only for small integers. " +
+    "Use `==` or `!=` instead.",
   ],
   [
     "copies",
     "`is` told two equal values apart here, because they are separate objects. To compare their " +
-    "contents, write `==` for `is`, and `!=` for `is not`.",
+    "contents, use `==` or `!=`.",
   ],
   [
     "hash",

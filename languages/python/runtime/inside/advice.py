@@ -55,6 +55,10 @@ def advise_on_attribute(owner: Any, name: str) -> str:
         return f"Read a key of a dict with brackets: [{name!r}]"
     if name in ("get", "keys", "items", "values") and dataclasses.is_dataclass(owner):
         return advise_on_fields(owner, [])
+    if type(owner).__module__ == "program":
+        for key, part in getattr(owner, "__dict__", {}).items():
+            if type(part).__name__ == "Context" and hasattr(part, name):
+                return f"Did you mean: '{key}.{name}'?"
     similar = find_similar(name, dir(owner))
     return f"Did you mean: {similar!r}?" if similar else ""
 
@@ -73,11 +77,9 @@ def explain_failed_call(
     """Returns advice and a line if the simulator could not even start one of the functions."""
     text = str(error)
     if text.endswith("object is not callable"):
-        methods = {m.name for p in nodes if type(p) is ast.ClassDef for m in list_plain_methods(p)}
-        for target, _ in list_assignments(nodes):
-            if type(target) is ast.Attribute and is_self(target.value) and target.attr in methods:
-                name = target.attr
-                return f"Your attribute '{name}' hides the method '{name}'", target.lineno
+        classes = (each for each in nodes if type(each) is ast.ClassDef)
+        if hiding := next(filter(None, map(find_hiding_attribute, classes)), None):
+            return f"Your attribute '{hiding.attr}' hides the method '{hiding.attr}'", hiding.lineno
     call = re.match(r"(\w+)(?:\.(\w+))?\(\) (takes|missing)", text)
     owner = program.get(call[1]) if call else None
     if call is None or owner is None:
@@ -92,5 +94,14 @@ def explain_failed_call(
     return advice, getattr(owner, "__firstlineno__", None)
 
 
-def list_plain_methods(node: ast.ClassDef) -> list[ast.FunctionDef]:
-    return [each for each in node.body if type(each) is ast.FunctionDef and not each.decorator_list]
+def find_hiding_attribute(cls: ast.ClassDef) -> ast.Attribute | None:
+    methods = {n.name for n in cls.body if type(n) is ast.FunctionDef and not n.decorator_list}
+    for target, value in list_assignments(ast.walk(cls)):
+        is_function = (
+            type(value) is ast.Lambda or type(value) is ast.Attribute and value.attr in methods
+        )
+        if type(target) is not ast.Attribute or not is_self(target.value):
+            continue
+        if target.attr in methods and not is_function:
+            return target
+    return None

@@ -9,6 +9,7 @@ import dataclasses
 import enum
 import itertools
 import json
+from collections.abc import Iterator
 from typing import Any
 
 from outline import list_assignments, read_last_name
@@ -125,6 +126,8 @@ def is_singleton(node: ast.expr) -> bool:
 
 
 def is_constant(node: ast.expr) -> bool:
+    if type(node) is ast.IfExp:
+        return is_constant(node.body) and is_constant(node.orelse)
     return isinstance(node, ast.Name | ast.Attribute) and read_last_name(node).isupper()
 
 
@@ -132,9 +135,7 @@ class Evidence:
     """Signs that an `is` is right in separate processes, too."""
 
     def __init__(self, nodes: list[ast.AST]) -> None:
-        constant_targets = {
-            target for target, value in list_assignments(nodes) if is_constant(value)
-        }
+        constant_targets = set(list_constant_targets(nodes))
         stores = [n for n in nodes if type(n) is ast.Attribute and type(n.ctx) is ast.Store]
         # Attributes that only ever get a named constant, and so never a copy.
         self.states = {n.attr for n in stores} - {
@@ -164,6 +165,22 @@ class Evidence:
             )
             for one, other in (sides, sides[::-1])
         )
+
+
+def list_constant_targets(nodes: list[ast.AST]) -> Iterator[ast.expr]:
+    """Yields the targets that get a named constant, also through a method like `become(role)`."""
+    yield from (target for target, value in list_assignments(nodes) if is_constant(value))
+    calls = [node for node in nodes if type(node) is ast.Call]
+    for function in (node for node in nodes if type(node) is ast.FunctionDef):
+        uses = [each.args for each in calls if read_last_name(each.func) == function.name]
+        names = [
+            parameter.arg
+            for place, parameter in enumerate(function.args.args[1:])
+            if uses and all(len(values) > place and is_constant(values[place]) for values in uses)
+        ]
+        for target, value in list_assignments(ast.walk(function) if names else ()):
+            if type(value) is ast.Name and value.id in names:
+                yield target
 
 
 def read_sides(node: ast.expr) -> object:

@@ -229,11 +229,14 @@ def check_writes_without_self(program: Outline, cls: Class, method: Function) ->
             name = node.target.id
             if name in fields and method.bound[name] == count_updates(method, name):
                 yield node.lineno, f"`{name}` is an attribute, not a variable. Write `self.{name}`."
-    for target, value in list_assignments(method.nodes):
+    pairs = list(list_assignments(method.nodes))
+    for target, value in pairs:
         parts = target.elts if isinstance(target, ast.Tuple) else [target]
         names = [each.id for each in parts if type(each) is ast.Name and each.id in fields]
         is_alias = type(value) is ast.Attribute and is_self(value.value) and [value.attr] == names
-        if not names or len(names) < len(parts) or is_alias:
+        # As in `self.votes = votes = 0`.
+        is_stored = any(other is value and type(each) is ast.Attribute for each, other in pairs)
+        if not names or len(names) < len(parts) or is_alias or is_stored:
             continue
         if (
             (type(value) is ast.Name and [value.id] == names)
@@ -263,7 +266,7 @@ def is_read_after(method: Function, name: str, value: ast.expr) -> bool:
 
 def is_never_set(program: Outline, cls: Class, method: Function, name: str) -> bool:
     """Returns whether an attribute is read, but has no value, or only its first None or 0."""
-    if name in cls.variables or name in program.strings and "setattr" in program.read_names:
+    if name in cls.variables or any(map(program.is_used, ("setattr", "vars", "__dict__"))):
         return False
     if any(each.attr == name for each in method.own_attributes if type(each.ctx) is ast.Store):
         return False
@@ -313,7 +316,8 @@ def check_misspelled_writes(program: Outline, cls: Class, method: Function) -> I
         name = write.attr
         if name in declared or name in program.read_attributes or name in program.strings:
             continue
-        if name not in cls.variables and (meant := find_similar(name, declared)):
+        is_of_class = name in cls.variables or name in cls.methods
+        if not is_of_class and (meant := find_similar(name, declared)):
             yield write.lineno, f"Nothing reads `self.{name}`. Did you mean `self.{meant}`?"
 
 
