@@ -9,7 +9,7 @@ const STAGE_MS_MAX = 60_000;
 /** Number of answers between a recovery and the next kill. */
 const ANSWERS_PER_ROUND = 30;
 
-/** What must happen before a run goes on, with a sentence for the case that it does not. */
+/** A condition that a run waits for, with a sentence to print if it is not met. */
 type Stage = [problem: string, isDone: () => boolean];
 
 /**
