@@ -130,6 +130,9 @@ def read_member(member: Any) -> object:
 
 def split_instance(value: Any) -> tuple[str, object, bool]:
     cls = type(value)
+    # A state may hold thousands of these as tags, so they skip the trial in `to_text`.
+    if cls.__module__ == "uuid":
+        return f"{name_class(cls)} text", str(value), False
     base = parts.find_base(cls)
     if callable(value) and cls.__module__ != "program" or cls is object:
         raise Refusal(f". {ALLOWED_DATA}")
