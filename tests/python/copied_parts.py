@@ -328,8 +328,9 @@ def touch(target, action):
     return target
 
 
-def tree():
-    return defaultdict(tree)
+def parts():
+    """Has a name that the labels of data use, too."""
+    return defaultdict(parts)
 
 
 def create_local_tree():
@@ -394,7 +395,7 @@ DATA = (
         lambda x: [x, defaultdict(functools.partial(max, 1, 2))],
     ),
     ("method factory", lambda x: [x, defaultdict(Handlers(1).find_private())]),
-    ("trees", lambda x: [x, tree(), create_local_tree(), defaultdict(Plain)]),
+    ("trees", lambda x: [x, parts(), create_local_tree(), defaultdict(Plain)]),
     ("iterator", lambda x: touch(iter([0, x]), next)),
     ("namespace", lambda x: types.SimpleNamespace(type=x)),
     ("numbers", lambda x: [x, Fraction(1, 3), Decimal("1.50"), UUID(int=7)]),

@@ -175,6 +175,24 @@ Deno.test("an instance of a generic class is sent without its type arguments", (
   assert.deepEqual(run("call", "=Typed[int | None](1)"), { class: "Typed", type: 1 });
 });
 
+Deno.test("the labels in the files of released versions keep their meaning", () => {
+  const entries = new Map([["a", 1]]);
+  const cases = [
+    ["deque None", [1], "deque([1])"],
+    ["defaultdict ", entries, "defaultdict(None, {'a': 1})"],
+    ["defaultdict Box", entries, "defaultdict(<class 'program.Box'>, {'a': 1})"],
+    ["Counter", entries, "Counter({'a': 1})"],
+    ["Table", entries, "Table({'a': 1})"],
+    ["frozenset", new Set([1]), "frozenset({1})"],
+    ["bytes", [97], "b'a'"],
+    ["Role", "LEADER", "<Role.LEADER: (1, 2)>"],
+    ["Bits", 3, "<Bits.A|B: 3>"],
+  ] as const;
+  for (const [label, content, text] of cases) {
+    assert.equal(run("show", { [`(${label})`]: content }), text);
+  }
+});
+
 Deno.test("a scripted message gets the program's subclass, with its defaults", () => {
   const shown = run("show", { type: "Vote", isGranted: false, voters: [] });
   assert.equal(shown, "LateVote(is_granted=False, voters=[], hints=[])");

@@ -59,7 +59,7 @@ def list_named() -> dict[str, Any]:
     spaces: list[Any] = [saving.program_globals["__builtins__"], helpers]
     spaces += [vars(module) for module in library.modules.values()]
     spaces += [vars(module) for name, module in sys.modules.items() if name.startswith("own_")]
-    found = [*shapes.own_classes.items(), *shapes.own_functions]
+    found = [*shapes.own_classes.items(), *COMMON.items(), *shapes.own_functions]
     found += [(name, each) for space in spaces for name, each in space.items() if callable(each)]
     # A class such as `date` may stand in for its base, whose instances the library still returns.
     classes = [value for _, value in found if isinstance(value, type)]

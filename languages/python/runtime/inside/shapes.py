@@ -20,6 +20,8 @@ api_classes: dict[str, Any] = {}
 own_classes: dict[str, Any] = {}
 # Its functions, each with its name.
 own_functions: list[tuple[str, object]] = []
+# Words with a meaning in the labels of `sending.py`, which a program could also use as names.
+LABEL_WORDS = ("function", "method", "named", "parts", "reduced", "text")
 TUPLE_FIELD = type(vars(collections.namedtuple("Pair", "first"))["first"])
 # The flag of classes whose instances keep their attributes right behind their header.
 INLINE_VALUES = 1 << 2
@@ -67,7 +69,7 @@ def find_free_name(name: str, taken: Mapping[str, object]) -> str:
     """Returns a name without spaces, with a number if another class or function has it."""
     first = free = name.replace(" ", "_")
     numbers = itertools.count(2)
-    while free in taken:
+    while free in taken or free in LABEL_WORDS:
         free = f"{first}#{next(numbers)}"
     return free
 
