@@ -2,7 +2,10 @@ import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import type { LanguageName } from "@/languages/languages.ts";
 
-/** The language of the program whose data is shown. Default: TypeScript. */
+/**
+ * The language of the program whose data is shown. Only older traces need it: they have no `types`,
+ * so their data is formatted as TypeScript.
+ */
 export const DataLanguage = createContext<LanguageName | undefined>(undefined);
 
 /** Words in formatted data that a language spells differently from TypeScript. */

@@ -21,10 +21,10 @@ export function listPrevented({ prevented = [] }: TraceEvent): TraceEffect[] {
 }
 
 function describePrevented(effect: TraceEffect, trace: Pick<Trace, "roles">): string {
-  const { kind, name, to = "", payload } = effect;
+  const { kind, name, to = "", payload, types } = effect;
   switch (kind) {
     case "send": {
-      const { type } = Object(payload);
+      const type = types?.kind === "instance" ? types.name : Object(payload).type;
       return `send ${typeof type === "string" ? `${type} ` : ""}to ${nameNode(trace, to)}`;
     }
     case "setTimer":

@@ -1,6 +1,7 @@
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
-import type { NodeId, Trace, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import type { DataTypes, NodeId, Trace, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
 import { UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { describeCrash, isOrder } from "./describe_crash.ts";
 import { formatData, formatDataBriefly } from "./format_trace_data.ts";
@@ -25,11 +26,12 @@ type Cast = Pick<Trace, "roles" | "provided"> & Partial<Pick<Trace, "events">>;
 interface RawPhrase {
   readonly text: string;
   readonly data?: unknown;
+  readonly types?: DataTypes;
 }
 
 /** Describes an event. Other nodes are named by their roles in `trace`, if it has any. */
 export function describeEvent(event: TraceEvent, trace: Cast = {}): EventDescription {
-  return formatEvent(event, trace, (data) => formatDataBriefly(data));
+  return formatEvent(event, trace, formatDataBriefly);
 }
 
 /** Like `describeEvent`, but long data is not cut off. */
@@ -40,7 +42,7 @@ export function describeEventFully(event: TraceEvent, trace: Cast): EventDescrip
 function formatEvent(
   event: TraceEvent,
   trace: Cast,
-  format: (data: unknown) => string,
+  format: (data: unknown, types?: DataTypes) => string,
 ): EventDescription {
   const name = (id = "") => nameNode(trace, id);
   const namedEffects = event.effects.map((effect) => ({ ...effect, to: name(effect.to) }));
@@ -48,7 +50,7 @@ function formatEvent(
   if (event.torn) effects.push(createPhrase(describeCrash(event, trace)));
   if (event.threw !== undefined) effects.push(createPhrase(`fails with ${event.threw}`));
   const action = describeStayingDown(event, trace) ?? describeAction(event, name, trace);
-  const toPhrase = ({ text, data }: RawPhrase) => ({ text, data: format(data) });
+  const toPhrase = ({ text, data, types }: RawPhrase) => ({ text, data: format(data, types) });
   return { action: toPhrase(action), effects: effects.map(toPhrase) };
 }
 
@@ -62,27 +64,35 @@ export function isStayingDown(
 }
 
 function describeStayingDown(event: TraceEvent, trace: Cast): RawPhrase | undefined {
-  const { kind, from = "", payload } = event;
+  const { kind, from = "", payload, types } = event;
   if (!isStayingDown(event, trace)) return undefined;
   if (kind !== "deliver") return createPhrase("stays down");
-  return createPhrase(`is down, and misses a message from ${nameNode(trace, from)}`, payload);
+  return createPhrase(
+    `is down, and misses a message from ${nameNode(trace, from)}`,
+    payload,
+    types,
+  );
 }
 
 type NodeNamer = (id?: NodeId) => string;
 
 function describeAction(event: TraceEvent, name: NodeNamer, trace: Cast): RawPhrase {
-  const { kind, payload, from, message } = event;
+  const { kind, payload, types, from, message } = event;
   switch (kind) {
     case "start":
       return createPhrase("starts");
     case "command":
       return describeCommand(event);
     case "deliver":
-      return createPhrase(`receives from ${name(from)}`, payload);
+      return createPhrase(`receives from ${name(from)}`, payload, types);
     case "drop":
-      return createPhrase(`${describeLink(message, name)} is lost`, payload);
+      return createPhrase(`${describeLink(message, name)} is lost`, payload, types);
     case "duplicate":
-      return createPhrase(`${describeLink(message, name)} is duplicated by the network`, payload);
+      return createPhrase(
+        `${describeLink(message, name)} is duplicated by the network`,
+        payload,
+        types,
+      );
     case "fire":
       return createPhrase("handles its timer", isNumberedTimer(payload) ? undefined : payload);
     case "crash":
@@ -162,28 +172,34 @@ export function readCommandContent(payload: unknown): unknown {
   return body === null && id !== undefined ? id : body ?? payload;
 }
 
+/** Returns the types of the result of `readCommandContent`. */
+export function readCommandTypes({ payload, types }: TraceEvent): DataTypes | undefined {
+  return readCommandContent(payload) === payload ? types : selectTypes(types, "body");
+}
+
 /** Returns whether a command asks a node to count a local event with its logical clock. */
 export function isLocalEventCommand(body: unknown): boolean {
   return Object(body).op === "work";
 }
 
 /** Describes a command in the words of its exercise, such as "gets the order" in a shop. */
-function describeCommand({ payload, effects }: TraceEvent): RawPhrase {
-  const body = readCommandContent(payload);
+function describeCommand(event: TraceEvent): RawPhrase {
+  const { payload, effects } = event;
+  const [body, types] = [readCommandContent(payload), readCommandTypes(event)];
   // The event's effects already show the message that the scripted peer sends.
   if (isPeerInstruction(payload) && effects.length > 0) {
     return createPhrase("follows the test's script");
   }
   if (isLocalEventCommand(body)) return createPhrase("has a local event");
-  if (Object(body).cents !== undefined) return createPhrase("gets the order", body);
+  if (Object(body).cents !== undefined) return createPhrase("gets the order", body, types);
   const isPost = effects.some(({ kind, payload }) =>
     kind === "send" && body !== undefined && Object(payload).post === body
   );
-  return createPhrase(isPost ? "broadcasts" : "gets the command", body);
+  return createPhrase(isPost ? "broadcasts" : "gets the command", body, types);
 }
 
-function createPhrase(text: string, data?: unknown): RawPhrase {
-  return { text, data };
+function createPhrase(text: string, data?: unknown, types?: DataTypes): RawPhrase {
+  return { text, data, types };
 }
 
 /** Merges effects that send the same message to several nodes into one. */
@@ -200,10 +216,10 @@ function mergeEqualSends(effects: readonly TraceEffect[]): TraceEffect[] {
   return joinedEffects;
 }
 
-function describeEffect({ kind, to, name, payload }: TraceEffect): RawPhrase {
+function describeEffect({ kind, to, name, payload, types }: TraceEffect): RawPhrase {
   switch (kind) {
     case "send":
-      return createPhrase(`sends to ${to}`, payload);
+      return createPhrase(`sends to ${to}`, payload, types);
     case "setTimer": {
       const timer = isNumberedTimer(name) ? "its timer" : `the timer ${name}`;
       const delay = typeof payload === "number" ? ` to ${Math.round(payload)} ms` : "";
@@ -213,15 +229,19 @@ function describeEffect({ kind, to, name, payload }: TraceEffect): RawPhrase {
       return createPhrase(isNumberedTimer(name) ? "clears its timer" : `clears the timer ${name}`);
     case "save":
     case "write":
-      return createPhrase(`${kind}s ${name}`, payload);
+      return createPhrase(`${kind}s ${name}`, payload, types);
     case "sync":
       return createPhrase("syncs its disk");
     case "apply":
-      return createPhrase(isOrder(payload) ? `charges in line ${name}` : "applies", payload);
+      return createPhrase(isOrder(payload) ? `charges in line ${name}` : "applies", payload, types);
     case "reply":
-      return createPhrase(`answers command ${name}`, isUndefined(payload) ? undefined : payload);
+      return createPhrase(
+        `answers command ${name}`,
+        isUndefined(payload, types) ? undefined : payload,
+        types,
+      );
     case "note":
-      return describeNote(name, payload);
+      return describeNote(name, payload, types);
   }
 }
 
@@ -229,28 +249,41 @@ function describeEffect({ kind, to, name, payload }: TraceEffect): RawPhrase {
  * Describes a note that the program wrote. The programs with clocks write a note called `event` for
  * each event, which contains more than readers need: only its timestamp or clock is shown.
  */
-function describeNote(name: string | undefined, payload: unknown): RawPhrase {
+function describeNote(name: string | undefined, payload: unknown, types?: DataTypes): RawPhrase {
   const { stamp, clock } = Object(payload);
-  if (name === "event" && stamp !== undefined) return createPhrase("timestamp", stamp);
-  if (name === "event" && clock !== undefined) return createPhrase("clock", clock);
-  const call = describeCanCommit(name, payload);
+  if (name === "event" && stamp !== undefined) {
+    return createPhrase("timestamp", stamp, selectTypes(types, "stamp"));
+  }
+  if (name === "event" && clock !== undefined) {
+    return createPhrase("clock", clock, selectTypes(types, "clock"));
+  }
+  const call = describeCanCommit(name, payload, types);
   if (call !== undefined) return createPhrase(call);
-  return createPhrase(name ?? "notes", readNoteData(name, payload));
+  return createPhrase(name ?? "notes", readNoteData(name, payload, types), types);
 }
 
 /** Returns a note's data, if it has any. What a replica shows is always data, even undefined. */
-export function readNoteData(name: string | undefined, payload: unknown): unknown {
-  return isUndefined(payload) && name !== "shows" ? undefined : payload;
+export function readNoteData(
+  name: string | undefined,
+  payload: unknown,
+  types?: DataTypes,
+): unknown {
+  return isUndefined(payload, types) && name !== "shows" ? undefined : payload;
 }
 
 /** Describes the note that records a participant's call of `canCommit`; undefined for others. */
-export function describeCanCommit(name: string | undefined, payload: unknown): string | undefined {
+export function describeCanCommit(
+  name: string | undefined,
+  payload: unknown,
+  types?: DataTypes,
+): string | undefined {
   const { id, isAble } = Object(payload);
   if (name !== "can commit" || isAble === undefined) return undefined;
-  return `canCommit(${formatData(id)}) returns ${isAble}`;
+  const answer = formatData(isAble, selectTypes(types, "isAble"));
+  return `${types ? "can_commit" : "canCommit"}(${formatData(id)}) returns ${answer}`;
 }
 
 /** Returns whether a value of a trace stands for undefined. */
-export function isUndefined(value: unknown): boolean {
-  return value === undefined || value === UNDEFINED_TEXT;
+export function isUndefined(value: unknown, types?: DataTypes): boolean {
+  return value === undefined || value === UNDEFINED_TEXT && types?.kind !== "string";
 }

@@ -2,19 +2,19 @@
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Exchange, LostMessage, RepeatedEvent, TalliedMessages } from "@/engine/types.ts";
-import type { NodeId, Trace } from "@/engine/types.ts";
-import { formatDataBriefly } from "./format_trace_data.ts";
+import type { DataTypes, NodeId, Trace } from "@/engine/types.ts";
+import { formatDataBriefly, nameMessageType, unwrapFields } from "./format_trace_data.ts";
 import { joinSentences, mentionStep, type Sentence } from "./sentence.ts";
 
 /** "n2 sent `Copy {view: 1}` to n3. It was lost at step 2, and never sent again." */
 export function describeLoss(loss: LostMessage, trace: Trace): Sentence {
-  const { from, to, payload, lostStep, earlierCount, laterCount } = loss;
-  const { type } = splitMessage(payload);
+  const { from, to, payload, types, lostStep, earlierCount, laterCount } = loss;
+  const type = nameMessageType(payload, types);
   const times = earlierCount === 0 ? ". It" : ` ${earlierCount + 1} times. None arrived. The last`;
   const others = laterCount === 1 ? "message had" : "messages had";
   return [
     `${nameNode(trace, from)} sent `,
-    quoteMessage(payload),
+    quoteMessage(payload, types),
     ` to ${nameReceivers(from, [to], trace)}${times} was lost at `,
     ...laterCount === 0 ? [mentionStep(lostStep, ","), " and never sent again."] : [
       mentionStep(lostStep, "."),
@@ -27,16 +27,16 @@ export function describeLoss(loss: LostMessage, trace: Trace): Sentence {
 
 /** "n1 sent `Accept` to n2 20 times, with 20 values of `ballot`. Every one was answered with ..." */
 export function describeExchange(exchange: Exchange, trace: Trace): Sentence {
-  const { from, to, count, payload, areEqual, varying } = exchange;
-  const { type, content } = splitMessage(payload);
+  const { from, to, count, payload, types, areEqual, varying } = exchange;
+  const type = nameMessageType(payload, types);
   const times = `${count === 1 ? "once" : `${count} times`}${to.length > 1 ? " each" : ""}`;
   return joinSentences([
     [
       `${nameNode(trace, from)} sent `,
-      areEqual ? quoteMessage(payload) : type === undefined ? "a message" : { code: type },
+      areEqual ? quoteMessage(payload, types) : type === undefined ? "a message" : { code: type },
       ` to ${nameReceivers(from, to, trace)} ${times}`,
       ...varying ? [`, with ${varying.count} values of `, { code: varying.name }] : [],
-      ...areEqual ? [] : quoteLast(content),
+      ...areEqual ? [] : quoteLast(splitMessage(payload).content, types),
       ".",
     ],
     describeAnswers(exchange, trace),
@@ -69,15 +69,19 @@ function describeAnswers(exchange: Exchange, trace: Trace): Sentence {
 }
 
 /** All answers of a kind have the same type and the same boolean fields. */
-function describeAnswer({ payload, areEqual }: TalliedMessages): Sentence {
-  if (areEqual) return [quoteMessage(payload)];
+function describeAnswer({ payload, types, areEqual }: TalliedMessages): Sentence {
+  if (areEqual) return [quoteMessage(payload, types)];
   const { type, content } = splitMessage(payload);
-  if (type === undefined) return ["a message", ...quoteLast(content)];
+  if (type === undefined) return ["a message", ...quoteLast(content, types)];
   const fields = Object.entries(Object(content));
-  const flags = fields.filter(([, value]) => typeof value === "boolean");
-  const others = fields.filter((field) => !flags.includes(field));
-  const kind = quoteMessage({ type, ...Object.fromEntries(flags) });
-  return [kind, ...quoteLast(Object.fromEntries(others))];
+  const others = fields.filter(([, value]) => typeof value !== "boolean");
+  const kind = Object.entries(Object(payload)).filter(([name]) =>
+    !others.some(([other]) => other === name)
+  );
+  return [
+    quoteMessage(Object.fromEntries(kind), types),
+    ...quoteLast(Object.fromEntries(others), types),
+  ];
 }
 
 /** Describes an event of an older stall, which has only a count and the last message. */
@@ -100,11 +104,14 @@ export function describeRepeat(repeat: RepeatedEvent, trace: Trace): Sentence {
   ];
 }
 
-function quoteLast(content: unknown): Sentence {
-  return [" (the last: ", { code: formatDataBriefly(content) }, ")"];
+function quoteLast(content: unknown, types?: DataTypes): Sentence {
+  const text = formatDataBriefly(content, types);
+  const code = types?.kind === "instance" ? unwrapFields(text, types) : text;
+  return [" (the last: ", { code }, ")"];
 }
 
-function quoteMessage(message: unknown): { readonly code: string } {
+function quoteMessage(message: unknown, types?: DataTypes): { readonly code: string } {
+  if (types !== undefined) return { code: formatDataBriefly(message, types) };
   const { type, content } = splitMessage(message);
   const text = formatDataBriefly(content);
   return { code: type === undefined ? text : text === "{}" ? type : `${type} ${text}` };

@@ -10,6 +10,7 @@ import type {
   StalledNode,
   Trace,
 } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
 import { describeExchange, describeLoss, describeRepeat } from "./describe_messages.ts";
 import { formatDataBriefly } from "./format_trace_data.ts";
 import { type HandlerLines, listHandlerLines } from "./list_handler_lines.ts";
@@ -90,13 +91,15 @@ function describeStart({ fromStep = 0 }: Stall): Sentence {
 }
 
 function describeNode(
-  { node, restartStep, fields, timers, idleTimer }: StalledNode,
+  { node, restartStep, fields, fieldTypes, timers, idleTimer }: StalledNode,
   { stall, trace }: { readonly stall: Stall; readonly trace: Trace },
   valueCharsMax?: number,
 ): Sentence {
   const name = nameNode(trace, node);
   const code = Object.entries(Object(fields))
-    .map(([name, value]) => `${name}: ${formatDataBriefly(value, valueCharsMax)}`).join(", ");
+    .map(([name, value]) =>
+      `${name}: ${formatDataBriefly(value, selectTypes(fieldTypes, name), valueCharsMax)}`
+    ).join(", ");
   const timerParts = timers.flatMap(({ name, inMs }, index) => [
     index === 0 ? "" : ", ",
     { code: name },

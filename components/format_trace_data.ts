@@ -1,4 +1,16 @@
-/** Formats the JSON data of a trace for readers: with spaces, and without quotes around names. */
+/**
+ * Formats the JSON data of a trace for readers: with spaces, and without quotes around names. Only
+ * the data of a program in Python comes with `types`, and it is formatted as Python's code.
+ */
+import { splitMessage } from "@/engine/counterexamples/message_type.ts";
+import type { DataTypes } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
+import {
+  spellConstant,
+  spellContainer,
+  spellKey,
+  spellPrimitive,
+} from "@/languages/python/spell_data.ts";
 
 /** Default for the maximum length of data in a description. The trace contains all of it. */
 const DATA_CHARS_MAX = 160;
@@ -7,6 +19,7 @@ const SMALL_CHARS_MAX = 28;
 
 /** How much of a value's lists and objects to show. Its own fields are always shown. */
 interface Detail {
+  /** Number of levels whose parts are shown. */
   readonly depth: number;
   readonly itemCount: number;
 }
@@ -21,18 +34,37 @@ const LESS_DETAIL: readonly Detail[] = [[4, 8], [4, 4], [3, 3], [3, 2], [2, 2], 
  */
 const NON_JSON_VALUE_PATTERN = /^(undefined|NaN|-?Infinity|-0|-?\d+n)$/;
 
-export function formatData(data: unknown): string {
-  return data === undefined ? "" : formatValue(data, FULL_DETAIL, 0);
+/** Matches the texts that mark the place at which a trace has cut a value. */
+const CUT_PATTERN = /^…( \d+ more)?$/;
+
+export function formatData(data: unknown, types?: DataTypes): string {
+  return data === undefined ? "" : formatValue(data, types, FULL_DETAIL);
 }
 
 /**
  * Like `formatData`, but shortens long data. It cuts inner lists and objects first, so that a number
  * after a long list is still shown.
  */
-export function formatDataBriefly(data: unknown, charsMax = DATA_CHARS_MAX): string {
-  let text = formatData(data);
-  for (const detail of LESS_DETAIL) if (text.length > charsMax) text = formatValue(data, detail, 0);
+export function formatDataBriefly(
+  data: unknown,
+  types?: DataTypes,
+  charsMax = DATA_CHARS_MAX,
+): string {
+  let text = formatData(data, types);
+  for (const detail of LESS_DETAIL) {
+    if (text.length > charsMax) text = formatValue(data, types, detail);
+  }
   return text.length <= charsMax ? text : `${text.slice(0, charsMax - 1)}…`;
+}
+
+/** Returns the name of a message or command as its program writes it: `Put` for the op "put". */
+export function nameMessageType(message: unknown, types?: DataTypes): string | undefined {
+  return types?.kind === "instance" ? types.name : splitMessage(message).type;
+}
+
+/** Leaves out the brackets around a formatted object, and the name of its class. */
+export function unwrapFields(text: string, types?: DataTypes): string {
+  return text.replace(types?.kind === "instance" ? /^[^(]*\((.*)\)$/s : /^\{(.*)\}$/s, "$1");
 }
 
 /** Returns an object's fields, except the one with which a grader tells its nodes to misbehave. */
@@ -40,25 +72,48 @@ export function listShownFields(value: object): [string, unknown][] {
   return Object.entries(value).filter(([name]) => name !== "isUnlucky");
 }
 
-function formatValue(value: unknown, detail: Detail, depth: number): string {
-  if (typeof value === "string" && NON_JSON_VALUE_PATTERN.test(value)) return value;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+function formatValue(
+  value: unknown,
+  types: DataTypes | undefined,
+  detail: Detail & { readonly level?: number },
+): string {
+  if (typeof value !== "object" || value === null) return formatPrimitive(value, types);
   const shortForm = findShortForm(value);
   if (shortForm !== undefined) return shortForm;
+  const { level = 0 } = detail;
   const isList = Array.isArray(value);
-  const fields = listShownFields(value);
-  const isWhole = (depth === 0 && !isList) || JSON.stringify(value).length <= SMALL_CHARS_MAX;
-  const count = isWhole ? Infinity : depth >= detail.depth ? 0 : detail.itemCount;
+  const fields = listShownFields(value).filter(([name]) => !types?.constants?.includes(name));
+  const isWhole = (level === 0 && !isList) || JSON.stringify(value).length <= SMALL_CHARS_MAX;
+  const count = isWhole ? Infinity : level >= detail.depth ? 0 : detail.itemCount;
   // The end of a list has its newest items.
   const shown = isList ? fields.slice(Math.max(0, fields.length - count)) : fields.slice(0, count);
+  const formatPart = (part: unknown, ...path: string[]) =>
+    formatValue(part, selectTypes(types, ...path), { ...detail, level: level + 1 });
   const parts = shown.map(([name, part]) => {
-    const text = formatValue(part, detail, depth + 1);
-    return isList
-      ? text
-      : `${/^[A-Za-z_][\w-]*$/.test(name) ? name : JSON.stringify(name)}: ${text}`;
+    // A dict whose keys are no strings is a list of pairs.
+    if (isList && types?.kind === "dict" && Array.isArray(part)) {
+      return `${formatPart(part[0], name, "0")}: ${formatPart(part[1], name, "1")}`;
+    }
+    if (isList) return formatPart(part, name);
+    return types && name === "…" ? name : formatKey(name, types) + formatPart(part, name);
   });
   const cut = shown.length < fields.length ? ["…"] : [];
-  return isList ? `[${[...cut, ...parts].join(", ")}]` : `{${[...parts, ...cut].join(", ")}}`;
+  const all = isList ? [...cut, ...parts] : [...parts, ...cut];
+  if (types === undefined) return isList ? `[${all.join(", ")}]` : `{${all.join(", ")}}`;
+  return spellContainer(all, isList ? types : { kind: "dict", ...types });
+}
+
+function formatPrimitive(value: unknown, types: DataTypes | undefined): string {
+  const isText = typeof value === "string" && types?.kind !== "string";
+  if (isText && NON_JSON_VALUE_PATTERN.test(value)) return types ? spellConstant(value) : value;
+  if (types === undefined) return JSON.stringify(value);
+  return isText && CUT_PATTERN.test(value) ? value : spellPrimitive(value, types);
+}
+
+/** Formats a key with the sign that follows it. */
+function formatKey(key: string, types: DataTypes | undefined): string {
+  if (types !== undefined) return spellKey(key, types);
+  return `${/^[A-Za-z_][\w-]*$/.test(key) ? key : JSON.stringify(key)}: `;
 }
 
 /** Formats gossip's news as `n3 suspect@2`, and the move of a shard as `move shard 0 to n3`. */

@@ -1,8 +1,7 @@
-import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { StalledNode, Trace, TraceEvent } from "@/engine/types.ts";
 import { isNumberedTimer } from "./describe_event.ts";
-import { formatDataBriefly } from "./format_trace_data.ts";
+import { formatDataBriefly, nameMessageType } from "./format_trace_data.ts";
 
 /** The program's lines that ran in one step. */
 export interface HandlerLines {
@@ -48,7 +47,7 @@ function describeTrigger(event: TraceEvent | undefined, trace: Trace): string {
     return isNumberedTimer(name) ? " for its timer" : ` for the timer ${formatDataBriefly(name)}`;
   }
   if (event?.kind !== "deliver" || event.from === undefined) return "";
-  const { type } = splitMessage(event.payload);
+  const type = nameMessageType(event.payload, event.types);
   const message = type === undefined ? "a message" : `the message ${formatDataBriefly(type)}`;
   return ` for ${message} from ${nameNode(trace, event.from)}`;
 }

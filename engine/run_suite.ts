@@ -10,6 +10,7 @@ import type { Check, FailingRun, Plan, PlanResult, RunContext, Sample, Suite } f
 import { scenarioOfRun } from "./suite.ts";
 import type { CheckResult, Outcome, Stats } from "./types.ts";
 import { type Guest, LimitExceededError } from "./world/guest.ts";
+import { setNotation } from "./world/notation.ts";
 
 export { summarizeResults } from "./scoring/summarize_results.ts";
 
@@ -76,6 +77,7 @@ export interface SuiteResult {
  * @throws GuestError if the program cannot be loaded.
  */
 export function runSuite(suite: Suite, guest: Guest, options: SuiteOptions): SuiteResult {
+  setNotation(guest.notation);
   return new SuiteRun(suite, guest, options).run();
 }
 

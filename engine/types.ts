@@ -283,6 +283,32 @@ export interface Monitor {
 /** Version of the trace format. Increase it if stored traces would be read differently. */
 export const TRACE_VERSION = 1;
 
+/**
+ * The types that the JSON data of a trace has in a language other than TypeScript, such as a tuple
+ * where JSON has a list. Read those of a part with `selectTypes`.
+ */
+export interface DataTypes {
+  /**
+   * Default: the kind that JSON has. "string" is a string that looks like one of the texts for other
+   * values, such as "NaN". "code" is a text that stands for something that is no data.
+   */
+  readonly kind?: "tuple" | "set" | "dict" | "instance" | "enum" | "string" | "code";
+  /** The class, unless it is the built-in one of this kind. */
+  readonly name?: string;
+  /** Fields of an instance that only tell its class, such as `type`. */
+  readonly constants?: readonly string[];
+  /** True if the program has chosen the names of the fields, so they are never translated. */
+  readonly hasOwnNames?: true;
+  /** True if the exercise's code has chosen them. Readers spell them like names of the language. */
+  readonly isProvided?: true;
+  /** Types of a dict's keys, if JSON has them as strings. */
+  readonly keys?: DataTypes;
+  /** Types of all parts, if they are the same. */
+  readonly items?: DataTypes;
+  /** Otherwise: types of the parts, by key or index. */
+  readonly parts?: Readonly<Record<string, DataTypes>>;
+}
+
 /** One step of a run: an action that happened, its causes and its effects. */
 export interface TraceEvent {
   /** Step number, from 1 without gaps. */
@@ -299,6 +325,10 @@ export interface TraceEvent {
   readonly message?: string;
   /** Content of the message or command, or the timer's name, as JSON data. */
   readonly payload?: unknown;
+  /** Types of the payload. Each event at a node has them, except in TypeScript and older traces. */
+  readonly types?: DataTypes;
+  /** Types of the node's fields after this step, unless its previous step has the same. */
+  readonly fieldTypes?: DataTypes;
   /** Effects that the handler requested, in order. Each send includes the message's name. */
   readonly effects: readonly TraceEffect[];
   /** The node's fields that changed: path, value before and value after, as JSON data. */
@@ -320,6 +350,7 @@ export interface TraceEffect {
   readonly to?: NodeId;
   readonly name?: string;
   readonly payload?: unknown;
+  readonly types?: DataTypes;
 }
 
 /** A complete run that can be stored, displayed and replayed. */
@@ -464,6 +495,7 @@ export interface TalliedMessages {
   readonly count: number;
   /** Content of the last one, as shortened JSON data. */
   readonly payload: unknown;
+  readonly types?: DataTypes;
   readonly areEqual?: true;
 }
 
@@ -492,6 +524,7 @@ export interface LostMessage {
   readonly to: NodeId;
   /** Its content, as shortened JSON data. */
   readonly payload: unknown;
+  readonly types?: DataTypes;
   readonly sentStep: number;
   readonly lostStep: number;
   /** Number of equal messages before it on its link. None of them arrived. */
@@ -524,6 +557,7 @@ export interface StalledNode {
   readonly lastStep?: number;
   /** The fields of the learner's object, as shortened JSON data. */
   readonly fields: unknown;
+  readonly fieldTypes?: DataTypes;
   readonly timers: readonly { readonly name: string; readonly inMs: number }[];
   /** A timer that fired repeatedly, and never sent a message or answered a client. */
   readonly idleTimer?: { readonly name: string; readonly count: number };

@@ -75,8 +75,9 @@ export default function TraceViewer(props: TraceViewerProps) {
       />
     ));
   if (counterexample.trace.events.length > 0) {
+    const hasTypes = counterexample.trace.events.some(({ types }) => types);
     return (
-      <DataLanguage.Provider value={props.language}>
+      <DataLanguage.Provider value={hasTypes ? undefined : props.language}>
         <Run {...props} hint={hint} />
       </DataLanguage.Provider>
     );

@@ -16,6 +16,7 @@ import {
   numberReader,
   objectReader,
   optionalField,
+  readDataTypes,
   type Reader,
   recordReader,
   textReader,
@@ -38,6 +39,7 @@ const readFlag = choiceReader(true, false);
 const readIds = listReader(readName, 1_000);
 const tornField = optionalField(readStep);
 const trueField = optionalField(choiceReader(true));
+const typesField = optionalField(readDataTypes);
 
 const readMessage = objectReader({
   from: readName,
@@ -99,6 +101,7 @@ const readEffect = objectReader({
   to: optionalField(readName),
   name: optionalField(textReader(TEXT_LENGTH_MAX)),
   payload: optionalField(readData),
+  types: typesField,
 });
 
 const readEvent = objectReader({
@@ -110,6 +113,8 @@ const readEvent = objectReader({
   from: optionalField(readName),
   message: optionalField(textReader(TEXT_LENGTH_MAX)),
   payload: optionalField(readData),
+  types: typesField,
+  fieldTypes: typesField,
   effects: listReader(readEffect, LIST_LENGTH_MAX),
   changes: listReader(
     objectReader({
@@ -156,7 +161,7 @@ const readSentencePart: Reader<SentencePart> = (value, path) => {
 };
 
 const readNamedCount = objectReader({ name: readName, count: readStep });
-const TALLY_FIELDS = { count: readStep, payload: readData, areEqual: trueField };
+const TALLY_FIELDS = { count: readStep, payload: readData, types: typesField, areEqual: trueField };
 
 const readExchange = objectReader({
   from: readName,
@@ -174,6 +179,7 @@ const readLoss = objectReader({
   from: readName,
   to: readName,
   payload: readData,
+  types: typesField,
   sentStep: readStep,
   lostStep: readStep,
   earlierCount: readStep,
@@ -227,6 +233,7 @@ const readStall = objectReader({
       restartStep: optionalField(readStep),
       lastStep: optionalField(readStep),
       fields: readData,
+      fieldTypes: typesField,
       timers: listReader(objectReader({ name: readName, inMs: readAtMs }), 1_000),
       idleTimer: optionalField(readNamedCount),
       handlers: listReader(
@@ -300,6 +307,7 @@ const readReplay = objectReader({
     objectReader({
       node: readName,
       fields: readData,
+      fieldTypes: typesField,
       timers: listReader(objectReader({ name: readName, atMs: readAtMs }), LIST_LENGTH_MAX),
     }),
     1_000,

@@ -1,3 +1,6 @@
+import type { DataTypes } from "@/engine/types.ts";
+import { isDataTypes } from "@/engine/world/data_types.ts";
+
 /** Validates an untrusted value. Throws a `ShapeError` if it does not have the expected shape. */
 export type Reader<Value> = (value: unknown, path: string) => Value;
 
@@ -112,6 +115,9 @@ export function objectReader<const Of extends Fields>(fields: Of): Reader<Object
     return result as ObjectOf<Of>;
   };
 }
+
+export const readDataTypes: Reader<DataTypes> = (value, path) =>
+  isDataTypes(value) ? value : throwShapeError(path, "the types of some data");
 
 /** Accepts any JSON data up to a nesting depth. The length of the JSON text limits its size. */
 export function jsonReader(depthMax: number): Reader<unknown> {

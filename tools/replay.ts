@@ -3,6 +3,7 @@
  * identical. See `deno task replay --help`.
  */
 import { describeCanCommit } from "@/components/describe_event.ts";
+import { formatData } from "@/components/format_trace_data.ts";
 import { describeFailedEvent } from "@/components/describe_failed_event.ts";
 import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
@@ -181,7 +182,12 @@ function printReplay(
       "changed since.";
   const title = `${check}: ${message || describeFailedStep(counterexample)}`;
   const rows = isUnfolded ? trace.events : foldEvents(counterexample, message);
-  const diagram = formatTrace(trace, { culprit, rows, describeNote: describeCanCommit });
+  const diagram = formatTrace(trace, {
+    culprit,
+    rows,
+    describeNote: describeCanCommit,
+    formatTyped: formatData,
+  });
   console.log(
     escapeControlCharacters(
       `${title}\n\n${stall}${bars}${diagram}\n\n${comparison}\n`,

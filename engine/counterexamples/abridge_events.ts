@@ -43,11 +43,19 @@ export function isSameEvent(one: TraceEvent, other: TraceEvent | undefined): boo
 }
 
 /**
- * Older traces do not describe a crash inside a handler, have null for undefined, and list other
- * changes of fields.
+ * Older traces do not describe a crash inside a handler, have null for undefined, list other changes
+ * of fields, and have no types.
  */
 function formatEssentials(event: TraceEvent): string {
-  const essentials = { ...event, prevented: undefined, keepsCache: undefined, changes: undefined };
+  const essentials = {
+    ...event,
+    prevented: undefined,
+    keepsCache: undefined,
+    changes: undefined,
+    types: undefined,
+    fieldTypes: undefined,
+    effects: event.effects.map((effect) => ({ ...effect, types: undefined })),
+  };
   return JSON.stringify(essentials, (_key, value) => value === UNDEFINED_TEXT ? null : value);
 }
 

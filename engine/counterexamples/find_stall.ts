@@ -8,8 +8,9 @@ import {
   isWrapperTimer,
   runsProgram,
   selectProgramFields,
+  selectProgramTypes,
 } from "../world/provided_code.ts";
-import { describeNode, Recorder } from "../world/recorder.ts";
+import { describeNode, findFieldTypes, Recorder } from "../world/recorder.ts";
 import { toJson } from "../world/to_json.ts";
 import type { World } from "../world/world.ts";
 import { ActivityLog, type NodeActivity, shortenValue } from "./activity_log.ts";
@@ -122,11 +123,14 @@ function findIdleTimer(
 function readFinalState(
   node: NodeId,
   { world, runContext: { guest } }: StallOptions,
-): Pick<StalledNode, "fields" | "timers"> {
+): Pick<StalledNode, "fields" | "fieldTypes" | "timers"> {
   const index = world.indexOf(node);
-  const { provided, timers } = world.states[index];
+  const { provided, process, timers } = world.states[index];
+  const fields = describeNode(guest, world, index);
+  const fieldTypes = selectProgramTypes(provided, findFieldTypes(guest, process.node, fields));
   return {
-    fields: shortenValue(selectProgramFields(provided, describeNode(guest, world, index))),
+    fields: shortenValue(selectProgramFields(provided, fields)),
+    ...fieldTypes && { fieldTypes },
     timers: [...timers.values()].filter(({ name }) => !isWrapperTimer(provided, name))
       .slice(0, TIMERS_MAX)
       .map(({ name, atMs }) => ({ name: String(toJson(name)), inMs: clampMs(atMs - world.nowMs) })),

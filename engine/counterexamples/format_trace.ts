@@ -1,4 +1,5 @@
-import type { NodeId, Trace, TraceEffect, TraceEvent } from "../types.ts";
+import type { DataTypes, NodeId, Trace, TraceEffect, TraceEvent } from "../types.ts";
+import { selectTypes } from "../world/data_types.ts";
 import type { TraceRow } from "./fold_events.ts";
 import { nameNode } from "./name_node.ts";
 
@@ -14,11 +15,19 @@ export interface FormatTraceOptions {
   /** The result of `foldEvents`. Default: each event has its own row. */
   readonly rows?: readonly TraceRow[];
   /** Returns the text of a note, or undefined to print its name and data. */
-  readonly describeNote?: (name: string | undefined, payload: unknown) => string | undefined;
+  readonly describeNote?: (
+    name: string | undefined,
+    payload: unknown,
+    types?: DataTypes,
+  ) => string | undefined;
+  /** Formats data that has types. Default: as JSON, like all other data. */
+  readonly formatTyped?: (data: unknown, types: DataTypes) => string;
 }
 
+type FormatTyped = FormatTraceOptions["formatTyped"];
+
 /** The text at the start of an event's first line, and the columns after it. */
-interface EventFrame extends Pick<FormatTraceOptions, "describeNote"> {
+interface EventFrame extends Pick<FormatTraceOptions, "describeNote" | "formatTyped"> {
   readonly head: string;
   readonly nodes: readonly NodeId[];
   readonly width: number;
@@ -35,7 +44,7 @@ interface EventFrame extends Pick<FormatTraceOptions, "describeNote"> {
  *     >  2  14 ms   |             -> n1>n2#1
  */
 export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): string {
-  const { describeNote } = options;
+  const { describeNote, formatTyped } = options;
   const { nodes, events } = trace;
   const names = nodes.map((id) => nameNode(trace, id));
   const digits = Math.max(3, String(events.at(-1)?.step ?? 0).length);
@@ -61,21 +70,25 @@ export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): str
       continue;
     }
     const head = formatHead(event).padEnd(stepWidth);
-    if (event.node === null) lines.push(`${head}${describeEvent(event)}`);
-    else lines.push(...formatEvent(event, event.node, { head, nodes, width, describeNote }));
+    if (event.node === null) lines.push(`${head}${describeEvent(event, formatTyped)}`);
+    else {lines.push(
+        ...formatEvent(event, event.node, { head, nodes, width, describeNote, formatTyped }),
+      );}
   }
   return lines.map((line) => line.trimEnd()).join("\n");
 }
 
 function formatEvent(event: TraceEvent, node: NodeId, frame: EventFrame): string[] {
-  const { head, nodes, width, describeNote } = frame;
+  const { head, nodes, width, describeNote, formatTyped } = frame;
   const column = Math.max(0, nodes.indexOf(node));
   const formatEffect = (effect: TraceEffect) =>
-    (effect.kind === "note" ? describeNote?.(effect.name, effect.payload) : undefined) ??
-      describeEffect(effect);
-  const texts = [describeEvent(event), ...event.effects.map(formatEffect)];
+    (effect.kind === "note"
+      ? describeNote?.(effect.name, effect.payload, effect.types)
+      : undefined) ??
+      describeEffect(effect, formatTyped);
+  const texts = [describeEvent(event, formatTyped), ...event.effects.map(formatEffect)];
   if (event.threw !== undefined) texts.push(`threw ${event.threw}`);
-  if (event.torn) texts.push(...describeCrash(event, formatEffect));
+  if (event.torn) texts.push(...describeCrash(event, formatEffect, formatTyped));
   const isLast = column === nodes.length - 1;
   // The last column may use the rest of the line; the others must not overlap the next one.
   const textWidth = Math.max(width - 1, isLast ? WIDTH_MAX - head.length - column * width : 0);
@@ -87,19 +100,23 @@ function formatEvent(event: TraceEvent, node: NodeId, frame: EventFrame): string
   });
 }
 
-function describeEvent(event: TraceEvent): string {
-  const { kind, payload, message, node } = event;
+function describeEvent(event: TraceEvent, format: FormatTyped): string {
+  const { kind, payload, types, message, node } = event;
   switch (kind) {
     case "deliver":
-      return `-> ${message} ${formatJsonValue(payload)}`;
+      return `-> ${message} ${formatJsonValue(payload, types, format)}`;
     case "drop":
       return `x ${message} is lost`;
     case "duplicate":
       return `= ${message} is duplicated`;
     case "fire":
       return `! ${payload}`;
-    case "command":
-      return `? ${formatJsonValue((payload as { body?: unknown } | null)?.body ?? payload)}`;
+    case "command": {
+      const body = Object(payload).body ?? payload;
+      return `? ${
+        formatJsonValue(body, body === payload ? types : selectTypes(types, "body"), format)
+      }`;
+    }
     case "cut":
     case "heal": {
       const { from, to } = payload as { from: string[]; to: string[] };
@@ -118,17 +135,18 @@ function describeEvent(event: TraceEvent): string {
 function describeCrash(
   { prevented = [] }: TraceEvent,
   formatEffect: (effect: TraceEffect) => string,
+  format: FormatTyped,
 ): string[] {
   const texts = prevented.map((effect) =>
     effect.kind === "send"
-      ? `send to ${effect.to} ${formatJsonValue(effect.payload)}`
+      ? `send to ${effect.to} ${formatJsonValue(effect.payload, effect.types, format)}`
       : formatEffect(effect)
   );
   return ["CRASH in the middle", ...texts.map((text) => `not done: ${text}`)];
 }
 
-function describeEffect(effect: TraceEffect): string {
-  const { kind, name, payload, message, to } = effect;
+function describeEffect(effect: TraceEffect, format: FormatTyped): string {
+  const { kind, name, payload, types, message, to } = effect;
   switch (kind) {
     case "send":
       return `${message ?? `to ${to}`} ->`;
@@ -139,11 +157,16 @@ function describeEffect(effect: TraceEffect): string {
     case "sync":
       return "sync";
     default:
-      return `${kind} ${name} ${formatJsonValue(payload)}`;
+      return `${kind} ${name} ${formatJsonValue(payload, types, format)}`;
   }
 }
 
-function formatJsonValue(value: unknown): string {
+function formatJsonValue(
+  value: unknown,
+  types: DataTypes | undefined,
+  format: FormatTyped,
+): string {
+  if (types !== undefined && format !== undefined) return format(value, types);
   return JSON.stringify(value)?.replaceAll('"', "") ?? "";
 }
 

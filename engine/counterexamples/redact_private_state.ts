@@ -1,4 +1,4 @@
-import type { TraceEffect, TraceEvent } from "../types.ts";
+import type { DataTypes, TraceEffect, TraceEvent } from "../types.ts";
 
 /** Effects that other nodes or clients can observe: not the program's state, disk or timers. */
 const VISIBLE_EFFECTS: ReadonlySet<TraceEffect["kind"]> = new Set([
@@ -13,7 +13,7 @@ const VISIBLE_EFFECTS: ReadonlySet<TraceEffect["kind"]> = new Set([
  * the solution's implementation. An allowlist: new event fields are hidden by default.
  */
 export function redactPrivateState(event: TraceEvent): TraceEvent {
-  const { step, timeMs, node, kind, causes, from, message, payload, effects, torn } = event;
+  const { step, timeMs, node, kind, causes, from, message, payload, types, effects, torn } = event;
   return {
     step,
     timeMs,
@@ -23,19 +23,38 @@ export function redactPrivateState(event: TraceEvent): TraceEvent {
     from,
     message,
     payload: withoutState(payload),
+    ...describeVisibleTypes(payload, types),
     effects: effects.filter((effect) => VISIBLE_EFFECTS.has(effect.kind)).map(redactEffect),
     changes: [],
     ...torn && { torn },
   };
 }
 
-function redactEffect({ kind, message, to, name, payload }: TraceEffect): TraceEffect {
-  return { kind, message, to, name, payload: withoutState(payload) };
+function redactEffect({ kind, message, to, name, payload, types }: TraceEffect): TraceEffect {
+  return {
+    kind,
+    message,
+    to,
+    name,
+    payload: withoutState(payload),
+    ...describeVisibleTypes(payload, types),
+  };
 }
 
 /** Removes the private state from a replica's message, which has the form `{ state, knows }`. */
 function withoutState(payload: unknown): unknown {
-  if (typeof payload !== "object" || payload === null) return payload;
+  if (!hasState(payload)) return payload;
   const { state: _state, ...rest } = payload as Record<string, unknown>;
-  return "knows" in payload && "state" in payload ? rest : payload;
+  return rest;
+}
+
+/** The types of a replica's state would tell how it is built. */
+function describeVisibleTypes(payload: unknown, types?: DataTypes): { types?: DataTypes } {
+  if (types === undefined) return {};
+  const { state: _state, ...parts } = types.parts ?? {};
+  return { types: hasState(payload) ? { kind: types.kind, parts } : types };
+}
+
+function hasState(payload: unknown): boolean {
+  return "knows" in Object(payload) && "state" in Object(payload);
 }

@@ -6,14 +6,22 @@ import { EVENTS_MAX } from "./events_shown.ts";
 import { type CounterexampleRef, findPlan } from "./find_plan.ts";
 import type { Guest } from "../world/guest.ts";
 import { enabledActions } from "../world/enabled_actions.ts";
-import { describeNode, listProvidedNodes, Recorder } from "../world/recorder.ts";
+import { describeNode, findFieldTypes, listProvidedNodes, Recorder } from "../world/recorder.ts";
 import { replay } from "./replay.ts";
 import { type ExecutedCode, traceFailedCall } from "./trace_failed_call.ts";
 import { NO_EXCEPTION } from "../run_suite.ts";
 import { createWorld } from "../schedulers/run_scenario.ts";
 import { allowsAction } from "../declared_world.ts";
 import { type RunContext, scenarioOfRun, type Suite } from "../suite.ts";
-import type { Action, Counterexample, Monitor, NodeId, Schedule, TraceEvent } from "../types.ts";
+import type {
+  Action,
+  Counterexample,
+  DataTypes,
+  Monitor,
+  NodeId,
+  Schedule,
+  TraceEvent,
+} from "../types.ts";
 import type { World } from "../world/world.ts";
 
 /** Maximum number of events in a replay of a short run. That of a long run may be twice as long. */
@@ -62,6 +70,7 @@ export interface ReplayedRun {
 export interface InitialNodeState {
   readonly node: NodeId;
   readonly fields: unknown;
+  readonly fieldTypes?: DataTypes;
   /** When each of its timers is due, in virtual milliseconds. */
   readonly timers: readonly { readonly name: string; readonly atMs: number }[];
 }
@@ -319,7 +328,9 @@ function recordInitialState(
   { node, index }: { readonly node: NodeId; readonly index: number },
 ): InitialNodeState {
   const timers = [...world.states[index].timers.values()].map(({ name, atMs }) => ({ name, atMs }));
-  return { node, fields: describeNode(guest, world, index), timers };
+  const fields = describeNode(guest, world, index);
+  const fieldTypes = findFieldTypes(guest, world.states[index].process.node, fields);
+  return { node, fields, ...fieldTypes && { fieldTypes }, timers };
 }
 
 /** Returns the result of each check that watches the run, the failed one first. */

@@ -1,5 +1,6 @@
 /** Counts what the nodes of a stalled run tried, what they were answered, and what was lost. */
 import type { Exchange, LostMessage, NodeId, TalliedMessages } from "../types.ts";
+import { describePayload } from "../world/notation.ts";
 import { toJson } from "../world/to_json.ts";
 import { shortenValue } from "./activity_log.ts";
 import type { LoggedMessage } from "./message_log.ts";
@@ -73,7 +74,7 @@ export function listLosses(messages: Series): LostMessage[] {
     return [{
       from,
       to,
-      payload: shortenValue(toJson(payload)),
+      ...describeBriefly(payload),
       sentStep,
       lostStep: dropStep!,
       earlierCount: series.filter((each) => each !== lost && each.digest === lost.digest).length,
@@ -108,9 +109,14 @@ function tally(series: Series): TalliedMessages {
   const last = series.at(-1)!;
   return {
     count: series.length,
-    payload: shortenValue(toJson(last.payload)),
+    ...describeBriefly(last.payload),
     ...series.every(({ digest }) => digest === last.digest) && { areEqual: true },
   };
+}
+
+function describeBriefly(message: unknown): Pick<TalliedMessages, "payload" | "types"> {
+  const described = describePayload(message);
+  return { ...described, payload: shortenValue(described.payload) };
 }
 
 function listAnswers(series: Series): LoggedMessage[] {

@@ -1,4 +1,6 @@
 import type { Data } from "../types.ts";
+import { notation } from "../world/notation.ts";
+import { parseCanonicalText } from "./parse_canonical_text.ts";
 
 /**
  * Serializes a value so that equal data gives equal text: ignores the order of keys and entries,
@@ -48,9 +50,11 @@ function canonicalObject(value: object): string {
 /** Maximum number of characters of a value in a violation's message. */
 const SHOWN_LENGTH_MAX = 60;
 
-/** Shortens a canonical text so that it fits into a violation's message. */
+/** Shortens a canonical text for a violation's message, in the language of the program under test. */
 export function formatValue(text: string): string {
-  return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
+  const parsed = notation && parseCanonicalText(text);
+  const shown = parsed ? notation!.format(parsed.value) : text;
+  return shown.length > SHOWN_LENGTH_MAX ? `${shown.slice(0, SHOWN_LENGTH_MAX)}…` : shown;
 }
 
 /** Matches the canonical text of a complete client command, and captures its body and id. */

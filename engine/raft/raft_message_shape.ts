@@ -1,4 +1,5 @@
 import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { notation } from "../world/notation.ts";
 
 /**
  * Checks that the program's messages have the fields that figure 2 of the Raft paper gives them:
@@ -93,6 +94,9 @@ const SHOWN_LENGTH_MAX = 30;
 
 function formatField(value: Data): string {
   if (typeof value === "string") return JSON.stringify(value.slice(0, SHOWN_LENGTH_MAX));
+  if (notation && typeof value !== "object" && typeof value !== "string") {
+    return notation.format(value);
+  }
   if (typeof value === "bigint") return `the BigInt ${String(value).slice(0, SHOWN_LENGTH_MAX)}n`;
   return typeof value === "object" && value !== null ? "an object" : String(value);
 }

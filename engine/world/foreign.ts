@@ -8,6 +8,10 @@ import type { Data } from "../types.ts";
 export abstract class ForeignObject {
   /** Returns a copy of its fields, which a trace shows. */
   abstract readFields(): unknown;
+  /** Returns the same copy with type labels, which only a trace needs. */
+  readLabeledFields(): unknown {
+    return this.readFields();
+  }
   /**
    * Returns an independent copy.
    *
@@ -29,7 +33,7 @@ export const mirrors = new Map<object, { read(): Data }>();
 
 /**
  * Wraps data whose type JavaScript lacks, so that it keeps the type on its way to another node: a
- * tuple becomes `{"(tuple)": [1, 2]}`. Traces and sentences show only the content.
+ * tuple becomes `{"(tuple)": [1, 2]}`. A trace has the content, and the type beside it.
  */
 export function addTypeLabel(type: string, content: Data): Data {
   return { [`(${type})`]: content };

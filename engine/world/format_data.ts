@@ -1,11 +1,14 @@
 import type { Data } from "../types.ts";
 import { readTypeLabel } from "./foreign.ts";
+import { notation } from "./notation.ts";
 
 /**
- * Formats a value for a sentence, like a browser's console: `Map {"n3": 1}`. Values that a program
- * could distinguish get different texts. Expects output of `copyData`.
+ * Formats a value for a sentence, in the language of the program under test. For TypeScript, that is
+ * like a browser's console: `Map {"n3": 1}`. Values that a program could distinguish get different
+ * texts. Expects output of `copyData`.
  */
 export function formatData(value: Data): string {
+  if (notation !== undefined) return notation.format(value);
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value !== "object" || value === null) return Object.is(value, -0) ? "-0" : `${value}`;

@@ -1,4 +1,5 @@
 import type { Data, Outcome, SourcePosition } from "../types.ts";
+import type { Notation } from "./notation.ts";
 
 /**
  * An untrusted program under test. Implemented by each folder of `languages/`, with a fuel
@@ -10,6 +11,8 @@ export interface Guest {
   readonly source: string;
   /** The numbers that the code contains. Default: those in `source`, read as TypeScript. */
   readonly literals?: readonly number[];
+  /** The way in which its language writes data. Default: that of TypeScript. */
+  readonly notation?: Notation;
   /**
    * Evaluates the program. Each call creates new state that no other call shares. Throws
    * `GuestError`.

@@ -1,13 +1,17 @@
 import {
   type Action,
   type Command,
+  type DataTypes,
   type Effect,
+  type ProvidedCode,
   type Trace,
   TRACE_VERSION,
   type TraceEffect,
   type TraceEvent,
 } from "../types.ts";
 import { callGuest, type Guest, GuestExceptionError } from "./guest.ts";
+import { describePayload } from "./notation.ts";
+import { isProvidedKey, isProvidedMessage } from "./provided_code.ts";
 import { changesBetween, type Json, toJson } from "./to_json.ts";
 import type { PendingEvent, World } from "./world.ts";
 
@@ -36,6 +40,8 @@ export class Recorder {
   readonly #guest: Guest;
   readonly #eventsMax: number;
   readonly #states = new Map<string, Json>();
+  /** By node: the last `fieldTypes` in the trace, as JSON. */
+  readonly #fieldTypes = new Map<string, string | undefined>();
   #draft: EventDraft | undefined;
   #previousStep = 0;
 
@@ -95,7 +101,7 @@ export class Recorder {
       () => ({ kind: "command", node, command, ...createTiming(world, torn) }),
     );
     const draft = this.#beginEvent(world, "command", node, torn);
-    if (draft !== undefined) draft.payload = toJson(command);
+    if (draft !== undefined) Object.assign(draft, describePayload(command));
   }
 
   crash(world: World, index: number, losesUnsynced: boolean): void {
@@ -140,14 +146,16 @@ export class Recorder {
   }
 
   effect(world: World, effect: Effect, sent: PendingEvent | undefined): void {
-    this.#draft?.effects.push(describeEffect(world, effect, sent));
+    this.#draft?.effects.push(describeEffect(world, effect, { code: this.#findCode(world), sent }));
   }
 
   /** Called when a node crashes inside a handler, with the effects that do not happen. */
   tear(world: World, effects: readonly Effect[]): void {
     if (this.#draft === undefined) return;
     this.#draft.prevented = effects.map((effect) =>
-      "key" in effect ? { kind: effect.kind, name: effect.key } : describeEffect(world, effect)
+      "key" in effect
+        ? { kind: effect.kind, name: effect.key }
+        : describeEffect(world, effect, { code: this.#findCode(world) })
     );
     if (world.faults.tornKeepsCache) this.#draft.keepsCache = true;
   }
@@ -165,7 +173,17 @@ export class Recorder {
     const state = describeNode(this.#guest, world, index);
     const before = this.#states.get(id) ?? {};
     this.#states.set(id, state);
-    if (this.#draft?.node === id) this.#draft.changes = changesBetween(before, state);
+    if (this.#draft?.node !== id) return;
+    this.#draft.changes = changesBetween(before, state);
+    const fieldTypes = findFieldTypes(this.#guest, world.states[index].process.node, state);
+    const text = JSON.stringify(fieldTypes);
+    if (text !== this.#fieldTypes.get(id)) this.#draft.fieldTypes = fieldTypes;
+    this.#fieldTypes.set(id, text);
+  }
+
+  /** Returns the exercise's code at the node of the current event, if it has any. */
+  #findCode(world: World): ProvidedCode | undefined {
+    return world.states[world.indexOf(this.#draft?.node ?? "")]?.provided;
   }
 
   get #isFull(): boolean {
@@ -205,6 +223,7 @@ export class Recorder {
       changes: [],
     };
     if (node !== null) addCause(draft, this.#previousStep);
+    if (node !== null && this.#guest.notation) draft.types = {};
     if (torn !== undefined) draft.torn = true;
     this.#draft = draft;
     this.events.push(draft);
@@ -235,6 +254,21 @@ export function describeNode(guest: Guest, world: World, index: number): Json {
   }
 }
 
+/** Returns the types of `fields`, the result of `describeNode`, if the language has its own. */
+export function findFieldTypes(
+  guest: Guest,
+  node: object | undefined,
+  fields: Json,
+): DataTypes | undefined {
+  const { notation } = guest;
+  try {
+    return notation && callGuest(guest, () => notation.findTypes(node, fields));
+  } catch (error) {
+    if (error instanceof GuestExceptionError) return {};
+    throw error;
+  }
+}
+
 function addCause(draft: EventDraft, step: number): void {
   if (step > 0 && !draft.causes.includes(step)) draft.causes.push(step);
 }
@@ -246,16 +280,27 @@ function createTiming(world: World, torn: number | undefined): { atMs: number; t
 function describeMessage(world: World, message: PendingEvent): Partial<EventDraft> {
   const from = world.nodes[message.from];
   const name = `${from}>${world.nodes[message.node]}#${message.ordinal}`;
-  return { from, message: name, payload: toJson(message.payload) };
+  const code = world.states[message.from].provided;
+  const isProvided = isProvidedMessage(code, world.nodes[message.node], message.payload);
+  return { from, message: name, ...describePayload(message.payload, isProvided) };
 }
 
-function describeEffect(world: World, effect: Effect, sent?: PendingEvent): TraceEffect {
+function describeEffect(
+  world: World,
+  effect: Effect,
+  { code, sent }: { readonly code?: ProvidedCode; readonly sent?: PendingEvent },
+): TraceEffect {
   switch (effect.kind) {
     case "send": {
       const message = sent === undefined
         ? null
         : `${world.nodes[sent.from]}>${effect.to}#${sent.ordinal}`;
-      return { kind: "send", message, to: effect.to, payload: toJson(effect.message) };
+      return {
+        kind: "send",
+        message,
+        to: effect.to,
+        ...describePayload(effect.message, isProvidedMessage(code, effect.to, effect.message)),
+      };
     }
     case "setTimer":
       return { kind: "setTimer", name: effect.name, payload: effect.delayMs };
@@ -263,14 +308,18 @@ function describeEffect(world: World, effect: Effect, sent?: PendingEvent): Trac
       return { kind: "clearTimer", name: effect.name };
     case "save":
     case "write":
-      return { kind: effect.kind, name: effect.key, payload: toJson(effect.value) };
+      return {
+        kind: effect.kind,
+        name: effect.key,
+        ...describePayload(effect.value, isProvidedKey(code, effect.key)),
+      };
     case "sync":
       return { kind: "sync" };
     case "apply":
-      return { kind: "apply", name: String(effect.index), payload: toJson(effect.command) };
+      return { kind: "apply", name: String(effect.index), ...describePayload(effect.command) };
     case "reply":
-      return { kind: "reply", name: effect.id, payload: toJson(effect.result) };
+      return { kind: "reply", name: effect.id, ...describePayload(effect.result) };
     case "note":
-      return { kind: "note", name: effect.label, payload: toJson(effect.data) };
+      return { kind: "note", name: effect.label, ...describePayload(effect.data) };
   }
 }

@@ -18,6 +18,7 @@ import { digest } from "./encode.ts";
 import { EventQueue } from "./event_queue.ts";
 import { type FaultProfile, faultsOfLink, type LinkFaults, NO_FAULTS } from "./fault_profile.ts";
 import { type Exports, type Guest, GuestExceptionError, LimitExceededError } from "./guest.ts";
+import { setNotation } from "./notation.ts";
 import { Process } from "./process.ts";
 import { findProvidedCode } from "./provided_code.ts";
 import { Random } from "./random.ts";
@@ -172,6 +173,7 @@ export class World {
     if (count < 1 || count > NODES_MAX) {
       throw new RangeError(`Cannot start a world with ${count} nodes: expected 1 to ${NODES_MAX}`);
     }
+    setNotation(options.guest.notation);
     this.#options = options;
     this.nodes = options.nodes;
     this.faults = { ...NO_FAULTS, ...options.faults };

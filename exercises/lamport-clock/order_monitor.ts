@@ -1,6 +1,7 @@
 import {
   callGuest,
   copyData,
+  formatData,
   type Guest,
   GuestExceptionError,
   type Moment,
@@ -121,6 +122,7 @@ export function describeEvent(event: ClockEvent): string {
 /** Formats a result of `compare` for a message. */
 export function quote(answer: unknown): string {
   if (typeof answer === "string") return `"${answer.slice(0, 30)}"`;
+  if (typeof answer === "boolean") return formatData(answer);
   return typeof answer === "object" && answer !== null ? "an object" : String(answer);
 }
 

@@ -1,6 +1,7 @@
 import {
   callGuest,
   copyData,
+  formatData,
   GuestExceptionError,
   type Moment,
   type Monitor,
@@ -222,5 +223,6 @@ function describeOrder(order: HappensBeforeOrder, one: HistoryEvent, other: Hist
 /** Formats a function's result for a message. */
 export function quote(answer: unknown): string {
   if (typeof answer === "string") return `"${answer.slice(0, 30)}"`;
+  if (typeof answer === "boolean") return formatData(answer);
   return typeof answer === "object" && answer !== null ? "an object" : String(answer);
 }

@@ -64,7 +64,9 @@ function Cluster({ recording, loadFailure, retry }: {
   const scene = useRecordedScene(useScene(setup), recording);
   const failure = loadFailure ?? recording?.failure ?? "";
   if (failure !== "") return <Failure reason={failure} retry={retry} />;
-  const notice = recording === undefined ? "Starting your program…" : describeEnd(scene.simulation);
+  const notice = recording === undefined
+    ? "Starting your program…"
+    : describeEnd(scene.simulation, recording);
   return (
     <ClusterFigure
       scene={{
@@ -78,10 +80,11 @@ function Cluster({ recording, loadFailure, retry }: {
 }
 
 /** Says why the run cannot go on, if it has ended. */
-function describeEnd({ world, nowMs }: Simulation): string | undefined {
+function describeEnd({ world, nowMs }: Simulation, { options }: Recording): string | undefined {
   const thrown = world.exception?.exception;
   if (thrown !== undefined) {
-    return `The run has stopped, because your program threw on ${thrown.node}: ${thrown.text}`;
+    const verb = options.language === "python" ? "raised an exception" : "threw";
+    return `The run has stopped, because your program ${verb} on ${thrown.node}: ${thrown.text}`;
   }
   return nowMs < RUN_MS_MAX ? undefined : "This run is over. Use the round arrow to start again.";
 }

@@ -39,7 +39,8 @@ export function useOwnRaft(): OwnRaftState {
       setState({ program });
       if (program === null) return;
       client = new RunClient(() => startWorker(RAFT_EXERCISE, program.language));
-      const recording = new Recording({ client, source: program.source, setup: IDLE_SETUP });
+      const { source, language } = program;
+      const recording = new Recording({ client, source, language, setup: IDLE_SETUP });
       await recording.record([], 0);
       setState({ program, recording });
     };

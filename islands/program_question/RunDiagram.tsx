@@ -28,7 +28,7 @@ interface RunDiagramProps {
 export function RunDiagram({ run, start: fields, options, step }: RunDiagramProps) {
   const { events } = run.trace;
   const { start, ...parts } = useMemo(() => {
-    const start = fields.map(({ node, fields }) => ({ node, fields, timers: [] }));
+    const start = fields.map((each) => ({ fields: undefined, ...each, timers: [] }));
     return {
       start,
       // The diagram heeds named steps only in a run with a culprit. No step has this number.

@@ -1,6 +1,6 @@
 /** The words of a question about a learner's program. */
 import { isUndefined, type Phrase } from "@/components/describe_event.ts";
-import { formatData } from "@/components/format_trace_data.ts";
+import { formatData, unwrapFields } from "@/components/format_trace_data.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace } from "@/engine/types.ts";
 import type { Change } from "@/languages/changes.ts";
@@ -57,7 +57,7 @@ export function introduceChange({ change, differences }: Outcome): string {
 }
 
 function describeDifference(difference: Difference, trace: Trace): Phrase {
-  const { kind, name, how, payload } = difference;
+  const { kind, name, how, payload, types } = difference;
   if (kind === "send") return describeMessage(difference, trace);
   if (kind === "fire") return { text: `does nothing: its timer “${name}” isn't set`, data: "" };
   const [does, doesNot] = {
@@ -66,14 +66,16 @@ function describeDifference(difference: Difference, trace: Trace): Phrase {
     note: NOTE_TEXTS.get(name) ?? [`notes “${name}”`, `doesn't note “${name}”`],
   }[kind];
   const text = how === "missing" ? doesNot : does;
-  const data = isUndefined(payload) && how !== "altered" ? "" : formatData(payload);
+  const data = isUndefined(payload, types) && how !== "altered" ? "" : formatData(payload, types);
   return { text: kind === "note" || data === "" ? text : `${text} with`, data };
 }
 
-function describeMessage({ name, to, how, payload }: Difference, trace: Trace): Phrase {
+function describeMessage({ name, to, how, payload, types }: Difference, trace: Trace): Phrase {
   const receivers = LIST_FORMAT.format(to.map((node) => nameNode(trace, node)));
-  const message = `${name || "a message"} to ${receivers}`;
-  const data = formatData(payload).replace(/^\{(.*)\}$/s, "$1");
+  const type = types?.kind === "instance" ? types.name : name;
+  const message = `${type || "a message"} to ${receivers}`;
+  const text = formatData(payload, types);
+  const data = types?.kind === "set" ? text : unwrapFields(text, types);
   const verb = how === "missing" ? "doesn't send" : "sends";
   return { text: `${verb} ${message}${data === "" ? "" : " with"}`, data };
 }

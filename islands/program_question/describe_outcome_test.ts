@@ -38,3 +38,14 @@ Deno.test("a wrong option's reason fits where the change really shows", () => {
   assert.match(explain(3, 4), /nobody would notice a difference in step 3/);
   assert.equal(introduceChange(options[0]), "Your choice is what happens without line 7:");
 });
+
+Deno.test("an option about a program in Python has its class and its values", () => {
+  const types = { kind: "instance", name: "Put", parts: { seen: { kind: "set" } } } as const;
+  const payload = { seen: [], last: null };
+  const differences = [{ kind: "send", name: "put", to: ["n2"], how: "altered", payload, types }];
+  const trace = { events: [{ node: "n1" }] };
+
+  assert.deepEqual(describeOutcome({ step: 1, differences } as never, trace as never), [
+    { text: "In step 1, n1 sends Put to n2 with", data: "seen=set(), last=None" },
+  ]);
+});

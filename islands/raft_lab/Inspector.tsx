@@ -1,25 +1,30 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { LanguageName } from "@/languages/languages.ts";
 import { createSvgButtonProps } from "../figures/kit/scene/button_props.ts";
 import { placeMessage } from "../figures/kit/scene/Messages.tsx";
 import { NODE_RADIUS } from "../figures/kit/scene/NodeDisk.tsx";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
+import { useLanguage } from "../use_language.ts";
 import { describeMessage, inspect, type Inspected, nameMessage } from "./inspect.ts";
 
 /** Values with more characters get a row of their own. */
 const SHORT_VALUE_LENGTH_MAX = 13;
 
 /** Shows the fields of a server or a message, and follows them as time passes. */
-export function Inspector({ scene, inspected, close }: {
+export function Inspector({ scene, inspected, language, close }: {
   scene: Scene;
   inspected: Inspected;
+  /** The language of the program. Default: the one that the learner has chosen. */
+  language?: LanguageName;
   close: () => void;
 }) {
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     panel.current!.scrollIntoView({ block: "nearest" });
   }, [inspected]);
-  const { title, fields, note } = inspect(scene.simulation, inspected);
+  const [chosenLanguage] = useLanguage();
+  const { title, fields, note } = inspect(scene.simulation, inspected, language ?? chosenLanguage);
   return (
     <section ref={panel} aria-label="Inspector" class="lab-inspector">
       <div>

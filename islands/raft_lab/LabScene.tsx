@@ -78,6 +78,7 @@ export function LabScene(props: LabSceneProps) {
               <Inspector
                 scene={scene}
                 inspected={inspected}
+                language={recording?.options.language}
                 close={() => setInspected()}
               />
             )}

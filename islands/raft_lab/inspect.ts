@@ -1,8 +1,12 @@
+import { formatData } from "@/components/format_trace_data.ts";
 import { type Json, toJson } from "@/engine/world/to_json.ts";
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { LanguageName } from "@/languages/languages.ts";
+import { toSnakeCase } from "@/languages/python/spell_data.ts";
 import { findProgram } from "../figures/kit/moves.ts";
 import type { RaftState } from "../figures/kit/raft_state.ts";
 import type { Simulation } from "../figures/kit/scene/simulation.ts";
+import { RAFT_NOTATION, translateKey } from "./raft_notation.ts";
 
 /** The server (by its index) or the message that the reader inspects. */
 export type Inspected = number | PendingEvent;
@@ -19,10 +23,16 @@ type Field = readonly [name: string, value: string];
 /** Of a recorded program, the lab knows neither the vote nor a leader's indexes. */
 type KnownState = Partial<RaftState & { readonly nextIndex: RaftState["matchIndex"] }>;
 
-export function inspect(simulation: Simulation, inspected: Inspected): Inspection {
+/** @param language the language whose names and values to show. Default: TypeScript. */
+export function inspect(
+  simulation: Simulation,
+  inspected: Inspected,
+  language?: LanguageName,
+): Inspection {
+  const isPython = language === "python";
   return typeof inspected === "number"
-    ? inspectServer(simulation, inspected)
-    : inspectMessage(simulation, inspected);
+    ? inspectServer(simulation, inspected, isPython)
+    : inspectMessage(simulation, inspected, isPython);
 }
 
 /** Returns a name for a message that stays the same when the run is replayed. */
@@ -37,12 +47,12 @@ export function describeMessage({ world }: Simulation, message: PendingEvent): s
   return `${kind} from ${world.nodes[message.from]} to ${world.nodes[message.node]}`;
 }
 
-function inspectServer({ world, nowMs }: Simulation, node: number): Inspection {
+function inspectServer({ world, nowMs }: Simulation, node: number, isPython: boolean): Inspection {
   const title = `Server ${world.nodes[node]}`;
   const { process, timers } = world.states[node];
   const state = findProgram<KnownState>(world, world.nodes[node]);
   if (state === undefined) {
-    const fields = listStateFields(process.read("state") as KnownState | undefined ?? {});
+    const fields = listStateFields(process.read("state") as KnownState | undefined ?? {}, isPython);
     const note = fields.length > 0 ? "It is down. This is what its disk holds." : "It is down.";
     return { title, fields, note };
   }
@@ -52,12 +62,12 @@ function inspectServer({ world, nowMs }: Simulation, node: number): Inspection {
   ]);
   return {
     title,
-    fields: [...listStateFields(state), ...timerFields],
+    fields: [...listStateFields(state, isPython), ...timerFields],
     note: "votedFor" in state ? undefined : "The lab cannot see this program’s other fields.",
   };
 }
 
-function listStateFields(state: KnownState): Field[] {
+function listStateFields(state: KnownState, isPython: boolean): Field[] {
   const { role, term, votedFor, votes, log, commitIndex, nextIndex, matchIndex } = state;
   return Object.entries({
     role,
@@ -68,10 +78,18 @@ function listStateFields(state: KnownState): Field[] {
     commitIndex,
     ...role === "leader" && { nextIndex, matchIndex },
   }).filter(([, value]) => value !== undefined)
-    .map(([name, value]) => [name, formatValue(toJson(value))]);
+    .map(([name, value]) =>
+      isPython
+        ? [toSnakeCase(name), typeof value === "string" ? value : formatPythonValue(value)]
+        : [name, formatValue(toJson(value))]
+    );
 }
 
-function inspectMessage(simulation: Simulation, inspected: PendingEvent): Inspection {
+function inspectMessage(
+  simulation: Simulation,
+  inspected: PendingEvent,
+  isPython: boolean,
+): Inspection {
   const inFlight = simulation.messages().find((each) =>
     nameMessage(each) === nameMessage(inspected)
   );
@@ -80,11 +98,27 @@ function inspectMessage(simulation: Simulation, inspected: PendingEvent): Inspec
   const fields = isRecord(payload) ? Object.entries(payload) : [["value", payload] as const];
   return {
     title: describeMessage(simulation, message),
-    fields: fields.map(([name, value]) => [name, formatValue(value)]),
+    fields: isPython
+      ? listPythonFields(message.payload, payload)
+      : fields.map(([name, value]) => [name, formatValue(value)]),
     note: inFlight === undefined
       ? "It is not on its way at this moment."
       : `It is due in ${Math.ceil(inFlight.atMs - simulation.nowMs)} ms.`,
   };
+}
+
+/** Lists the attributes of an instance, whose class is in the title, or else the value itself. */
+function listPythonFields(message: unknown, json: Json): Field[] {
+  const { kind, constants = [] } = RAFT_NOTATION.findTypes(message, json);
+  if (kind !== "instance") return [["value", formatPythonValue(message)]];
+  return Object.keys(Object(json)).filter((key) => !constants.includes(key))
+    .map((key) => [translateKey(key), formatPythonValue(Object(message)[key])]);
+}
+
+/** A shared program may send any value, so this formats it as a trace does, within its limits. */
+function formatPythonValue(value: unknown): string {
+  const json = toJson(value);
+  return formatData(json, RAFT_NOTATION.findTypes(value, json));
 }
 
 function isRecord(value: Json): value is Readonly<Record<string, Json>> {

@@ -65,3 +65,16 @@ Deno.test("a learner's program may send anything as a message", () => {
     assert.deepEqual(readFields(simulation, message), { value: text });
   }
 });
+
+Deno.test("in Python, servers and messages have Python's names and values", () => {
+  const simulation = play("0t1.0c13.60m1", 60);
+  const message = simulation.messages().findLast(({ node }) => node === 1)!;
+
+  const read = (inspected: Inspected) =>
+    Object.fromEntries(inspect(simulation, inspected, "python").fields);
+
+  assert.equal(read(0).voted_for, "n1");
+  assert.equal(read(0).match_index, '{"n2": 0, "n3": 0}');
+  assert.equal(read(message).leader_id, '"n1"');
+  assert.match(read(message).entries, /^\[Entry\(term=1, command="\w+"\)\]$/);
+});

@@ -1,6 +1,7 @@
 import type { Context, Node } from "@/engine/types.ts";
 import type { Exports, Guest } from "@/engine/world/guest.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
+import type { LanguageName } from "@/languages/languages.ts";
 import type { SimulationSetup, TimedAction } from "../figures/kit/scene/simulation.ts";
 import type { HandlerCall } from "../run/record_cluster.ts";
 import type { RunClient } from "../run/run_client.ts";
@@ -12,6 +13,8 @@ export interface RecordingOptions {
   /** Runs the program in a worker, or on the server. */
   readonly client: Pick<RunClient, "cluster">;
   readonly source: string;
+  /** Default: TypeScript. */
+  readonly language?: LanguageName;
   /** Setup of the simulation, except for the program. */
   readonly setup: SimulationSetup;
 }

@@ -135,7 +135,7 @@ function useRecorder() {
       worker.current = { key, client: new RunClient(startWorker) };
     }
     const setup = createLabSetup(lab);
-    const recording = new Recording({ client: worker.current.client, source, setup });
+    const recording = new Recording({ client: worker.current.client, source, language, setup });
     await recording.record([], setup.startMs ?? 0);
     return recording;
   };

@@ -5,6 +5,7 @@ import type { SceneAction, Simulation, TimedAction } from "../figures/kit/scene/
 import { type Scene, useScene } from "../figures/kit/scene/use_scene.ts";
 import { isAnyPropertyBroken } from "./bug_goals.ts";
 import { createLabSetup, isTaskLab, type LabState } from "./lab.ts";
+import { describeInPython } from "./raft_notation.ts";
 import type { Recording } from "./recording.ts";
 import { useRecordedScene } from "./use_recorded_scene.ts";
 
@@ -30,7 +31,10 @@ interface Notice {
  * can read it and prepare the first election.
  */
 export function useLabScene(lab: LabState, recording: Recording | undefined, speed: number) {
-  const setup = useMemo(() => ({ ...createLabSetup(lab), ...recording?.setup }), [lab, recording]);
+  const setup = useMemo(() => {
+    const setup = { ...createLabSetup(lab), ...recording?.setup };
+    return recording?.options.language === "python" ? describeInPython(setup) : setup;
+  }, [lab, recording]);
   const recordedScene = useRecordedScene(useScene(setup, speed), recording);
   const { simulation } = recordedScene;
   const { world, nowMs } = simulation;

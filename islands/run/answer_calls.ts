@@ -11,7 +11,7 @@ import type {
   ProgramCall,
   ProgramSource,
 } from "./call_protocol.ts";
-import { formatCall, type Notation } from "./format_call.ts";
+import { formatCall, type Notation, translateText } from "./format_call.ts";
 import type { Runtime } from "./runtime.ts";
 import { toErrorOutcome } from "./to_error_outcome.ts";
 
@@ -121,7 +121,8 @@ function runMetered<Result>(
     }
     guest.leave("thrown" in ending ? ending.thrown : undefined);
     if ("thrown" in ending) {
-      throw new CallError(`${formatCall(call, program)} threw ${guest.explain(ending.thrown)}.`);
+      const verb = translateText("threw", program);
+      throw new CallError(`${formatCall(call, program)} ${verb} ${guest.explain(ending.thrown)}.`);
     }
   } catch (error) {
     if (!(error instanceof LimitExceededError)) throw error;

@@ -1,7 +1,8 @@
 import type { Data } from "@/engine/types.ts";
 import { formatData } from "@/engine/world/format_data.ts";
+import { PythonNotation } from "@/languages/python/notation.ts";
+import { readApiClasses } from "@/languages/python/read_api_classes.ts";
 import type { Call } from "./call_protocol.ts";
-import { formatPythonData } from "./format_python_data.ts";
 import type { Runtime } from "./runtime.ts";
 
 const SHOWN_LENGTH_MAX = 120;
@@ -17,7 +18,9 @@ export function formatCall({ name, args }: Call, notation: Notation): string {
 
 /** Formats a value for a message, and cuts off a long one. */
 export function formatShortData(value: Data, { language, api }: Notation): string {
-  const text = language.name === "python" ? formatPythonData(value, api) : formatData(value);
+  const text = language.name === "python"
+    ? new PythonNotation(readApiClasses(api)).format(value)
+    : formatData(value);
   return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
 }
 

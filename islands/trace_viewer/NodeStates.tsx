@@ -1,7 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { DataText } from "@/components/DataText.tsx";
 import { formatDataBriefly } from "@/components/format_trace_data.ts";
-import type { TraceEvent } from "@/engine/types.ts";
+import type { DataTypes, TraceEvent } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
 import type { MessagePath } from "./collect_messages.ts";
 import { formatShort } from "./label_event.ts";
 import { type ClusterState, hasLateTimer, isTimerLate, type NodeView } from "./cluster_state.ts";
@@ -58,9 +59,9 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
             {inFlight.length === 1 ? "1 message" : `${inFlight.length} messages`} in flight
           </summary>
           <ul class="mt-1 space-y-1">
-            {inFlight.map(({ name, payload }) => (
+            {inFlight.map(({ name, payload, types }) => (
               <li key={name} class="break-words font-mono text-[0.8125rem]">
-                <strong>{name}</strong> <DataText text={formatDataBriefly(payload)} />
+                <strong>{name}</strong> <DataText text={formatDataBriefly(payload, types)} />
               </li>
             ))}
           </ul>
@@ -106,19 +107,23 @@ function NodeState({ view, event, nowMs }: {
             <div key={name} class={change === undefined ? "" : "trace-changed"}>
               <dt>{name}</dt>
               <dd>
-                <DataText text={formatField(value)} />
+                <DataText text={formatField(value, selectTypes(view.fieldTypes, name))} />
                 {change !== undefined && !isRestart && (
-                  <PreviousValue name={name} change={change} />
+                  <PreviousValue
+                    name={name}
+                    change={change}
+                    types={selectTypes(view.earlierFieldTypes ?? (view.fieldTypes && {}), name)}
+                  />
                 )}
               </dd>
             </div>
           );
         })}
-        {[...disk].map(([key, { value, isDurable }]) => (
+        {[...disk].map(([key, { value, types, isDurable }]) => (
           <div key={`disk ${key}`} class={writtenKeys.has(key) ? "trace-changed" : ""}>
             <dt>disk: {key}</dt>
             <dd>
-              <DataText text={formatDataBriefly(value)} />
+              <DataText text={formatDataBriefly(value, types)} />
               {isDurable ? "" : " (not synced)"}
             </dd>
           </div>
@@ -135,23 +140,26 @@ function NodeState({ view, event, nowMs }: {
 }
 
 /** Formats a log as its commands and terms, and any other value as data. */
-function formatField(value: unknown): string {
+function formatField(value: unknown, types?: DataTypes): string {
   const isLog = Array.isArray(value) && value.length > 0 &&
     value.every((entry) => Object(entry).term !== undefined && Object(entry).command !== undefined);
-  if (!isLog) return formatDataBriefly(value);
-  return value.map(({ term, command }) => `${formatShort(command)} (term ${term})`).join(", ");
+  if (!isLog) return formatDataBriefly(value, types);
+  return value.map(({ term, command }, index) =>
+    `${formatShort(command, selectTypes(types, `${index}`, "command"))} (term ${term})`
+  ).join(", ");
 }
 
 /** Previous value of a field, if it is short enough to compare. */
-function PreviousValue({ name, change: { path, before } }: {
+function PreviousValue({ name, change: { path, before }, types }: {
   name: string;
+  types?: DataTypes;
   change: TraceEvent["changes"][number];
 }) {
   const isPlain = path === name && (typeof before !== "object" || before === null);
   return (
     <span class="trace-before">
       {isPlain
-        ? <DataText text={`was ${formatDataBriefly(before)}`} />
+        ? <DataText text={`was ${formatDataBriefly(before, types)}`} />
         : <span class="sr-only">(changed)</span>}
     </span>
   );

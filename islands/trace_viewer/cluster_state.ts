@@ -2,6 +2,7 @@ import type { InitialNodeState } from "@/engine/counterexamples/replay_request.t
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type {
   Counterexample,
+  DataTypes,
   NodeId,
   ProvidedCode,
   TraceEffect,
@@ -13,6 +14,7 @@ import { findScriptedPeers } from "./scripted_peers.ts";
 /** A value that a node has written to its disk. */
 export interface StoredValue {
   readonly value: unknown;
+  readonly types?: DataTypes;
   /** False if a power failure would still lose it. */
   readonly isDurable: boolean;
 }
@@ -32,11 +34,16 @@ export interface NodeView {
    * changes.
    */
   fields: Map<string, unknown>;
+  fieldTypes?: DataTypes;
+  /** Types of the fields before the node's latest event. */
+  earlierFieldTypes?: DataTypes;
   readonly disk: Map<string, StoredValue>;
   /** Time at which each timer fires, by name, in virtual milliseconds. */
   readonly timers: Map<string, number>;
   /** Data of the program's latest note for each label. */
   readonly notes: Map<string, unknown>;
+  /** Types of those notes. Absent if none has any. */
+  noteTypes?: DataTypes;
 }
 
 /** The state of all nodes after an event. */
@@ -151,6 +158,7 @@ function createInitialView(
     isRunning: true,
     isPaused: false,
     fields: new Map(Object.entries(start?.fields ?? {})),
+    ...start?.fieldTypes && { fieldTypes: start.fieldTypes },
     disk: new Map(),
     timers: new Map(start?.timers.map(({ name, atMs }) => [name, atMs])),
     notes: new Map(),
@@ -175,6 +183,8 @@ function applyEvent(view: NodeView, event: TraceEvent, isPowerFailure: boolean):
   if (event.kind === "start") view.isRunning = true;
   if (event.kind === "pause" || event.kind === "resume") view.isPaused = event.kind === "pause";
   for (const effect of event.effects) applyEffect(view, effect, event.timeMs);
+  if (view.fieldTypes) view.earlierFieldTypes = view.fieldTypes;
+  if (event.fieldTypes) view.fieldTypes = event.fieldTypes;
   for (const { path, after, isRemoved } of event.changes) {
     setField(view.fields, path, isRemoved ? undefined : after);
   }
@@ -192,15 +202,18 @@ function crash(view: NodeView, isPowerFailure: boolean): void {
 }
 
 function applyEffect(view: NodeView, effect: TraceEffect, timeMs: number): void {
-  const { kind, name = "", payload } = effect;
+  const { kind, name = "", payload, types } = effect;
+  const stored = { value: payload, ...types && { types } };
   if (kind === "setTimer") view.timers.set(name, timeMs + Number(payload));
   else if (kind === "clearTimer") view.timers.delete(name);
-  else if (kind === "note") view.notes.set(name, payload);
-  else if (kind === "write") view.disk.set(name, { value: payload, isDurable: false });
+  else if (kind === "note") {
+    view.notes.set(name, payload);
+    if (types) view.noteTypes = { parts: { ...view.noteTypes?.parts, [name]: types } };
+  } else if (kind === "write") view.disk.set(name, { ...stored, isDurable: false });
   else if (kind === "save" || kind === "sync") {
     // Syncing one value also makes all earlier writes durable.
-    for (const [key, { value }] of view.disk) view.disk.set(key, { value, isDurable: true });
-    if (kind === "save") view.disk.set(name, { value: payload, isDurable: true });
+    for (const [key, each] of view.disk) view.disk.set(key, { ...each, isDurable: true });
+    if (kind === "save") view.disk.set(name, { ...stored, isDurable: true });
   }
 }
 

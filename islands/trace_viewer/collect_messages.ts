@@ -1,4 +1,4 @@
-import type { NodeId, Trace, TraceEvent } from "@/engine/types.ts";
+import type { DataTypes, NodeId, Trace, TraceEvent } from "@/engine/types.ts";
 
 /**
  * The path of a message in the diagram, from the row of its send to the row of its delivery or
@@ -15,6 +15,7 @@ export interface MessagePath {
   readonly endRow: number | undefined;
   readonly fate: "delivered" | "lost" | "under way";
   readonly payload: unknown;
+  readonly types?: DataTypes;
 }
 
 /** Returns a trace's messages in the order in which they were sent. */
@@ -34,9 +35,16 @@ export function collectMessages(trace: Trace): MessagePath[] {
       const fate = event.kind === "deliver" ? "delivered" : "lost";
       endedMessages.push({ ...path, endRow: row, fate });
     }
-    for (const { kind, message, to, payload } of event.effects) {
+    for (const { kind, message, to, payload, types } of event.effects) {
       if (kind !== "send" || typeof message !== "string" || event.node === null) continue;
-      const sentMessage = { name: message, from: event.node, to: to!, sentRow: row, payload };
+      const sentMessage = {
+        name: message,
+        from: event.node,
+        to: to!,
+        sentRow: row,
+        payload,
+        ...types && { types },
+      };
       inFlight.set(message, { ...sentMessage, endRow: undefined, fate: "under way" });
     }
   });
@@ -57,7 +65,7 @@ function createPathWithoutSend(
   event: TraceEvent,
   rowByStep: ReadonlyMap<number, number>,
 ): MessagePath {
-  const { message = "", from = "", payload, node, causes } = event;
+  const { message = "", from = "", payload, types, node, causes } = event;
   // A delivery has two causes: the receiver's previous event and the send.
   const isDelivery = event.kind === "deliver";
   const sentStep = isDelivery ? causes.at(-1) : causes[0];
@@ -70,5 +78,6 @@ function createPathWithoutSend(
     endRow: undefined,
     fate: "under way",
     payload,
+    ...types && { types },
   };
 }

@@ -98,7 +98,7 @@ export function describeBranch(
 
 function formatShortLabel(message: MessagePath | undefined): string {
   if (message === undefined) return "a message";
-  const { text, isReply } = labelMessage(message.payload);
+  const { text, isReply } = labelMessage(message.payload, message.types);
   const label = shortenLabel(text, ({ length }) => length <= MESSAGE_CHARS_MAX);
   return isReply ? `the reply “${label}”` : label;
 }

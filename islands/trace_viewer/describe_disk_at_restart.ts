@@ -23,7 +23,9 @@ export function describeDiskAtRestart(counterexample: Counterexample, row: numbe
   if (restartRow < 0 || !events.some(({ effects }) => effects.some(isDiskEffect))) return "";
   const view = computeClusterState(counterexample, restartRow).nodes.find(({ id }) => id === node);
   if (view === undefined || view.isScripted) return "";
-  const values = [...view.disk].map(([key, { value }]) => `${key} ${formatDataBriefly(value)}`);
+  const values = [...view.disk].map(([key, { value, types }]) =>
+    `${key} ${formatDataBriefly(value, types)}`
+  );
   const content = values.length === 0 ? "was empty" : `contained only ${values.join(", ")}`;
   return `When ${node} restarted at step ${events[restartRow].step}, its disk ${content}.`;
 }

@@ -14,11 +14,11 @@ export function describeStep(event: TraceEvent, trace: Trace): string {
 /** Describes a message with its complete content. */
 export function describeMessage(message: MessagePath, trace: Trace): string {
   const { events } = trace;
-  const { from, to, sentRow, endRow, fate, payload } = message;
+  const { from, to, sentRow, endRow, fate, payload, types } = message;
   const sentText = sentRow < 0 ? "sent at the start" : `sent at step ${events[sentRow].step}`;
   const endText = endRow === undefined
     ? "still in flight at the end"
     : `${fate === "lost" ? "lost" : "arrives"} at step ${events[endRow].step}`;
   const link = `From ${nameNode(trace, from)} to ${nameNode(trace, to)}`;
-  return `${link}, ${sentText}, ${endText}: ${formatDataBriefly(payload)}`;
+  return `${link}, ${sentText}, ${endText}: ${formatDataBriefly(payload, types)}`;
 }

@@ -8,13 +8,21 @@ import {
   isPeerInstruction,
   isUndefined,
   readCommandContent,
+  readCommandTypes,
   readLinkEnds,
   readNoteData,
 } from "@/components/describe_event.ts";
-import { formatDataBriefly, listShownFields } from "@/components/format_trace_data.ts";
+import {
+  formatData,
+  formatDataBriefly,
+  listShownFields,
+  nameMessageType,
+} from "@/components/format_trace_data.ts";
 import { formatLoggedValues } from "@/components/ConsoleOutput.tsx";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
-import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
+import type { DataTypes, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
+import { toSnakeCase } from "@/languages/python/spell_data.ts";
 import { REPORT_LABEL } from "@/lib/judging/watch_run.ts";
 import { isFault } from "@/components/is_fault.ts";
 
@@ -42,18 +50,19 @@ const SAVED_CHARS_MAX = 8;
 /** Labels a crash inside a handler: the last things that the node did, and the next ones. */
 function labelCrash(event: TraceEvent): string[] {
   const done = [...new Set(event.effects.flatMap(labelDoneEffect))].slice(-2);
-  const next = [...new Set(listPrevented(event).map(({ kind }) => kind))].slice(0, 2);
+  const next = [...new Set(listPrevented(event).map(({ kind }) => kind))].slice(0, 2)
+    .map((kind) => event.types ? toSnakeCase(kind) : kind);
   const crash = next.length === 0 ? "crashes" : `crashes before ${next.join(" and ")}`;
   return done.length === 0 ? [crash] : [`${done.join(", ")},`, `then ${crash}`];
 }
 
 function labelDoneEffect(effect: TraceEffect): string[] {
-  const { kind, name, to, payload } = effect;
+  const { kind, name, to, payload, types } = effect;
   if (kind === "apply" || kind === "reply") return [labelOutcome(effect)];
   if (kind === "send") return [`sends to ${to}`];
   if (kind === "sync") return ["syncs"];
   if (kind !== "save" && kind !== "write") return [];
-  const value = formatShort(payload);
+  const value = formatShort(payload, types);
   return [`${kind}s ${name}${value.length <= SAVED_CHARS_MAX ? `: ${value}` : ""}`];
 }
 
@@ -109,76 +118,96 @@ function describeOutcomes({ effects }: TraceEvent): readonly string[] {
   return [...new Set(visibleEffects.map(labelOutcome))];
 }
 
-function labelOutcome({ kind, name, payload }: TraceEffect): string {
+function labelOutcome({ kind, name, payload, types }: TraceEffect): string {
   if (kind === "apply") {
-    return `${isOrder(payload) ? "charges" : "applies"} ${formatQuoted(payload)}`;
+    return `${isOrder(payload) ? "charges" : "applies"} ${formatQuoted(payload, types)}`;
   }
   if (kind === "reply") {
-    return isUndefined(payload) ? `answers command ${name}` : `answers ${formatQuoted(payload)}`;
+    return isUndefined(payload, types)
+      ? `answers command ${name}`
+      : `answers ${formatQuoted(payload, types)}`;
   }
-  if (name === REPORT_LABEL) return `report: ${formatQuoted(payload)}`;
+  if (name === REPORT_LABEL) return `report: ${formatQuoted(payload, types)}`;
   const { stamp, clock } = Object(payload);
-  return describeCanCommit(name, payload) ??
-    (formatShort(stamp ?? clock) || `${name} ${formatShort(readNoteData(name, payload))}`.trim());
+  const time = formatShort(
+    stamp ?? clock,
+    selectTypes(types, stamp === undefined ? "clock" : "stamp"),
+  );
+  return describeCanCommit(name, payload, types) ??
+    (time || `${name} ${formatShort(readNoteData(name, payload, types), types)}`.trim());
 }
 
 /** Formats content like `formatShort`, but quotes a text, which could read as part of its label. */
-function formatQuoted(content: unknown): string {
-  return typeof content === "string" ? `“${content}”` : formatShort(content);
+function formatQuoted(content: unknown, types?: DataTypes): string {
+  return isText(content, types) ? `“${content}”` : formatShort(content, types);
+}
+
+/** Returns whether content is a string. In Python, it may stand for an enum's member or for None. */
+function isText(content: unknown, types?: DataTypes): content is string {
+  return typeof content === "string" &&
+    (types === undefined || formatData(content, types)[0] === '"');
 }
 
 /**
  * Formats content briefly: text without quotes, a command without its envelope, a post as
  * `m1 “hello”`, and a customer's order by its shop and number, such as `n3/1`.
  */
-export function formatShort(content: unknown): string {
-  if (typeof content === "string") return content || '""';
+export function formatShort(content: unknown, types?: DataTypes): string {
+  if (isText(content, types)) return content || '""';
+  const formatPart = (part: unknown, ...path: string[]) =>
+    formatShort(part, selectTypes(types, ...path));
   const { text, ...others } = Object(content);
   const { id, body, items, shop, number, cents } = others;
-  if (body !== undefined) return formatShort(body);
-  if (Array.isArray(items)) return `[${items.map(formatShort).join(", ")}]`;
+  if (body !== undefined) return formatPart(body, "body");
+  if (Array.isArray(items)) {
+    return `[${items.map((item, index) => formatPart(item, "items", `${index}`)).join(", ")}]`;
+  }
   if (cents !== undefined) return shop === undefined ? `order ${number}` : `${shop}/${number}`;
   // A text may come with an id or with one other field, such as its place in an order.
-  const labels = id === undefined ? Object.values(others) : [id];
+  const labels = id === undefined
+    ? Object.keys(others).filter((name) => !types?.constants?.includes(name))
+    : ["id"];
   return typeof text === "string" && labels.length < 2
-    ? [...labels.map(formatShort), `“${text}”`].join(" ")
-    : formatDataBriefly(content);
+    ? [...labels.map((name) => formatPart(others[name], name)), `“${text}”`].join(" ")
+    : formatDataBriefly(content, types);
 }
 
 /** Returns the first change of a field to a text or a boolean, other than a role. */
-function describeChange({ changes }: TraceEvent): string {
+function describeChange({ changes, types }: TraceEvent): string {
   const change = changes.find(({ path, after }) =>
     (typeof after === "string" || typeof after === "boolean") && !path.includes(".") &&
     !/^(leader|candidate|follower|undefined)$/i.test(String(after))
   );
-  return change === undefined ? "" : `${change.path}: ${change.after}`;
+  return change === undefined ? "" : `${change.path}: ${formatShort(change.after, types && {})}`;
 }
 
 function labelCommand(event: TraceEvent): string {
   const { payload, effects } = event;
-  const body = readCommandContent(payload);
+  const [body, types] = [readCommandContent(payload), readCommandTypes(event)];
   if (isLocalEventCommand(body)) return "local event";
   // The arrow already shows what a scripted peer sends.
   if (isPeerInstruction(payload) && effects.some(({ kind }) => kind === "send")) return "";
   if (typeof body !== "object" || body === null) {
     const { text } = describeEvent(event).action;
-    if (text !== "gets the command") return `${text} ${formatShort(body)}`;
-    return `command ${body === Object(payload).id ? body : formatQuoted(body)}`;
+    if (text !== "gets the command") return `${text} ${formatShort(body, types)}`;
+    return `command ${body === Object(payload).id ? body : formatQuoted(body, types)}`;
   }
   const { to: _to, update, op, ...rest } = body as Readonly<Record<string, unknown>>;
   if (update !== undefined) {
-    return Object.entries(Object(update)).map((field) => field.map(formatShort).join(" ")).join(
-      ", ",
-    );
+    return Object.entries(Object(update)).map(([name, value]) =>
+      `${name} ${formatShort(value, selectTypes(types, "update", name))}`
+    ).join(", ");
   }
   if (op !== undefined) {
     const { id, shard, ...values } = rest;
     const shardText = shard === undefined ? "" : `, shard ${shard}`;
     const idText = id === undefined ? "" : ` (id: ${id}${shardText})`;
-    return [op, ...listShownFields(values).map(([, value]) => formatShort(value))].join(" ") +
-      idText;
+    const texts = listShownFields(values).map(([name, value]) =>
+      formatShort(value, selectTypes(types, name))
+    );
+    return [types ? nameMessageType(body, types) : op, ...texts].join(" ") + idText;
   }
-  return Object.keys(rest).length === 0 ? "sends its state" : formatShort(rest);
+  return Object.keys(rest).length === 0 ? "sends its state" : formatShort(rest, types);
 }
 
 function labelLinks(payload: unknown): string {

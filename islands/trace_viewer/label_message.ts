@@ -1,7 +1,10 @@
 import { isOrder } from "@/components/describe_crash.ts";
 import { isUndefined } from "@/components/describe_event.ts";
-import { listShownFields } from "@/components/format_trace_data.ts";
+import { listShownFields, nameMessageType } from "@/components/format_trace_data.ts";
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
+import type { DataTypes } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
+import { spellKey, toSnakeCase } from "@/languages/python/spell_data.ts";
 import { readEngineFields, toEngineName } from "./engine_names.ts";
 import { formatShort } from "./label_event.ts";
 
@@ -40,20 +43,24 @@ const ROUTING_PATTERN = /^(r?id|from|to|node|sender|request|round)$|Id$/;
 
 /**
  * Returns the label of any program's message: its type and its main fields, such as
- * `granted (token: 3)`. A message without a type is labeled with its content.
+ * `granted (token: 3)`, or `Granted(token=3)` for an instance in Python. A message without a type is labeled with its content.
  */
-export function labelMessage(payload: unknown): MessageLabel {
+export function labelMessage(payload: unknown, types?: DataTypes): MessageLabel {
   const { type, content } = splitMessage(payload);
   const fields = Object(content) as Readonly<Record<string, unknown>>;
   if (type === undefined) {
     const main = CONTENT_FIELDS.find((name) => fields[name] !== undefined);
-    const text = formatShort(main === undefined ? removeEmptyFields(payload) : fields[main]);
+    const text = main === undefined
+      ? formatShort(removeEmptyFields(payload), types)
+      : formatShort(fields[main], selectTypes(types, main));
     return { text, family: "", isReply: false };
   }
   return {
     text: typeof fields.term === "number"
       ? labelRaftMessage(type, readEngineFields(fields))
-      : joinDetails(type, listDetails(type, fields)),
+      : types?.kind === "instance"
+      ? joinAttributes(nameMessageType(payload, types)!, listDetails(type, fields, types))
+      : joinDetails(type, listDetails(type, fields, types)),
     family: type.replace(REPLY_PATTERN, ""),
     isReply: REPLY_PATTERN.test(type),
   };
@@ -74,26 +81,36 @@ function labelRaftMessage(type: string, fields: Readonly<Record<string, unknown>
 }
 
 /** Returns the fields worth showing as `name: value`, the most telling one first. */
-function listDetails(type: string, fields: Readonly<Record<string, unknown>>): string[] {
+function listDetails(
+  type: string,
+  fields: Readonly<Record<string, unknown>>,
+  types?: DataTypes,
+): string[] {
   const rank = ([name, value]: [string, unknown]) =>
     SUBJECT_PATTERN.test(name) || typeof value === "boolean"
       ? 0
       : ROUTING_PATTERN.test(toEngineName(name))
       ? 2
       : 1;
-  return listShownFields(fields).sort((one, other) => rank(one) - rank(other))
+  return listShownFields(fields).filter(([name]) => !types?.constants?.includes(name)).sort((
+    one,
+    other,
+  ) => rank(one) - rank(other))
     .flatMap(([name, value]) => {
-      const text = formatDetail(value);
+      const text = formatDetail(value, selectTypes(types, name));
       const isInType = type.includes(" ") && type.split(" ").includes(text);
-      return text.length > DETAIL_CHARS_MAX || isInType || isUndefined(value)
-        ? []
-        : [`${name}: ${text}`];
+      return text.length > DETAIL_CHARS_MAX || isInType || isUndefined(value) ? [] : [
+        (types?.kind === "instance"
+          ? spellKey(name, types)
+          : `${types?.isProvided ? toSnakeCase(name) : name}: `) + text,
+      ];
     }).slice(0, DETAILS_MAX);
 }
 
-function formatDetail(value: unknown): string {
+function formatDetail(value: unknown, types?: DataTypes): string {
   if (isOrder(value)) return formatShort(value).replace(/^order /, "");
-  return removeFieldNames(formatShort(value));
+  const text = formatShort(value, types);
+  return types && typeof value === "string" ? text : removeFieldNames(text);
 }
 
 /** Leaves out a message's empty lists and undefined fields, unless it has nothing else. */
@@ -107,6 +124,10 @@ function removeEmptyFields(payload: unknown): unknown {
 
 function joinDetails(type: string, details: readonly string[]): string {
   return details.length === 0 ? type : `${type} (${details.join(", ")})`;
+}
+
+function joinAttributes(name: string, details: readonly string[]): string {
+  return details.length === 0 ? name : `${name}(${details.join(", ")})`;
 }
 
 /** Shorter words for the answers in labels of Raft's replies. */
@@ -126,6 +147,10 @@ export function shortenLabel(text: string, fits: (text: string) => boolean): str
   if (type !== undefined) {
     return [text, ...listShorterLabels(type, details)].find(fits) ?? shortenLabel(type, fits);
   }
+  const [, className, attributes] = /^(\w+)\((\w+=.*)\)$/s.exec(text) ?? [];
+  if (className !== undefined) {
+    return listShorterInstances(className, attributes).find(fits) ?? shortenLabel(className, fits);
+  }
   const [, name = text, term = ""] = /^(\w[\w ]*?)( \d+)?( \+.*)?$/.exec(text) ?? [];
   const names = [name, ...shortNames(name)].map((each) => each + term);
   return [text, ...names, name].find(fits) ?? shortenContent(name, fits);
@@ -134,10 +159,21 @@ export function shortenLabel(text: string, fits: (text: string) => boolean): str
 /** Returns ever shorter forms of a label with fields. Numbers and booleans need their names most. */
 function listShorterLabels(type: string, details: string): string[] {
   const parts = details.split(/, (?=[\w$]+: )/)
-    .map((part) => /: ([-\d.]+|true|false|null|undefined)$/.test(part) ? part : removeName(part));
+    .map((part) =>
+      /: ([-\d.]+|true|false|null|undefined|True|False|None)$/.test(part) ? part : removeName(part)
+    );
   return [
     ...parts.map((_, count) => joinDetails(type, parts.slice(0, parts.length - count))),
     `${type} ${removeName(parts[0])}`,
+  ];
+}
+
+/** Does the same for an instance in Python. Its last form is `Accept 3`. */
+function listShorterInstances(name: string, attributes: string): string[] {
+  const parts = attributes.split(/, (?=\w+=)/);
+  return [
+    ...parts.map((_, count) => joinAttributes(name, parts.slice(0, parts.length - count))),
+    `${name} ${parts[0].replace(/^\w+=/, "")}`,
   ];
 }
 
@@ -145,11 +181,15 @@ function removeName(detail: string): string {
   return detail.replace(/^[\w$]+: /, "");
 }
 
-/** Leaves only the values of an object: `{time: 1, node: "n2"}` becomes `{1, n2}`. */
+/**
+ * Leaves only the values of an object: `{time: 1, node: "n2"}` becomes `{1, n2}`, and
+ * `Stamp(time=1, node="n2")` becomes `Stamp(1, n2)`. A dict keeps its keys.
+ */
 function removeFieldNames(text: string): string {
-  return /^[{[]/.test(text)
-    ? text.replace(/[\w$]+: /g, "").replace(/"([^"]*)"/g, (quoted, inner) => inner || quoted)
-    : text;
+  const isInstance = /^\w+\(\w+=/.test(text);
+  if (!isInstance && !/^[{[(]/.test(text)) return text;
+  return text.replace(isInstance ? /\w+=/g : /[\w$]+: /g, "")
+    .replace(/"[A-Za-z_][\w-]*": |"([^"]*)"/g, (quoted, inner) => inner || quoted);
 }
 
 /**

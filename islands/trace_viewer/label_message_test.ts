@@ -99,3 +99,23 @@ Deno.test("shortenLabel() keeps the main field for as long as possible", () => {
     "write",
   ]);
 });
+
+Deno.test("an instance in Python is labeled with its class, and loses attributes to fit", () => {
+  const { text } = labelMessage(
+    { type: "ping-req", seq: 3, last: [1, null] },
+    {
+      kind: "instance",
+      name: "PingRequest",
+      constants: ["type"],
+      parts: { last: { kind: "tuple" } },
+    },
+  );
+
+  const fit = (charsMax: number) => shortenLabel(text, ({ length }) => length <= charsMax);
+
+  assert.deepEqual([40, 20, 15].map(fit), [
+    "PingRequest(seq=3, last=(1, None))",
+    "PingRequest(seq=3)",
+    "PingRequest 3",
+  ]);
+});

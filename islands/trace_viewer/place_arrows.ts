@@ -58,7 +58,7 @@ export function placeArrows(options: ArrowOptions): PlacedArrow[] {
     const isNamed = (namedRows?.has(sentRow) ?? false) && isShown[sentRow];
     if (fromLane < 0 || toLane < 0 || !(isNamed || isShown[endRow ?? sentRow])) return [];
     const start = { x: xOf(from), y: sentRow < 0 ? 0 : eventYs[sentRow] };
-    const { text } = labelMessage(payload);
+    const { text } = labelMessage(payload, message.types);
     const arrow = { message, from: start, bend: 0, text, isRequired: isNamed, isOptional: false };
     if (isNamed && (endRow === undefined || !isShown[endRow])) {
       // Arrows to the same side fan out.

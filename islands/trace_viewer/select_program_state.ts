@@ -1,5 +1,9 @@
 import type { TraceEvent } from "@/engine/types.ts";
-import { isWrapperTimer, selectProgramFields } from "@/engine/world/provided_code.ts";
+import {
+  isWrapperTimer,
+  selectProgramFields,
+  selectProgramTypes,
+} from "@/engine/world/provided_code.ts";
 import type { Json } from "@/engine/world/to_json.ts";
 import type { NodeView } from "./cluster_state.ts";
 
@@ -15,7 +19,15 @@ export function selectProgramState(view: NodeView): NodeView {
   }
   const { isShared, keys = [] } = provided;
   const ownFields = selectProgramFields(provided, Object.fromEntries(fields) as Json);
-  const own = { ...view, fields: new Map(Object.entries(Object(ownFields))) };
+  const own = {
+    ...view,
+    fields: new Map(Object.entries(Object(ownFields))),
+    ...view.fieldTypes &&
+      {
+        fieldTypes: selectProgramTypes(provided, view.fieldTypes),
+        earlierFieldTypes: selectProgramTypes(provided, view.earlierFieldTypes),
+      },
+  };
   if (isShared) {
     const shared = { name: `Your ${provided.field}`, isRunning: true, isPaused: false };
     return { ...own, ...shared, disk: new Map(), timers: new Map() };

@@ -1,5 +1,6 @@
 import { EVENTS_MAX } from "@/engine/counterexamples/events_shown.ts";
 import { type Counterexample, TRACE_VERSION } from "@/engine/types.ts";
+import { isDataTypes } from "@/engine/world/data_types.ts";
 import { isLanguageName, type LanguageName } from "@/languages/languages.ts";
 import {
   type Fields,
@@ -121,13 +122,17 @@ function isStall(value: unknown): boolean {
 function isExchange(value: unknown): boolean {
   return isObject(value) && isText(value.from) && isList(value.to, isText) &&
     [value.count, value.sentStep, value.arrivalStep ?? 0, value.arrivalCount].every(isNumber) &&
-    isNamedCount(value.varying) &&
-    isList(value.answers, (answer) => isObject(answer) && isNumber(answer.count));
+    isNamedCount(value.varying) && hasValidTypes(value) &&
+    isList(
+      value.answers,
+      (answer) => isObject(answer) && isNumber(answer.count) && hasValidTypes(answer),
+    );
 }
 
 function isLoss(value: unknown): boolean {
   return isObject(value) && [value.from, value.to].every(isText) &&
-    [value.sentStep, value.lostStep, value.earlierCount, value.laterCount].every(isNumber);
+    [value.sentStep, value.lostStep, value.earlierCount, value.laterCount].every(isNumber) &&
+    hasValidTypes(value);
 }
 
 function isNamedCount(value: unknown): boolean {
@@ -159,7 +164,7 @@ function isStalledNode(value: unknown): boolean {
   return isObject(value) && isText(value.node) &&
     [value.restartStep ?? 0, value.lastStep ?? 0].every(isNumber) &&
     isList(value.timers, (each) => isObject(each) && isText(each.name) && isNumber(each.inMs)) &&
-    isNamedCount(value.idleTimer) &&
+    isNamedCount(value.idleTimer) && hasValidTypes(value) &&
     isList(
       value.handlers,
       (each) => isObject(each) && isNumber(each.step) && isList(each.lines, isNumber),
@@ -183,11 +188,16 @@ function isEvent(value: unknown): boolean {
     (value.node === null || isText(value.node)) && isList(value.causes, isNumber) &&
     isList(value.effects, isEffect) && isList(value.prevented ?? [], isEffect) &&
     isList(value.changes, (change) => isObject(change) && isText(change.path)) &&
+    hasValidTypes(value) &&
     (!["cut", "heal"].includes(value.kind as string) || isLinks(value.payload));
 }
 
 function isEffect(value: unknown): boolean {
-  return isObject(value) && isText(value.kind);
+  return isObject(value) && isText(value.kind) && hasValidTypes(value);
+}
+
+function hasValidTypes({ types = {}, fieldTypes = {} }: Fields): boolean {
+  return isDataTypes(types) && isDataTypes(fieldTypes);
 }
 
 function isLinks(value: unknown): boolean {

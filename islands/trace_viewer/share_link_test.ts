@@ -64,6 +64,7 @@ Deno.test("decodeSharedRun() rejects traces of another shape or version", async 
     { ...trace, nodes: [1] },
     { ...trace, events: [{ ...trace.events[0], effects: "none" }] },
     { ...trace, events: [{ ...trace.events[1], payload: null }] },
+    { ...trace, events: [{ ...trace.events[0], types: { constants: 1 } }] },
     { ...trace, events: Array(10_001).fill(trace.events[0]) },
   ];
 

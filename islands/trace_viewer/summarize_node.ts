@@ -1,3 +1,5 @@
+import type { DataTypes } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
 import { formatShort } from "./label_event.ts";
 import type { NodeView } from "./cluster_state.ts";
 
@@ -17,7 +19,7 @@ const ROLE_PATTERN = /^(leader|candidate|follower)$/i;
 export const TERM_FIELD_PATTERN = /^(current_?)?term$/i;
 
 /** Derives a summary from a program's fields, whatever their names are. */
-export function summarizeNode({ isScripted, fields, notes }: NodeView): NodeSummary {
+export function summarizeNode({ isScripted, fields, notes, noteTypes }: NodeView): NodeSummary {
   if (isScripted) return {};
   const entries = [...fields];
   const roleField = entries.find(([, value]) =>
@@ -27,7 +29,7 @@ export function summarizeNode({ isScripted, fields, notes }: NodeView): NodeSumm
     TERM_FIELD_PATTERN.test(name) && typeof value === "number"
   );
   const logField = entries.find(([name, value]) => /log/i.test(name) && isLog(value));
-  if (roleField === undefined && termField === undefined) return summarizeValue(notes);
+  if (roleField === undefined && termField === undefined) return summarizeValue(notes, noteTypes);
   return {
     role: (roleField?.[1] as string | undefined)?.toLowerCase() as RaftRole | undefined,
     term: termField?.[1] as number | undefined,
@@ -43,10 +45,13 @@ function isLog(value: unknown): boolean {
  * Summarizes a node by its notes: replicas note their value, and nodes with clocks the time of each
  * event.
  */
-function summarizeValue(notes: ReadonlyMap<string, unknown>): NodeSummary {
+function summarizeValue(notes: ReadonlyMap<string, unknown>, types?: DataTypes): NodeSummary {
   const { stamp, clock } = Object(notes.get("event"));
   const value = notes.get("shows") ?? stamp ?? clock;
-  return value === undefined ? {} : { value: formatShort(value) };
+  const path = value === notes.get("shows")
+    ? ["shows"]
+    : ["event", value === stamp ? "stamp" : "clock"];
+  return value === undefined ? {} : { value: formatShort(value, selectTypes(types, ...path)) };
 }
 
 /** Describes a node's role and term: "leader, term 2". */

@@ -35,7 +35,7 @@ Deno.test("messages about Python show calls and values as Python's code", async 
 Deno.test("a function in Python that fails gets a plain message", async () => {
   assert.equal(
     await checkMerge('return mine["Dan"]'),
-    `${MERGE_CALL} threw KeyError: 'Dan' (line 2).`,
+    `${MERGE_CALL} raised KeyError: 'Dan' (line 2).`,
   );
   assert.equal(
     await checkMerge("mine.update(theirs); return dict(mine)"),

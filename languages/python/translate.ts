@@ -2,6 +2,8 @@
  * Gives texts and results Python's names. Checks and tasks are written once, with the names of
  * `api.ts`. A name is translated only if `api.py` has it, so a learner's own names stay as they are.
  */
+import type { DataTypes, TraceEvent } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
 
 type Words = readonly (readonly [RegExp, string | ((word: string) => string)])[];
 
@@ -31,13 +33,14 @@ const WORDS_BEFORE_EXCEPTION: Words = [
 const EXCEPTION = /\b[A-Z]\w*: /;
 
 /** A string in a sentence, or a name that one of Python's errors quotes. */
-const QUOTED = /("[^"\n]*"|'\w+')/;
-const CAMEL_CASE_NAME = /\b[a-z]+(?:[A-Z][a-z]+)+\b/g;
+const QUOTED = /("(?:[^"\\\n]|\\.)*"|'\w+')/;
+/** A name before `=` is an attribute in a value, which Python's notation has written already. */
+const CAMEL_CASE_NAME = /\b[a-z]+(?:[A-Z][a-z]+)+\b(?!=)/g;
 
 /** Fields of a result that are sentences, or parts of one. */
 const TEXT_FIELDS = new Set(["message", "promise", "label", "sentence", "before", "after"]);
-/** Fields of a result that contain data of the program. */
-const DATA_FIELDS = new Set(["payload", "fields"]);
+/** Fields of a result that contain data of the program, each with the field that has its types. */
+const DATA_FIELDS = new Map([["payload", "types"], ["fields", "fieldTypes"]]);
 /** Fields that go back to the engine, or that Python has written. */
 const UNCHANGED_FIELDS = new Set(["schedule", "choices", "logs", "output", "provided"]);
 
@@ -54,6 +57,8 @@ export function translateResult<Result>(result: Result, api: string): Result {
 class Translator {
   /** Python's names, by those of TypeScript. */
   readonly #names: ReadonlyMap<string, string>;
+  /** By node: the types of its fields after the last event that was translated. */
+  readonly #fieldTypes = new Map<unknown, DataTypes | undefined>();
 
   constructor(api: string) {
     const names = api.match(/\b[a-z]+(?:_[a-z]+)+\b/g) ?? [];
@@ -75,16 +80,21 @@ class Translator {
 
   result(value: unknown, key = ""): unknown {
     if (UNCHANGED_FIELDS.has(key)) return value;
-    if (DATA_FIELDS.has(key)) return this.#data(value);
-    if (key === "varying" || key === "firstNaN") return this.#fieldNames(Object(value));
+    if (key === "types" || key === "fieldTypes") return this.#types(value as DataTypes | undefined);
+    if (key === "firstNaN") return this.#fieldNames(Object(value));
     if (typeof value === "string") return TEXT_FIELDS.has(key) ? this.text(value) : value;
     if (key === "sentence" && Array.isArray(value)) return this.#sentence(value);
     if (Array.isArray(value)) return value.map((item) => this.result(item, key));
     if (typeof value !== "object" || value === null) return value;
-    if (key === "changes") return this.#change(value as Record<string, unknown>);
-    return Object.fromEntries(
-      Object.entries(value).map(([key, part]) => [key, this.result(part, key)]),
-    );
+    return Object.fromEntries(Object.keys(value).map((key) => [key, this.#field(value, key)]));
+  }
+
+  #field(owner: object, key: string): unknown {
+    const { [key]: value, types } = Object(owner);
+    if (DATA_FIELDS.has(key)) return this.#data(value, Object(owner)[DATA_FIELDS.get(key)!]);
+    if (key === "varying") return value && { ...value, name: this.#key(value.name, types) };
+    const hasChanges = key === "changes" && Array.isArray(value);
+    return hasChanges ? this.#changes(owner as TraceEvent) : this.result(value, key);
   }
 
   #sentence(parts: readonly unknown[]): unknown[] {
@@ -94,13 +104,21 @@ class Translator {
     );
   }
 
-  #change({ path, before, after, ...rest }: Record<string, unknown>): object {
-    return {
-      path: this.#translateNames(String(path)),
-      before: this.#data(before),
-      after: this.#data(after),
-      ...rest,
-    };
+  #changes({ node, changes, fieldTypes }: TraceEvent): object[] {
+    const oldTypes = this.#fieldTypes.get(node);
+    const newTypes = fieldTypes ?? oldTypes;
+    this.#fieldTypes.set(node, newTypes);
+    return changes.map(({ path, before, after, ...rest }) => {
+      const keys = path.split(".");
+      const types = rest.isRemoved ? oldTypes : newTypes;
+      return {
+        path: keys.map((key, index) => this.#key(key, selectTypes(types, ...keys.slice(0, index))))
+          .join("."),
+        before: this.#data(before, selectTypes(oldTypes ?? newTypes, ...keys)),
+        after: this.#data(after, selectTypes(newTypes, ...keys)),
+        ...rest,
+      };
+    });
   }
 
   /** Translates the texts of an object that names a field of the program's data. */
@@ -111,13 +129,29 @@ class Translator {
     );
   }
 
-  #data(value: unknown): unknown {
+  #data(value: unknown, types: DataTypes | undefined): unknown {
     if (value === "RangeError") return "ValueError";
-    if (Array.isArray(value)) return value.map((item) => this.#data(item));
     if (typeof value !== "object" || value === null) return value;
-    return Object.fromEntries(
-      Object.entries(value).map(([key, part]) => [this.#names.get(key) ?? key, this.#data(part)]),
-    );
+    const entries = Object.entries(value)
+      .map(([key, part]) => [this.#key(key, types), this.#data(part, selectTypes(types, key))]);
+    return Array.isArray(value) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
+  }
+
+  /** Gives the types of some data the same keys as `#data` gives that data. */
+  #types(types: DataTypes | undefined): DataTypes | undefined {
+    const { items, parts } = types ?? {};
+    const entries = Object.entries(parts ?? {})
+      .map(([key, part]) => [this.#key(key, types), this.#types(part)]);
+    return types && {
+      ...types,
+      ...items && { items: this.#types(items) },
+      ...parts && { parts: Object.fromEntries(entries) },
+    };
+  }
+
+  /** @param types those of the object that has the key. */
+  #key(key: string, types: DataTypes | undefined): string {
+    return types?.hasOwnNames ? key : this.#names.get(key) ?? key;
   }
 
   #translateNames(text: string): string {

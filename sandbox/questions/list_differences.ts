@@ -1,6 +1,7 @@
 /** Compares what two programs do in one step, as far as other nodes and clients can see it. */
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
 import type { Difference } from "./question.ts";
 
 type Output = Omit<Difference, "how">;
@@ -45,7 +46,7 @@ export function listClaims(differences: readonly Difference[]): Set<string> {
 
 /** Returns whether a step does the same thing twice. Then "sends" and "doesn't send" can both be true. */
 export function hasRepeats(event: TraceEvent): boolean {
-  const keys = listOutputs(event).map(toKey);
+  const keys = listOutputs(event).map(toOutputKey);
   return new Set(keys).size < keys.length;
 }
 
@@ -70,25 +71,36 @@ function listOutputs({ effects }: TraceEvent): Output[] {
   );
 }
 
-function readContent({ kind, name = "", payload }: TraceEffect): Pick<Output, "name" | "payload"> {
+function readContent(effect: TraceEffect): Pick<Output, "name" | "payload" | "types"> {
+  const { kind, name = "", payload, types } = effect;
+  const pickTypes = (...path: string[]) => types && { types: selectTypes(types, ...path) };
   if (kind === "send") {
     const { type = "", content } = splitMessage(payload);
-    return { name: type, payload: type === "" ? payload : content };
+    return { name: type, payload: type === "" ? payload : content, ...pickTypes() };
   }
   // The exercises on clocks note each event, with more than the program's result.
   const { stamp, clock } = Object(kind === "note" && name === "event" ? payload : undefined);
-  if (stamp !== undefined) return { name: "timestamp", payload: splitMessage(stamp).content };
-  return clock === undefined ? { name, payload } : { name: "clock", payload: clock };
+  if (stamp !== undefined) {
+    return { name: "timestamp", payload: splitMessage(stamp).content, ...pickTypes("stamp") };
+  }
+  return clock === undefined
+    ? { name, payload, ...pickTypes() }
+    : { name: "clock", payload: clock, ...pickTypes("clock") };
 }
 
 /** Removes one equal output for each of the others. */
 function subtract(outputs: readonly Output[], others: readonly Output[]): Output[] {
-  const keys = others.map(toKey);
+  const keys = others.map(toOutputKey);
   return outputs.filter((output) => {
-    const index = keys.indexOf(toKey(output));
+    const index = keys.indexOf(toOutputKey(output));
     if (index >= 0) keys.splice(index, 1);
     return index < 0;
   });
+}
+
+/** A tuple and a list with the same items are too alike to ask about. */
+function toOutputKey(output: Output): string {
+  return toKey({ ...output, types: undefined });
 }
 
 function identify({ kind, name, to }: Output): string {
@@ -110,7 +122,7 @@ function removeZeros(payload: unknown): unknown {
 }
 
 function mergeReceivers(differences: readonly Difference[]): Difference[] {
-  return [...Map.groupBy(differences, (each) => toKey({ ...each, to: [] })).values()]
+  return [...Map.groupBy(differences, (each) => toOutputKey({ ...each, to: [] })).values()]
     .map((group) => ({ ...group[0], to: [...new Set(group.flatMap(({ to }) => to))].sort() }));
 }
 

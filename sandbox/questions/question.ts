@@ -1,4 +1,4 @@
-import type { Counterexample, NodeId } from "@/engine/types.ts";
+import type { Counterexample, DataTypes, NodeId } from "@/engine/types.ts";
 import type { Change } from "@/languages/changes.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 
@@ -29,7 +29,11 @@ export interface ProgramQuestion {
   /** The run of the unchanged program, without its source. */
   readonly run: Counterexample;
   /** The fields of each node before the first step. */
-  readonly start: readonly { readonly node: NodeId; readonly fields?: unknown }[];
+  readonly start: readonly {
+    readonly node: NodeId;
+    readonly fields?: unknown;
+    readonly fieldTypes?: DataTypes;
+  }[];
   /** In the order of their steps. */
   readonly options: readonly Outcome[];
   /** Index of the right option. Its change is the one that the question is about. */
@@ -60,4 +64,5 @@ export interface Difference {
   readonly how: "missing" | "added" | "altered";
   /** The data. Of an altered message, only the fields that differ; of a missing one, only if needed. */
   readonly payload?: unknown;
+  readonly types?: DataTypes;
 }

@@ -10,5 +10,9 @@ export default {
       "`Get(id, key)`, `Put(id, key, value)`",
     ],
     ['`{ id, op: "append", key, value }`', "`Append(id, key, value)`"],
+    ["each `put` or `append`", "each `Put` or `Append`"],
+    ["A `get` changes", "A `Get` changes"],
+    ["even a `get`", "even a `Get`"],
+    ["a retried `get`", "a retried `Get`"],
   ],
 } satisfies Wording;

@@ -8,6 +8,12 @@ export default {
       "`Get(id, key)`, `Put(id, key, value)` or",
     ],
     ['`{ id, op: "add", key, amount }`', "`Add(id, key, amount)`"],
+    ["A `get` returns", "A `Get` returns"],
+    ["`put` or `add` can be", "`Put` or `Add` can be"],
+    ["answer a `get`", "answer a `Get`"],
+    ["retries a `get`", "retries a `Get`"],
+    ["a retried `put` or `add`", "a retried `Put` or `Add`"],
+    ["A `get` begins", "A `Get` begins"],
   ],
   hints: [[
     "In `onCommand`:",

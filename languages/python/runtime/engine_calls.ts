@@ -1,5 +1,6 @@
 import type { Data } from "@/engine/types.ts";
 import { LimitExceededError } from "@/engine/world/guest.ts";
+import { translateText } from "../translate.ts";
 import type { Pointer } from "./c_api.ts";
 import { type DataReader, toObject } from "./data_reader.ts";
 import type { DataWriter } from "./data_writer.ts";
@@ -44,12 +45,19 @@ export class EngineCalls {
   readonly #loaded: LoadedProgram;
   readonly #reader: DataReader;
   readonly #writer: DataWriter;
+  readonly #api: string;
 
-  constructor(python: Interpreter, loaded: LoadedProgram, reader: DataReader, writer: DataWriter) {
+  constructor(
+    python: Interpreter,
+    { loaded, api }: { readonly loaded: LoadedProgram; readonly api: string },
+    reader: DataReader,
+    writer: DataWriter,
+  ) {
     this.#python = python;
     this.#loaded = loaded;
     this.#reader = reader;
     this.#writer = writer;
+    this.#api = api;
   }
 
   /** Returns a new reference to the object that stands for an engine's value in Python. */
@@ -89,7 +97,7 @@ export class EngineCalls {
     } catch (error) {
       // A context may call back into the program.
       if (error instanceof LimitExceededError || isStackOverflow(error)) throw error;
-      return this.#raise(error as Error);
+      return this.#raise(error as Error, (message) => translateText(message, this.#api));
     }
     return this.#writer.write(result);
   }
@@ -120,10 +128,11 @@ export class EngineCalls {
     return this.#reader.read(pointer, reading, name);
   }
 
-  #raise(error: Error): Pointer {
+  /** @param translate for the message of a context, which is written for TypeScript. */
+  #raise(error: Error, translate = (message: string) => message): Pointer {
     if (findException(error) !== undefined) return this.#python.raiseAgain();
     const type = error instanceof RangeError ? "ValueError" : "TypeError";
-    return this.#python.raise(type, error.message);
+    return this.#python.raise(type, translate(error.message));
   }
 }
 

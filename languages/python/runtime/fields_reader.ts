@@ -12,13 +12,13 @@ const PARTS_MAX = 1_000_000;
  * Unlike data, the copy never returns to Python.
  */
 export class FieldsReader extends ValueReader {
-  readonly #shapes: Shapes;
+  protected readonly shapes: Shapes;
   readonly #copies = new Map<Pointer, unknown>();
   #engineValues: readonly object[] = [];
 
   constructor(python: Interpreter, shapes: Shapes) {
     super(python);
-    this.#shapes = shapes;
+    this.shapes = shapes;
   }
 
   /** @param engineValues the context and the functions that the object got from the engine. */
@@ -47,7 +47,7 @@ export class FieldsReader extends ValueReader {
       const items = this.readItems(pointer, depth).sort(compareItems);
       return this.keep(pointer, new Set(items));
     }
-    const shape = this.#shapes.ofType(type);
+    const shape = this.shapes.ofType(type);
     if (shape === undefined || shape.isOpen || hasExtras(python, pointer, shape)) {
       return this.readOther(pointer, shape?.prototype, depth);
     }
@@ -71,7 +71,8 @@ export class FieldsReader extends ValueReader {
       python.check(python.c.PyTuple_GetItem(shown, index))
     );
     let copy: unknown;
-    switch (this.readValue(kind, depth)) {
+    const kindName = this.readValue(kind, depth);
+    switch (kindName) {
       case "engine":
         copy = this.#engineValues[Number(this.readValue(content, depth))];
         break;
@@ -85,7 +86,13 @@ export class FieldsReader extends ValueReader {
       default:
         copy = this.readValue(content, depth);
     }
+    copy = this.finishCopy(copy, kindName, shown);
     python.release(shown);
+    return copy;
+  }
+
+  /** Called with the copy of an object, and with the result of `show` in `inside/shapes.py`. */
+  protected finishCopy(copy: unknown, _kind: unknown, _shown: Pointer): unknown {
     return copy;
   }
 

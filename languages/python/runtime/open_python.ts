@@ -2,8 +2,10 @@ import { ForeignObject } from "@/engine/world/foreign.ts";
 import { type Exports, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import { Random } from "@/engine/world/random.ts";
 import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
+import { PythonNotation } from "../notation.ts";
 import { findException } from "./errors.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
+import { listClasses } from "./list_classes.ts";
 import { listSlips, selectWarnings } from "./list_warnings.ts";
 import { describeException, type Signature } from "./load_program.ts";
 import { restoreAliases } from "./restore_aliases.ts";
@@ -64,6 +66,7 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
   return {
     source: program.program.source,
     literals: program.running.loaded.literals,
+    notation: new PythonNotation(listClasses(program.running.shapes, program.program.source)),
     instantiate(random = createOwnRandom()) {
       if (listeners.onLog !== undefined) {
         program.topLevelLogs.forEach((text) => listeners.onLog!(text));
@@ -142,6 +145,10 @@ class PythonObject extends ForeignObject {
 
   readFields(): unknown {
     return this.#fields ??= this.#running.readFields(this.#receiver);
+  }
+
+  override readLabeledFields(): unknown {
+    return this.#running.readLabeledFields(this.#receiver);
   }
 
   copy(clone: (value: unknown) => unknown): ForeignObject {

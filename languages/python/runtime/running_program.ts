@@ -10,6 +10,7 @@ import { FieldsReader } from "./fields_reader.ts";
 import { FuelMeter } from "./fuel_meter.ts";
 import type { Image } from "./image/image_format.ts";
 import { Interpreter } from "./interpreter.ts";
+import { LabeledFieldsReader } from "./labeled_fields_reader.ts";
 import { listNoticed } from "./list_warnings.ts";
 import { type LoadedProgram, loadProgram, type Signature, type Use } from "./load_program.ts";
 import { Mirrors } from "./mirrors.ts";
@@ -40,12 +41,14 @@ export interface Receiver {
 export class RunningProgram {
   readonly meter: FuelMeter;
   readonly loaded: LoadedProgram;
+  readonly shapes: Shapes;
   readonly #python: Interpreter;
   readonly #module: Pointer;
   readonly #store: ObjectStore;
   readonly #writer: DataWriter;
   readonly #reader: DataReader;
   readonly #fieldsReader: FieldsReader;
+  #labeledFieldsReader: LabeledFieldsReader | undefined;
   readonly #mirrors: Mirrors;
   readonly #stateReader: StateReader;
   readonly #engineCalls: EngineCalls;
@@ -65,13 +68,18 @@ export class RunningProgram {
     const meter = this.meter = new FuelMeter(python, usedFuel, program.fuelTotal);
     this.#connect();
     this.loaded = loadProgram(python, meter, program);
-    const shapes = meter.guard(() => new Shapes(python));
+    const shapes = this.shapes = meter.guard(() => new Shapes(python));
     const writer = this.#writer = new DataWriter(python, shapes);
     const reader = this.#reader = meter.guard(() => new DataReader(python, shapes));
     this.#fieldsReader = meter.guard(() => new FieldsReader(python, shapes));
     this.#mirrors = new Mirrors(python, meter, reader, writer);
     this.#stateReader = meter.guard(() => new StateReader(python, shapes));
-    this.#engineCalls = new EngineCalls(python, this.loaded, reader, writer);
+    this.#engineCalls = new EngineCalls(
+      python,
+      { loaded: this.loaded, api: program.api ?? "" },
+      reader,
+      writer,
+    );
     this.#store = new ObjectStore(python);
     this.#module = meter.guard(() => python.run("get_module"));
     this.#initialGlobals = meter.guard(() => {
@@ -156,6 +164,13 @@ export class RunningProgram {
 
   readFields({ handle, engineValues }: Receiver): unknown {
     return this.meter.guard(() => this.#fieldsReader.read(this.#store.load(handle), engineValues));
+  }
+
+  readLabeledFields({ handle, engineValues }: Receiver): unknown {
+    return this.meter.guard(() => {
+      this.#labeledFieldsReader ??= new LabeledFieldsReader(this.#python, this.shapes);
+      return this.#labeledFieldsReader.read(this.#store.load(handle), engineValues);
+    });
   }
 
   listNoticed(hasFailed: boolean): ProgramWarning[] {

@@ -8,7 +8,7 @@ interface Description {
   readonly origin: "api" | "own";
   /** Keys that every object has, such as `type`, with their values. */
   readonly constants: readonly (readonly [key: string, value: string])[];
-  readonly fields: readonly (Omit<Field, "name"> & { readonly name: string })[];
+  readonly fields: readonly (Omit<Field, "name" | "attribute"> & { readonly name: string })[];
   /** True if its instances may have other attributes than `fields`. */
   readonly isOpen: boolean;
   readonly isFrozen: boolean;
@@ -29,6 +29,8 @@ export interface Shape extends Omit<Description, "fields"> {
 
 interface Field {
   readonly name: Pointer;
+  /** The same name, as a text. */
+  readonly attribute: string;
   /** Its name in the engine. */
   readonly key: string;
   readonly isRequired: boolean;
@@ -58,6 +60,7 @@ export class Shapes {
       const fields = description.fields.map((field) => ({
         ...field,
         name: python.name(field.name),
+        attribute: field.name,
       }));
       return {
         ...description,

@@ -17,6 +17,7 @@ import {
   listReader,
   objectReader,
   optionalField,
+  readDataTypes,
   type Reader,
   ShapeError,
   textReader,
@@ -109,6 +110,7 @@ const readDifference = objectReader({
   to: listReader(readText, 100),
   how: choiceReader("missing", "added", "altered"),
   payload: readData,
+  types: optionalField(readDataTypes),
 });
 
 const readOutcome = objectReader({
@@ -125,7 +127,7 @@ const readOutcome = objectReader({
 const readQuestionFields = objectReader({
   run: readRun,
   start: listReader(
-    objectReader({ node: readText, fields: readData }),
+    objectReader({ node: readText, fields: readData, fieldTypes: optionalField(readDataTypes) }),
     100,
   ),
   options: listReader(readOutcome, 10),

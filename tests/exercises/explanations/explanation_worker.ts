@@ -9,6 +9,7 @@ import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { type FailedProgram, judgeProgram } from "@/tools/check/judge_program.ts";
 import { checkExplanation } from "./check_explanation.ts";
+import { findTypeScriptInFailure } from "./find_typescript.ts";
 import { presentFailure } from "./present_failure.ts";
 import { readTask } from "./read_task.ts";
 
@@ -31,6 +32,7 @@ workerScope.onmessage = async ({ data: program }) => {
     return Object.entries({
       ...checkExplanation({ ...failed, shown, solution, readme: readTask(slug) }),
       "has a hint about crashes": !hasCrash && /crash|power fail/.test(hint) ? [hint] : [],
+      "shows TypeScript": program.language === "python" ? findTypeScriptInFailure(failed) : [],
       "has no lane for": findNodesWithoutLane(failed),
     }).flatMap(([rule, cases]) => cases.length === 0 ? [] : `${path} ${rule}: ${cases.join("; ")}`);
   });

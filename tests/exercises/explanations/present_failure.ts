@@ -7,6 +7,7 @@ import { describeStall } from "@/components/describe_stall.ts";
 import { formatSentence } from "@/components/sentence.ts";
 import { describeWait } from "@/engine/counterexamples/kept_steps.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
+import type { Stall } from "@/engine/types.ts";
 import { chooseRows } from "@/islands/trace_viewer/choose_rows.ts";
 import { computeClusterState, findCurrentNode } from "@/islands/trace_viewer/cluster_state.ts";
 import { collectMessages } from "@/islands/trace_viewer/collect_messages.ts";
@@ -26,7 +27,8 @@ const [WIDTH, HEIGHT] = [540, 200];
 export function presentFailure({ suite, guest, check }: FailedProgram): Presentation {
   const counterexample = check.counterexample!;
   const { events } = counterexample.trace;
-  const stall = describeStall(counterexample);
+  // The claims are compared with the run's JSON. `find_typescript.ts` checks Python's spelling.
+  const stall = describeStall({ ...counterexample, stall: removeTypes(counterexample.stall) });
   const startStep = findStartStep(counterexample);
   const claim = { ...counterexample, schedule: [] };
   const { start } = replayCounterexample({ suite, guest, seed: claim.seed, claim })!;
@@ -72,4 +74,12 @@ export function presentFailure({ suite, guest, check }: FailedProgram): Presenta
       .map(({ message }) => message.name),
     terminal: formatRun(counterexample, check.message, { paint: createPaint(false) }),
   };
+}
+
+function removeTypes(stall: Stall | undefined): Stall | undefined {
+  const text = JSON.stringify(
+    stall,
+    (key, value) => key === "types" || key === "fieldTypes" ? undefined : value,
+  );
+  return stall && JSON.parse(text);
 }

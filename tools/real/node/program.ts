@@ -41,9 +41,10 @@ export class Program {
       return callGuest(this.#guest, body);
     } catch (error) {
       const { message } = error as Error;
+      const verb = this.#guest.notation === undefined ? "threw" : "raised";
       throw error instanceof LimitExceededError
         ? new ProgramError("ran out", `Your ${this.#name} was stopped. ${message}`)
-        : new ProgramError("failed", `Your ${this.#name} threw ${message}`);
+        : new ProgramError("failed", `Your ${this.#name} ${verb} ${message}`);
     }
   }
 }

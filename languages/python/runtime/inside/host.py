@@ -241,9 +241,12 @@ def create_context(place: int, values: list[object]) -> object:
     return context
 
 
-def show(value: Any) -> tuple[str, object]:
+def show(value: Any) -> tuple[str, object, str]:
     is_from_engine = type(value) is context_class or type(value) is EngineFunction
-    return ("engine", value._place) if is_from_engine else shapes.show(value)
+    kind, content = ("engine", value._place) if is_from_engine else shapes.show(value)
+    if kind == "code" and (text := sending.to_text(value)) is not None:
+        kind, content = "value", text
+    return kind, content, type(value).__name__
 
 
 def list_state(value: Any) -> object:

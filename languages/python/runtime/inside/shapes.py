@@ -238,21 +238,21 @@ def simplify(value: Any) -> object:
 
 
 def show(value: Any) -> tuple[str, object]:
-    """Returns the "fields" of any object, or a "value" that stands for it."""
+    """Returns the "fields" of any object, or the "value", "enum" or "code" that stands for it."""
     if isinstance(value, enum.Enum):
-        return "value", value.name
+        return "enum", value.name
     if isinstance(value, (*COPIED_BASES, collections.deque)):
         attributes = list_attributes(value) if hasattr(value, "__dict__") else {}
         content = simplify(value)
         return ("fields", attributes | {"items": content}) if attributes else ("value", content)
     if isinstance(value, types.MethodType | types.BuiltinMethodType):
-        return "value", f"({value.__qualname__})"
+        return "code", f"({value.__qualname__})"
     if saving.is_program_function(value):
         cells = zip(value.__code__.co_freevars, value.__closure__ or ())
         closure = {name: cell.cell_contents for name, cell in cells if name != "self"}
         return "fields", {"function": f"line {value.__code__.co_firstlineno}"} | closure
     if isinstance(value, type | itertools.count):
-        return "value", repr(value)
+        return "code", repr(value)
     if type(value).__module__ == "program":
         return "fields", list_attributes(value)
-    return "value", f"({type(value).__name__})"
+    return "code", f"({type(value).__name__})"

@@ -1,0 +1,108 @@
+/** Looks for TypeScript in everything that a learner sees of the failure of a program in Python. */
+import { h } from "preact";
+import { renderToString } from "preact-render-to-string";
+import { describeEventFully } from "@/components/describe_event.ts";
+import { describeFailure } from "@/components/describe_failure.ts";
+import { describeStall } from "@/components/describe_stall.ts";
+import { formatSentence } from "@/components/sentence.ts";
+import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
+import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
+import type { CheckResult, Counterexample } from "@/engine/types.ts";
+import { computeClusterState, findCurrentNode } from "@/islands/trace_viewer/cluster_state.ts";
+import { collectMessages } from "@/islands/trace_viewer/collect_messages.ts";
+import { describeMessage } from "@/islands/trace_viewer/describe_step.ts";
+import { labelEvent } from "@/islands/trace_viewer/label_event.ts";
+import { labelMessage } from "@/islands/trace_viewer/label_message.ts";
+import { NodeStates } from "@/islands/trace_viewer/NodeStates.tsx";
+import { selectProgramChanges } from "@/islands/trace_viewer/select_program_state.ts";
+import { summarizeNode } from "@/islands/trace_viewer/summarize_node.ts";
+import { locateFiles } from "@/languages/languages.ts";
+import { PYTHON } from "@/languages/python/language.ts";
+import type { FailedProgram } from "@/tools/check/judge_program.ts";
+import { formatChecks } from "@/tools/grade/format_verdict.ts";
+
+const TYPESCRIPT = new RegExp(
+  [
+    /\b(?:null|undefined|NaN|Infinity|bigint|array|boolean|Map|Set(?= ?\{))\b|\b\d+n\b/,
+    // English has these words, too: "a false alarm".
+    /(?<!\b(?:a|is|be|are|was|not) )\b(?:true|false)\b(?! alarm)/,
+    // An object whose keys have no quotes, or a type label.
+    /\{ ?[A-Za-z_]\w* ?:|\((?:tuple|code)\)/,
+    /\b[a-z]+(?:[A-Z][a-z]+)+\b/,
+  ].map(({ source }) => source).join("|"),
+);
+
+/** Maximum number of events whose state tables are rendered. The last ones have the most data. */
+const TABLES_MAX = 12;
+
+/** Returns each line with TypeScript, cut to the place. */
+export function findTypeScriptInFailure(failed: FailedProgram): string[] {
+  const { suite, guest, program } = failed;
+  const api = Deno.readTextFileSync(locateFiles(program.slug, PYTHON).api);
+  const claim = { ...failed.check.counterexample!, schedule: [] };
+  const replay = replayCounterexample({ suite, guest, seed: claim.seed, claim })!;
+  const check = PYTHON.translate(failed.check, api);
+  const texts = [
+    ...listVerdictTexts(check),
+    ...listDiagramTexts(check.counterexample!),
+    ...listStateTexts(check.counterexample!, PYTHON.translate(replay, api).start),
+  ];
+  const places = texts.flatMap((text) => text.split("\n")).flatMap((line) => {
+    // Strings are the same in every language. A key of a dict is checked like a name.
+    const code = line.replace(
+      /"(?:[^"\\]|\\.)*(?:"(: )?|$)|“[^”]*”/g,
+      (all, key) => key ? all : '""',
+    );
+    const index = code.search(TYPESCRIPT);
+    return index < 0 ? [] : code.slice(Math.max(0, index - 50), index + 50).trim();
+  });
+  return [...new Set(places)].slice(0, 3);
+}
+
+function listVerdictTexts(check: CheckResult): string[] {
+  const counterexample = check.counterexample!;
+  const { sentence = [], label = "", operations = [] } = counterexample;
+  return [
+    formatChecks([check], { hasColor: false }),
+    describeFailure(check),
+    joinSentence(sentence),
+    label,
+    ...operations.map((operation) => operation.label),
+    ...describeStall(counterexample)?.summary.map(formatSentence) ?? [],
+  ];
+}
+
+function listDiagramTexts({ trace }: Counterexample): string[] {
+  return [
+    ...trace.events.flatMap((event) => {
+      const provided = trace.provided?.[event.node!];
+      const changes = selectProgramChanges({ provided }, event.changes);
+      const { action, effects } = describeEventFully(event, trace);
+      return [
+        ...[action, ...effects].map(({ text, data }) => `${text} ${data}`),
+        ...labelEvent({ ...event, changes }),
+      ];
+    }),
+    ...collectMessages(trace).flatMap((message) => [
+      labelMessage(message.payload, message.types).text,
+      describeMessage(message, trace),
+    ]),
+  ];
+}
+
+function listStateTexts(
+  counterexample: Counterexample,
+  start: Parameters<typeof computeClusterState>[2],
+): string[] {
+  const { events } = counterexample.trace;
+  return [...events.entries()].slice(-TABLES_MAX).flatMap(([row, event]) => {
+    const state = computeClusterState(counterexample, row + 1, start);
+    const currentNode = findCurrentNode(state, events, row);
+    const props = { event, state, currentNode, inFlight: [], children: null };
+    const table = renderToString(h(NodeStates, props));
+    return [
+      table.replace(/<[^>]*>/g, "\n").replaceAll("&quot;", '"'),
+      ...state.nodes.map((node) => summarizeNode(node).value ?? ""),
+    ];
+  });
+}
