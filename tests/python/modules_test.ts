@@ -5,6 +5,7 @@ import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { callGuest } from "@/engine/world/guest.ts";
 import { Random } from "@/engine/world/random.ts";
+import { toJson } from "@/engine/world/to_json.ts";
 import { suite } from "@/graders/gcounter/grader.ts";
 import { WORKING_MODULES } from "@/languages/python/modules.ts";
 import { createPythonGuest } from "./load_python.ts";
@@ -358,4 +359,18 @@ VALUES = [{uuid.UUID(int=5): 1}, {uuid.UUID(int=6)}, decimal.Decimal("1.10"), fr
     body: "return VALUES if value is None else repr(value) == repr(VALUES) and value == VALUES",
   });
   assert.equal(run(run()), true);
+});
+
+Deno.test("a trace shows the state of locks, queues and namespaces", () => {
+  const { start } = load({
+    top: "import queue, threading, types",
+    init:
+      `self.lock, self.jobs, self.box = threading.Lock(), queue.Queue(), types.SimpleNamespace(n=1)
+self.lock.acquire(); self.jobs.put(7)`,
+  });
+  assert.deepEqual(toJson(start()), {
+    lock: "Lock(held=1)",
+    jobs: { maxsize: 0, queue: [7], unfinished_tasks: 1 },
+    box: { n: 1 },
+  });
 });

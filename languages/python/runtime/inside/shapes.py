@@ -251,8 +251,9 @@ def show(value: Any) -> tuple[str, object]:
         cells = zip(value.__code__.co_freevars, value.__closure__ or ())
         closure = {name: cell.cell_contents for name, cell in cells if name != "self"}
         return "fields", {"function": f"line {value.__code__.co_firstlineno}"} | closure
-    if isinstance(value, type | itertools.count):
+    module = type(value).__module__
+    if isinstance(value, type | itertools.count) or module == "own_threading":
         return "code", repr(value)
-    if type(value).__module__ == "program":
+    if module in ("program", "own_queue") or type(value) is types.SimpleNamespace:
         return "fields", list_attributes(value)
     return "code", f"({type(value).__name__})"
