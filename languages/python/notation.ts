@@ -36,17 +36,27 @@ const TRANSPARENT_LABELS = ["shared", "same", "str"];
 /** Indexes of the parts of a result of `__reduce__` that a trace hides: all but its arguments. */
 const REDUCED_DETAILS = ["0", "2", "3", "4", "5"];
 
+const instanceTypes = new WeakMap<PythonClass, DataTypes>();
+
 export class PythonNotation implements Notation {
   constructor(readonly classes: PythonClasses) {}
 
+  /** The exercises on clocks format each timestamp to notice changes, so this must be quick. */
   format(value: Data): string {
+    if (typeof value === "string") return JSON.stringify(value);
+    if (Number.isSafeInteger(value) && value !== 0) return `${value}`;
     const { content, type, ofClass } = this.#readType(value);
     if (typeof content !== "object" || content === null) return spellPrimitive(content, type);
-    const parts = ofClass !== undefined
-      ? listAttributes(content, ofClass).map(([name, part]) => `${name}=${this.format(part)}`)
-      : type.kind === "dict"
-      ? listEntries(content).map(([key, part]) => `${this.format(key)}: ${this.format(part)}`)
-      : [...content as Iterable<Data>].map((item) => this.format(item));
+    const parts: string[] = [];
+    if (ofClass !== undefined) {
+      for (const key of listAttributeKeys(content, ofClass)) {
+        parts.push(`${ofClass.names.get(key) ?? key}=${this.format(Object(content)[key])}`);
+      }
+    } else if (type.kind === "dict" || content instanceof Map) {
+      for (const entry of content instanceof Map ? content : Object.entries(content)) {
+        parts.push(`${this.format(entry[0])}: ${this.format(entry[1])}`);
+      }
+    } else for (const item of content as Iterable<Data>) parts.push(this.format(item));
     return spellContainer(parts, type);
   }
 
@@ -97,24 +107,16 @@ export class PythonNotation implements Notation {
       const hasOwnNames = "type" in value || "kind" in value || "op" in value;
       return { content: value, type: { kind: "dict", ...hasOwnNames && { hasOwnNames } } };
     }
-    const { name, constants, names } = ofClass;
-    const hasOwnNames = [...names].every(([key, name]) => key === name);
-    const type = {
-      kind: "instance",
-      name,
-      ...constants.length > 0 && { constants },
-      ...hasOwnNames && { hasOwnNames },
-    } as const;
-    return { content: value, type, ofClass };
+    return { content: value, type: describeInstances(ofClass), ofClass };
   }
 
   /** A label is the name of a class, which a detail may follow: see `runtime/inside/sending.py`. */
   #readLabel(label: string, labeledContent: unknown): Typed {
+    if (label === "tuple") return { content: labeledContent, type: { kind: "tuple" } };
     const [name, detail] = label.split(" ");
     const inner = this.#readType(labeledContent);
     const { content } = inner;
     if (TRANSPARENT_LABELS.includes(name)) return inner;
-    if (name === "tuple") return { content, type: { kind: "tuple" } };
     if (detail === "reduced") {
       return { content, type: { kind: "instance", name, constants: REDUCED_DETAILS } };
     }
@@ -146,8 +148,29 @@ function listEntries(container: object): [unknown, unknown][] {
   return container instanceof Map ? [...container] : Object.entries(container);
 }
 
-function listAttributes(object: object, { constants, names }: PythonClass): [string, Data][] {
-  return [...new Set([...names.keys(), ...Object.keys(object)])]
-    .filter((key) => Object.hasOwn(object, key) && !constants.includes(key))
-    .map((key) => [names.get(key) ?? key, Object(object)[key]]);
+/** Returns the keys of a class's fields in their order, and then any others. */
+function listAttributeKeys(object: object, { constants, names }: PythonClass): string[] {
+  const keys: string[] = [];
+  for (const key of names.keys()) if (Object.hasOwn(object, key)) keys.push(key);
+  for (const key of Object.keys(object)) {
+    if (!names.has(key) && !constants.includes(key)) keys.push(key);
+  }
+  return keys;
+}
+
+/** Returns the type of a class's instances. It is the same for all of them. */
+function describeInstances(ofClass: PythonClass): DataTypes {
+  let type = instanceTypes.get(ofClass);
+  if (type === undefined) {
+    const { name, constants, names } = ofClass;
+    const hasOwnNames = [...names].every(([key, name]) => key === name);
+    type = {
+      kind: "instance",
+      name,
+      ...constants.length > 0 && { constants },
+      ...hasOwnNames && { hasOwnNames },
+    };
+    instanceTypes.set(ofClass, type);
+  }
+  return type;
 }
