@@ -20,6 +20,11 @@ export interface Guest {
    * @param random the node's random numbers, for a language whose library draws some.
    */
   instantiate(random?: () => number): Exports;
+  /**
+   * Resets the variables of a result of `instantiate`. Objects from before keep theirs. A search
+   * calls it when a node starts, since it uses one instance for all starts of that node.
+   */
+  restart?(exports: Exports): void;
   /** Switches the fuel meter on, with enough fuel for one handler. */
   enter(): void;
   /**

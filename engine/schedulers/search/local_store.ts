@@ -386,6 +386,7 @@ export class LocalStore {
     let thrown: unknown;
     let hasThrown = false;
     this.#watchClock(process, clockMs);
+    if (input.kind === "boot") guest.restart?.(program);
     guest.enter();
     try {
       if (input.kind === "boot") process.node = spawn(process.context, program);

@@ -73,6 +73,7 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
       }
       return createExports(program, random);
     },
+    restart: (exports) => restarts.get(exports)?.(),
     enter: () => program.ensureRunning().enter(listeners),
     leave: () => program.running.leave(),
     explain(thrown) {
@@ -101,6 +102,9 @@ function createOwnRandom(): () => number {
   return () => (random ??= new Random(0, "instance")).unit();
 }
 
+/** By result of `createExports`: a function that gives it new variables. */
+const restarts = new WeakMap<Exports, () => void>();
+
 /** Returns the program's functions and classes, with variables that no other call shares. */
 function createExports(program: RestartingProgram, random: () => number): Exports {
   let owner: RunningProgram | undefined;
@@ -110,6 +114,7 @@ function createExports(program: RestartingProgram, random: () => number): Export
     return owner;
   };
   const exports: Record<string, unknown> = {};
+  if (program.running.loaded.hasState) restarts.set(exports, () => owner = undefined);
   for (const name of Object.keys(program.program.exports)) {
     const Class = program.classes.get(name);
     const [signature] = program.running.loaded.exports[name];
