@@ -113,6 +113,9 @@ Deno.test("each working module does its usual work", () => {
     Time.now().timestamp() == 90.5 and date.today().year == 1970
     Time.utcnow() - Time.fromtimestamp(0) == datetime.timedelta(seconds=90.5)
     getattr(sys.modules[__name__], "Thing") is Thing and "os" not in sys.modules
+    next(csv.DictReader(["a,b", "1,2"])) == {"a": "1", "b": "2"} and cmath.sqrt(-1) == 1j
+    difflib.get_close_matches("vot", ["vote"]) == ["vote"] and fnmatch.fnmatch("n1", "n*")
+    gettext.gettext("a") == "a" and unicodedata.normalize("NFC", "e\\u0301") == "\\xe9"
     json.decoder.JSONDecodeError is json.JSONDecodeError
     globals()["Thing"] is Thing and id(self) == id(self) != id(Thing) and id(self) in {id(self)}
     `,
@@ -139,6 +142,12 @@ def node(): return 1
 def test(n): pass
 async def serve():
   await asyncio.sleep(1)
+import argparse, atexit, abc
+from collections import *
+parser = argparse.ArgumentParser()
+parser.add_argument_group("a").add_argument("--id")
+@atexit.register
+def close(): return 2
 try:
   import numpy
 except ImportError as error:
@@ -150,6 +159,7 @@ except KeyError: pass`;
   assertHold(
     top,
     `Call().result is None and not isinstance(1, Future) and node() == 1
+    close() == 2 and abc.ABC
     missing.startswith("No module named 'numpy': ")`,
   );
 });
@@ -171,15 +181,17 @@ Deno.test("a refusal names the call and its line, with advice that fits the exer
     ["unittest.main()", /__main__/, /__main__/],
     ["str(id(self))", /differs from run to run/, /uuid4/],
     ["[lock.acquire() for lock in [threading.Lock()] * 2]", /already held/, /RLock/],
-    ["time.time()", undefined, /gets as `now`/],
-    ["datetime.datetime.now()", undefined, /gets as `now`/],
+    ["asyncio.Lock().acquire()", /context\.set_timer/, /without waiting/],
+    ["concurrent.futures.Future().result()", /context\.set_timer/, /without waiting/],
+    ["argparse.ArgumentParser().parse_args()", /__main__/, /__main__/],
   ] as const;
-  const top = "import asyncio, datetime, os, pathlib, queue, socket, threading, time, unittest";
+  const top = "import argparse, asyncio, concurrent.futures, os, pathlib, queue, socket, " +
+    "threading, time, unittest";
   const body = `[${cases.map(([code]) => `lambda: ${code}`).join(",")}][value]()`;
   const [node, replica] = [NODE_API, replicaApi].map((api) => load({ top, body, api }));
   cases.forEach(([, nodeAdvice, replicaAdvice], index) => {
     const position = { line: 6 };
-    if (nodeAdvice) assert.throws(() => node.run(index), { message: nodeAdvice, position });
+    assert.throws(() => node.run(index), { message: nodeAdvice, position });
     const message = new RegExp(`^(?!.*context).*${replicaAdvice.source}`);
     assert.throws(() => replica.run(index), { message, position });
   });
@@ -311,13 +323,83 @@ return [first, len(set(random.sample(range(100), 5)))]`,
   );
 });
 
-Deno.test("the top level cannot draw a value that all nodes would get", () => {
-  assert.throws(() => load({ top: "import uuid\nNAME = uuid.uuid4()" }), {
-    message: /all nodes would get the same random value: draw it in __init__.*\(line 2\)$/,
+Deno.test("each node repeats the assignments of random values at the top level", () => {
+  const { call, guest, start } = load({
+    top: `import dataclasses, random
+def draw(): return random.random()
+LOW = draw()
+HIGH: float = LOW + 1
+class Timeouts:
+  election = random.uniform(150, 300)
+@dataclasses.dataclass
+class Config:
+  jitter: float = random.random()
+demo = {}
+demo[0] = first = draw()
+seen = demo.pop(0) + draw()`,
+    body: "return [HIGH, Timeouts.election, Config().jitter]",
   });
-  const { printed, run } = load({ top: "import uuid\ndef demo(): uuid.uuid4()\ndemo()" });
-  run();
-  assert.match(String(printed[0]), /^Line 2: /);
+  const [first, again, other] = [1, 1, 2].map((seed) => call(start(createRandom(seed))) as Data[]);
+  assert.deepEqual(first, again);
+  assert.equal(first[0], createRandom(1)() + 1);
+  assert.deepEqual(first.map((value, index) => value === other[index]), [false, false, true]);
+  assert.deepEqual(guest.listWarnings!(false), []);
+  assert.deepEqual(guest.listWarnings!(true).map(({ line }) => line), [9, 11]);
+});
+
+Deno.test("a clock without a context shows 0 and __del__ is never called, each with a warning", () => {
+  const { guest, printed, run } = load({
+    top: "import time\nclass Late:\n  def __del__(self): print('gone')",
+    body: "Late()\nreturn time.time() == 0",
+    api: PROGRAM_API,
+  });
+  assert.deepEqual([run(), printed], [true, []]);
+  const [finalizer, clock] = guest.listWarnings!(false);
+  assert.deepEqual([finalizer.line, clock.line], [2, 9]);
+  assert.match(clock.text, /always 0/);
+});
+
+Deno.test("a program can drive its own coroutines and futures, but no handler is awaited", () => {
+  const top = `from concurrent.futures import Future
+class Answer:
+  def __await__(self): return (yield)
+async def double(): return 2 * await Answer()`;
+  const body = `future, seen, task = Future(), [], double()
+future.add_done_callback(lambda done: seen.append(done.result()))
+task.send(None)
+try: task.send(21)
+except StopIteration as end: future.set_result(end.value)
+return seen`;
+  assert.deepEqual(load({ top, body }).run(), [42]);
+  const handler = "class Base:\n  async def call(self): pass";
+  assert.throws(load({ top: handler, body: "Base().call() or StopIteration" }).run, {
+    message: /async def call\(\) is not available/,
+  });
+});
+
+Deno.test("in a search, each start of a node gets new globals", async () => {
+  const { suite } = await import("@/graders/raft-election/grader.ts");
+  const [solution, api] = await Promise.all(
+    ["solutions/raft-election/python/solution.py", "exercises/raft-election/python/api.py"]
+      .map((path) => Deno.readTextFile(path)),
+  );
+  const source = `${solution}
+starts = []
+class RaftNode(RaftNode):
+  def __init__(self, *values):
+    starts.append(0)
+    print(len(starts))
+    super().__init__(*values)`;
+  const counts: unknown[] = [];
+  const onLog = (count: unknown) => void counts.push(count);
+  const guest = createPythonGuest({ source, api, exports: suite.exports }, { onLog });
+  const check = suite.checks.find(({ plans }) => plans.some(({ kind }) => kind === "search"))!;
+  const plans = check.plans.filter(({ kind }) => kind === "search").slice(0, 1);
+
+  runSuite({ ...suite, checks: [{ ...check, plans }] }, guest, { seed: 1 });
+
+  assert.ok(counts.length > 10);
+  assert.deepEqual(new Set(counts), new Set(["1"]));
 });
 
 Deno.test("a search can copy and compare a node with objects of the library", () => {

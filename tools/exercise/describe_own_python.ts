@@ -23,7 +23,7 @@ export function describeOwnPython(api: string, starter: string): string {
     : "";
   const clockAdvice = api.includes("def now(")
     ? "`time` and `datetime` read the same clock as `context.now()`."
-    : "This exercise has no context with a clock, so `time.time()` raises an error.";
+    : "This exercise has no context with a clock, so `time.time()` is always 0.";
   return `
 ## Python and its modules
 
@@ -34,7 +34,7 @@ ${wrap(WORKING_MODULES.map((name) => `\`${name}\``).join(", "))}
 
 You can import the rest of the standard library too, but calling one of its functions raises an
 error. So does a call that would open a file or a connection, sleep or start a thread. You can't use
-\`eval\`, call an \`async def\`, or install packages.
+\`eval\` or the event loop of \`asyncio\`, or install packages.
 
 \`random\` and \`uuid\` draw from the simulator's seed, so runs repeat.
 ${clockAdvice}

@@ -8,7 +8,7 @@ import { Interpreter, isPlace } from "./interpreter.ts";
 const ANALYSIS_FUEL = 5 * FUEL_PER_CALL;
 
 /**
- * Texts for the kinds of `inside/forgiven.py`. The program has seen hidden runs by then, so it must
+ * Texts for the kinds of warnings that runs can show. The program has seen hidden runs by then, so it must
  * not choose the words.
  */
 const NOTICED_TEXTS: ReadonlyMap<unknown, string> = new Map([
@@ -32,17 +32,33 @@ const NOTICED_TEXTS: ReadonlyMap<unknown, string> = new Map([
     "`hash()` of a string is the same on all nodes here, but differs between real processes. If " +
     "nodes must agree on it, use `hashlib.sha256(text.encode())`.",
   ],
+  [
+    "clock",
+    "This exercise gives your code no clock to read, so the time here is always 0. To order events, " +
+    "use only what your methods get, or count.",
+  ],
+  [
+    "drawn",
+    "This line runs once for all nodes, so they all get the same random value. If they must " +
+    "differ, draw it in `__init__`.",
+  ],
+  [
+    "finalizer",
+    "The simulator never calls this class's `__del__`: a node that crashes cleans nothing up.",
+  ],
 ]);
 
-/** Returns what `inside/forgiven.py` has noticed in a program's runs so far. */
+/** Kinds that show only after a failure. A right program may tell copies apart, or have a demo. */
+const OFTEN_INTENDED: ReadonlySet<unknown> = new Set(["copies", "drawn"]);
+
+/** Returns what the runtime has noticed in a program's runs so far. */
 export function listNoticed(
   python: Interpreter,
   meter: FuelMeter,
   hasFailed: boolean,
 ): ProgramWarning[] {
   return askForPairs(() => meter.guard(() => python.ask("list_noticed")))
-    // Telling copies apart may be intended, and works the same way in real processes.
-    .filter(([, kind]) => NOTICED_TEXTS.has(kind) && (hasFailed || kind !== "copies"))
+    .filter(([, kind]) => NOTICED_TEXTS.has(kind) && (hasFailed || !OFTEN_INTENDED.has(kind)))
     .map(([line, kind]) => ({ line, text: NOTICED_TEXTS.get(kind)! }));
 }
 

@@ -16,6 +16,7 @@ const INSIDE_MODULES = [
   "parts",
   "saving",
   "comparing",
+  "redraws",
   "shared_state",
   "shapes",
   "sending",

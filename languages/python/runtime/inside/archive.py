@@ -15,8 +15,8 @@ from typing import Any
 # The files of the standard library that the working modules need, apart from those that the runtime
 # itself imports.
 FILES = """
-    base64 datetime fnmatch fractions glob graphlib hashlib hmac pathlib/__init__ pathlib/_os
-    pprint statistics textwrap uuid
+    base64 csv datetime difflib fnmatch fractions glob graphlib hashlib hmac pathlib/__init__
+    pathlib/_os pprint statistics textwrap uuid
 """
 
 codes: dict[str, bytes] = {}

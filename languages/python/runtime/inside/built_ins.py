@@ -40,8 +40,11 @@ def create_builtins() -> dict[str, object]:
 
 
 def build_class(*arguments: Any, **keywords: Any) -> Any:
-    """Refuses code that would run whenever the garbage collector does."""
+    """Leaves out code that would run whenever the garbage collector does."""
     cls = builtins.__build_class__(*arguments, **keywords)
+    if "__del__" in getattr(cls, "__dict__", ()):
+        del cls.__del__
+        simulator.notice("finalizer")
     if hasattr(cls, "__del__"):
         raise TypeError("A class cannot have __del__: a node that crashes cleans nothing up")
     return cls
@@ -123,11 +126,20 @@ def list_display_lines(node: ast.AST) -> range:
             return range(0)
 
 
-def refuse_async_calls(tree: ast.Module) -> ast.Module:
-    """Returns a program in which each `async def` is a function that raises an error."""
+def refuse_async_calls(tree: ast.Module, source: str) -> ast.Module:
+    """Returns a program in which an `async def` that nothing would run raises an error.
+
+    There is no event loop. A program that is its own loop needs `StopIteration` to see a coroutine
+    end. Even then, the simulator does not await the API's methods.
+    """
+    is_own_loop = "StopIteration" in source
+    api = vars(sys.modules["api"]).values()
+    called = {name for each in api if getattr(each, "_is_protocol", False) for name in vars(each)}
 
     class Transformer(ast.NodeTransformer):
         def visit_AsyncFunctionDef(self, node: ast.AsyncFunctionDef) -> ast.AST:
+            if is_own_loop and node.name not in called:
+                return node
             message = f"async def {node.name}() is not available: {refusals.advise('waiting')}"
             error = ast.Call(ast.Name("RuntimeError"), [ast.Constant(message)])
             fields: Any = dict(ast.iter_fields(node)) | {"body": [ast.Raise(error)]}

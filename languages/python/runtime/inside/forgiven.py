@@ -13,9 +13,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from outline import list_assignments, read_last_name
-
-# The line and the kind of each case so far. `list_warnings.ts` has their texts.
-noticed: set[tuple[int, str]] = set()
+from simulator import noticed
 
 
 def compare_identity(one: Any, other: Any, line: int) -> bool:

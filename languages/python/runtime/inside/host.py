@@ -21,6 +21,7 @@ import forgiven
 import interface
 import library
 import parts
+import redraws
 import saving
 import sending
 import shapes
@@ -107,7 +108,7 @@ def compile_program(source: str) -> None:
     nodes = built_ins.nodes = list(ast.walk(tree))
     has_async = any(type(node) is ast.AsyncFunctionDef for node in nodes)
     if forgiven.rewrite(source, nodes) or has_async:
-        tree = built_ins.refuse_async_calls(tree) if has_async else tree
+        tree = built_ins.refuse_async_calls(tree, source) if has_async else tree
         code = compile(tree, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
 
 
@@ -121,6 +122,7 @@ def run_program() -> None:
     saving.program_globals = vars(program)
     saving.add_constants(saving.list_code(code))
     exec(code, vars(program))  # noqa: S102
+    redraws.prepare(program, nodes[0], code)
     simulator.finish_loading()
 
 
@@ -202,6 +204,8 @@ def read_globals() -> list[object]:
 
 def install_globals(values: list[object]) -> None:
     state.install(values)
+    if redraws.is_due:
+        redraws.run()
 
 
 def pickle_all(*values: object) -> bytes | None:

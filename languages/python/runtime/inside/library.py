@@ -23,6 +23,9 @@ import refusals
 # an entry, it gets the whole module, or only its stand-in if it has one.
 KEPT_NAMES = {
     "ast": "literal_eval",
+    "concurrent": "",
+    "csv": """DictReader DictWriter Error QUOTE_ALL QUOTE_MINIMAL QUOTE_NONE QUOTE_NONNUMERIC reader
+        writer""",
     "datetime": "MAXYEAR MINYEAR UTC time timedelta timezone tzinfo",
     "decimal": """Context ConversionSyntax Decimal DecimalException DivisionByZero Inexact
         InvalidOperation Overflow ROUND_CEILING ROUND_DOWN ROUND_FLOOR ROUND_HALF_DOWN
@@ -39,13 +42,13 @@ KEPT_NAMES = {
     "time": "struct_time",
     "uuid": "NAMESPACE_DNS NAMESPACE_OID NAMESPACE_URL NAMESPACE_X500 NIL UUID uuid3 uuid5",
 }
-SUBMODULES = ("collections.abc", "json.decoder", "logging.handlers", "os.path")
+SUBMODULES = "collections.abc concurrent.futures json.decoder logging.handlers os.path"
 ALIASES = {"typing_extensions": "typing"}
 # Not in the standard library, but a file may hold its own tests.
 TEST_FRAMEWORKS = ("pytest",)
 MODULES_WITH_STATE = """
-    _blake2 _io _md5 _sha1 _sha2 _sha3 array graphlib hmac own_logging own_queue own_random
-    own_threading own_weakref pprint reprlib textwrap
+    _blake2 _csv _io _md5 _sha1 _sha2 _sha3 array csv difflib graphlib hmac own_concurrent_futures
+    own_logging own_queue own_random own_threading own_weakref pprint reprlib textwrap
 """
 # The image has these ready. The runtime needs most of them itself.
 COMMON_MODULES = """
@@ -76,6 +79,8 @@ class ReadOnlyModule(types.ModuleType):
             if not key.startswith("_")
             and not isinstance(value, types.ModuleType | dict | list | set)
         )
+        if "__all__" in values:
+            vars(self)["__all__"] = tuple(key for key in values["__all__"] if key in vars(self))
 
     def __setattr__(self, name: str, value: object) -> NoReturn:
         raise AttributeError(f"The module {self.__name__} cannot be changed")
@@ -92,7 +97,7 @@ class PartialModule(ReadOnlyModule):
 
 
 def prepare(working_modules: list[str]) -> None:
-    working_names.extend(working_modules)
+    working_names.extend(name.partition(".")[0] for name in working_modules)
     for name in COMMON_MODULES.split():
         load_module(name)
 
@@ -107,7 +112,7 @@ def load_module(name: str) -> ReadOnlyModule:
         if stand_in in archive.codes:
             values |= vars(importlib.import_module(stand_in))
         module = PartialModule(name, values)
-    for parent, _, child in (each.partition(".") for each in SUBMODULES):
+    for parent, _, child in (each.partition(".") for each in SUBMODULES.split()):
         if parent == name:
             vars(module)[child] = load_module(f"{name}.{child}")
     modules[name] = module

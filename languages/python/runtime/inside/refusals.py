@@ -10,7 +10,7 @@ import simulator
 # By topic: the modules and functions that it covers. The longest name counts.
 TOPICS = {
     "waiting": "asyncio concurrent multiprocessing sched select selectors threading time.sleep",
-    "files": "csv dbm glob io open os pathlib shelve shutil sqlite3 tempfile",
+    "files": "dbm glob io open os pathlib shelve shutil sqlite3 tempfile",
     "network": "http socket socketserver ssl urllib xmlrpc",
     "main": "argparse atexit cProfile doctest getopt input pdb pytest sys.stdin timeit unittest",
     "names": "os.getpid platform.node socket.gethostname uuid",
@@ -20,6 +20,12 @@ TOPICS = {
 }
 # The decorators of test frameworks run while the file loads, although its tests never do.
 TEST_DECORATOR = r"(unittest|pytest)\..*(skip|expectedFailure|patch|fixture|mark\.)"
+# Calls that only prepare something which the sandbox never starts. They do nothing.
+PREPARATION = re.compile(
+    r"argparse\.ArgumentParser(\.add_\w+|\.set_defaults)*|atexit\.register|faulthandler\.enable"
+    r"|asyncio\.(Condition|Event|Lock|Queue|Semaphore)|concurrent\.futures\.\w+Executor"
+    r"|gc\.(collect|disable|enable)|locale\.setlocale|signal\.signal"
+)
 EXCEPTION_NAME = r".*(Error|Exception|Warning|\.error|socket\.timeout)$"
 
 
@@ -45,10 +51,6 @@ def advise(topic: str | None) -> str:
             return "the network is simulated, so use context.send()"
         case "network":
             return "the network is simulated, and the simulator passes your data on"
-        case "clock" if any("now" in code.co_varnames for code in codes):
-            return "use the time that your method gets as `now`"
-        case "clock":
-            return "this exercise has no clock, so count events if you need their order"
         case "main":
             return 'put it under `if __name__ == "__main__":`, which only your own Python runs'
         case "names":
@@ -85,7 +87,8 @@ class Unavailable:
         object.__setattr__(self, "_name", name)
 
     def __call__(self, *values: object, **_keywords: object) -> object:
-        if not (simulator.is_loading and re.match(TEST_DECORATOR, self._name)):
+        is_test = simulator.is_loading and re.match(TEST_DECORATOR, self._name)
+        if not is_test and not PREPARATION.fullmatch(self._name):
             refuse(self._name)
         is_decorating = len(values) == 1 and isinstance(values[0], type | types.FunctionType)
         return values[0] if is_decorating else self
@@ -105,8 +108,10 @@ class Unavailable:
     # As a type in an annotation, or as a flag.
     __or__ = __ror__ = __getitem__
 
-    def __iter__(self) -> NoReturn:
+    def __iter__(self, *_: object) -> NoReturn:
         refuse(self._name)
+
+    __enter__ = __exit__ = __aenter__ = __aexit__ = __await__ = __iter__
 
     def __mro_entries__(self, _bases: object) -> tuple[()]:
         return ()

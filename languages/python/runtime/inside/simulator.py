@@ -19,6 +19,10 @@ is_printing = True
 is_loading = True
 # The library's variables, of which each node has its own, as an owner and an attribute's name.
 variables: list[tuple[object, str]] = []
+# The lines outside of functions that have led to a random number while the program loaded.
+drawing_lines: set[int] = set()
+# The line and the kind of each warning so far. `list_warnings.ts` has their texts.
+noticed: set[tuple[int, str]] = set()
 after_loading: list[Callable[[], None]] = []
 
 
@@ -68,6 +72,12 @@ def find_program_frame() -> types.FrameType | None:
     while frame and frame.f_code.co_filename != "program.py":
         frame = frame.f_back
     return frame
+
+
+def notice(kind: str) -> None:
+    """Records a warning for the program's running line."""
+    if frame := find_program_frame():
+        noticed.add((frame.f_lineno, kind))
 
 
 def draw() -> float | None:

@@ -12,11 +12,11 @@ class date(_real.date):
 
     @classmethod
     def today(cls) -> typing.Self:
-        return cls.fromtimestamp(own_time._read("date.today"))
+        return cls.fromtimestamp(own_time._read())
 
     @classmethod
     def fromtimestamp(cls, timestamp: float, /) -> typing.Self:
-        return cls.fromordinal(own_time._to_date("", timestamp).toordinal())
+        return cls.fromordinal(own_time._to_date(timestamp).toordinal())
 
 
 class datetime(_real.datetime):
@@ -25,7 +25,7 @@ class datetime(_real.datetime):
 
     @classmethod
     def now(cls, tz: _real.tzinfo | None = None) -> typing.Self:
-        return cls.fromtimestamp(own_time._read("datetime.now"), tz)
+        return cls.fromtimestamp(own_time._read(), tz)
 
     @classmethod
     def today(cls) -> typing.Self:

@@ -15,10 +15,8 @@ _FUNCTIONS = """
     setstate shuffle triangular uniform vonmisesvariate weibullvariate
 """
 _CO_OPTIMIZED = 1
-_TOP_LEVEL = "The top level of the file runs once, so all nodes would get the same random value"
 
 _top_level_generator = _real.Random(0)
-_warned_lines: set[int] = set()
 
 
 def _draw() -> float:
@@ -27,12 +25,9 @@ def _draw() -> float:
     frame = simulator.find_program_frame()
     if frame is None or not simulator.is_loading:
         return 0.5
-    if not frame.f_code.co_flags & _CO_OPTIMIZED:
-        raise RuntimeError(f"{_TOP_LEVEL}: draw it in __init__, or where you need it")
-    # A function may draw for a demo or a test, whose values no node sees.
-    if frame.f_lineno not in _warned_lines:
-        _warned_lines.add(frame.f_lineno)
-        simulator.write(f"Line {frame.f_lineno}: {_TOP_LEVEL} if they used this one.")
+    while frame.f_code.co_flags & _CO_OPTIMIZED and frame.f_back:
+        frame = frame.f_back
+    simulator.drawing_lines.add(frame.f_lineno)
     return _top_level_generator.random()
 
 
