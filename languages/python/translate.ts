@@ -32,8 +32,8 @@ const WORDS_BEFORE_EXCEPTION: Words = [
 /** The start of an exception in a sentence, such as `KeyError: `. */
 const EXCEPTION = /\b[A-Z]\w*: /;
 
-/** A string in a sentence, or a name that one of Python's errors quotes. */
-const QUOTED = /("(?:[^"\\\n]|\\.)*"|'\w+')/;
+/** A string in a sentence, a name that an error quotes, or an exception's text up to its line. */
+const QUOTED = /("(?:[^"\\\n]|\\.)*"|'\w+'|(?<=(?:Error|Exception): ).*?(?= \(line \d+\)))/;
 /** A name before `=` is an attribute in a value, which Python's notation has written already. */
 const CAMEL_CASE_NAME = /\b[a-z]+(?:[A-Z][a-z]+)+\b(?!=)/g;
 

@@ -50,3 +50,11 @@ Deno.test("a trace gets Python's keys, but the schedule and the program stay", (
   });
   assert.deepEqual(translateResult(create("voteGranted"), API), create("vote_granted"));
 });
+
+Deno.test("the text of a program's exception stays as the program wrote it", () => {
+  const exception = "ValueError: voteGranted is null (line 7)";
+
+  const text = translateText(`n1 threw: ${exception}. Its voteGranted is null.`, "vote_granted");
+
+  assert.equal(text, `n1 raised: ${exception}. Its vote_granted is None.`);
+});
