@@ -38,7 +38,7 @@ const ITEM_OF_SET: PathMarker = { text: " (one of its items)" };
  * RangeError if it has more than `DATA_PARTS_MAX` parts.
  */
 export function copyData(value: Data, name = "the value"): Data {
-  const mirror = mirrors.size > 0 ? mirrors.get(value as object) : undefined;
+  const mirror = typeof value === "object" && value !== null ? mirrors.get(value) : undefined;
   if (mirror !== undefined) value = mirror.read();
   rootName = name;
   partsLeftToCopy = DATA_PARTS_MAX;

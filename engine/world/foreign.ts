@@ -25,11 +25,40 @@ export abstract class ForeignObject {
   }
 }
 
+/** Reads the original of a copy again. */
+interface Mirror {
+  read(): Data;
+}
+
+/** A subclass of this adds its private fields to any object. */
+class Host {
+  constructor(object: object) {
+    return object;
+  }
+}
+
+/** Keeps a mirror in its copy. A Map of all copies made the clocks' checks a tenth slower. */
+class Mirrored extends Host {
+  /** For frozen copies, to which a future JavaScript may not add private fields. */
+  static #ofFrozen: WeakMap<object, Mirror | undefined> | undefined;
+  #mirror: Mirror | undefined;
+
+  static get(copy: object): Mirror | undefined {
+    return #mirror in copy ? copy.#mirror : Mirrored.#ofFrozen?.get(copy);
+  }
+
+  static set(copy: object, mirror: Mirror | undefined): void {
+    if (#mirror in copy) copy.#mirror = mirror;
+    else if (Object.isExtensible(copy)) new Mirrored(copy).#mirror = mirror;
+    else (Mirrored.#ofFrozen ??= new WeakMap()).set(copy, mirror);
+  }
+}
+
 /**
- * Copies of arguments and results whose original the program can still change, each with a function
- * that reads the original again. `copyData` looks here, so a check notices such a change.
+ * The mirrors of arguments and results whose original the program can still change. `copyData` looks
+ * here, so a check notices such a change.
  */
-export const mirrors = new Map<object, { read(): Data }>();
+export const mirrors: Pick<typeof Mirrored, "get" | "set"> = Mirrored;
 
 /**
  * Wraps data whose type JavaScript lacks, so that it keeps the type on its way to another node: a

@@ -64,6 +64,16 @@ Deno.test("the engine sees when a program changes an argument later", () => {
   assert.deepEqual(copyData(argument), [7, 0]);
 });
 
+Deno.test("a mirror works on a frozen argument, and ends with its interpreter", () => {
+  const source = writeThing("pass", "value.append(0)");
+  const guest = loadPython(source, EXPORTS);
+  const argument = Object.freeze([7]);
+  call(guest, create(guest), argument);
+  assert.deepEqual(copyData(argument), [7, 0]);
+  loadPython(source, EXPORTS);
+  assert.deepEqual(copyData(argument), [7]);
+});
+
 Deno.test("an argument that a program only reads stays the same, also in the order of a set", () => {
   const guest = loadPython(writeThing("pass", "return len(value)"), EXPORTS);
   const argument = new Set([3, 2, 1]);

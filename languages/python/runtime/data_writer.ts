@@ -92,17 +92,21 @@ export class DataWriter {
     return converted;
   }
 
-  #fill(dict: Pointer, entries: Iterable<readonly [unknown, unknown]>): Pointer {
-    const { c } = this.#python;
+  #fill(dict: Pointer, entries: ReadonlyMap<unknown, unknown> | [string, unknown][]): Pointer {
     this.mutableCount++;
-    for (const entry of entries) {
-      const key = this.#write(entry[0] as Data);
-      const part = this.#write(entry[1] as Data);
-      if (c.PyDict_SetItem(dict, key, part) < 0) this.#python.check(0);
-      this.#python.release(key);
-      this.#python.release(part);
-    }
+    // With frozen prototypes, `for...of` creates an array for each entry of a Map.
+    if (Array.isArray(entries)) entries.forEach((entry) => this.#setItem(dict, entry[0], entry[1]));
+    else entries.forEach((part, key) => this.#setItem(dict, key, part));
     return dict;
+  }
+
+  #setItem(dict: Pointer, key: unknown, part: unknown): void {
+    const python = this.#python;
+    const keyPointer = this.#write(key as Data);
+    const partPointer = this.#write(part as Data);
+    if (python.c.PyDict_SetItem(dict, keyPointer, partPointer) < 0) python.check(0);
+    python.release(keyPointer);
+    python.release(partPointer);
   }
 
   #writeLabeled(type: string, content: Data): Pointer {

@@ -17,32 +17,41 @@ const LASTING_PARTS_MAX = 64;
 /** Number of unchangeable arguments that are kept for their next use. */
 const FROZEN_COUNT_MAX = 1_024;
 
+/**
+ * The owners of mirrors, by their key. A copy may be a grader's constant, which must not keep the
+ * interpreter of a finished run in memory.
+ */
+const owners = new Map<symbol, Mirrors>();
+
 /** A copy in the engine, with its original in Python. */
 export class Mirror {
   #latest: Data;
   #callCount: number;
 
   constructor(
-    readonly owner: Mirrors,
+    readonly ownerKey: symbol,
     readonly pointer: Pointer,
     readonly copy: object,
     readonly partCount: number,
+    callCount: number,
   ) {
     this.#latest = copy as Data;
-    this.#callCount = owner.callCount;
+    this.#callCount = callCount;
   }
 
   read(): Data {
-    if (this.#callCount !== this.owner.callCount) {
-      this.#latest = this.owner.readAgain(this);
-      this.#callCount = this.owner.callCount;
+    const owner = owners.get(this.ownerKey);
+    if (owner === undefined) return this.copy as Data;
+    if (this.#callCount !== owner.callCount) {
+      this.#latest = owner.readAgain(this);
+      this.#callCount = owner.callCount;
     }
     return this.#latest;
   }
 
-  release(): void {
-    if (mirrors.get(this.copy) === this) mirrors.delete(this.copy);
-    this.owner.python.release(this.pointer);
+  release(python: Interpreter): void {
+    if (mirrors.get(this.copy) === this) mirrors.set(this.copy, undefined);
+    python.release(this.pointer);
   }
 }
 
@@ -54,10 +63,11 @@ export class Mirror {
 export class Mirrors {
   /** Number of calls into the program so far. Any of them may have changed an original. */
   callCount = 0;
+  readonly #key = Symbol();
   readonly #meter: FuelMeter;
   readonly #reader: DataReader;
   readonly #writer: DataWriter;
-  readonly #handlesWithNewMirrors = new Set<Handle>();
+  readonly #handlesWithNewMirrors: Handle[] = [];
   /** Arguments that Python cannot change. Checks compare each timestamp with many others. */
   readonly #frozen = new Map<object, Pointer>();
 
@@ -70,8 +80,7 @@ export class Mirrors {
     this.#meter = meter;
     this.#reader = reader;
     this.#writer = writer;
-    // These belong to runs that are over, and would keep their interpreter in memory.
-    mirrors.clear();
+    owners.clear();
   }
 
   /** Returns a new reference to an argument for a method of `handle`. */
@@ -81,7 +90,9 @@ export class Mirrors {
     const frozen = this.#frozen.get(value);
     if (frozen !== undefined) return this.python.hold(frozen);
     const known = mirrors.get(value);
-    if (known instanceof Mirror && known.owner === this) return this.python.hold(known.pointer);
+    if (known instanceof Mirror && known.ownerKey === this.#key) {
+      return this.python.hold(known.pointer);
+    }
     const { mutableCount, partCount } = writer;
     const pointer = writer.write(value);
     if (writer.mutableCount > mutableCount) {
@@ -105,6 +116,7 @@ export class Mirrors {
   readAgain({ pointer, copy }: Mirror): Data {
     return this.#meter.guard(() => {
       const current = this.#readOrExplain(pointer);
+      if (isIdentical(current, copy)) return copy as Data;
       const currentText = encode(current);
       if (currentText === encode(copy as Data)) return copy as Data;
       // The way into Python alone can change the order of a set.
@@ -127,18 +139,18 @@ export class Mirrors {
 
   /** Ends a handler or a check: keeps only the last few mirrors of each object. */
   releaseOld(): void {
-    if (this.#handlesWithNewMirrors.size === 0) return;
+    if (this.#handlesWithNewMirrors.length === 0) return;
     this.#meter.guard(() => {
       for (const handle of this.#handlesWithNewMirrors) {
         const firstKept = handle.mirrors.length - LASTING_MIRRORS_MAX;
         handle.mirrors = handle.mirrors.filter((mirror, index) => {
           const isKept = index >= firstKept && mirror.partCount <= LASTING_PARTS_MAX;
-          if (!isKept) mirror.release();
+          if (!isKept) mirror.release(this.python);
           return isKept;
         });
       }
     });
-    this.#handlesWithNewMirrors.clear();
+    this.#handlesWithNewMirrors.length = 0;
   }
 
   #keepFrozen(value: object, pointer: Pointer): void {
@@ -150,9 +162,22 @@ export class Mirrors {
   }
 
   #add(handle: Handle, pointer: Pointer, copy: object, partCount: number): void {
-    const mirror = new Mirror(this, this.python.hold(pointer), copy, partCount);
+    const held = this.python.hold(pointer);
+    const mirror = new Mirror(this.#key, held, copy, partCount, this.callCount);
+    if (!owners.has(this.#key)) owners.set(this.#key, this);
     mirrors.set(copy, mirror);
     handle.mirrors.push(mirror);
-    this.#handlesWithNewMirrors.add(handle);
+    if (this.#handlesWithNewMirrors.at(-1) !== handle) this.#handlesWithNewMirrors.push(handle);
   }
+}
+
+/** Returns true for equal dicts of numbers and strings, the most common originals, without `encode`. */
+function isIdentical(one: unknown, other: unknown): boolean {
+  if (!(one instanceof Map && other instanceof Map) || one.size !== other.size) return false;
+  const keys = other.keys();
+  let isSame = true;
+  one.forEach((value, key) => {
+    isSame &&= key === keys.next().value && Object.is(value, other.get(key));
+  });
+  return isSame;
 }

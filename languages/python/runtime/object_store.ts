@@ -130,7 +130,7 @@ export class ObjectStore {
       if (!this.#pickleAll(batch)) batch.forEach((handle) => this.#pickleAll([handle]));
     }
     for (const handle of handles) {
-      for (const mirror of handle.mirrors.splice(0)) mirror.release();
+      for (const mirror of handle.mirrors.splice(0)) mirror.release(this.#python);
       if (handle.pickled === undefined || handle.isPinned) {
         if (handle.globals !== undefined) handle.globals.isPinned = true;
         this.#pinned.push(handle);

@@ -143,7 +143,7 @@ export class RunningProgram {
     const python = this.#python;
     const { handle, globals, engineValues } = receiver;
     // A node's handlers get copies that no check looks at again.
-    const isNode = typeof engineValues[0] === "object";
+    const isNode = engineValues.length > 0 && typeof engineValues[0] === "object";
     return this.#runAs(receiver, () => {
       const object = this.#store.load(handle);
       handle.pickled = undefined;
