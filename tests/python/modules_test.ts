@@ -350,13 +350,13 @@ seen = demo.pop(0) + draw()`,
 Deno.test("a clock without a context shows 0 and __del__ is never called, each with a warning", () => {
   const { guest, printed, run } = load({
     top: "import time\nclass Late:\n  def __del__(self): print('gone')",
-    body: "Late()\nreturn time.time() == 0",
+    body: "Late()\ntime.time()\nreturn time.time() == 0",
     api: PROGRAM_API,
   });
   assert.deepEqual([run(), printed], [true, []]);
-  const [finalizer, clock] = guest.listWarnings!(false);
-  assert.deepEqual([finalizer.line, clock.line], [2, 9]);
-  assert.match(clock.text, /always 0/);
+  const warnings = guest.listWarnings!(false);
+  assert.deepEqual(warnings.map(({ line }) => line), [2, 9]);
+  assert.match(warnings[1].text, /always 0/);
 });
 
 Deno.test("a program can drive its own coroutines and futures, but no handler is awaited", () => {
@@ -371,6 +371,9 @@ try: task.send(21)
 except StopIteration as end: future.set_result(end.value)
 return seen`;
   assert.deepEqual(load({ top, body }).run(), [42]);
+  const endless = "async def serve():\n  while True: print(await pause())\n" +
+    "import types\n@types.coroutine\ndef pause(): return (yield 1)";
+  assert.equal(load({ top: endless, body: "return serve().send(None)" }).run(), 1);
   const handler = "class Base:\n  async def call(self): pass";
   assert.throws(load({ top: handler, body: "Base().call() or StopIteration" }).run, {
     message: /async def call\(\) is not available/,

@@ -18,6 +18,9 @@ DISPLAYING = (
     r"(__repr__|__str__|p?print|getLogger|getChild|_?log|debug|info|warning|error|exception)$"
 )
 
+# A program that runs its own coroutines must start them, suspend them or see them end.
+OWN_LOOP = r"\.send\(None\)|__await__|@(types\.)?coroutine|StopIteration"
+
 # The program's syntax tree. Set by the host.
 nodes: list[ast.AST] = []
 
@@ -129,10 +132,10 @@ def list_display_lines(node: ast.AST) -> range:
 def refuse_async_calls(tree: ast.Module, source: str) -> ast.Module:
     """Returns a program in which an `async def` that nothing would run raises an error.
 
-    There is no event loop. A program that is its own loop needs `StopIteration` to see a coroutine
-    end. Even then, the simulator does not await the API's methods.
+    There is no event loop, but a program can be its own. Even then, the simulator does not await
+    the API's methods.
     """
-    is_own_loop = "StopIteration" in source
+    is_own_loop = re.search(OWN_LOOP, source)
     api = vars(sys.modules["api"]).values()
     called = {name for each in api if getattr(each, "_is_protocol", False) for name in vars(each)}
 

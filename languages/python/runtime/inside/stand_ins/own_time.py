@@ -10,7 +10,7 @@ def _read() -> float:
     if (seconds := simulator.read_clock()) is not None:
         return seconds
     # A node's clock starts at an arbitrary time, so any time will do for one before its start.
-    if not simulator.is_loading:
+    if not simulator.is_loading and all(kind != "clock" for _, kind in simulator.noticed):
         simulator.notice("clock")
     return 0.0
 
