@@ -139,9 +139,10 @@ async function selectTasks(
   const tasks = await listBenchmarks(namePrefixes.length === 0 ? "sample" : "all");
   return tasks.filter(([name, [kind]]) =>
     startsWithAny(name, namePrefixes) ||
-    (["exercise", "load", "postgres-load", "spin", "archive.ts", "hall.ts", "real.ts"].includes(
-      kind,
-    ) &&
+    (["exercise", "load", "postgres-load", "spin", "archive.ts", "hall.ts", "python.ts", "real.ts"]
+      .includes(
+        kind,
+      ) &&
       namePrefixes.some((prefix) => prefix.startsWith(`${name}-`)))
   );
 }

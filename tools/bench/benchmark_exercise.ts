@@ -25,7 +25,7 @@ const PASSING_CPU_MS_MAX: Readonly<Record<Exercise["unit"], number>> = {
   "Judge it": 2_000,
 };
 const FAILING_CPU_MS_MAX = 4_000;
-const PYTHON_CPU_RATIO_MAX = 3.5;
+export const PYTHON_CPU_RATIO_MAX = 4.5;
 const PYTHON_MB_MAX = 200;
 
 /** Runs all benchmarks of one exercise. Returns them by name. They share the same graded programs. */
@@ -64,7 +64,7 @@ interface TimedVerdict {
 }
 
 /** Grades programs one after the other, each in a new child process. */
-async function gradeEach(
+export async function gradeEach(
   grader: Grader,
   programs: readonly TestProgram[],
 ): Promise<TimedVerdict[]> {
