@@ -5,7 +5,7 @@ import { copyData } from "@/engine/world/copy_data.ts";
 import { callGuest, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import { toJson } from "@/engine/world/to_json.ts";
 import { translateText } from "@/languages/python/translate.ts";
-import { loadPython } from "./load_python.ts";
+import { createPythonGuest, loadPython } from "./load_python.ts";
 
 interface Thing {
   call(value?: unknown): Data;
@@ -236,4 +236,38 @@ Deno.test("listeners get the lines that run, and what is printed", () => {
 
 Deno.test("the numbers in a program are those of its code, not of its comments", () => {
   assert.deepEqual(loadPython("class Thing:\n  x = 50 // 7  # 99", EXPORTS).literals, [50, 7]);
+});
+
+function loadComparison(source: string): (one: unknown, other: unknown) => unknown {
+  const api = "from typing import Protocol\nclass Program(Protocol):\n" +
+    "  def compare(self, one: object, other: object) -> int: ...";
+  const guest = createPythonGuest({ source, api, exports: { compare: "function" } });
+  const compare = guest.instantiate().compare as (one: unknown, other: unknown) => unknown;
+  return (one, other) => callGuest(guest, () => compare(one, other));
+}
+
+const toTuple = (...items: unknown[]) => ({ "(tuple)": items });
+
+Deno.test("a remembered comparison tells arguments apart by content, order and identity", () => {
+  const compare = loadComparison("def compare(a, b): return 7 if a is b else a[0] - b[0]");
+  // More values than there are ids, and more pairs than there are places.
+  for (let count = 0; count < 20_000; count++) {
+    const [one, other] = [toTuple(count), toTuple(count % 7)];
+    const answers = [[one, other], [other, one], [one, one], [one, toTuple(count)], [one, other]]
+      .map(([a, b]) => compare(a, b));
+    const difference = count - count % 7;
+    assert.equal(answers.join(), [difference, -difference, 7, 0, difference].join());
+  }
+});
+
+Deno.test("a comparison runs again if the program has variables, or can change an argument", () => {
+  const counting = loadComparison(
+    "calls = []\ndef compare(a, b): return calls.append(0) or len(calls)",
+  );
+  assert.deepEqual([1, 2].map(() => counting(toTuple(1), toTuple(2))), [1, 2]);
+  const changing = loadComparison("def compare(a, b): return a[0].append(0) or 0");
+  for (const argument of [toTuple([]), toTuple([])]) {
+    changing(argument, toTuple(1));
+    assert.deepEqual(copyData(argument), toTuple([0]));
+  }
 });

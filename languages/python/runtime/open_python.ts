@@ -119,8 +119,7 @@ function createExports(program: RestartingProgram, random: () => number): Export
     const Class = program.classes.get(name);
     const [signature] = program.running.loaded.exports[name];
     exports[name] = Class === undefined
-      ? (...values: unknown[]) =>
-        findRunning().call({ globals, handle: globals, engineValues: [] }, signature, values)
+      ? (...values: unknown[]) => findRunning().callFunction(globals, signature, values)
       : function (...values: unknown[]) {
         const running = findRunning();
         return new Class(running, running.construct(globals, name, values));

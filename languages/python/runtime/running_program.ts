@@ -11,6 +11,7 @@ import { FuelMeter } from "./fuel_meter.ts";
 import type { Image } from "./image/image_format.ts";
 import { Interpreter } from "./interpreter.ts";
 import { LabeledFieldsReader } from "./labeled_fields_reader.ts";
+import { isComparison, KnownAnswers } from "./known_answers.ts";
 import { listNoticed } from "./list_warnings.ts";
 import { type LoadedProgram, loadProgram, type Signature, type Use } from "./load_program.ts";
 import { Mirrors } from "./mirrors.ts";
@@ -54,6 +55,7 @@ export class RunningProgram {
   readonly #engineCalls: EngineCalls;
   /** The variables outside of objects, as the top level of the file has left them. */
   readonly #initialGlobals: Pickled;
+  readonly #knownAnswers = new Map<string, KnownAnswers>();
   #installedGlobals: Handle | undefined;
   #caller: Receiver | undefined;
   #listeners: ProgramListeners;
@@ -81,6 +83,12 @@ export class RunningProgram {
       writer,
     );
     this.#store = new ObjectStore(python);
+    for (const [name, kind] of Object.entries(this.loaded.hasState ? {} : program.exports)) {
+      const [signature] = this.loaded.exports[name];
+      if (kind === "function" && isComparison(signature)) {
+        this.#knownAnswers.set(signature.name, new KnownAnswers());
+      }
+    }
     this.#module = meter.guard(() => python.run("get_module"));
     this.#initialGlobals = meter.guard(() => {
       const globals = new Handle();
@@ -136,6 +144,14 @@ export class RunningProgram {
       this.#store.add(receiver.handle, python.call(this.#module, python.name(name), pointers));
       return receiver;
     });
+  }
+
+  /** Calls a function at the top level, unless its answer is known. */
+  callFunction(globals: Globals, signature: Signature, values: readonly unknown[]): unknown {
+    const call = () => this.call({ globals, handle: globals, engineValues: [] }, signature, values);
+    const known = this.#knownAnswers.get(signature.name);
+    const isWatched = this.#listeners.onLine !== undefined || this.#listeners.onLog !== undefined;
+    return known === undefined || isWatched ? call() : known.get(values[0], values[1], call);
   }
 
   /** Calls a method of an object, or a function at the top level. */
