@@ -4,6 +4,7 @@
  */
 import type { DataTypes, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
+import { REFUSAL } from "./runtime/refusal.ts";
 
 type Words = readonly (readonly [RegExp, string | ((word: string) => string)])[];
 
@@ -18,10 +19,18 @@ const WORDS: Words = [
   [/\b([Aa]) Map\b/g, "$1 dict"],
   [/\b(?:Map|Set) \{/g, "{"],
   [/\bconsole\.log\b/g, "print"],
-  // A refusal is no exception of the program: see `REFUSAL` in `runtime/errors.ts`.
-  [/\bthrew\b(.*?):? (?=a value that the simulator cannot copy)/g, "was stopped$1 by "],
+  [new RegExp(`\\bthrew\\b(.*?):? (?=${REFUSAL})`, "g"), "was stopped$1 by "],
   // This ends a promise, which follows the exception in a message.
   [/\bwithout throwing\b/g, "without raising"],
+];
+
+/** Words for a failure at a value that cannot be copied, which is no exception of the program. */
+const WORDS_OF_REFUSAL: Words = [
+  [
+    /handles whatever happens without \w+ an exception/g,
+    "passes on only values that can be copied",
+  ],
+  [/\bthrew(?: an exception)?\b/g, "was stopped"],
 ];
 
 /** Words that a program's exception may contain, too. They are translated only before it. */
@@ -59,6 +68,8 @@ class Translator {
   readonly #names: ReadonlyMap<string, string>;
   /** By node: the types of its fields after the last event that was translated. */
   readonly #fieldTypes = new Map<unknown, DataTypes | undefined>();
+  /** True inside a result whose failure is a refused copy. */
+  #isInRefusal = false;
 
   constructor(api: string) {
     const names = api.match(/\b[a-z]+(?:_[a-z]+)+\b/g) ?? [];
@@ -70,7 +81,8 @@ class Translator {
   text(text: string, isInException = false): string {
     return text.split(QUOTED).map((part, index) => {
       if (index % 2 === 1) return part;
-      const translated = replaceWords(this.#translateNames(part), WORDS);
+      const words = this.#isInRefusal ? [...WORDS, ...WORDS_OF_REFUSAL] : WORDS;
+      const translated = replaceWords(this.#translateNames(part), words);
       if (isInException) return translated;
       const [before] = translated.split(EXCEPTION);
       isInException = before !== translated;
@@ -86,7 +98,11 @@ class Translator {
     if (key === "sentence" && Array.isArray(value)) return this.#sentence(value);
     if (Array.isArray(value)) return value.map((item) => this.result(item, key));
     if (typeof value !== "object" || value === null) return value;
-    return Object.fromEntries(Object.keys(value).map((key) => [key, this.#field(value, key)]));
+    const wasInRefusal = this.#isInRefusal;
+    this.#isInRefusal ||= isRefusal(value);
+    const entries = Object.keys(value).map((key) => [key, this.#field(value, key)]);
+    this.#isInRefusal = wasInRefusal;
+    return Object.fromEntries(entries);
   }
 
   #field(owner: object, key: string): unknown {
@@ -157,6 +173,13 @@ class Translator {
   #translateNames(text: string): string {
     return text.replace(CAMEL_CASE_NAME, (name) => this.#names.get(name) ?? name);
   }
+}
+
+/** Returns whether a verdict, a check's result or a counterexample ends at a refused copy. */
+function isRefusal(result: object): boolean {
+  const { message, exception, checks } = Object(result);
+  if (!Array.isArray(checks)) return String(exception?.text ?? message).includes(REFUSAL);
+  return checks.some((check) => check?.name === "no-exception" && isRefusal(check));
 }
 
 function replaceWords(text: string, words: Words): string {

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { REFUSAL } from "./runtime/refusal.ts";
 import { translateResult, translateText } from "./translate.ts";
 
 const API = "vote_granted: bool\ndef on_message(self): ...";
@@ -57,4 +58,23 @@ Deno.test("the text of a program's exception stays as the program wrote it", () 
   const text = translateText(`n1 threw: ${exception}. Its voteGranted is null.`, "vote_granted");
 
   assert.equal(text, `n1 raised: ${exception}. Its vote_granted is None.`);
+});
+
+Deno.test("a refused copy is nowhere called an exception of the program", () => {
+  const promise = "The program handles whatever happens without throwing an exception.";
+  const create = (text: string) => ({
+    checks: [
+      {
+        name: "no-exception",
+        promise,
+        message: `n1 threw at step 1: ${text}. ${promise}`,
+        counterexample: { sentence: [{ node: "n1" }, " threw at ", { step: 1 }, ` ${text}.`] },
+      },
+      { name: "other", message: "Not judged: the program threw an exception before." },
+    ],
+  });
+  const translate = (text: string) => JSON.stringify(translateResult(create(text), ""));
+
+  assert.doesNotMatch(translate(`${REFUSAL}: state() is a generator`), /threw|rais|an exception/);
+  assert.doesNotMatch(translate("KeyError: 1"), /stopped|copied/);
 });

@@ -3,8 +3,9 @@ import { DATA_DEPTH_MAX } from "@/engine/world/copy_data.ts";
 import { addTypeLabel, readTypeLabel } from "@/engine/world/foreign.ts";
 import { Aliases } from "./aliases.ts";
 import type { Pointer } from "./c_api.ts";
-import { NotDataError, REFUSAL } from "./errors.ts";
+import { NotDataError } from "./errors.ts";
 import type { Interpreter } from "./interpreter.ts";
+import { REFUSAL } from "./refusal.ts";
 import { hasExtras, hasKind, type PlainObject, type Shape, type Shapes } from "./shapes.ts";
 import { ValueReader } from "./value_reader.ts";
 

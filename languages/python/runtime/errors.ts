@@ -31,9 +31,6 @@ export function findException(thrown: unknown): PythonException | undefined {
   return exceptions.get(thrown as object);
 }
 
-/** Starts the message about a value that cannot be copied, which is no exception of the program. */
-export const REFUSAL = "a value that the simulator cannot copy";
-
 /** A value cannot cross between Python and the engine. Python sees a TypeError. */
 export class NotDataError extends TypeError {}
 

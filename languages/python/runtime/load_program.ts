@@ -1,9 +1,10 @@
 import { createSyntaxError, LoadError } from "@/languages/load_error.ts";
 import type { Program } from "../../language.ts";
 import type { Pointer } from "./c_api.ts";
-import { findException, FUEL_PER_CALL, REFUSAL } from "./errors.ts";
+import { findException, FUEL_PER_CALL } from "./errors.ts";
 import type { FuelMeter } from "./fuel_meter.ts";
 import type { Interpreter } from "./interpreter.ts";
+import { REFUSAL } from "./refusal.ts";
 
 /** Compiling takes more than running, and the size of a file bounds it. */
 const COMPILE_FUEL = 5 * FUEL_PER_CALL;
