@@ -20,13 +20,11 @@ export interface Language {
    */
   readonly imagePackages?: readonly string[];
   /**
-   * Returns a verdict, a replay or a part of them with the names that this language uses, instead
-   * of those in `api.ts`.
+   * Returns a sentence, or a text in Markdown, with the names that this language uses instead of
+   * those in `api.ts`. Default: the text stays as it is.
    *
    * @param api text of the exercise's API file in this language.
    */
-  translate<Result>(result: Result, api: string): Result;
-  /** Does the same for a sentence, or for a text in Markdown. Default: the text stays as it is. */
   translateText?(text: string, api: string): string;
 }
 

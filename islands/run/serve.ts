@@ -10,6 +10,7 @@ import type { CheckResult, Output } from "@/engine/types.ts";
 import { readWarningsField } from "@/engine/world/guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
 import type { Program } from "@/languages/language.ts";
+import { translateResult } from "@/languages/translate_result.ts";
 import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { toErrorOutcome } from "./to_error_outcome.ts";
 import type {
@@ -56,7 +57,7 @@ export function serveRuns(
     {},
 ): void {
   const post = (answer: RunAnswer) =>
-    scope.postMessage(runtime.language.translate(answer, runtime.api));
+    scope.postMessage(translateResult(answer, runtime.language, runtime.api));
   scope.onmessage = ({ data }) => {
     const { id } = data;
     if (data.kind === "trace") return post(recordTrace(suite, runtime, data));

@@ -1,5 +1,5 @@
 import type { Language } from "../language.ts";
-import { translateResult, translateText } from "./translate.ts";
+import { translateText } from "./translate.ts";
 
 export const PYTHON = {
   name: "python",
@@ -9,6 +9,5 @@ export const PYTHON = {
   subfolder: "python/",
   cpuFactor: 3,
   imagePackages: ["pyodide"],
-  translate: translateResult,
   translateText,
 } as const satisfies Language;

@@ -1,12 +1,9 @@
 /**
- * Gives texts and results Python's names. Checks and tasks are written once, with the names of
+ * Gives texts Python's names. Checks and tasks are written once, with the names of
  * `api.ts`. A name is translated only if `api.py` has it, so a learner's own names stay as they are.
  */
-import type { DataTypes, TraceEvent } from "@/engine/types.ts";
-import { selectTypes } from "@/engine/world/data_types.ts";
-import { REFUSAL } from "./runtime/refusal.ts";
 
-type Words = readonly (readonly [RegExp, string | ((word: string) => string)])[];
+export type Words = readonly (readonly [RegExp, string | ((word: string) => string)])[];
 
 /** Words of TypeScript that occur in sentences, and what Python's programmers say. */
 const WORDS: Words = [
@@ -19,18 +16,8 @@ const WORDS: Words = [
   [/\b([Aa]) Map\b/g, "$1 dict"],
   [/\b(?:Map|Set) \{/g, "{"],
   [/\bconsole\.log\b/g, "print"],
-  [new RegExp(`\\bthrew\\b(.*?):? (?=${REFUSAL})`, "g"), "was stopped$1 by "],
   // This ends a promise, which follows the exception in a message.
   [/\bwithout throwing\b/g, "without raising"],
-];
-
-/** Words for a failure at a value that cannot be copied, which is no exception of the program. */
-const WORDS_OF_REFUSAL: Words = [
-  [
-    /handles whatever happens without \w+ an exception/g,
-    "passes on only values that can be copied",
-  ],
-  [/\bthrew(?: an exception)?\b/g, "was stopped"],
 ];
 
 /** Words that a program's exception may contain, too. They are translated only before it. */
@@ -39,50 +26,36 @@ const WORDS_BEFORE_EXCEPTION: Words = [
   [/\bthrow(s?)\b/g, "raise$1"],
 ];
 /** The start of an exception in a sentence, such as `KeyError: `. */
-const EXCEPTION = /\b[A-Z]\w*: /;
+export const EXCEPTION = /\b[A-Z]\w*: /;
 
 /** A string in a sentence, a name that an error quotes, or an exception's text up to its line. */
 const QUOTED = /("(?:[^"\\\n]|\\.)*"|'\w+'|(?<=(?:Error|Exception): ).*?(?= \(line \d+\)))/;
 /** A name before `=` is an attribute in a value, which Python's notation has written already. */
 const CAMEL_CASE_NAME = /\b[a-z]+(?:[A-Z][a-z]+)+\b(?!=)/g;
 
-/** Fields of a result that are sentences, or parts of one. */
-const TEXT_FIELDS = new Set(["message", "promise", "label", "sentence", "before", "after"]);
-/** Fields of a result that contain data of the program, each with the field that has its types. */
-const DATA_FIELDS = new Map([["payload", "types"], ["fields", "fieldTypes"]]);
-/** Fields that go back to the engine, or that Python has written. */
-const UNCHANGED_FIELDS = new Set(["schedule", "choices", "logs", "output", "provided"]);
-
 /** Translates a sentence, or a text in Markdown. */
 export function translateText(text: string, api: string): string {
-  return new Translator(api).text(text);
+  return new TextTranslator(api).text(text);
 }
 
-/** Translates the sentences of a verdict or a replay, and the names of fields in its traces. */
-export function translateResult<Result>(result: Result, api: string): Result {
-  return new Translator(api).result(result) as Result;
-}
-
-class Translator {
+export class TextTranslator {
   /** Python's names, by those of TypeScript. */
-  readonly #names: ReadonlyMap<string, string>;
-  /** By node: the types of its fields after the last event that was translated. */
-  readonly #fieldTypes = new Map<unknown, DataTypes | undefined>();
-  /** True inside a result whose failure is a refused copy. */
-  #isInRefusal = false;
+  readonly names: ReadonlyMap<string, string>;
 
   constructor(api: string) {
     const names = api.match(/\b[a-z]+(?:_[a-z]+)+\b/g) ?? [];
     const toCamelCase = (name: string) => name.replace(/_(.)/g, (_, first) => first.toUpperCase());
-    this.#names = new Map(names.map((name) => [toCamelCase(name), name]));
+    this.names = new Map(names.map((name) => [toCamelCase(name), name]));
   }
 
-  /** @param isInException true for a part of a sentence whose exception has started earlier. */
-  text(text: string, isInException = false): string {
+  /**
+   * @param isInException true for a part of a sentence whose exception has started earlier.
+   * @param words replacements that come before the usual ones.
+   */
+  text(text: string, isInException = false, words: Words = []): string {
     return text.split(QUOTED).map((part, index) => {
       if (index % 2 === 1) return part;
-      const words = this.#isInRefusal ? [...WORDS, ...WORDS_OF_REFUSAL] : WORDS;
-      const translated = replaceWords(this.#translateNames(part), words);
+      const translated = replaceWords(this.translateNames(part), [...words, ...WORDS]);
       if (isInException) return translated;
       const [before] = translated.split(EXCEPTION);
       isInException = before !== translated;
@@ -90,96 +63,9 @@ class Translator {
     }).join("");
   }
 
-  result(value: unknown, key = ""): unknown {
-    if (UNCHANGED_FIELDS.has(key)) return value;
-    if (key === "types" || key === "fieldTypes") return this.#types(value as DataTypes | undefined);
-    if (key === "firstNaN") return this.#fieldNames(Object(value));
-    if (typeof value === "string") return TEXT_FIELDS.has(key) ? this.text(value) : value;
-    if (key === "sentence" && Array.isArray(value)) return this.#sentence(value);
-    if (Array.isArray(value)) return value.map((item) => this.result(item, key));
-    if (typeof value !== "object" || value === null) return value;
-    const wasInRefusal = this.#isInRefusal;
-    this.#isInRefusal ||= isRefusal(value);
-    const entries = Object.keys(value).map((key) => [key, this.#field(value, key)]);
-    this.#isInRefusal = wasInRefusal;
-    return Object.fromEntries(entries);
+  translateNames(text: string): string {
+    return text.replace(CAMEL_CASE_NAME, (name) => this.names.get(name) ?? name);
   }
-
-  #field(owner: object, key: string): unknown {
-    const { [key]: value, types } = Object(owner);
-    if (DATA_FIELDS.has(key)) return this.#data(value, Object(owner)[DATA_FIELDS.get(key)!]);
-    if (key === "varying") return value && { ...value, name: this.#key(value.name, types) };
-    const hasChanges = key === "changes" && Array.isArray(value);
-    return hasChanges ? this.#changes(owner as TraceEvent) : this.result(value, key);
-  }
-
-  #sentence(parts: readonly unknown[]): unknown[] {
-    const start = parts.findIndex((part) => typeof part === "string" && EXCEPTION.test(part));
-    return parts.map((part, index) =>
-      typeof part === "string" ? this.text(part, start >= 0 && index > start) : this.result(part)
-    );
-  }
-
-  #changes({ node, changes, fieldTypes }: TraceEvent): object[] {
-    const oldTypes = this.#fieldTypes.get(node);
-    const newTypes = fieldTypes ?? oldTypes;
-    this.#fieldTypes.set(node, newTypes);
-    return changes.map(({ path, before, after, ...rest }) => {
-      const keys = path.split(".");
-      const types = rest.isRemoved ? oldTypes : newTypes;
-      return {
-        path: keys.map((key, index) => this.#key(key, selectTypes(types, ...keys.slice(0, index))))
-          .join("."),
-        before: this.#data(before, selectTypes(oldTypes ?? newTypes, ...keys)),
-        after: this.#data(after, selectTypes(newTypes, ...keys)),
-        ...rest,
-      };
-    });
-  }
-
-  /** Translates the texts of an object that names a field of the program's data. */
-  #fieldNames(value: object): object {
-    return Object.fromEntries(
-      Object.entries(value)
-        .map(([key, part]) => [key, typeof part === "string" ? this.#translateNames(part) : part]),
-    );
-  }
-
-  #data(value: unknown, types: DataTypes | undefined): unknown {
-    if (value === "RangeError") return "ValueError";
-    if (typeof value !== "object" || value === null) return value;
-    const entries = Object.entries(value)
-      .map(([key, part]) => [this.#key(key, types), this.#data(part, selectTypes(types, key))]);
-    return Array.isArray(value) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
-  }
-
-  /** Gives the types of some data the same keys as `#data` gives that data. */
-  #types(types: DataTypes | undefined): DataTypes | undefined {
-    const { items, parts } = types ?? {};
-    const entries = Object.entries(parts ?? {})
-      .map(([key, part]) => [this.#key(key, types), this.#types(part)]);
-    return types && {
-      ...types,
-      ...items && { items: this.#types(items) },
-      ...parts && { parts: Object.fromEntries(entries) },
-    };
-  }
-
-  /** @param types those of the object that has the key. */
-  #key(key: string, types: DataTypes | undefined): string {
-    return types?.hasOwnNames ? key : this.#names.get(key) ?? key;
-  }
-
-  #translateNames(text: string): string {
-    return text.replace(CAMEL_CASE_NAME, (name) => this.#names.get(name) ?? name);
-  }
-}
-
-/** Returns whether a verdict, a check's result or a counterexample ends at a refused copy. */
-function isRefusal(result: object): boolean {
-  const { message, exception, checks } = Object(result);
-  if (!Array.isArray(checks)) return String(exception?.text ?? message).includes(REFUSAL);
-  return checks.some((check) => check?.name === "no-exception" && isRefusal(check));
 }
 
 function replaceWords(text: string, words: Words): string {

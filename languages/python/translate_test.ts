@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { REFUSAL } from "./runtime/refusal.ts";
-import { translateResult, translateText } from "./translate.ts";
+import { translateText } from "./translate.ts";
+import { translatePythonResult } from "./translate_result.ts";
 
 const API = "vote_granted: bool\ndef on_message(self): ...";
 
@@ -34,7 +35,7 @@ Deno.test("a program raises, but the text of its exception stays", () => {
     ],
   });
   assert.deepEqual(
-    translateResult(create("threw", "It runs without throwing."), API),
+    translatePythonResult(create("threw", "It runs without throwing."), API),
     create("raised", "It runs without raising."),
   );
   assert.equal(translateText("If it throws, throw less.", API), "If it raises, raise less.");
@@ -49,7 +50,7 @@ Deno.test("a trace gets Python's keys, but the schedule and the program stay", (
       changes: [{ path: `a.${key}`, before: "null", after: { [key]: 1 } }],
     }],
   });
-  assert.deepEqual(translateResult(create("voteGranted"), API), create("vote_granted"));
+  assert.deepEqual(translatePythonResult(create("voteGranted"), API), create("vote_granted"));
 });
 
 Deno.test("the text of a program's exception stays as the program wrote it", () => {
@@ -73,7 +74,7 @@ Deno.test("a refused copy is nowhere called an exception of the program", () => 
       { name: "other", message: "Not judged: the program threw an exception before." },
     ],
   });
-  const translate = (text: string) => JSON.stringify(translateResult(create(text), ""));
+  const translate = (text: string) => JSON.stringify(translatePythonResult(create(text), ""));
 
   assert.doesNotMatch(translate(`${REFUSAL}: state() is a generator`), /threw|rais|an exception/);
   assert.doesNotMatch(translate("KeyError: 1"), /stopped|copied/);

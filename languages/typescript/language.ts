@@ -7,5 +7,4 @@ export const TYPESCRIPT = {
   comment: "//",
   subfolder: "",
   cpuFactor: 1,
-  translate: (result) => result,
 } as const satisfies Language;

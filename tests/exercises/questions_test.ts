@@ -15,6 +15,7 @@ import { toJson } from "@/engine/world/to_json.ts";
 import { describeOutcome } from "@/islands/program_question/describe_outcome.ts";
 import type { Change } from "@/languages/changes.ts";
 import { getLanguage, type LanguageName, LANGUAGES, locateFiles } from "@/languages/languages.ts";
+import { translateResult } from "@/languages/translate_result.ts";
 import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
 import { hasQuestions } from "@/lib/program_question.ts";
 import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
@@ -45,7 +46,7 @@ async function readSolution(slug: string, language: LanguageName) {
     }
     return createGuest({ source: lines.join("\n"), api, exports: suite.exports });
   };
-  const translate = <Result>(result: Result) => getLanguage(language).translate(result, api);
+  const translate = <Result>(result: Result) => translateResult(result, getLanguage(language), api);
   return { source, suite, load, translate };
 }
 

@@ -4,7 +4,7 @@ import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { callGuest, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import { toJson } from "@/engine/world/to_json.ts";
-import { translateText } from "@/languages/python/translate.ts";
+import { translatePythonResult } from "@/languages/python/translate_result.ts";
 import { createPythonGuest, loadPython } from "./load_python.ts";
 
 interface Thing {
@@ -114,8 +114,8 @@ Deno.test("a refusal names the value and its place, and no exception", () => {
     const expected = `a value that the simulator cannot copy: ${text}`;
     assert.throws(() => call(guest, create(guest), index), ({ message }: Error) => {
       assert.equal(message.slice(0, expected.length), expected);
-      const sentence = translateText(`n1 threw at step 2: ${message}`, "");
-      assert.equal(sentence, `n1 was stopped at step 2 by ${message}`);
+      const result = translatePythonResult({ message: `n1 threw at step 2: ${message}` }, "");
+      assert.equal(result.message, `n1 was stopped at step 2 by ${message}`);
       return true;
     });
   }

@@ -13,6 +13,7 @@ import { World } from "@/engine/world/world.ts";
 import { computeClusterState } from "@/islands/trace_viewer/cluster_state.ts";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
+import { translateResult } from "@/languages/translate_result.ts";
 import { createPythonGuest } from "./load_python.ts";
 
 const api = await Deno.readTextFile(locateFiles("raft-election", PYTHON).api);
@@ -94,7 +95,7 @@ class RaftNode:
     monitors: [{ observe: (_, seen) => void (seen.kind === "send" && sent.push(seen.message)) }],
   });
   world.fire(world.states[0].timers.get("go")!);
-  return { trace: PYTHON.translate(recorder.trace("test", 1, world), api), sent };
+  return { trace: translateResult(recorder.trace("test", 1, world), PYTHON, api), sent };
 }
 
 Deno.test("a step shows what a node saves and sends as the program writes it", () => {

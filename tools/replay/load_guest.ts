@@ -2,6 +2,7 @@ import "@/sandbox/inner/lockdown.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { type Guest, GuestError } from "@/engine/world/guest.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { translateResult } from "@/languages/translate_result.ts";
 import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import { ROOT } from "@/lib/root.ts";
 import { listLanguagesOf } from "@/server/exercises/language_files.ts";
@@ -28,14 +29,14 @@ export async function loadGuest(
   const reasons: string[] = [];
   for (const name of language === undefined ? await listLanguagesOf(ROOT, slug) : [language]) {
     const { api = "", image } = await loadCheckoutRuntime(slug, name);
-    const { title, translate } = getLanguage(name);
+    const tried = getLanguage(name);
     try {
       const guest = RUNTIMES[name](image)({ source, exports, api });
       guest.instantiate();
-      return { guest, translate: (result) => translate(result, api) };
+      return { guest, translate: (result) => translateResult(result, tried, api) };
     } catch (error) {
       if (!(error instanceof GuestError)) throw error;
-      reasons.push(`As ${title}: ${error.message}`);
+      reasons.push(`As ${tried.title}: ${error.message}`);
     }
   }
   throw new UsageError(["The counterexample's program does not load.", ...reasons].join("\n"));

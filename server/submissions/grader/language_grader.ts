@@ -1,5 +1,6 @@
 import { locateImage } from "@/languages/images.ts";
 import { DEFAULT_LANGUAGE, getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { translateResult } from "@/languages/translate_result.ts";
 import type { ChildHooks, ChildOptions, JobOutcome } from "@/sandbox/child.ts";
 import { ChildPool } from "@/sandbox/child_pool.ts";
 import { DEFAULT_LIMITS, type ProcessLimits, SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
@@ -66,6 +67,6 @@ export async function openLanguageGrader(
       }
       return await pools[length].run({ ...job, language: name, api, image }, hooks);
     },
-    translate: (slug, result) => language.translate(result, apis.get(slug) ?? ""),
+    translate: (slug, result) => translateResult(result, language, apis.get(slug) ?? ""),
   };
 }

@@ -1,6 +1,7 @@
 import type { Counterexample } from "@/engine/types.ts";
 import { locateImage } from "@/languages/images.ts";
 import { getLanguage } from "@/languages/languages.ts";
+import { translateResult } from "@/languages/translate_result.ts";
 import { concatBytes } from "@/lib/concat_bytes.ts";
 import { SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
 import {
@@ -77,7 +78,7 @@ export function openQuestionMaker(
       ReadableStream.from([lengths, json, image]).pipeTo(child.stdin).catch(() => {}),
     ]);
     if (code !== 0) throw new Error(`Exit code ${code}: ${errors.slice(0, 400)}`);
-    return language.translate(readMadeQuestions(JSON.parse(output), ""), api);
+    return translateResult(readMadeQuestions(JSON.parse(output), ""), language, api);
   };
 }
 

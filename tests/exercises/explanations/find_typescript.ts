@@ -18,6 +18,7 @@ import { selectProgramChanges } from "@/islands/trace_viewer/select_program_stat
 import { summarizeNode } from "@/islands/trace_viewer/summarize_node.ts";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
+import { translateResult } from "@/languages/translate_result.ts";
 import type { FailedProgram } from "@/tools/check/judge_program.ts";
 import { formatChecks } from "@/tools/grade/format_verdict.ts";
 
@@ -41,11 +42,11 @@ export function findTypeScriptInFailure(failed: FailedProgram): string[] {
   const api = Deno.readTextFileSync(locateFiles(program.slug, PYTHON).api);
   const claim = { ...failed.check.counterexample!, schedule: [] };
   const replay = replayCounterexample({ suite, guest, seed: claim.seed, claim })!;
-  const check = PYTHON.translate(failed.check, api);
+  const check = translateResult(failed.check, PYTHON, api);
   const texts = [
     ...listVerdictTexts(check),
     ...listDiagramTexts(check.counterexample!),
-    ...listStateTexts(check.counterexample!, PYTHON.translate(replay, api).start),
+    ...listStateTexts(check.counterexample!, translateResult(replay, PYTHON, api).start),
   ];
   const places = texts.flatMap((text) => text.split("\n")).flatMap((line) => {
     // Strings are the same in every language. A key of a dict is checked like a name.
