@@ -1,4 +1,4 @@
-/** Is no part of `Language`, since every page loads those, and none translates a result. */
+/** Separate from `Language`, since every page loads the languages and none translates a result. */
 import type { Language } from "./language.ts";
 import { translatePythonResult } from "./python/translate_result.ts";
 

@@ -135,7 +135,7 @@ function describeProvided(object: unknown): DataTypes {
     : { kind: "dict", isProvided: true };
 }
 
-/** A value that a trace has cut, or has replaced by a text, is no container any more. */
+/** A value that a trace has cut, or has replaced by a text, is no longer a container. */
 function keepName(type: DataTypes): DataTypes {
   return type.kind === undefined ? type : {};
 }

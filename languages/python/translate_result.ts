@@ -4,7 +4,7 @@ import { selectTypes } from "@/engine/world/data_types.ts";
 import { REFUSAL } from "./runtime/refusal.ts";
 import { EXCEPTION, TextTranslator, type Words } from "./translate.ts";
 
-/** Words for a failure at a value that cannot be copied, which is no exception of the program. */
+/** Words for a run that ends at a refused copy, where the program itself has not raised anything. */
 const WORDS_OF_REFUSAL: Words = [
   [new RegExp(`\\bthrew\\b(.*?):? (?=${REFUSAL})`, "g"), "was stopped$1 by "],
   [

@@ -178,7 +178,7 @@ Deno.test("an object can change its class", () => {
   assert.deepEqual([call(guest, thing), call(guest, cloneGraph(thing, () => false))], [1, 2]);
 });
 
-Deno.test("a copy that does not load stops the program, and is no exception of it", () => {
+Deno.test("a copy that does not load stops the program, and does not count as its exception", () => {
   const top = "from dataclasses import dataclass\n" +
     "class Owner: pass\n@dataclass(frozen=True)\nclass Key:\n  owner: Owner";
   const init = "self.key = Key(Owner())\n    self.key.owner.keys = {self.key}";

@@ -210,7 +210,7 @@ Deno.test("an exception says what to write instead, and has a line", () => {
   }
 });
 
-Deno.test("a file that cannot be loaded is told what to write instead", () => {
+Deno.test("the error for a file that cannot be loaded says what to write instead", () => {
   const cases = [
     [writeHandler("print(message.from) #!"), /write 'from_'/],
     [writeHandler("dict(from=sender) #!"), /write 'from_'/],

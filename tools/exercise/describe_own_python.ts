@@ -32,9 +32,9 @@ file. It can use \`api\` and these modules:
 
 ${wrap(WORKING_MODULES.map((name) => `\`${name}\``).join(", "))}
 
-You can import the rest of the standard library too, but calling one of its functions raises an
-error. So does a call that would open a file or a connection, sleep or start a thread. You can't use
-\`eval\` or the event loop of \`asyncio\`, or install packages.
+You can import the rest of the standard library too, but most of its functions raise an error
+when called. So does a call that would open a file or a connection, sleep or start a thread. You
+can't use \`eval\` or the event loop of \`asyncio\`, or install packages.
 
 \`random\` and \`uuid\` draw from the simulator's seed, so runs repeat.
 ${clockAdvice}

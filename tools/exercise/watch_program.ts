@@ -25,8 +25,8 @@ import {
  */
 const POLL_INTERVAL_MS = 200;
 /**
- * Number of reads in a row that must fail before the learner is told. While an editor saves a file,
- * it may be missing, empty or cut off for a moment.
+ * The watcher reports an error only after this many failed reads in a row. While an editor saves a
+ * file, it may be missing, empty or cut off for a moment.
  */
 const FAILED_READS_MIN = 4;
 

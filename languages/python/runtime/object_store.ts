@@ -161,7 +161,7 @@ export class ObjectStore {
     return String(this.#python.ask("explain_pickling", this.#python.hold(pointer)));
   }
 
-  /** Pickles handles that all have globals, or of which none has. */
+  /** Pickles handles together. Either all of them have globals, or none does. */
   #pickleAll(handles: readonly Handle[]): boolean {
     const python = this.#python;
     const objects = handles.map(({ pointer }) => python.hold(pointer));

@@ -96,7 +96,7 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
   };
 }
 
-/** Returns repeatable numbers for an instance that is no node, such as that of a monitor. */
+/** Returns repeatable numbers for an instance that is not a node, such as a monitor's. */
 function createOwnRandom(): () => number {
   let random: Random | undefined;
   return () => (random ??= new Random(0, "instance")).unit();

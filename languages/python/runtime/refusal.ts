@@ -1,2 +1,2 @@
-/** Starts the message about a value that cannot be copied, which is no exception of the program. */
+/** Starts the message about a value that cannot be copied. The simulator raises this error. */
 export const REFUSAL = "a value that the simulator cannot copy";
