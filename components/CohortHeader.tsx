@@ -50,7 +50,7 @@ export function CohortHeader(
   { cohort, title, currentTab, role, otherInstructorNames }: CohortHeaderProps,
 ) {
   const cohortUrl = `/teach/cohorts/${cohort.id}`;
-  const trail = [{ href: "/teach", label: "Cohorts" }];
+  const trail = [{ href: "/teach", label: "Classes" }];
   if (title !== undefined) trail.push({ href: cohortUrl, label: cohort.name });
   return (
     <header>
@@ -59,7 +59,7 @@ export function CohortHeader(
         {title ?? cohort.name}
       </h1>
       {cohort.archived_at !== null && (
-        <p class="mt-2 font-medium text-warn">This cohort is archived and cannot be joined.</p>
+        <p class="mt-2 font-medium text-warn">This class is archived and cannot be joined.</p>
       )}
       {otherInstructorNames !== undefined && (
         <p class="mt-2 max-w-[70ch] break-words text-[0.9375rem] text-muted">

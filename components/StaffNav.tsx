@@ -11,7 +11,7 @@ export interface PageTab {
 }
 
 export const STAFF_TABS: readonly PageTab[] = [
-  { href: "/teach", label: "Cohorts", minimumRole: "assistant" },
+  { href: "/teach", label: "Classes", minimumRole: "assistant" },
   { href: "/teach/submissions", label: "Submissions", minimumRole: "assistant" },
   { href: "/teach/regrade", label: "Regrade", minimumRole: "instructor" },
   { href: "/teach/similar", label: "Similar programs", minimumRole: "instructor" },

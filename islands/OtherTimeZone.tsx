@@ -27,7 +27,7 @@ export default function OtherTimeZone({ timeZone, settingsUrl }: {
       {`Your browser's time zone is ${browserTimeZone}. `}
       {settingsUrl !== undefined && (
         <a href={settingsUrl} class="text-accent underline underline-offset-4">
-          Change the cohort's time zone
+          Change the class's time zone
         </a>
       )}
     </p>

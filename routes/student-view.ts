@@ -21,7 +21,7 @@ export const handler = define.handlers({
     if (!state.isStaff) throw new HttpError(403, "Only staff can see the site as a student.");
     const cohortId = (await createFieldReader(ctx.req))("cohort");
     const cohort = (await listVisibleCohorts(ctx)).find(({ id }) => id === cohortId);
-    if (cohort === undefined) throw new HttpError(404, "There is no such cohort.");
+    if (cohort === undefined) throw new HttpError(404, "There is no such class.");
     await createTestStudent(db, { cohortId: cohort.id, staffId: state.learner!.id });
     const response = ctx.redirect("/exercises", 303);
     response.headers.append("Set-Cookie", startStudentView(ctx, cohort.id));

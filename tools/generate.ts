@@ -16,7 +16,7 @@ const HELP = `Adds a large random class to the database, to try the site with.
 
   deno task generate [--learners N] [--submissions N] [--seed N] [--without-examples]
 
-It adds a cohort to the database in DATA_DIR or at DATABASE_URL. Defaults: 2,000 learners, 200,000
+It adds a class to the database in DATA_DIR or at DATABASE_URL. Defaults: 2,000 learners, 200,000
 submissions, seed 1. Verdicts are random and marked as such. To have counterexamples to look at, it
 first grades some wrong programs of each exercise, and uses them as the last failed submissions of the
 first 200 learners; --without-examples skips this.

@@ -179,7 +179,7 @@ async function joinCohortByCode(ctx: Context<State>, code: string): Promise<Auth
   return cohort.isStaff && {
     message:
       `You are staff of ${cohort.name}, so you were not added to its students. To see what ` +
-      'they see, open the cohort and choose "View as student".',
+      'they see, open the class and choose "View as student".',
     field: "code",
   };
 }

@@ -37,7 +37,7 @@ export const handler = define.handlers({
 export default define.page<typeof handler>((
   { data: { cohorts, sandboxAdvice, changes, exercises }, state },
 ) => (
-  <Page title="Cohorts" padding="medium">
+  <Page title="Classes" padding="medium">
     <StaffNav currentPath="/teach" user={state.learner!} />
     {sandboxAdvice && (
       <p class="mt-8 rounded-lg border-l-4 border-warn bg-panel px-4 py-3 text-[0.9375rem]">
@@ -47,11 +47,11 @@ export default define.page<typeof handler>((
       </p>
     )}
     <div class="mt-8 flex flex-wrap items-end justify-between gap-4">
-      <h1 class="text-4xl font-semibold tracking-[-0.03em]">Cohorts</h1>
+      <h1 class="text-4xl font-semibold tracking-[-0.03em]">Classes</h1>
       {state.isInstructor && (
         <div class="flex flex-wrap gap-3">
           <ButtonLink href="/teach/cohorts/import" kind="secondary">Import</ButtonLink>
-          <ButtonLink href="/teach/cohorts/new">New cohort</ButtonLink>
+          <ButtonLink href="/teach/cohorts/new">New class</ButtonLink>
         </div>
       )}
     </div>
@@ -60,9 +60,9 @@ export default define.page<typeof handler>((
       ? (
         <p class="mt-8 max-w-[50ch] font-serif text-xl leading-relaxed text-muted">
           {state.isInstructor
-            ? "There is no cohort yet. Create one, and give its join code to your learners. Their " +
+            ? "There is no class yet. Create one, and give its join code to your learners. Their " +
               "submissions, including earlier ones, then appear here."
-            : "There is no cohort yet. Instructors create them."}
+            : "There is no class yet. Instructors create them."}
         </p>
       )
       : (

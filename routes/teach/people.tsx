@@ -79,7 +79,7 @@ export default define.page<typeof handler>((
     <StaffNav currentPath="/teach/people" user={state.learner!} />
     <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">People and roles</h1>
     <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
-      Assistants see learners' work. Instructors also change their cohorts and grades. Owners also
+      Assistants see learners' work. Instructors also change their classes and grades. Owners also
       give roles. A new role signs the person out and starts at the next sign-in. “Own courses”: a
       learning platform gave the role, for its courses only. Click a name to create a reset link.
     </p>

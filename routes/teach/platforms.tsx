@@ -72,7 +72,7 @@ export default define.page<typeof handler>(({ data, state }) => {
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Learning platforms</h1>
       <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
         Courses on Canvas, Moodle, Blackboard or Brightspace can open Truthlab. Students need no new
-        account, and join the cohort of their course.
+        account, and join the class of their course.
       </p>
       {isOn
         ? (

@@ -14,7 +14,7 @@ import { dissolveLearner } from "./merge_learners.ts";
 /** The merged person's key on the roster, or the reason why nothing was changed. */
 export type MergeResult = { readonly key: string } | { readonly error: string };
 
-const GONE_ERROR = { error: "One of the two has left the cohort. Reload the page." };
+const GONE_ERROR = { error: "One of the two has left the class. Reload the page." };
 
 /**
  * Merges two rows of a cohort's roster. If both have joined, one account is dissolved, and the
@@ -93,12 +93,12 @@ async function findReasonToStay(
   }
   const otherCohort = await db.selectFrom("memberships").where("learner_id", "=", learnerId)
     .where("cohort_id", "<>", cohortId).select("cohort_id").executeTakeFirst();
-  return otherCohort && "is also in another cohort";
+  return otherCohort && "is also in another class";
 }
 
 function describeRefusal(accounts: readonly Account[]): string {
   const reasons = accounts.map(({ name, reasonToStay }) => `${name} ${reasonToStay}`);
   return `These accounts cannot be merged, since neither can be deleted: ${
     reasons.join(", and ")
-  }. Ask the learner which one they use, and remove the other from the cohort.`;
+  }. Ask the learner which one they use, and remove the other from the class.`;
 }

@@ -41,7 +41,7 @@ export type ImportStatus =
 
 const INTERRUPTED: ImportStatus = {
   state: "failed",
-  message: "The import did not finish, and no cohort was made. Import the file again.",
+  message: "The import did not finish, and no class was made. Import the file again.",
   httpStatus: 404,
 };
 

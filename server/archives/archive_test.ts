@@ -326,7 +326,7 @@ Deno.test("another kind of file is refused before its end", () =>
         throw new Error("The rest of the file was read");
       };
 
-      await assert.rejects(imports.start(upload(), "eve"), { message: /not a cohort archive/ });
+      await assert.rejects(imports.start(upload(), "eve"), { message: /not a class archive/ });
     }
   }));
 
@@ -366,7 +366,7 @@ Deno.test("an invalid or incomplete archive is refused, and leaves nothing behin
     const withValidChecksum = async (change: (text: string) => string) =>
       await pack(await withChecksum(change(await unpack(file))));
     const cases: [Blob, RegExp][] = [
-      [new Blob(["no archive"]), /not a cohort archive/],
+      [new Blob(["no archive"]), /not a class archive/],
       [file.slice(0, file.size - 20), /incomplete/],
       [new Blob([longText.replace("In 204", "In 205")]), /checksum/],
       [

@@ -33,7 +33,7 @@ export function assertArchiveHead(head: Uint8Array): void {
   throw new RequestError(
     422,
     "bad-archive",
-    "The file is not a cohort archive. Download one from a cohort's page of exports.",
+    "The file is not a class archive. Download one from a class's page of exports.",
   );
 }
 
@@ -77,7 +77,7 @@ export async function* readCohortArchive(
       continue;
     }
     if ((line.kind === "cohort") !== (lineCount === 0)) {
-      throw createLineError(lineCount + 1, "there must be one cohort, in the first line");
+      throw createLineError(lineCount + 1, "there must be one class, in the first line");
     }
     const error = findReferenceError(line);
     if (error !== undefined) throw createLineError(lineCount + 1, error);

@@ -125,7 +125,7 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
     readCohortMatrix(db, cohort, { ...MATRIX, progress: "not begun" }, POINTS),
   "how many have passed": (db) => countMembersByProgress(db, cohort),
   "whether something has changed": (db) => readCohortRevision(db, cohort),
-  "the cohort": (db) => findCohort(db, cohort),
+  "the class": (db) => findCohort(db, cohort),
   "its members": (db) => listMembers(db, cohort),
   "failures by day": (db) => countFailuresByDay(db, cohort, slug),
   "failures by shape": (db) => listFailureGroups(db, cohort, slug, 20),
@@ -141,7 +141,7 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "a learner's progress": (db) => listExerciseProgress(db, learner),
   "a verdict's standing": (db) => refreshStandings(db, { learnerId: learner, slug }),
   "the newest submissions": (db) => listNewestSubmissions(db, { limit: 20, before: "s120000" }),
-  "the newest submissions in an instructor's cohorts": (db) =>
+  "the newest submissions in an instructor's classes": (db) =>
     listNewestSubmissions(db, { limit: 20, staffId: learner }),
   "whether somebody teaches a learner": (db) => isInCohortOfStaff(db, learner, "eve"),
   "grades": (db) => listGrades(db, cohort),
@@ -150,9 +150,9 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
     const archive = writeCohortArchive(db, (await findCohort(db, cohort))!);
     for await (const _ of archive) { /* The archive's content has its own tests. */ }
   },
-  "a cohort's programs": (db) => listFinalPrograms(db, { slug, which: "latest", cohortId: cohort }),
-  "what is old in a cohort": (db) => countStaleVerdicts(db, [NOW], COHORT),
-  "what a trial of a cohort takes": selectForRegrade("all"),
+  "a class's programs": (db) => listFinalPrograms(db, { slug, which: "latest", cohortId: cohort }),
+  "what is old in a class": (db) => countStaleVerdicts(db, [NOW], COHORT),
+  "what a trial of a class takes": selectForRegrade("all"),
   "each one's latest": selectForRegrade("latest"),
   "each one's best": selectForRegrade("best"),
   "all regrades": (db) => listRegrades(db, { limit: 5 }),

@@ -14,7 +14,7 @@ export type CohortContext = RequestContext<{ readonly grading: ExerciseCatalog }
  */
 export async function loadCohort(ctx: CohortContext): Promise<StoredCohort> {
   const cohort = await findCohort(ctx.state.services.db, ctx.params.id);
-  if (cohort === undefined) throw new HttpError(404, "There is no such cohort.");
+  if (cohort === undefined) throw new HttpError(404, "There is no such class.");
   return cohort;
 }
 

@@ -29,7 +29,7 @@ export function ChooseLinkPage({ request, error }: { request: LinkRequest; error
         {acceptsMultiple ? "Add exercises" : "Add an exercise"}
       </h1>
       <p class="mt-2 text-[0.9375rem] text-muted">
-        These are the exercises of the course's cohort. Each link gets a column in the gradebook.
+        These are the exercises of the course's class. Each link gets a column in the gradebook.
       </p>
       {error !== undefined && <p role="alert" class="mt-4 font-medium text-bad">{error}</p>}
       <div role="group" aria-labelledby="heading" class="mt-4 border-t border-line">

@@ -47,7 +47,7 @@ export async function moveCoursesToOtherCohort(
 ): Promise<string> {
   const { otherCohorts } = await readCourseChoice(ctx, cohortId);
   if (!otherCohorts.some(({ id }) => id === newCohortId)) {
-    throw new HttpError(409, "Choose a cohort that you are an instructor of.");
+    throw new HttpError(409, "Choose a class that you are an instructor of.");
   }
   await moveCoursesToCohort(ctx.state.services.db, cohortId, newCohortId, actorIdOf(ctx));
   return `/teach/cohorts/${newCohortId}`;
@@ -62,7 +62,7 @@ export async function changeCourseGradebook(
   const { db } = ctx.state.services;
   const course = (await listCourses(db, cohortId)).find(({ id }) => id === readField("course"));
   if (course === undefined) {
-    throw new HttpError(409, "This course no longer opens this cohort. Reload the page.");
+    throw new HttpError(409, "This course no longer opens this class. Reload the page.");
   }
   if (readField("deed") === "retry scores") {
     return await retryFailedScores(db, course, actorIdOf(ctx));
@@ -81,19 +81,19 @@ export function CourseSection({ choice: { courses, otherCohorts } }: { choice: C
       <h2 class="text-xl font-semibold tracking-tight">Course</h2>
       <p class="mt-2 max-w-[48ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
         {courses.map(({ title, platform }) => `${title} (${platform})`).join(" and ")}{" "}
-        {courses.length === 1 ? "opens" : "open"} this cohort.
+        {courses.length === 1 ? "opens" : "open"} this class.
         {otherCohorts.length > 0 &&
-          " You can let it open another one instead. Members of this cohort " +
+          " You can let it open another one instead. Members of this class " +
             "join the other one when they next come from the course."}
       </p>
       {otherCohorts.length > 0 && (
         <form method="post" class="mt-4 flex items-end gap-3">
           <div class="min-w-0 flex-1">
-            <SelectField label="Another cohort" name="cohort">
+            <SelectField label="Another class" name="cohort">
               {otherCohorts.map(({ id, name }) => <option key={id} value={id}>{name}</option>)}
             </SelectField>
           </div>
-          <Button kind="secondary" name="deed" value="move course">Use this cohort</Button>
+          <Button kind="secondary" name="deed" value="move course">Use this class</Button>
         </form>
       )}
       {courses.map((course) => <GradebookForm key={course.id} course={course} />)}

@@ -21,7 +21,7 @@ export function PlatformList({ platforms }: { platforms: readonly PlatformTable[
               Remove {name}
             </summary>
             <form method="post" class="mt-3 max-w-[28ch] space-y-3 text-[0.9375rem]">
-              <p>Its courses can no longer open their cohorts. Cohorts and accounts stay.</p>
+              <p>Its courses can no longer open their classes. Classes and accounts stay.</p>
               <input type="hidden" name="id" value={id} />
               <Button kind="danger" name="action" value="remove">Remove</Button>
             </form>

@@ -151,7 +151,7 @@ test(["canvas"], "designers and administrators can add the first link", async (s
   }
 });
 
-test(["canvas"], "a link is chosen among the cohort's exercises, however long that takes", async (
+test(["canvas"], "a link is chosen among the class's exercises, however long that takes", async (
   school,
   { course, eve, post },
 ) => {

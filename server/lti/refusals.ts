@@ -59,7 +59,7 @@ export const PROBLEM_TEXTS: Readonly<
   },
   "closed": {
     what: "The course or the column is closed",
-    advice: "If the course has ended, archive this cohort. Otherwise, open the course again.",
+    advice: "If the course has ended, archive this class. Otherwise, open the course again.",
   },
   "not allowed": {
     what: "Truthlab is not allowed to write to this gradebook",
@@ -76,7 +76,7 @@ export const PROBLEM_TEXTS: Readonly<
     what: "Truthlab cannot read or add the gradebook's columns",
     advice:
       "Add a link to the exercise in the course, and open it once. If the course has ended, " +
-      "archive this cohort.",
+      "archive this class.",
   },
   "unknown": {
     what: "The platform refuses the scores for another reason",

@@ -241,14 +241,14 @@ function rejectVisitor(audience: RouteAudience | undefined, ctx: Context<State>)
   throw new HttpError(403, `You need at least the role of ${role} to do this.`);
 }
 
-const NOT_ON_STAFF_MESSAGE = "There is no such cohort, or you are not on its staff.";
+const NOT_ON_STAFF_MESSAGE = "There is no such class, or you are not on its staff.";
 const NO_SITE_ROLE_MESSAGE =
   "You need at least the role of instructor on the whole site to do this. Yours " +
   "comes from a course. An owner can change it.";
 
 const OTHER_INSTRUCTORS_MESSAGE =
-  "Only instructors of this cohort and owners can do this. They can add you in the " +
-  "cohort's settings.";
+  "Only instructors of this class and owners can do this. They can add you in the " +
+  "class's settings.";
 
 function digest(text: string): Uint8Array {
   return createHash("sha256").update(text).digest();

@@ -36,7 +36,7 @@ async function isAccessDenied(response: Response, audience: RouteAudience): Prom
   const text = await response.text();
   if (audience === "metrics") return response.status === 404;
   return response.status === 403 &&
-    /Sign in to do this|You need at least the role|Only instructors of this cohort/.test(text);
+    /Sign in to do this|You need at least the role|Only instructors of this class/.test(text);
 }
 
 function isAllowed(visitor: Visitor, audience: RouteAudience): boolean {
@@ -131,7 +131,7 @@ Deno.test("an instructor of other cohorts has only an assistant's permissions", 
     assert.match(html, /You can look and comment here. Instructors: somebody else\./);
     assert.doesNotMatch(html, /Create new code|Import a roster/);
     const refused = await site.get(`/teach/cohorts/${cohort}/settings`, { headers });
-    assert.match(await refused.text(), /Only instructors of this cohort and owners/);
+    assert.match(await refused.text(), /Only instructors of this class and owners/);
   }));
 
 Deno.test("all pages for instructors are below /teach, where only the sign-in is public", () => {

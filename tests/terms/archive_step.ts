@@ -15,7 +15,7 @@ export const copyByArchive: Step = async (term, choose) => {
   const response = await term.instructor.fetch(`${SITE_URL}${pathOf(cohort)}/exports/archive`);
   const archive = await response.blob();
   const path = await importArchive(term, archive);
-  assert.equal(await importArchive(term, archive), path, "The second import made a second cohort");
+  assert.equal(await importArchive(term, archive), path, "The second import made a second class");
   await compareCohort(term, cohort, path);
   await post(term.instructor, `${path}/settings`, { deed: "archive" });
 };
@@ -28,6 +28,6 @@ async function importArchive({ instructor }: Term, archive: Blob): Promise<strin
   if (!path.startsWith(IMPORT_PATH)) return path;
   return await waitUntil("the import is complete", async () => {
     const { location, text } = await send(instructor, path);
-    return location || text.match(/href="([^"]+)"[^>]*>Open the cohort/)?.[1];
+    return location || text.match(/href="([^"]+)"[^>]*>Open the class/)?.[1];
   });
 }

@@ -55,7 +55,7 @@ async function openLink(term: Term, linked: LinkedCourse, student: Student, link
   const matrix = await send(student.browser, `${pathOf(cohort)}/matrix`);
   assert.equal(matrix.status === 200, isAssistant, "Only staff may see the matrix");
   const change = await send(student.browser, `${pathOf(cohort)}/settings`, { deed: "archive" });
-  assert([403, 404].includes(change.status), "Only instructors may change the cohort");
+  assert([403, 404].includes(change.status), "Only instructors may change the class");
   const isStaff = term.courses.some(({ staff }) => staff.has(student));
   student.sessionEndMs = isStaff ? Date.now() + STAFF_VISIT_MS : undefined;
 }

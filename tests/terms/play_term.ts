@@ -45,7 +45,7 @@ const choice = fc.nat(59);
 export const termPlans: fc.Arbitrary<TermPlan> = fc.record({
   setup: fc.record<Setup>({
     platform: fc.constantFrom("none", "moodle", "canvas"),
-    second: fc.constantFrom("none", "none", "own cohort", "same cohort"),
+    second: fc.constantFrom("none", "none", "own class", "same class"),
     lateRule: fc.constantFrom("percent", "refuse", "mark"),
     solutionRule: fc.constantFrom("due", "passed and due", "passed"),
   }),

@@ -14,7 +14,7 @@ import { type Network, PLATFORM_URL, SITE_URL, type TermSite } from "./term_site
 export interface Setup {
   readonly platform: "none" | "moodle" | "canvas";
   /** Whether there is a second class, and whether its course opens the first one's cohort. */
-  readonly second: "none" | "own cohort" | "same cohort";
+  readonly second: "none" | "own class" | "same class";
   readonly lateRule: LateRule;
   readonly solutionRule: SolutionRule;
 }
@@ -59,7 +59,7 @@ export async function startTerm(site: TermSite, clock: Clock, setup: Setup) {
   if (platform !== undefined) await connectPlatform(site, platform);
   for (const name of setup.second === "none" ? ["A"] : ["A", "B"]) {
     if (platform !== undefined) await addCourse(term, name, setup, network);
-    else if (name === "A" || setup.second === "own cohort") {
+    else if (name === "A" || setup.second === "own class") {
       const path = await post(term.instructor, "/teach/cohorts/new", toSettingsForm(name, setup));
       await planCohort(term, path, name, setup);
     }
@@ -132,7 +132,7 @@ async function addCourse(term: Term, name: string, setup: Setup, network: Networ
   assert.equal(status, 200);
   const path = new URL(url).pathname;
   const [{ id: siteId }] = await listCourses(db, path.split("/")[3]);
-  const sharesCohort = name === "B" && setup.second === "same cohort";
+  const sharesCohort = name === "B" && setup.second === "same class";
   const settings = sharesCohort
     ? { deed: "move course", cohort: cohorts[0].siteId }
     : toSettingsForm(name, setup);

@@ -9,7 +9,7 @@ const CLASS_SIZE = { learners: 600, submissions: 60_000 };
 /** Number of exercises for which every learner has an extension before the measurement. */
 const EXTENDED_EXERCISE_COUNT = 10;
 
-export const EXTENDED_CLASS_TEXT = `a cohort of ${CLASS_SIZE.learners} learners with ${
+export const EXTENDED_CLASS_TEXT = `a class of ${CLASS_SIZE.learners} learners with ${
   CLASS_SIZE.submissions.toLocaleString("en")
 } submissions and ${
   (CLASS_SIZE.learners * EXTENDED_EXERCISE_COUNT).toLocaleString("en")

@@ -73,9 +73,9 @@ function waitAtMost<Result>(ms: number, promise: Promise<Result>): Promise<Resul
 const LEAD_CLASS = "mt-4 font-serif text-lg leading-relaxed text-muted";
 
 export default define.page<typeof handler>(({ data: { status }, url }) => (
-  <Page title="Import a cohort" width="max-w-3xl">
-    <Breadcrumbs trail={[{ href: "/teach", label: "Cohorts" }]} />
-    <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Import a cohort</h1>
+  <Page title="Import a class" width="max-w-3xl">
+    <Breadcrumbs trail={[{ href: "/teach", label: "Classes" }]} />
+    <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Import a class</h1>
     {status?.state === "running"
       ? <ImportProgress percent={status.percent} isRepeated={url.searchParams.has("again")} />
       : status?.state === "done"
@@ -89,9 +89,9 @@ function ImportProgress({ percent, isRepeated }: { percent: number; isRepeated: 
     <>
       <p class={LEAD_CLASS}>
         {isRepeated
-          ? "This file is already being imported, and will make only one cohort."
+          ? "This file is already being imported, and will make only one class."
           : "The archive is being imported."}{" "}
-        You can leave this page. The cohort will appear in your list when it is complete.
+        You can leave this page. The class will appear in your list when it is complete.
       </p>
       <progress
         class="progress-bar mt-8 block w-full"
@@ -109,10 +109,10 @@ function AlreadyImported({ id, name }: { id: string; name: string }) {
     <>
       <p role="status" class={`${LEAD_CLASS} break-words`}>
         You have already imported this file, as{" "}
-        <bdi class="font-semibold">{name}</bdi>. No second cohort was made.
+        <bdi class="font-semibold">{name}</bdi>. No second class was made.
       </p>
       <div class="mt-8">
-        <ButtonLink href={`/teach/cohorts/${id}`}>Open the cohort</ButtonLink>
+        <ButtonLink href={`/teach/cohorts/${id}`}>Open the class</ButtonLink>
       </div>
     </>
   );
@@ -122,7 +122,7 @@ function ArchiveForm({ error }: { error: string }) {
   return (
     <>
       <p class={LEAD_CLASS}>
-        Choose an archive exported by a Truthlab site. It is imported as a new cohort. Its members
+        Choose an archive exported by a Truthlab site. It is imported as a new class. Its members
         have no accounts here: you can read their work, but they cannot sign in.
       </p>
       <form method="post" encType="multipart/form-data" class="mt-8">

@@ -42,14 +42,14 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data: { draft, isNew } }) => (
-  <Page title="New cohort" width="max-w-2xl">
-    <Breadcrumbs trail={[{ href: "/teach", label: "Cohorts" }]} />
-    <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">New cohort</h1>
+  <Page title="New class" width="max-w-2xl">
+    <Breadcrumbs trail={[{ href: "/teach", label: "Classes" }]} />
+    <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">New class</h1>
     <form method="post" class="mt-8">
       <CohortFields draft={draft} />
       {isNew && <ProposeTimeZone fieldName="timeZone" />}
       <div class="mt-8">
-        <Button>Create cohort</Button>
+        <Button>Create class</Button>
       </div>
     </form>
   </Page>

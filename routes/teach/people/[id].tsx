@@ -24,7 +24,7 @@ import {
 
 const NOT_ALLOWED_MESSAGE =
   "There is no such person, or you may not manage them: instructors can manage the learners of " +
-  "their own cohorts, owners everybody.";
+  "their own classes, owners everybody.";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -102,7 +102,7 @@ async function loadPersonPage(
 export default define.page<typeof handler>(({ data, state }) => {
   const { person, signInMethods, cohorts, link, newLink, tokens, shares, draft } = data;
   const isOwner = state.learner!.role === "owner";
-  const trail = [{ href: "/teach", label: "Cohorts" }];
+  const trail = [{ href: "/teach", label: "Classes" }];
   if (isOwner) trail.push({ href: "/teach/people", label: "People and roles" });
   return (
     <Page title={`Account of ${person.name}`} width="max-w-3xl">

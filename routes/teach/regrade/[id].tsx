@@ -105,7 +105,7 @@ function findAllowedLearners({ state }: Context<State>, { cohort_id }: StoredReg
 function describeMissingRole({ cohort_id, cohort_name }: StoredRegrade): string {
   return cohort_id === null
     ? "It includes all learners: only owners can approve it."
-    : `Only an instructor of ${cohort_name ?? "its cohort"} or an owner can approve it.`;
+    : `Only an instructor of ${cohort_name ?? "its class"} or an owner can approve it.`;
 }
 
 /** Old and new verdict of a submission, with the checks whose results differ. */
@@ -318,7 +318,7 @@ function ResultRow({ result }: { result: ResultWithChecks }) {
 const DECISION_TEXTS = {
   applied: "Applied",
   kept: "Kept",
-  left: "Kept, since the learner is now also in another cohort",
+  left: "Kept, since the learner is now also in another class",
   none: "Undecided",
 };
 

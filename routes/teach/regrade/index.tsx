@@ -80,7 +80,7 @@ export const handler = define.handlers({
 });
 
 const NOT_AN_INSTRUCTOR_MESSAGE =
-  "You can only regrade your own cohorts. Owners can regrade all learners.";
+  "You can only regrade your own classes. Owners can regrade all learners.";
 
 /**
  * Returns the cohorts that the user may regrade, and the selected one. Default: all learners for
@@ -97,7 +97,7 @@ async function chooseLearners(
     : await filterCohortsOfInstructor(db, allCohorts, learner!.id);
   const requestedCohortId = ctx.url.searchParams.get("cohort") || null;
   if (requestedCohortId !== null && !allCohorts.some(({ id }) => id === requestedCohortId)) {
-    throw new HttpError(404, "There is no such cohort.");
+    throw new HttpError(404, "There is no such class.");
   }
   const cohortId = requestedCohortId ?? (isOwner ? null : cohorts[0]?.id ?? null);
   const learners = await findRegradableLearners(db, learner!, cohortId);
@@ -158,8 +158,8 @@ export default define.page<typeof handler>(({ data, state }) => {
         {learners === undefined
           ? (
             <p class="mt-3 max-w-[64ch] text-[0.9375rem] text-muted">
-              You are not an instructor of any cohort, so you cannot regrade. An instructor or an
-              owner can add you in a cohort's settings.
+              You are not an instructor of any class, so you cannot regrade. An instructor or an
+              owner can add you in a class's settings.
             </p>
           )
           : (
@@ -190,7 +190,7 @@ function CohortChoice(
   return (
     <form method="get" class="mt-5 flex max-w-xl items-end gap-3" aria-label="Learners">
       <div class="min-w-0 flex-1">
-        <SelectField label="Cohort" name="cohort">
+        <SelectField label="Class" name="cohort">
           {isOwner && <option value="">Everybody</option>}
           {cohorts.map(({ id, name, archived_at }) => (
             <option key={id} value={id} selected={id === learners.cohortId}>
@@ -255,7 +255,7 @@ function OutdatedExercise({ row, cohortId }: { row: ExerciseRow; cohortId: strin
           <span class="block text-sm text-muted">{causes.join(", ")}</span>
           {forbiddenCount > 0 && (
             <span class="block text-sm text-muted">
-              {`${forbiddenCount} more belong to learners who also do it in another instructor's cohort. ` +
+              {`${forbiddenCount} more belong to learners who also do it in another instructor's class. ` +
                 "An owner can regrade them."}
             </span>
           )}
@@ -295,7 +295,7 @@ function Regrades({ regrades, titles }: {
       <thead class="hidden border-b-2 border-ink text-sm md:table-header-group">
         <tr>
           <th scope="col" class="py-2.5 pr-6 font-semibold">Exercise</th>
-          <th scope="col" class="py-2.5 pr-6 font-semibold">Cohort</th>
+          <th scope="col" class="py-2.5 pr-6 font-semibold">Class</th>
           <th scope="col" class="py-2.5 pr-6 font-semibold">Submissions</th>
           <th scope="col" class="py-2.5 pr-6 font-semibold">State</th>
           <th scope="col" class="py-2.5 pr-6 font-semibold">By</th>

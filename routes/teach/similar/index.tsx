@@ -79,7 +79,7 @@ function SimilarityFilterForm(
           <option key={slug} value={slug} selected={slug === query.slug}>{title}</option>
         ))}
       </SelectField>
-      <SelectField label="Cohort" name="cohort">
+      <SelectField label="Class" name="cohort">
         {mayCompareAll && <option value="">Everybody</option>}
         {cohorts.map(({ id, name }) => (
           <option key={id} value={id} selected={id === query.cohort}>{name}</option>

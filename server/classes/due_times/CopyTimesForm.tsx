@@ -48,12 +48,12 @@ export function CopyTimesForm({ cohort, others }: {
   return (
     <details class="mt-3 max-w-3xl rounded-xl border border-line bg-panel px-5 py-3">
       <summary class="font-medium text-accent">
-        Copy times from another cohort, or move them
+        Copy times from another class, or move them
       </summary>
       <form method="get" class="mt-4 grid items-start gap-4 pb-2 sm:grid-cols-[1fr_9rem_auto]">
         <SelectField label="Times of" name="from">
           {others.map(({ id, name }) => <option key={id} value={id}>{name}</option>)}
-          <option value={cohort.id}>{`${cohort.name} (this cohort)`}</option>
+          <option value={cohort.id}>{`${cohort.name} (this class)`}</option>
         </SelectField>
         <TextField
           label="Days later"
@@ -68,7 +68,7 @@ export function CopyTimesForm({ cohort, others }: {
           <Button kind="secondary">Fill in</Button>
         </div>
         <p class="text-sm text-muted sm:col-span-3">
-          364 days later is the same weekday a year later. Exercises that the other cohort does not
+          364 days later is the same weekday a year later. Exercises that the other class does not
           use are unticked. Nothing changes until you save.
         </p>
       </form>

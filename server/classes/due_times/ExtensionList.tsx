@@ -29,7 +29,7 @@ export function ExtensionList(
     <section>
       <h2 class="text-2xl font-semibold tracking-tight">Extensions</h2>
       {shownRows.length === 0 && (
-        <p class="mt-4 text-muted">Everybody has the due times of the cohort.</p>
+        <p class="mt-4 text-muted">Everybody has the due times of the class.</p>
       )}
       <ul class="mt-5 text-[0.9375rem]">
         {shownRows.map(({ person, extension }, index) => (

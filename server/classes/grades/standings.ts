@@ -71,7 +71,7 @@ type CohortTerms = Awaited<ReturnType<typeof listCohortTerms>>[number];
 
 async function listCohortTerms(db: Database, { cohortId, learnerId }: StandingScope) {
   if (cohortId === undefined && learnerId === undefined) {
-    throw new RangeError("Cannot refresh all standings at once: name a cohort or a learner");
+    throw new RangeError("Cannot refresh all standings at once: name a class or a learner");
   }
   return await db.selectFrom("cohorts")
     .$if(cohortId !== undefined, (query) => query.where("cohorts.id", "=", cohortId!))

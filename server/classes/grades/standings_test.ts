@@ -124,5 +124,5 @@ Deno.test("standings change only for the affected cohort, learner and exercise",
 
 Deno.test("refreshStandings() requires a cohort or a learner", () =>
   inTwoClasses(async (db) => {
-    await assert.rejects(refreshStandings(db, { slug: "sets" }), /name a cohort or a learner/);
+    await assert.rejects(refreshStandings(db, { slug: "sets" }), /name a class or a learner/);
   }));

@@ -101,13 +101,13 @@ export function RemovePersonForm({ isMember }: { isMember: boolean }) {
       <h2 class="text-xl font-semibold tracking-tight">Remove</h2>
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
         {isMember
-          ? "This person leaves the cohort and keeps everything they submitted. They can join again " +
+          ? "This person leaves the class and keeps everything they submitted. They can join again " +
             "with the code."
           : "This person can still join with the code."}
       </p>
       <div class="mt-4">
         <Button kind="danger" name="action" value="remove">
-          {isMember ? "Remove from the cohort" : "Remove from the roster"}
+          {isMember ? "Remove from the class" : "Remove from the roster"}
         </Button>
       </div>
     </form>

@@ -21,7 +21,7 @@ export function UpgradeNotice({ changes, exercises }: UpgradeNoticeProps): JSX.E
       aria-labelledby="upgrade-title"
       class="mt-8 rounded-lg border-l-4 border-accent bg-panel px-4 py-4 text-[0.9375rem]"
     >
-      <h2 id="upgrade-title" class="text-lg font-semibold">What has changed for your cohorts</h2>
+      <h2 id="upgrade-title" class="text-lg font-semibold">What has changed for your classes</h2>
       {changes.map(({ cohort, newLanguage, slugs }) => (
         <div key={cohort.id} class="mt-4 grid max-w-[70ch] gap-1">
           <h3 class="min-w-0 break-words font-semibold">{cohort.name}</h3>
@@ -38,7 +38,7 @@ export function UpgradeNotice({ changes, exercises }: UpgradeNoticeProps): JSX.E
           {newLanguage !== undefined && (
             <p>
               The site now also grades{" "}
-              {getLanguage(newLanguage).title}, in which a verdict is easier to cheat. This cohort
+              {getLanguage(newLanguage).title}, in which a verdict is easier to cheat. This class
               accepts {cohort.languages === "all"
                 ? "all languages"
                 : `only ${getLanguage(cohort.languages).title}`}.{" "}

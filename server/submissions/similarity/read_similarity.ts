@@ -39,7 +39,7 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
   const cohort = params.get("cohort") || (mayCompareAll ? "" : cohorts[0]?.id ?? "");
   const mayCompareCohort = cohort === "" ? mayCompareAll : cohorts.some(({ id }) => id === cohort);
   if (exercise === undefined || !mayCompareCohort) {
-    throw new HttpError(404, "There is no such exercise, or no such cohort.");
+    throw new HttpError(404, "There is no such exercise, or no such class.");
   }
   const query = {
     slug,

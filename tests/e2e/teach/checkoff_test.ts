@@ -14,9 +14,9 @@ Deno.test("a checkoff goes from the list to the learner and the export", async (
   try {
     const { page } = teacher;
     await page.goto(`${site.url}/teach/open#${site.token}`);
-    await page.getByRole("link", { name: "New cohort" }).click();
+    await page.getByRole("link", { name: "New class" }).click();
     await page.getByLabel("Name", { exact: true }).fill("Autumn");
-    await page.getByRole("button", { name: "Create cohort" }).click();
+    await page.getByRole("button", { name: "Create class" }).click();
     const code = await page.getByText(/^[A-Z2-9]{4}-[A-Z2-9]{4}$/).textContent();
     await learner.page.goto(`${site.url}/account/sign-up?code=${code}`);
     await learner.page.getByLabel("Your name").fill("Ada Lovelace");

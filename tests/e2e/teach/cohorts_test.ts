@@ -23,14 +23,14 @@ const IN_BERLIN = { timezoneId: "Europe/Berlin" };
 async function makeCohort(page: Page): Promise<{ home: string; code: string }> {
   // The start message contains this link.
   await page.goto(`${site.url}/teach/open#${site.token}`);
-  await page.getByRole("link", { name: "New cohort" }).click();
+  await page.getByRole("link", { name: "New class" }).click();
   await page.getByLabel("Name", { exact: true }).fill("Autumn");
   // The page suggests the browser's time zone.
   await page.waitForFunction(() =>
     document.querySelector<HTMLInputElement>("[name=timeZone]")?.value === "Europe/Berlin"
   );
   await assertAccessible(page);
-  await page.getByRole("button", { name: "Create cohort" }).click();
+  await page.getByRole("button", { name: "Create class" }).click();
   await page.getByRole("heading", { name: "Autumn" }).waitFor();
   const code = await page.getByText(/^[A-Z2-9]{4}-[A-Z2-9]{4}$/).textContent();
   return { home: page.url().replace(/\/people$/, ""), code: code! };
@@ -138,9 +138,9 @@ Deno.test("a roster is imported after a preview, and exercises get due times", a
     await page.getByText("Saved.").waitFor();
     assert.equal(await due.inputValue(), "2027-03-28T03:30");
     assert.equal(await lastDue.inputValue(), "2027-04-11T23:59");
-    await page.getByText("Copy times from another cohort").click();
+    await page.getByText("Copy times from another class").click();
     await assertAccessible(page);
-    await page.getByLabel("Times of").selectOption({ label: "Autumn (this cohort)" });
+    await page.getByLabel("Times of").selectOption({ label: "Autumn (this class)" });
     await page.getByLabel("Days later").fill("7");
     await page.getByRole("button", { name: "Fill in" }).click();
     await page.getByText("These times are not saved yet").waitFor();

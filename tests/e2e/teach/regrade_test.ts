@@ -23,7 +23,7 @@ async function openTeaching(page: Page): Promise<void> {
   await page.goto(`${site.url}/teach/open`);
   await page.getByLabel("Token").fill(site.token);
   await page.getByRole("button", { name: "Open" }).click();
-  await page.getByRole("heading", { name: "Cohorts" }).waitFor();
+  await page.getByRole("heading", { name: "Classes" }).waitFor();
 }
 
 Deno.test("an instructor tries a new grader, compares verdicts, and takes back a pass with a reason", async () => {
@@ -79,10 +79,10 @@ Deno.test("pages for similar programs and exports are accessible, and work witho
     await page.goto(`${site.url}/teach/cohorts/new`);
     await page.getByLabel("Name", { exact: true }).fill("Autumn");
     await page.getByLabel("Time zone").fill("UTC");
-    await page.getByRole("button", { name: "Create cohort" }).click();
+    await page.getByRole("button", { name: "Create class" }).click();
     await page.getByRole("heading", { name: "Autumn" }).waitFor();
     await page.getByRole("link", { name: "Exports" }).click();
-    await page.getByRole("heading", { name: "The whole cohort" }).waitFor();
+    await page.getByRole("heading", { name: "The whole class" }).waitFor();
     await assertAccessible(page);
     await page.getByRole("link", { name: "Settings" }).click();
     await page.getByRole("heading", { name: "Instructors" }).waitFor();

@@ -116,7 +116,7 @@ function readGradebook(): Map<string, number> {
 async function prepareCohort(page: Page, home: string): Promise<{ code: string }> {
   await page.getByRole("link", { name: "Exercises" }).last().click();
   await page.getByText("Your browser's time zone is Europe/Berlin").waitFor();
-  await page.getByRole("link", { name: "Change the cohort's time zone" }).click();
+  await page.getByRole("link", { name: "Change the class's time zone" }).click();
   await page.getByLabel("Time zone").fill("UTC");
   await page.getByLabel("Late submissions").selectOption("percent");
   await page.getByRole("button", { name: "Save", exact: true }).click();

@@ -161,6 +161,6 @@ Deno.test("only other members get a mark, and only for the cohort's exercises wi
     assert.equal(await statusOf(`${home}/checkoffs/gcounter/Bob`), 404);
     site.grading.exercises = () => Promise.resolve([{ ...FAKE_EXERCISE, unit: "Judge it" }]);
     assert.equal(await statusOf(pathOf("Bob")), 404);
-    assert.match(await assistant.read(`${home}/checkoffs`), /None of this cohort.*has questions/);
+    assert.match(await assistant.read(`${home}/checkoffs`), /None of this class.*has questions/);
     assert.deepEqual(await listCheckoffs(site.db, { cohort_id: id }), []);
   }));

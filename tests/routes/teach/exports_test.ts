@@ -163,7 +163,7 @@ Deno.test("a cohort's archive can be downloaded and imported", () =>
     body.set("archive", new Blob(["x"]), "cohort.gz");
     const refused = await send("/teach/cohorts/import", body);
     assert.equal(refused.status, 422);
-    assert.match(await refused.text(), /not a cohort archive/);
+    assert.match(await refused.text(), /not a class archive/);
   }));
 
 Deno.test("the grades of a large cohort are complete, and those of an empty one are an empty list", () =>

@@ -178,7 +178,7 @@ Deno.test("an instructor can regrade only their own cohort", () =>
     const try_ = { slug: FAKE_EXERCISE.slug, scope: "all" };
 
     assert.match(await eve.read("/teach/regrade"), /1 of 1 verdicts, of 1 learner/);
-    assert.match(await max.read("/teach/regrade"), /You are not an instructor of any cohort/);
+    assert.match(await max.read("/teach/regrade"), /You are not an instructor of any class/);
     assert.equal((await max.ask(`/teach/regrade?cohort=${cohort}`)).status, 403);
     assert.equal((await eve.ask("/teach/regrade?cohort=none")).status, 404);
     assert.equal((await max.send("/teach/regrade", { ...try_, cohort })).status, 403);

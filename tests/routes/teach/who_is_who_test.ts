@@ -178,7 +178,7 @@ Deno.test("a merge is refused with the reason if neither account can be dissolve
     const refusal = await course.send(`people/${ada.id}`, { action: "merge", other: bob.id });
 
     assert.equal(refusal.status, 422);
-    assert.match(refusal.html, /Ada has a password, and Bob is also in another cohort/);
+    assert.match(refusal.html, /Ada has a password, and Bob is also in another class/);
     assert.equal((await course.people()).length, 2);
   }));
 

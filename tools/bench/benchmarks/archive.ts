@@ -19,7 +19,7 @@ export async function measureBenchmarks(extent: Extent): Promise<[string, Benchm
   const size = SIZES[extent];
   const { submissions, archiveMib, exportMs, importMs, slowestPageMs, peakMb } =
     await measureRoundTrip(size);
-  const setting = `A cohort of ${size.learners} learners with ` +
+  const setting = `A class of ${size.learners} learners with ` +
     `${submissions.toLocaleString("en")} submissions that have real counterexamples, on a ` +
     `site under prlimit --data of ${MEMORY_CAP_MB} MB`;
   const report = (value: number, unit: string, what: string, atMost?: number): Benchmark => ({
@@ -31,7 +31,7 @@ export async function measureBenchmarks(extent: Extent): Promise<[string, Benchm
   return Object.entries({
     "archive-size": report(archiveMib, "MiB", "the size of its archive"),
     "archive-export": report(exportMs / 1000, "s", "the download of its archive over loopback"),
-    "archive-import": report(importMs / 1000, "s", "from the upload until the cohort is complete"),
+    "archive-import": report(importMs / 1000, "s", "from the upload until the class is complete"),
     "archive-import-to-export": report(importMs / exportMs, "times", "the ratio of the two", 3),
     "archive-page-during-import": report(slowestPageMs, "ms", "the slowest answer of /exercises"),
     "archive-memory": report(peakMb, "MB", "the site's peak resident memory", MEMORY_CAP_MB),

@@ -12,7 +12,7 @@ const MEASURED_REQUESTS = 15;
 export const benchmark: Benchmark = {
   unit: "ms",
   target: { atMost: 300 },
-  method: `The matrix of a cohort of ${LEARNER_COUNT.toLocaleString("en")} learners with ` +
+  method: `The matrix of a class of ${LEARNER_COUNT.toLocaleString("en")} learners with ` +
     `${
       SUBMISSION_COUNT.toLocaleString("en")
     } submissions, sorted by points, from the request to the ` +

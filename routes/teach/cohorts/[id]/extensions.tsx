@@ -143,7 +143,7 @@ export default define.page<typeof handler>(({ data, state }) => {
             {people.length === 0
               ? (
                 <p class="mt-4 text-muted">
-                  Nobody is in this cohort yet. Import a roster, or give the join code to your
+                  Nobody is in this class yet. Import a roster, or give the join code to your
                   learners.
                 </p>
               )

@@ -333,7 +333,7 @@ function InstructorList({ instructors, candidates }: {
     <section>
       <h2 class="text-xl font-semibold tracking-tight">Instructors</h2>
       <p class="mt-2 max-w-[48ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
-        They and all owners can change, grade, export and regrade this cohort. Assistants and other
+        They and all owners can change, grade, export and regrade this class. Assistants and other
         instructors can look and comment.
       </p>
       <ul class="mt-3 border-t border-line">
@@ -403,9 +403,9 @@ function ArchiveForm({ cohort: { archived_at } }: { cohort: StoredCohort }) {
       <h2 class="text-xl font-semibold tracking-tight">Archive</h2>
       <p class="mt-2 max-w-[48ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
         {archived_at === null
-          ? "An archived cohort cannot be joined, and its times and rules no longer apply. " +
+          ? "An archived class cannot be joined, and its times and rules no longer apply. " +
             "Nothing is deleted, and you can restore it later."
-          : "This cohort is archived. If you restore it, its join code, times and rules apply again."}
+          : "This class is archived. If you restore it, its join code, times and rules apply again."}
       </p>
       <form method="post" class="mt-4">
         <Button kind="secondary" name="deed" value={archived_at === null ? "archive" : "unarchive"}>

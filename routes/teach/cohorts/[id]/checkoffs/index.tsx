@@ -51,7 +51,7 @@ export default define.page<typeof handler>(({ data, state, url: { searchParams }
         get the program, with questions about it and their answers.
       </p>
       {slug === ""
-        ? <p class="mt-6">None of this cohort's exercises has questions.</p>
+        ? <p class="mt-6">None of this class's exercises has questions.</p>
         : (
           <div class="max-w-4xl">
             <form class="mt-6 flex flex-wrap items-end gap-3">

@@ -34,7 +34,7 @@ export const handler = define.handlers({
       each.slug === slug
     );
     if (exercise === undefined) {
-      throw new HttpError(404, "This cohort does not include that exercise.");
+      throw new HttpError(404, "This class does not include that exercise.");
     }
     const [standings, stuck, failures, groups] = await Promise.all([
       listExerciseStandings(db, cohort.id, slug),

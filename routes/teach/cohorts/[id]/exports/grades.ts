@@ -33,7 +33,7 @@ export const handler = define.handlers({
     }
     const exercises = await listCohortExerciseEntries(ctx, cohort.id);
     if (slug !== undefined && !exercises.some((each) => each.slug === slug)) {
-      throw new HttpError(404, "This cohort does not include that exercise.");
+      throw new HttpError(404, "This class does not include that exercise.");
     }
     const detail = { format, exercise: chosenSlug ?? "all" };
     await recordAudit(db, {

@@ -154,10 +154,10 @@ function DoublesWarning({ names, cohortPath }: { names: readonly string[]; cohor
 function ArchiveSection({ cohortPath }: { cohortPath: string }) {
   return (
     <section class="mt-14 max-w-3xl">
-      <h2 class="text-2xl font-semibold tracking-tight">The whole cohort</h2>
+      <h2 class="text-2xl font-semibold tracking-tight">The whole class</h2>
       <p class="mt-2 text-[0.9375rem] text-muted">
         Settings, members, submissions, verdicts, comments, manual grades and checkoffs in one file.
-        Another Truthlab site can import it as a new cohort. It contains the addresses on the roster
+        Another Truthlab site can import it as a new class. It contains the addresses on the roster
         and those given when joining, but no passwords and no join code.
       </p>
       <div class="mt-5">

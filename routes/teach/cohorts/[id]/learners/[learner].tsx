@@ -52,7 +52,7 @@ export const handler = define.handlers({
     const slug = readField("exercise");
     const exercises = await listCohortExerciseEntries(ctx, cohort.id);
     if (!exercises.some((exercise) => exercise.slug === slug)) {
-      throw new HttpError(404, "This cohort does not include that exercise.");
+      throw new HttpError(404, "This class does not include that exercise.");
     }
     const { learner } = await loadLearnerPage(ctx, cohort);
     const gradedExercise = { cohortId: cohort.id, learnerId: learner.id, slug };
@@ -74,7 +74,7 @@ async function loadLearnerPage(ctx: Context<State>, cohort: StoredCohort, draft?
   const { db } = ctx.state.services;
   const learner = await findLearner(db, ctx.params.learner);
   if (learner === undefined || !await isMember(db, cohort.id, learner.id)) {
-    throw new HttpError(404, "This person is not a member of this cohort.");
+    throw new HttpError(404, "This person is not a member of this class.");
   }
   const [exercises, standings] = await Promise.all([
     listCohortExerciseEntries(ctx, cohort.id),

@@ -71,7 +71,7 @@ async function loadCheckoffPage(ctx: Context<State>, draft?: MarkDraft) {
   const exercise = exercises.filter(hasQuestions).find((each) => each.slug === slug);
   if (exercise === undefined) throw new HttpError(404, "That exercise has no checkoffs here.");
   const person = (await listPeople(db, cohort.id)).find(({ member }) => member?.id === learnerId);
-  if (person === undefined) throw new HttpError(404, "This person is not a member of this cohort.");
+  if (person === undefined) throw new HttpError(404, "This person is not a member of this class.");
   if (learnerId === actorIdOf(ctx)) throw new HttpError(403, "Ask a colleague for your checkoff.");
   const key = { cohort_id: cohort.id, learner_id: learnerId, slug };
   const [checkoffs, needsName] = await Promise.all([listCheckoffs(db, key), hasRandomName(ctx)]);

@@ -24,7 +24,7 @@ export const handler = define.handlers({
     const cohort = await loadCohort(ctx);
     const { learner } = ctx.params;
     if (!await isMember(services.db, cohort.id, learner)) {
-      throw new HttpError(404, "This person is not a member of this cohort.");
+      throw new HttpError(404, "This person is not a member of this class.");
     }
     await recordAudit(services.db, {
       actorId: actorIdOf(ctx),
