@@ -11,12 +11,10 @@ export interface CohortHeaderProps {
   };
   /** Title of the page, if it is not the cohort's main page. */
   readonly title?: string;
-  /**
-   * Path of the current tab, below the cohort's URL. The main page, which lists the learners, is
-   * "".
-   */
+  /** Path of the current tab, below the cohort's URL. */
   readonly currentTab:
     | ""
+    | "/learners"
     | "/exercises"
     | "/checkoffs"
     | "/extensions"
@@ -35,7 +33,8 @@ export interface CohortHeaderProps {
 
 /** Tabs of a cohort's pages. Their paths are relative to the cohort's URL. */
 export const COHORT_TABS: readonly PageTab[] = [
-  { href: "", label: "Learners", minimumRole: "assistant" },
+  { href: "", label: "Overview", minimumRole: "assistant" },
+  { href: "/learners", label: "Learners", minimumRole: "assistant" },
   { href: "/exercises", label: "Exercises", minimumRole: "assistant" },
   { href: "/checkoffs", label: "Checkoffs", minimumRole: "assistant" },
   { href: "/extensions", label: "Extensions", minimumRole: "assistant" },

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { JoinInvitation } from "@/components/JoinInvitation.tsx";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import {
   type MatrixCell,
@@ -74,12 +75,7 @@ const LIVE_UPDATES_TEXT = "Updates automatically";
 function NoMembers({ isLive, joinUrl }: { isLive: boolean; joinUrl: string }) {
   return (
     <div class="mt-8 max-w-[60ch]">
-      <p class="font-serif text-xl leading-relaxed">
-        Nobody has joined yet. Send this link to your learners. It contains the join code:
-      </p>
-      <p class="mt-4 select-all break-all rounded-xl border border-line bg-panel px-4 py-3 font-mono text-[0.9375rem]">
-        {joinUrl}
-      </p>
+      <JoinInvitation joinUrl={joinUrl} />
       {isLive && <p class="mt-4 text-sm text-muted">{`${LIVE_UPDATES_TEXT} when somebody does`}</p>}
     </div>
   );

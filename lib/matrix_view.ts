@@ -83,7 +83,7 @@ export function matrixUrl(cohortId: string, asked: MatrixFilter, page = 1): stri
   if (asked.order !== "asc") params.set("order", asked.order);
   if (page !== 1) params.set("page", String(page));
   const text = params.toString();
-  return `/teach/cohorts/${cohortId}${text === "" ? "" : `?${text}`}`;
+  return `/teach/cohorts/${cohortId}/learners${text === "" ? "" : `?${text}`}`;
 }
 
 export {

@@ -120,6 +120,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach/cohorts/:id/exports/archive": "instructor",
   "/teach/cohorts/:id/exports/checkoffs": "instructor",
   "/teach/cohorts/:id/exports/grades": "instructor",
+  "/teach/cohorts/:id/learners": "assistant",
   "/teach/cohorts/:id/learners/:learner/record": "site instructor",
   "/teach/cohorts/:id/learners/:learner": { read: "assistant", write: "instructor" },
   "/teach/cohorts/:id/matrix": "assistant",

@@ -20,3 +20,8 @@ export function normalizeJoinCode(text: string): string {
   const letters = text.toUpperCase().replace(/[^A-Z0-9]/g, "");
   return `${letters.slice(0, CODE_LENGTH / 2)}-${letters.slice(CODE_LENGTH / 2)}`;
 }
+
+/** Returns the link with which learners join a cohort. */
+export function createJoinUrl(origin: string, joinCode: string): string {
+  return `${origin}/account/sign-up?code=${joinCode}`;
+}

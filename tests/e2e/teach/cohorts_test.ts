@@ -59,7 +59,7 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
   try {
     const { page } = teacher;
     const { home, code } = await makeCohort(page);
-    await page.goto(home);
+    await page.goto(`${home}/learners`);
     await page.getByText(`/account/sign-up?code=${code}`).waitFor();
     await page.getByText("Updates automatically when somebody does").waitFor();
     await join(learner.page, code);

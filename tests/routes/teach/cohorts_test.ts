@@ -82,7 +82,7 @@ function timesOf(slug: string, { opens, due }: { opens: string; due: string }) {
 
 /** Returns the names in the matrix in order. */
 async function namesIn({ read, id }: Class, query: string): Promise<string[]> {
-  const html = await read(`/teach/cohorts/${id}${query}`);
+  const html = await read(`/teach/cohorts/${id}/learners${query}`);
   return [...html.matchAll(/<th scope="row".*?<a[^>]*>(.*?)<\/a>/g)].map(([, name]) => name);
 }
 
@@ -112,7 +112,7 @@ Deno.test("the matrix is sorted, filtered and searched by its URL", () =>
     assert.equal(await order(`?progress=stuck&exercise=${FAKE_EXERCISE.slug}`), "Cyd");
     assert.equal(await order("?progress=not begun"), "Dan &lt;i>");
     assert.equal(await order("?q=nobody"), "");
-    assert.match(await site.read(`/teach/cohorts/${site.id}`), /stuck at order/);
+    assert.match(await site.read(`/teach/cohorts/${site.id}/learners`), /stuck at order/);
     for (const page of ["0", "-1", "x", "1e18", "1e300", "Infinity"]) {
       await site.read(`/teach/cohorts/${site.id}?page=${page}`);
     }
@@ -225,7 +225,10 @@ Deno.test("a manual grade is shown with its reason until it is withdrawn", () =>
     assert.equal((await send(path, { ...grade, reason: "" })).status, 422);
     assert.equal((await send(path, { ...grade, score: "101" })).status, 422);
     assert.equal((await send(path, grade)).status, 303);
-    assert.match(await read(`/teach/cohorts/${id}`), /passed, 80 of 100, 1 attempt, set by hand/);
+    assert.match(
+      await read(`/teach/cohorts/${id}/learners`),
+      /passed, 80 of 100, 1 attempt, set by hand/,
+    );
     assert.match(await read(path), /Oral &lt;exam>/);
     assert.match(await read(path), /No hints were opened/);
     await recordOpenedHint(db, { id: "ada", name: "Ada" }, {
@@ -235,10 +238,13 @@ Deno.test("a manual grade is shown with its reason until it is withdrawn", () =>
     });
     assert.match(await read(path), /Hint 1<[^]*opened/);
     await submit(site, "Ada", 60);
-    assert.match(await read(`/teach/cohorts/${id}`), /passed, 80 of 100, 2 attempts, set by hand/);
+    assert.match(
+      await read(`/teach/cohorts/${id}/learners`),
+      /passed, 80 of 100, 2 attempts, set by hand/,
+    );
 
     await send(path, { exercise: FAKE_EXERCISE.slug, deed: "withdraw" });
-    assert.match(await read(`/teach/cohorts/${id}`), /failed, 60 of 100, 2 attempts"/);
+    assert.match(await read(`/teach/cohorts/${id}/learners`), /failed, 60 of 100, 2 attempts"/);
     assert.match(await read(path), /withdrawn[^<]*<span[^>]*>Oral &lt;exam>/);
     const [withdrawn, set] = await listAudit(db, { limit: 2 });
     assert.deepEqual([withdrawn.action, set.action], ["grade.withdraw", "grade.override"]);

@@ -259,7 +259,7 @@ Deno.test("staff do not join by code, and members who become staff leave all lis
     await storeAssistant(course.site.db, course.id, ada.id);
 
     assert.deepEqual([await course.people(), await course.grades()], [[], []]);
-    assert.doesNotMatch(await course.read(`/teach/cohorts/${course.id}`), /Ada King/);
+    assert.doesNotMatch(await course.read(`/teach/cohorts/${course.id}/learners`), /Ada King/);
     assert.equal((await findCohort(course.site.db, course.id))!.members, 0);
   }));
 

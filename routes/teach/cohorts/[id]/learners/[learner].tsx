@@ -141,7 +141,7 @@ export default define.page<typeof handler>(({ data, state }) => {
       <CohortHeader
         cohort={cohort}
         title={learner.name}
-        currentTab=""
+        currentTab="/learners"
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />

@@ -1,0 +1,111 @@
+import { formatCount } from "@/lib/format_count.ts";
+import type { CohortExerciseEntry } from "@/server/classes/load_cohort.ts";
+import { selectStaffMemberIds } from "@/server/classes/roster/staff_members.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { countFailedScores } from "@/server/lti/failed_scores.ts";
+import { describeFailedScores } from "@/server/lti/Gradebook.tsx";
+import { findRegrade, listOpenRegrades } from "@/server/submissions/regrades/regrades.ts";
+
+/** Something that waits for a cohort's staff, and the page on which they can deal with it. */
+export interface WaitingWork {
+  readonly text: string;
+  readonly href: string;
+  /** True if a grade is wrong or missing until somebody acts. */
+  readonly isUrgent?: boolean;
+}
+
+/** Lists what waits for staff, the urgent first. Assistants only get what they can do. */
+export async function listWaitingWork(
+  db: Database,
+  cohortId: string,
+  exercises: readonly CohortExerciseEntry[],
+  isInstructor: boolean,
+): Promise<WaitingWork[]> {
+  const checkoffs = await listWaitingCheckoffs(db, cohortId, exercises);
+  if (!isInstructor) return checkoffs;
+  return [
+    ...await listGradebookWork(db, cohortId),
+    ...await listFinishedDryRuns(db, cohortId, exercises),
+    ...checkoffs,
+    ...await listMissingPeople(db, cohortId),
+  ];
+}
+
+async function listGradebookWork(db: Database, cohortId: string): Promise<WaitingWork[]> {
+  const href = `/teach/cohorts/${cohortId}/exports`;
+  const failed = await countFailedScores(db, cohortId);
+  return failed === 0 ? [] : [{ text: describeFailedScores(failed), href, isUrgent: true }];
+}
+
+async function listFinishedDryRuns(
+  db: Database,
+  cohortId: string,
+  exercises: readonly CohortExerciseEntry[],
+): Promise<WaitingWork[]> {
+  const open = (await listOpenRegrades(db)).filter(({ cohort_id }) => cohort_id === cohortId);
+  const regrades = await Promise.all(open.map(({ id }) => findRegrade(db, id)));
+  return regrades.flatMap((regrade) => {
+    if (regrade?.state !== "running" || regrade.tried < regrade.all) return [];
+    const title = exercises.find(({ slug }) => slug === regrade.slug)?.title ?? regrade.slug;
+    return { text: `A regrade to apply or cancel: ${title}`, href: `/teach/regrade/${regrade.id}` };
+  });
+}
+
+/**
+ * Lists one entry for all checkoffs. Only exercises in which somebody has a mark count, since most
+ * classes hold checkoffs for few exercises or none.
+ */
+async function listWaitingCheckoffs(
+  db: Database,
+  cohortId: string,
+  exercises: readonly CohortExerciseEntry[],
+): Promise<WaitingWork[]> {
+  const marked = await db.selectFrom("checkoffs").where("cohort_id", "=", cohortId)
+    .select("slug").distinct().execute();
+  const held = exercises.filter((each) => marked.some(({ slug }) => slug === each.slug));
+  const counts = await Promise.all(held.map(({ slug }) => countToBeSeen(db, cohortId, slug)));
+  const waiting = held.filter((_, index) => counts[index] > 0);
+  if (waiting.length === 0) return [];
+  const total = formatCount(counts.reduce((sum, count) => sum + count), "checkoff");
+  const [first] = waiting;
+  return [{
+    text: waiting.length === 1
+      ? `${total} to hold: ${first.title}`
+      : `${total} to hold, in ${waiting.length} exercises`,
+    href: `/teach/cohorts/${cohortId}/checkoffs?exercise=${first.slug}`,
+  }];
+}
+
+/** Counts the members who have passed, and have no mark yet or were asked to come back. */
+async function countToBeSeen(db: Database, cohortId: string, slug: string): Promise<number> {
+  const { count } = await db.selectFrom("standings")
+    .where("cohort_id", "=", cohortId)
+    .where("slug", "=", slug)
+    .where("passed_at", "is not", null)
+    .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
+    .where((each) => {
+      const newestMark = each.selectFrom("checkoffs")
+        .whereRef("checkoffs.learner_id", "=", "standings.learner_id")
+        .whereRef("checkoffs.slug", "=", "standings.slug")
+        .whereRef("checkoffs.cohort_id", "=", "standings.cohort_id")
+        .orderBy("checkoffs.id", "desc").limit(1).select("mark");
+      return each(each.fn.coalesce(newestMark, each.val("come back")), "=", "come back");
+    })
+    .select((each) => each.fn.countAll().as("count"))
+    .executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+async function listMissingPeople(db: Database, cohortId: string): Promise<WaitingWork[]> {
+  const row = await db.selectFrom("roster")
+    .where("cohort_id", "=", cohortId)
+    .where("learner_id", "is", null)
+    .select((each) => each.fn.countAll().as("count"))
+    .executeTakeFirstOrThrow();
+  const count = Number(row.count);
+  if (count === 0) return [];
+  const text = count === 1
+    ? "1 person on the roster has not joined"
+    : `${count.toLocaleString("en")} people on the roster have not joined`;
+  return [{ text, href: `/teach/cohorts/${cohortId}/people` }];
+}
