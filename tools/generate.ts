@@ -5,21 +5,28 @@ import { openDatabase } from "@/server/db/open_database.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { readSettings } from "@/server/site/settings.ts";
-import { readExerciseFolders } from "./check/exercise_folders.ts";
-import { gradePrograms, listTestPrograms } from "./check/grade_programs.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
+import { gradePrograms } from "./check/grade_programs.ts";
+import { chooseExamples } from "./generate/choose_examples.ts";
 import { generateClass, type GradedMutant } from "./generate/generate_class.ts";
+import { planTerm } from "./generate/plan_term.ts";
 import { ROOT } from "@/lib/root.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 
-const HELP = `Adds a large random class to the database, to try the site with.
+/** The exercise that is due next. */
+const CURRENT_SLUG = "raft-election";
+
+const HELP = `Adds a made-up class in the middle of its term to the database, to try the site with.
 
   deno task generate [--learners N] [--submissions N] [--seed N] [--without-examples]
 
 It adds a class to the database in DATA_DIR or at DATABASE_URL. Defaults: 2,000 learners, 200,000
-submissions, seed 1. Verdicts are random and marked as such. To have counterexamples to look at, it
-first grades some wrong programs of each exercise, and uses them as the last failed submissions of the
-first 200 learners; --without-examples skips this.
+submissions, seed 1. The class has a roster, weekly due times around today, checkoffs and extensions.
+
+It first grades solutions and programs with everyday mistakes in each language, which takes a minute
+or two. These are the first 4,000 submissions, and everybody's last one for each exercise. All others
+are placeholders, and say so. With --without-examples, nothing is graded and all are placeholders.
 
 Exit code: 0 done, ${EXIT_USAGE} wrong usage.`;
 
@@ -39,7 +46,8 @@ await runCommand({
     await prepareDataDir(settings.dataDir);
     const db = await openDatabase(settings.dataDir, settings.databaseUrl);
     const examples = values["without-examples"] ? undefined : await gradeExamples();
-    const id = await generateClass(db, { root: ROOT, learners, submissions, seed, examples });
+    const options = { learners, submissions, seed, examples };
+    const id = await generateClass(db, { root: ROOT, currentSlug: CURRENT_SLUG, ...options });
     console.log(`${learners} learners with ${submissions} submissions: /teach/cohorts/${id}`);
     await db.destroy();
   },
@@ -50,18 +58,14 @@ function readCount(name: string, text: string): number {
   throw new UsageError(`--${name} is "${text}": expected a whole number from 1 to 9999999`);
 }
 
-/** Grades the first mutants of each exercise in the same way as the site. */
-async function gradeExamples(): Promise<Map<string, GradedMutant[]>> {
-  const wrongPrograms = (await readExerciseFolders()).flatMap((folders) =>
-    listTestPrograms(folders).filter(({ kind }) => kind === "wrong").slice(0, 3)
-  );
+/** Grades the examples of the exercises that have opened, in the same way as the site. */
+async function gradeExamples(): Promise<GradedMutant[]> {
+  const term = planTerm(await listExercises(ROOT), CURRENT_SLUG, Date.now());
+  const slugs = term.filter(({ week }) => week <= 0).map(({ slug }) => slug);
+  const programs = await chooseExamples(slugs);
   const grader = await openGrader({ root: ROOT });
-  console.log(`Grading ${wrongPrograms.length} wrong programs for examples`);
-  const examples = new Map<string, GradedMutant[]>();
-  for (const { program, verdict } of await gradePrograms(grader, wrongPrograms)) {
-    const earlierExamples = examples.get(program.slug) ?? [];
-    examples.set(program.slug, [...earlierExamples, { source: program.source, verdict }]);
-  }
+  console.log(`Grading ${programs.length} programs for examples`);
+  const graded = await gradePrograms(grader, programs);
   await grader.close();
-  return examples;
+  return graded.map(({ program, verdict }) => ({ source: program.source, verdict }));
 }

@@ -1,102 +1,104 @@
-import { generateLearnerName } from "@/server/learners/learner_name.ts";
-import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
+import { hashText, Random } from "@/engine/world/random.ts";
+import { LANGUAGES } from "@/languages/languages.ts";
+import { newId } from "@/lib/new_id.ts";
+import { changeCohortExercises, createCohort } from "@/server/classes/cohorts.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
-import type {
-  Database,
-  FailedCheckTable,
-  LearnerTable,
-  SubmissionTable,
-  VerdictTable,
-} from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
-import { Random } from "@/engine/world/random.ts";
+import type { Database } from "@/server/db/schema.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
-import { listFailedChecks } from "@/server/submissions/grader/list_failed_checks.ts";
-import { readSuiteSummary, type SuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
-import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
-import { drawAttempts, type DrawnAttempt, drawSubmissionCounts } from "./draw_attempts.ts";
+import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
+import { ACTOR_ID, addCheckoffs, addExtensions } from "./add_staff_work.ts";
+import { drawAttempts, drawEfforts, type DrawnAttempt } from "./draw_attempts.ts";
+import { type DrawnPerson, drawPeople } from "./draw_people.ts";
+import { type PlannedExercise, planTerm, TIME_ZONE } from "./plan_term.ts";
+import { type ExercisePrograms, type GradedMutant, preparePrograms } from "./programs.ts";
 
-/** A graded mutant. Its verdict contains real counterexamples. */
-export interface GradedMutant {
-  readonly source: string;
-  readonly verdict: SubmissionVerdict;
-}
+export type { GradedMutant };
 
 export interface ClassOptions {
   readonly root: string;
+  /** Number of members. The roster also has a few people who have not joined. */
   readonly learners: number;
   readonly submissions: number;
   readonly seed: number;
-  /**
-   * Graded mutants, by exercise. They replace the last failed submissions of the first learners.
-   */
-  readonly examples?: ReadonlyMap<string, readonly GradedMutant[]>;
+  /** The exercise that is due next. Default: the last one, so that all have submissions. */
+  readonly currentSlug?: string;
+  /** Default: the current time. */
+  readonly nowMs?: number;
+  /** Graded solutions and mutants, with the most common mistakes first. */
+  readonly examples?: readonly GradedMutant[];
 }
 
 /**
- * Opening time of the first exercise. Each further one opens a week later, and all are due after
- * two weeks.
+ * Number of submissions that are all examples. After these, only a learner's last attempt at an
+ * exercise is one, which keeps the data small.
  */
-const FIRST_OPENING_MS = Date.parse("2026-09-07T06:00:00.000Z");
-const DAY_MS = 24 * 3600 * 1000;
-/** Number of learners with counterexamples. The others have none, which keeps the data small. */
-const LEARNERS_WITH_EXAMPLES = 200;
-
-type Submission = Omit<SubmissionTable, "language" | "first_failure" | "is_postponed">;
-type DrawnSubmission = { submission: Submission; verdict: Verdict; failures: FailedCheckTable[] };
-type Verdict = Omit<VerdictTable, "grader_hash" | "engine_hash">;
+const FULL_HISTORY_SUBMISSIONS = 4_000;
+const NOT_JOINED_SHARE = 0.03;
+/** Databases limit the number of parameters per statement. Each row needs about ten. */
+const ROWS_PER_INSERT = 500;
 
 /**
- * Creates a cohort with the given number of learners and submissions. They are drawn from a seed:
- * the same options give the same rows, apart from the cohort's id. Only the examples have really
- * been graded.
+ * Creates a cohort in the middle of its term. Its people and submissions are drawn from a seed: the
+ * same options give the same ones. Only the examples have really been graded.
  *
  * @returns the cohort's id.
  */
 export async function generateClass(db: Database, options: ClassOptions): Promise<string> {
-  const { root, learners, seed } = options;
+  const { root, learners, seed, nowMs = Date.now() } = options;
   const exercises = await listExercises(root);
-  const suites = await Promise.all(exercises.map(({ slug }) => readSuiteSummary(root, slug)));
+  const { currentSlug = exercises.at(-1)!.slug } = options;
+  const term = planTerm(exercises, currentSlug, nowMs);
+  const startAt = formatTime(term[0].opensMs);
+  const cohortId = await createPlannedCohort(db, term, seed);
+  const random = new Random(seed, "class");
+  const people = drawPeople(random, Math.ceil(learners * (1 + NOT_JOINED_SHARE)), term[0].week);
+  // A class of another time gets its own learners, whose submissions fit its due times.
+  const members = people.slice(0, learners)
+    .map((person, index) => ({ ...person, id: `drawn-${seed}-${nowMs.toString(36)}-${index}` }));
+  const openExercises = term.filter(({ opensMs }) => opensMs <= nowMs);
+  for await (const batch of drawWork(random, { ...options, nowMs }, { members, openExercises })) {
+    await writeAndPause(db, async (transaction) => {
+      await insertMembers(transaction, batch.members, { cohortId, startAt });
+      await insertWork(transaction, batch.work);
+      for (const { id } of batch.members) {
+        await refreshVerdictCounts(transaction, { learnerId: id });
+      }
+    });
+  }
+  await insertRoster(db, people.slice(learners), { cohortId, startAt });
+  for (const { slug } of openExercises) {
+    await writeAndPause(db, (transaction) => refreshStandings(transaction, { cohortId, slug }));
+  }
+  await addCheckoffs(db, random, { cohortId, nowMs });
+  const learnerIds = members.map(({ id }) => id);
+  await addExtensions(db, random, { cohortId, slug: currentSlug, learnerIds });
+  return cohortId;
+}
+
+async function createPlannedCohort(
+  db: Database,
+  term: readonly PlannedExercise[],
+  seed: number,
+): Promise<string> {
   const settings = {
-    name: `Generated from seed ${seed}`,
-    timeZone: "Europe/Berlin",
+    name: `Distributed Systems (generated, seed ${seed})`,
+    timeZone: TIME_ZONE,
     lateRule: "percent",
     latePercent: 10,
     hiddenNames: "all",
     solutionsOpen: "passed",
   } as const;
-  const slugs = exercises.map(({ slug }) => slug);
-  const actorId = "generate";
-  const id = await createCohort(db, settings, { actorId, slugs });
-  for (const [index, slug] of slugs.entries()) {
-    const [opens_at, due_at] = [0, 14].map((days) =>
-      formatTime(getOpeningMs(index) + days * DAY_MS)
-    );
-    await setCohortExercise(db, { cohort_id: id, slug, opens_at, due_at }, actorId);
-  }
-  const people = await drawLearners(learners, seed);
-  const { created_at } = (await findCohort(db, id))!;
-  for await (
-    const { members, work } of drawSubmissions(options, { people, slugs, suites })
-  ) {
-    await writeAndPause(db, async (transaction) => {
-      await insertAll(transaction, "learners", members);
-      const memberships = members.map((person) => ({
-        cohort_id: id,
-        learner_id: person.id,
-        joined_at: created_at,
-      }));
-      await insertAll(transaction, "memberships", memberships);
-      await insertDrawn(transaction, work);
-      for (const { id: learnerId } of members) {
-        await refreshVerdictCounts(transaction, { learnerId });
-      }
-    });
-  }
-  for (const slug of slugs) {
-    await writeAndPause(db, (transaction) => refreshStandings(transaction, { cohortId: id, slug }));
-  }
+  const id = await createCohort(db, settings, { actorId: ACTOR_ID, slugs: [] });
+  await db.updateTable("cohorts").set({ created_at: formatTime(term[0].opensMs) })
+    .where("id", "=", id).execute();
+  const set = term.map(({ slug, opensMs, dueMs }) => ({
+    cohort_id: id,
+    slug,
+    opens_at: formatTime(opensMs),
+    due_at: formatTime(dueMs),
+  }));
+  await changeCohortExercises(db, id, { set, removed: [] }, { actorId: ACTOR_ID });
   return id;
 }
 
@@ -111,176 +113,127 @@ async function writeAndPause(db: Database, body: (transaction: Database) => Prom
   await new Promise((resolve) => setTimeout(resolve, tookMs));
 }
 
-function getOpeningMs(exerciseIndex: number): number {
-  return FIRST_OPENING_MS + exerciseIndex * 7 * DAY_MS;
-}
-
 function formatTime(ms: number): string {
   return new Date(ms).toISOString();
 }
 
-async function drawLearners(count: number, seed: number): Promise<LearnerRow[]> {
-  const ids = Array.from({ length: count }, (_, index) => `drawn-${seed}-${index}`);
-  return await Promise.all(ids.map(async (id) => ({
-    id,
-    name: await generateLearnerName(id),
-    created_at: formatTime(FIRST_OPENING_MS),
-  })));
-}
+type Member = DrawnPerson & { readonly id: string };
+type MemberAttempt = DrawnAttempt & { readonly learnerId: string };
 
-type LearnerRow = Pick<LearnerTable, "id" | "name" | "created_at">;
-
-interface ClassPlan {
-  readonly people: readonly LearnerRow[];
-  readonly slugs: readonly string[];
-  readonly suites: readonly SuiteSummary[];
-}
-
-/** Some learners with all their submissions, which are inserted together. */
-interface LearnerBatch {
-  readonly members: readonly LearnerRow[];
-  readonly work: readonly DrawnSubmission[];
-}
-
-async function* drawSubmissions(
-  options: ClassOptions,
-  { people, slugs, suites }: ClassPlan,
-): AsyncGenerator<LearnerBatch> {
-  const random = new Random(options.seed, "class");
-  const counts = drawSubmissionCounts(random, people.length * slugs.length, options.submissions);
-  let members: LearnerRow[] = [];
-  let work: DrawnSubmission[] = [];
-  for (const [index, person] of people.entries()) {
-    const skill = random.unit();
-    members.push(person);
-    for (const [place, slug] of slugs.entries()) {
-      const checks = suites[place].allChecks;
-      const attempts = drawAttempts(random, counts[index * slugs.length + place], {
-        skill,
-        checkCount: checks.length,
-        opensMs: getOpeningMs(place),
-      });
-      const drawn = attempts.map((attempt) =>
-        drawVerdict(random, { attempt, person, slug, checks })
-      );
-      if (index < LEARNERS_WITH_EXAMPLES) {
-        await replaceLastFailure(drawn, options.examples?.get(slug)?.[index % 3]);
-      }
-      work.push(...drawn);
-    }
-    if (work.length > ROWS_PER_INSERT) {
-      yield { members, work };
-      [members, work] = [[], []];
+/** Yields a few members at a time, with all their attempts. */
+async function* drawWork(
+  random: Random,
+  { root, submissions: total, examples = [], nowMs }: ClassOptions & { readonly nowMs: number },
+  plan: { readonly members: readonly Member[]; readonly openExercises: readonly PlannedExercise[] },
+): AsyncGenerator<{ members: Member[]; work: MemberAttempt[] }> {
+  const programsByKey = new Map<string, ExercisePrograms>();
+  for (const { slug } of plan.openExercises) {
+    const own = examples.filter(({ verdict }) => verdict.slug === slug);
+    for (const { name: language } of LANGUAGES) {
+      const programs = await preparePrograms({ root, slug, language, examples: own });
+      programsByKey.set(`${slug} ${language}`, programs);
     }
   }
-  yield { members, work };
+  const efforts = drawEfforts(random, {
+    people: plan.members,
+    exercises: plan.openExercises,
+    total,
+  });
+  let batch = { members: [] as Member[], work: [] as MemberAttempt[] };
+  let count = 0;
+  for (const [index, member] of plan.members.entries()) {
+    batch.members.push(member);
+    for (const effort of efforts[index]) {
+      const programs = programsByKey.get(`${effort.exercise.slug} ${member.language}`)!;
+      const attempts = drawAttempts(random, effort, { programs, nowMs });
+      for (const [place, { createdMs, program }] of attempts.entries()) {
+        const isKept = ++count <= FULL_HISTORY_SUBMISSIONS || place === attempts.length - 1;
+        const stored = isKept ? program : program.placeholder ?? program;
+        batch.work.push({ learnerId: member.id, createdMs, program: stored });
+      }
+    }
+    if (batch.work.length + batch.members.length > ROWS_PER_INSERT) {
+      yield batch;
+      batch = { members: [], work: [] };
+    }
+  }
+  yield batch;
 }
 
-function drawVerdict(random: Random, { attempt, person, slug, checks }: {
-  attempt: DrawnAttempt;
-  person: LearnerRow;
-  slug: string;
-  checks: SuiteSummary["allChecks"];
-}): DrawnSubmission {
-  const { createdMs, failed } = attempt;
-  const created_at = formatTime(createdMs);
-  const id = createdMs.toString(36).padStart(9, "0") +
-    [1, 2, 3].map(() => random.uint32().toString(16).padStart(8, "0")).join("").slice(0, 20);
-  const passedCount = failed.length === 0 ? checks.length : failed[0];
-  const score = Math.floor((100 * passedCount) / checks.length);
-  const fullVerdict: SubmissionVerdict = {
-    version: 1,
-    slug,
-    verdict: failed.length === 0 ? "passed" : "failed",
-    reason: "",
-    score,
-    checks: failed.map((place) => ({
-      name: checks[place].name,
-      promise: checks[place].promise,
-      verdict: "failed",
-      message: RANDOM_VERDICT_MESSAGE,
-      counterexample: null,
-      coverage: "",
-    })),
-    hashes: { submission: "", grader: "", engine: "" },
-    seeds: [],
-    stats: { schedules: 0, events: 0, states: 0, milliseconds: 0 },
-  };
-  const sharedColumns = { slug, learner_id: person.id, created_at };
-  return {
-    submission: {
-      id,
-      ...sharedColumns,
-      source: createSource(slug, passedCount),
-      state: "done",
-      turn: 0,
-      deaths: 0,
-      lease_owner: null,
-      lease_until_ms: null,
-    },
-    verdict: {
-      submission_id: id,
-      verdict: fullVerdict.verdict,
-      score,
-      created_at,
-      json: JSON.stringify(fullVerdict),
-    },
-    failures: failed.map((check, place) => ({
-      submission_id: id,
-      check_name: checks[check].name,
-      place,
-      ...sharedColumns,
-      // The shape describes a counterexample, and a drawn failure has none.
-      shape: "",
-    })),
-  };
+interface CohortStart {
+  readonly cohortId: string;
+  readonly startAt: string;
 }
 
-const RANDOM_VERDICT_MESSAGE = "This verdict was drawn at random: nothing was graded.";
-
-function createSource(slug: string, passedCount: number): string {
-  const steps = Array.from({ length: passedCount }, (_, step) => `  step${step + 1}();\n`).join("");
-  return `// ${slug}: drawn at random, not a program that could pass.\nexport function solve() {\n${steps}}\n`;
+async function insertMembers(db: Database, members: readonly Member[], start: CohortStart) {
+  const { cohortId: cohort_id, startAt } = start;
+  await insertAll(
+    db,
+    "learners",
+    members.map(({ id, ownName }) => ({ id, name: ownName, created_at: startAt })),
+  );
+  await insertAll(
+    db,
+    "memberships",
+    members.map(({ id, email }) => ({ cohort_id, learner_id: id, joined_at: startAt, email })),
+  );
+  await insertRoster(db, members, start);
 }
 
-/** Replaces the last failed attempt by a graded mutant. */
-async function replaceLastFailure(
-  drawn: DrawnSubmission[],
-  example: GradedMutant | undefined,
+async function insertRoster(
+  db: Database,
+  people: readonly (DrawnPerson & { readonly id?: string })[],
+  { cohortId, startAt }: CohortStart,
 ): Promise<void> {
-  const lastFailure = drawn.findLast(({ verdict }) => verdict.verdict === "failed");
-  if (lastFailure === undefined || example === undefined) return;
-  const { id, slug, learner_id, created_at } = lastFailure.submission;
-  const { source, verdict } = example;
-  lastFailure.submission.source = source;
-  Object.assign(lastFailure.verdict, { score: verdict.score, json: JSON.stringify(verdict) });
-  lastFailure.failures = (await listFailedChecks(verdict)).map(({ check, shape }, place) => ({
-    submission_id: id,
-    check_name: check,
-    place,
-    slug,
-    learner_id,
-    created_at,
-    shape,
+  const entries = people.map(({ id, name, email, studentNumber }) => ({
+    id: newId(),
+    cohort_id: cohortId,
+    name,
+    email,
+    student_number: studentNumber,
+    learner_id: id ?? null,
+    added_at: startAt,
   }));
+  await insertAll(db, "roster", entries);
 }
 
-async function insertDrawn(db: Database, drawn: readonly DrawnSubmission[]): Promise<void> {
-  await insertAll(db, "submissions", drawn.map(({ submission }) => submission));
-  await insertAll(db, "verdicts", drawn.map(({ verdict }) => verdict));
-  await insertAll(db, "failures", drawn.flatMap(({ failures }) => failures));
+async function insertWork(db: Database, work: readonly MemberAttempt[]): Promise<void> {
+  const rows = work.map(({ learnerId, createdMs, program }, index) => {
+    const { source, verdict, json, failures } = program;
+    const id = createdMs.toString(36).padStart(9, "0") +
+      [learnerId, `${learnerId} ${verdict.slug}`, `${learnerId} ${index}`]
+        .map((text) => hashText(text).toString(16).padStart(8, "0")).join("");
+    const created_at = formatTime(createdMs);
+    const shared = { slug: verdict.slug, learner_id: learnerId, created_at };
+    const language = verdict.language ?? "typescript";
+    return {
+      submission: { id, ...shared, language, source, state: "done", turn: 0, deaths: 0 },
+      verdict: {
+        submission_id: id,
+        verdict: verdict.verdict,
+        score: verdict.score,
+        json,
+        created_at,
+        grader_hash: verdict.hashes.grader,
+        engine_hash: verdict.hashes.engine,
+      },
+      failures: failures.map(({ check, shape }, place) => (
+        { submission_id: id, check_name: check, place, shape, ...shared }
+      )),
+    };
+  });
+  await insertAll(db, "submissions", rows.map(({ submission }) => submission));
+  await insertAll(db, "verdicts", rows.map(({ verdict }) => verdict));
+  await insertAll(db, "failures", rows.flatMap(({ failures }) => failures));
 }
-
-/** Databases limit the number of parameters per statement. Each row needs at most ten. */
-const ROWS_PER_INSERT = 500;
 
 async function insertAll(
   db: Database,
-  table: "learners" | "memberships" | "submissions" | "verdicts" | "failures",
+  table: "learners" | "memberships" | "roster" | "submissions" | "verdicts" | "failures",
   rows: readonly object[],
 ): Promise<void> {
   for (let start = 0; start < rows.length; start += ROWS_PER_INSERT) {
-    // Ignore existing rows: the same seed creates the same learners.
+    // Ignore existing rows: the same options create the same learners.
     await db.insertInto(table).values(rows.slice(start, start + ROWS_PER_INSERT) as never)
       .onConflict((conflict) => conflict.doNothing()).execute();
   }

@@ -1,12 +1,16 @@
 import assert from "node:assert/strict";
 import { readCohortMatrix } from "@/server/classes/grades/matrix.ts";
+import type { LanguageName } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { hashText } from "@/engine/world/random.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { locateMutant } from "../mutants/build_mutants.ts";
+import { chooseExamples, EVERYDAY_MISTAKES } from "./choose_examples.ts";
 import { generateClass } from "./generate_class.ts";
 
-const OPTIONS = { root: Deno.cwd(), learners: 12, submissions: 600 };
+const NOW = "2027-03-30T02:10:00.000Z";
+const OPTIONS = { root: Deno.cwd(), learners: 12, submissions: 600, nowMs: Date.parse(NOW) };
 
 /** Returns a hash of all generated data. */
 async function hashData(db: Database): Promise<number> {
@@ -66,3 +70,38 @@ Deno.test("generateClass() adds the learners of the same seed to a second cohort
       assert.equal((await readCohortMatrix(db, id, query, { "vector-clock": 10 })).total, 12);
     }
   }));
+
+Deno.test("generateClass() creates a class in mid-term, without work in the future or before an exercise opens", () =>
+  withDatabase(async (db) => {
+    const size = { learners: 60, submissions: 2_000 };
+    await generateClass(db, { ...OPTIONS, ...size, seed: 1, currentSlug: "raft-election" });
+
+    const standings = await db.selectFrom("standings")
+      .innerJoin("cohort_exercises", "cohort_exercises.slug", "standings.slug")
+      .select(["standings.slug", "state", "first_at", "last_at", "opens_at", "due_at"]).execute();
+    assert.deepEqual(
+      standings.filter((row) => row.first_at < row.opens_at! || row.last_at > NOW),
+      [],
+    );
+    for (const [slug, rows] of Map.groupBy(standings, (row) => row.slug)) {
+      const passes = rows.filter(({ state }) => state === "passed").length;
+      const isCurrent = slug === "raft-election";
+      assert.equal(rows[0].due_at! > NOW, isCurrent, slug);
+      assert.ok(isCurrent ? passes > 10 && passes < 35 : passes > 45, `${passes} passed ${slug}`);
+    }
+    const roster = await db.selectFrom("roster").select("learner_id").execute();
+    assert.equal(roster.filter(({ learner_id }) => learner_id === null).length, 2);
+    const checkoffs = await db.selectFrom("checkoffs").select("created_at").execute();
+    assert.ok(checkoffs.length > 30 && checkoffs.every(({ created_at }) => created_at <= NOW));
+  }));
+
+Deno.test("chooseExamples() finds every everyday mistake among the mutants", async () => {
+  const paths = (await chooseExamples(Object.keys(EVERYDAY_MISTAKES))).map(({ path }) => path);
+
+  for (const [slug, languages] of Object.entries(EVERYDAY_MISTAKES)) {
+    for (const [language, names] of Object.entries(languages)) {
+      const expected = names.map((name) => locateMutant(slug, name, language as LanguageName));
+      assert.deepEqual(expected.filter((path) => !paths.includes(path)), []);
+    }
+  }
+});

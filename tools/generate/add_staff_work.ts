@@ -1,0 +1,55 @@
+import type { Random } from "@/engine/world/random.ts";
+import { formatId } from "@/lib/new_id.ts";
+import { giveExtension } from "@/server/classes/due_times/extensions.ts";
+import type { CheckoffTable, Database } from "@/server/db/schema.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+
+/** Author of everything that staff have done in a generated class. */
+export const ACTOR_ID = "generate";
+
+const CHECKOFF_SLUG = "vector-clock";
+const SEEN_SHARE = 0.85;
+
+/** Marks most of those who have passed one exercise. The others are still waiting. */
+export async function addCheckoffs(db: Database, random: Random, { cohortId, nowMs }: {
+  readonly cohortId: string;
+  readonly nowMs: number;
+}): Promise<void> {
+  const passes = await db.selectFrom("standings").where("cohort_id", "=", cohortId)
+    .where("slug", "=", CHECKOFF_SLUG).where("state", "=", "passed")
+    .orderBy("learner_id").select(["cohort_id", "learner_id", "slug", "passed_at"]).execute();
+  const checkoffs = passes.filter(() => random.chance(SEEN_SHARE)).map(({ passed_at, ...key }) => {
+    const passedMs = Date.parse(passed_at!);
+    const createdMs = Math.floor(passedMs + random.unit() * (nowMs - passedMs));
+    const created_at = new Date(createdMs).toISOString();
+    const id = formatId(createdMs, 0);
+    return { id, ...key, ...drawMark(random), author_id: ACTOR_ID, created_at };
+  });
+  for (const batch of splitIntoBatches(checkoffs)) {
+    await db.insertInto("checkoffs").values(batch).execute();
+  }
+}
+
+function drawMark(random: Random): Pick<CheckoffTable, "mark" | "note"> {
+  if (random.chance(0.8)) return { mark: "explained", note: "" };
+  return random.chance(0.7)
+    ? { mark: "partly", note: "Clear on merging, less so on concurrent clocks." }
+    : { mark: "come back", note: "Draw two concurrent events, and bring their clocks." };
+}
+
+/** Gives a few learners more time. */
+export async function addExtensions(db: Database, random: Random, { cohortId, slug, learnerIds }: {
+  readonly cohortId: string;
+  readonly slug: string;
+  readonly learnerIds: readonly string[];
+}): Promise<void> {
+  const extensions = [
+    { slug: "", days: null, percent: 25, reason: "Agreed with the accessibility office" },
+    { slug, days: 3, percent: null, reason: "Illness" },
+    { slug, days: 2, percent: null, reason: "Away at a competition" },
+  ];
+  for (const [index, id] of random.shuffle(learnerIds).slice(0, extensions.length).entries()) {
+    const extension = { ...extensions[index], due_at: null, learnerIds: [id] };
+    await giveExtension(db, cohortId, extension, { actorId: ACTOR_ID });
+  }
+}
