@@ -13,7 +13,7 @@ import { ShapeError, TooLongError } from "./shapes.ts";
 
 /** Outcome of a child process's job: its result, or the reason why there is none. */
 export type JobOutcome =
-  | Extract<ChildMessage, { kind: "done" | "stopped" | "played" | "not gradable" | "our fault" }>
+  | Exclude<ChildMessage, { kind: "accepted" | "check" }>
   /** The process exceeded one of its limits. */
   | { readonly kind: "ran out"; readonly limit: Limit; readonly reason: string }
   /** The process crashed or stalled, and no limit explains it. */

@@ -9,6 +9,7 @@ import type { CheckResult } from "@/engine/types.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
 import type { CreateGuest, Program } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
+import { computeSignature } from "./compute_signature.ts";
 import { RUNTIMES } from "./runtimes.ts";
 import type { ChildJob, ChildMessage } from "./protocol.ts";
 
@@ -46,8 +47,9 @@ export async function serveOneJob(graders: Graders): Promise<void> {
     const loadGrader = graders[job.slug];
     if (loadGrader === undefined) throw new Error(`No grader for ${job.slug}`);
     const { suite } = await loadGrader();
-    if (job.play === undefined) gradeJob(suite, job, send);
-    else replayJob(suite, job, send);
+    if (job.signature !== undefined) signatureJob(suite, job, send);
+    else if (job.play !== undefined) replayJob(suite, job, send);
+    else gradeJob(suite, job, send);
   } catch (error) {
     if (error instanceof GuestError || error instanceof LimitExceededError) {
       send("not gradable", { reason: describeLoadFailure(error), ...readPositionField(error) });
@@ -129,6 +131,14 @@ function replayJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
     if (!(error instanceof LimitExceededError)) throw error;
     send("not gradable", { reason: error.message });
   }
+}
+
+function signatureJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
+  const [createGuest, program] = openProgram(suite, job);
+  const guest = createGuest(program);
+  guest.instantiate();
+  const failures = computeSignature(suite, guest, { ...job.signature!, seed: job.seed });
+  send("signature", { failures });
 }
 
 /**

@@ -356,6 +356,11 @@ const ANSWER_READERS = {
     played: nullableReader(readReplay),
     choices: nullableReader(listReader(readAction, LIST_LENGTH_MAX)),
   }),
+  signature: objectReader({
+    nonce: readNonce,
+    kind: choiceReader("signature"),
+    failures: listReader(objectReader({ script: readName, check: readName }), LIST_LENGTH_MAX),
+  }),
   "not gradable": objectReader({
     nonce: readNonce,
     kind: choiceReader("not gradable"),

@@ -35,6 +35,19 @@ export interface ChildJob {
   readonly firstLookMs?: number;
   /** If set, the child process replays a schedule and returns no verdict. */
   readonly play?: ReplayRequest;
+  /** If set, the child process lists the failures in the suite's scripts and returns no verdict. */
+  readonly signature?: SignatureRequest;
+}
+
+export interface SignatureRequest {
+  /** Number of walks of each random plan that count as scripts. */
+  readonly walkCount: number;
+}
+
+/** A check that a program fails in a script. All of these together are its signature. */
+export interface ScriptFailure {
+  readonly script: string;
+  readonly check: string;
 }
 
 /** The results of one child process that a second one must reproduce. */
@@ -87,6 +100,11 @@ export type ChildMessage =
     readonly times: ChildTimes;
   }
   | ({ readonly nonce: string; readonly kind: "played" } & ReplayResult)
+  | {
+    readonly nonce: string;
+    readonly kind: "signature";
+    readonly failures: readonly ScriptFailure[];
+  }
   /** The program could not be loaded, or a replay exceeded a limit. */
   | {
     readonly nonce: string;

@@ -9,12 +9,14 @@ import { ProgramError } from "@/lib/apply_edits.ts";
 import { createMutantDraft, readProgramName, saveMutants } from "./mutants/drafts.ts";
 import { findBreakingLabRun } from "./mutants/find_breaking_lab_run.ts";
 import { createVariantDraft, saveVariant } from "./mutants/variant_drafts.ts";
+import { writeSignatures } from "./mutants/write_signatures.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 
 const HELP = `Writes a mutant or variant of an exercise to a file, to edit and run it.
 
   deno task mutant SLUG NAME [--save | --break]
+  deno task mutant SLUG --signatures
 
   SLUG    the exercise, such as vector-clock
   NAME    the mutant, such as merge_takes_theirs; a new name starts with a copy of the solution;
@@ -22,6 +24,9 @@ const HELP = `Writes a mutant or variant of an exercise to a file, to edit and r
   --save  turn the file into edits in solutions/SLUG/mutants.ts or variants.ts, and delete it;
           without a NAME, do so with every file in solutions/SLUG/wrong
   --break look for a run in the Raft lab that breaks it, for puzzles/task_of_the_day.yaml
+  --signatures
+          store which scripts each mutant fails, for naming learners' mistakes, and list the
+          mutants in solutions/SLUG/families.ts that get no name
 
 Exit code: 0 done, 1 the mutant breaks a rule, ${EXIT_USAGE} wrong usage.`;
 
@@ -73,13 +78,20 @@ async function printBreakingLabRun(slug: string, name: string): Promise<void> {
 async function runMutantCommand(
   slug: string,
   name: string | undefined,
-  { save: isSaving, break: isBreaking }: { readonly save: boolean; readonly break: boolean },
+  options: Readonly<Record<"save" | "break" | "signatures", boolean>>,
 ): Promise<void> {
+  const { save: isSaving, break: isBreaking } = options;
   const exercises = await readExerciseFolders();
   const folders = exercises.find((each) => each.slug === slug);
   if (folders === undefined) {
     const slugs = exercises.map((each) => each.slug).join(", ");
     throw new UsageError(`There is no exercise "${slug}": choose one of ${slugs}`);
+  }
+  if (options.signatures) {
+    if (name !== undefined || isSaving || isBreaking) {
+      throw new UsageError("--signatures is for all mutants: give only the exercise with it");
+    }
+    return console.log(await writeSignatures(folders));
   }
   if (name !== undefined && !/^(?:variants\/)?[a-z0-9_]+$/.test(name)) {
     throw new UsageError(`The name is "${name}": choose one like merge_takes_theirs`);
@@ -109,6 +121,7 @@ await runCommand({
   options: {
     save: { type: "boolean", default: false },
     break: { type: "boolean", default: false },
+    signatures: { type: "boolean", default: false },
   },
   argumentCount: [1, 2],
   run: (options, [slug, name]) => runMutantCommand(slug, name, options),

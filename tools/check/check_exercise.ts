@@ -48,6 +48,15 @@ const REQUIRED_FILES = [
   "examples.ts",
 ];
 
+const SOLUTIONS_FILES = [
+  "solution.ts",
+  "mutants.ts",
+  "variants.ts",
+  "survivors.ts",
+  "families.ts",
+  "signatures.txt",
+];
+
 function findMissingFiles(slug: string, files: ReadonlyMap<string, string>): string[] {
   const required = [
     ...REQUIRED_FILES.map((name) => `exercises/${slug}/${name}`),
@@ -73,9 +82,7 @@ function findUnusedFiles(
     const [folder, , ...rest] = path.split("/");
     const name = rest.join("/");
     if (folder === "solutions") {
-      return !/^(?:solution|mutants|variants|survivors|(?:variants|wrong)\/[a-z0-9_]+)\.ts$/.test(
-        name,
-      );
+      return !SOLUTIONS_FILES.includes(name) && !/^(?:variants|wrong)\/[a-z0-9_]+\.ts$/.test(name);
     }
     if (folder === "exercises" && REQUIRED_FILES.includes(name)) return false;
     if (name === "grader.ts" || /_test\.ts$/.test(name)) return false;

@@ -21,6 +21,9 @@ const SETUP_MODULES: readonly string[] = [
   "tools/score/score_translation.ts",
 ];
 
+/** Files beside the programs that no score depends on. Variants are hashed as whole programs. */
+const UNSCORED_FILE = /^solutions\/[^/]+\/(?:(?:variants|survivors|families)\.ts|signatures\.txt)$/;
+
 /**
  * Computes the current hashes of all exercises that have a language, by slug.
  *
@@ -63,7 +66,7 @@ export async function hashPrograms(
   for (const path of await listFiles(root, [`solutions/${slug}`, `exercises/${slug}`])) {
     const isProgram = path === starter ||
       (path.startsWith("solutions/") && findLanguageOfFolder(path) === language);
-    if (!isProgram || /^solutions\/[^/]+\/(?:variants|survivors)\.ts$/.test(path)) continue;
+    if (!isProgram || UNSCORED_FILE.test(path)) continue;
     texts.set(path, await Deno.readTextFile(`${root}/${path}`));
   }
   const commentLine = new RegExp(`^ *${language.comment}.*\\n`, "gm");

@@ -24,7 +24,7 @@ export async function listSources(): Promise<string[]> {
  * `./api.ts`.
  */
 export function isExerciseProgram(path: string): boolean {
-  return /^solutions\/.*\/(?!(?:mutants|variants|survivors)\.ts$)/.test(path) ||
+  return /^solutions\/.*\/(?!(?:mutants|variants|survivors|families)\.ts$)/.test(path) ||
     /^exercises\/[^/]+\/starter\.ts$/.test(path);
 }
 

@@ -12,6 +12,8 @@ import type { ChildCounts } from "@/sandbox/child_pool.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
 import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
 import { detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
+import type { ScriptFailure, SignatureRequest } from "@/sandbox/protocol.ts";
+import { MistakeNamer } from "../mistakes/mistake_namer.ts";
 import {
   gradeAndVerify,
   type GradingCpuMs,
@@ -108,6 +110,13 @@ export interface Grader {
     request: ReplayRequest,
     language?: LanguageName,
   ): Promise<JobOutcome>;
+  /**
+   * Returns the id of the family of mutants that a program fails like: see `readFamilies`. Undefined
+   * if no family clearly fits, or if the program throws, does not load or exceeds a limit.
+   *
+   * @throws GradingAbortedError like `grade`.
+   */
+  nameMistake(slug: string, source: string, language?: LanguageName): Promise<string | undefined>;
   /** Returns a "not gradable" verdict with a reason, for a program that could not be graded. */
   createUngradedVerdict(
     slug: string,
@@ -148,6 +157,11 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
   // processes keep using the old bundle.
   if (warmCount > 0) await Promise.all(slugs.map(summaryOf));
   const find = (name = DEFAULT_LANGUAGE.name) => languages.find((each) => each.name === name)!;
+  const namer = new MistakeNamer({
+    root,
+    log,
+    readSignature: (job) => readSignature({ ...job, language: find(job.language) }, log),
+  });
   return {
     sandboxLayers: describeOsSandbox(osSandbox),
     sandboxAdvice: describeMissingSandbox(osSandbox),
@@ -161,6 +175,7 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     },
     replay: (slug, source, play, language) =>
       replayProgram({ slug, source, language: find(language) }, play, log),
+    nameMistake: (slug, source, language) => namer.name(slug, source, find(language).name),
     async createUngradedVerdict(slug, source, reason, language) {
       const times = { start: 0, prepare: 0, run: 0, shrink: 0, confirm: 0 };
       const header = await createHeader({ slug, source, language: find(language) });
@@ -255,6 +270,28 @@ async function replayProgram(
   return language.translate(slug, outcome);
 }
 
+async function readSignature(
+  { slug, source, language, walkCount }: GradedProgram & SignatureRequest,
+  log: NonNullable<GraderOptions["log"]>,
+): Promise<readonly ScriptFailure[] | undefined> {
+  const job = { slug, source, nonce: crypto.randomUUID(), seed: HIDDEN_SUITE_SEED };
+  const outcome = await language.run("short", { ...job, signature: { walkCount } });
+  if (outcome.kind === "abandoned" || outcome.kind === "died" || outcome.kind === "not started") {
+    throw createAbortedError(outcome);
+  }
+  if (outcome.kind === "our fault") {
+    log({ level: "error", event: "not-named", slug, reason: outcome.reason });
+  }
+  return outcome.kind === "signature" ? outcome.failures : undefined;
+}
+
+function createAbortedError(
+  outcome: Extract<JobOutcome, { kind: "abandoned" | "died" | "not started" }>,
+): GradingAbortedError {
+  const reason = outcome.kind === "abandoned" ? "The grader was closed" : outcome.reason;
+  return new GradingAbortedError(outcome.kind, reason);
+}
+
 /**
  * Returns a callback that counts finished checks and reports the progress. Names and promises come
  * from the suite, since the child process is not trusted yet.
@@ -343,10 +380,9 @@ function toGradingResult(outcome: VerifiedOutcome): GradingResult {
       // The error may reveal hidden checks, so it only goes to the log.
       return { ...emptyResult, verdict: outcome.kind, reason: GRADER_ERROR_MESSAGE };
     case "abandoned":
-      throw new GradingAbortedError(outcome.kind, "The grader was closed");
     case "died":
     case "not started":
-      throw new GradingAbortedError(outcome.kind, outcome.reason);
+      throw createAbortedError(outcome);
   }
 }
 

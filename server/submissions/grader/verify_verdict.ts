@@ -39,7 +39,7 @@ export interface PhaseTimes {
 }
 
 /** The outcome that a child process reports, without the nonce. */
-type ChildOutcome = Exclude<JobOutcome, { kind: "played" }> extends infer Each
+type ChildOutcome = Exclude<JobOutcome, { kind: "played" | "signature" }> extends infer Each
   ? Each extends unknown ? Omit<Each, "nonce"> : never
   : never;
 
@@ -63,6 +63,7 @@ export type VerifiedOutcome = (Exclude<ChildOutcome, { kind: "done" }> | GradedO
 
 const NOT_JUDGED = "Not judged: the program exceeded a limit before grading was done.";
 const UNEXPECTED_REPLAY = "A child replayed a run instead of grading";
+const UNEXPECTED_SIGNATURE = "A child sent a signature instead of grading";
 
 type GradedOutcome = Omit<Extract<ChildOutcome, { kind: "done" }>, "cpuMs"> & {
   readonly cpuMs: GradingCpuMs;
@@ -103,6 +104,7 @@ export async function gradeAndVerify(request: VerificationRequest): Promise<Veri
   await firstReport;
   const startTimes = { ...NO_TIMES, start: startupMs };
   if (firstOutcome.kind === "played") return reportIncident(UNEXPECTED_REPLAY, startTimes);
+  if (firstOutcome.kind === "signature") return reportIncident(UNEXPECTED_SIGNATURE, startTimes);
   if (firstOutcome.kind === "stopped" && firstLookMs === undefined) {
     return reportIncident("A child stopped although it had to finish", startTimes);
   }
@@ -148,6 +150,7 @@ async function confirmResults(
   );
   const allTimes = { ...times, confirm: performance.now() - startMs };
   if (confirmation.kind === "played") return reportIncident(UNEXPECTED_REPLAY, allTimes);
+  if (confirmation.kind === "signature") return reportIncident(UNEXPECTED_SIGNATURE, allTimes);
   if (confirmation.kind === "stopped") return reportIncident("The second child stopped", allTimes);
   if (confirmation.kind === "not gradable" || confirmation.kind === "our fault") {
     return reportIncident(

@@ -48,6 +48,7 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
       hashesOf: () => grader.hashes,
       grade,
       replay: () => Promise.reject(new Error("Nothing is played here")),
+      nameMistake: () => Promise.resolve(undefined),
       createUngradedVerdict: (slug, _, reason) =>
         Promise.resolve(verdictOf(slug, "not gradable", reason)),
       childCounts: () => ({ started: 0, died: 0, notStarted: 0 }),

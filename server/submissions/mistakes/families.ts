@@ -1,0 +1,55 @@
+import type { Families } from "@/lib/families.ts";
+import { listFiles, sha256 } from "@/lib/hash_files.ts";
+import { importFile } from "@/lib/import_file.ts";
+import { ROOT } from "@/lib/root.ts";
+import type { SignatureRequest } from "@/sandbox/protocol.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { locateSignatures, parseSignatures, type Signatures } from "./signature_file.ts";
+
+/** A mistake that has a name. */
+export interface MistakeFamily {
+  readonly id: string;
+  /** Completes "Your program fails like one that …", in every language. */
+  readonly does: string;
+  readonly mutants: readonly string[];
+}
+
+export interface ExerciseFamilies extends SignatureRequest {
+  /** Changes with the families' members and signatures. Names from another version are outdated. */
+  readonly version: string;
+  readonly families: readonly MistakeFamily[];
+  readonly signatures: Signatures;
+}
+
+const cache = new Map<string, Promise<ExerciseFamilies | undefined>>();
+
+/**
+ * Returns an exercise's families, or undefined if it has none or does not exist. The files are read
+ * only once.
+ */
+export async function readFamilies(
+  slug: string,
+  root: string = ROOT,
+): Promise<ExerciseFamilies | undefined> {
+  const key = `${root}/solutions/${slug}`;
+  if (!cache.has(key)) {
+    // Check the slug against the list before using it in a path.
+    if (!(await listExerciseSlugs(root)).includes(slug)) return undefined;
+    cache.set(key, loadFamilies(slug, root));
+  }
+  return await cache.get(key);
+}
+
+async function loadFamilies(slug: string, root: string): Promise<ExerciseFamilies | undefined> {
+  const paths = await listFiles(root, [`solutions/${slug}`]);
+  if (!paths.includes(`solutions/${slug}/families.ts`)) return undefined;
+  const { default: byId, walkCount = 0 } = await importFile(
+    `${root}/solutions/${slug}/families.ts`,
+  ) as { default: Families; walkCount?: number };
+  const families = Object.entries(byId).map(([id, family]) => ({ id, ...family }));
+  const path = locateSignatures(slug);
+  const text = paths.includes(path) ? await Deno.readTextFile(`${root}/${path}`) : "";
+  const members = families.map(({ id, mutants }) => [id, mutants]);
+  const version = await sha256(JSON.stringify(members) + text);
+  return { version, families, walkCount, signatures: parseSignatures(text) };
+}

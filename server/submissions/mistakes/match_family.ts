@@ -1,0 +1,52 @@
+import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import type { ScriptFailure } from "@/sandbox/protocol.ts";
+import type { ExerciseFamilies } from "./families.ts";
+
+/** A mutant, and how much a program fails like it. */
+export interface Match {
+  readonly mutant: string;
+  /** Undefined if the mutant is in no family. */
+  readonly family: string | undefined;
+  /** From 0 to 1. */
+  readonly similarity: number;
+}
+
+type Catalog = Pick<ExerciseFamilies, "families" | "signatures">;
+
+const SIMILARITY_MIN = 0.7;
+/** Minimum lead over the most similar mutant outside the family. */
+const LEAD_MIN = 0.1;
+const PAIRS_MIN = 2;
+
+/** Returns the mutant that a program fails like, if it is in a family and has no close rival. */
+export function matchFamily(
+  catalog: Catalog,
+  failures: readonly ScriptFailure[],
+): Match | undefined {
+  if (failures.length < PAIRS_MIN) return undefined;
+  if (failures.some(({ check }) => check === NO_EXCEPTION.name)) return undefined;
+  const [best, ...others] = rankMutants(catalog, failures);
+  if (best?.family === undefined || best.similarity < SIMILARITY_MIN) return undefined;
+  const rival = others.find(({ family }) => family !== best.family);
+  return best.similarity - (rival?.similarity ?? 0) >= LEAD_MIN ? best : undefined;
+}
+
+/** Lists the mutants by the Jaccard similarity of their signatures to a program's, highest first. */
+export function rankMutants(
+  { families, signatures }: Catalog,
+  failures: readonly ScriptFailure[],
+): Match[] {
+  const pairs = toPairs(failures);
+  return Array.from(signatures.byMutant, ([mutant, ofMutant]) => {
+    const others = toPairs(ofMutant);
+    return {
+      mutant,
+      family: families.find(({ mutants }) => mutants.includes(mutant))?.id,
+      similarity: pairs.intersection(others).size / (pairs.union(others).size || 1),
+    };
+  }).sort((one, other) => other.similarity - one.similarity);
+}
+
+export function toPairs(failures: readonly ScriptFailure[]): Set<string> {
+  return new Set(failures.map(({ script, check }) => `${check} ${script}`));
+}

@@ -1,0 +1,29 @@
+/** A worker that computes signatures. It is separate since lockdown freezes all built-in objects. */
+import "@/sandbox/inner/lockdown.ts";
+import type { Suite } from "@/engine/suite.ts";
+import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
+import { computeSignature } from "@/sandbox/compute_signature.ts";
+import type { ScriptFailure, SignatureRequest } from "@/sandbox/protocol.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import type { TestProgram } from "../check/grade_programs.ts";
+import { loadProgram } from "../check/load_program.ts";
+
+export type SignatureWork = TestProgram & SignatureRequest;
+
+const workerScope = self as unknown as {
+  onmessage: (event: MessageEvent<SignatureWork>) => void;
+  postMessage(failures: ScriptFailure[]): void;
+};
+
+workerScope.onmessage = async ({ data }) => workerScope.postMessage(await listFailures(data));
+
+async function listFailures(work: SignatureWork): Promise<ScriptFailure[]> {
+  const { suite } = await import(`@/graders/${work.slug}/grader.ts`) as { suite: Suite };
+  try {
+    const request = { walkCount: work.walkCount, seed: HIDDEN_SUITE_SEED };
+    return computeSignature(suite, await loadProgram(suite, work), request);
+  } catch (error) {
+    if (!(error instanceof GuestError || error instanceof LimitExceededError)) throw error;
+    return [];
+  }
+}
