@@ -1,6 +1,7 @@
 import type { Insertable } from "kysely";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
 import { formatId, newId } from "@/lib/new_id.ts";
+import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, Schema } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import type {
@@ -205,6 +206,7 @@ export class ArchiveRows {
       state: "done",
       turn: 0,
       deaths: 0,
+      passed_checks: listPassedChecks(verdict.json),
     });
     this.#addRow("verdicts", {
       submission_id: id,

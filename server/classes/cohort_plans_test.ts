@@ -27,6 +27,7 @@ import {
 import { listGrades } from "./grades/grades.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { countMembersByProgress, readCohortMatrix, readCohortRevision } from "./grades/matrix.ts";
+import { listLearnersNeedingHelp } from "./needs_help/list_learners_needing_help.ts";
 import { listMembers } from "./roster/members.ts";
 import { listManualGrades } from "./grades/manual_grades.ts";
 import {
@@ -131,6 +132,8 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "failures by shape": (db) => listFailureGroups(db, cohort, slug, 20),
   "an exercise's standings": (db) => listExerciseStandings(db, cohort, slug),
   "who is stuck": (db) => listStuckLearners(db, cohort, slug, 20),
+  "who needs help": (db) =>
+    listLearnersNeedingHelp(db, cohort, { exercises: [{ slug, title: "" }], limit: 20 }),
   "a learner's way": (db) => listSubmissionTimeline(db, { learnerId: learner, slug, limit: 20 }),
   "a learner's standings": (db) => listStandingsOfLearner(db, cohort, learner),
   "a learner's grades by hand": (db) => listManualGrades(db, of),

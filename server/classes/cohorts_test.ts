@@ -156,6 +156,7 @@ Deno.test("standings include submissions and verdicts from before the learner jo
       counted_at: "2026-11-23T12:00:00.000Z",
       failing_check: null,
       failing_run: 0,
+      stalled_attempts: 0,
       override_id: null,
     });
   }));

@@ -35,6 +35,7 @@ import * as checkoffs from "./migrations/0032_checkoffs.ts";
 import * as heartbeats from "./migrations/0033_heartbeats.ts";
 import * as upgradeNotices from "./migrations/0034_upgrade_notices.ts";
 import * as firstFailures from "./migrations/0035_first_failures.ts";
+import * as needsHelp from "./migrations/0036_needs_help.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -78,6 +79,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0033_heartbeats": heartbeats,
   "0034_upgrade_notices": upgradeNotices,
   "0035_first_failures": firstFailures,
+  "0036_needs_help": needsHelp,
 };
 
 /**

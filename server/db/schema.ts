@@ -170,6 +170,11 @@ export interface SubmissionTable {
   first_failure: Generated<string | null>;
   /** 1 once it has had a first look, and waits for its whole grading: see `first_failures.ts`. */
   is_postponed: Generated<number>;
+  /**
+   * JSON list of the checks that it passed; null if it passed none or all. Updated with the verdict,
+   * which is too large to read for this.
+   */
+  passed_checks: Generated<string | null>;
 }
 
 /** The current verdict of a submission, which has at most one. */
@@ -457,6 +462,8 @@ export interface StandingTable {
    * first failed check.
    */
   failing_run: number;
+  /** Number of the latest attempts that brought no progress: see `countStalledAttempts`. */
+  stalled_attempts: number;
   /** Id of the current manual grade. */
   override_id: string | null;
   updated_at: string;

@@ -66,6 +66,7 @@ function createStanding(
     attempts_to_pass: null,
     failing_check: null,
     failing_run: 0,
+    stalled_attempts: 0,
     override_id: null,
     updated_at: "2026-01-02",
     ...fields,

@@ -174,6 +174,7 @@ async function listAttempts(
       "submissions.created_at as createdAt",
       "verdicts.verdict",
       "verdicts.score",
+      "submissions.passed_checks as passedChecks",
       "failures.check_name as failedCheck",
     ])
     .execute();

@@ -1,12 +1,10 @@
-import type { StandingState, StandingTable } from "@/server/db/schema.ts";
+import { type AttemptResult, countStalledAttempts } from "@/server/db/attempt_progress.ts";
+import type { StandingTable } from "@/server/db/schema.ts";
 import { computeLateScore, type LateWorkTerms } from "../due_times/late_score.ts";
 
 /** The fields of a submission that determine the learner's standing. */
-export interface GradedAttempt {
+export interface GradedAttempt extends AttemptResult {
   readonly createdAt: string;
-  /** Result of the attempt; null if it has not been graded. */
-  readonly verdict: StandingState | null;
-  readonly score: number | null;
   /** The first check that it failed. */
   readonly failedCheck: string | null;
 }
@@ -49,6 +47,7 @@ export function summarizeAttempts(
     passed_at: firstPassed?.createdAt ?? null,
     attempts_to_pass: firstPassed ? attempts.indexOf(firstPassed) + 1 : null,
     ...findFailingCheck(firstPassed ? [] : gradedAttempts),
+    stalled_attempts: firstPassed ? 0 : countStalledAttempts(attempts),
     override_id: null,
   };
   if (grade === undefined) return summary;

@@ -76,6 +76,7 @@ Deno.test("summarizeAttempts() keeps the first pass, and counts the attempts up 
     counted_at: "2026-11-23T10:02:00.000Z",
     failing_check: null,
     failing_run: 0,
+    stalled_attempts: 0,
     override_id: null,
   });
   const { attempts_to_pass, passed_at } = summarizeAttempts([at(1, "failed")], PERCENT);

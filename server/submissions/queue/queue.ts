@@ -3,6 +3,7 @@ import type { LanguageName } from "@/languages/languages.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, SubmissionTable } from "@/server/db/schema.ts";
 import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
 import { refreshVerdictCounts } from "../regrades/verdict_counts.ts";
@@ -179,6 +180,7 @@ export async function storeVerdict(
   return await inTransaction(db, async (transaction) => {
     const { numUpdatedRows } = await transaction.updateTable("submissions")
       .set({ state: "done", lease_owner: null, lease_until_ms: null, first_failure: null })
+      .set({ passed_checks: listPassedChecks(verdict.json) })
       .where("id", "=", id)
       .where("state", "=", "running")
       .where("lease_owner", "=", workerId)

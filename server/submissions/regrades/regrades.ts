@@ -7,6 +7,7 @@
 import { sql } from "kysely";
 import { newId } from "@/lib/new_id.ts";
 import type { RegradePolicy, VerdictChange, VerdictKind } from "@/lib/verdict_change.ts";
+import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, RegradeJobTable, RegradeTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
@@ -295,6 +296,8 @@ export async function replaceVerdict(
     })
     .where("submission_id", "=", submissionId)
     .execute();
+  await transaction.updateTable("submissions").set({ passed_checks: listPassedChecks(json) })
+    .where("id", "=", submissionId).execute();
   await storeFailures(transaction, submissionId, replacement.failures);
 }
 

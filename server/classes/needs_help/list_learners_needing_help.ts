@@ -1,0 +1,62 @@
+import type { Database } from "@/server/db/schema.ts";
+import { compareNames } from "@/server/learners/names/compare_names.ts";
+import { readRosterNames } from "../roster/roster_names.ts";
+import { findHelpNeeds } from "./find_help_needs.ts";
+import { compareHelpReasons, describeHelpReason, type HelpReason } from "./help_rule.ts";
+
+export interface LearnerNeedingHelp {
+  readonly id: string;
+  /** Name on the roster; the learner's own name if they are not on it. */
+  readonly name: string;
+  /** The exercise with the most urgent reason. */
+  readonly slug: string;
+  readonly title: string;
+  /** That reason in words, such as "6 attempts without progress". */
+  readonly reason: string;
+  /** Number of further exercises with which the learner needs help. */
+  readonly otherExercises: number;
+}
+
+export interface LearnersNeedingHelp {
+  /** The most urgent ones, up to the limit. */
+  readonly learners: readonly LearnerNeedingHelp[];
+  readonly total: number;
+}
+
+export interface HelpQuery {
+  /** One exercise of the cohort, or all of them. */
+  readonly exercises: readonly { readonly slug: string; readonly title: string }[];
+  readonly limit: number;
+  /** Default: the present time. */
+  readonly nowMs?: number;
+}
+
+/** Lists the members who need help with any of some exercises: each once, most urgent first. */
+export async function listLearnersNeedingHelp(
+  db: Database,
+  cohortId: string,
+  { exercises, limit, nowMs }: HelpQuery,
+): Promise<LearnersNeedingHelp> {
+  const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
+  const needs = await findHelpNeeds(db, cohortId, { slugs: [...titles.keys()], nowMs });
+  const names = await readRosterNames(db, cohortId);
+  const ranked = [...needs].map(([id, reasons]) => {
+    const [slug, reason] = findMostUrgent(reasons);
+    return { id, name: names.get(id) ?? "", slug, reason, otherExercises: reasons.size - 1 };
+  }).sort((one, other) =>
+    compareHelpReasons(one.reason, other.reason) || other.otherExercises - one.otherExercises ||
+    compareNames(one.name, other.name)
+  );
+  const learners = ranked.slice(0, limit).map((each) => ({
+    ...each,
+    title: titles.get(each.slug)!,
+    reason: describeHelpReason(each.reason),
+  }));
+  return { learners, total: ranked.length };
+}
+
+function findMostUrgent(reasons: ReadonlyMap<string, HelpReason>): [string, HelpReason] {
+  return reasons.entries().reduce((most, each) =>
+    compareHelpReasons(each[1], most[1]) < 0 ? each : most
+  );
+}

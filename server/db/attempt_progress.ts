@@ -1,0 +1,56 @@
+import type { StandingState } from "./schema.ts";
+
+/** The fields of a submission that show whether the learner has made progress. */
+export interface AttemptResult {
+  /** Null if it has not been graded. */
+  readonly verdict: StandingState | null;
+  /** The score before deductions for late work. */
+  readonly score: number | null;
+  /** JSON list of the checks that it passed: see `listPassedChecks`. */
+  readonly passedChecks?: string | null;
+}
+
+/**
+ * Counts the attempts since the last one that beat the best score, or passed a check that no
+ * earlier one had passed. The first attempt has nothing to beat, so it counts too. Attempts must be
+ * sorted oldest first.
+ */
+export function countStalledAttempts(attempts: readonly AttemptResult[]): number {
+  const judged = attempts.filter(({ verdict }) => verdict !== null && verdict !== "our fault");
+  const everPassed = new Set<string>();
+  let bestScore = 0;
+  let count = 0;
+  for (const [index, { score, passedChecks }] of judged.entries()) {
+    const passed: string[] = JSON.parse(passedChecks ?? "[]");
+    const isBetter = (score ?? 0) > bestScore || passed.some((check) => !everPassed.has(check));
+    count = index > 0 && isBetter ? 0 : count + 1;
+    bestScore = Math.max(bestScore, score ?? 0);
+    for (const check of passed) everPassed.add(check);
+  }
+  return count;
+}
+
+/**
+ * Returns the value of `submissions.passed_checks` for the JSON of a verdict. The failed checks
+ * cannot tell this: after an exception, the remaining checks have neither failed nor passed.
+ */
+export function listPassedChecks(verdictJson: string): string | null {
+  const { verdict, checks = [] } = parseVerdict(verdictJson);
+  if (verdict === "passed") return null;
+  const names = checks.filter((check) => check.verdict === "passed").map(({ name }) => name);
+  return names.length === 0 ? null : JSON.stringify(names);
+}
+
+interface StoredVerdict {
+  readonly verdict?: string;
+  readonly checks?: readonly { readonly name: string; readonly verdict: string }[];
+}
+
+function parseVerdict(json: string): StoredVerdict {
+  try {
+    return JSON.parse(json) ?? {};
+  } catch {
+    // One damaged verdict must not stop an upgrade.
+    return {};
+  }
+}
