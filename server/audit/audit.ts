@@ -126,6 +126,32 @@ export async function listAudit(db: Database, filter: AuditFilter): Promise<Stor
   return rows.map(({ detail, ...row }) => ({ ...row, detail: JSON.parse(detail) }));
 }
 
+/** Describes the entries that record the changes of one thing. */
+export interface AuditSearch {
+  readonly actions: readonly AuditAction[];
+  readonly subject: string;
+  /** Default: all details match. */
+  readonly matches?: (detail: AuditDetail) => boolean;
+}
+
+const ENTRIES_SEARCHED_MAX = 200;
+
+/** Returns the newest entry that matches, if it is among the subject's recent ones. */
+export async function findNewestAudit(
+  db: Database,
+  { actions, subject, matches = () => true }: AuditSearch,
+): Promise<Pick<StoredAuditEntry, "actorId" | "actorName" | "createdAt"> | undefined> {
+  const rows = await db.selectFrom("audit")
+    .leftJoin("learners", "learners.id", "audit.actor_id")
+    .where("action", "in", actions)
+    .where("subject", "=", subject)
+    .orderBy("audit.id", "desc")
+    .limit(ENTRIES_SEARCHED_MAX)
+    .select(["actor_id as actorId", "name as actorName", "audit.created_at as createdAt", "detail"])
+    .execute();
+  return rows.find(({ detail }) => matches(JSON.parse(detail)));
+}
+
 const ENTRIES_PER_PAGE = 500;
 
 /** Yields all matching entries, newest first. Reads them page by page, since there can be many. */

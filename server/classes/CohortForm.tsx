@@ -1,6 +1,7 @@
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { LANGUAGES } from "@/languages/languages.ts";
-import type { CohortSettings } from "./cohorts.ts";
+import type { ReplacedValue } from "@/server/forms/save_form.ts";
+import type { CohortSettings, StoredCohort } from "./cohorts.ts";
 import { isTimeZone } from "./due_times/zoned_time.ts";
 
 const LATE_RULE_TEXTS = {
@@ -45,6 +46,53 @@ export const DEFAULT_COHORT_DRAFT: CohortDraft = {
 
 const COHORT_NAME_LENGTH_MAX = 80;
 
+/** The label of each setting, its name in the audit log, and the texts of its choices. */
+const SETTINGS: Readonly<Record<keyof CohortSettings, Setting>> = {
+  name: { label: "Name", column: "name" },
+  timeZone: { label: "Time zone", column: "time_zone" },
+  lateRule: { label: "Late submissions", column: "late_rule", choices: LATE_RULE_TEXTS },
+  latePercent: { label: "Percent per day", column: "late_percent" },
+  hiddenNames: {
+    label: "Names of hidden checks that learners see",
+    column: "hidden_names",
+    choices: HIDDEN_NAMES_TEXTS,
+  },
+  solutionsOpen: {
+    label: "Solutions open",
+    column: "solutions_open",
+    choices: SOLUTIONS_OPEN_TEXTS,
+  },
+  languages: { label: "Programming languages", column: "languages", choices: LANGUAGES_TEXTS },
+};
+
+interface Setting {
+  readonly label: string;
+  readonly column: keyof StoredCohort;
+  readonly choices?: Readonly<Record<string, string>>;
+}
+
+/** Returns a cohort's settings as the form shows them. */
+export function toCohortValues(cohort: StoredCohort): CohortDraft["values"] {
+  const values = Object.entries(SETTINGS).map(([name, { column }]) => [name, `${cohort[column]}`]);
+  return Object.fromEntries(values);
+}
+
+/** Lists the settings that a posted form would replace. */
+export function listReplacedSettings(
+  cohort: StoredCohort,
+  readField: (name: string) => string,
+): ReplacedValue[] {
+  return Object.entries(SETTINGS).map(([name, { label, column, choices }]) => ({
+    name,
+    label,
+    stored: `${cohort[column]}`,
+    // Scripts from before the rule about languages do not send it, and must not lift it.
+    typed: readField(name) || (name === "languages" ? cohort.languages : ""),
+    describe: choices && ((value) => choices[value] ?? value),
+    log: { actions: ["cohort.change"], subject: cohort.id, matches: (detail) => column in detail },
+  }));
+}
+
 /** Reads the form. Returns either the settings to store, or the form with error messages. */
 export function readCohortForm(
   readField: (name: string) => string,
@@ -78,17 +126,22 @@ export function readCohortForm(
 export function CohortFields({ draft: { values, errors } }: { draft: CohortDraft }) {
   const textProps = (name: keyof CohortSettings) => ({
     name,
+    label: SETTINGS[name].label,
     value: values[name],
     error: errors[name],
     required: true,
   });
-  const choiceProps = (name: keyof CohortSettings) => ({ name, value: values[name] });
+  const choiceProps = (name: keyof CohortSettings) => ({
+    name,
+    label: SETTINGS[name].label,
+    choices: SETTINGS[name].choices!,
+    value: values[name],
+  });
   return (
     <div class="grid gap-5">
-      <TextField label="Name" maxLength={COHORT_NAME_LENGTH_MAX} {...textProps("name")} />
+      <TextField maxLength={COHORT_NAME_LENGTH_MAX} {...textProps("name")} />
       <div>
         <TextField
-          label="Time zone"
           list="time-zones"
           hint="For example Europe/Berlin. Opening and due times keep their clock time when you change it."
           {...textProps("timeZone")}
@@ -97,12 +150,9 @@ export function CohortFields({ draft: { values, errors } }: { draft: CohortDraft
       </div>
       <div class="grid items-start gap-5 sm:grid-cols-[1fr_11rem]">
         <ChoiceField
-          label="Late submissions"
-          choices={LATE_RULE_TEXTS}
           {...choiceProps("lateRule")}
         />
         <TextField
-          label="Percent per day"
           type="number"
           min={1}
           max={100}
@@ -110,20 +160,14 @@ export function CohortFields({ draft: { values, errors } }: { draft: CohortDraft
         />
       </div>
       <ChoiceField
-        label="Names of hidden checks that learners see"
-        choices={HIDDEN_NAMES_TEXTS}
         hint="Learners always see the explanation of a failure and the run that shows it."
         {...choiceProps("hiddenNames")}
       />
       <ChoiceField
-        label="Solutions open"
-        choices={SOLUTIONS_OPEN_TEXTS}
         hint="Without a due time, solutions only open with “After passing”."
         {...choiceProps("solutionsOpen")}
       />
       <ChoiceField
-        label="Programming languages"
-        choices={LANGUAGES_TEXTS}
         hint="Earlier submissions keep their scores. An exercise that lacks the language accepts TypeScript."
         {...choiceProps("languages")}
       />

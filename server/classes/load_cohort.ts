@@ -1,9 +1,10 @@
 import { HttpError } from "fresh";
 import { findCohort, listCohortExercises, type StoredCohort } from "./cohorts.ts";
 import type { CohortExerciseTable } from "@/server/db/schema.ts";
-import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
+import { readForm } from "@/server/http/read_body.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
+import { type FieldReader, toFieldReader } from "@/server/forms/posted_form.ts";
 
 export type CohortContext = RequestContext<{ readonly grading: ExerciseCatalog }>;
 
@@ -52,7 +53,6 @@ export async function listCohortExerciseEntries(
  * Reads a posted form. Returns a function that returns the trimmed text of a field, or "" if the
  * form does not have it.
  */
-export async function createFieldReader(request: Request): Promise<(name: string) => string> {
-  const form = await readForm(request);
-  return (name) => decodeUtf8(form.get(name)).trim();
+export async function createFieldReader(request: Request): Promise<FieldReader> {
+  return toFieldReader(await readForm(request));
 }

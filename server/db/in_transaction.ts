@@ -1,4 +1,4 @@
-import { PostgresAdapter } from "kysely";
+import { PostgresAdapter, sql } from "kysely";
 import type { Database } from "./schema.ts";
 import { takeWriterLock, waitForWriterTurn } from "./writer_lock.ts";
 
@@ -7,17 +7,38 @@ import { takeWriterLock, waitForWriterTurn } from "./writer_lock.ts";
  * writer anyway. In PostgreSQL, two transactions could read the same state and both write, so a
  * lock serializes them as well: each touches few rows, and one simple rule is easier to trust than
  * finer locks (https://www.postgresql.org/docs/15/explicit-locking.html, section 13.3.5).
+ *
+ * If `db` is a transaction, the statements become part of it, and an error undoes only them.
  */
 export async function inTransaction<Result>(
   db: Database,
   body: (transaction: Database) => Promise<Result>,
 ): Promise<Result> {
+  if (db.isTransaction) return await inSavepoint(db, body);
   if (!isPostgres(db)) return await db.transaction().execute(body);
   return await waitForWriterTurn(db, () =>
     db.transaction().execute(async (transaction) => {
       await takeWriterLock(db, transaction);
       return await body(transaction);
     }));
+}
+
+async function inSavepoint<Result>(
+  transaction: Database,
+  body: (transaction: Database) => Promise<Result>,
+): Promise<Result> {
+  await sql`savepoint nested`.execute(transaction);
+  let result: Result;
+  try {
+    result = await body(transaction);
+  } catch (error) {
+    // After a full disk, SQLite has no savepoint left. The caller needs the first error.
+    await sql`rollback to savepoint nested`.execute(transaction)
+      .then(() => sql`release savepoint nested`.execute(transaction)).catch(() => {});
+    throw error;
+  }
+  await sql`release savepoint nested`.execute(transaction);
+  return result;
 }
 
 /** Returns whether the database is PostgreSQL instead of SQLite. A few statements differ. */

@@ -8,6 +8,9 @@ import {
   messageOfError,
   statusOfError,
 } from "@/server/http/describe_error.ts";
+import { readMediaType } from "@/server/http/read_body.ts";
+import { ConflictPage } from "@/server/forms/ConflictPage.tsx";
+import { FormConflictError } from "@/server/forms/save_form.ts";
 import { define } from "./define.ts";
 import { isPlatformPage } from "./platform_pages.ts";
 import type { State } from "./state.ts";
@@ -71,6 +74,11 @@ export const errorPages: Middleware<State> = async (ctx) => {
         { error: { code: codeOfError(error, status), message: messageOfError(error, status) } },
         { status, headers },
       );
+    }
+    if (error instanceof FormConflictError) {
+      const isMultipart = readMediaType(ctx.req) === "multipart/form-data";
+      const conflictPage = h(ConflictPage, { error, userId: ctx.state.learner?.id, isMultipart });
+      return await ctx.render(conflictPage, { status, headers });
     }
     const { config, url, req, params, info, state, route } = ctx;
     const props = { config, url, req, params, info, state, route, error, data: undefined };

@@ -36,6 +36,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   db: "all",
   http: "all",
   audit: ["audit.ts"],
+  forms: ["SeenField.tsx", "posted_form.ts", "save_form.ts"],
   chapter: ["sections.ts"],
   learners: "all",
   exercises: [

@@ -1,6 +1,5 @@
-import type { CohortExerciseChanges, StoredCohort } from "../cohorts.ts";
-import { toInstant } from "./zoned_time.ts";
-import type { CohortExerciseEntry } from "../load_cohort.ts";
+import type { CohortExercise, CohortExerciseChanges, StoredCohort } from "../cohorts.ts";
+import { toInstant, toLocalTime } from "./zoned_time.ts";
 
 /** Submitted times of an exercise in a cohort, in the cohort's time zone. */
 export interface ExerciseTimes {
@@ -54,13 +53,25 @@ export function formatExerciseTimes({ opens, due }: Pick<ExerciseTimes, "opens" 
   return `${opens}/${due}`;
 }
 
+/** Returns the times of a cohort's exercises as texts, by slug. */
+export function formatStoredTimes(
+  exercises: readonly CohortExercise[],
+  timeZone: string,
+): Record<string, string> {
+  const format = (iso: string | null): string => iso === null ? "" : toLocalTime(iso, timeZone);
+  return Object.fromEntries(exercises.map(({ slug, opens_at, due_at }) => [
+    slug,
+    formatExerciseTimes({ opens: format(opens_at), due: format(due_at) }),
+  ]));
+}
+
 /**
  * Compares submitted times with the stored ones. Returns the changes to store. If times are
  * invalid, also returns all submitted times with their error messages.
  */
 export function findTimeChanges(
   cohort: StoredCohort,
-  cohortExercises: readonly CohortExerciseEntry[],
+  cohortExercises: readonly CohortExercise[],
   submittedTimes: ReadonlyMap<string, ExerciseTimes>,
 ): { changes: CohortExerciseChanges; refused?: ReadonlyMap<string, ExerciseTimes> } {
   const changedExercises: CohortExerciseChanges["set"][number][] = [];

@@ -14,7 +14,7 @@ import {
 import {
   archiveCohort,
   changeCohort,
-  type CohortSettings,
+  findCohort,
   type StoredCohort,
 } from "@/server/classes/cohorts.ts";
 import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
@@ -39,16 +39,27 @@ import {
   moveCoursesToOtherCohort,
   readCourseChoice,
 } from "@/server/lti/CourseSection.tsx";
-import { type CohortDraft, CohortFields, readCohortForm } from "@/server/classes/CohortForm.tsx";
+import {
+  type CohortDraft,
+  CohortFields,
+  listReplacedSettings,
+  readCohortForm,
+  toCohortValues,
+} from "@/server/classes/CohortForm.tsx";
 import { ConfirmLoweredScores, tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
+import type { Database } from "@/server/db/schema.ts";
+import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
+import { saveForm } from "@/server/forms/save_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
     const cohort = await loadCohort(ctx);
     const isSaved = ctx.url.searchParams.has("saved");
     const movedTimes = await findMovedTimes(ctx, cohort, ctx.url.searchParams.get("zone"));
-    const draft = toDraft(toSettings(cohort));
-    return page(await loadSettingsPage(ctx, cohort, { draft, isSaved, movedTimes }));
+    const seen = toCohortValues(cohort);
+    const draft = { values: seen, errors: {} };
+    return page(await loadSettingsPage(ctx, cohort, { draft, seen, isSaved, movedTimes }));
   },
 
   async POST(ctx) {
@@ -109,28 +120,34 @@ export const handler = define.handlers({
 async function saveSettings(
   ctx: Context<State>,
   cohort: StoredCohort,
-  readField: (name: string) => string,
+  readField: FieldReader,
 ): Promise<PageState | undefined> {
-  const formResult = readCohortForm(readField);
-  if ("draft" in formResult) return { draft: formResult.draft };
-  const { settings } = formResult;
-  const startsRefusingLateWork = settings.lateRule === "refuse" && cohort.late_rule !== "refuse";
-  if (startsRefusingLateWork && readField("confirmed") !== "refuse") {
-    const closingTitles = await listPastDueTitles(ctx, cohort.id);
-    if (closingTitles.length > 0) return { draft: toDraft(settings), closingTitles };
-  }
-  const options = { actorId: actorIdOf(ctx), mayLowerScores: readField("lower") !== "" };
-  const lowered = await tryCohortChange(() =>
-    changeCohort(ctx.state.services.db, cohort.id, settings, options)
-  );
-  return lowered && { draft: toDraft(settings), lowered };
-}
-
-/** Returns the titles of exercises whose due time has passed. */
-async function listPastDueTitles(ctx: Context<State>, cohortId: string): Promise<string[]> {
-  const exercises = await listCohortExerciseEntries(ctx, cohortId);
-  return exercises.filter(({ due_at }) => due_at !== null && isLate(Date.now(), due_at))
+  const exercises = await listCohortExerciseEntries(ctx, cohort.id);
+  const closingTitles = exercises
+    .filter(({ due_at }) => due_at !== null && isLate(Date.now(), due_at))
     .map(({ title }) => title);
+  const readCohort = async (db: Database) => (await findCohort(db, cohort.id))!;
+  const save = async (db: Database, values: FormValues): Promise<PageState | undefined> => {
+    const seen = toCohortValues(await readCohort(db));
+    const formResult = readCohortForm((name) => values[name]);
+    if ("draft" in formResult) return { draft: formResult.draft, seen };
+    const { settings } = formResult;
+    const shown = { draft: { values: values as CohortDraft["values"], errors: {} }, seen };
+    const startsRefusing = settings.lateRule === "refuse" && seen.lateRule !== "refuse";
+    if (startsRefusing && closingTitles.length > 0 && readField("confirmed") !== "refuse") {
+      return { ...shown, closingTitles };
+    }
+    const options = { actorId: actorIdOf(ctx), mayLowerScores: readField("lower") !== "" };
+    const lowered = await tryCohortChange(() => changeCohort(db, cohort.id, settings, options));
+    return lowered && { ...shown, lowered };
+  };
+  return await saveForm(ctx.state.services.db, {
+    readField,
+    pageUrl: `/teach/cohorts/${cohort.id}/settings`,
+    savesEditsOnly: true,
+    list: async (db) => listReplacedSettings(await readCohort(db), readField),
+    save,
+  });
 }
 
 /** A time of an exercise that has shifted because the cohort changed its time zone. */
@@ -166,6 +183,8 @@ async function findMovedTimes(
 /** The form's draft, and the result of the last request. */
 interface PageState {
   readonly draft: CohortDraft;
+  /** The stored settings that the draft is based on. */
+  readonly seen: FormValues;
   readonly isSaved?: boolean;
   readonly movedTimes?: readonly MovedTime[];
   /**
@@ -206,23 +225,6 @@ async function changeInstructors(
   }
 }
 
-function toSettings(cohort: StoredCohort): CohortSettings {
-  return {
-    name: cohort.name,
-    timeZone: cohort.time_zone,
-    lateRule: cohort.late_rule,
-    latePercent: cohort.late_percent,
-    hiddenNames: cohort.hidden_names,
-    solutionsOpen: cohort.solutions_open,
-    languages: cohort.languages,
-  };
-}
-
-function toDraft(settings: CohortSettings): CohortDraft {
-  const { latePercent, languages = "all" } = settings;
-  return { values: { ...settings, latePercent: String(latePercent), languages }, errors: {} };
-}
-
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, instructors, candidates, draft, isSaved, movedTimes = [] } = data;
   const { closingTitles, lowered, titles, course } = data;
@@ -239,6 +241,7 @@ export default define.page<typeof handler>(({ data, state }) => {
       {movedTimes.length > 0 && <MovedTimes movedTimes={movedTimes} />}
       <div class="mt-8 grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,42rem)_minmax(0,1fr)]">
         <form method="post">
+          <SeenField values={data.seen} />
           <CohortFields draft={draft} />
           {closingTitles !== undefined && (
             <ConfirmRefusal cohortId={cohort.id} closingTitles={closingTitles} />

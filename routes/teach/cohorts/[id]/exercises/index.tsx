@@ -1,17 +1,15 @@
-import { type Context, HttpError, page } from "fresh";
+import { type Context, page } from "fresh";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { changeCohortExercises, type StoredCohort } from "@/server/classes/cohorts.ts";
-import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
+import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { countMembersByProgress } from "@/server/classes/grades/matrix.ts";
 import OtherTimeZone from "@/islands/OtherTimeZone.tsx";
 import TickAll from "@/islands/TickAll.tsx";
 import WeeklyTimes from "@/islands/WeeklyTimes.tsx";
 import { toLocalTime } from "@/server/classes/due_times/zoned_time.ts";
 import {
-  actorIdOf,
   type CohortExerciseEntry,
   createFieldReader,
   listCohortExerciseEntries,
@@ -23,13 +21,16 @@ import { define } from "@/server/site/define.ts";
 import { CopyTimesForm, readCopiedTimes } from "@/server/classes/due_times/CopyTimesForm.tsx";
 import {
   type ExerciseTimes,
-  findTimeChanges,
   formatExerciseTimes,
-  readChangedTimes,
-  readSingleExerciseTimes,
+  formatStoredTimes,
   UNUSED_EXERCISE_TIMES,
 } from "@/server/classes/due_times/exercise_times.ts";
-import { ConfirmLoweredScores, tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
+import { ConfirmLoweredScores } from "@/server/classes/grades/LoweredScores.tsx";
+import {
+  saveExercisesForm,
+  type UnsavedExercises,
+} from "@/server/classes/due_times/save_exercises_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -51,29 +52,11 @@ export const handler = define.handlers({
 
   /** Saves which exercises the cohort uses, and their times, or nothing if some are invalid. */
   async POST(ctx) {
-    const { db, grading } = ctx.state.services;
     const cohort = await loadCohort(ctx);
-    const readField = await createFieldReader(ctx.req);
-    const cohortExercises = await listCohortExerciseEntries(ctx, cohort.id);
-    const slugs = (await grading.exercises()).map(({ slug }) => slug);
-    const singleSlug = readField("slug");
-    if (singleSlug !== "" && !slugs.includes(singleSlug)) {
-      throw new HttpError(404, "There is no such exercise.");
-    }
-    const unsavedTimes = singleSlug === ""
-      ? readChangedTimes(readField, slugs)
-      : readSingleExerciseTimes(readField, singleSlug);
-    const { changes, refused } = findTimeChanges(cohort, cohortExercises, unsavedTimes);
-    if (refused !== undefined) {
-      const shown = { unsavedTimes: refused, isRefused: true };
-      return page(await loadExercisesPage(ctx, cohort, shown), { status: 422 });
-    }
-    const changeOptions = { actorId: actorIdOf(ctx), mayLowerScores: readField("lower") !== "" };
-    const lowered = await tryCohortChange(() =>
-      changeCohortExercises(db, cohort.id, changes, changeOptions)
-    );
-    if (lowered !== undefined) {
-      return page(await loadExercisesPage(ctx, cohort, { unsavedTimes, lowered }));
+    const unsaved = await saveExercisesForm(ctx, cohort.id, await createFieldReader(ctx.req));
+    if (unsaved !== undefined) {
+      const status = unsaved.isRefused ? 422 : 200;
+      return page(await loadExercisesPage(ctx, cohort, unsaved), { status });
     }
     return ctx.redirect(`/teach/cohorts/${cohort.id}/exercises?saved`, 303);
   },
@@ -83,14 +66,8 @@ export const handler = define.handlers({
  * Result of the last request, and times that are not saved yet. The page shows them together with
  * the stored exercises.
  */
-interface PageState {
+interface PageState extends Partial<UnsavedExercises> {
   readonly isSaved?: boolean;
-  /** Times that the form shows instead of the stored ones, by slug. */
-  readonly unsavedTimes?: ReadonlyMap<string, ExerciseTimes>;
-  /** True if nothing was saved, because some of the submitted times are invalid. */
-  readonly isRefused?: boolean;
-  /** Scores that saving these times would lower. */
-  readonly lowered?: readonly LoweredScore[];
 }
 
 /** An exercise of the site, with its times in the cohort. */
@@ -111,7 +88,8 @@ async function loadExercisesPage(ctx: Context<State>, cohort: StoredCohort, show
   }));
   const cohorts = (await listVisibleCohorts(ctx)).filter(({ id }) => id !== cohort.id);
   const progress = Object.fromEntries(await countMembersByProgress(db, cohort.id));
-  return { cohort, exercises, progress, cohorts, ...shown };
+  const seen = formatStoredTimes(cohortExercises, cohort.time_zone);
+  return { cohort, exercises, progress, cohorts, seen, ...shown };
 }
 
 /** HTML id of the form with the times of all exercises. */
@@ -161,6 +139,7 @@ export default define.page<typeof handler>(({ data, state }) => {
             <WeeklyTimes formId={FORM_ID} />
             <CopyTimesForm cohort={cohort} others={cohorts} />
             <form method="post" id={FORM_ID} class="mt-10">
+              <SeenField values={data.seen} />
               {lowered !== undefined && (
                 <ConfirmLoweredScores
                   scores={lowered}

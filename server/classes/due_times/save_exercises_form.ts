@@ -1,0 +1,94 @@
+import { HttpError } from "fresh";
+import type { Database } from "@/server/db/schema.ts";
+import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
+import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
+import { changeCohortExercises, findCohort, listCohortExercises } from "../cohorts.ts";
+import type { LoweredScore } from "../grades/lowered_scores.ts";
+import { tryCohortChange } from "../grades/LoweredScores.tsx";
+import { actorIdOf, type CohortContext } from "../load_cohort.ts";
+import {
+  type ExerciseTimes,
+  findTimeChanges,
+  formatExerciseTimes,
+  formatStoredTimes,
+  readChangedTimes,
+  readSingleExerciseTimes,
+} from "./exercise_times.ts";
+
+/** Exercises and times that the instructor must correct or confirm before they are saved. */
+export interface UnsavedExercises {
+  /** Times that the form shows instead of the stored ones, by slug. */
+  readonly unsavedTimes: ReadonlyMap<string, ExerciseTimes>;
+  /** The stored times that they would replace. */
+  readonly seen: FormValues;
+  /** True if some of the times are invalid. */
+  readonly isRefused?: boolean;
+  /** Scores that saving would lower or drop. */
+  readonly lowered?: readonly LoweredScore[];
+}
+
+/** Saves which exercises a cohort uses, and their times. Saves nothing if it returns something. */
+export async function saveExercisesForm(
+  ctx: CohortContext,
+  cohortId: string,
+  readField: FieldReader,
+): Promise<UnsavedExercises | undefined> {
+  const { db, grading } = ctx.state.services;
+  const titles = new Map((await grading.exercises()).map(({ slug, title }) => [slug, title]));
+  const submitted = readSubmittedTimes(readField, [...titles.keys()]);
+  return await saveForm(db, {
+    readField,
+    pageUrl: `/teach/cohorts/${cohortId}/exercises`,
+    savesEditsOnly: true,
+    async list(transaction) {
+      const { seen } = await readStoredTimes(transaction, cohortId);
+      return [...submitted].map(([slug, times]): ReplacedValue => ({
+        name: slug,
+        label: titles.get(slug)!,
+        stored: seen[slug] ?? "",
+        typed: toValue(times),
+        describe: describeTimes,
+        log: { actions: ["cohort.exercise"], subject: `${cohortId}/${slug}` },
+      }));
+    },
+    async save(transaction, values): Promise<UnsavedExercises | undefined> {
+      const { cohort, exercises, seen } = await readStoredTimes(transaction, cohortId);
+      const unsavedTimes = new Map(
+        [...submitted].filter(([slug, times]) => values[slug] === toValue(times)),
+      );
+      const { changes, refused } = findTimeChanges(cohort, exercises, unsavedTimes);
+      if (refused !== undefined) return { unsavedTimes: refused, seen, isRefused: true };
+      const options = { actorId: actorIdOf(ctx), mayLowerScores: readField("lower") !== "" };
+      const lowered = await tryCohortChange(() =>
+        changeCohortExercises(transaction, cohortId, changes, options)
+      );
+      return lowered && { unsavedTimes, seen, lowered };
+    },
+  });
+}
+
+function readSubmittedTimes(
+  readField: FieldReader,
+  slugs: readonly string[],
+): ReadonlyMap<string, ExerciseTimes> {
+  const slug = readField("slug");
+  if (slug === "") return readChangedTimes(readField, slugs);
+  if (!slugs.includes(slug)) throw new HttpError(404, "There is no such exercise.");
+  return readSingleExerciseTimes(readField, slug);
+}
+
+async function readStoredTimes(db: Database, cohortId: string) {
+  const cohort = (await findCohort(db, cohortId))!;
+  const exercises = await listCohortExercises(db, cohortId);
+  return { cohort, exercises, seen: formatStoredTimes(exercises, cohort.time_zone) };
+}
+
+function toValue(times: ExerciseTimes): string {
+  return times.isRemoved ? "" : formatExerciseTimes(times);
+}
+
+function describeTimes(value: string): string {
+  if (value === "") return "Not in this class";
+  const [opens, due] = value.replaceAll("T", " ").split("/");
+  return `Opens: ${opens || "immediately"}\nDue: ${due || "never"}`;
+}

@@ -1,0 +1,113 @@
+/**
+ * Keeps staff from overwriting each other's changes. A form carries the stored values that its page
+ * showed (`SeenField`), and `saveForm` compares them with the stored and the typed ones.
+ */
+import { HttpError } from "fresh";
+import { type AuditSearch, findNewestAudit, type StoredAuditEntry } from "@/server/audit/audit.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { type FieldReader, type FormValues, readKeptNames, readSeenValues } from "./posted_form.ts";
+
+/** A stored value that a form would replace. Values are equal if their texts are. */
+export interface ReplacedValue {
+  /** Its name in the form's `SeenField`. */
+  readonly name: string;
+  readonly label: string;
+  readonly stored: string;
+  /** The value after saving. */
+  readonly typed: string;
+  /** Puts a value into words. Default: the value itself. */
+  readonly describe?: (value: string) => string;
+  /** The entries of the audit log that record its changes, to name their author. */
+  readonly log?: AuditSearch;
+}
+
+export interface FormChange<Result> {
+  readonly readField: FieldReader;
+  /** The values that the page showed. Default: those of the form's `SeenField`. */
+  readonly seen?: FormValues;
+  /** URL of the page with the form. */
+  readonly pageUrl: string;
+  /**
+   * True if the values are independent, so that the form can save some and keep others. It then
+   * replaces only those that the sender has edited.
+   */
+  readonly savesEditsOnly?: boolean;
+  list(transaction: Database): Promise<readonly ReplacedValue[]>;
+  /** Stores the change. `values` has each listed value as it is to be after saving. */
+  save(transaction: Database, values: FormValues): Promise<Result>;
+}
+
+/** A value that has changed since the sender's page was loaded. */
+export interface Conflict extends ReplacedValue {
+  readonly lastChange?: Pick<StoredAuditEntry, "actorId" | "actorName" | "createdAt">;
+}
+
+/** Thrown when a form would replace values that its sender has not seen. */
+export class FormConflictError extends HttpError {
+  constructor(
+    readonly conflicts: readonly Conflict[],
+    readonly form: Pick<FormChange<unknown>, "readField" | "pageUrl"> & {
+      readonly seen: FormValues;
+      /** True if the form has edits that could be saved without the conflicting ones. */
+      readonly hasOtherEdits: boolean;
+    },
+  ) {
+    super(409, "Somebody changed this while your page was open.");
+  }
+}
+
+/** Maximum number of conflicts that the page lists, with their authors. */
+export const CONFLICTS_SHOWN_MAX = 30;
+
+/**
+ * Saves a form unless it would replace a value that has changed since its page was loaded. Checks
+ * and saves in one transaction. A form that does not say what its page showed is always saved.
+ *
+ * @returns the result of `save`; undefined if the same change was made in the meantime, as after a
+ *   double click.
+ * @throws FormConflictError, which the site shows as a `ConflictPage`.
+ */
+export async function saveForm<Result>(
+  db: Database,
+  change: FormChange<Result>,
+): Promise<Result | undefined> {
+  const { readField, pageUrl, savesEditsOnly = false } = change;
+  const seen = change.seen ?? readSeenValues(readField);
+  const keptNames = readKeptNames(readField);
+  const isStale = ({ name, stored }: ReplacedValue): boolean =>
+    seen !== undefined && (seen[name] ?? "") !== stored;
+  const isEdited = ({ name, typed }: ReplacedValue): boolean =>
+    !savesEditsOnly || seen === undefined || (!keptNames.has(name) && (seen[name] ?? "") !== typed);
+  const outcome = await inTransaction(db, async (transaction) => {
+    const listed = await change.list(transaction);
+    const edited = listed.filter(isEdited);
+    const changed = edited.filter(({ stored, typed }) => stored !== typed);
+    const stale = changed.filter(isStale);
+    if (stale.length > 0) return { stale, listed, hasOtherEdits: changed.length > stale.length };
+    if (changed.length === 0 && edited.some(isStale)) return { result: undefined };
+    const values = listed.map((each) => [each.name, isEdited(each) ? each.typed : each.stored]);
+    return { result: await change.save(transaction, Object.fromEntries(values)) };
+  });
+  if (outcome.stale === undefined) return outcome.result;
+  const hasOtherEdits = savesEditsOnly && outcome.hasOtherEdits;
+  // Values that the sender has chosen to keep count as unedited when the form is sent again.
+  const kept = outcome.listed.filter(({ name }) => keptNames.has(name))
+    .map(({ name, typed }) => [name, typed]);
+  const form = {
+    readField,
+    pageUrl,
+    seen: { ...seen, ...Object.fromEntries(kept) },
+    hasOtherEdits,
+  };
+  throw new FormConflictError(await addLastChanges(db, outcome.stale), form);
+}
+
+function addLastChanges(db: Database, values: readonly ReplacedValue[]): Promise<Conflict[]> {
+  return Promise.all(values.map(async (value, index) => ({
+    ...value,
+    lastChange: index < CONFLICTS_SHOWN_MAX && value.log !== undefined
+      ? await findNewestAudit(db, value.log)
+      : undefined,
+  })));
+}
