@@ -50,6 +50,8 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_SUBMISSION,
     exportedColumns: ["submission_id", "line", "text", "created_at"],
   },
+  // A class's rules may hide the name of a mistake.
+  mistakes: { ...ROWS_OF_LEARNER, exportedColumns: ["submission_id", "slug", "shown_at"] },
   // The export of submissions contains failures and verdicts, as far as learners may see them.
   failures: { ...ROWS_OF_LEARNER, exportedColumns: [] },
   verdicts: { ...ROWS_OF_SUBMISSION, exportedColumns: [] },

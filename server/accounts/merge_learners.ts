@@ -3,6 +3,7 @@ import { newId } from "@/lib/new_id.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import type { Database, DraftTable, Schema } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import { listTaskRuns, storeTaskRun } from "@/server/practice/task_runs.ts";
 
@@ -13,6 +14,7 @@ import { listTaskRuns, storeTaskRun } from "@/server/practice/task_runs.ts";
 const MOVED_TABLES = [
   "submissions",
   "failures",
+  "mistakes",
   "overrides",
   "checkoffs",
   "extensions",
@@ -104,6 +106,7 @@ export async function dissolveLearner(
   }
   await transaction.deleteFrom("learners").where("id", "=", fromId).execute();
   await refreshVerdictCounts(transaction, { learnerId: intoId });
+  await refreshMistakes(transaction, { learnerId: intoId });
   await refreshStandings(transaction, { learnerId: intoId });
 }
 

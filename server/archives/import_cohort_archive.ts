@@ -2,6 +2,7 @@ import { refreshStandingsOfMembers } from "@/server/classes/grades/standings.ts"
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import type { ArchiveFile } from "./archive_file.ts";
 import type { ArchiveLine, CohortLine } from "./archive_line.ts";
@@ -87,7 +88,10 @@ async function* listSteps(
     yield {
       percent: STORED_PERCENT + (100 - STORED_PERCENT) * index / groups.length,
       async run(transaction) {
-        for (const learnerId of learnerIds) await refreshVerdictCounts(transaction, { learnerId });
+        for (const learnerId of learnerIds) {
+          await refreshVerdictCounts(transaction, { learnerId });
+          await refreshMistakes(transaction, { learnerId });
+        }
         await refreshStandingsOfMembers(transaction, cohortId, learnerIds);
       },
     };

@@ -1,3 +1,4 @@
+import type { Selectable } from "kysely";
 import { STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
 import { newId } from "@/lib/new_id.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
@@ -90,7 +91,7 @@ export async function removeAnnouncement(
 }
 
 /** An announcement with its author, and the number of learners who got and read it. */
-export type StoredAnnouncement = AnnouncementTable & {
+export type StoredAnnouncement = Selectable<AnnouncementTable> & {
   readonly author: string | null;
   readonly learners: number;
   readonly readers: number;

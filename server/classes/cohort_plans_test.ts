@@ -28,6 +28,8 @@ import { listGrades } from "./grades/grades.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { countMembersByProgress, readCohortMatrix, readCohortRevision } from "./grades/matrix.ts";
 import { listLearnersNeedingHelp } from "./needs_help/list_learners_needing_help.ts";
+import { listClassMistakes } from "./mistakes/class_mistakes.ts";
+import { refreshMistakes } from "./mistakes/refresh_mistakes.ts";
 import { listMembers } from "./roster/members.ts";
 import { listManualGrades } from "./grades/manual_grades.ts";
 import {
@@ -48,7 +50,7 @@ import { isPostgres } from "@/server/db/in_transaction.ts";
 
 /** Tables that grow with every submission, dry run or cohort. */
 const LARGE_TABLES = ["submissions", "verdicts", "failures", "standings", "memberships", "learners"]
-  .concat("gradings", "regrade_jobs", "verdict_history");
+  .concat("gradings", "regrade_jobs", "verdict_history", "mistakes");
 
 /** Runs some queries, and returns their SQL statements. */
 async function recordStatements(
@@ -128,6 +130,8 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "whether something has changed": (db) => readCohortRevision(db, cohort),
   "the class": (db) => findCohort(db, cohort),
   "its members": (db) => listMembers(db, cohort),
+  "its mistakes": (db) => listClassMistakes(db, cohort, { slugs: Object.keys(POINTS), limit: 3 }),
+  "a verdict's mistake": (db) => refreshMistakes(db, { learnerId: learner, slug }),
   "failures by day": (db) => countFailuresByDay(db, cohort, slug),
   "failures by shape": (db) => listFailureGroups(db, cohort, slug, 20),
   "an exercise's standings": (db) => listExerciseStandings(db, cohort, slug),

@@ -36,6 +36,7 @@ import * as heartbeats from "./migrations/0033_heartbeats.ts";
 import * as upgradeNotices from "./migrations/0034_upgrade_notices.ts";
 import * as firstFailures from "./migrations/0035_first_failures.ts";
 import * as needsHelp from "./migrations/0036_needs_help.ts";
+import * as mistakes from "./migrations/0037_mistakes.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -80,6 +81,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0034_upgrade_notices": upgradeNotices,
   "0035_first_failures": firstFailures,
   "0036_needs_help": needsHelp,
+  "0037_mistakes": mistakes,
 };
 
 /**

@@ -41,6 +41,7 @@ export interface Schema extends PlatformTables {
   overrides: ManualGradeTable;
   checkoffs: CheckoffTable;
   failures: FailedCheckTable;
+  mistakes: MistakeTable;
   /** Comments on lines of submissions. */
   remarks: CommentTable;
   limits: RateLimitTable;
@@ -361,6 +362,8 @@ export interface AnnouncementTable {
   audience: "all" | "stuck";
   /** Exercise at which members had to be stuck, for the audience "stuck"; null for any exercise. */
   slug: string | null;
+  /** If it went to those with one mistake in that exercise: its words, from `describeMistake`. */
+  mistake: Generated<string | null>;
   title: string;
   text: string;
   author_id: string;
@@ -512,6 +515,36 @@ export interface FailedCheckTable {
   shape: string;
   /** Creation time of the submission. */
   created_at: string;
+}
+
+/**
+ * A graded program that did not pass, and the name of its mistake: see `refreshMistakes`. This table
+ * is also the queue of programs that wait for a name.
+ */
+export interface MistakeTable {
+  submission_id: string;
+  learner_id: string;
+  slug: string;
+  /** 1 for the learner's latest graded program in the exercise. */
+  is_latest: number;
+  verdict: VerdictKind;
+  /** The first check that failed. */
+  check_name: string | null;
+  /** SHA-256 of language and source. Equal programs are named only once. */
+  program_hash: string;
+  /** Id of the family of wrong programs that it fails like; null if none is known. */
+  family: string | null;
+  /** What that family's programs do: "forgets its vote in a crash". */
+  does: string | null;
+  /** Version of the families that it was compared with; null before that. */
+  version: string | null;
+  state: "queued" | "running" | "done";
+  lease_owner: string | null;
+  lease_until_ms: number | null;
+  /** Number of attempts to name it that ended in a crash. */
+  deaths: Generated<number>;
+  /** Time at which the learner first opened the name as a hint. */
+  shown_at: string | null;
 }
 
 /** An instructor's comment on a line of a submission. */

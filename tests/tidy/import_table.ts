@@ -65,6 +65,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "grades/matrix.ts",
     "grades/standings.ts",
     "grades/summarize_attempts.ts",
+    "mistakes/refresh_mistakes.ts",
     "roster/join_code.ts",
     "roster/list_people.ts",
     "roster/match_people.ts",

@@ -3,6 +3,7 @@ import { LANGUAGES } from "@/languages/languages.ts";
 import { newId } from "@/lib/new_id.ts";
 import { changeCohortExercises, createCohort } from "@/server/classes/cohorts.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
+import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
@@ -63,6 +64,7 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
       await insertWork(transaction, batch.work);
       for (const { id } of batch.members) {
         await refreshVerdictCounts(transaction, { learnerId: id });
+        await refreshMistakes(transaction, { learnerId: id });
       }
     });
   }

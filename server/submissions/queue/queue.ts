@@ -6,6 +6,7 @@ import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, SubmissionTable } from "@/server/db/schema.ts";
 import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
+import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshVerdictCounts } from "../regrades/verdict_counts.ts";
 import { rankPostponed } from "./first_failures.ts";
 import { recordCrash, releaseLease, renewLease } from "./leases.ts";
@@ -226,6 +227,7 @@ export async function storeFailures(
   }));
   if (rows.length > 0) await transaction.insertInto("failures").values(rows).execute();
   await refreshVerdictCounts(transaction, { learnerId: learner_id, slug });
+  await refreshMistakes(transaction, { learnerId: learner_id, slug });
   await refreshStandings(transaction, { learnerId: learner_id, slug });
 }
 

@@ -81,6 +81,13 @@ async function fillSubmissions(db: Database): Promise<void> {
   );
   await insert(
     db,
+    "mistakes (submission_id, learner_id, slug, is_latest, verdict, program_hash, state)",
+    count,
+    sql`${SUBMISSION}, ${LEARNER}, ${SLUG}, case when i % 5 in (2, 4) then 1 else 0 end, 'failed',
+      'hash' || i, 'done'`,
+  );
+  await insert(
+    db,
     `standings (cohort_id, learner_id, slug, state, score, is_late, attempts, first_at, last_at,
       failing_check, failing_run, updated_at)`,
     LEARNERS,

@@ -1,0 +1,131 @@
+import assert from "node:assert/strict";
+import { type Kysely, sql } from "kysely";
+import { deleteLearner } from "@/server/accounts/learner_record.ts";
+import { mergeLearners } from "@/server/accounts/merge_learners.ts";
+import * as migration from "@/server/db/migrations/0037_mistakes.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { joinClass } from "@/tests/support/storage/join_class.ts";
+import { type GradedProgram, storeGraded } from "@/tests/support/storage/store_graded.ts";
+import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { findCohort } from "../cohorts.ts";
+import { setManualGrade } from "../grades/manual_grades.ts";
+import { joinCohort } from "../roster/members.ts";
+import { listClassMistakes, type MistakeQuery } from "./class_mistakes.ts";
+
+const slug = "gcounter";
+
+interface TestClass {
+  readonly db: Database;
+  readonly cohortId: string;
+  readonly submit: (learnerId: string, result: Partial<GradedProgram>) => Promise<string>;
+  /** Returns a line for each mistake. */
+  readonly read: (query?: Partial<MistakeQuery>) => Promise<string[]>;
+}
+
+function inClass(body: (testClass: TestClass) => Promise<void>): Promise<void> {
+  return withDatabase(async (db) => {
+    const cohortId = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
+    const { join_code } = (await findCohort(db, cohortId))!;
+    for (const id of ["bob", "cyd", "dan"]) {
+      await insertLearnerIfMissing(db, { id, name: id, createdAt: "" });
+      await joinCohort(db, join_code, id);
+    }
+    await body({
+      db,
+      cohortId,
+      submit: (learnerId, result) => storeGraded(db, { learnerId, slug, ...result }),
+      read: async (query) =>
+        (await listClassMistakes(db, cohortId, { slugs: [slug], ...query })).map((
+          { count, predicate, learners },
+        ) => `${count} ${predicate}: ${learners.map(({ name }) => name).join()}`),
+    });
+  });
+}
+
+Deno.test("a learner stands in one row, for the first broken promise of their latest program", () =>
+  inClass(async ({ submit, read }) => {
+    await submit("ada", { failed: ["count"] });
+    await submit("ada", { failed: ["order", "count"] });
+    await submit("ada", { verdict: "our fault" });
+    await submit("bob", { failed: ["order"] });
+    await submit("cyd", { failed: ["count", "order"] });
+
+    assert.deepEqual(await read(), [
+      "2 break the promise “It keeps order.”: ada,bob",
+      "1 breaks the promise “It keeps count.”: cyd",
+    ]);
+    assert.deepEqual(await read({ limit: 1, namesMax: 1 }), [
+      "2 break the promise “It keeps order.”: ada",
+    ]);
+  }));
+
+Deno.test("a name comes before the broken promise", () =>
+  inClass(async ({ db, submit, read }) => {
+    const ids = [await submit("ada", { failed: ["a"] }), await submit("bob", { failed: ["b"] })];
+    await submit("cyd", { failed: ["a"] });
+    await db.updateTable("mistakes").set({ family: "forgets", does: "forgets its count" })
+      .where("submission_id", "in", ids).execute();
+
+    assert.deepEqual(await read(), [
+      "2 fail like one that forgets its count: ada,bob",
+      "1 breaks the promise “It keeps a.”: cyd",
+    ]);
+  }));
+
+Deno.test("programs that throw, do not load or exceed a limit get words of their own", () =>
+  inClass(async ({ submit, read }) => {
+    await submit("ada", { failed: ["no-exception", "order"] });
+    await submit("bob", { verdict: "not gradable" });
+    await submit("cyd", { verdict: "ran out" });
+
+    assert.deepEqual((await read()).toSorted(), [
+      "1 could not be loaded or run: bob",
+      "1 exceeds a limit on time, steps or memory: cyd",
+      "1 throws an exception: ada",
+    ]);
+  }));
+
+Deno.test("learners who have passed, staff and strangers do not count", () =>
+  inClass(async ({ db, cohortId, submit, read }) => {
+    await submit("ada", { verdict: "passed" });
+    for (const id of ["ada", "bob", "cyd", "dan", "eve"]) await submit(id, { failed: ["order"] });
+    await submit("bob", { verdict: "passed" });
+    const grade = { state: "passed", score: 100, reason: "Seen", actorId: "teacher" } as const;
+    await setManualGrade(db, { cohortId, learnerId: "cyd", slug }, grade);
+    await db.insertInto("cohort_assistants")
+      .values({ cohort_id: cohortId, learner_id: "dan", added_at: "" }).execute();
+
+    assert.deepEqual(await read(), []);
+  }));
+
+Deno.test("a merge keeps the newer program's mistake, and a deletion removes it", () =>
+  inClass(async ({ db, submit, read }) => {
+    await submit("ada", { failed: ["order"] });
+    await submit("guest", { failed: ["count"] });
+
+    await mergeLearners(db, "guest", "ada");
+    assert.deepEqual(await read(), ["1 breaks the promise “It keeps count.”: ada"]);
+
+    await deleteLearner(db, "ada");
+    assert.deepEqual(await db.selectFrom("mistakes").selectAll().execute(), []);
+  }));
+
+Deno.test("the migration finds the same mistakes in earlier submissions", () =>
+  inClass(async ({ db, submit }) => {
+    await submit("ada", { failed: ["count"] });
+    await submit("ada", { failed: ["order", "count"] });
+    await submit("ada", { verdict: "our fault" });
+    await submit("bob", { failed: ["order"] });
+    await submit("bob", { verdict: "passed" });
+    await submit("cyd", { verdict: "ran out" });
+    const readRows = () => db.selectFrom("mistakes").selectAll().orderBy("submission_id").execute();
+    const rows = await readRows();
+    await sql`drop table mistakes`.execute(db);
+    await sql`alter table announcements drop column mistake`.execute(db);
+
+    await migration.up(db as unknown as Kysely<never>);
+
+    assert.equal(rows.length, 2);
+    assert.deepEqual(await readRows(), rows);
+  }));
