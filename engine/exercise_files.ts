@@ -13,8 +13,8 @@ export interface Exercise {
   readonly summary: string;
   /** Estimated time for the exercise. */
   readonly minutes: number;
-  /** Weight in a cohort's total. Each submission gets up to 100 points. */
-  readonly points: number;
+  /** @deprecated Every exercise is worth 100 points. This only weighs the JSON of the matrix. */
+  readonly points?: number;
   /** Slugs of exercises that should be done before. */
   readonly needs: readonly string[];
   /**

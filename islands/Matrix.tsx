@@ -183,7 +183,7 @@ function Row({ row, view: { exercises, cohortId } }: { row: MatrixRow; view: Mat
       >
         <a href={learnerUrl} class="block truncate hover:text-accent">{row.name}</a>
       </th>
-      <td class={NUMBER_CELL_CLASS}>{row.points}</td>
+      <td class={NUMBER_CELL_CLASS}>{row.totalScore}</td>
       <td class={`${NUMBER_CELL_CLASS} ${WIDE_SCREEN_ONLY_CLASS}`}>{row.attempts}</td>
       <td class={`${NUMBER_CELL_CLASS} ${WIDE_SCREEN_ONLY_CLASS} text-muted`}>{row.lastText}</td>
       {exercises.map(({ slug, title }) => {

@@ -52,7 +52,9 @@ export interface MatrixExercise {
 export interface MatrixRow {
   readonly id: string;
   readonly name: string;
-  /** Points in all exercises together. */
+  /** Sum of the scores, with up to 100 points for each exercise. */
+  readonly totalScore: number;
+  /** @deprecated Sum of the scores, weighted by exercise. Pages show `totalScore`. */
   readonly points: number;
   /** Number of passed exercises. */
   readonly passed: number;

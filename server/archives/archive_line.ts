@@ -1,5 +1,6 @@
 import { Ajv, type ErrorObject, type ValidateFunction } from "ajv";
 import { type LanguageName, LANGUAGES } from "@/languages/languages.ts";
+import { parseScore } from "@/lib/parse_score.ts";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import type {
@@ -263,7 +264,7 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
     member: ID_SCHEMA,
     slug: SLUG_SCHEMA,
     state: choiceSchema("passed", "failed"),
-    score: SCORE_SCHEMA,
+    score: { type: "number", format: "score" },
     reason: REASON_SCHEMA,
     createdAt: TIME_SCHEMA,
     withdrawnAt: nullableSchema(TIME_SCHEMA),
@@ -378,6 +379,10 @@ function getValidators(): Validators {
 function compileValidators(): Validators {
   const ajv = new Ajv({ allowUnionTypes: true });
   ajv.addFormat("moment", (text: string) => !Number.isNaN(Date.parse(text)));
+  ajv.addFormat("score", {
+    type: "number",
+    validate: (score: number) => parseScore(String(score)) !== undefined,
+  });
   const byKind = Object.entries(FIELDS_BY_KIND).map(([kind, shape]) => {
     const fields = { kind: choiceSchema(kind), ...shape };
     return [

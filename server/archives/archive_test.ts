@@ -71,7 +71,12 @@ async function makeCohort(db: Database): Promise<string> {
     assert.ok(await storeVerdict(db, `s${index}`, "w", verdict("x", score)));
   }
   await addComment(db, { submission_id: "s0", line: 1, text: "Why?", author_id: "eve" });
-  const grade = { state: "passed", score: 80, reason: "Shown in class", actorId: "eve" } as const;
+  const grade = {
+    state: "passed",
+    score: 87.35,
+    reason: "Shown in class",
+    actorId: "eve",
+  } as const;
   await setManualGrade(db, { cohortId: id, learnerId: "bob", slug: "y" }, grade);
   const key = { cohort_id: id, learner_id: "ada", slug: "x" };
   for (const mark of ["come back", "explained"] as const) {

@@ -1,4 +1,5 @@
 import { HttpError } from "fresh";
+import { SCORE_MAX } from "@/lib/score_max.ts";
 import { findCohort, listCohortExercises, type StoredCohort } from "./cohorts.ts";
 import type { CohortExerciseTable } from "@/server/db/schema.ts";
 import { readForm } from "@/server/http/read_body.ts";
@@ -43,7 +44,7 @@ export async function listCohortExerciseEntries(
     grading.exercises(),
     listCohortExercises(db, cohortId),
   ]);
-  return exercises.flatMap(({ slug, title, points, unit }) => {
+  return exercises.flatMap(({ slug, title, points = SCORE_MAX, unit }) => {
     const entry = cohortExercises.find((exercise) => exercise.slug === slug);
     return entry === undefined ? [] : [{ ...entry, title, points, unit }];
   });

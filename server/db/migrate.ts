@@ -37,6 +37,7 @@ import * as upgradeNotices from "./migrations/0034_upgrade_notices.ts";
 import * as firstFailures from "./migrations/0035_first_failures.ts";
 import * as needsHelp from "./migrations/0036_needs_help.ts";
 import * as mistakes from "./migrations/0037_mistakes.ts";
+import * as decimalScores from "./migrations/0038_decimal_scores.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -82,6 +83,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0035_first_failures": firstFailures,
   "0036_needs_help": needsHelp,
   "0037_mistakes": mistakes,
+  "0038_decimal_scores": decimalScores,
 };
 
 /**

@@ -481,6 +481,7 @@ export interface ManualGradeTable {
   learner_id: string;
   slug: string;
   state: "passed" | "failed";
+  /** Has at most two decimals. */
   score: number;
   reason: string;
   author_id: string;

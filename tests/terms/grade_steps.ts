@@ -163,7 +163,7 @@ const changeLateRule: Step = async (term, choose) => {
 const gradeByHand: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
   const person = choose(listMembers(cohort));
-  const [slug, score] = [choose(SLUGS), choose([70, 100, 0])];
+  const [slug, score] = [choose(SLUGS), choose([70.35, 100, 0])];
   term.story.push(`In ${cohort.name}, ${describePerson(person)} gets ${score} by hand in ${slug}.`);
   const account = person.account!;
   await post(term.instructor, `${pathOf(cohort)}/learners/${account.siteId}`, {

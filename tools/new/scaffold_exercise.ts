@@ -31,7 +31,6 @@ export default {
   order: 99,
   summary: "Say hello to everybody once, when asked to.",
   minutes: 15,
-  points: 5,
   needs: [],
   checkHints: {
     "says-something": "Does \`onCommand\` send anything? \`context.peers\` has the other nodes.",

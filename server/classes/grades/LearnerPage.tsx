@@ -1,4 +1,5 @@
 import { Button } from "@/components/Button.tsx";
+import { parseScore } from "@/lib/parse_score.ts";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { LineDiff } from "@/components/LineDiff.tsx";
 import { type Verdict, VerdictIcon, VerdictLabel } from "@/components/VerdictLabel.tsx";
@@ -85,15 +86,16 @@ export function readGradeForm(
   if (state !== "passed" && state !== "failed") {
     return createDraftWithError("Choose passed or failed.");
   }
-  if (!/^\d{1,3}$/.test(score) || Number(score) > 100) {
-    return createDraftWithError("Enter a whole number of points from 0 to 100.");
+  const points = parseScore(score);
+  if (points === undefined) {
+    return createDraftWithError("Enter 0 to 100 points, with at most two decimals, such as 87.5.");
   }
   if (reason === "" || reason.length > REASON_LENGTH_MAX) {
     return createDraftWithError(
       `Give a reason of at most ${REASON_LENGTH_MAX} characters. The learner sees it.`,
     );
   }
-  return { state, score: Number(score), reason };
+  return { state, score: points, reason };
 }
 
 interface ManualGradesProps {
@@ -181,9 +183,8 @@ function GradeForm({ slug, draft }: ManualGradesProps) {
         <TextField
           label="Score, 0 to 100"
           name="score"
-          type="number"
-          min={0}
-          max={100}
+          inputMode="decimal"
+          hint="Up to two decimals."
           required
           value={score}
         />

@@ -30,7 +30,7 @@ export function MatrixPage({ cohort, joinUrl, view, role, otherInstructorNames }
           {`Times are in ${cohort.time_zone}. A learner is stuck if they have not passed and their last ` +
             `${STUCK_AFTER_SUBMISSIONS} or more graded submissions failed first at the same check. The score is the ` +
             "best one, after deductions for lateness, followed by the number of attempts. "}
-          Points are scores, weighted by exercise. Colored cells show learners who are stuck.
+          Each exercise is worth 100 points. Colored cells show learners who are stuck.
         </p>
       )}
     </Page>

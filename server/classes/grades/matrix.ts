@@ -18,14 +18,16 @@ export interface MatrixQuery {
   readonly limit: number;
 }
 
-/** Points that each exercise of the cohort is worth, by slug. */
+/** The exercises of the cohort, by slug, each with its weight in a row's `points`. */
 export type ExercisePoints = Readonly<Record<string, number>>;
 
 export interface StoredMatrixRow {
   readonly id: string;
   /** Name on the roster; the learner's own name if they are not on it. */
   readonly name: string;
-  /** Points in all exercises together. */
+  /** Sum of the scores. */
+  readonly totalScore: number;
+  /** Sum of the scores, weighted by exercise. */
   readonly points: number;
   /** Number of passed exercises. */
   readonly passed: number;
@@ -65,10 +67,11 @@ export async function readCohortMatrix(
   for (const { learner_id, cell } of await readCells(db, cohortId, ids)) {
     if (Object.hasOwn(points, cell.slug)) cells.get(learner_id)!.push(cell);
   }
-  return { rows: sums.map((row) => ({ ...row, cells: cells.get(row.id)! })), total };
+  const rows = sums.map((row) => ({ ...row, cells: cells.get(row.id)! }));
+  return { rows: rows.map((row) => ({ ...row, points: weighScores(row.cells, points) })), total };
 }
 
-type RowSums = Omit<StoredMatrixRow, "cells">;
+type RowSums = Omit<StoredMatrixRow, "cells" | "points">;
 
 async function readRowSums(
   db: Database,
@@ -90,8 +93,8 @@ async function readRowSums(
     .select((each) => [
       "learners.id",
       NAME_COLUMN.as("name"),
-      sql<number>`coalesce(sum(standings.score * ${createPointsExpression(points)}), 0)`
-        .as("points"),
+      // Add up hundredths, which are whole numbers, so that the sum has no rounding error.
+      sql<number>`coalesce(sum(round(standings.score * 100)), 0)`.as("points"),
       sql<number>`coalesce(sum(case when standings.state = 'passed' then 1 else 0 end), 0)`
         .as("passed"),
       sql<number>`coalesce(sum(standings.attempts), 0)`.as("attempts"),
@@ -125,21 +128,15 @@ async function readRowSums(
   return rows.map(({ id, name, activity, ...sums }) => ({
     id,
     name,
-    points: Math.round(Number(sums.points) / 100),
+    totalScore: Number(sums.points) / 100,
     passed: Number(sums.passed),
     attempts: Number(sums.attempts),
     lastAt: activity,
   }));
 }
 
-/** Returns SQL for the number of points that the exercise of a row is worth. */
-function createPointsExpression(points: ExercisePoints) {
-  const cases = Object.entries(points).map(([slug, maxPoints]) =>
-    sql`when ${slug} then ${sql.lit(maxPoints)}`
-  );
-  return cases.length === 0
-    ? sql`0`
-    : sql`case standings.slug ${sql.join(cases, sql` `)} else 0 end`;
+function weighScores(cells: readonly StoredMatrixCell[], points: ExercisePoints): number {
+  return Math.round(cells.reduce((sum, { slug, score }) => sum + score * points[slug], 0) / 100);
 }
 
 async function countRows(

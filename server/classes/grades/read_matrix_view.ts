@@ -92,10 +92,11 @@ function createTimeFormat(timeZone: string): Intl.DateTimeFormat {
 }
 
 function toRow(row: StoredMatrixRow, timeFormat: Intl.DateTimeFormat): MatrixRow {
-  const { id, name, points, passed, attempts, lastAt, cells } = row;
+  const { id, name, totalScore, points, passed, attempts, lastAt, cells } = row;
   return {
     id,
     name,
+    totalScore,
     points,
     passed,
     attempts,
