@@ -3,6 +3,9 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
+import { listClassRemains } from "@/server/accounts/class_remains.ts";
+import { DeletionRemains, type DeletionRemainsProps } from "@/server/accounts/DeletionRemains.tsx";
+import { listPlatformsOfLearner } from "@/server/accounts/list_platforms_of_learner.ts";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import ForgetBrowser from "@/islands/ForgetBrowser.tsx";
 import { NOBODY } from "@/lib/page_owner.ts";
@@ -15,6 +18,7 @@ const CONFIRMATION_WORDS = "delete everything";
 
 interface PageData {
   readonly step: "asked" | "mistyped" | "done";
+  readonly remains: DeletionRemainsProps;
   /**
    * Page owner id of the deleted learner: see `lib/page_owner.ts`. The browser deletes what it has
    * stored under this id.
@@ -23,17 +27,20 @@ interface PageData {
 }
 
 export const handler = define.handlers({
-  GET(ctx) {
-    requireLearner(ctx);
-    return page<PageData>({ step: "asked" });
+  async GET(ctx) {
+    return page<PageData>({
+      step: "asked",
+      remains: await readRemains(ctx, requireLearner(ctx).id),
+    });
   },
 
   /** Deletes all data of the current learner after they typed the confirmation phrase. */
   async POST(ctx) {
     const learner = requireLearner(ctx);
     const typedWords = decodeUtf8((await readForm(ctx.req)).get("words"));
+    const remains = await readRemains(ctx, learner.id);
     if (typedWords.trim().toLowerCase() !== CONFIRMATION_WORDS) {
-      return page<PageData>({ step: "mistyped" }, { status: 422 });
+      return page<PageData>({ step: "mistyped", remains }, { status: 422 });
     }
     const { db, sessions, log } = ctx.state.services;
     await deleteLearner(db, learner.id);
@@ -44,7 +51,8 @@ export const handler = define.handlers({
     ctx.state.pageOwnerId = NOBODY;
     const headers = new Headers({ "Cache-Control": "no-store" });
     for (const cookie of sessions.clearAllCookies(ctx.req)) headers.append("Set-Cookie", cookie);
-    return await ctx.render(<DeletePage step="done" pageOwnerId={pageOwnerId} />, { headers });
+    const done = <DeletePage step="done" remains={remains} pageOwnerId={pageOwnerId} />;
+    return await ctx.render(done, { headers });
   },
 });
 
@@ -67,37 +75,45 @@ function requireLearner({ state }: Context<State>): NonNullable<State["learner"]
   return state.learner;
 }
 
+async function readRemains(
+  { state: { services: { db, grading } } }: Context<State>,
+  learnerId: string,
+): Promise<DeletionRemainsProps> {
+  return {
+    classes: await listClassRemains(db, learnerId),
+    titles: new Map((await grading.exercises()).map(({ slug, title }) => [slug, title])),
+    platforms: await listPlatformsOfLearner(db, learnerId),
+  };
+}
+
 export default define.page<typeof handler>(({ data }) => <DeletePage {...data} />);
 
-function DeletePage({ step, pageOwnerId = NOBODY }: PageData) {
+function DeletePage({ step, remains, pageOwnerId = NOBODY }: PageData) {
   return (
     <Page title={step === "done" ? "Deleted" : "Delete your data"} width="max-w-3xl">
       {step === "done"
-        ? <DataDeleted pageOwnerId={pageOwnerId} />
-        : <ConfirmationForm isMistyped={step === "mistyped"} />}
+        ? <DataDeleted remains={remains} pageOwnerId={pageOwnerId} />
+        : <ConfirmationForm remains={remains} isMistyped={step === "mistyped"} />}
     </Page>
   );
 }
 
-function ConfirmationForm({ isMistyped }: { isMistyped: boolean }) {
+function ConfirmationForm(
+  { remains, isMistyped }: Pick<PageData, "remains"> & { isMistyped: boolean },
+) {
   return (
     <>
       <Breadcrumbs trail={[{ href: "/progress", label: "Your map" }]} />
       <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Delete your data</h1>
       <div class="prose mt-4">
         <p>
-          This permanently deletes everything that this server stores about you: drafts, attempts
-          with their verdicts, grades, comments and checkoffs, memberships of classes, tokens,
-          shared links, and your account if you have one. Attempts that count for a class are
-          deleted too, and grading of unfinished ones stops. Your drafts, marks and answers are also
-          removed from this browser.
+          This permanently deletes your drafts, your attempts with their verdicts and points,
+          comments and checkoffs, memberships of classes, tokens, shared links, and your account if
+          you have one. Attempts that count for a class are deleted too, and grading of unfinished
+          ones stops. Your drafts, marks and answers are also removed from this browser.
         </p>
-        <p>
-          Three things remain. The audit log keeps its entries, with a number that no longer leads
-          to you. If your instructor put you on a class list, your name stays there with any
-          extensions and their reasons, but without a link to your work. And older backups still
-          contain your data until the people who run this server delete them.
-        </p>
+        <h2>What stays</h2>
+        <DeletionRemains {...remains} />
       </div>
       <p class="mt-6">
         <a
@@ -132,13 +148,19 @@ function ConfirmationForm({ isMistyped }: { isMistyped: boolean }) {
   );
 }
 
-function DataDeleted({ pageOwnerId }: { pageOwnerId: string }) {
+function DataDeleted(
+  { remains, pageOwnerId }: Pick<PageData, "remains"> & { pageOwnerId: string },
+) {
   return (
     <>
       <h1 class="text-4xl font-semibold tracking-[-0.03em]">Deleted</h1>
       <p class="mt-4 max-w-[55ch] font-serif text-xl leading-relaxed">
-        All data about you has been deleted from this server.
+        Your data has been deleted from this server.
       </p>
+      <div class="prose">
+        <h2>What stays</h2>
+        <DeletionRemains {...remains} />
+      </div>
       <ForgetBrowser learnerId={pageOwnerId} />
       <div class="mt-8">
         <ButtonLink href="/">Home</ButtonLink>

@@ -189,7 +189,7 @@ export async function addToken(
       .values({ hash, learner_id: learnerId, name, created_at: createdAt, used_at: null })
       .execute();
     const entry = { actorId: learnerId, action: "token.make", subject: learnerId } as const;
-    await recordAudit(transaction, { ...entry, detail: { name } });
+    await recordAudit(transaction, entry);
     return "stored";
   });
 }
@@ -265,7 +265,7 @@ async function removeToken(
     if (numDeletedRows === 0n) return;
     const { actorId, reason } = by ?? { actorId: learnerId };
     const entry = { actorId, action: "token.revoke", subject: learnerId } as const;
-    await recordAudit(transaction, { ...entry, detail: { name, reason } });
+    await recordAudit(transaction, { ...entry, detail: { reason } });
   });
 }
 

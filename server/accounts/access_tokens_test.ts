@@ -95,8 +95,8 @@ Deno.test("creating and revoking a token is logged, and revoking an unknown one 
     const lines = await db.selectFrom("audit").select(["action", "actor_id", "detail"])
       .orderBy("action").execute();
     assert.deepEqual(lines.map((line) => ({ ...line })), [
-      { action: "token.make", actor_id: "ada", detail: '{"name":"laptop"}' },
-      { action: "token.revoke", actor_id: "ada", detail: '{"name":"laptop"}' },
+      { action: "token.make", actor_id: "ada", detail: "{}" },
+      { action: "token.revoke", actor_id: "ada", detail: "{}" },
     ]);
   }));
 

@@ -2,6 +2,7 @@ import type { Database, Schema } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { findLearner } from "@/server/learners/learners.ts";
+import { leaveRemainsToClasses } from "./class_remains.ts";
 
 type Column<Name extends keyof Schema> = keyof Schema[Name] & string;
 
@@ -119,7 +120,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_LEARNER,
     exportedColumns: ["created_at", "used_at", "expires_at", "means", "browser"],
   },
-  // Audit entries never change. Once the learner is deleted, their id identifies nobody.
+  // Audit entries never change. They have ids instead of names, and the learner's id is deleted.
   audit: {
     by: "actor_id",
     exportedColumns: ["created_at", "action", "subject", "detail"],
@@ -151,13 +152,15 @@ export async function readLearnerRecord(db: Database, learnerId: string): Promis
 }
 
 /**
- * Deletes a learner with all stored data, including submissions, and records the request in the
- * audit log. The verdict of a running grading is discarded.
+ * Deletes a learner with their data, including submissions, and records the request in the audit
+ * log. Classes keep their roster entries and manual grades. The verdict of a running grading is
+ * discarded.
  */
 export async function deleteLearner(db: Database, learnerId: string): Promise<void> {
   await inTransaction(db, async (transaction) => {
     // Record nothing if no data was stored about the learner.
     if (await findLearner(transaction, learnerId) === undefined) return;
+    await leaveRemainsToClasses(transaction, learnerId);
     await deleteLearnerRows(transaction, learnerId);
     const entry = { actorId: learnerId, action: "account.delete", subject: learnerId } as const;
     await recordAudit(transaction, entry);

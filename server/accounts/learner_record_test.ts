@@ -46,7 +46,7 @@ function valueFor({ name, dataType }: ColumnMetadata, table: string, learner: st
   if (["learner_id", "actor_id"].includes(name)) return learner;
   if (name === "entry_id") return `${learner}'s roster`;
   if (name === "state" && table === "submissions") return "queued";
-  if (/int|numeric|real/i.test(dataType)) return learner.length;
+  if (/int|numeric|real|float/i.test(dataType)) return learner.length;
   // `x_id` refers to the learner's row in the table x.
   const referred = name.match(
     /^(cohort|announcement|submission|regrade|platform|course|line_item)_id$/,
@@ -111,8 +111,8 @@ Deno.test("deleteLearner() deletes all data of the learner, and no data of other
         await db.selectFrom(table.name as "learners").selectAll().execute(),
       );
       assert.match(rows, /grace/, table.name);
-      // The roster entry stays with its extensions, but without its learner.
-      const stays = table.name === "roster" || table.name === "extensions";
+      // The roster entry stays with its extensions and manual grades, but without its learner.
+      const stays = ["roster", "extensions", "overrides"].includes(table.name);
       assert.doesNotMatch(rows, stays ? /"learner_id":"ada"/ : /\bada\b/, table.name);
     }
     const learners = await db.selectFrom("learners").select("id").execute();

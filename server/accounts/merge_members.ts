@@ -48,7 +48,7 @@ export async function mergeMembers(
     const person = { entryIds: people.map(({ entryId }) => entryId), learnerId: kept.id };
     const entryId = await mergeRosterEntries(transaction, cohortId, person, actorId);
     await refreshStandings(transaction, member);
-    const detail = { cohort: cohortId, merged: dissolved.name, account: dissolved.id };
+    const detail = { cohort: cohortId, account: dissolved.id };
     await recordAudit(transaction, { actorId, action: "account.merge", subject: kept.id, detail });
     return { key: entryId ?? kept.id };
   });

@@ -109,7 +109,7 @@ export function createResetLinkService(
         }
         await deleteResetLink(transaction, id);
         await deleteSessionsOfLearner(transaction, id);
-        const detail = { "made by": author.name, password: hash === undefined ? "kept" : "new" };
+        const detail = { "made by": author.id, password: hash === undefined ? "kept" : "new" };
         await recordAudit(transaction, { actorId: id, action: "reset.use", subject: id, detail });
         return { id, role };
       });
@@ -160,7 +160,7 @@ async function storeResetLink(db: Database, link: ResetLinkTable): Promise<void>
 
 interface StoredResetLink {
   readonly learner: StoredLearner;
-  readonly author: { readonly name: string; readonly role: Role };
+  readonly author: { readonly id: string; readonly role: Role };
   readonly expiresAt: string;
 }
 
@@ -177,13 +177,13 @@ async function findResetLink(
     .innerJoin("learners as author", "author.id", "reset_links.author_id")
     .where("reset_links.hash", "=", hash)
     .select(["learners.id", "learners.name", "learners.role", "learners.account_since"])
-    .select("author.name as authorName")
+    .select("author.id as authorId")
     .select((each) => each.fn.coalesce("author.site_role", "author.role").as("authorRole"))
     .select("reset_links.expires_at as expiresAt")
     .executeTakeFirst();
   if (row === undefined) return undefined;
-  const { authorName, authorRole, expiresAt, ...learner } = row;
-  return { learner, author: { name: authorName, role: authorRole }, expiresAt };
+  const { authorId, authorRole, expiresAt, ...learner } = row;
+  return { learner, author: { id: authorId, role: authorRole }, expiresAt };
 }
 
 /** Returns a learner's reset link, with its creator's name. */

@@ -74,7 +74,7 @@ Deno.test("a reset link works once, sets the password and ends all sessions of t
     assert.deepEqual(sessions.map(({ id_hash }) => id_hash), ["3"]);
     assert.deepEqual(await auditOf(db), [
       "ina reset.make ada {}",
-      `ada reset.use ada {"made by":"Name of ina","password":"new"}`,
+      `ada reset.use ada {"made by":"ina","password":"new"}`,
     ]);
   }));
 

@@ -117,8 +117,10 @@ export interface SubmissionLine {
 
 export interface ManualGradeLine {
   readonly kind: "override";
-  /** Id of the member. */
-  readonly member: string;
+  /** Id of the member; null if only a roster entry has the grade. */
+  readonly member: string | null;
+  /** Id of the roster entry with which it stays, if any. */
+  readonly entry?: string;
   readonly slug: string;
   readonly state: ManualGradeTable["state"];
   readonly score: number;
@@ -261,7 +263,7 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
     ),
   },
   override: {
-    member: ID_SCHEMA,
+    member: nullableSchema(ID_SCHEMA),
     slug: SLUG_SCHEMA,
     state: choiceSchema("passed", "failed"),
     score: { type: "number", format: "score" },
@@ -309,6 +311,7 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
     separatedMembers: listSchema(ID_SCHEMA, 1_000),
   },
   submission: { language: LANGUAGE_SCHEMA },
+  override: { entry: ID_SCHEMA },
   extension: { entry: nullableSchema(ID_SCHEMA) },
 };
 

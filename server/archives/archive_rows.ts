@@ -160,11 +160,12 @@ export class ArchiveRows {
   }
 
   #addManualGrade(line: ManualGradeLine): void {
-    const { member, slug, state, score, reason, createdAt, withdrawnAt } = line;
+    const { member, entry, slug, state, score, reason, createdAt, withdrawnAt } = line;
     this.#addRow("overrides", {
       ...this.#authorship(createdAt),
       cohort_id: this.#cohortId,
-      learner_id: this.#learnerIdOf(member),
+      learner_id: member === null ? null : this.#learnerIdOf(member),
+      entry_id: entry === undefined || withdrawnAt !== null ? null : this.#entryIds.get(entry)!,
       slug,
       state,
       score,

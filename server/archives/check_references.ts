@@ -32,11 +32,13 @@ export function createReferenceChecker(): (line: ArchiveLine) => string | undefi
           refer("member", line.member, ...line.separatedMembers ?? []);
       case "submission":
         return define("submission", line.id) ?? refer("member", line.member);
-      case "override":
       case "checkoff":
         return refer("member", line.member);
+      case "override":
       case "extension":
-        if ((line.member ?? line.entry ?? null) === null) return "the extension belongs to nobody";
+        if ((line.member ?? line.entry ?? null) === null) {
+          return `the ${line.kind} belongs to nobody`;
+        }
         return refer("member", line.member) ?? refer("roster entry", line.entry);
     }
   };

@@ -6,7 +6,13 @@ import { letOthersRun } from "./let_others_run.ts";
 export type LearnerDeleter = (transaction: Database, learnerId: string) => Promise<void>;
 
 /** Tables in which an import leaves rows that belong to no member. */
-const COHORT_TABLES = ["extensions", "roster", "announcements", "cohort_exercises"] as const;
+const COHORT_TABLES = [
+  "overrides",
+  "extensions",
+  "roster",
+  "announcements",
+  "cohort_exercises",
+] as const;
 
 /**
  * Deletes everything that abandoned imports have stored. It is safe to interrupt, and to run in

@@ -100,13 +100,17 @@ function readPeople(db: Database, cohortId: string) {
       member: keepIfIn(studentIds, extension.member),
       entry: keepIfIn(entryIds, extension.entry),
     }));
-    const grades = await listManualGrades(transaction, cohortId);
+    const grades = (await listManualGrades(transaction, cohortId)).map((grade) => ({
+      ...grade,
+      member: keepIfIn(studentIds, grade.member),
+      entry: keepIfIn(entryIds, grade.entry ?? null) ?? undefined,
+    }));
     const checkoffs = await listCheckoffs(transaction, cohortId);
     return {
       exercises: await listExercises(transaction, cohortId),
       members: students.map(({ separatedFrom: _, ...member }) => member),
       entries,
-      grades: grades.filter(({ member }) => studentIds.has(member)),
+      grades: grades.filter(({ member, entry }) => member !== null || entry !== undefined),
       checkoffs: checkoffs.filter(({ member }) => studentIds.has(member)),
       extensions: extensions.filter(({ member, entry }) => member !== null || entry !== null),
     };
@@ -153,7 +157,7 @@ async function listManualGrades(db: Database, cohortId: string) {
   const rows = await db.selectFrom("overrides")
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
-    .select(["learner_id as member", "slug", "state", "score", "reason"])
+    .select(["learner_id as member", "entry_id as entry", "slug", "state", "score", "reason"])
     .select(["created_at as createdAt", "withdrawn_at as withdrawnAt"])
     .execute();
   return rows.map((row) => ({ kind: "override" as const, ...row }));

@@ -12,7 +12,8 @@ export interface AuditEntry {
   readonly subject: string;
   /**
    * Old and new value as `from` and `to`, the reason as `reason`, and further details. Never a
-   * secret such as a password, token or join code.
+   * secret such as a password, token or join code. Entries outlive the people whom they mention, so
+   * use ids: never a person's name, address or student number, or a text that a learner typed.
    */
   readonly detail?: AuditDetail;
 }
@@ -168,25 +169,29 @@ export async function* listAuditPages(
   }
 }
 
-/** An object that an id in the audit log refers to, other than an account. */
+/** An object that an id in the audit log refers to. */
 export type AuditedObject =
-  | { readonly kind: "cohort" | "roster entry"; readonly name: string }
+  | { readonly kind: "cohort" | "roster entry" | "account"; readonly name: string }
   /** For a submission, `name` is the name of its learner. */
   | { readonly kind: "submission"; readonly name: string; readonly slug: string }
   | { readonly kind: "regrade"; readonly slug: string };
 
 /**
- * Finds the cohorts, roster entries, submissions and regrades that some ids refer to. Omits deleted
- * ones.
+ * Finds the objects that some ids refer to. Omits deleted ones, and the roster entries of people who
+ * have deleted their data.
  */
 export async function resolveAuditNames(
   db: Database,
   ids: readonly string[],
 ): Promise<ReadonlyMap<string, AuditedObject>> {
   if (ids.length === 0) return new Map();
-  const [cohorts, entries, submissions, regrades] = await Promise.all([
+  const [cohorts, accounts, entries, submissions, regrades] = await Promise.all([
     db.selectFrom("cohorts").where("id", "in", ids).select(["id", "name"]).execute(),
-    db.selectFrom("roster").where("id", "in", ids).select(["id", "name"]).execute(),
+    db.selectFrom("learners").where("id", "in", ids).select(["id", "name"]).execute(),
+    db.selectFrom("roster").where("id", "in", ids).where("account_deleted_at", "is", null).select([
+      "id",
+      "name",
+    ]).execute(),
     db.selectFrom("submissions")
       .innerJoin("learners", "learners.id", "submissions.learner_id")
       .where("submissions.id", "in", ids)
@@ -196,6 +201,7 @@ export async function resolveAuditNames(
   ]);
   return new Map<string, AuditedObject>([
     ...cohorts.map(({ id, name }) => [id, { kind: "cohort", name }] as const),
+    ...accounts.map(({ id, name }) => [id, { kind: "account", name }] as const),
     ...entries.map(({ id, name }) => [id, { kind: "roster entry", name }] as const),
     ...submissions.map(({ id, ...rest }) => [id, { kind: "submission", ...rest }] as const),
     ...regrades.map(({ id, slug }) => [id, { kind: "regrade", slug }] as const),

@@ -38,6 +38,7 @@ import * as firstFailures from "./migrations/0035_first_failures.ts";
 import * as needsHelp from "./migrations/0036_needs_help.ts";
 import * as mistakes from "./migrations/0037_mistakes.ts";
 import * as decimalScores from "./migrations/0038_decimal_scores.ts";
+import * as deletedLearners from "./migrations/0039_deleted_learners.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -84,6 +85,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0036_needs_help": needsHelp,
   "0037_mistakes": mistakes,
   "0038_decimal_scores": decimalScores,
+  "0039_deleted_learners": deletedLearners,
 };
 
 /**

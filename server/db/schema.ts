@@ -431,6 +431,8 @@ export interface RosterTable {
   /** Id of the member who claimed this entry; null if nobody has. */
   learner_id: string | null;
   added_at: string;
+  /** Time at which its last member deleted their data; null once somebody has claimed it again. */
+  account_deleted_at?: string | null;
 }
 
 /**
@@ -474,11 +476,14 @@ export interface StandingTable {
 
 export type StandingState = VerdictKind | "queued";
 
-/** A manual grade. It can be withdrawn, but is never deleted. */
+/** A manual grade. A withdrawn one stays in its account's history. */
 export interface ManualGradeTable {
   id: string;
   cohort_id: string;
-  learner_id: string;
+  /** Null if only a roster entry has it. */
+  learner_id: string | null;
+  /** Roster entry with which it stays: see `roster_grades.ts`. Null for most grades. */
+  entry_id?: string | null;
   slug: string;
   state: "passed" | "failed";
   /** Has at most two decimals. */

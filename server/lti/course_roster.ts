@@ -1,4 +1,4 @@
-import { leaveExtensionsToAccount } from "@/server/classes/due_times/transfer_roster_extensions.ts";
+import { leaveHoldingsToAccount } from "@/server/classes/roster/entry_holdings.ts";
 import { matchPeople } from "@/server/classes/roster/match_people.ts";
 import { endMembership, isMember } from "@/server/classes/roster/members.ts";
 import { listRoster, type RosterEntry } from "@/server/classes/roster/roster.ts";
@@ -94,7 +94,7 @@ export async function takeOffRoster(
   for (
     const [{ learnerId = null }, { id }] of await findRosterEntries(transaction, cohortId, people)
   ) {
-    await leaveExtensionsToAccount(transaction, cohortId, { entryId: id, learnerId });
+    await leaveHoldingsToAccount(transaction, cohortId, { entryId: id, learnerId });
     await transaction.deleteFrom("roster").where("id", "=", id).execute();
   }
   for (const { learnerId } of people) {

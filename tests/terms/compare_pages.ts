@@ -80,13 +80,15 @@ function compareMatrix(cohort: Cohort, { rows }: MatrixView): void {
 }
 
 function compareDetails(cohort: Cohort, json: readonly Grade[], csv: string): void {
-  const expected = listMembers(cohort).flatMap((person) =>
-    SLUGS.map((slug) => {
-      const { score = 0, isLate, isByHand } = standingOf(cohort, person, slug);
-      const dueMs = dueTimeOf(cohort, person, slug);
-      const dueAt = dueMs === null ? "" : new Date(dueMs).toISOString();
-      return [person.account!.name, slug, score, isLate, isByHand, dueAt];
-    })
+  const expected = listPeople(cohort).flatMap((person) =>
+    SLUGS.filter((slug) => person.account || standingOf(cohort, person, slug).isByHand).map(
+      (slug) => {
+        const { score = 0, isLate, isByHand } = standingOf(cohort, person, slug);
+        const dueMs = dueTimeOf(cohort, person, slug);
+        const dueAt = dueMs === null ? "" : new Date(dueMs).toISOString();
+        return [(person.account ?? person.entry!).name, slug, score, isLate, isByHand, dueAt];
+      },
+    )
   );
   assertSameRows(
     `The JSON export of ${cohort.name}`,

@@ -179,7 +179,8 @@ const gradeByHand: Step = async (term, choose) => {
 
 const withdrawGrade: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
-  const { account, slug } = choose(cohort.grades.filter((g) => cohort.members.has(g.account)));
+  const grade = choose(cohort.grades.filter(({ account }) => cohort.members.has(account!)));
+  const [account, slug] = [grade.account!, grade.slug];
   term.story.push(`In ${cohort.name}, the grade of ${account.name} in ${slug} is withdrawn.`);
   const path = `${pathOf(cohort)}/learners/${account.siteId}`;
   await post(term.instructor, path, { exercise: slug, deed: "withdraw" });

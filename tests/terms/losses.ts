@@ -15,6 +15,7 @@ import type { Consent } from "./term.ts";
 interface Holdings {
   readonly dueMs: number;
   readonly score: number;
+  readonly isByHand: boolean;
 }
 
 /** Returns a function that compares with the last step. Call it after each. */
@@ -25,10 +26,14 @@ export function watchLosses(cohorts: readonly Cohort[]): (consent: Consent) => v
     for (const [cohort, earlier] of before) {
       for (const [holder, { name, holdings }] of earlier) {
         const heir = "mergedInto" in holder ? holder.mergedInto! : holder;
-        after.get(cohort)!.get(heir)?.holdings.forEach(({ dueMs, score }, index) => {
+        after.get(cohort)!.get(heir)?.holdings.forEach(({ dueMs, score, isByHand }, index) => {
           const what = `${name} in ${SLUGS[index]} of ${cohort.name}`;
           assert(consent.time || dueMs >= holdings[index].dueMs, `${what} has lost time`);
-          assert(consent.points || score >= holdings[index].score, `${what} has lost points`);
+          // A grade by hand that comes with an entry or another account replaces any score.
+          assert(
+            consent.points || isByHand || score >= holdings[index].score,
+            `${what} has lost points`,
+          );
         });
       }
     }
@@ -46,6 +51,7 @@ function readHoldings(cohorts: readonly Cohort[]) {
         holdings: SLUGS.map((slug) => ({
           dueMs: dueTimeOf(cohort, person, slug) ?? Infinity,
           score: standingOf(cohort, person, slug).score ?? 0,
+          isByHand: standingOf(cohort, person, slug).isByHand,
         })),
       }]),
     ),

@@ -26,6 +26,8 @@ export interface Account {
   /** How its owner gets in: by a cookie from before or after signing up, or from a platform. */
   kind: "anonymous" | "code" | "platform";
   readonly submissions: Submission[];
+  /** Set if it has a password. */
+  signInEmail?: string;
   mergedInto?: Account;
 }
 
@@ -57,7 +59,10 @@ export interface Membership {
 }
 
 export interface ManualGrade {
-  account: Account;
+  /** Undefined if only an entry has it. */
+  account: Account | undefined;
+  /** The entry with which it stays, once its first account is deleted. */
+  entry?: Entry;
   readonly slug: Slug;
   readonly score: number;
 }
@@ -149,7 +154,10 @@ export function standingOf(cohort: Cohort, person: Person, slug: Slug): Standing
       typeof result === "number" ? [{ atMs, score: deduct(cohort, result, atMs, dueMs) }] : []
     )
     .sort((one, other) => other.score - one.score || one.atMs - other.atMs);
-  const grade = cohort.grades.find((each) => each.account === person.account && each.slug === slug);
+  const grade = cohort.grades.find((each) =>
+    each.slug === slug &&
+    (person.account ? each.account === person.account : each.entry && each.entry === person.entry)
+  );
   return {
     score: (grade ?? best)?.score,
     isLate: grade === undefined && best !== undefined && isAfter(best.atMs, dueMs),

@@ -10,7 +10,6 @@ import {
   type Person,
   type Slug,
   SLUGS,
-  standingOf,
 } from "./model.ts";
 
 /** A learner joins with the code, and takes the entry that is surely theirs. */
@@ -26,7 +25,22 @@ export function claimEntry(cohort: Cohort, account: Account, email: string | nul
   const byAddress = free.filter((entry) => email !== null && entry.email === email);
   const byName = free.filter((entry) => entry.email === null && entry.name === account.name);
   const [entry, other] = byAddress.length > 0 ? byAddress : byName;
-  if (entry !== undefined && other === undefined) entry.account = account;
+  if (entry !== undefined && other === undefined) giveEntry(cohort, entry, account);
+}
+
+/** An account that gets an entry also gets its grades by hand. */
+function giveEntry(cohort: Cohort, entry: Entry, account: Account | undefined): void {
+  entry.account = account;
+  for (const grade of cohort.grades) if (grade.entry === entry) grade.account = account;
+  keepNewestGrades(cohort);
+}
+
+function keepNewestGrades(cohort: Cohort): void {
+  cohort.grades = cohort.grades.filter((grade, place, all) =>
+    !all.slice(place + 1).some(({ account, entry, slug }) =>
+      slug === grade.slug && (account ?? entry) === (grade.account ?? grade.entry)
+    )
+  );
 }
 
 /** A student comes from a platform, which vouches for who they are. */
@@ -36,8 +50,8 @@ export function joinByLaunch(cohort: Cohort, account: Account, identity: Identit
   if (cohort.members.has(account)) return;
   cohort.members.set(account, { email: null });
   const free = cohort.entries.filter((entry) => entry.account === undefined);
-  storeEntry(cohort, identity, match([identity], free, isOtherPerson).get(identity)).account =
-    account;
+  const known = match([identity], free, isOtherPerson).get(identity);
+  giveEntry(cohort, storeEntry(cohort, identity, known), account);
 }
 
 /** Finds a platform user's entry: their account's, or a free one with their number or address. */
@@ -74,7 +88,7 @@ export function importList(cohort: Cohort, list: readonly Identity[]): void {
     }));
   const free = cohort.entries.filter((entry) => entry.account === undefined);
   for (const [entry, { account }] of matchUnlessSeparated(free, unlisted)) {
-    if (imported.includes(entry)) entry.account = account;
+    if (imported.includes(entry)) giveEntry(cohort, entry, account);
   }
 }
 
@@ -160,26 +174,23 @@ export function mergePeople(cohorts: readonly Cohort[], cohort: Cohort, people: 
   if (otherEntry !== undefined) {
     storeEntry(cohort, otherEntry, entry);
     moveExtensions(cohort, otherEntry, entry);
+    for (const grade of cohort.grades) if (grade.entry === otherEntry) grade.entry = entry;
     for (const each of cohort.members.values()) {
       if (each.separatedFrom === otherEntry) each.separatedFrom = entry;
     }
     cohort.entries = cohort.entries.filter((each) => each !== otherEntry);
   }
-  if (entry !== undefined) entry.account = account;
+  if (entry !== undefined) giveEntry(cohort, entry, account);
   const membership = cohort.members.get(account!);
   if (membership && membership.separatedFrom === entry) membership.separatedFrom = undefined;
 }
 
-/** A grade by hand gives way to the other account's score, unless that is worse. */
+/** If both accounts have a grade by hand, the instructor's merge keeps the higher one. */
 function withdrawLowerGrade(cohort: Cohort, people: readonly Person[], slug: Slug): void {
-  const [lower, higher] = people.flatMap((person) => {
-    const results = person.account!.submissions.filter((each) => each.slug === slug);
-    const place = cohort.grades.findIndex((g) => g.account === person.account && g.slug === slug);
-    const hasPassed = place < 0 && results.some(({ result }) => result === 100);
-    const rank = (standingOf(cohort, person, slug).score ?? 0) * 2 + Number(hasPassed);
-    return place < 0 && results.length === 0 ? [] : [{ rank, place }];
-  }).sort((one, other) => one.rank - other.rank || one.place - other.place);
-  if (higher !== undefined && lower.place >= 0) cohort.grades.splice(lower.place, 1);
+  const [lower, higher] = cohort.grades
+    .filter((grade) => grade.slug === slug && people.some((each) => each.account === grade.account))
+    .sort((one, other) => one.score - other.score);
+  if (higher !== undefined) cohort.grades = cohort.grades.filter((each) => each !== lower);
 }
 
 export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: Account): void {
@@ -198,16 +209,36 @@ export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: A
 }
 
 export function separate(cohort: Cohort, { entry, account }: Required<Person>): void {
-  entry.account = undefined;
+  giveEntry(cohort, entry, undefined);
   const membership = cohort.members.get(account)!;
   membership.separatedFrom = entry;
   if (membership.email === entry.email) membership.email = null;
 }
 
-/** The account keeps the person's extensions, in case it returns. */
+/** A class keeps the grades by hand of a member who deletes their data, with a roster entry. */
+export function deleteAccount(cohort: Cohort, account: Account): void {
+  const membership = cohort.members.get(account);
+  const grades = cohort.grades.filter((each) => each.account === account);
+  let entry = cohort.entries.find((each) => each.account === account);
+  if (membership !== undefined && grades.length > 0) {
+    const email = membership.email ?? account.signInEmail ?? null;
+    entry ??= storeEntry(cohort, { name: account.name, email, number: null });
+    for (const grade of grades) grade.entry = entry;
+  }
+  if (entry !== undefined) giveEntry(cohort, entry, undefined);
+  cohort.grades = cohort.grades.filter((each) => each.account !== account);
+  cohort.members.delete(account);
+}
+
+/** The account keeps the person's extensions and grades, in case it returns. */
 export function removePerson(cohort: Cohort, person: Person): void {
   const { entry, account } = person;
   if (account !== undefined) cohort.extensions.set(account, extensionsOf(cohort, person));
+  for (const grade of cohort.grades.filter((each) => entry && each.entry === entry)) {
+    Object.assign(grade, { account, entry: undefined });
+  }
+  cohort.grades = cohort.grades.filter((each) => each.account ?? each.entry);
+  keepNewestGrades(cohort);
   cohort.members.delete(account!);
   cohort.entries = cohort.entries.filter((each) => each !== entry);
 }

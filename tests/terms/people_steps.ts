@@ -90,21 +90,25 @@ const giveAddress: Step = async (term, choose) => {
 };
 
 const deleteOwnData: Step = async (term, choose) => {
-  const student = choose(term.students.filter(({ account }) => account?.kind === "code"));
+  const student = choose(term.students.filter((each) => isLearnerWithAccount(term, each)));
   term.story.push(`${student.nickname} deletes their data.`);
   const { status } = await send(student.browser, "/progress/delete", {
     words: "delete everything",
   });
   assert.equal(status, 200);
-  for (const { members, entries } of term.cohorts) {
-    members.delete(student.account!);
-    for (const entry of entries) if (entry.account === student.account) entry.account = undefined;
-  }
+  for (const cohort of term.cohorts) roster.deleteAccount(cohort, student.account!);
+  if (student.platformAccount === student.account) student.platformAccount = undefined;
   term.submissions = term.submissions.filter((each) =>
     !student.account!.submissions.includes(each)
   );
   signOut(student);
 };
+
+function isLearnerWithAccount({ courses }: Term, student: Student): boolean {
+  const { kind } = student.account ?? {};
+  return kind === "code" ||
+    (kind === "platform" && !courses.some(({ staff }) => staff.has(student)));
+}
 
 export function signOut(student: Student): void {
   student.browser.clearCookies();

@@ -50,7 +50,9 @@ export const handler = define.handlers({
 async function exportEntries(ctx: Context<State>, query: AuditQuery): Promise<Response> {
   const { db } = ctx.state.services;
   const { before: _, ...filters } = query;
-  const detail = Object.fromEntries(Object.entries(filters).filter(([, value]) => value !== ""));
+  // The text of the filter may be a learner's name.
+  const logged = { ...filters, person: filters.person && "not recorded" };
+  const detail = Object.fromEntries(Object.entries(logged).filter(([, value]) => value !== ""));
   const entry = { actorId: actorIdOf(ctx), action: "audit.export", subject: "audit" } as const;
   await recordAudit(db, { ...entry, detail });
   const csvChunks = writeAuditCsv(listAuditPages(db, toAuditFilter({ ...filters, before: "" })));
@@ -60,8 +62,10 @@ async function exportEntries(ctx: Context<State>, query: AuditQuery): Promise<Re
 
 /** Returns the ids in an audit entry that the page replaces with names. */
 function listIds({ subject, detail }: StoredAuditEntry): string[] {
-  const { cohort, regrade } = detail;
-  return [subject.split("/")[0], cohort, regrade].filter((id) => typeof id === "string");
+  const { cohort, regrade, entry, account, "made by": author } = detail;
+  return [subject.split("/")[0], cohort, regrade, entry, account, author].filter((id) =>
+    typeof id === "string"
+  );
 }
 
 /** Values of the filter form; empty by default. */
@@ -244,6 +248,7 @@ function SubjectLink({ id, names: { objects, titles } }: { id: string; names: Au
       const exercisePath = slug === undefined ? "" : `/exercises/${slug}`;
       return <TextLink href={`/teach/cohorts/${objectId}${exercisePath}`} text={text} />;
     }
+    case "account":
     case "roster entry":
       return <NameOrId id={id} name={object.name} />;
     case "submission":

@@ -20,7 +20,7 @@ function identifyAction(extension: ExtensionTable): string {
 
 /**
  * Gives members the extensions of the roster entries that they have claimed, as part of a
- * transaction. Call it after each change that connects members with entries.
+ * transaction.
  */
 export async function transferRosterExtensions(
   transaction: Database,

@@ -22,7 +22,7 @@ export interface GradebookData {
   readonly extensions: ExtensionSums;
   /** True if missing work counts as 0 once it is due. Otherwise its cell is empty. */
   readonly countsMissingAsZero: boolean;
-  /** Grades of the members, by learner and exercise: see `gradeKey`. */
+  /** Grades by learner and exercise: see `gradeKey`. */
   readonly grades: ReadonlyMap<string, Grade>;
 }
 
@@ -113,9 +113,10 @@ function listTitles({ exercises }: GradebookData): string[] {
 }
 
 function listScores(data: GradebookData, { member, entryId }: Person): Cell[] {
-  const extensions = data.extensions.get(member?.id ?? entryId!) ?? [];
+  const personId = member?.id ?? entryId!;
+  const extensions = data.extensions.get(personId) ?? [];
   return data.exercises.map((exercise) => {
-    const grade = member === null ? undefined : data.grades.get(gradeKey(member.id, exercise.slug));
+    const grade = data.grades.get(gradeKey(personId, exercise.slug));
     const dueAt = learnerDueTime(exercise, data.timeZone, extensions);
     const isMissing = grade === undefined || grade.state === "not begun";
     const isOverdue = dueAt !== null && isLate(Date.now(), dueAt);

@@ -1,12 +1,14 @@
 import { listMembers } from "../roster/members.ts";
 import { listRoster } from "../roster/roster.ts";
 import { learnerDueTime } from "../due_times/learner_due_time.ts";
-import { sumExtensionsOfMembers } from "../due_times/sum_extensions.ts";
+import { sumExtensionsOfMembers, sumExtensionsOfRoster } from "../due_times/sum_extensions.ts";
+import { listRosterGrades } from "./roster_grades.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import type { Database, StandingState } from "@/server/db/schema.ts";
 
 /** A member's result in an exercise. */
 export interface Grade {
+  /** Id of the member, or of the roster entry for a manual grade that no member has. */
   readonly learnerId: string;
   readonly learnerName: string;
   readonly slug: string;
@@ -38,7 +40,10 @@ type RosterFields = "rosterName" | "email" | "studentNumber";
 /** Number of members per query. Limits memory, and the time that other requests wait. */
 const MEMBERS_PER_PAGE = 100;
 
-/** Returns a grade for every member and every exercise of a cohort, or for one exercise. */
+/**
+ * Returns a grade for every member and every exercise of a cohort, or for one exercise. The manual
+ * grades of unclaimed roster entries follow.
+ */
 export async function listGrades(db: Database, cohortId: string, slug?: string): Promise<Grade[]> {
   const pages: Grade[][] = [];
   for await (const page of listGradePages(db, cohortId, slug)) pages.push(page);
@@ -64,6 +69,32 @@ export async function* listGradePages(
       };
     });
   }
+  const rosterGrades = await readRosterGrades(db, cohortId, slug);
+  if (rosterGrades.length > 0) yield rosterGrades;
+}
+
+async function readRosterGrades(db: Database, cohortId: string, slug?: string): Promise<Grade[]> {
+  const grades = await listRosterGrades(db, cohortId);
+  if (grades.length === 0) return [];
+  const exercises = await db.selectFrom("cohort_exercises")
+    .innerJoin("cohorts", "cohorts.id", "cohort_exercises.cohort_id")
+    .where("cohort_id", "=", cohortId)
+    .$if(slug !== undefined, (query) => query.where("slug", "=", slug!))
+    .select(["slug", "opens_at", "due_at", "time_zone"])
+    .execute();
+  const extensions = await sumExtensionsOfRoster(db, cohortId, exercises.map(({ slug }) => slug));
+  return grades.flatMap(({ id: _, entryId, name, ...grade }) => {
+    const exercise = exercises.find((each) => each.slug === grade.slug);
+    return exercise === undefined ? [] : [{
+      learnerId: entryId,
+      learnerName: name,
+      rosterName: name,
+      ...grade,
+      ...{ isByHand: true, isLate: false, attempts: 0 },
+      ...{ firstAt: null, lastAt: null, passedAt: null, countedAt: null },
+      dueAt: learnerDueTime(exercise, exercise.time_zone, extensions.get(entryId) ?? []),
+    }];
+  });
 }
 
 /** Writes a JSON object with a cohort and its grades, one grade per line. */

@@ -75,9 +75,8 @@ export async function withdrawManualGrade(
 }
 
 /**
- * Prepares the merge of two members, as part of a transaction. A manual grade replaces every other
- * score, so this withdraws each one that would cost the other member points, or that the other
- * member has too.
+ * Prepares an instructor's merge of two members, as part of a transaction. If both have a manual
+ * grade in an exercise, withdraws the lower one.
  */
 export async function withdrawLowerManualGrades(
   transaction: Database,
@@ -88,16 +87,54 @@ export async function withdrawLowerManualGrades(
   const standings = await transaction.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "in", learnerIds)
+    .where("override_id", "is not", null)
     .orderBy("score")
     // Of two equal scores, a pass stays, and otherwise the newer manual grade.
     .orderBy((each) => each("state", "=", "passed"))
-    .orderBy("override_id", (by) => by.asc().nullsFirst())
-    .select(["learner_id", "slug", "override_id"])
+    .orderBy("override_id")
+    .select(["learner_id", "slug"])
     .execute();
   for (const [slug, [lower, higher]] of Map.groupBy(standings, (each) => each.slug)) {
-    if (higher === undefined || lower.override_id === null) continue;
+    if (higher === undefined) continue;
     await storeWithdrawal(transaction, { cohortId, learnerId: lower.learner_id, slug }, actorId);
   }
+}
+
+/**
+ * Leaves a learner one manual grade for each exercise, the newest, as part of a transaction. Call it
+ * after they got the grades of another account or of a roster entry.
+ */
+export async function withdrawReplacedManualGrades(
+  transaction: Database,
+  { cohortId, learnerId }: Omit<ManualGradeKey, "slug">,
+  actorId: string,
+): Promise<void> {
+  const grades = await transaction.selectFrom("overrides")
+    .where("learner_id", "=", learnerId)
+    .where("cohort_id", "=", cohortId)
+    .where("withdrawn_at", "is", null)
+    .orderBy("id", "desc")
+    .select(["id", "slug", "state", "score"])
+    .execute();
+  for (const [slug, [newest, ...replaced]] of Map.groupBy(grades, (each) => each.slug)) {
+    for (const grade of replaced) {
+      await transaction.updateTable("overrides").set(createWithdrawal()).where("id", "=", grade.id)
+        .execute();
+      const [from, to] = [grade, newest].map(({ state, score }) => `${state} ${score}`);
+      const reason = "The same person has a newer grade set by hand";
+      await recordAudit(transaction, {
+        actorId,
+        action: "grade.withdraw",
+        subject: learnerId,
+        detail: { cohort: cohortId, exercise: slug, from, to, reason },
+      });
+    }
+  }
+}
+
+/** Returns the values of a grade that is withdrawn now. */
+export function createWithdrawal(): Pick<ManualGradeTable, "withdrawn_at" | "entry_id"> {
+  return { withdrawn_at: new Date().toISOString(), entry_id: null };
 }
 
 async function storeWithdrawal(db: Database, key: ManualGradeKey, actorId: string): Promise<void> {
@@ -125,7 +162,7 @@ async function endManualGrades(
   { cohortId, learnerId, slug }: ManualGradeKey,
 ): Promise<number> {
   const { numUpdatedRows } = await db.updateTable("overrides")
-    .set({ withdrawn_at: new Date().toISOString() })
+    .set(createWithdrawal())
     .where("learner_id", "=", learnerId)
     .where("slug", "=", slug)
     .where("cohort_id", "=", cohortId)

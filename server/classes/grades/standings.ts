@@ -188,6 +188,7 @@ async function listCurrentManualGrades(db: Database, { cohortId, learnerIds, slu
     .where("withdrawn_at", "is", null)
     .orderBy("id")
     .select(["id", "learner_id", "slug", "state", "score", "created_at as createdAt"])
+    .$narrowType<{ learner_id: string }>()
     .execute();
 }
 

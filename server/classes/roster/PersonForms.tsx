@@ -51,7 +51,8 @@ export function MergePeopleForm({ others, error }: { others: readonly Person[]; 
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
         Merge this person with another row. What this row has stays, and the other row fills in what
         is missing. If both have joined, one account gets the work of both and the other is deleted.
-        That cannot be undone.
+        That cannot be undone. A grade that you set by hand for one of them then replaces the scores
+        of both.
       </p>
       {error !== undefined && (
         <p role="alert" class="mt-3 max-w-[60ch] text-[0.9375rem] font-medium text-bad">{error}</p>
@@ -103,7 +104,8 @@ export function RemovePersonForm({ isMember }: { isMember: boolean }) {
         {isMember
           ? "This person leaves the class and keeps everything they submitted. They can join again " +
             "with the code."
-          : "This person can still join with the code."}
+          : "This person can still join with the code. Extensions and grades that only this row has " +
+            "are deleted."}
       </p>
       <div class="mt-4">
         <Button kind="danger" name="action" value="remove">

@@ -16,6 +16,8 @@ export interface Person {
   readonly entryId: string | null;
   /** Null if the person has not joined. */
   readonly member: Member | null;
+  /** Time at which the person deleted their data, unless they have returned. */
+  readonly accountDeletedAt?: string | null;
 }
 
 /** Returns a person's id within a cohort: that of the roster entry, or otherwise of the member. */
@@ -41,12 +43,15 @@ export async function listPeople(db: Database, cohortId: string): Promise<Person
     !staff.some((member) => member.learner_id === learner_id)
   );
   const people: Person[] = [
-    ...studentEntries.map(({ id, name, email, student_number, learner_id }) => ({
+    ...studentEntries.map((
+      { id, name, email, student_number, learner_id, account_deleted_at },
+    ) => ({
       name,
       email,
       studentNumber: student_number,
       entryId: id,
       member: membersById.get(learner_id ?? "") ?? null,
+      accountDeletedAt: account_deleted_at,
     })),
     ...members.filter(({ id }) => !memberIdsOnRoster.has(id))
       .map((member) => ({

@@ -1,9 +1,10 @@
 import { recordAudit } from "@/server/audit/audit.ts";
 import { deliverAnnouncements } from "../announcements.ts";
-import { transferRosterExtensions } from "../due_times/transfer_roster_extensions.ts";
+import { transferEntryHoldings } from "./entry_holdings.ts";
 import { normalizeJoinCode } from "./join_code.ts";
 import { nameKey } from "./match_people.ts";
 import type { Database, MembershipTable } from "@/server/db/schema.ts";
+import { leaveGradesToEntry } from "../grades/roster_grades.ts";
 import { refreshStandings } from "../grades/standings.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { isEmailAddress, normalizeEmail } from "@/server/learners/email_address.ts";
@@ -172,7 +173,7 @@ export async function claimRosterEntry(
   if (matchingEntries.length !== 1) return false;
   const [{ id }] = matchingEntries;
   await db.updateTable("roster").set({ learner_id: learnerId }).where("id", "=", id).execute();
-  await transferRosterExtensions(db, cohortId);
+  await transferEntryHoldings(db, cohortId);
   return true;
 }
 
@@ -196,6 +197,7 @@ export async function endMembership(
   { cohortId, learnerId }: MemberKey,
   actorId: string,
 ): Promise<void> {
+  await leaveGradesToEntry(transaction, { cohortId, learnerId });
   for (const table of ["standings", "memberships"] as const) {
     await transaction.deleteFrom(table)
       .where("cohort_id", "=", cohortId)

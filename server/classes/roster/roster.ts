@@ -2,7 +2,7 @@ import { newId } from "@/lib/new_id.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { transferRosterExtensions } from "../due_times/transfer_roster_extensions.ts";
+import { transferEntryHoldings } from "./entry_holdings.ts";
 import {
   areDifferentRosterEntries,
   haveDifferentStudentNumbers,
@@ -102,7 +102,7 @@ export async function importRoster(
       await transaction.updateTable("roster").where("id", "=", id)
         .set({ learner_id: known.id }).execute();
     }
-    await transferRosterExtensions(transaction, cohortId);
+    await transferEntryHoldings(transaction, cohortId);
     const detail = { people: rows.length };
     await recordAudit(transaction, { actorId, action: "roster.import", subject: cohortId, detail });
     return rows.length;
@@ -140,7 +140,7 @@ export async function placeOnRoster(
   };
   if (existingEntry !== undefined) {
     await transaction.updateTable("roster").set(data).where("id", "=", existingEntry.id).execute();
-    await transferRosterExtensions(transaction, cohortId);
+    await transferEntryHoldings(transaction, cohortId);
     return;
   }
   const row = { ...data, id: newId(), cohort_id: cohortId, added_at: new Date().toISOString() };

@@ -2,11 +2,9 @@ import { newId } from "@/lib/new_id.ts";
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import {
-  leaveExtensionsToAccount,
-  removeRepeatedExtensions,
-  transferRosterExtensions,
-} from "../due_times/transfer_roster_extensions.ts";
+import { removeRepeatedExtensions } from "../due_times/transfer_roster_extensions.ts";
+import { removeReplacedRosterGrades } from "../grades/roster_grades.ts";
+import { leaveHoldingsToAccount, transferEntryHoldings } from "./entry_holdings.ts";
 import { endMembership, updateMembership } from "./members.ts";
 import type { RosterEntry } from "./roster.ts";
 import { normalizeEmail } from "@/server/learners/email_address.ts";
@@ -35,7 +33,7 @@ export async function changeRosterEntry(
   const { entry, ...key } = person;
   return await inTransaction(db, async (transaction) => {
     const id = await storeRosterEntry(transaction, cohortId, key, entry);
-    const detail = { ...entry };
+    const detail = { entry: id };
     await recordAudit(transaction, { actorId, action: "roster.change", subject: cohortId, detail });
     return id;
   });
@@ -102,15 +100,18 @@ export async function mergeRosterEntries(
     .where("learner_id", "=", learnerId)
     .where("separated_from", "=", keptEntry.id)
     .execute();
-  const detail = { ...entry, merged: other?.name };
+  const detail = { entry: keptEntry.id, merged: other?.id };
   await recordAudit(transaction, { actorId, action: "roster.merge", subject: cohortId, detail });
   return keptEntry.id;
 }
 
 /** Deletes a roster entry. Everything that refers to it then refers to another one. */
 async function replaceEntry(db: Database, entry: RosterTable, otherId: string): Promise<void> {
-  await db.updateTable("extensions").set({ entry_id: otherId })
-    .where("entry_id", "=", entry.id).execute();
+  for (const table of ["extensions", "overrides"] as const) {
+    await db.updateTable(table).set({ entry_id: otherId }).where("entry_id", "=", entry.id)
+      .execute();
+  }
+  await removeReplacedRosterGrades(db, otherId);
   await db.updateTable("memberships").set({ separated_from: otherId })
     .where("cohort_id", "=", entry.cohort_id).where("separated_from", "=", entry.id).execute();
   await db.deleteFrom("roster").where("id", "=", entry.id).execute();
@@ -118,9 +119,9 @@ async function replaceEntry(db: Database, entry: RosterTable, otherId: string): 
 
 /**
  * Separates a roster entry from the account that claimed it. Both are kept. The entry takes its
- * extensions and its address along, and only an instructor can match the two again.
+ * holdings and its address along, and only an instructor can match the two again.
  *
- * @throws LoweredScoresError if the account's work is late without the extensions, and scores must
+ * @throws LoweredScoresError if the account has fewer points without the holdings, and scores must
  * not fall.
  */
 export async function separateAccount(
@@ -139,8 +140,10 @@ export async function separateAccount(
     const member = { cohortId, learnerId: entry.learner_id };
     await transaction.updateTable("roster").set({ learner_id: null })
       .where("id", "=", entryId).execute();
-    await transaction.updateTable("extensions").set({ learner_id: null })
-      .where("entry_id", "=", entryId).where("learner_id", "=", member.learnerId).execute();
+    for (const table of ["extensions", "overrides"] as const) {
+      await transaction.updateTable(table).set({ learner_id: null })
+        .where("entry_id", "=", entryId).where("learner_id", "=", member.learnerId).execute();
+    }
     await updateMembership(transaction, member, { separated_from: entryId });
     await transaction.updateTable("memberships").set({ email: null })
       .where("cohort_id", "=", cohortId)
@@ -166,14 +169,14 @@ export async function removePerson(
   await inTransaction(db, async (transaction) => {
     if (learnerId !== null) await endMembership(transaction, { cohortId, learnerId }, actorId);
     if (entryId === null) return;
-    await leaveExtensionsToAccount(transaction, cohortId, { entryId, learnerId });
+    await leaveHoldingsToAccount(transaction, cohortId, { entryId, learnerId });
     const removedEntry = await transaction.deleteFrom("roster")
       .where("cohort_id", "=", cohortId)
       .where("id", "=", entryId)
-      .returning("name")
+      .returning("id")
       .executeTakeFirst();
     if (removedEntry === undefined) return;
-    const detail = { name: removedEntry.name };
+    const detail = { entry: entryId, account: learnerId ?? undefined };
     await recordAudit(transaction, { actorId, action: "roster.remove", subject: cohortId, detail });
   });
 }
@@ -190,6 +193,6 @@ async function storeRosterEntry(
   await db.insertInto("roster").values(row)
     .onConflict((conflict) => conflict.column("id").doUpdateSet(values))
     .execute();
-  await transferRosterExtensions(db, cohortId);
+  await transferEntryHoldings(db, cohortId);
   return id;
 }

@@ -114,7 +114,7 @@ Deno.test("/teach/audit exports all matching entries as CSV without formulas, an
     assert.equal(lines.length, 502);
     assert.match(lines[1], /^20[^,]*Z,ada,,role\.change,bob,,,owner,'=1\+1,$/);
     const [line] = await listAudit(site.db, { action: "audit.export", limit: 9 });
-    assert.deepEqual(line.detail, { action: "role.change", person: "bob" });
+    assert.deepEqual(line.detail, { action: "role.change", person: "not recorded" });
   }));
 
 Deno.test("/teach/audit is only open to instructors", () =>

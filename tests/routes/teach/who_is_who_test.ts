@@ -154,7 +154,7 @@ Deno.test("a learner who joins again sees a warning, and a merge moves all their
     assert.doesNotMatch(await course.read("/account", second.cookie), /second account/);
   }));
 
-Deno.test("a merge keeps the account with a password, and the higher score of the two", () =>
+Deno.test("a merge keeps the account with a password, and a grade by hand over a higher score", () =>
   inCourse(async (course) => {
     const first = await course.join("Ada", ADA, PASSWORD);
     const second = await course.join("Ada again");
@@ -165,7 +165,7 @@ Deno.test("a merge keeps the account with a password, and the higher score of th
 
     await course.send(`people/${second.id}`, { action: "merge", other: first.id });
 
-    assert.deepEqual(await course.grades(), [["Ada", 100, on(10)]]);
+    assert.deepEqual(await course.grades(), [["Ada", 30, on(10)]]);
   }));
 
 Deno.test("a merge is refused with the reason if neither account can be dissolved", () =>
@@ -326,4 +326,91 @@ Deno.test("the exports warn of two rows with one address", () =>
       .where("id", "=", second).execute();
 
     assert.match(await course.read("exports"), /listed twice: <bdi>Ada King; Ada Lovelace</);
+  }));
+
+const COPIED = { state: "failed", score: 0, reason: "Copied", actorId: "eve" } as const;
+
+/** Lets a learner join, pass, get 0 by hand, and delete their data. Returns the page that asked. */
+async function deleteAfterGrade(course: Course, name: string): Promise<string> {
+  const { id, cookie } = await course.join(name, ADA);
+  await course.pass(id, on(10));
+  await setManualGrade(course.site.db, { cohortId: course.id, learnerId: id, slug: SLUG }, COPIED);
+  const question = await course.read("/progress/delete", cookie);
+  await course.send("/progress/delete", { words: "delete everything" }, cookie);
+  return question.replace(/<[^>]*>/g, "");
+}
+
+Deno.test("a grade by hand outlasts a deletion, and leaves a wrong account with its entry", () =>
+  inCourse(async (course) => {
+    const entryId = await course.list("Ada King", ADA);
+
+    const question = await deleteAfterGrade(course, "Ada");
+
+    assert.match(question, /Autumn keeps you on its class list as Ada King, ada@uni\.example/);
+    assert.match(question, /count again if you return: 0 of 100 in “Vector clocks”/);
+    assert.match(await course.read("people"), /Vector clocks: failed, 0 of 100.*deleted their/s);
+    assert.match(await course.read("exports/grades?format=table"), /Ada King,[^,]*,,0\r\n/);
+
+    await course.pass((await course.join("Bob", ADA)).id, on(10));
+    assert.deepEqual(await course.grades(), [["Bob", 0, on(10)]]);
+    assert.doesNotMatch(await course.read("people"), /deleted their/);
+
+    await course.send(`people/${entryId}`, { action: "separate" });
+    assert.deepEqual(await course.grades(), [["Bob", 100, on(10)], ["Ada King", 0, on(10)]]);
+  }));
+
+Deno.test("a member without an entry gets one for a grade by hand, which staff can withdraw", () =>
+  inCourse(async (course) => {
+    const bob = await course.join("Bob", "bob@uni.example");
+    assert.doesNotMatch(await course.read("/progress/delete", bob.cookie), /class list/);
+    await course.send("/progress/delete", { words: "delete everything" }, bob.cookie);
+    await deleteAfterGrade(course, "Ada");
+    assert.deepEqual(await course.people(), [["Ada", undefined]]);
+
+    const [, grade] = (await course.read("people")).match(/name="grade" value="([^"]+)"/)!;
+    assert.equal((await course.send("people", { deed: "withdraw", grade })).status, 303);
+    assert.equal((await course.send("people", { deed: "withdraw", grade })).status, 409);
+
+    await course.pass((await course.join("Ada", ADA)).id, on(10));
+    assert.deepEqual(await course.grades(), [["Ada", 100, on(10)]]);
+  }));
+
+Deno.test("a removed member's grade by hand counts for the next account with their entry", () =>
+  inCourse(async (course) => {
+    await course.list("Ada King", ADA);
+    const { id } = await course.join("Ada", ADA);
+    await setManualGrade(
+      course.site.db,
+      { cohortId: course.id, learnerId: id, slug: SLUG },
+      COPIED,
+    );
+    await course.send("people", { deed: "remove", learner: id });
+
+    await course.pass((await course.join("Ada again", ADA)).id, on(10));
+
+    assert.deepEqual(await course.grades(), [["Ada again", 0, on(10)]]);
+  }));
+
+Deno.test("the audit log names nobody who has deleted their data", () =>
+  inCourse(async (course) => {
+    const entryId = await course.list("Mira Holm", "mira@uni.example");
+    await course.extend(1, entryId);
+    const double = await course.list("Mira Double", null);
+    const spare = await course.list("Mira Spare", null);
+    await course.join("Mira first", "mira@uni.example");
+    const { id, cookie } = await course.join("Mira second", "mira@uni.example");
+    const entry = { name: "Mira H.", email: "mira@uni.example", studentNumber: "mira-7" };
+    await course.send(`people/${entryId}`, { action: "change", ...entry });
+    for (const other of [double, id]) {
+      await course.send(`people/${entryId}`, { action: "merge", other });
+    }
+    await course.send(`people/${spare}`, { action: "remove" });
+    await course.read("/teach/audit?person=Mira&format=csv");
+    assert.match(await course.read("/teach/audit?action=roster.change"), /Mira H\./);
+
+    await course.send("/progress/delete", { words: "delete everything" }, cookie);
+
+    const csv = await course.read("/teach/audit?format=csv");
+    assert.match(csv, /roster\.remove.*account\.merge.*roster\.merge.*roster\.change/s);
+    assert.doesNotMatch(csv + await course.read("/teach/audit"), /mira/i);
   }));

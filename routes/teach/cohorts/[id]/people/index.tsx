@@ -16,9 +16,14 @@ import { define } from "@/server/site/define.ts";
 import { importParticipants } from "@/server/lti/import_participants.ts";
 import { DuplicatesForm, nameDuplicateField } from "@/server/classes/roster/DuplicatesForm.tsx";
 import type { State } from "@/server/site/state.ts";
+import { listRosterGrades, withdrawRosterGrade } from "@/server/classes/grades/roster_grades.ts";
+import { RosterGrades } from "@/server/classes/grades/RosterGrades.tsx";
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
 
 const PAGE_SIZE = 100;
+
+const GRADE_GONE_MESSAGE = "Nothing was changed: this grade was already withdrawn, or its " +
+  "learner has returned. Reload the roster, and look at the learner's page.";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -36,6 +41,8 @@ export const handler = define.handlers({
     const addedText = searchParams.get("added");
     const { db } = ctx.state.services;
     const courses = await listCourses(db, cohort.id);
+    const rosterGrades = await listRosterGrades(db, cohort.id);
+    const exercises = rosterGrades.length > 0 ? await ctx.state.services.grading.exercises() : [];
     return page({
       cohort,
       duplicates: ctx.state.isInstructor ? await findDuplicatePeople(db, cohort.id) : [],
@@ -46,6 +53,8 @@ export const handler = define.handlers({
       addedCount: addedText !== null && /^\d{1,5}$/.test(addedText) ? Number(addedText) : undefined,
       isSaved: searchParams.has("saved"),
       courses: courses.filter(({ members_url }) => members_url !== null),
+      rosterGrades,
+      titles: new Map(exercises.map(({ slug, title }) => [slug, title])),
       updateNotes: await readRosterUpdateNotes(db, courses),
     });
   },
@@ -70,6 +79,11 @@ export const handler = define.handlers({
       case "merge":
         await mergeConfirmedDuplicates(ctx, cohort.id, readField);
         break;
+      case "withdraw": {
+        const grade = { cohortId: cohort.id, gradeId: readField("grade") };
+        if (await withdrawRosterGrade(db, grade, actorIdOf(ctx))) break;
+        throw new HttpError(409, GRADE_GONE_MESSAGE);
+      }
       default:
         throw new HttpError(400, "The form is incomplete: reload the page and try again.");
     }
@@ -152,6 +166,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           )}
         </div>
         {duplicates.length > 0 && <DuplicatesForm duplicates={duplicates} />}
+        <RosterGrades grades={data.rosterGrades} titles={data.titles} mayWithdraw={mayChange} />
         {people.length === 0
           ? (
             <p class="mt-6 max-w-[50ch] font-serif text-lg text-muted">
@@ -272,13 +287,13 @@ function PersonRow({ person, cohortId, mayChange }: {
           {[email, studentNumber].filter(Boolean).map((text) => (
             <span key={text} class="block break-all">{text}</span>
           ))}
-          <JoinedCell member={member} />
+          <JoinedCell {...person} />
         </span>
       </td>
       <td class="hidden break-all py-2.5 pr-6 text-muted sm:table-cell">{email}</td>
       <td class="hidden break-all py-2.5 pr-6 text-muted sm:table-cell">{studentNumber}</td>
       <td class="hidden py-2.5 pr-6 text-muted sm:table-cell">
-        <JoinedCell member={member} />
+        <JoinedCell {...person} />
       </td>
       {mayChange && (
         <td class="py-2.5 text-right">
@@ -295,6 +310,12 @@ function PersonRow({ person, cohortId, mayChange }: {
   );
 }
 
-function JoinedCell({ member }: Pick<Person, "member">) {
-  return <>{member === null ? "not yet" : <Timestamp iso={member.joinedAt} />}</>;
+function JoinedCell({ member, accountDeletedAt }: Person) {
+  if (member !== null) return <Timestamp iso={member.joinedAt} />;
+  if (!accountDeletedAt) return <>not yet</>;
+  return (
+    <>
+      deleted their data <Timestamp iso={accountDeletedAt} />
+    </>
+  );
 }

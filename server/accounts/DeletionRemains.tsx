@@ -1,0 +1,57 @@
+import type { ClassRemains } from "./class_remains.ts";
+
+/** The data that outlasts one learner's deletion, apart from the audit log and backups. */
+export interface DeletionRemainsProps {
+  readonly classes: readonly ClassRemains[];
+  /** Titles of exercises, by slug. */
+  readonly titles: ReadonlyMap<string, string>;
+  /** Names of the learning platforms from which the learner has opened the site. */
+  readonly platforms: readonly string[];
+}
+
+/** Lists everything that stays when a learner deletes their data. */
+export function DeletionRemains({ classes, titles, platforms }: DeletionRemainsProps) {
+  return (
+    <ul>
+      {classes.map((each) => <ClassItem key={each.cohortId} remains={each} titles={titles} />)}
+      {platforms.map((name) => (
+        <li key={name}>
+          <strong>{name}</strong> keeps any scores that Truthlab has sent to its gradebook.
+        </li>
+      ))}
+      <li>
+        <strong>The audit log</strong>{" "}
+        keeps its entries about you, under a number instead of your name or address. They include
+        any reasons that staff wrote for grades and extensions, from which staff may recognize you.
+      </li>
+      <li>
+        <strong>Backups and files that staff have exported</strong>{" "}
+        contain your data until the people who keep them delete them.
+      </li>
+    </ul>
+  );
+}
+
+function ClassItem(
+  { remains, titles }: { remains: ClassRemains } & Pick<DeletionRemainsProps, "titles">,
+) {
+  const { cohortName, entry: { name, email, studentNumber }, grades, hasExtensions } = remains;
+  const scores = grades.map(({ slug, score }) =>
+    `${score} of 100 in “${titles.get(slug) ?? slug}”`
+  );
+  return (
+    <li class="break-words">
+      <strong>
+        <bdi>{cohortName}</bdi>
+      </strong>{" "}
+      keeps you on its class list as{" "}
+      <bdi>{[name, email, studentNumber].filter(Boolean).join(", ")}</bdi>, with a note that you
+      deleted your data.
+      {grades.length > 0 &&
+        ` Grades that staff set by hand stay there with their reasons, and count again if you return: ${
+          scores.join(", ")
+        }.`}
+      {hasExtensions && " Your extensions stay there with their reasons."}
+    </li>
+  );
+}
