@@ -1,3 +1,4 @@
+import { describeMinutes } from "@/lib/describe_minutes.ts";
 import type { ChapterReadingProgress } from "./progress.ts";
 
 /**
@@ -47,11 +48,3 @@ export function PartProgressBar({ sections, read }: {
 
 const SECTION_WIDTH = 16;
 const SECTION_GAP = 4;
-
-/** Formats the time for reading and trying: "40 min", or "1 h 15 min" from an hour on. */
-export function describeMinutes(minutes: number): string {
-  const hours = Math.floor(minutes / 60);
-  const minutesLeft = minutes % 60;
-  return [hours > 0 && `${hours} h`, (minutesLeft > 0 || hours === 0) && `${minutesLeft} min`]
-    .filter((part) => part !== false).join(" ");
-}

@@ -1,7 +1,7 @@
 import { page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import ChapterContents from "@/islands/ChapterContents.tsx";
-import { describeMinutes } from "@/islands/chapter/PartProgress.tsx";
+import { describeMinutes } from "@/lib/describe_minutes.ts";
 import Continue from "@/islands/Continue.tsx";
 import { planNextStop } from "@/islands/path/next_stop.ts";
 import StopList from "@/islands/StopList.tsx";

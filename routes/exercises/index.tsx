@@ -8,7 +8,7 @@ import type { NotificationTable } from "@/server/db/schema.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { OWN_PROGRAM_QUERY_VALUE } from "@/islands/raft_lab/lab.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
-import { describeMinutes } from "@/islands/chapter/PartProgress.tsx";
+import { describeMinutes } from "@/lib/describe_minutes.ts";
 import Continue from "@/islands/Continue.tsx";
 import { planNextStop } from "@/islands/path/next_stop.ts";
 import { isInCore, type Stop, sumMinutes } from "@/lib/path.ts";

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { LANGUAGES } from "@/languages/languages.ts";
 import type { ReplacedValue } from "@/server/forms/save_form.ts";
@@ -122,8 +123,11 @@ export function readCohortForm(
   return { settings: { ...values, latePercent: percent, languages } as CohortSettings };
 }
 
-/** Renders the form fields for a cohort's settings. */
-export function CohortFields({ draft: { values, errors } }: { draft: CohortDraft }) {
+/** Renders the form fields for a cohort's settings, with any further ones after the name. */
+export function CohortFields({ draft: { values, errors }, children }: {
+  draft: CohortDraft;
+  children?: ComponentChildren;
+}) {
   const textProps = (name: keyof CohortSettings) => ({
     name,
     label: SETTINGS[name].label,
@@ -140,6 +144,7 @@ export function CohortFields({ draft: { values, errors } }: { draft: CohortDraft
   return (
     <div class="grid gap-5">
       <TextField maxLength={COHORT_NAME_LENGTH_MAX} {...textProps("name")} />
+      {children}
       <div>
         <TextField
           list="time-zones"

@@ -26,6 +26,9 @@ export const CORE_PARTS: Readonly<Record<string, TasksBySection>> = {
   },
 };
 
+export const CORE_TASKS: readonly StopId[] = Object.values(CORE_PARTS)
+  .flatMap((tasks) => Object.values(tasks).flat());
+
 /**
  * The sections that come first after the core. They add a log to the learner's own Raft. The other
  * sections follow in the order of the chapter.

@@ -4,12 +4,10 @@ import { WARM_UP_MINUTES, WARM_UP_TITLES } from "@/lib/warm_ups.ts";
 import { listSections, type Section } from "@/server/chapter/sections.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";
-import { CORE_PARTS, DEEPER_TASKS, SECTIONS_AFTER_CORE } from "./path_plan.ts";
+import { CORE_PARTS, CORE_TASKS, DEEPER_TASKS, SECTIONS_AFTER_CORE } from "./path_plan.ts";
 
 /** Time for a task of "Break it" or "Find it". */
 const GAME_MINUTES = 5;
-
-const CORE_TASKS = Object.values(CORE_PARTS).flatMap((tasks) => Object.values(tasks).flat());
 
 const FINISH: Stop = {
   id: "finish",

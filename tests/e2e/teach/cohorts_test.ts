@@ -132,7 +132,7 @@ Deno.test("a roster is imported after a preview, and exercises get due times", a
     await page.getByText("clocks go forward there").waitFor();
     await assertAccessible(page);
     await due.fill("2027-03-28T03:30");
-    const lastDue = page.getByLabel("Due").last();
+    const lastDue = page.locator("#raft-election").getByLabel("Due");
     await lastDue.fill("2027-04-11T23:59");
     await page.getByRole("button", { name: "Save all" }).click();
     await page.getByText("Saved.").waitFor();
@@ -148,10 +148,15 @@ Deno.test("a roster is imported after a preview, and exercises get due times", a
     await page.getByText("Saved.").waitFor();
     assert.equal(await due.inputValue(), "2027-04-04T03:30");
 
+    await page.getByRole("button", { name: "All", exact: true }).click();
+    await page.getByText(/^26 exercises, /).waitFor();
+    await page.getByRole("button", { name: "The core" }).click();
+    await page.getByText("4 exercises, 2 h 20 min").waitFor();
     await page.getByRole("button", { name: "None", exact: true }).click();
     const use = page.getByRole("checkbox", { name: /^Use / });
     await use.first().check();
     await use.last().check();
+    await page.getByText(/^2 exercises, /).waitFor();
     await page.getByText("Weekly due times").click();
     await page.getByLabel("First exercise due").fill("2027-04-18T23:59");
     await page.getByRole("button", { name: "Fill in" }).first().click();
@@ -177,6 +182,8 @@ Deno.test("members share no program for an exercise before its due time", async 
   try {
     const { home, code } = await makeCohort(teacher.page);
     await teacher.page.goto(`${home}/exercises`);
+    await teacher.page.getByText("More to choose from").click();
+    await teacher.page.getByLabel("Use Raft: the log").check();
     const due = teacher.page.locator("#raft-replication").getByLabel("Due");
     await due.fill("2099-04-11T23:59");
     await teacher.page.getByRole("button", { name: "Save all" }).click();

@@ -1,16 +1,12 @@
 import { type Context, page } from "fresh";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
-import { TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { countMembersByProgress } from "@/server/classes/grades/matrix.ts";
 import OtherTimeZone from "@/islands/OtherTimeZone.tsx";
-import TickAll from "@/islands/TickAll.tsx";
 import WeeklyTimes from "@/islands/WeeklyTimes.tsx";
-import { toLocalTime } from "@/server/classes/due_times/zoned_time.ts";
 import {
-  type CohortExerciseEntry,
   createFieldReader,
   listCohortExerciseEntries,
   loadCohort,
@@ -19,12 +15,8 @@ import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { CopyTimesForm, readCopiedTimes } from "@/server/classes/due_times/CopyTimesForm.tsx";
-import {
-  type ExerciseTimes,
-  formatExerciseTimes,
-  formatStoredTimes,
-  UNUSED_EXERCISE_TIMES,
-} from "@/server/classes/due_times/exercise_times.ts";
+import { ExerciseFields, ExerciseList } from "@/server/classes/due_times/ExerciseList.tsx";
+import { formatStoredTimes } from "@/server/classes/due_times/exercise_times.ts";
 import { ConfirmLoweredScores } from "@/server/classes/grades/LoweredScores.tsx";
 import {
   saveExercisesForm,
@@ -70,49 +62,23 @@ interface PageState extends Partial<UnsavedExercises> {
   readonly isSaved?: boolean;
 }
 
-/** An exercise of the site, with its times in the cohort. */
-interface ListedExercise {
-  readonly slug: string;
-  readonly title: string;
-  /** The exercise's times in the cohort; undefined if the cohort does not use it. */
-  readonly entry: CohortExerciseEntry | undefined;
-}
-
 async function loadExercisesPage(ctx: Context<State>, cohort: StoredCohort, shown: PageState) {
   const { db, grading } = ctx.state.services;
   const cohortExercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const exercises = (await grading.exercises()).map(({ slug, title }): ListedExercise => ({
-    slug,
-    title,
-    entry: cohortExercises.find((exercise) => exercise.slug === slug),
-  }));
+  const exercises = await grading.exercises();
   const cohorts = (await listVisibleCohorts(ctx)).filter(({ id }) => id !== cohort.id);
   const progress = Object.fromEntries(await countMembersByProgress(db, cohort.id));
   const seen = formatStoredTimes(cohortExercises, cohort.time_zone);
-  return { cohort, exercises, progress, cohorts, seen, ...shown };
+  return { cohort, exercises, cohortExercises, progress, cohorts, seen, ...shown };
 }
 
 /** HTML id of the form with the times of all exercises. */
 const FORM_ID = "times";
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, exercises, progress, cohorts } = data;
+  const { cohort, exercises, cohorts } = data;
   const { isSaved, unsavedTimes, isRefused, lowered } = data;
   const mayChange = state.isInstructor;
-  const exerciseList = (
-    <ul class={`border-t-2 border-ink ${mayChange ? "mt-4" : "mt-8"}`}>
-      {exercises.filter(({ entry }) => mayChange || entry !== undefined).map((exercise) => (
-        <Exercise
-          key={exercise.slug}
-          cohort={cohort}
-          exercise={exercise}
-          mayChange={mayChange}
-          progress={progress[exercise.slug]}
-          unsavedTimes={unsavedTimes?.get(exercise.slug)}
-        />
-      ))}
-    </ul>
-  );
   return (
     <Page title={`Exercises: ${cohort.name}`}>
       <CohortHeader
@@ -138,7 +104,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           <>
             <WeeklyTimes formId={FORM_ID} />
             <CopyTimesForm cohort={cohort} others={cohorts} />
-            <form method="post" id={FORM_ID} class="mt-10">
+            <form method="post" id={FORM_ID} class="mt-8">
               <SeenField values={data.seen} />
               {lowered !== undefined && (
                 <ConfirmLoweredScores
@@ -147,18 +113,14 @@ export default define.page<typeof handler>(({ data, state }) => {
                   cancelUrl={`/teach/cohorts/${cohort.id}/exercises`}
                 />
               )}
-              <div class="flex flex-wrap items-center gap-x-4 gap-y-2">
-                <p class="text-[0.9375rem] font-semibold">Tick the exercises of your course</p>
-                <TickAll />
-              </div>
-              {exerciseList}
+              <ExerciseFields {...data} formId={FORM_ID} />
               <div class="sticky bottom-0 border-b border-line bg-paper py-4">
                 <Button>Save all</Button>
               </div>
             </form>
           </>
         )
-        : exerciseList}
+        : <ExerciseList {...data} />}
     </Page>
   );
 });
@@ -166,7 +128,7 @@ export default define.page<typeof handler>(({ data, state }) => {
 function TimeZoneNote({ cohort, mayChange }: { cohort: StoredCohort; mayChange: boolean }) {
   return (
     <>
-      <p class="mt-8 max-w-[60ch] font-serif text-lg leading-relaxed text-muted">
+      <p class="mt-6 text-[0.9375rem] text-muted">
         {`All times are in ${cohort.time_zone}. An exercise without an opening time is open now. ` +
           "Without a due time, nothing is late."}
       </p>
@@ -175,77 +137,5 @@ function TimeZoneNote({ cohort, mayChange }: { cohort: StoredCohort; mayChange: 
         settingsUrl={mayChange ? `/teach/cohorts/${cohort.id}/settings` : undefined}
       />
     </>
-  );
-}
-
-function Exercise({ cohort, exercise, progress, mayChange, unsavedTimes }: {
-  cohort: StoredCohort;
-  exercise: ListedExercise;
-  progress?: { passed: number; stuck: number; begun: number };
-  mayChange: boolean;
-  unsavedTimes?: ExerciseTimes;
-}) {
-  const { slug, title, entry } = exercise;
-  const formatLocal = (iso: string | null) =>
-    iso === null ? "" : toLocalTime(iso, cohort.time_zone);
-  const stored = entry &&
-    { opens: formatLocal(entry.opens_at), due: formatLocal(entry.due_at), isRemoved: false };
-  const times = unsavedTimes ?? stored ?? UNUSED_EXERCISE_TIMES;
-  return (
-    <li
-      id={slug}
-      class={`grid gap-3 border-b border-line py-4 ${
-        mayChange ? "grid-cols-[auto_1fr] lg:grid-cols-[auto_1fr_auto]" : "lg:grid-cols-[1fr_auto]"
-      }`}
-    >
-      {mayChange && (
-        <input
-          type="checkbox"
-          name={`use-${slug}`}
-          aria-label={`Use ${title}`}
-          checked={!times.isRemoved}
-          class="peer mt-1 h-5 w-5"
-        />
-      )}
-      <div>
-        <h2 class="text-xl font-semibold tracking-tight">
-          <a href={`/teach/cohorts/${cohort.id}/exercises/${slug}`} class="hover:text-accent">
-            {title}
-          </a>
-        </h2>
-        {entry !== undefined && cohort.members > 0 && (
-          <p class="mt-1 text-[0.9375rem] text-muted">
-            {`${progress?.passed ?? 0} of ${cohort.members} passed`}
-            {(progress?.stuck ?? 0) > 0 && `, ${progress!.stuck} stuck`}
-          </p>
-        )}
-      </div>
-      {mayChange
-        ? <TimeFields slug={slug} title={title} times={times} stored={stored} />
-        : (
-          <p class="text-[0.9375rem] text-muted">
-            {`Opens: ${times.opens.replace("T", " ") || "immediately"}. `}
-            {`Due: ${times.due.replace("T", " ") || "never"}.`}
-          </p>
-        )}
-    </li>
-  );
-}
-
-/** Fields for the times of an exercise, visible only while the checkbox before them is ticked. */
-function TimeFields({ slug, title, times, stored }: {
-  slug: string;
-  title: string;
-  times: ExerciseTimes;
-  stored: ExerciseTimes | undefined;
-}) {
-  const { opens, due, error } = times;
-  return (
-    <fieldset class="col-start-2 hidden items-start gap-3 peer-checked:grid sm:grid-cols-[13.5rem_13.5rem] lg:col-start-3">
-      <legend class="sr-only">{title}</legend>
-      <input type="hidden" name={`shown-${slug}`} value={stored && formatExerciseTimes(stored)} />
-      <TextField label="Opens" name={`opens-${slug}`} type="datetime-local" value={opens} />
-      <TextField label="Due" name={`due-${slug}`} type="datetime-local" value={due} error={error} />
-    </fieldset>
   );
 }

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { describeMinutes } from "./PartProgress.tsx";
+import { describeMinutes } from "./describe_minutes.ts";
 
 Deno.test("describeMinutes() uses hours for long times", () => {
   assert.deepEqual([0, 40, 60, 75, 120].map(describeMinutes), [

@@ -1,0 +1,166 @@
+import { TextField } from "@/components/Field.tsx";
+import ExercisePresets from "@/islands/ExercisePresets.tsx";
+import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
+import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
+import { listCoreExercises } from "@/server/path/core_exercises.ts";
+import type { StoredCohort } from "../cohorts.ts";
+import type { CohortExerciseEntry } from "../load_cohort.ts";
+import {
+  type ExerciseTimes,
+  formatExerciseTimes,
+  UNUSED_EXERCISE_TIMES,
+} from "./exercise_times.ts";
+import { toLocalTime } from "./zoned_time.ts";
+
+interface ExerciseListProps {
+  readonly cohort: StoredCohort;
+  /** All exercises of the site. */
+  readonly exercises: readonly ExerciseEntry[];
+  readonly cohortExercises: readonly CohortExerciseEntry[];
+  readonly progress: Readonly<Record<string, { readonly passed: number; readonly stuck: number }>>;
+  /** Times to show instead of the stored ones, by slug. */
+  readonly unsavedTimes?: ReadonlyMap<string, ExerciseTimes>;
+}
+
+interface Row extends ExerciseEntry {
+  readonly isInCore: boolean;
+  /** Undefined if the cohort does not use the exercise. */
+  readonly stored: ExerciseTimes | undefined;
+  readonly times: ExerciseTimes;
+  readonly url: string;
+  readonly progressText: string;
+}
+
+/** Lists the exercises of a cohort, for staff who may not change them. */
+export function ExerciseList(props: ExerciseListProps) {
+  const rows = listRows(props).filter(({ stored }) => stored !== undefined);
+  return (
+    <>
+      <p class="mt-8 text-xl font-semibold tracking-tight">{describeWorkload(rows)}</p>
+      <ul class="mt-3 border-t-2 border-ink">
+        {rows.map((row) => (
+          <li key={row.slug} id={row.slug} class={`${ROW_CLASS} lg:grid-cols-[1fr_auto]`}>
+            <Description row={row} />
+            <p class="text-[0.9375rem] text-muted">
+              {`Opens: ${row.times.opens.replace("T", " ") || "immediately"}. `}
+              {`Due: ${row.times.due.replace("T", " ") || "never"}.`}
+            </p>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** Form fields that choose a cohort's exercises and their times. Unused exercises are folded. */
+export function ExerciseFields(props: ExerciseListProps & { readonly formId: string }) {
+  const rows = listRows(props);
+  const usedRows = rows.filter(({ stored, times }) => stored !== undefined || !times.isRemoved);
+  const otherRows = rows.filter((row) => !usedRows.includes(row));
+  const presetExercises = rows.map(({ slug, minutes, isInCore, times }) => (
+    { slug, minutes, isInCore, isTicked: !times.isRemoved }
+  ));
+  return (
+    <div class="[&:not(:has(#opening-times:checked))_.opening-time]:hidden">
+      <ExercisePresets formId={props.formId} exercises={presetExercises} />
+      <label class="touch mt-2 inline-flex items-center gap-2 text-sm text-muted">
+        <input
+          type="checkbox"
+          id="opening-times"
+          checked={rows.some(({ times }) => times.opens !== "")}
+        />
+        Show opening times
+      </label>
+      <ul class="mt-2 border-t-2 border-ink">
+        {usedRows.map((row) => <RowFields key={row.slug} row={row} />)}
+      </ul>
+      {otherRows.length > 0 && (
+        <details open={usedRows.length === 0}>
+          <summary class="border-b border-line py-4 font-medium text-accent">
+            {`More to choose from: ${describeWorkload(otherRows)}`}
+          </summary>
+          <ul>{otherRows.map((row) => <RowFields key={row.slug} row={row} />)}</ul>
+        </details>
+      )}
+    </div>
+  );
+}
+
+/** Returns the exercises by due time. Of those without one, the core comes first. */
+function listRows(props: ExerciseListProps): Row[] {
+  const { cohort, exercises, cohortExercises, progress, unsavedTimes } = props;
+  const core = listCoreExercises(exercises);
+  const formatLocal = (iso: string | null) =>
+    iso === null ? "" : toLocalTime(iso, cohort.time_zone);
+  const rows = [...new Set([...core, ...exercises])].map((exercise): Row => {
+    const { slug } = exercise;
+    const entry = cohortExercises.find((each) => each.slug === slug);
+    const stored = entry &&
+      { opens: formatLocal(entry.opens_at), due: formatLocal(entry.due_at), isRemoved: false };
+    const { passed = 0, stuck = 0 } = progress[slug] ?? {};
+    return {
+      ...exercise,
+      isInCore: core.includes(exercise),
+      stored,
+      times: unsavedTimes?.get(slug) ?? stored ?? UNUSED_EXERCISE_TIMES,
+      url: `/teach/cohorts/${cohort.id}/exercises/${slug}`,
+      progressText: entry === undefined || cohort.members === 0
+        ? ""
+        : `${passed} of ${cohort.members} passed${stuck > 0 ? `, ${stuck} stuck` : ""}`,
+    };
+  });
+  const dueTimeOf = ({ stored }: Row) => stored?.due || "never";
+  return rows.toSorted((one, other) => dueTimeOf(one).localeCompare(dueTimeOf(other)));
+}
+
+const ROW_CLASS = "grid gap-x-3 gap-y-2 border-b border-line py-3";
+
+function RowFields({ row }: { row: Row }) {
+  const { slug, title, stored, times: { opens, due, error, isRemoved } } = row;
+  return (
+    <li id={slug} class={`${ROW_CLASS} grid-cols-[auto_1fr] lg:grid-cols-[auto_1fr_auto]`}>
+      <input
+        type="checkbox"
+        name={`use-${slug}`}
+        aria-label={`Use ${title}`}
+        checked={!isRemoved}
+        class="peer mt-1 h-5 w-5"
+      />
+      <Description row={row} />
+      <fieldset class="col-start-2 hidden min-w-0 flex-wrap items-start gap-3 peer-checked:flex lg:col-start-3">
+        <legend class="sr-only">{title}</legend>
+        <input type="hidden" name={`shown-${slug}`} value={stored && formatExerciseTimes(stored)} />
+        <div class="opening-time w-56">
+          <TextField label="Opens" name={`opens-${slug}`} type="datetime-local" value={opens} />
+        </div>
+        <div class="w-56">
+          <TextField
+            label="Due"
+            name={`due-${slug}`}
+            type="datetime-local"
+            value={due}
+            error={error}
+          />
+        </div>
+      </fieldset>
+    </li>
+  );
+}
+
+function Description({ row }: { row: Row }) {
+  const { slug, title, summary, minutes, unit, isInCore, stored, url, progressText } = row;
+  const facts = [isInCore ? "Core" : unit, describeMinutes(minutes), progressText];
+  return (
+    <div class="min-w-0">
+      <div class="flex flex-wrap items-baseline gap-x-3">
+        <h2 class="text-lg font-semibold tracking-tight">
+          <a href={stored === undefined ? `/exercises/${slug}` : url} class="hover:text-accent">
+            {title}
+          </a>
+        </h2>
+        <p class="text-sm text-muted">{facts.filter((fact) => fact !== "").join(" · ")}</p>
+      </div>
+      <p class="max-w-[80ch] text-[0.9375rem] text-muted">{summary}</p>
+    </div>
+  );
+}
