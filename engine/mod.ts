@@ -49,6 +49,7 @@ export type {
   MonitorFactory,
   Plan,
   PlanResult,
+  Probe,
   RunContext,
   Scenario,
   ScriptedPlan,

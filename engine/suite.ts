@@ -28,6 +28,22 @@ export interface Suite {
   readonly excludedFaults?: readonly ExcludableFault[];
   /** Runs to watch after a program has passed. */
   readonly demos?: readonly Demo[];
+  /** If set, these name a program's mistake instead of the scripts. They change no verdict. */
+  readonly probes?: readonly Probe[];
+}
+
+/** A tiny test with one right answer. A program's wrong answers show which mistake it makes. */
+export interface Probe {
+  /** Unique among the suite's probes. */
+  readonly name: string;
+  /** The answer of every correct program. */
+  readonly expected: string;
+  /**
+   * Returns the program's answer, which must not depend on its design or language.
+   *
+   * @throws GuestExceptionError if the program throws.
+   */
+  run(runContext: RunContext): string;
 }
 
 /** The part of the rule for points that depends on the exercise: see `awardPoints`. */

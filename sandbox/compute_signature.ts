@@ -2,6 +2,7 @@ import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { Plan, RunContext, Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import type { ScriptFailure, SignatureRequest } from "./protocol.ts";
+import { runProbes } from "./run_probes.ts";
 
 /** A plan with one run: a script, or one of the random walks of a plan. */
 interface Script extends Pick<RunContext, "sample"> {
@@ -23,7 +24,7 @@ export function listScripts({ checks }: Suite, { walkCount }: SignatureRequest):
 
 /**
  * Returns the checks that a program fails in each script. Unlike in `runSuite`, a check that has
- * failed also watches the remaining scripts.
+ * failed also watches the remaining scripts. If the suite has probes, it runs these instead.
  *
  * @throws GuestError, LimitExceededError
  */
@@ -33,6 +34,9 @@ export function computeSignature(
   request: SignatureRequest & { readonly seed: number },
 ): ScriptFailure[] {
   const stats = { schedules: 0, events: 0, states: 0 };
+  if (suite.probes !== undefined) {
+    return runProbes(suite.probes, { guest, seed: request.seed, slug: suite.slug, stats });
+  }
   const failures: ScriptFailure[] = [];
   for (const { name: script, plan, sample } of listScripts(suite, request)) {
     const checks = suite.checks.filter(({ plans }) => plans.includes(plan));

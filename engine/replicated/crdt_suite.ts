@@ -21,7 +21,7 @@ import { strongConvergence } from "./strong_convergence.ts";
 
 /** The parts of a suite that depend on the exercise. */
 export interface CrdtSuiteOptions<Body>
-  extends Pick<Suite, "slug" | "exports" | "scoring" | "passedByStarter"> {
+  extends Pick<Suite, "slug" | "exports" | "scoring" | "passedByStarter" | "probes"> {
   /** With a world, the suite also tries many replicas and long histories. */
   readonly world?: ReplicaWorld;
   /** Draws the updates of these large tests. Default: `plans.draw`. */
@@ -67,7 +67,7 @@ export interface CommonChecks {
 
 /** Builds the hidden suite of a state-based replicated data type. */
 export function crdtSuite<Body>(type: DataType<Body>, options: CrdtSuiteOptions<Body>): Suite {
-  const { slug, exports, scoring, passedByStarter } = options;
+  const { slug, exports, scoring, passedByStarter, probes } = options;
   const { world, swarm, spec: suiteSpec, checks } = options;
   const swarms = world && swarm
     ? [planReplicaSwarm(type, { world, work: swarm.work, updates: swarm.updates })]
@@ -117,7 +117,8 @@ export function crdtSuite<Body>(type: DataType<Body>, options: CrdtSuiteOptions<
       ? withLargeHistories(check, { type, world, spec: suiteSpec, draw })
       : check
   );
-  return { slug, exports, world, scoring, passedByStarter, checks: [...exerciseChecks, ...laws] };
+  const allChecks = [...exerciseChecks, ...laws];
+  return { slug, exports, world, scoring, passedByStarter, probes, checks: allChecks };
 }
 
 /** Share of the updates that are invalid in the swarm that has any. */

@@ -21,6 +21,10 @@ export { createReceiverDrawer } from "./receiver_drawer.ts";
 export { drawRepetition, type UpdateSource } from "./replica_swarm.ts";
 export { planAmbiguousIds, planManyReplicas, planManyUpdates } from "./shared_scripts.ts";
 
+// Probes
+export { probeReplicas } from "./replica_probes.ts";
+export { probeSharing } from "./sharing_probes.ts";
+
 // Monitors
 export {
   CausalHistory,

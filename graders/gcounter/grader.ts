@@ -21,6 +21,7 @@ import {
 } from "@/engine/replicated/mod.ts";
 import { exactSum, EXPORTS, gcounter, type Increment } from "@/exercises/gcounter/replica.ts";
 import { WORLD } from "@/exercises/gcounter/world.ts";
+import { PROBES } from "./probes.ts";
 
 // ---- Scripts ----------------------------------------------------------------------------------
 
@@ -182,6 +183,7 @@ export const suite = crdtSuite(gcounter, {
   slug: "gcounter",
   exports: EXPORTS,
   world: WORLD,
+  probes: PROBES,
   scoring: {
     basicWork: {
       "counts-all": "five, three and two",

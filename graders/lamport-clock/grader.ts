@@ -50,6 +50,7 @@ import {
 } from "@/exercises/lamport-clock/order_monitor.ts";
 import { WORLD } from "@/exercises/lamport-clock/world.ts";
 import { checkDistantClocks, checkLargeHistories } from "./beyond_the_run.ts";
+import { PROBES } from "./probes.ts";
 
 const spawn: Scenario["spawn"] = (context, program) => new ClockNode(context, program);
 
@@ -490,6 +491,7 @@ export const suite: Suite = {
   slug: "lamport-clock",
   exports: EXPORTS,
   world: WORLD,
+  probes: PROBES,
   scoring: {
     basicWork: {
       "one-message": "a message down the alphabet",

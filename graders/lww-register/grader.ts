@@ -17,6 +17,7 @@ import {
   type Write,
 } from "@/exercises/lww-register/replica.ts";
 import { WORLD } from "@/exercises/lww-register/world.ts";
+import { PROBES } from "./probes.ts";
 
 // ---- Scripts ----------------------------------------------------------------------------------
 
@@ -373,6 +374,7 @@ export const suite = crdtSuite(register, {
   slug: "lww-register",
   exports: EXPORTS,
   world: WORLD,
+  probes: PROBES,
   scoring: {
     basicWork: {
       "overwrites-what-was-seen": "a clock that is an hour fast",

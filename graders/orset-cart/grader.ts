@@ -23,6 +23,7 @@ import {
   withoutRemovedAdds,
 } from "@/exercises/orset-cart/replica.ts";
 import { WORLD } from "@/exercises/orset-cart/world.ts";
+import { PROBES } from "./probes.ts";
 
 // ---- Scripts ----------------------------------------------------------------------------------
 
@@ -471,6 +472,7 @@ export const suite = crdtSuite(cart, {
   slug: "orset-cart",
   exports: EXPORTS,
   world: WORLD,
+  probes: PROBES,
   scoring: {
     basicWork: {
       "removes-what-was-seen": "eggs are left",

@@ -19,6 +19,7 @@ import {
   pncounter,
 } from "@/exercises/pncounter/replica.ts";
 import { WORLD } from "@/exercises/pncounter/world.ts";
+import { PROBES } from "./probes.ts";
 
 // ---- Scripts ----------------------------------------------------------------------------------
 
@@ -171,6 +172,7 @@ export const suite = crdtSuite(pncounter, {
   slug: "pncounter",
   exports: EXPORTS,
   world: WORLD,
+  probes: PROBES,
   scoring: {
     basicWork: {
       "counts-all": "what was counted down stays down",

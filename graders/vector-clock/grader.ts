@@ -50,6 +50,7 @@ import {
   type ReplicaCommand,
 } from "@/exercises/vector-clock/replica.ts";
 import { WORLD } from "@/exercises/vector-clock/world.ts";
+import { PROBES } from "./probes.ts";
 
 const spawn: Scenario["spawn"] = (context, program) => new Replica(context, program);
 
@@ -544,6 +545,7 @@ export const suite: Suite = {
   slug: "vector-clock",
   exports: EXPORTS,
   world: WORLD,
+  probes: PROBES,
   scoring: {
     basicWork: {
       "happens-before": "strangers who never met",

@@ -258,6 +258,30 @@ export class GCounter {`,
       "return;",
     ]],
   },
+  increment_adds_one: {
+    fails: "counts-alone",
+    why: "An increment adds 1, whatever the amount.",
+    edits: [[
+      "this.counts[this.id] = (this.counts[this.id] ?? 0) + amount;",
+      "this.counts[this.id] = (this.counts[this.id] ?? 0) + 1;",
+    ]],
+  },
+  increment_replaces_count: {
+    fails: "counts-alone",
+    why: "An increment replaces the replica's count with the amount.",
+    edits: [[
+      "this.counts[this.id] = (this.counts[this.id] ?? 0) + amount;",
+      "this.counts[this.id] = amount;",
+    ]],
+  },
+  increment_starts_from_total: {
+    fails: "counts-all",
+    why: "An increment adds to the total of all replicas, so their clicks are counted twice.",
+    edits: [[
+      "this.counts[this.id] = (this.counts[this.id] ?? 0) + amount;",
+      "this.counts[this.id] = this.value() + amount;",
+    ]],
+  },
   larger_total_wins: {
     fails: "counts-all",
     why: "Merging keeps the state with the larger total, and loses the counts of the other one.",
@@ -277,6 +301,15 @@ export class GCounter {`,
       "this.counts[node] = (this.counts[node] ?? 0) + count;",
     ]],
   },
+  merge_adds_larger: {
+    fails: "counts-all",
+    why: "Merging adds a larger count to the known one instead of replacing it.",
+    edits: [[
+      "      this.counts[node] = Math.max(this.counts[node] ?? 0, count);",
+      `      const known = this.counts[node] ?? 0;
+      if (count > known) this.counts[node] = known + count;`,
+    ]],
+  },
   merge_adopts_argument: {
     fails: "arguments-untouched",
     why:
@@ -286,6 +319,22 @@ export class GCounter {`,
       `  merge(state: State): void {
     if (Object.keys(this.counts).length === 0) this.counts = state;`,
     ]],
+  },
+  merge_keeps_first_count: {
+    fails: "counts-all",
+    why: "Merging takes only the counts of new names, and never updates a known one.",
+    edits: [
+      [
+        "  constructor(private readonly id: string) {}",
+        `  constructor(private readonly id: string) {
+    this.counts[id] = 0;
+  }`,
+      ],
+      [
+        "this.counts[node] = Math.max(this.counts[node] ?? 0, count);",
+        "this.counts[node] ??= count;",
+      ],
+    ],
   },
   merge_replaces_all: {
     fails: "counts-all",
@@ -330,6 +379,25 @@ export class GCounter {`,
       `  merge(state: State): void {
     if (Object.keys(state).length < Object.keys(this.counts).length) return;`,
     ]],
+  },
+  merges_own_name_only: {
+    fails: "counts-all",
+    why:
+      "Merging loops over the names that the replica already has, and it starts with only its own.",
+    edits: [
+      [
+        "  constructor(private readonly id: string) {}",
+        `  constructor(private readonly id: string) {
+    this.counts[id] = 0;
+  }`,
+      ],
+      [
+        `    for (const [node, count] of Object.entries(state)) {
+      this.counts[node] = Math.max(this.counts[node] ?? 0, count);`,
+        `    for (const [node, count] of Object.entries(this.counts)) {
+      this.counts[node] = Math.max(count, state[node] ?? 0);`,
+      ],
+    ],
   },
   missing_is_nan: {
     fails: "counts-all",
@@ -418,6 +486,22 @@ export class GCounter {`,
       [
         "this.counts[node] = Math.max(this.counts[node] ?? 0, count);",
         "counts[node] = Math.max(counts[node] ?? 0, count);",
+      ],
+    ],
+  },
+  other_names_are_nan: {
+    fails: "counts-all",
+    why: "Only the replica's own count starts at 0, so merging any other name gives NaN.",
+    edits: [
+      [
+        "  constructor(private readonly id: string) {}",
+        `  constructor(private readonly id: string) {
+    this.counts[id] = 0;
+  }`,
+      ],
+      [
+        "this.counts[node] = Math.max(this.counts[node] ?? 0, count);",
+        "this.counts[node] = Math.max(this.counts[node], count);",
       ],
     ],
   },
@@ -726,6 +810,12 @@ export type State = Record<string, number>;`,
       ],
     ],
   },
+  state_is_own_count: {
+    fails: "counts-all",
+    why:
+      "The state has only the replica's own count, so those of others are not saved or passed on.",
+    edits: [["return { ...this.counts };", "return { [this.id]: this.counts[this.id] ?? 0 };"]],
+  },
   state_sends_last_thousand: {
     fails: "merge-inflationary",
     why: "state() returns only the last 1,000 amounts of a list, so older clicks are lost.",
@@ -856,6 +946,14 @@ export type State = Record<string, number>;
       this.counts[node] = Math.max(this.counts[node] ?? 0, count);`,
       `    for (const node of Object.keys(this.counts)) {
       this.counts[node] = Math.max(this.counts[node], state[node] ?? 0);`,
+    ]],
+  },
+  value_is_largest_count: {
+    fails: "counts-all",
+    why: "The value is the largest count instead of the sum.",
+    edits: [[
+      "return Object.values(this.counts).reduce((sum, count) => sum + count, 0);",
+      "return Math.max(0, ...Object.values(this.counts));",
     ]],
   },
   value_is_own_count: {

@@ -501,6 +501,17 @@ export class LamportClock {`,
     return Object.assign(stamp, { time: this.time, node: this.node });`,
     ]],
   },
+  receive_copies_time: {
+    fails: "clock-condition",
+    why:
+      "A receipt gets the time in the message, even if the clock is ahead, and nothing is added.",
+    edits: [[
+      `    this.time = Math.max(this.time, stamp.time);
+    return this.tick();`,
+      `    this.time = stamp.time;
+    return { time: this.time, node: this.node };`,
+    ]],
+  },
   receive_ignores_message: {
     fails: "one-message",
     why: "It ignores the received timestamp.",
@@ -517,6 +528,14 @@ export class LamportClock {`,
       `    this.time = Math.max(this.time, stamp.time);
     return this.tick();`,
       "    return { time: Math.max(this.time, stamp.time) + 1, node: this.node };",
+    ]],
+  },
+  receive_takes_smaller: {
+    fails: "clock-condition",
+    why: "Receiving takes the smaller of the two times.",
+    edits: [[
+      "this.time = Math.max(this.time, stamp.time);",
+      "this.time = Math.min(this.time, stamp.time);",
     ]],
   },
   receive_takes_theirs: {

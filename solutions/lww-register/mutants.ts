@@ -171,6 +171,15 @@ export interface State {
       "  return String(one.value) > String(other.value);",
     ]],
   },
+  delete_trusts_the_clock: {
+    fails: "deletes",
+    why:
+      "A delete gets the time of the clock, so a slow clock never deletes a value from a fast one.",
+    edits: [[
+      "const time = Math.max(now, this.written.time + 1);",
+      "const time = value === undefined ? now : Math.max(now, this.written.time + 1);",
+    ]],
+  },
   delete_wins_ties_one_way: {
     fails: "converges",
     why: "A delete beats any write of the same time, so a tie depends on merge order.",
@@ -302,6 +311,27 @@ const MAX_SKEW_MS = 365 * 24 * 3_600_000;`,
     this.written = { ...this.written, time: this.written.time + 1 };`,
     ]],
   },
+  merge_keeps_old_time: {
+    fails: "later-wins",
+    why: "Merging takes the winning value and its writer, but not its time.",
+    edits: [[
+      "    if (state.time > time || (state.time === time && state.writer > writer)) this.written = state;",
+      `    if (state.time > time || (state.time === time && state.writer > writer)) {
+      this.written = { ...state, time };
+    }`,
+    ]],
+  },
+  merge_keeps_old_writer: {
+    fails: "converges",
+    why:
+      "Merging takes the winning value and its time, but not its writer, who decides the next tie.",
+    edits: [[
+      "    if (state.time > time || (state.time === time && state.writer > writer)) this.written = state;",
+      `    if (state.time > time || (state.time === time && state.writer > writer)) {
+      this.written = { ...state, writer };
+    }`,
+    ]],
+  },
   merge_takes_theirs: {
     fails: "merge-commutative",
     why: "The state that was merged last wins, however old it is.",
@@ -377,6 +407,14 @@ export interface State {`,
     this.written = { stamp: time + Number(this.id.slice(1)) / 1000, value };`,
       ],
     ],
+  },
+  name_decides_without_tie: {
+    fails: "later-wins",
+    why: "The larger name wins even if its write is earlier.",
+    edits: [[
+      "if (state.time > time || (state.time === time && state.writer > writer)) this.written = state;",
+      "if (state.time > time || state.writer > writer) this.written = state;",
+    ]],
   },
   no_clock_at_all: {
     fails: "later-wins",
@@ -507,6 +545,15 @@ export class LWWRegister {`,
     if (now <= this.written.time && this.written.writer === this.id) return;`,
     ]],
   },
+  set_trusts_the_clock: {
+    fails: "overwrites-what-was-seen",
+    why:
+      "Only a delete is later than the value that it replaces. Other writes get the time of the clock.",
+    edits: [[
+      "const time = Math.max(now, this.written.time + 1);",
+      "const time = value !== undefined ? now : Math.max(now, this.written.time + 1);",
+    ]],
+  },
   skips_own_repeat: {
     fails: "later-wins",
     why:
@@ -537,6 +584,12 @@ export class LWWRegister {`,
       `    if (now <= this.written.time) return;
     const time = now;`,
     ]],
+  },
+  state_has_own_name: {
+    fails: "converges",
+    why:
+      "The state names this replica as the writer, so a write that is passed on changes its rank in ties.",
+    edits: [["return this.written;", "return { ...this.written, writer: this.id };"]],
   },
   step_lost_in_rounding: {
     fails: "overwrites-what-was-seen",

@@ -23,6 +23,16 @@ export default {
       "if (!Number.isSafeInteger(quantity) || quantity < 0) {",
     ]],
   },
+  add_replaces_own_add: {
+    fails: "quantities-add-up",
+    why: "The tag is the replica and the article's name, so a second add there replaces the first.",
+    edits: [[
+      `    // Counted from what is known, so that a restart goes on where it was.
+    const mine = [...this.added.keys()].filter((tag) => tag.startsWith(\`\${this.id} \`)).length;
+    this.added.set(\`\${this.id} \${mine + 1}\`, { sku, quantity });`,
+      "    this.added.set(JSON.stringify([this.id, sku]), { sku, quantity });",
+    ]],
+  },
   adds_and_then_refuses: {
     fails: "refuses",
     why: "It adds the quantity before it checks it.",
@@ -79,6 +89,16 @@ export default {
       `    const theirs = new Set([...state.added.values()].map(({ sku }) => sku));
     for (const [tag, { sku }] of this.added) if (theirs.has(sku)) this.added.delete(tag);
     for (const [tag, added] of state.added) this.added.set(tag, added);`,
+    ]],
+  },
+  contents_ignore_tombstones: {
+    fails: "holds-alone",
+    why: "The contents include the adds that were removed.",
+    edits: [[
+      `    for (const [tag, { sku, quantity }] of this.added) {
+      if (!this.removed.has(tag)) contents.set(sku, (contents.get(sku) ?? 0) + quantity);`,
+      `    for (const { sku, quantity } of this.added.values()) {
+      contents.set(sku, (contents.get(sku) ?? 0) + quantity);`,
     ]],
   },
   context_forgets_removes: {
@@ -281,6 +301,19 @@ interface Added {
       "const key = `${typeof sku}${author}${sku}`;",
     ]],
   },
+  known_adds_stay_live: {
+    fails: "removes-what-was-seen",
+    why: "Merging skips an add that the replica already has, and so misses that it was removed.",
+    edits: [[
+      `    for (const [tag, added] of state.added) this.added.set(tag, added);
+    for (const tag of state.removed) this.removed.add(tag);`,
+      `    for (const [tag, added] of state.added) {
+      if (this.added.has(tag)) continue;
+      this.added.set(tag, added);
+      if (state.removed.has(tag)) this.removed.add(tag);
+    }`,
+    ]],
+  },
   larger_quantity: {
     fails: "quantities-add-up",
     why: "The quantity of an article is that of its largest add, instead of the sum.",
@@ -458,6 +491,44 @@ export class Cart {`,
       "this.adds = this.adds.filter((add) => add.sku != sku);",
     ]],
   },
+  merge_adds_quantities: {
+    fails: "merge-idempotent",
+    why: "Merging counts an add again although the replica already has its tag.",
+    edits: [[
+      "    for (const [tag, added] of state.added) this.added.set(tag, added);",
+      `    for (const [tag, { sku, quantity }] of state.added) {
+      this.added.set(tag, { sku, quantity: quantity + (this.added.get(tag)?.quantity ?? 0) });
+    }`,
+    ]],
+  },
+  merge_replaces_adds: {
+    fails: "keeps-adds",
+    why: "Merging replaces the adds with the other replica's.",
+    edits: [[
+      "  merge(state: State): void {",
+      `  merge(state: State): void {
+    this.added.clear();`,
+    ]],
+  },
+  merge_replaces_tombstones: {
+    fails: "removes-what-was-seen",
+    why:
+      "Merging replaces the removed tags with the other replica's, so an old state undoes a remove.",
+    edits: [[
+      "    for (const [tag, added] of state.added) this.added.set(tag, added);",
+      `    for (const [tag, added] of state.added) this.added.set(tag, added);
+    this.removed.clear();`,
+    ]],
+  },
+  merge_revives_adds: {
+    fails: "removes-what-was-seen",
+    why: "Merging takes over whether each add is removed, so an old state undoes a remove.",
+    edits: [[
+      "    for (const [tag, added] of state.added) this.added.set(tag, added);",
+      `    for (const [tag, added] of state.added) this.added.set(tag, added);
+    for (const tag of state.added.keys()) this.removed.delete(tag);`,
+    ]],
+  },
   merges_versions_first: {
     fails: "quantities-add-up",
     why:
@@ -615,6 +686,20 @@ export interface State {
       if (!this.removed.has(tag)) contents.set(name, (contents.get(name) ?? 0) + quantity);`,
     ]],
   },
+  numbers_become_text: {
+    fails: "names-apart",
+    why: `Adds and removes convert names to text, so 1 and "1" become one article.`,
+    edits: [
+      [
+        "this.added.set(`${this.id} ${mine + 1}`, { sku, quantity });",
+        "this.added.set(`${this.id} ${mine + 1}`, { sku: String(sku), quantity });",
+      ],
+      [
+        "if (added.sku === sku) this.removed.add(tag);",
+        "if (added.sku === String(sku)) this.removed.add(tag);",
+      ],
+    ],
+  },
   numbers_begin_anew: {
     fails: "survives-restart",
     why:
@@ -693,6 +778,18 @@ export class Cart {`,
       `      if (!this.removed.has(tag)) {
         contents.set(sku, (contents.get(sku) ?? 0) + Math.min(quantity, 1));
       }`,
+    ]],
+  },
+  one_list_of_adds_for_all: {
+    fails: "nothing-shared",
+    why: "The adds are a variable of the module, so all replicas in a process share them.",
+    edits: [[
+      `export class Cart {
+  private readonly added = new Map<string, Added>();`,
+      `const allAdded = new Map<string, Added>();
+
+export class Cart {
+  private readonly added = allAdded;`,
     ]],
   },
   quantities_as_text: {
@@ -918,6 +1015,18 @@ function keepLarger(mine: Map<string, number>, theirs: Map<string, number>): voi
       ],
     ],
   },
+  remove_empties_cart: {
+    fails: "holds-alone",
+    why: "A remove removes the adds of all articles.",
+    edits: [[
+      `  remove(sku: Sku): void {
+    for (const [tag, added] of this.added) {
+      if (added.sku === sku) this.removed.add(tag);
+    }`,
+      `  remove(_sku: Sku): void {
+    for (const tag of this.added.keys()) this.removed.add(tag);`,
+    ]],
+  },
   remove_mark_in_32_bits: {
     fails: "removes-what-was-seen",
     why:
@@ -1108,6 +1217,17 @@ function keepLarger(mine: Map<string, number>, theirs: Map<string, number>): voi
     this.added.set(tag, { sku, quantity: before + quantity });`,
     ]],
   },
+  tag_is_the_name: {
+    fails: "quantities-add-up",
+    why:
+      "The tag is the article's name, so a second add replaces the first, and a remove is final.",
+    edits: [[
+      `    // Counted from what is known, so that a restart goes on where it was.
+    const mine = [...this.added.keys()].filter((tag) => tag.startsWith(\`\${this.id} \`)).length;
+    this.added.set(\`\${this.id} \${mine + 1}\`, { sku, quantity });`,
+      "    this.added.set(JSON.stringify(sku), { sku, quantity });",
+    ]],
+  },
   tag_is_the_replica: {
     fails: "holds-alone",
     why: "Each replica has a single tag, so a second add overwrites the first.",
@@ -1163,6 +1283,25 @@ function keepLarger(mine: Map<string, number>, theirs: Map<string, number>): voi
     const mine = [...this.added.keys()].filter((tag) => tag.startsWith(\`\${this.id} \`)).length;
     this.added.set(\`\${this.id} \${mine + 1}\`, { sku, quantity });`,
         "    this.added.set(String(Math.floor(this.random() * 64)), { sku, quantity });",
+      ],
+    ],
+  },
+  tombstone_is_the_name: {
+    fails: "takes-it-again",
+    why: "A remove of an article in the cart records its name, which also hides all later adds.",
+    edits: [
+      [
+        `    for (const [tag, added] of this.added) {
+      if (added.sku === sku) this.removed.add(tag);
+    }`,
+        "    if (this.contents().has(sku)) this.removed.add(JSON.stringify(sku));",
+      ],
+      [
+        `    for (const [tag, { sku, quantity }] of this.added) {
+      if (!this.removed.has(tag)) contents.set(sku, (contents.get(sku) ?? 0) + quantity);`,
+        `    for (const { sku, quantity } of this.added.values()) {
+      if (this.removed.has(JSON.stringify(sku))) continue;
+      contents.set(sku, (contents.get(sku) ?? 0) + quantity);`,
       ],
     ],
   },

@@ -47,6 +47,15 @@ export default {
       ],
     ],
   },
+  decrement_replaces_count: {
+    fails: "counts-all",
+    why: "A decrement replaces the replica's earlier decrements instead of adding to them.",
+    edits: [[
+      "    add(this.down, this.id, amount);",
+      `    add(this.down, this.id, amount);
+    this.down[this.id] = amount;`,
+    ]],
+  },
   decrements_adopted: {
     fails: "nothing-shared",
     why:
@@ -63,6 +72,18 @@ export default {
     if (Object.keys(this.down).length === 0) this.down = state.down;`,
       ],
     ],
+  },
+  decrements_negated_twice: {
+    fails: "counts-alone",
+    why: "Decrements are stored as negative numbers, and the value subtracts them again.",
+    edits: [[
+      `  decrement(amount: number): void {
+    add(this.down, this.id, amount);`,
+      `  decrement(amount: number): void {
+    const before = this.down[this.id] ?? 0;
+    add(this.down, this.id, amount);
+    this.down[this.id] = before - amount;`,
+    ]],
   },
   decrements_not_merged: {
     fails: "counts-all",
@@ -190,6 +211,14 @@ export default {
     for (const node of Object.keys(this.down).slice(32)) delete this.down[node];`,
     ]],
   },
+  merge_adds: {
+    fails: "merge-idempotent",
+    why: "Merging adds the counts, so a state that arrives twice counts twice.",
+    edits: [[
+      "mine[node] = Math.max(mine[node] ?? 0, count);",
+      "mine[node] = (mine[node] ?? 0) + count;",
+    ]],
+  },
   merge_adds_decrements: {
     fails: "merge-idempotent",
     why: "Merging adds the decrements, so a state that arrives twice subtracts them twice.",
@@ -200,6 +229,21 @@ export default {
     }`,
     ]],
   },
+  merge_takes_fewer_decrements: {
+    fails: "counts-all",
+    why: "Merging keeps the smaller count of decrements, which is 0 for a new name.",
+    edits: [[
+      "    keepLarger(this.down, state.down);",
+      `    for (const node of Object.keys({ ...state.up, ...state.down })) {
+      this.down[node] = Math.min(this.down[node] ?? 0, state.down[node] ?? 0);
+    }`,
+    ]],
+  },
+  merge_takes_theirs: {
+    fails: "counts-all",
+    why: "Merging takes the counts that arrived last, so an old state undoes later updates.",
+    edits: [["mine[node] = Math.max(mine[node] ?? 0, count);", "mine[node] = count;"]],
+  },
   merged_decrements_wrap: {
     fails: "counts-all",
     why: "Merged decrements are cut to 32 bits.",
@@ -207,6 +251,14 @@ export default {
       "    keepLarger(this.down, state.down);",
       `    const down = Object.entries(state.down).map(([node, count]) => [node, count >>> 0] as const);
     keepLarger(this.down, Object.fromEntries(down));`,
+    ]],
+  },
+  missing_is_nan: {
+    fails: "counts-all",
+    why: "The count of an unknown replica is undefined, so merging it gives NaN.",
+    edits: [[
+      "mine[node] = Math.max(mine[node] ?? 0, count);",
+      "mine[node] = Math.max(mine[node], count);",
     ]],
   },
   name_and_number_glued: {
@@ -366,6 +418,16 @@ export class PNCounter {`,
     edits: [[
       "add(this.down, this.id, amount);",
       "this.down[this.id] = (this.down[this.id] ?? 0) + amount;",
+    ]],
+  },
+  own_counts_not_merged: {
+    fails: "survives-restart",
+    why: "Merging skips the replica's own counts, so they start at 0 again after a crash.",
+    edits: [[
+      `    keepLarger(this.up, state.up);
+    keepLarger(this.down, state.down);`,
+      `    keepLarger(this.up, { ...state.up, [this.id]: 0 });
+    keepLarger(this.down, { ...state.down, [this.id]: 0 });`,
     ]],
   },
   own_decrements_not_merged: {
@@ -606,6 +668,40 @@ function keepLarger(mine: Counts, theirs: Counts): void {
       ],
       ["turnover: turnover + BigInt(amount),", "turnover: turnover + amount,"],
     ],
+  },
+  unknown_nodes_dropped: {
+    fails: "counts-all",
+    why: "Merging updates only the replicas that this one already knows, and ignores all others.",
+    edits: [
+      [
+        "  constructor(private readonly id: string) {}",
+        `  constructor(private readonly id: string) {
+    this.up[id] = this.down[id] = 0;
+  }`,
+      ],
+      [
+        "mine[node] = Math.max(mine[node] ?? 0, count);",
+        "if (node in mine) mine[node] = Math.max(mine[node], count);",
+      ],
+    ],
+  },
+  value_adds_decrements: {
+    fails: "counts-alone",
+    why: "The value adds the decrements instead of subtracting them.",
+    edits: [["return sum(this.up) - sum(this.down);", "return sum(this.up) + sum(this.down);"]],
+  },
+  value_has_wrong_sign: {
+    fails: "counts-alone",
+    why: "The value is the decrements minus the increments.",
+    edits: [["return sum(this.up) - sum(this.down);", "return sum(this.down) - sum(this.up);"]],
+  },
+  value_is_own_count: {
+    fails: "counts-all",
+    why: "The value contains only the updates at this replica.",
+    edits: [[
+      "return sum(this.up) - sum(this.down);",
+      "return (this.up[this.id] ?? 0) - (this.down[this.id] ?? 0);",
+    ]],
   },
   value_is_remembered: {
     fails: "counts-all",

@@ -47,6 +47,15 @@ export default {
   const isBehind = total(one) < total(other);`,
     ]],
   },
+  concurrent_is_after: {
+    fails: "concurrent",
+    why: `If each clock is ahead in some count, it returns "after" instead of "concurrent".`,
+    edits: [[
+      `  if (isAhead && isBehind) return "concurrent";
+`,
+      "",
+    ]],
+  },
   concurrent_is_before: {
     fails: "concurrent",
     why: `If each clock is ahead in some count, it returns "before" instead of "concurrent".`,
@@ -54,6 +63,14 @@ export default {
       `  if (isAhead && isBehind) return "concurrent";
   if (isAhead) return "after";`,
       `  if (isAhead && !isBehind) return "after";`,
+    ]],
+  },
+  concurrent_is_equal: {
+    fails: "concurrent",
+    why: `If each clock is ahead in some count, it returns "equal" instead of "concurrent".`,
+    edits: [[
+      `if (isAhead && isBehind) return "concurrent";`,
+      `if (isAhead && isBehind) return "equal";`,
     ]],
   },
   count_kept_in_sixteen_bits: {
@@ -95,6 +112,17 @@ function byRank([oneNode, oneCount]: Row, [otherNode, otherCount]: Row): number 
     why: "The counts have 16 bits.",
     edits: [["(clock[node] ?? 0) + 1 }", "((clock[node] ?? 0) + 1) & 0xffff }"]],
   },
+  equal_counts_conflict: {
+    fails: "irreflexive",
+    why:
+      "An equal count makes two clocks concurrent, since it uses >= and <= where it needs > and <.",
+    edits: [[
+      `    if (difference > 0) isAhead = true;
+    if (difference < 0) isBehind = true;`,
+      `    if (difference >= 0) isAhead = true;
+    if (difference <= 0) isBehind = true;`,
+    ]],
+  },
   longer_name_resets_shorter: {
     fails: "happens-before",
     why: "An increment clears the counts on its path, so an event at n11 erases those of n1.",
@@ -102,6 +130,45 @@ function byRank([oneNode, oneCount]: Row, [otherNode, otherCount]: Row): number 
     edits: [[
       "return { count: clock.count, branches: { ...clock.branches, [node[0]]: branch } };",
       "return { ...create(), branches: { ...clock.branches, [node[0]]: branch } };",
+    ]],
+  },
+  merge_their_keys_only: {
+    fails: "merge-covers",
+    why: "Merging ignores names that are missing in the second clock.",
+    edits: [
+      [
+        "const merged: Record<NodeId, number> = { ...one };",
+        "const merged: Record<NodeId, number> = {};",
+      ],
+      [
+        "merged[node] = Math.max(merged[node] ?? 0, count);",
+        "merged[node] = Math.max(one[node] ?? 0, count);",
+      ],
+    ],
+  },
+  one_count_is_enough: {
+    fails: "concurrent",
+    why: "A clock counts as not larger as soon as one of its counts is, instead of all of them.",
+    edits: [[
+      `  let isAhead = false;
+  let isBehind = false;
+  for (const node of new Set([...Object.keys(one), ...Object.keys(other)])) {
+    const difference = (one[node] ?? 0) - (other[node] ?? 0);
+    if (difference > 0) isAhead = true;
+    if (difference < 0) isBehind = true;
+  }`,
+      `  const isCovered = (clock: Clock, by: Clock) =>
+    Object.entries(clock).some(([node, count]) => count <= (by[node] ?? 0));
+  const isAhead = !isCovered(one, other);
+  const isBehind = !isCovered(other, one);`,
+    ]],
+  },
+  other_keys_only: {
+    fails: "concurrent",
+    why: "It compares only the names in the second clock.",
+    edits: [[
+      "for (const node of new Set([...Object.keys(one), ...Object.keys(other)])) {",
+      "for (const node of Object.keys(other)) {",
     ]],
   },
   pair_counts_wrap_around: {

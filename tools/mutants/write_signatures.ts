@@ -43,7 +43,8 @@ async function computeSignatures(
   const failures = await pool.run(programs.map((program) => ({ ...program, walkCount })))
     .finally(pool.close);
   return {
-    scripts: listScripts(suite, { walkCount }).map(({ name }) => name),
+    scripts: (suite.probes ?? listScripts(suite, { walkCount })).map(({ name }) => name),
+    areProbes: suite.probes !== undefined,
     byMutant: new Map(programs.map(({ kind, path }, index) => [
       kind === "starter" ? "(starter)" : path.split(": ")[1],
       failures[index],

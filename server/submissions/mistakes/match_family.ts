@@ -28,6 +28,10 @@ export function matchFamily(
   const [best, ...others] = rankMutants(catalog, failures);
   if (best?.family === undefined || best.similarity < SIMILARITY_MIN) return undefined;
   const rival = others.find(({ family }) => family !== best.family);
+  // Answers to probes do not depend on the design, so a single different one means another mistake.
+  if (catalog.signatures.areProbes) {
+    return best.similarity === 1 && rival?.similarity !== 1 ? best : undefined;
+  }
   return best.similarity - (rival?.similarity ?? 0) >= LEAD_MIN ? best : undefined;
 }
 

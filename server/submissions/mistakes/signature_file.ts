@@ -7,6 +7,8 @@ import type { ScriptFailure } from "@/sandbox/protocol.ts";
 export interface Signatures {
   /** Names of the scripts that were run. */
   readonly scripts: readonly string[];
+  /** True if these are the suite's probes. A failure's check is then the program's wrong answer. */
+  readonly areProbes?: boolean;
   readonly byMutant: ReadonlyMap<string, readonly ScriptFailure[]>;
 }
 
@@ -25,7 +27,7 @@ export function formatRefreshCommand(slug: string): string {
 /** Lists the scripts with their keys, and then each mutant's failed checks with these keys. */
 export async function formatSignatures(
   slug: string,
-  { scripts, byMutant }: Signatures,
+  { scripts, areProbes, byMutant }: Signatures,
 ): Promise<string> {
   const keys = new Map<string, string>();
   for (const script of scripts) {
@@ -36,7 +38,8 @@ export async function formatSignatures(
     keys.set(script, digits.slice(0, length));
   }
   const lines = [HIDDEN_LINE, `// Written by: ${formatRefreshCommand(slug)}`];
-  for (const [script, key] of keys) lines.push(`script ${key} ${script}`);
+  const kind = areProbes ? "probe" : "script";
+  for (const [script, key] of keys) lines.push(`${kind} ${key} ${script}`);
   for (const [mutant, failures] of byMutant) {
     lines.push(`mutant ${mutant}`);
     for (const [check, ofCheck] of Map.groupBy(failures, ({ check }) => check)) {
@@ -52,11 +55,11 @@ export function parseSignatures(text: string): Signatures {
   let failures: ScriptFailure[] = [];
   for (const line of text.split(/\r?\n/)) {
     const [kind, name, ...words] = line.replace(/^ {2}/, "check ").split(" ");
-    if (kind === "script") scripts.set(name, words.join(" "));
+    if (kind === "script" || kind === "probe") scripts.set(name, words.join(" "));
     if (kind === "mutant") byMutant.set(name, failures = []);
     if (kind === "check") {
       failures.push(...words.map((key) => ({ script: scripts.get(key) ?? key, check: name })));
     }
   }
-  return { scripts: [...scripts.values()], byMutant };
+  return { scripts: [...scripts.values()], areProbes: /^probe /m.test(text), byMutant };
 }

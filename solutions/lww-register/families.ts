@@ -1,0 +1,87 @@
+// hidden: truthlab-hidden-7f3a
+import type { Families } from "@/lib/families.ts";
+
+export default {
+  trusts_clock: {
+    does: "trusts its clock, even when the value that it replaces has a later timestamp",
+    mutants: [
+      "trusts_the_clock",
+      "set_trusts_the_clock",
+      "delete_trusts_the_clock",
+      "after_own_writes_only",
+      "clock_lost_in_a_crash",
+    ],
+  },
+  same_timestamp: {
+    does: "can give a write the same timestamp as the value that it replaces",
+    mutants: ["not_after_but_at"],
+  },
+  drops_write: {
+    does: "ignores a local write unless its clock is ahead of the stored timestamp",
+    mutants: ["stale_write_dropped"],
+  },
+  ignores_clock: {
+    does: "counts writes and ignores the clock, so the later of two concurrent writes can lose",
+    mutants: ["no_clock_at_all"],
+  },
+  ties: {
+    does: "does not break ties between equal timestamps the same way at every replica",
+    mutants: [
+      "tie_keeps_mine",
+      "tie_takes_theirs",
+      "tie_by_own_name",
+      "fields_merged_apart",
+      "merger_signs",
+      "merge_keeps_old_writer",
+      "state_has_own_name",
+    ],
+  },
+  name_beats_time: {
+    does: "lets the writer's name decide even when the timestamps differ",
+    mutants: ["name_before_time", "name_decides_without_tie"],
+  },
+  merge_overwrites: {
+    does: "takes every state that it merges, even an older one",
+    mutants: ["merge_takes_theirs"],
+  },
+  earlier_wins: {
+    does: "keeps the earlier write when it merges",
+    mutants: ["first_writer_wins"],
+  },
+  compares_values: {
+    does: "compares the values instead of the timestamps when it merges",
+    mutants: ["larger_value_wins"],
+  },
+  keeps_old_timestamp: {
+    does: "takes the winning value when it merges, but not its timestamp",
+    mutants: ["merge_keeps_old_time"],
+  },
+  compares_as_text: {
+    does: 'compares timestamps as text, where "9" is larger than "10"',
+    mutants: ["times_as_text"],
+  },
+  delete_without_timestamp: {
+    does: "does not give a delete a new timestamp",
+    mutants: ["delete_without_time", "delete_keeps_old_time"],
+  },
+  merge_loses_deletes: {
+    does: "lets an older value beat a delete when it merges",
+    mutants: ["deletes_are_not_merged", "values_beat_deletes"],
+  },
+  delete_is_final: {
+    does: "ignores all writes after a delete",
+    mutants: ["deletes_are_for_ever"],
+  },
+  empty_string: {
+    does: "treats the empty string as no value",
+    mutants: ["empty_text_is_nothing"],
+  },
+  shared_variable: {
+    does: "keeps its data in a variable that all replicas in the program share",
+    mutants: ["one_register_for_all"],
+  },
+  shares_state: {
+    does: "shares data with a state that it merges or returns, instead of copying it",
+    mutants: ["writes_into_what_it_was_given"],
+  },
+} satisfies Families;
