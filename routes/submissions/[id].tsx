@@ -10,6 +10,8 @@ import { readExerciseIn } from "@/server/submissions/read_exercise_in.ts";
 import { seesPoints } from "@/server/submissions/sees_points.ts";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
+import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
+import { UncountedNotes } from "@/server/classes/grades/UncountedNotes.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -22,7 +24,11 @@ export const handler = define.handlers({
     const { title = submission.slug, checkHints } = exercise === undefined
       ? {}
       : await readExerciseIn(exercise, submission.language);
+    const uncounted = ctx.state.learner
+      ? await listUncountedSubmissions(db, ctx.state.learner.id, submission.slug)
+      : [];
     return page({
+      uncounted: uncounted.filter(({ id }) => id === submission.id),
       submission,
       comments,
       past,
@@ -34,7 +40,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>((
-  { data: { submission, comments, past, title, checkHints, showsPoints } },
+  { data: { submission, comments, past, title, checkHints, showsPoints, uncounted } },
 ) => (
   <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
     <Breadcrumbs
@@ -43,6 +49,7 @@ export default define.page<typeof handler>((
         { href: `/exercises/${submission.slug}`, label: title },
       ]}
     />
+    <UncountedNotes notes={uncounted} />
     <SubmissionReport
       submission={submission}
       title={title}

@@ -23,7 +23,14 @@ import { validateCounterexample } from "@/server/submissions/grader/validate_cou
  */
 export type ArchiveLine =
   | CohortLine
-  | { readonly kind: "exercise"; slug: string; opensAt: string | null; dueAt: string | null }
+  | {
+    readonly kind: "exercise";
+    slug: string;
+    opensAt: string | null;
+    dueAt: string | null;
+    /** Time since which it was closed. Missing if all submissions in the archive count. */
+    closedSince?: string | null;
+  }
   | MemberLine
   | RosterLine
   | SubmissionLine
@@ -56,6 +63,8 @@ export interface CohortLine {
   readonly latePercentBefore?: number | null;
   /** The only language that the cohort accepts. Missing if it accepts all. */
   readonly languages?: LanguageName;
+  /** Time at which `languages` was set. Missing if all submissions in the archive count. */
+  readonly languagesSince?: string | null;
 }
 
 export interface MemberLine {
@@ -96,6 +105,8 @@ export interface SubmissionLine {
   readonly slug: string;
   /** Missing for TypeScript. */
   readonly language?: LanguageName;
+  /** Languages that the exercise lacked. Missing if there were none, or it makes no difference. */
+  readonly missingLanguages?: readonly LanguageName[];
   readonly source: string;
   readonly createdAt: string;
   readonly verdict: ArchivedVerdict & {
@@ -303,15 +314,17 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
     lateRefusedSince: nullableSchema(TIME_SCHEMA),
     latePercentBefore: nullableSchema(SCORE_SCHEMA),
     languages: LANGUAGE_SCHEMA,
+    languagesSince: nullableSchema(TIME_SCHEMA),
   },
+  exercise: { closedSince: nullableSchema(TIME_SCHEMA) },
   member: { email: nullableSchema(EMAIL_SCHEMA) },
   place: {
     id: ID_SCHEMA,
     studentNumber: nullableSchema(textSchema(200)),
     separatedMembers: listSchema(ID_SCHEMA, 1_000),
   },
-  submission: { language: LANGUAGE_SCHEMA },
   override: { entry: ID_SCHEMA },
+  submission: { language: LANGUAGE_SCHEMA, missingLanguages: listSchema(LANGUAGE_SCHEMA, 20) },
   extension: { entry: nullableSchema(ID_SCHEMA) },
 };
 

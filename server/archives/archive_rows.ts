@@ -69,7 +69,14 @@ export class ArchiveRows {
     switch (line.kind) {
       case "exercise": {
         const { slug, opensAt: opens_at, dueAt: due_at } = line;
-        return this.#addRow("cohort_exercises", { cohort_id, slug, opens_at, due_at });
+        const closed_since = line.closedSince ?? new Date().toISOString();
+        return this.#addRow("cohort_exercises", {
+          cohort_id,
+          slug,
+          opens_at,
+          due_at,
+          closed_since,
+        });
       }
       case "member":
         return this.#addMember(line);
@@ -203,6 +210,7 @@ export class ArchiveRows {
       id,
       ...origin,
       language,
+      missing_languages: line.missingLanguages ? JSON.stringify(line.missingLanguages) : null,
       source,
       state: "done",
       turn: 0,

@@ -61,6 +61,7 @@ export function beginImport(
         hidden_names: line.hiddenNames,
         solutions_open: line.solutionsOpen,
         languages: line.languages ?? "all",
+        languages_since: line.languagesSince ?? now,
         late_refused_since: line.lateRefusedSince ?? null,
         late_percent_before: line.latePercentBefore ?? null,
         import_key: key,

@@ -10,6 +10,7 @@ import {
   COHORT_ARCHIVE_VERSION,
   type SubmissionLine,
 } from "./archive_line.ts";
+import { listUncountedWork } from "@/server/classes/grades/uncounted_submissions.ts";
 
 /** Maximum number of submissions in memory at the same time. */
 const SUBMISSIONS_PER_PAGE = 25;
@@ -41,6 +42,8 @@ async function* encodeLines(
 
 async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<ArchiveLine> {
   const { id } = cohort;
+  // The times since when rules hold matter only if a submission breaks one.
+  const datesRules = (await listUncountedWork(db, id)).length > 0;
   yield {
     kind: "cohort",
     format: COHORT_ARCHIVE_FORMAT,
@@ -56,9 +59,11 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
     latePercentBefore: cohort.late_percent_before,
     // Older sites reject fields that they do not know, so defaults are left out.
     ...cohort.languages !== "all" && { languages: cohort.languages },
+    ...datesRules && { languagesSince: cohort.languages_since },
   };
   const { exercises, members, entries, grades, checkoffs, extensions } = await readPeople(db, id);
-  yield* [...exercises, ...members, ...entries];
+  yield* exercises.map(({ closedSince, ...line }) => datesRules ? { ...line, closedSince } : line);
+  yield* [...members, ...entries];
   // Query submissions member by member, since that uses an index.
   for (const member of members) {
     for (let lastId = "";;) {
@@ -67,7 +72,9 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
         learnerId: member.id,
         afterId: lastId,
       });
-      yield* page;
+      yield* page.map(({ missingLanguages, ...line }) =>
+        datesRules && missingLanguages ? { ...line, missingLanguages } : line
+      );
       if (page.length < SUBMISSIONS_PER_PAGE) break;
       lastId = page.at(-1)!.id;
     }
@@ -122,13 +129,13 @@ function keepIfIn(ids: ReadonlySet<string>, id: string | null): string | null {
   return id !== null && ids.has(id) ? id : null;
 }
 
-async function listExercises(db: Database, cohortId: string): Promise<ArchiveLine[]> {
+async function listExercises(db: Database, cohortId: string) {
   const rows = await db.selectFrom("cohort_exercises")
     .where("cohort_id", "=", cohortId)
     .orderBy("slug")
-    .select(["slug", "opens_at as opensAt", "due_at as dueAt"])
+    .select(["slug", "opens_at as opensAt", "due_at as dueAt", "closed_since as closedSince"])
     .execute();
-  return rows.map((row) => ({ kind: "exercise", ...row }));
+  return rows.map((row) => ({ kind: "exercise" as const, ...row }));
 }
 
 async function listMemberships(db: Database, cohortId: string) {
@@ -216,6 +223,7 @@ async function listSubmissions(
       ...["submissions.id", "submissions.learner_id as member", "submissions.slug"] as const,
       ...[
         "submissions.language",
+        "submissions.missing_languages as missing",
         "submissions.source",
         "submissions.created_at as createdAt",
       ] as const,
@@ -225,12 +233,15 @@ async function listSubmissions(
     ])
     .execute();
   const parts = await readSubmissionParts(db, rows.map(({ id }) => id));
-  return rows.map(({ id, member, slug, language, source, createdAt, judgedAt, ...verdict }) => ({
+  return rows.map((
+    { id, member, slug, language, missing, source, createdAt, judgedAt, ...verdict },
+  ) => ({
     kind: "submission",
     id,
     member,
     slug,
     ...language !== DEFAULT_LANGUAGE.name && { language },
+    ...missing !== null && { missingLanguages: JSON.parse(missing) },
     source,
     createdAt,
     verdict: { ...verdict, createdAt: judgedAt, failures: parts.failures.get(id) ?? [] },

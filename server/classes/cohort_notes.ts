@@ -4,6 +4,10 @@ import { type CohortRule, listCohortRules, listLateScores } from "./cohort_rules
 import type { Database } from "@/server/db/schema.ts";
 import { listActiveManualGrades } from "./grades/manual_grades.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
+import {
+  listUncountedSubmissions,
+  type UncountedSubmission,
+} from "./grades/uncounted_submissions.ts";
 
 /**
  * Describes when an exercise opens and is due in each of the learner's cohorts, and how late work
@@ -20,9 +24,11 @@ export async function readCohortNotes(
     listLateScores(db, learnerId, slug),
     listCheckoffs(db, { learner_id: learnerId, slug }),
   ]);
+  const uncounted = rules.length === 0 ? [] : await listUncountedSubmissions(db, learnerId, slug);
   const notes = rules.map((rule) => ({
     cohort: rule.cohortName,
     sentences: describeTimes(rule).concat(describeLateScore(lateScores.get(rule.cohortId)))
+      .concat(describeUncounted(uncounted.filter(({ cohortId }) => cohortId === rule.cohortId)))
       .concat(describeCheckoff(checkoffs.find((each) => each.cohort_id === rule.cohortId))),
   }));
   return {
@@ -63,4 +69,12 @@ function describeCheckoff(checkoff: StoredCheckoff | undefined): string[] {
 
 function describeLateScore(score: number | undefined): string[] {
   return score === undefined ? [] : [`Your best submission was late, and counts ${score} of 100.`];
+}
+
+function describeUncounted(submissions: readonly UncountedSubmission[]): string[] {
+  return [...Map.groupBy(submissions, ({ reason }) => reason)].map(([reason, { length }]) =>
+    length === 1
+      ? `One of your submissions does not count. It ${reason}.`
+      : `${length} of your submissions do not count. Each ${reason}.`
+  );
 }

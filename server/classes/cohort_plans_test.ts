@@ -14,6 +14,11 @@ import {
   selectStaleSubmissions,
 } from "@/server/submissions/regrades/stale_verdicts.ts";
 import { findPassingSubmissionId } from "./checkoffs/checkoffs.ts";
+import {
+  listUncountedPasses,
+  listUncountedSubmissions,
+  listUncountedWork,
+} from "./grades/uncounted_submissions.ts";
 import { listCheckoffStudents } from "./checkoffs/students.ts";
 import { isInCohortOfStaff } from "./cohort_staff.ts";
 import { findCohort } from "./cohorts.ts";
@@ -146,6 +151,9 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
     findPassingSubmissionId(db, { cohort_id: cohort, learner_id: learner, slug }),
   "a learner's hints": (db) => listOpenedHints(db, learner, slug),
   "a learner's progress": (db) => listExerciseProgress(db, learner),
+  "submissions that do not count": (db) => listUncountedSubmissions(db, learner, slug),
+  "passes that do not count": (db) => listUncountedPasses(db, learner, [slug]),
+  "members whose work does not count": (db) => listUncountedWork(db, cohort, [slug]),
   "a verdict's standing": (db) => refreshStandings(db, { learnerId: learner, slug }),
   "the newest submissions": (db) => listNewestSubmissions(db, { limit: 20, before: "s120000" }),
   "the newest submissions in an instructor's classes": (db) =>

@@ -1,5 +1,6 @@
 import type { Selectable } from "kysely";
 import { newId } from "@/lib/new_id.ts";
+import { findClosedSince } from "./due_times/closed_since.ts";
 import { keepClockTime } from "./due_times/zoned_time.ts";
 import type {
   CohortExerciseTable,
@@ -17,7 +18,7 @@ import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { IS_STAFF_MEMBER } from "./roster/staff_members.ts";
 import { createJoinCode } from "./roster/join_code.ts";
 import { type CohortChangeOptions, runCohortChange } from "./run_cohort_change.ts";
-import { refreshLateStandings } from "./grades/standings.ts";
+import { refreshAfterRuleChange, refreshLateStandings } from "./grades/standings.ts";
 
 /** Settings of a cohort that instructors can change. */
 export interface CohortSettings {
@@ -52,13 +53,14 @@ export async function storeCohort(
   settings: CohortSettings,
   creation: { readonly actorId: string; readonly slugs: readonly string[] },
 ): Promise<string> {
-  const id = newId();
+  const [id, now] = [newId(), new Date().toISOString()];
   await transaction.insertInto("cohorts")
     .values({
       id,
       ...toCohortColumns(settings),
       join_code: createJoinCode(),
-      created_at: new Date().toISOString(),
+      created_at: now,
+      languages_since: now,
       archived_at: null,
     })
     .execute();
@@ -99,16 +101,19 @@ export async function changeCohort(
       .executeTakeFirstOrThrow();
     const oldTimes = await listCohortExercises(transaction, id);
     const columns = toCohortColumns(settings);
-    await transaction.updateTable("cohorts")
-      .set({ ...columns, ...previousLateRuleColumns(previousCohort, settings, nowMs) })
-      .where("id", "=", id)
-      .execute();
-    if (settings.timeZone !== previousCohort.time_zone) {
-      await keepLocalTimes(transaction, id, {
-        from: previousCohort.time_zone,
-        to: settings.timeZone,
-      });
-    }
+    const now = new Date(nowMs).toISOString();
+    const hasNewLanguages = columns.languages !== previousCohort.languages;
+    const hasNewZone = settings.timeZone !== previousCohort.time_zone;
+    const slugs = hasNewLanguages ? undefined : listSlugsWithOpening(hasNewZone ? oldTimes : []);
+    await refreshAfterRuleChange(transaction, { cohortId: id, slugs }, async () => {
+      await transaction.updateTable("cohorts")
+        .set({ ...columns, ...previousLateRuleColumns(previousCohort, settings, nowMs) })
+        .$if(hasNewLanguages, (query) => query.set({ languages_since: now }))
+        .where("id", "=", id)
+        .execute();
+      const zones = { from: previousCohort.time_zone, to: settings.timeZone };
+      if (hasNewZone) await keepLocalTimes(transaction, id, zones, now);
+    });
     const detail = Object.fromEntries(
       Object.entries(columns)
         .filter(([name, value]) => previousCohort[name as keyof CohortTable] !== value)
@@ -142,6 +147,7 @@ async function keepLocalTimes(
   db: Database,
   cohortId: string,
   zones: { readonly from: string; readonly to: string },
+  now: string,
 ): Promise<void> {
   const keepLocalTime = (iso: string | null) => iso === null ? null : keepClockTime(iso, zones);
   const fixedTimes = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
@@ -152,13 +158,30 @@ async function keepLocalTimes(
         .where("id", "in", ids).execute();
     }
   }
-  for (const { slug, opens_at, due_at } of await listCohortExercises(db, cohortId)) {
-    await db.updateTable("cohort_exercises")
-      .set({ opens_at: keepLocalTime(opens_at), due_at: keepLocalTime(due_at) })
-      .where("cohort_id", "=", cohortId)
-      .where("slug", "=", slug)
-      .execute();
+  for (const exercise of await listCohortExercises(db, cohortId)) {
+    const [opens_at, due_at] = [exercise.opens_at, exercise.due_at].map(keepLocalTime);
+    await storeExercise(db, { ...exercise, opens_at, due_at }, now);
   }
+}
+
+/** Adds an exercise to a cohort, or changes its times. */
+async function storeExercise(db: Database, exercise: CohortExercise, now: string): Promise<void> {
+  const { cohort_id, slug, opens_at, due_at } = exercise;
+  const before = await db.selectFrom("cohort_exercises")
+    .where("cohort_id", "=", cohort_id)
+    .where("slug", "=", slug)
+    .select(["opens_at", "closed_since"])
+    .executeTakeFirst();
+  const times = { opens_at, due_at, closed_since: findClosedSince(before, opens_at, now) };
+  await db.insertInto("cohort_exercises")
+    .values({ cohort_id, slug, ...times })
+    .onConflict((conflict) => conflict.columns(["cohort_id", "slug"]).doUpdateSet(times))
+    .execute();
+}
+
+/** Lists the exercises that have an opening time. */
+function listSlugsWithOpening(exercises: readonly CohortExercise[]): string[] {
+  return exercises.filter(({ opens_at }) => opens_at !== null).map(({ slug }) => slug);
 }
 
 function toCohortColumns(settings: CohortSettings) {
@@ -236,7 +259,7 @@ export async function listCohortExercises(
   return await db.selectFrom("cohort_exercises")
     .where("cohort_id", "=", cohortId)
     .orderBy("slug")
-    .selectAll()
+    .select(["cohort_id", "slug", "opens_at", "due_at"])
     .execute();
 }
 
@@ -269,23 +292,22 @@ export async function changeCohortExercises(
     const slugs = [...changedExercises.map(({ slug }) => slug), ...removed];
     const oldTimes = (await listCohortExercises(transaction, cohortId))
       .filter(({ slug }) => slugs.includes(slug));
-    for (const exercise of changedExercises) {
-      const { slug, opens_at, due_at } = exercise;
-      await transaction.insertInto("cohort_exercises")
-        .values(exercise)
-        .onConflict((conflict) =>
-          conflict.columns(["cohort_id", "slug"]).doUpdateSet({ opens_at, due_at })
-        )
-        .execute();
-      await recordExerciseChange(transaction, slug, { opens: opens_at, due: due_at });
-    }
-    for (const slug of removed) {
-      await transaction.deleteFrom("cohort_exercises")
-        .where("cohort_id", "=", cohortId)
-        .where("slug", "=", slug)
-        .execute();
-      await recordExerciseChange(transaction, slug, { removed: true });
-    }
+    const now = new Date().toISOString();
+    const scope = { cohortId, slugs: listSlugsWithOpening(oldTimes) };
+    await refreshAfterRuleChange(transaction, scope, async () => {
+      for (const exercise of changedExercises) {
+        const { slug, opens_at, due_at } = exercise;
+        await storeExercise(transaction, exercise, now);
+        await recordExerciseChange(transaction, slug, { opens: opens_at, due: due_at });
+      }
+      for (const slug of removed) {
+        await transaction.deleteFrom("cohort_exercises")
+          .where("cohort_id", "=", cohortId)
+          .where("slug", "=", slug)
+          .execute();
+        await recordExerciseChange(transaction, slug, { removed: true });
+      }
+    });
     await refreshLateStandings(transaction, cohortId, [...oldTimes, ...changedExercises]);
   });
 }

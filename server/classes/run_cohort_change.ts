@@ -1,33 +1,53 @@
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { assertScoresNotLower, readCohortScores } from "./grades/lowered_scores.ts";
+import {
+  listDroppedExercises,
+  listLoweredScores,
+  LoweredScoresError,
+  nameLoss,
+  readCohortScores,
+} from "./grades/lowered_scores.ts";
 import { notifyOfNewDueTimes } from "./due_times/notify_due_times.ts";
 
 /** The instructor who changes a cohort, and whether the change may lower scores. */
 export interface CohortChangeOptions {
   readonly actorId: string;
-  /** False to throw a `LoweredScoresError` if the change lowers a score. Default: true. */
+  /** False to throw a `LoweredScoresError` if the change lowers or drops a score. Default: true. */
   readonly mayLowerScores?: boolean;
+  /** Losses that are allowed even so: see `nameLoss`. Default: none. */
+  readonly agreedLosses?: readonly string[];
 }
 
 /**
  * Runs a change of a cohort's times or rules in a transaction. Notifies members of new due times.
  *
- * @throws LoweredScoresError if the change lowers a score but must not. Then nothing changes.
+ * @throws LoweredScoresError if the change lowers or drops a score but must not. Then nothing changes.
  */
 export async function runCohortChange(
   db: Database,
   cohortId: string,
-  { mayLowerScores = true }: Pick<CohortChangeOptions, "mayLowerScores">,
+  { mayLowerScores = true, agreedLosses = [] }: Omit<CohortChangeOptions, "actorId">,
   change: (transaction: Database) => Promise<void>,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
-    const previousScores = mayLowerScores
-      ? undefined
-      : await readCohortScores(transaction, cohortId);
-    await notifyOfNewDueTimes(transaction, cohortId, () => change(transaction));
-    if (previousScores !== undefined) {
-      assertScoresNotLower(previousScores, await readCohortScores(transaction, cohortId));
+    const run = () => notifyOfNewDueTimes(transaction, cohortId, () => change(transaction));
+    if (mayLowerScores) return await run();
+    const previousScores = await readCohortScores(transaction, cohortId);
+    const previousSlugs = await listSlugs(transaction, cohortId);
+    await run();
+    const droppedSlugs = previousSlugs.difference(await listSlugs(transaction, cohortId));
+    const losses = [
+      ...await listDroppedExercises(transaction, cohortId, [...droppedSlugs]),
+      ...listLoweredScores(previousScores, await readCohortScores(transaction, cohortId)),
+    ];
+    if (losses.some((loss) => !agreedLosses.includes(nameLoss(loss)))) {
+      throw new LoweredScoresError(losses);
     }
   });
+}
+
+async function listSlugs(db: Database, cohortId: string): Promise<Set<string>> {
+  const rows = await db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
+    .orderBy("slug").select("slug").execute();
+  return new Set(rows.map(({ slug }) => slug));
 }

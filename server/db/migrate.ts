@@ -39,6 +39,7 @@ import * as needsHelp from "./migrations/0036_needs_help.ts";
 import * as mistakes from "./migrations/0037_mistakes.ts";
 import * as decimalScores from "./migrations/0038_decimal_scores.ts";
 import * as deletedLearners from "./migrations/0039_deleted_learners.ts";
+import * as rulesSince from "./migrations/0040_rules_since.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -86,6 +87,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0037_mistakes": mistakes,
   "0038_decimal_scores": decimalScores,
   "0039_deleted_learners": deletedLearners,
+  "0040_rules_since": rulesSince,
 };
 
 /**

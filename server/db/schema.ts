@@ -153,6 +153,8 @@ export interface SubmissionTable {
   learner_id: string;
   slug: string;
   language: Generated<LanguageName>;
+  /** JSON list of the languages that its exercise lacked at the time; null if it had all. */
+  missing_languages: Generated<string | null>;
   source: string;
   created_at: string;
   state: "queued" | "running" | "done";
@@ -301,6 +303,8 @@ export interface CohortTable {
   hidden_names: HiddenNamesRule;
   solutions_open: SolutionAccessRule;
   languages: Generated<LanguageRule>;
+  /** Time at which `languages` was set. Earlier submissions count in any language. */
+  languages_since: Generated<string | null>;
   /** A language that an upgrade has added since the cohort was created. */
   new_language: Generated<LanguageName | null>;
   /**
@@ -330,6 +334,8 @@ export interface CohortExerciseTable {
   slug: string;
   opens_at: string | null;
   due_at: string | null;
+  /** Time since which it has refused work before `opens_at`. Earlier submissions count. */
+  closed_since?: string | null;
 }
 
 /** More time for a person of a cohort. Exactly one of `days`, `percent` and `due_at` is set. */

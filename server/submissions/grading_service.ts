@@ -296,10 +296,13 @@ function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit
       const learnerName = await generateLearnerName(learnerId);
       const createdAt = new Date(atMs).toISOString();
       const submission = { id, learnerId, learnerName, slug, language, source: text, createdAt };
+      const missingLanguages = LANGUAGES.map(({ name }) => name).filter((name) =>
+        !offered.includes(name)
+      );
       await rejectIfDiskFull(
         options,
         NOT_SUBMITTED_MESSAGE,
-        () => enqueueSubmission(db, submission),
+        () => enqueueSubmission(db, { ...submission, missingLanguages }),
       );
       onStored();
       return { id };

@@ -62,6 +62,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "due_times/learner_due_time.ts",
     "due_times/transfer_roster_extensions.ts",
     "grades/manual_grades.ts",
+    "grades/uncounted_submissions.ts",
     "grades/matrix.ts",
     "grades/standings.ts",
     "grades/summarize_attempts.ts",

@@ -26,6 +26,8 @@ import {
 } from "@/server/submissions/CommentForm.tsx";
 import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import type { State } from "@/server/site/state.ts";
+import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
+import { UncountedNotes } from "@/server/classes/grades/UncountedNotes.tsx";
 
 export const handler = define.handlers({
   GET: async (ctx) => page(await loadSubmissionPage(ctx)),
@@ -66,6 +68,8 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
   const cohorts = (await listCohortsOfLearner(db, submission.learnerId)).filter(({ id }) =>
     visibleIds.has(id)
   );
+  const uncounted = (await listUncountedSubmissions(db, submission.learnerId, submission.slug))
+    .filter(({ id, cohortId }) => id === submission.id && visibleIds.has(cohortId));
   const title = exercise?.title ?? submission.slug;
   const lineCount = submission.source.replace(/\n$/, "").split("\n").length;
   const requestedLine = Number(ctx.url.searchParams.get("line"));
@@ -73,7 +77,7 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
     ? requestedLine
     : undefined;
   const form = { draft, lineCount, line, needsName: await hasRandomName(ctx) };
-  return { submission, hints, comments, past, cohorts, title, form };
+  return { submission, hints, comments, past, cohorts, title, form, uncounted };
 }
 
 export default define.page<typeof handler>(({ data }) => {
@@ -83,6 +87,7 @@ export default define.page<typeof handler>(({ data }) => {
     <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
       <Breadcrumbs trail={[{ href: "/teach/submissions", label: "Submissions" }]} />
       <LearnerLinks submission={submission} cohorts={cohorts} />
+      <UncountedNotes notes={data.uncounted} />
       <SubmissionReport
         showsPoints
         submission={{ ...submission, firstFailure: submission.firstFailure?.check }}

@@ -2,6 +2,7 @@ import { newId } from "@/lib/new_id.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
+import { selectBrokenRule } from "../grades/uncounted_submissions.ts";
 
 export const MARK_LABELS: Readonly<Record<CheckoffTable["mark"], string>> = {
   explained: "Explained it",
@@ -62,16 +63,17 @@ export function listCheckoffs(
     .execute();
 }
 
-/** Returns the id of a learner's newest submission that passed. */
+/** Returns the id of a learner's newest submission that passed, and counts in the cohort. */
 export async function findPassingSubmissionId(
   db: Database,
-  { learner_id, slug }: CheckoffKey,
+  { cohort_id, learner_id, slug }: CheckoffKey,
 ): Promise<string | undefined> {
   const row = await db.selectFrom("submissions")
     .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
     .where("learner_id", "=", learner_id)
     .where("slug", "=", slug)
     .where("verdict", "=", "passed")
+    .where(selectBrokenRule(cohort_id), "is", null)
     .orderBy("id", "desc").limit(1).select("id").executeTakeFirst();
   return row?.id;
 }

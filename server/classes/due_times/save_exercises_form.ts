@@ -3,8 +3,8 @@ import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
 import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
 import { changeCohortExercises, findCohort, listCohortExercises } from "../cohorts.ts";
-import type { LoweredScore } from "../grades/lowered_scores.ts";
-import { tryCohortChange } from "../grades/LoweredScores.tsx";
+import type { ScoreLoss } from "../grades/lowered_scores.ts";
+import { readConsent, tryCohortChange } from "../grades/LoweredScores.tsx";
 import { actorIdOf, type CohortContext } from "../load_cohort.ts";
 import {
   type ExerciseTimes,
@@ -24,7 +24,7 @@ export interface UnsavedExercises {
   /** True if some of the times are invalid. */
   readonly isRefused?: boolean;
   /** Scores that saving would lower or drop. */
-  readonly lowered?: readonly LoweredScore[];
+  readonly lowered?: readonly ScoreLoss[];
 }
 
 /** Saves which exercises a cohort uses, and their times. Saves nothing if it returns something. */
@@ -58,7 +58,7 @@ export async function saveExercisesForm(
       );
       const { changes, refused } = findTimeChanges(cohort, exercises, unsavedTimes);
       if (refused !== undefined) return { unsavedTimes: refused, seen, isRefused: true };
-      const options = { actorId: actorIdOf(ctx), mayLowerScores: readField("lower") !== "" };
+      const options = { actorId: actorIdOf(ctx), ...readConsent(readField) };
       const lowered = await tryCohortChange(() =>
         changeCohortExercises(transaction, cohortId, changes, options)
       );

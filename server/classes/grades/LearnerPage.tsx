@@ -10,6 +10,7 @@ import type { TimelineEntry } from "./timeline.ts";
 import { isLate } from "../due_times/due_time.ts";
 import { formatInTimeZone } from "../due_times/zoned_time.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
+import type { UncountedSubmission } from "./uncounted_submissions.ts";
 
 /** Links to the cohort's exercises, with the learner's progress in each. */
 export function ExerciseTabs({ exercises, standings, chosenSlug, pageUrl }: {
@@ -101,6 +102,7 @@ export function readGradeForm(
 interface ManualGradesProps {
   readonly overrides: readonly StoredManualGrade[];
   readonly standing: StandingTable | undefined;
+  readonly hasAttempts: boolean;
   readonly draft: GradeDraft | undefined;
   readonly slug: string;
   readonly timeZone: string;
@@ -114,7 +116,7 @@ export function ManualGrades(props: ManualGradesProps) {
   return (
     <section aria-label="Grade" class="rounded-xl border border-line bg-panel px-5 py-4">
       {props.standing === undefined
-        ? <p class="font-medium">Not begun</p>
+        ? <p class="font-medium">{props.hasAttempts ? "No submission counts" : "Not begun"}</p>
         : <Standing standing={props.standing} />}
       {overrides.length > 0 && (
         <ul class="mt-3 space-y-2 border-t border-line pt-3 text-[0.9375rem]">
@@ -207,6 +209,7 @@ function GradeForm({ slug, draft }: ManualGradesProps) {
 interface TimelineProps {
   readonly attempts: readonly TimelineEntry[];
   readonly attemptsShownMax: number;
+  readonly uncounted: readonly UncountedSubmission[];
   /** When the exercise is due for this learner. */
   readonly dueAt: string | null;
   readonly pageUrl: string;
@@ -215,7 +218,7 @@ interface TimelineProps {
 
 /** All attempts, newest first, each with its changes since the previous one. */
 export function AttemptTimeline(
-  { attempts, attemptsShownMax, dueAt, pageUrl, timeZone }: TimelineProps,
+  { attempts, attemptsShownMax, uncounted, dueAt, pageUrl, timeZone }: TimelineProps,
 ) {
   const shownAttempts = attempts.slice(0, attemptsShownMax);
   return (
@@ -229,6 +232,7 @@ export function AttemptTimeline(
             attempt={attempt}
             timeZone={timeZone}
             previous={attempts[index + 1]}
+            whyUncounted={uncounted.find(({ id }) => id === attempt.id)?.reason}
             isLate={dueAt !== null && isLate(attempt.created_at, dueAt)}
           />
         ))}
@@ -244,7 +248,8 @@ export function AttemptTimeline(
   );
 }
 
-function Attempt({ attempt, previous, isLate, timeZone }: {
+function Attempt({ attempt, previous, isLate, whyUncounted, timeZone }: {
+  whyUncounted: string | undefined;
   attempt: TimelineEntry;
   previous: TimelineEntry | undefined;
   isLate: boolean;
@@ -269,6 +274,11 @@ function Attempt({ attempt, previous, isLate, timeZone }: {
           </span>
         )}
       </p>
+      {whyUncounted !== undefined && (
+        <p class="mt-1 text-[0.9375rem] font-medium text-warn">
+          {`Does not count, because it ${whyUncounted}.`}
+        </p>
+      )}
       {failed.length > 0 && (
         <ul class="mt-1 flex flex-wrap gap-x-4 gap-y-1 font-mono text-[0.8125rem]">
           {failed.map((check_name) => (

@@ -1,16 +1,23 @@
 import { Button, ButtonLink } from "@/components/Button.tsx";
-import { type LoweredScore, LoweredScoresError } from "./lowered_scores.ts";
+import type { CohortChangeOptions } from "../run_cohort_change.ts";
+import {
+  type DroppedExercise,
+  type LoweredScore,
+  LoweredScoresError,
+  nameLoss,
+  type ScoreLoss,
+} from "./lowered_scores.ts";
 
 /** Maximum number of scores listed. */
 const SCORES_SHOWN_MAX = 10;
 
 /**
- * Tries an instructor's change to a cohort. If it would lower scores and the instructor has not
+ * Tries an instructor's change to a cohort. If it would lower or drop scores and the instructor has not
  * confirmed that, nothing changes, and these scores are returned.
  */
 export async function tryCohortChange(
   change: () => Promise<void>,
-): Promise<readonly LoweredScore[] | undefined> {
+): Promise<readonly ScoreLoss[] | undefined> {
   try {
     await change();
     return undefined;
@@ -20,9 +27,20 @@ export async function tryCohortChange(
   }
 }
 
-/** Asks for confirmation before a change lowers scores. Part of the form that makes the change. */
+/**
+ * Reads which losses the instructor has confirmed. The form can still be edited below the question,
+ * so the answer covers only the listed ones. A script's `lower` without such a list covers all.
+ */
+export function readConsent(
+  readField: (name: string) => string,
+): Omit<CohortChangeOptions, "actorId"> {
+  if (readField("lower") === "") return { mayLowerScores: false };
+  return { mayLowerScores: readField("asked") === "", agreedLosses: readField("asked").split(" ") };
+}
+
+/** Asks before a change lowers or drops scores. Part of the form that makes the change. */
 export function ConfirmLoweredScores({ scores, titles, cancelUrl, action }: {
-  scores: readonly LoweredScore[];
+  scores: readonly ScoreLoss[];
   /** Titles of the exercises, by slug. */
   titles: ReadonlyMap<string, string>;
   /** URL of the page without the change. */
@@ -30,10 +48,57 @@ export function ConfirmLoweredScores({ scores, titles, cancelUrl, action }: {
   /** Name and value of the button, if the form has several actions. */
   action?: { readonly name: string; readonly value: string };
 }) {
-  const countText = scores.length === 1 ? "1 score" : `${scores.length} scores`;
+  const lowered = scores.filter((each) => "learner" in each);
+  const dropped = scores.filter((each) => "grades" in each);
+  const dropText = dropped.length > 0 && `drop ${formatCount(dropped.length, "exercise")}`;
+  const lowerText = lowered.length > 0 && `lower ${formatCount(lowered.length, "score")}`;
+  const question = [dropText, lowerText].filter(Boolean).join(" and ");
   return (
-    <section role="alert" class="mt-8 rounded-xl border border-warn px-5 py-4">
-      <h2 class="font-semibold">{`Lower ${countText}?`}</h2>
+    <section role="alert" class="my-8 rounded-xl border border-warn px-5 py-4">
+      <h2 class="font-semibold">{`${question[0].toUpperCase()}${question.slice(1)}?`}</h2>
+      {dropped.length > 0 && <DroppedList exercises={dropped} titles={titles} />}
+      {lowered.length > 0 && <LoweredList scores={lowered} titles={titles} />}
+      <input type="hidden" name="lower" value="yes" />
+      <input type="hidden" name="asked" value={[...new Set(scores.map(nameLoss))].join(" ")} />
+      <div class="mt-4 flex flex-wrap gap-3">
+        <Button {...action}>{lowerText ? "Save and lower scores" : `Save and ${dropText}`}</Button>
+        <ButtonLink href={cancelUrl} kind="secondary">Change nothing</ButtonLink>
+      </div>
+    </section>
+  );
+}
+
+function DroppedList({ exercises, titles }: {
+  exercises: readonly DroppedExercise[];
+  titles: ReadonlyMap<string, string>;
+}) {
+  const describe = ({ grades, checkoffs }: DroppedExercise): string =>
+    [
+      grades > 0 && formatCount(grades, "grade"),
+      checkoffs > 0 && formatCount(checkoffs, "checkoff"),
+    ]
+      .filter(Boolean).join(" and ");
+  return (
+    <>
+      <p class="mt-2 text-[0.9375rem]">
+        Nothing was saved yet. These results would leave the matrix and the exports. They come back
+        if you tick the exercise again.
+      </p>
+      <ul class="mt-2 space-y-1 text-[0.9375rem]">
+        {exercises.map((each) => (
+          <li key={each.slug}>{`${titles.get(each.slug) ?? each.slug}: ${describe(each)}`}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function LoweredList({ scores, titles }: {
+  scores: readonly LoweredScore[];
+  titles: ReadonlyMap<string, string>;
+}) {
+  return (
+    <>
       <p class="mt-2 text-[0.9375rem]">
         Nothing was saved yet. With these changes, work that was already accepted would count less:
       </p>
@@ -48,11 +113,10 @@ export function ConfirmLoweredScores({ scores, titles, cancelUrl, action }: {
           <li>{`and ${scores.length - SCORES_SHOWN_MAX} more`}</li>
         )}
       </ul>
-      <input type="hidden" name="lower" value="yes" />
-      <div class="mt-4 flex flex-wrap gap-3">
-        <Button {...action}>Save and lower scores</Button>
-        <ButtonLink href={cancelUrl} kind="secondary">Change nothing</ButtonLink>
-      </div>
-    </section>
+    </>
   );
+}
+
+function formatCount(count: number, noun: string): string {
+  return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -5,6 +5,8 @@ import { sumExtensionsOfMembers, sumExtensionsOfRoster } from "../due_times/sum_
 import { listRosterGrades } from "./roster_grades.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import type { Database, StandingState } from "@/server/db/schema.ts";
+import type { LanguageName } from "@/languages/languages.ts";
+import { selectBrokenRule } from "./uncounted_submissions.ts";
 
 /** A member's result in an exercise. */
 export interface Grade {
@@ -23,6 +25,8 @@ export interface Grade {
   readonly passedAt: string | null;
   /** Time of the submission that counts, or would without the manual grade; null if none does. */
   readonly countedAt: string | null;
+  /** Language of that submission. */
+  readonly language: LanguageName | null;
   /** Time at which the exercise is due for this member, including extensions. */
   readonly dueAt: string | null;
   readonly isByHand: boolean;
@@ -155,6 +159,16 @@ async function readGrades(
       "overrides.id as overrideId",
       "overrides.reason",
     ])
+    .select((each) =>
+      each.selectFrom("submissions")
+        .whereRef("submissions.learner_id", "=", "standings.learner_id")
+        .whereRef("submissions.slug", "=", "standings.slug")
+        .whereRef("submissions.created_at", "=", "standings.counted_at")
+        .where(selectBrokenRule(cohortId), "is", null)
+        .limit(1)
+        .select("submissions.language")
+        .as("language")
+    )
     .execute();
   return rows.map(({ state, score, late, attempts, overrideId, reason, ...rest }) => {
     const { opens_at, due_at, time_zone, ...row } = rest;

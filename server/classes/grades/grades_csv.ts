@@ -20,6 +20,7 @@ const COLUMNS: readonly (keyof Grade & string)[] = [
   "email",
   "studentNumber",
   "countedAt",
+  "language",
 ];
 
 const ID_COLUMNS = [COLUMNS.indexOf("learnerId")];
@@ -42,6 +43,7 @@ const COLUMN_TITLES: Readonly<Record<keyof Grade, string>> = {
   email: "email",
   studentNumber: "student number",
   countedAt: "submission that counts",
+  language: "language",
 };
 
 /**

@@ -14,11 +14,27 @@ export interface LoweredScore {
   readonly after: number;
 }
 
-/** Thrown when a change would lower scores and the instructor has not confirmed that. */
+/** An exercise that a change takes out of the cohort, and the results that leave its exports. */
+export interface DroppedExercise {
+  readonly slug: string;
+  /** Number of people who have a submission or a manual grade. */
+  readonly grades: number;
+  /** Number of people who have a checkoff's mark. */
+  readonly checkoffs: number;
+}
+
+export type ScoreLoss = LoweredScore | DroppedExercise;
+
+/** Names the kind of a loss and its exercise, which is what an instructor agrees to. */
+export function nameLoss(loss: ScoreLoss): string {
+  return `${"learner" in loss ? "lower" : "drop"}:${loss.slug}`;
+}
+
+/** Thrown when a change would lower or drop scores and the instructor has not confirmed that. */
 export class LoweredScoresError extends Error {
   override readonly name = "LoweredScoresError";
 
-  constructor(readonly scores: readonly LoweredScore[]) {
+  constructor(readonly scores: readonly ScoreLoss[]) {
     super("The change would lower scores");
   }
 }
@@ -26,17 +42,35 @@ export class LoweredScoresError extends Error {
 /** Scores of a cohort's members, by member and exercise. */
 type ScoresByExercise = Awaited<ReturnType<typeof readCohortScores>>;
 
-/**
- * Compares the scores before and after a change.
- *
- * @throws LoweredScoresError if a score is lower than before.
- */
-export function assertScoresNotLower(before: ScoresByExercise, after: ScoresByExercise): void {
-  const loweredScores = [...before].flatMap(([key, { learner, slug, score }]) => {
+/** Lists the scores that are lower after a change than before. */
+export function listLoweredScores(
+  before: ScoresByExercise,
+  after: ScoresByExercise,
+): LoweredScore[] {
+  return [...before].flatMap(([key, { learner, slug, score }]) => {
     const newScore = after.get(key)?.score ?? 0;
     return newScore < score ? [{ learner, slug, before: score, after: newScore }] : [];
   });
-  if (loweredScores.length > 0) throw new LoweredScoresError(loweredScores);
+}
+
+/** Counts the results of exercises that have left a cohort. Leaves out those without any. */
+export async function listDroppedExercises(
+  db: Database,
+  cohortId: string,
+  slugs: readonly string[],
+): Promise<DroppedExercise[]> {
+  if (slugs.length === 0) return [];
+  const memberIds = new Set((await listMembers(db, cohortId)).map(({ id }) => id));
+  const listResults = async (table: "standings" | "checkoffs") =>
+    (await db.selectFrom(table).where("cohort_id", "=", cohortId).where("slug", "in", slugs)
+      .select(["learner_id", "slug"]).distinct().execute())
+      .filter(({ learner_id }) => memberIds.has(learner_id));
+  const [standings, checkoffs] = [await listResults("standings"), await listResults("checkoffs")];
+  return slugs.map((slug) => ({
+    slug,
+    grades: standings.filter((row) => row.slug === slug).length,
+    checkoffs: checkoffs.filter((row) => row.slug === slug).length,
+  })).filter(({ grades, checkoffs }) => grades + checkoffs > 0);
 }
 
 /** Number of members whose scores are read at once. Other requests wait for one such batch. */

@@ -5,6 +5,7 @@ import type { LateWorkTerms } from "../due_times/late_score.ts";
 import { sumExtensionsOfMembers } from "../due_times/sum_extensions.ts";
 import { type GradedAttempt, summarizeAttempts } from "./summarize_attempts.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
+import { listUncountedWork, selectBrokenRule } from "./uncounted_submissions.ts";
 
 /** Selects the standings (members' results in exercises) to refresh. An omitted field means all. */
 export interface StandingScope {
@@ -64,6 +65,24 @@ export async function refreshLateStandings(
       .execute();
     const lateIds = rows.map((row) => row.learner_id).filter((id) => affectedIds?.has(id) ?? true);
     if (lateIds.length > 0) await refreshMembers(db, cohort, lateIds, slug);
+  }
+}
+
+/**
+ * Changes a cohort's rule about languages or its opening times, and recomputes the standings with
+ * submissions that did not count before. A new rule spares earlier work, so no other one changes.
+ *
+ * @param slugs the affected exercises. Default: all.
+ */
+export async function refreshAfterRuleChange(
+  db: Database,
+  { cohortId, slugs }: { readonly cohortId: string; readonly slugs?: readonly string[] },
+  change: () => Promise<unknown>,
+): Promise<void> {
+  const work = slugs?.length === 0 ? [] : await listUncountedWork(db, cohortId, slugs);
+  await change();
+  for (const [slug, rows] of Map.groupBy(work, (row) => row.slug)) {
+    await refreshStandingsOfMembers(db, cohortId, rows.map((row) => row.learner_id), slug);
   }
 }
 
@@ -154,7 +173,7 @@ async function computeStandings(
 
 async function listAttempts(
   db: Database,
-  { learnerIds, slug }: MemberBatch,
+  { cohortId, learnerIds, slug }: MemberBatch,
 ): Promise<(StandingKey & GradedAttempt)[]> {
   return await db.selectFrom("submissions")
     .leftJoin("verdicts", "verdicts.submission_id", "submissions.id")
@@ -165,6 +184,7 @@ async function listAttempts(
     )
     .where("submissions.learner_id", "in", learnerIds)
     .$if(slug !== undefined, (query) => query.where("submissions.slug", "=", slug!))
+    .where(selectBrokenRule(cohortId), "is", null)
     .orderBy("submissions.learner_id")
     .orderBy("submissions.slug")
     .orderBy("submissions.id")

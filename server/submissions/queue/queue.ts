@@ -30,6 +30,8 @@ export interface NewSubmission {
   readonly slug: string;
   /** Default: TypeScript. */
   readonly language?: LanguageName;
+  /** Languages that the exercise lacks. Default: none. */
+  readonly missingLanguages?: readonly LanguageName[];
   readonly source: string;
   readonly createdAt: string;
 }
@@ -41,6 +43,7 @@ export interface NewSubmission {
  */
 export async function enqueueSubmission(db: Database, submission: NewSubmission): Promise<void> {
   const { id, learnerId, learnerName, slug, language, source, createdAt } = submission;
+  const { missingLanguages = [] } = submission;
   await inTransaction(db, async (transaction) => {
     await insertLearnerIfMissing(transaction, { id: learnerId, name: learnerName, createdAt });
     const { first, own } = await transaction.selectFrom("submissions")
@@ -57,6 +60,7 @@ export async function enqueueSubmission(db: Database, submission: NewSubmission)
         learner_id: learnerId,
         slug,
         language,
+        missing_languages: missingLanguages.length > 0 ? JSON.stringify(missingLanguages) : null,
         source,
         created_at: createdAt,
         state: "queued",

@@ -8,6 +8,7 @@ import { listPassedExercises } from "../submissions.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
+import { listUncountedPasses } from "@/server/classes/grades/uncounted_submissions.ts";
 
 /** Says whether a learner may see an exercise's solution, and if not, why. */
 export type SolutionAccess =
@@ -20,7 +21,7 @@ export type SolutionAccess =
  */
 const RULE_WITHOUT_COHORT: SolutionRule = { solutionsOpen: "passed", dueAt: null };
 
-type SolutionRule = Pick<CohortRule, "solutionsOpen" | "dueAt">;
+type SolutionRule = Pick<CohortRule, "solutionsOpen" | "dueAt"> & { readonly cohortId?: string };
 
 /**
  * Returns whether a learner may see the solution. All of their cohorts with this exercise must
@@ -53,10 +54,16 @@ export async function readSolutionAccessBySlug(
     ...slugsWithoutCohort.length === 0 ? [] : await listSolutionRules(db, slugsWithoutCohort),
   ];
   const passedSlugs = await listPassedExercises(db, learnerId, slugs);
+  const uncounted = cohortRules.length === 0 || passedSlugs.size === 0
+    ? []
+    : await listUncountedPasses(db, learnerId, [...passedSlugs]);
+  const didPass = (slug: string, { cohortId }: SolutionRule): boolean =>
+    passedSlugs.has(slug) &&
+    !uncounted.some((each) => each.cohortId === cohortId && each.slug === slug);
   return new Map(slugs.map((slug) => {
     const exerciseRules: readonly SolutionRule[] = rules.filter((rule) => rule.slug === slug);
     const reason = (exerciseRules.length > 0 ? exerciseRules : [RULE_WITHOUT_COHORT])
-      .map((each) => describeClosedSolution(each, passedSlugs.has(slug), nowMs))
+      .map((each) => describeClosedSolution(each, didPass(slug, each), nowMs))
       .find((each) => each !== undefined);
     return [slug, reason === undefined ? { isOpen: true } : { isOpen: false, reason }];
   }));

@@ -4,7 +4,7 @@ import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
 import { giveExtension, removeExtension } from "@/server/classes/due_times/extensions.ts";
 import type { Extension } from "@/server/classes/due_times/learner_due_time.ts";
-import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
+import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
 import { findIdentifier, listPeople } from "@/server/classes/roster/list_people.ts";
 import type { Database } from "@/server/db/schema.ts";
 import {
@@ -24,7 +24,11 @@ import {
 } from "@/server/classes/due_times/ExtensionForm.tsx";
 import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
 import { ExtensionPreview } from "@/server/classes/due_times/ExtensionPreview.tsx";
-import { ConfirmLoweredScores, tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
+import {
+  ConfirmLoweredScores,
+  readConsent,
+  tryCohortChange,
+} from "@/server/classes/grades/LoweredScores.tsx";
 import { listExtensionPage } from "@/server/classes/due_times/list_extension_page.ts";
 import { sumExtensionsOfRoster } from "@/server/classes/due_times/sum_extensions.ts";
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
@@ -48,7 +52,7 @@ export const handler = define.handlers({
     const { id, time_zone: timeZone } = await loadCohort(ctx);
     const { db } = ctx.state.services;
     const readField = await createFieldReader(ctx.req);
-    const changeOptions = { actorId: actorIdOf(ctx), mayLowerScores: readField("lower") !== "" };
+    const changeOptions = { actorId: actorIdOf(ctx), ...readConsent(readField) };
     const removedId = readField("remove");
     if (removedId !== "") {
       const lowered = await tryCohortChange(() =>
@@ -85,7 +89,7 @@ interface PageState {
   /** An extension that is not saved. The page shows which due times it would change. */
   readonly preview?: Extension;
   /** Scores that removing an extension would lower. */
-  readonly lowered?: readonly LoweredScore[];
+  readonly lowered?: readonly ScoreLoss[];
   /** Id of the extension that the instructor wants to remove, if that would lower scores. */
   readonly removedId?: string;
 }

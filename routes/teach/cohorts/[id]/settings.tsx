@@ -17,7 +17,7 @@ import {
   findCohort,
   type StoredCohort,
 } from "@/server/classes/cohorts.ts";
-import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
+import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
 import {
   formatInTimeZone,
@@ -46,7 +46,11 @@ import {
   readCohortForm,
   toCohortValues,
 } from "@/server/classes/CohortForm.tsx";
-import { ConfirmLoweredScores, tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
+import {
+  ConfirmLoweredScores,
+  readConsent,
+  tryCohortChange,
+} from "@/server/classes/grades/LoweredScores.tsx";
 import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
 import { saveForm } from "@/server/forms/save_form.ts";
@@ -137,7 +141,7 @@ async function saveSettings(
     if (startsRefusing && closingTitles.length > 0 && readField("confirmed") !== "refuse") {
       return { ...shown, closingTitles };
     }
-    const options = { actorId: actorIdOf(ctx), mayLowerScores: readField("lower") !== "" };
+    const options = { actorId: actorIdOf(ctx), ...readConsent(readField) };
     const lowered = await tryCohortChange(() => changeCohort(db, cohort.id, settings, options));
     return lowered && { ...shown, lowered };
   };
@@ -193,7 +197,7 @@ interface PageState {
    */
   readonly closingTitles?: readonly string[];
   /** Scores that the new settings would lower. */
-  readonly lowered?: readonly LoweredScore[];
+  readonly lowered?: readonly ScoreLoss[];
 }
 
 async function loadSettingsPage(ctx: Context<State>, cohort: StoredCohort, shown: PageState) {

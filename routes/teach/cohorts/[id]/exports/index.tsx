@@ -73,8 +73,8 @@ export default define.page<typeof handler>(({ data, state }) => {
         <h2 class="text-2xl font-semibold tracking-tight">Grades with all details</h2>
         <p class="mt-2 text-[0.9375rem] text-muted">
           One line per member and exercise: names, address, student number, state, score, lateness,
-          attempts, times, and the reason if the grade was set by hand. The audit log records each
-          download.
+          attempts, times, language, and the reason if the grade was set by hand. The audit log
+          records each download.
         </p>
         <form action={`${cohortPath}/exports/grades`} class="mt-5 flex flex-wrap items-end gap-3">
           {exerciseField}

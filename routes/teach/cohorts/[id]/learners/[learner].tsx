@@ -37,6 +37,7 @@ import {
   ManualGrades,
   readGradeForm,
 } from "@/server/classes/grades/LearnerPage.tsx";
+import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
 
 const PAGE_SIZE = 20;
 
@@ -97,6 +98,8 @@ async function loadLearnerPage(ctx: Context<State>, cohort: StoredCohort, draft?
     listCheckoffs(db, { cohort_id: cohort.id, learner_id: learner.id, slug }),
     listExtensions(db, { cohortId: cohort.id, learnerId: learner.id }),
   ]);
+  const uncounted = (await listUncountedSubmissions(db, learner.id, slug))
+    .filter(({ cohortId }) => cohortId === cohort.id);
   const dueAt = chosenExercise
     ? learnerDueTime(chosenExercise, cohort.time_zone, extensions)
     : null;
@@ -108,6 +111,7 @@ async function loadLearnerPage(ctx: Context<State>, cohort: StoredCohort, draft?
     chosen: chosenExercise,
     hints,
     attempts,
+    uncounted,
     overrides,
     checkoffs,
     dueAt,
@@ -173,6 +177,7 @@ export default define.page<typeof handler>(({ data, state }) => {
             />
             <ManualGrades
               overrides={overrides}
+              hasAttempts={attempts.length > 0}
               draft={draft}
               standing={standing}
               slug={chosen.slug}
@@ -182,6 +187,7 @@ export default define.page<typeof handler>(({ data, state }) => {
             <CheckoffHistory checkoffs={checkoffs} timeZone={cohort.time_zone} />
             <AttemptTimeline
               attempts={attempts}
+              uncounted={data.uncounted}
               attemptsShownMax={PAGE_SIZE}
               dueAt={dueAt}
               pageUrl={`${pageUrl}?exercise=${chosen.slug}`}

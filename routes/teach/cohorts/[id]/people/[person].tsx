@@ -27,8 +27,12 @@ import {
 } from "@/server/classes/roster/PersonForms.tsx";
 import { mergeMembers } from "@/server/accounts/merge_members.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
-import type { LoweredScore } from "@/server/classes/grades/lowered_scores.ts";
-import { ConfirmLoweredScores, tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
+import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
+import {
+  ConfirmLoweredScores,
+  readConsent,
+  tryCohortChange,
+} from "@/server/classes/grades/LoweredScores.tsx";
 
 interface PageData {
   readonly cohort: StoredCohort;
@@ -39,7 +43,7 @@ interface PageData {
   readonly mergeError?: string;
   /** Scores that separating entry and account would lower, and the titles of exercises by slug. */
   readonly lowered?: {
-    readonly scores: readonly LoweredScore[];
+    readonly scores: readonly ScoreLoss[];
     readonly titles: ReadonlyMap<string, string>;
   };
 }
@@ -90,7 +94,7 @@ export const handler = define.handlers({
       case "separate": {
         const { entryId } = person;
         if (entryId === null) break;
-        const options = { actorId, mayLowerScores: readField("lower") !== "" };
+        const options = { actorId, ...readConsent(readField) };
         const scores = await tryCohortChange(() =>
           separateAccount(db, cohort.id, entryId, options)
         );

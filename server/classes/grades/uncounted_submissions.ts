@@ -1,0 +1,105 @@
+/**
+ * The submissions that a cohort would have refused. They reach a member's account anyway if the
+ * learner was signed out, or if another cohort accepted them, and then count for nothing here.
+ */
+import { type Expression, type RawBuilder, sql } from "kysely";
+import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import type { Database } from "@/server/db/schema.ts";
+
+/**
+ * Returns SQL for the rule of a cohort that a row of `submissions` breaks; null if the submission
+ * counts there. A rule spares the submissions from before it was set, and an opening time also
+ * those from before the learner joined.
+ */
+export function selectBrokenRule(
+  cohortId: string | Expression<string>,
+): RawBuilder<"language" | "opening time" | null> {
+  return sql`case
+    when exists (select 1 from cohorts as ruling
+      where ruling.id = ${cohortId}
+        and ruling.languages not in ('all', submissions.language)
+        and submissions.created_at >= ruling.languages_since
+        and coalesce(submissions.missing_languages, '') not like '%"' || ruling.languages || '"%')
+    then 'language'
+    when exists (select 1 from cohort_exercises as closed
+      where closed.cohort_id = ${cohortId} and closed.slug = submissions.slug
+        and submissions.created_at >= closed.closed_since
+        and submissions.created_at < closed.opens_at
+        and submissions.created_at >= (select joined_at from memberships as own
+          where own.cohort_id = closed.cohort_id and own.learner_id = submissions.learner_id))
+    then 'opening time' end`;
+}
+
+/** A submission that does not count in one of its learner's cohorts. */
+export interface UncountedSubmission {
+  readonly id: string;
+  readonly cohortId: string;
+  readonly cohortName: string;
+  readonly language: LanguageName;
+  /** Completes "It does not count, because it". */
+  readonly reason: string;
+}
+
+/** Lists a learner's submissions to an exercise that a cohort with it does not count, newest first. */
+export async function listUncountedSubmissions(
+  db: Database,
+  learnerId: string,
+  slug: string,
+): Promise<UncountedSubmission[]> {
+  const brokenRule = selectBrokenRule(sql.ref("cohorts.id"));
+  const rows = await db.selectFrom("memberships")
+    .innerJoin("cohorts", "cohorts.id", "memberships.cohort_id")
+    .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "cohorts.id")
+    .innerJoin("submissions", "submissions.learner_id", "memberships.learner_id")
+    .where("memberships.learner_id", "=", learnerId)
+    .where("cohort_exercises.slug", "=", slug)
+    .where("submissions.slug", "=", slug)
+    .where(brokenRule, "is not", null)
+    .orderBy("submissions.id", "desc")
+    .select(["submissions.id", "cohorts.id as cohortId", "cohorts.name as cohortName"])
+    .select(["submissions.language", "cohorts.languages", brokenRule.as("rule")])
+    .execute();
+  return rows.map(({ rule, languages, ...row }) => ({
+    ...row,
+    reason: rule === "language"
+      ? `is in ${getLanguage(row.language).title}, and the class accepts only ${
+        getLanguage(languages as LanguageName).title
+      }`
+      : "was submitted before the exercise opened",
+  }));
+}
+
+/** Lists the members and exercises of a cohort that have a submission that does not count. */
+export function listUncountedWork(
+  db: Database,
+  cohortId: string,
+  slugs?: readonly string[],
+): Promise<{ learner_id: string; slug: string }[]> {
+  return db.selectFrom("memberships")
+    .innerJoin("submissions", "submissions.learner_id", "memberships.learner_id")
+    .where("memberships.cohort_id", "=", cohortId)
+    .$if(slugs !== undefined, (query) => query.where("submissions.slug", "in", slugs!))
+    .where(selectBrokenRule(cohortId), "is not", null)
+    .select(["submissions.learner_id", "submissions.slug"])
+    .distinct()
+    .execute();
+}
+
+/** Lists the cohorts and exercises in which a member has passed, but no pass counts. */
+export function listUncountedPasses(
+  db: Database,
+  learnerId: string,
+  slugs: readonly string[],
+): Promise<{ cohortId: string; slug: string }[]> {
+  const brokenRule = selectBrokenRule(sql.ref("memberships.cohort_id"));
+  return db.selectFrom("memberships")
+    .innerJoin("submissions", "submissions.learner_id", "memberships.learner_id")
+    .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
+    .where("memberships.learner_id", "=", learnerId)
+    .where("submissions.slug", "in", slugs)
+    .where("verdicts.verdict", "=", "passed")
+    .groupBy(["memberships.cohort_id", "submissions.slug"])
+    .having(sql<boolean>`count(${brokenRule}) = count(*)`)
+    .select(["memberships.cohort_id as cohortId", "submissions.slug"])
+    .execute();
+}
