@@ -2,6 +2,8 @@ import { useEffect, useState } from "preact/hooks";
 import { JoinInvitation } from "@/components/JoinInvitation.tsx";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import {
+  describeHelpCount,
+  LAST_NAME_SORT,
   type MatrixCell,
   type MatrixExercise,
   type MatrixFilter,
@@ -95,10 +97,13 @@ function ColumnHeads({ view: { asked: filter, exercises, cohortId } }: { view: M
       <tr>
         <th
           scope="col"
-          aria-sort={sortDirection(filter, "name")}
+          aria-sort={sortDirection(filter, "name") ?? sortDirection(filter, LAST_NAME_SORT)}
           class={`${HEAD_CELL_CLASS} sticky left-0 z-10 bg-panel`}
         >
           {renderSortLink("name", "Learner")}
+          <span class="mt-1 block text-xs font-normal text-muted underline decoration-line underline-offset-4">
+            {renderSortLink(LAST_NAME_SORT, "by last name")}
+          </span>
         </th>
         {[["points", "Points"], ["attempts", "Attempts"], ["activity", "Last"]].map((
           [name, label],
@@ -137,7 +142,7 @@ function ExerciseLink({ exercise, cohortId }: { exercise: MatrixExercise; cohort
     >
       <span class="sr-only">{`${title}: `}</span>
       {passed.toLocaleString("en")} passed
-      {stuck > 0 && <span class="block">{stuck.toLocaleString("en")} stuck</span>}
+      {stuck > 0 && <span class="block whitespace-nowrap">{describeHelpCount(stuck)}</span>}
     </a>
   );
 }
@@ -153,7 +158,7 @@ function SortLink({ filter, cohortId, column, label }: {
   label: string;
 }) {
   const isSorted = filter.sort === column;
-  const initialOrder = column === "name" ? "asc" : "desc";
+  const initialOrder = column === "name" || column === LAST_NAME_SORT ? "asc" : "desc";
   const order = isSorted ? (filter.order === "asc" ? "desc" : "asc") : initialOrder;
   return (
     <a href={matrixUrl(cohortId, { ...filter, sort: column, order })} class="hover:text-accent">
@@ -188,9 +193,10 @@ function Row({ row, view: { exercises, cohortId } }: { row: MatrixRow; view: Mat
       <td class={`${NUMBER_CELL_CLASS} ${WIDE_SCREEN_ONLY_CLASS} text-muted`}>{row.lastText}</td>
       {exercises.map(({ slug, title }) => {
         const cell = row.cells.find((each) => each.slug === slug);
+        const shared = { title, href: `${learnerUrl}?exercise=${slug}`, help: row.needsHelp[slug] };
         return (
           <td key={slug} class="px-1 py-1">
-            {cell && <Cell cell={cell} title={title} href={`${learnerUrl}?exercise=${slug}`} />}
+            {cell ? <Cell cell={cell} {...shared} /> : <EmptyCell {...shared} />}
           </td>
         );
       })}
@@ -198,11 +204,33 @@ function Row({ row, view: { exercises, cohortId } }: { row: MatrixRow; view: Mat
   );
 }
 
+interface CellProps {
+  readonly title: string;
+  readonly href: string;
+  /** Why the learner needs help, if they do. */
+  readonly help: string | undefined;
+}
+
+/** The cell of an exercise without submissions. It shows something only if that is overdue. */
+function EmptyCell({ title, href, help }: CellProps) {
+  if (help === undefined) return null;
+  return (
+    <a
+      href={href}
+      title={`needs help: ${help}`}
+      class="block rounded-md bg-warn/10 px-2 py-1.5 text-xs hover:bg-sunken"
+    >
+      <span class="sr-only">{`${title}: needs help: ${help}`}</span>
+      <span aria-hidden="true">overdue</span>
+    </a>
+  );
+}
+
 /**
  * A cell of the matrix. Its symbols are also described in words, for screen readers and as a
  * tooltip.
  */
-function Cell({ cell, title, href }: { cell: MatrixCell; title: string; href: string }) {
+function Cell({ cell, title, href, help }: CellProps & { cell: MatrixCell }) {
   const { state, score, attempts, isLate, isByHand, stuckAt } = cell;
   const description = [
     state === "queued" ? "waiting" : state,
@@ -210,14 +238,15 @@ function Cell({ cell, title, href }: { cell: MatrixCell; title: string; href: st
     `${attempts} ${attempts === 1 ? "attempt" : "attempts"}`,
     ...isLate ? ["late"] : [],
     ...isByHand ? ["set by hand"] : [],
-    ...stuckAt === undefined ? [] : [`stuck at ${stuckAt}`],
+    ...help === undefined ? [] : [`needs help: ${help}`],
+    ...stuckAt === undefined ? [] : [`fails first at ${stuckAt}`],
   ].join(", ");
   return (
     <a
       href={href}
       title={description}
       class={`flex items-center gap-1.5 rounded-md px-2 py-1 hover:bg-sunken ${
-        stuckAt === undefined ? "" : "bg-warn/10"
+        help === undefined ? "" : "bg-warn/10"
       }`}
     >
       <span class="sr-only">{`${title}: ${description}`}</span>

@@ -1,14 +1,14 @@
 import type { VerdictKind } from "./verdict_change.ts";
 
-/** Values for filtering the matrix by progress. */
+/** Values for filtering the matrix by progress. Pages call "stuck" "Needs help". */
 export const PROGRESS = ["passed", "working", "stuck", "not begun"] as const;
 export type Progress = (typeof PROGRESS)[number];
 
-/**
- * Number of consecutive graded submissions with the same first failed check after which a learner
- * counts as stuck.
- */
+/** Number of attempts in a row without progress after which a learner needs help. */
 export const STUCK_AFTER_SUBMISSIONS = 3;
+
+/** Sorts people by last name. No exercise's slug has an underscore. */
+export const LAST_NAME_SORT = "last_name";
 
 /** Sort orders of the matrix. It can also be sorted by an exercise's slug. */
 export const SORTS = ["name", "points", "passed", "attempts", "activity"] as const;
@@ -45,7 +45,7 @@ export interface MatrixExercise {
   readonly title: string;
   /** Number of members who have passed it. */
   readonly passed: number;
-  /** Number of members who are stuck in it. */
+  /** Number of members who need help with it. */
   readonly stuck: number;
 }
 
@@ -61,6 +61,8 @@ export interface MatrixRow {
   readonly attempts: number;
   /** Time of the latest submission, in the cohort's time zone; empty if there is none. */
   readonly lastText: string;
+  /** Why the learner needs help, in words, by slug. Such an exercise may have no cell. */
+  readonly needsHelp: Readonly<Record<string, string>>;
   readonly cells: readonly MatrixCell[];
 }
 
@@ -71,8 +73,13 @@ export interface MatrixCell {
   readonly attempts: number;
   readonly isLate: boolean;
   readonly isByHand: boolean;
-  /** Name of the check at which the learner is stuck. */
+  /** First check that the learner fails, if they need help. */
   readonly stuckAt?: string;
+}
+
+/** Returns, for example, "12 need help". */
+export function describeHelpCount(count: number): string {
+  return `${count.toLocaleString("en")} ${count === 1 ? "needs" : "need"} help`;
 }
 
 /** Returns the URL of a page of the matrix. Leaves out default values. */

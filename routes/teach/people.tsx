@@ -1,6 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
 import { Button } from "@/components/Button.tsx";
-import { TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
@@ -14,6 +13,8 @@ import { type Role, ROLES } from "@/lib/roles.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
+import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
+import { readSearchText } from "@/server/people/search_text.ts";
 
 /** Maximum number of accounts listed; search finds the others. */
 const ACCOUNTS_SHOWN_MAX = 200;
@@ -64,7 +65,7 @@ function isRole(text: string): text is Role {
 }
 
 async function loadAccountsPage({ url, state }: Context<State>): Promise<PageData> {
-  const searchText = url.searchParams.get("q") ?? "";
+  const searchText = readSearchText(url);
   const accounts = await listAccounts(state.services.db, {
     text: searchText,
     limit: ACCOUNTS_SHOWN_MAX,
@@ -83,12 +84,7 @@ export default define.page<typeof handler>((
       give roles. A new role signs the person out and starts at the next sign-in. “Own courses”: a
       learning platform gave the role, for its courses only. Click a name to create a reset link.
     </p>
-    <form method="get" class="mt-8 flex max-w-xl flex-wrap items-end gap-3">
-      <div class="min-w-[12rem] flex-1">
-        <TextField label="Name or e-mail address" name="q" type="search" value={searchText} />
-      </div>
-      <Button kind="secondary">Find</Button>
-    </form>
+    <PersonSearchForm value={searchText} />
     {refusal !== undefined && (
       <p role="alert" class="mt-6 max-w-[64ch] font-medium text-bad">{refusal}</p>
     )}

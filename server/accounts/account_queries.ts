@@ -1,10 +1,13 @@
-import { isAtLeast, type Role } from "@/lib/roles.ts";
+import { isAtLeast, type Role, ROLES } from "@/lib/roles.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
-import { containsText } from "@/server/db/contains_text.ts";
+import { isAmong } from "@/server/db/is_among.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { StoredLearner } from "@/server/learners/learners.ts";
 import { deleteSessionsOfLearner } from "./session_queries.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
+import { findPeople } from "@/server/people/find_people.ts";
+import { rosterName } from "@/server/people/roster_names.ts";
 
 /** An account, as owners see it. */
 export interface Account {
@@ -17,36 +20,25 @@ export interface Account {
   readonly account_since: string | null;
 }
 
-/** Lists accounts whose name or e-mail address contains a text. Owners come first. */
+/** Lists the accounts that match a search, by role and then by name. Owners come first. */
 export async function listAccounts(
   db: Database,
   { text, limit }: { readonly text: string; readonly limit: number },
 ): Promise<Account[]> {
-  const searchText = text.trim();
-  return await db.selectFrom("learners")
+  const ids = text.trim() === ""
+    ? undefined
+    : await findPeople(db, text, undefined, { bySignInAddress: true });
+  const accounts = await db.selectFrom("learners")
     .leftJoin("passwords", "passwords.learner_id", "learners.id")
     .where("learners.account_since", "is not", null)
-    .$if(
-      searchText !== "",
-      (query) =>
-        query.where((each) =>
-          each.or([
-            containsText("learners.name", searchText),
-            containsText("passwords.email", searchText),
-          ])
-        ),
-    )
-    .orderBy((each) =>
-      each.case("learners.role")
-        .when("owner").then(0).when("instructor").then(1).when("assistant").then(2).else(3).end()
-    )
-    .orderBy("learners.name")
+    .$if(ids !== undefined, (query) => query.where(isAmong(db, "learners.id", ids!)))
     .orderBy("learners.id")
-    .limit(limit)
-    .select(["learners.id", "learners.name", "learners.role", "learners.site_role"])
-    .select("learners.account_since")
-    .select("passwords.email")
+    .select(["learners.id", rosterName(undefined).as("name"), "learners.role"])
+    .select(["learners.site_role", "learners.account_since", "passwords.email"])
     .execute();
+  return sortByName(accounts)
+    .sort((one, other) => ROLES.indexOf(other.role) - ROLES.indexOf(one.role))
+    .slice(0, limit);
 }
 
 /** Reason why a role was not changed. "no sign-in method": the person could not sign in again. */

@@ -1,7 +1,9 @@
 import { newId } from "@/lib/new_id.ts";
 import type { AuditTable, Database } from "@/server/db/schema.ts";
 import type { AuditAction } from "./audit_actions.ts";
-import { containsText } from "@/server/db/contains_text.ts";
+import { isAmong } from "@/server/db/is_among.ts";
+import { findPeople } from "@/server/people/find_people.ts";
+import { rosterName } from "@/server/people/roster_names.ts";
 
 /** A new entry for the audit log. */
 export interface AuditEntry {
@@ -67,8 +69,8 @@ export interface StoredAuditEntry {
 export interface AuditFilter {
   readonly action?: AuditAction;
   /**
-   * Person to search for: the actor, the subject, or the author of the subject. An id or part of a
-   * name.
+   * Person to search for: the actor, the subject, or the author of the subject. An id, or a
+   * search: see `findPeople`.
    */
   readonly person?: string;
   /** Earliest time, included. ISO 8601, UTC. */
@@ -83,6 +85,10 @@ export interface AuditFilter {
 /** Lists entries of the audit log, newest first. */
 export async function listAudit(db: Database, filter: AuditFilter): Promise<StoredAuditEntry[]> {
   const { action, person, since, until, before, limit } = filter;
+  const nameOf = (table: string) => rosterName(undefined, table).$castTo<string | null>();
+  const personIds = person === undefined
+    ? []
+    : [person, ...await findPeople(db, person, undefined)];
   const rows = await db.selectFrom("audit")
     .leftJoin("learners as actor", "actor.id", "audit.actor_id")
     .leftJoin("learners as target", "target.id", "audit.subject")
@@ -93,20 +99,12 @@ export async function listAudit(db: Database, filter: AuditFilter): Promise<Stor
     .$if(person !== undefined, (query) =>
       query.where((each) =>
         each.or([
-          each("audit.actor_id", "=", person!),
-          each("audit.subject", "=", person!),
-          containsText("actor.name", person!),
-          containsText("target.name", person!),
+          isAmong(db, "audit.actor_id", personIds),
+          isAmong(db, "audit.subject", personIds),
           each.exists(
             each.selectFrom("submissions")
-              .innerJoin("learners as author", "author.id", "submissions.learner_id")
               .whereRef("submissions.id", "=", "audit.subject")
-              .where((one) =>
-                one.or([
-                  one("author.id", "=", person!),
-                  containsText("author.name", person!),
-                ])
-              )
+              .where(isAmong(db, "submissions.learner_id", personIds))
               .select("submissions.id"),
           ),
         ])
@@ -117,10 +115,10 @@ export async function listAudit(db: Database, filter: AuditFilter): Promise<Stor
       "audit.id",
       "audit.created_at as createdAt",
       "audit.actor_id as actorId",
-      "actor.name as actorName",
+      nameOf("actor").as("actorName"),
       "audit.action",
       "audit.subject",
-      "target.name as subjectName",
+      nameOf("target").as("subjectName"),
       "audit.detail",
     ])
     .execute();
@@ -195,7 +193,7 @@ export async function resolveAuditNames(
     db.selectFrom("submissions")
       .innerJoin("learners", "learners.id", "submissions.learner_id")
       .where("submissions.id", "in", ids)
-      .select(["submissions.id", "learners.name", "submissions.slug"])
+      .select(["submissions.id", rosterName(undefined).as("name"), "submissions.slug"])
       .execute(),
     db.selectFrom("regrades").where("id", "in", ids).select(["id", "slug"]).execute(),
   ]);

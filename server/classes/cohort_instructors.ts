@@ -3,6 +3,7 @@ import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { StoredCohort } from "./cohorts.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
 
 export interface StaffMember {
   readonly id: string;
@@ -19,13 +20,13 @@ export async function listCohortInstructors(
   db: Database,
   cohortId: string,
 ): Promise<CohortInstructor[]> {
-  return await db.selectFrom("cohort_instructors")
+  const instructors = await db.selectFrom("cohort_instructors")
     .innerJoin("learners", "learners.id", "cohort_instructors.learner_id")
     .where("cohort_id", "=", cohortId)
-    .orderBy("learners.name")
     .orderBy("learners.id")
     .select(["learners.id", "learners.name", "learners.role", "added_at as addedAt"])
     .execute();
+  return sortByName(instructors);
 }
 
 /** Lists staff who could be added as instructors of a cohort. */
@@ -33,7 +34,7 @@ export async function listPossibleInstructors(
   db: Database,
   cohortId: string,
 ): Promise<StaffMember[]> {
-  return await db.selectFrom("learners")
+  const staff = await db.selectFrom("learners")
     .where("role", "in", ["instructor", "owner"])
     .where(
       "id",
@@ -43,10 +44,10 @@ export async function listPossibleInstructors(
           "learner_id",
         ),
     )
-    .orderBy("name")
     .orderBy("id")
     .select(["id", "name", "role"])
     .execute();
+  return sortByName(staff);
 }
 
 export async function isCohortInstructor(

@@ -3,6 +3,7 @@ import { listCohorts, type StoredCohort } from "./cohorts.ts";
 import { IS_STAFF_MEMBER } from "./roster/staff_members.ts";
 import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
+import type { RosterScope } from "@/server/people/roster_names.ts";
 
 /**
  * Returns whether the current user has a role on the whole site. Staff who came from a course of a
@@ -20,6 +21,13 @@ export async function listVisibleCohorts(ctx: RequestContext): Promise<StoredCoh
   const rows = await selectCohortIdsOfStaff(db, learner!.id).execute();
   const staffedCohortIds = new Set(rows.map(({ cohort_id }) => cohort_id));
   return allCohorts.filter(({ id }) => staffedCohortIds.has(id));
+}
+
+/** Returns the rosters that the current user may see, for pages that are not about one cohort. */
+export async function findRosterScope(ctx: RequestContext): Promise<RosterScope> {
+  if (isSiteStaff(ctx)) return undefined;
+  const rows = await selectCohortIdsOfStaff(ctx.state.services.db, ctx.state.learner!.id).execute();
+  return rows.map(({ cohort_id }) => cohort_id);
 }
 
 /** Returns whether the current user may see a learner's work as a member of staff. */

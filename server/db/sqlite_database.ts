@@ -25,8 +25,6 @@ export function openSqlite(path: string): SqliteFile {
 }
 
 function adaptDatabase(database: DatabaseSync): SqliteDatabase {
-  // Define `fold_case`, since SQLite's own `lower` only converts ASCII letters.
-  database.function("fold_case", { deterministic: true }, foldCase);
   return {
     close: () => database.close(),
     // Take the write lock at the start: a transaction that reads first could otherwise fail when it
@@ -54,10 +52,6 @@ function reuseStatements(prepare: SqliteDatabase["prepare"]): SqliteDatabase["pr
     if (!statements.has(sql)) statements.set(sql, prepare(sql));
     return statements.get(sql)!;
   };
-}
-
-function foldCase(value: unknown): string | null {
-  return typeof value === "string" ? value.toLowerCase() : null;
 }
 
 /** Pause between two attempts to change the journal mode. */

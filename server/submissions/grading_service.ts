@@ -13,6 +13,7 @@ import {
   listAttempts,
   type ListedSubmission,
   listNewestSubmissions,
+  type NewestSubmissionsQuery,
   type StoredSubmission,
 } from "./submissions.ts";
 import { type Arrival, stampArrival } from "./arrival.ts";
@@ -126,7 +127,7 @@ export interface GradingService extends ExerciseCatalog {
    */
   attempts(learnerId: string, slug: string): Promise<Attempt[]>;
   /** Lists submissions of all learners, or of those in a staff member's cohorts, newest first. */
-  newest(options: { limit: number; before?: string; staffId?: string }): Promise<Attempt[]>;
+  newest(options: NewestSubmissionsQuery): Promise<Attempt[]>;
   /** Returns the current version of each exercise's grader. */
   currentGraders(): readonly GraderVersion[];
   /**
@@ -361,7 +362,8 @@ async function ignoreFullDisk(count: () => Promise<void>): Promise<void> {
   }
 }
 
-function createReadMethods(
+/** Returns the methods that only read, and so need no grader. */
+export function createReadMethods(
   db: Database,
   root: string,
 ): Pick<

@@ -5,11 +5,13 @@ import type { GradingService, Submission } from "./grading_service.ts";
 import { type PublicSubmission, toPublicSubmission } from "./public_submission.ts";
 import {
   findPersonId,
+  findRosterScope,
   isStaffForExercise,
   isStaffOfLearner,
   listStudiedSlugs,
 } from "@/server/classes/cohort_staff.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
+import { withRosterNames } from "@/server/people/roster_names.ts";
 
 export type SubmissionContext = RequestContext<{ readonly grading: GradingService }>;
 
@@ -35,6 +37,12 @@ export async function loadFullSubmission(ctx: SubmissionContext): Promise<Submis
     throw new HttpError(404, "There is no such submission, or it is not yours.");
   }
   return submission;
+}
+
+/** Like `loadFullSubmission`, with the learner's name on the roster. */
+export async function loadSubmissionForStaff(ctx: SubmissionContext): Promise<Submission> {
+  const [submission, scope] = [await loadFullSubmission(ctx), await findRosterScope(ctx)];
+  return (await withRosterNames(ctx.state.services.db, [submission], scope))[0];
 }
 
 /**

@@ -3,6 +3,7 @@ import type { LanguageName } from "@/languages/languages.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import { selectCohortIdsOfStaff } from "@/server/classes/cohort_staff.ts";
 import type { Database, Schema, SubmissionTable } from "@/server/db/schema.ts";
+import { isAmong } from "@/server/db/is_among.ts";
 
 /** A submission with its learner's name and its verdict, if it has one. */
 export interface StoredSubmission
@@ -69,18 +70,27 @@ export async function listPassedExercises(
   return new Set(rows.map(({ slug }) => slug));
 }
 
-/**
- * Returns all learners' submissions, newest first.
- *
- * @param options `before`: only those before this one; `staffId`: only those of learners in this
- * person's cohorts.
- */
+export interface NewestSubmissionsQuery {
+  readonly limit: number;
+  /** Only submissions before the one with this id. */
+  readonly before?: string;
+  /** Only those of learners in this person's cohorts. */
+  readonly staffId?: string;
+  /** Only those of these learners. */
+  readonly learnerIds?: readonly string[];
+}
+
+/** Returns all learners' submissions, newest first. */
 export async function listNewestSubmissions(
   db: Database,
-  options: { readonly limit: number; readonly before?: string; readonly staffId?: string },
+  options: NewestSubmissionsQuery,
 ): Promise<ListedSubmission[]> {
-  const { limit, before, staffId } = options;
+  const { limit, before, staffId, learnerIds } = options;
   return await selectListedSubmissions(db)
+    .$if(
+      learnerIds !== undefined,
+      (query) => query.where(isAmong(db, "submissions.learner_id", learnerIds!)),
+    )
     .$if(before !== undefined, (query) => query.where("submissions.id", "<", before!))
     .$if(staffId !== undefined, (query) =>
       query.where(

@@ -35,6 +35,7 @@ const ONLY_SUBMISSIONS = "only server/submissions reaches graders, solutions and
 const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   db: "all",
   http: "all",
+  people: "all",
   audit: ["audit.ts"],
   forms: ["SeenField.tsx", "posted_form.ts", "save_form.ts"],
   chapter: ["sections.ts"],

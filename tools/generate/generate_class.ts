@@ -13,6 +13,7 @@ import { drawAttempts, drawEfforts, type DrawnAttempt } from "./draw_attempts.ts
 import { type DrawnPerson, drawPeople } from "./draw_people.ts";
 import { type PlannedExercise, planTerm, TIME_ZONE } from "./plan_term.ts";
 import { type ExercisePrograms, type GradedMutant, preparePrograms } from "./programs.ts";
+import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 
 export type { GradedMutant };
 
@@ -200,6 +201,8 @@ async function insertRoster(
 }
 
 async function insertWork(db: Database, work: readonly MemberAttempt[]): Promise<void> {
+  const programs = new Set(work.map(({ program }) => program));
+  const passedChecks = new Map([...programs].map((each) => [each, listPassedChecks(each.json)]));
   const rows = work.map(({ learnerId, createdMs, program }, index) => {
     const { source, verdict, json, failures } = program;
     const id = createdMs.toString(36).padStart(9, "0") +
@@ -209,7 +212,10 @@ async function insertWork(db: Database, work: readonly MemberAttempt[]): Promise
     const shared = { slug: verdict.slug, learner_id: learnerId, created_at };
     const language = verdict.language ?? "typescript";
     return {
-      submission: { id, ...shared, language, source, state: "done", turn: 0, deaths: 0 },
+      submission: {
+        ...{ id, ...shared, language, source, state: "done", turn: 0, deaths: 0 },
+        passed_checks: passedChecks.get(program),
+      },
       verdict: {
         submission_id: id,
         verdict: verdict.verdict,

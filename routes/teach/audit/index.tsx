@@ -150,7 +150,7 @@ function AuditFilterForm({ query }: { query: AuditQuery }) {
           <option key={action} value={action} selected={action === query.action}>{words}</option>
         ))}
       </SelectField>
-      <TextField label="Person, by name or id" name="person" value={query.person} />
+      <TextField label="Name, e-mail, student number or id" name="person" value={query.person} />
       <TextField label="From" name="from" type="date" value={query.from} />
       <TextField label="Until" name="to" type="date" value={query.to} />
       <div class="flex gap-3">

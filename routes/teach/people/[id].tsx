@@ -21,6 +21,7 @@ import {
   SharedLinkSection,
   SignInMethodSection,
 } from "@/server/accounts/PersonPage.tsx";
+import { findRosterName } from "@/server/people/roster_names.ts";
 
 const NOT_ALLOWED_MESSAGE =
   "There is no such person, or you may not manage them: instructors can manage the learners of " +
@@ -57,14 +58,15 @@ export const handler = define.handlers({
 });
 
 /**
- * Returns the person in the URL.
+ * Returns the person in the URL, under their name on a roster.
  *
  * @throws HttpError 404 if there is none, or if the current user may not manage them.
  */
 async function loadPerson(ctx: Context<State>): Promise<StoredLearner> {
   const person = await findManagedLearner(ctx, ctx.params.id);
   if (person === undefined) throw new HttpError(404, NOT_ALLOWED_MESSAGE);
-  return person;
+  const name = await findRosterName(ctx.state.services.db, person.id, undefined);
+  return { ...person, name: name ?? person.name };
 }
 
 async function createResetLink(ctx: Context<State>, person: StoredLearner) {

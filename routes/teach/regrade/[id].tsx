@@ -30,6 +30,10 @@ import {
   REGRADE_SCOPE_TEXTS,
   VERDICT_CHANGE_TEXTS,
 } from "@/server/submissions/regrades/regrade_texts.ts";
+import { createListUrl } from "@/server/http/list_url.ts";
+import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
+import { readSearchText } from "@/server/people/search_text.ts";
+import { findRosterScope } from "@/server/classes/cohort_staff.ts";
 
 const PAGE_SIZE = 25;
 
@@ -43,15 +47,18 @@ export const handler = define.handlers({
     const requestedChange = ctx.url.searchParams.get("change");
     const change = presentChanges.find((each) => each === requestedChange) ?? presentChanges[0];
     const after = ctx.url.searchParams.get("after") ?? "";
+    const search = readSearchText(ctx.url);
+    const query = { after, search, rosters: regrade.cohort_id ?? await findRosterScope(ctx) };
     const resultsAndNext = change === undefined
       ? []
-      : await listRegradeResults(db, regrade.id, { change, after, limit: PAGE_SIZE + 1 });
+      : await listRegradeResults(db, regrade.id, { ...query, change, limit: PAGE_SIZE + 1 });
     return page({
       regrade,
       mayDecide: await findAllowedLearners(ctx, regrade) !== undefined,
       title: exercise?.title ?? regrade.slug,
       counts: presentChanges.map((each) => ({ change: each, count: counts.get(each)! })),
       change,
+      search,
       results: resultsAndNext.slice(0, PAGE_SIZE).map(parseVerdicts),
       next: resultsAndNext.length > PAGE_SIZE ? resultsAndNext[PAGE_SIZE - 1].id : undefined,
     });
@@ -132,7 +139,7 @@ function parseVerdicts({ json, oldJson, ...result }: RegradedSubmission): Result
 }
 
 export default define.page<typeof handler>(({ data }) => {
-  const { regrade, mayDecide, title, counts, change, results, next } = data;
+  const { regrade, mayDecide, title, counts, change, search, results, next } = data;
   const { id, state, all, tried, decided } = regrade;
   const isInDryRun = state === "running" && tried < all;
   const isInProgress = isInDryRun || state === "applying";
@@ -163,10 +170,16 @@ export default define.page<typeof handler>(({ data }) => {
       {counts.length > 0 && (
         <>
           <ChangeTabs id={id} counts={counts} current={change} />
-          <ResultTable results={results} />
+          {!isInProgress && <PersonSearchForm value={search} kept={{ change }} />}
+          {results.length === 0 && search !== ""
+            ? <p class="mt-6 text-muted">Nobody with this kind of change matches.</p>
+            : <ResultTable results={results} />}
           {next !== undefined && (
             <nav aria-label="Pages" class="mt-6 text-right font-medium text-accent">
-              <a href={`?${new URLSearchParams({ change, after: next })}`} class="hover:underline">
+              <a
+                href={createListUrl("", { change, q: search, after: next })}
+                class="hover:underline"
+              >
                 Next
               </a>
             </nav>

@@ -10,6 +10,10 @@ import {
   findSimilarPrograms,
   type SimilarityReport,
 } from "@/server/submissions/similarity/read_similarity.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import { findPeople } from "@/server/people/find_people.ts";
+import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
+import { readSearchText } from "@/server/people/search_text.ts";
 
 const PAIRS_SHOWN_MAX = 100;
 
@@ -21,18 +25,29 @@ export const handler = define.handlers({
     const unreadable = [...comparisons.values()].flatMap(({ unreadable }) => unreadable);
     const compared = programs.size - unreadable.length;
     const similarPairs = sortPairs(pairs.filter(({ similarity }) => similarity >= SIMILARITY_MIN));
-    const rows = similarPairs.slice(0, PAIRS_SHOWN_MAX).map((pair) => ({
+    const search = readSearchText(ctx.url);
+    const foundIds = search === ""
+      ? undefined
+      : new Set(await findPeople(ctx.state.services.db, search, query.cohort || undefined));
+    const isFound = (id: string) => foundIds?.has(programs.get(id)!.learnerId) ?? true;
+    const foundPairs = similarPairs.filter(({ one, other }) => isFound(one) || isFound(other));
+    const rows = foundPairs.slice(0, PAIRS_SHOWN_MAX).map((pair) => ({
       ...pair,
       oneName: programs.get(pair.one)!.learnerName,
       otherName: programs.get(pair.other)!.learnerName,
     }));
-    const counts = { pairs: similarPairs.length, compared, unreadable: unreadable.length };
-    return page({ query, exercises, cohorts, mayCompareAll, rows, counts });
+    const counts = {
+      pairs: similarPairs.length,
+      found: foundPairs.length,
+      compared,
+      unreadable: unreadable.length,
+    };
+    return page({ query, search, exercises, cohorts, mayCompareAll, rows, counts });
   },
 });
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { query, exercises, cohorts, mayCompareAll, rows, counts } = data;
+  const { query, search, exercises, cohorts, mayCompareAll, rows, counts } = data;
   return (
     <Page title="Similar programs" padding="medium">
       <StaffNav currentPath="/teach/similar" user={state.learner!} />
@@ -55,8 +70,10 @@ export default define.page<typeof handler>(({ data, state }) => {
         } ${SIMILARITY_MIN * 100} % or more.`}
         {counts.unreadable > 0 &&
           ` ${counts.unreadable} could not be read because of syntax errors.`}
-        {counts.pairs > rows.length && ` The first ${rows.length} are shown.`}
+        {search !== "" && ` Your search finds ${formatCount(counts.found, "pair")}.`}
+        {counts.found > rows.length && ` The first ${rows.length} are shown.`}
       </p>
+      {counts.pairs > 0 && <PersonSearchForm value={search} kept={{ ...query }} />}
       {rows.length > 0 && <SimilarPairs query={query} rows={rows} />}
       <MethodExplanation />
     </Page>

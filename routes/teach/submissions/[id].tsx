@@ -11,7 +11,7 @@ import { listOpenedHints } from "@/server/exercises/hints.ts";
 import type { Submission } from "@/server/submissions/grading_service.ts";
 import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
 import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
-import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { loadSubmissionForStaff } from "@/server/submissions/load_submission.ts";
 import {
   hasRandomName,
   STAFF_NAME_FIELD,
@@ -59,7 +59,7 @@ export const handler = define.handlers({
 
 async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
   const { db, grading } = ctx.state.services;
-  const submission = await loadFullSubmission(ctx);
+  const submission = await loadSubmissionForStaff(ctx);
   const exercise = await grading.exercise(submission.slug);
   const hints = await listOpenedHints(db, submission.learnerId, submission.slug);
   const comments = await listComments(db, submission.id);

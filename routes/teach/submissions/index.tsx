@@ -4,40 +4,58 @@ import { StaffNav } from "@/components/StaffNav.tsx";
 import { VerdictLabel } from "@/components/VerdictLabel.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import type { Attempt } from "@/server/submissions/grading_service.ts";
-import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
+import { findRosterScope, isSiteStaff } from "@/server/classes/cohort_staff.ts";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
+import { findPeople } from "@/server/people/find_people.ts";
+import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
+import { withRosterNames } from "@/server/people/roster_names.ts";
+import { readSearchText } from "@/server/people/search_text.ts";
 
 const PAGE_SIZE = 50;
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const { grading } = ctx.state.services;
+    const { db, grading } = ctx.state.services;
     const before = ctx.url.searchParams.get("before") ?? undefined;
     const staffId = isSiteStaff(ctx) ? undefined : ctx.state.learner!.id;
+    const [search, scope] = [readSearchText(ctx.url), await findRosterScope(ctx)];
+    const learnerIds = search === "" ? undefined : await findPeople(db, search, scope);
     // Read one more than the page shows, to know whether there are older ones.
-    const submissionsAndNext = await grading.newest({ limit: PAGE_SIZE + 1, before, staffId });
-    const submissions = submissionsAndNext.slice(0, PAGE_SIZE);
+    const submissionsAndNext = await grading.newest({
+      limit: PAGE_SIZE + 1,
+      before,
+      staffId,
+      learnerIds,
+    });
+    const submissions = await withRosterNames(db, submissionsAndNext.slice(0, PAGE_SIZE), scope);
     const titles = Object.fromEntries(
       (await grading.exercises()).map(({ slug, title }) => [slug, title]),
     );
     const oldestShownId = submissionsAndNext.length > PAGE_SIZE
       ? submissions.at(-1)!.id
       : undefined;
-    return page({ submissions, titles, oldestShownId, isFirst: before === undefined });
+    return page({ submissions, titles, search, oldestShownId, isFirst: before === undefined });
   },
 });
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { submissions, titles, oldestShownId, isFirst } = data;
+  const { submissions, titles, search, oldestShownId, isFirst } = data;
+  const createUrl = (before = "") => createListUrl("/teach/submissions", { q: search, before });
   return (
     <Page title="Submissions" padding="medium">
       <StaffNav currentPath="/teach/submissions" user={state.learner!} />
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Submissions</h1>
+      {(submissions.length > 0 || search !== "") && <PersonSearchForm value={search} />}
       {submissions.length === 0
         ? (
           <p class="mt-8 max-w-[50ch] font-serif text-xl text-muted">
-            {isFirst ? "Nobody has submitted anything yet." : "There is nothing older."}
+            {!isFirst
+              ? "There is nothing older."
+              : search === ""
+              ? "Nobody has submitted anything yet."
+              : "Nobody who matches has submitted anything."}
           </p>
         )
         : (
@@ -64,9 +82,9 @@ export default define.page<typeof handler>(({ data, state }) => {
           </table>
         )}
       <nav aria-label="Pages" class="mt-6 flex gap-6 font-medium text-accent">
-        {!isFirst && <a href="/teach/submissions" class="hover:underline">Newest</a>}
+        {!isFirst && <a href={createUrl()} class="hover:underline">Newest</a>}
         {oldestShownId !== undefined && (
-          <a href={`/teach/submissions?before=${oldestShownId}`} class="ml-auto hover:underline">
+          <a href={createUrl(oldestShownId)} class="ml-auto hover:underline">
             Older
           </a>
         )}

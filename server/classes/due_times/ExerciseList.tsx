@@ -11,6 +11,7 @@ import {
   UNUSED_EXERCISE_TIMES,
 } from "./exercise_times.ts";
 import { toLocalTime } from "./zoned_time.ts";
+import { describeHelpCount } from "@/lib/matrix_view.ts";
 
 interface ExerciseListProps {
   readonly cohort: StoredCohort;
@@ -106,7 +107,9 @@ function listRows(props: ExerciseListProps): Row[] {
       url: `/teach/cohorts/${cohort.id}/exercises/${slug}`,
       progressText: entry === undefined || cohort.members === 0
         ? ""
-        : `${passed} of ${cohort.members} passed${stuck > 0 ? `, ${stuck} stuck` : ""}`,
+        : `${passed} of ${cohort.members} passed${
+          stuck > 0 ? `, ${describeHelpCount(stuck)}` : ""
+        }`,
     };
   });
   const dueTimeOf = ({ stored }: Row) => stored?.due || "never";

@@ -12,7 +12,7 @@ import type { ListedExtension } from "./list_extension_page.ts";
 
 /** Lists extensions of a cohort. */
 export function ExtensionList(
-  { cohort, shownRows, sums, exercises, mayChange, isSaved, children }: {
+  { cohort, shownRows, sums, exercises, mayChange, isSaved, isFiltered, children }: {
     cohort: StoredCohort;
     /** One page of extensions, newest first. */
     shownRows: readonly ListedExtension[];
@@ -21,6 +21,8 @@ export function ExtensionList(
     mayChange: boolean;
     /** True if the newest extension was just saved. The page then shows its due times. */
     isSaved: boolean;
+    /** True if the list is limited to the people who match a search. */
+    isFiltered: boolean;
     /** Links to the other pages. */
     children: ComponentChildren;
   },
@@ -29,7 +31,11 @@ export function ExtensionList(
     <section>
       <h2 class="text-2xl font-semibold tracking-tight">Extensions</h2>
       {shownRows.length === 0 && (
-        <p class="mt-4 text-muted">Everybody has the due times of the class.</p>
+        <p class="mt-4 text-muted">
+          {isFiltered
+            ? "Nobody who matches has an extension."
+            : "Everybody has the due times of the class."}
+        </p>
       )}
       <ul class="mt-5 text-[0.9375rem]">
         {shownRows.map(({ person, extension }, index) => (

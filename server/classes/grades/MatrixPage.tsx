@@ -1,11 +1,13 @@
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
-import { SelectField, TextField } from "@/components/Field.tsx";
+import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import Matrix from "@/islands/Matrix.tsx";
-import { type MatrixView, PROGRESS, STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
+import { type MatrixView, PROGRESS } from "@/lib/matrix_view.ts";
 import type { Role } from "@/lib/roles.ts";
 import type { StoredCohort } from "../cohorts.ts";
+import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
+import { HELP_RULE_TEXT } from "../needs_help/help_rule.ts";
 
 /** A cohort's page "Learners": the matrix, with its filter. */
 export function MatrixPage({ cohort, joinUrl, view, role, otherInstructorNames }: {
@@ -26,12 +28,13 @@ export function MatrixPage({ cohort, joinUrl, view, role, otherInstructorNames }
       {view.members > 0 && <MatrixFilterForm view={view} />}
       <Matrix view={view} joinUrl={joinUrl} />
       {view.members > 0 && (
-        <p class="mt-6 max-w-[75ch] text-sm text-muted">
-          {`Times are in ${cohort.time_zone}. A learner is stuck if they have not passed and their last ` +
-            `${STUCK_AFTER_SUBMISSIONS} or more graded submissions failed first at the same check. The score is the ` +
-            "best one, after deductions for lateness, followed by the number of attempts. "}
-          Each exercise is worth 100 points. Colored cells show learners who are stuck.
-        </p>
+        <div class="mt-6 max-w-[75ch] space-y-2 text-sm text-muted">
+          <p>
+            A cell has the best score, after deductions for lateness, and the number of attempts.
+            Each exercise is worth 100 points. {`Times are in ${cohort.time_zone}.`}
+          </p>
+          <p>{`Colored cells show who needs help. ${HELP_RULE_TEXT}`}</p>
+        </div>
       )}
     </Page>
   );
@@ -43,9 +46,7 @@ function MatrixFilterForm({ view: { asked, exercises, cohortId } }: { view: Matr
       action={`/teach/cohorts/${cohortId}/learners`}
       class="mt-8 flex flex-wrap items-end gap-3"
     >
-      <div class="w-full sm:w-56">
-        <TextField label="Name" name="q" type="search" value={asked.q} />
-      </div>
+      <PersonSearchField value={asked.q} />
       <SelectField label="Exercise" name="exercise">
         <option value="">Any</option>
         {exercises.map(({ slug, title }) => (
@@ -56,7 +57,7 @@ function MatrixFilterForm({ view: { asked, exercises, cohortId } }: { view: Matr
         <option value="">Any</option>
         {PROGRESS.map((progress) => (
           <option key={progress} value={progress} selected={progress === asked.progress}>
-            {progress[0].toUpperCase() + progress.slice(1)}
+            {progress === "stuck" ? "Needs help" : progress[0].toUpperCase() + progress.slice(1)}
           </option>
         ))}
       </SelectField>

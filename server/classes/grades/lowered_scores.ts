@@ -1,6 +1,6 @@
 import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
-import { listMembers } from "../roster/members.ts";
+import { listMembers, listNamedMembers } from "../roster/members.ts";
 
 /**
  * A score that a change of the cohort lowers: a member's score in an exercise, before and after the
@@ -79,7 +79,7 @@ const MEMBERS_PER_BATCH = 100;
 /** Returns the scores of all members of a cohort, sorted by name. */
 export async function readCohortScores(db: Database, cohortId: string) {
   const scores = new Map<string, { learner: string; slug: string; score: number }>();
-  for (const members of splitIntoBatches(await listMembers(db, cohortId), MEMBERS_PER_BATCH)) {
+  for (const members of splitIntoBatches(await listNamedMembers(db, cohortId), MEMBERS_PER_BATCH)) {
     const rows = await db.selectFrom("standings")
       .where("cohort_id", "=", cohortId)
       .where("learner_id", "in", members.map(({ id }) => id))

@@ -1,15 +1,19 @@
-import { type ExpressionBuilder, sql } from "kysely";
-import { type Progress, STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
-import type { Database, Schema, StandingTable } from "@/server/db/schema.ts";
-import { containsText } from "@/server/db/contains_text.ts";
+import { sql } from "kysely";
+import { LAST_NAME_SORT, type Progress } from "@/lib/matrix_view.ts";
+import { isAmong } from "@/server/db/is_among.ts";
+import type { Database, StandingTable } from "@/server/db/schema.ts";
+import { sortByLastName } from "@/server/people/compare_names.ts";
+import { findPeople } from "@/server/people/find_people.ts";
+import { findHelpNeeds, type HelpNeeds } from "../needs_help/find_help_needs.ts";
+import { listNamedMembers } from "../roster/members.ts";
 import { IS_STAFF_MEMBER, selectStaffMemberIds } from "../roster/staff_members.ts";
 
 /** Filter and sort order of a cohort's matrix of learners and exercises. */
 export interface MatrixQuery {
-  /** Column to sort by: one of `SORTS`, or the slug of an exercise to sort by its score. */
+  /** Column to sort by: one of `SORTS`, `LAST_NAME_SORT`, or the slug of an exercise to sort by its score. */
   readonly sort: string;
   readonly isDescending: boolean;
-  /** Only members whose name, or whose name on the roster, contains this text. */
+  /** Only members who match this search: see `findPeople`. */
   readonly name?: string;
   /** Only members with this progress in `slug`, or in any exercise. */
   readonly progress?: Progress;
@@ -47,179 +51,151 @@ export type StoredMatrixCell =
     | "attempts"
     | "last_at"
     | "failing_check"
-    | "failing_run"
   >
   & { readonly isByHand: boolean };
 
-/** Returns one page of a cohort's matrix, and the total number of matching learners. */
+export interface StoredMatrix {
+  readonly rows: readonly StoredMatrixRow[];
+  /** Number of matching learners on all pages. */
+  readonly total: number;
+  /** Covers the whole cohort, whatever the filter. */
+  readonly helpNeeds: HelpNeeds;
+}
+
+/** Returns one page of a cohort's matrix. */
 export async function readCohortMatrix(
   db: Database,
   cohortId: string,
   query: MatrixQuery,
   points: ExercisePoints,
-): Promise<{ rows: StoredMatrixRow[]; total: number }> {
-  const [sums, total] = await Promise.all([
-    readRowSums(db, cohortId, query, points),
-    countRows(db, cohortId, query, points),
-  ]);
-  const ids = sums.map(({ id }) => id);
-  const cells = new Map<string, StoredMatrixCell[]>(ids.map((id) => [id, []]));
-  for (const { learner_id, cell } of await readCells(db, cohortId, ids)) {
-    if (Object.hasOwn(points, cell.slug)) cells.get(learner_id)!.push(cell);
-  }
-  const rows = sums.map((row) => ({ ...row, cells: cells.get(row.id)! }));
-  return { rows: rows.map((row) => ({ ...row, points: weighScores(row.cells, points) })), total };
-}
-
-type RowSums = Omit<StoredMatrixRow, "cells" | "points">;
-
-async function readRowSums(
-  db: Database,
-  cohortId: string,
-  query: MatrixQuery,
-  points: ExercisePoints,
-): Promise<RowSums[]> {
-  const { sort, isDescending, offset, limit } = query;
-  const slugs = Object.keys(points);
-  const order = isDescending ? "desc" : "asc";
-  const isSortedByExercise = slugs.includes(sort);
-  const sortScore = sql<number>`max(case when standings.slug = ${sort} then standings.score end)`;
-  const rows = await selectRows(db, cohortId, query, points)
-    .leftJoin("standings", (join) =>
-      join.onRef("standings.cohort_id", "=", "memberships.cohort_id")
-        .onRef("standings.learner_id", "=", "memberships.learner_id")
-        .on("standings.slug", "in", slugs))
-    .groupBy(["learners.id", "learners.name", "entries.name"])
-    .select((each) => [
-      "learners.id",
-      NAME_COLUMN.as("name"),
-      // Add up hundredths, which are whole numbers, so that the sum has no rounding error.
-      sql<number>`coalesce(sum(round(standings.score * 100)), 0)`.as("points"),
-      sql<number>`coalesce(sum(case when standings.state = 'passed' then 1 else 0 end), 0)`
-        .as("passed"),
-      sql<number>`coalesce(sum(standings.attempts), 0)`.as("attempts"),
-      each.fn.max("standings.last_at").as("activity"),
-    ])
-    .$if(
-      isSortedByExercise,
-      (select) =>
-        select.orderBy(
-          sortScore,
-          (by) => isDescending ? by.desc().nullsLast() : by.asc().nullsFirst(),
-        ),
-    )
-    .$if(
-      sort === "activity",
-      (select) =>
-        select.orderBy(
-          sql.ref("activity"),
-          (by) => isDescending ? by.desc().nullsLast() : by.asc().nullsFirst(),
-        ),
-    )
-    .$if(
-      ["points", "passed", "attempts"].includes(sort),
-      (select) => select.orderBy(sql.ref(sort), order),
-    )
-    .orderBy(sql`fold_case(${NAME_COLUMN})`, sort === "name" ? order : "asc")
-    .orderBy("learners.id")
-    .offset(offset)
-    .limit(limit)
-    .execute();
-  return rows.map(({ id, name, activity, ...sums }) => ({
-    id,
-    name,
-    totalScore: Number(sums.points) / 100,
-    passed: Number(sums.passed),
-    attempts: Number(sums.attempts),
-    lastAt: activity,
-  }));
+): Promise<StoredMatrix> {
+  const matrix = { db, cohortId, slugs: Object.keys(points) };
+  const helpNeeds = await findHelpNeeds(db, cohortId, { slugs: matrix.slugs });
+  const members = await listMatchingMembers(matrix, query, helpNeeds);
+  const shown = (await sortMembers(matrix, members, query))
+    .slice(query.offset, query.offset + query.limit);
+  const ids = shown.map(({ id }) => id);
+  const [sums, allCells] = await Promise.all([readSums(matrix, ids), readCells(db, cohortId, ids)]);
+  const cellsById = Map.groupBy(allCells, ({ learner_id }) => learner_id);
+  const rows = shown.map(({ id, name }) => {
+    const cells = (cellsById.get(id) ?? []).map(({ cell }) => cell)
+      .filter(({ slug }) => Object.hasOwn(points, slug));
+    const { points: totalScore, passed, attempts, activity: lastAt } = sums.get(id) ?? NO_SUMS;
+    return {
+      id,
+      name,
+      totalScore,
+      points: weighScores(cells, points),
+      passed,
+      attempts,
+      lastAt,
+      cells,
+    };
+  });
+  return { rows, total: members.length, helpNeeds };
 }
 
 function weighScores(cells: readonly StoredMatrixCell[], points: ExercisePoints): number {
   return Math.round(cells.reduce((sum, { slug, score }) => sum + score * points[slug], 0) / 100);
 }
 
-async function countRows(
-  db: Database,
-  cohortId: string,
-  query: MatrixQuery,
-  points: ExercisePoints,
-): Promise<number> {
-  const { count } = await selectRows(db, cohortId, query, points)
-    .select((each) => each.fn.countAll().as("count"))
-    .executeTakeFirstOrThrow();
-  return Number(count);
+/** The standings of a cohort in some of its exercises. */
+interface MatrixScope {
+  readonly db: Database;
+  readonly cohortId: string;
+  readonly slugs: readonly string[];
 }
 
-/** SQL for a member's name in `selectRows`: the name on the roster, otherwise the learner's own. */
-const NAME_COLUMN = sql<string>`coalesce(entries.name, learners.name)`;
+type NamedMember = Pick<StoredMatrixRow, "id" | "name">;
 
-function selectRows(db: Database, cohortId: string, query: MatrixQuery, points: ExercisePoints) {
-  const { name, progress, slug } = query;
-  return db.selectFrom("memberships")
-    .innerJoin("learners", "learners.id", "memberships.learner_id")
-    .where("memberships.cohort_id", "=", cohortId)
-    .where(({ not }) => not(IS_STAFF_MEMBER))
-    .$if(
-      progress !== undefined,
-      (select) =>
-        select.where((each) =>
-          hasProgress(each, progress!, slug === undefined ? Object.keys(points) : [slug])
-        ),
-    )
-    .leftJoin(
-      (each) =>
-        each.selectFrom("roster")
-          .where("cohort_id", "=", cohortId)
-          .where("learner_id", "is not", null)
-          .groupBy("learner_id")
-          .select(({ fn }) => ["learner_id", fn.min("name").as("name")])
-          .as("entries"),
-      (join) => join.onRef("entries.learner_id", "=", "learners.id"),
-    )
-    .$if(
-      name !== undefined,
-      (select) =>
-        select.where(({ or }) =>
-          or([containsText("learners.name", name!), containsText("entries.name", name!)])
-        ),
-    );
+/** Lists the members who match a query's filter, sorted by name. */
+async function listMatchingMembers(
+  matrix: MatrixScope,
+  { name, progress, slug }: MatrixQuery,
+  helpNeeds: HelpNeeds,
+): Promise<NamedMember[]> {
+  const { db, cohortId } = matrix;
+  const foundIds = name === undefined ? undefined : new Set(await findPeople(db, name, cohortId));
+  const members = (await listNamedMembers(db, cohortId))
+    .filter(({ id }) => foundIds?.has(id) ?? true);
+  if (progress === undefined) return members;
+  const slugs = slug === undefined ? matrix.slugs : [slug];
+  const listHelpReasons = (id: string) =>
+    slugs.flatMap((each) => helpNeeds.get(id)?.get(each) ?? []);
+  if (progress === "stuck") return members.filter(({ id }) => listHelpReasons(id).length > 0);
+  const sums = await readSums({ ...matrix, slugs });
+  return members.filter(({ id }) => {
+    const { begun, passed } = sums.get(id) ?? NO_SUMS;
+    if (progress === "passed") return passed > 0;
+    if (progress === "not begun") return begun < slugs.length;
+    return begun - passed > listHelpReasons(id).filter(({ kind }) => kind !== "not begun").length;
+  });
 }
 
-function hasProgress(
-  each: ExpressionBuilder<Schema, "memberships" | "learners">,
-  progress: Progress,
-  slugs: readonly string[],
-) {
-  const ownStandings = each.selectFrom("standings")
-    .whereRef("standings.cohort_id", "=", "memberships.cohort_id")
-    .whereRef("standings.learner_id", "=", "memberships.learner_id")
-    .where("standings.slug", "in", slugs)
-    .select(sql<number>`1`.as("one"));
-  switch (progress) {
-    case "passed":
-      return each.exists(ownStandings.where("standings.state", "=", "passed"));
-    case "stuck":
-      return each.exists(
-        ownStandings.where("standings.state", "<>", "passed")
-          .where("standings.failing_run", ">=", STUCK_AFTER_SUBMISSIONS),
-      );
-    case "working":
-      return each.exists(
-        ownStandings.where("standings.state", "<>", "passed").where(
-          "standings.failing_run",
-          "<",
-          STUCK_AFTER_SUBMISSIONS,
-        ),
-      );
-    case "not begun":
-      // Match members who have not started at least one of the exercises.
-      return each(
-        ownStandings.clearSelect().select(({ fn }) => fn.countAll<number>().as("count")),
-        "<",
-        slugs.length,
-      );
+/** Sorts members who are in the order of their names, which then breaks ties. */
+async function sortMembers(
+  matrix: MatrixScope,
+  members: readonly NamedMember[],
+  { sort, isDescending }: MatrixQuery,
+): Promise<readonly NamedMember[]> {
+  const isByExercise = matrix.slugs.includes(sort);
+  const column = isByExercise ? "points" : SUM_SORTS.find((each) => each === sort);
+  if (column === undefined) {
+    const sorted = sort === LAST_NAME_SORT ? sortByLastName(members) : members;
+    return isDescending ? sorted.toReversed() : sorted;
   }
+  const sums = await readSums(isByExercise ? { ...matrix, slugs: [sort] } : matrix);
+  // In an exercise's column, an empty cell is lower than 0 points.
+  const lowest = column === "activity" ? "" : isByExercise ? -1 : 0;
+  const valueOf = ({ id }: NamedMember) => sums.get(id)?.[column] ?? lowest;
+  return members.toSorted((one, other) => {
+    const [first, second] = (isDescending ? [other, one] : [one, other]).map(valueOf);
+    return first < second ? -1 : first > second ? 1 : 0;
+  });
+}
+
+const SUM_SORTS = ["points", "passed", "attempts", "activity"] as const;
+
+interface Sums {
+  readonly points: number;
+  /** Number of exercises with a standing. */
+  readonly begun: number;
+  readonly passed: number;
+  readonly attempts: number;
+  /** Time of the latest submission. */
+  readonly activity: string | null;
+}
+
+const NO_SUMS: Sums = { points: 0, begun: 0, passed: 0, attempts: 0, activity: null };
+
+/** Adds up the standings of some members, by id. Default: of all members. */
+async function readSums(
+  { db, cohortId, slugs }: MatrixScope,
+  ids?: readonly string[],
+): Promise<Map<string, Sums>> {
+  if (slugs.length === 0) return new Map();
+  const rows = await db.selectFrom("standings")
+    .where("cohort_id", "=", cohortId)
+    .where("slug", "in", slugs)
+    .$if(ids !== undefined, (query) => query.where(isAmong(db, "learner_id", ids!)))
+    .groupBy("learner_id")
+    .select(({ fn }) => [
+      "learner_id",
+      // Add up hundredths, which are whole numbers, so that the sum has no rounding error.
+      sql<number>`sum(round(score * 100))`.as("hundredths"),
+      fn.countAll().as("begun"),
+      fn.countAll().filterWhere("state", "=", "passed").as("passed"),
+      fn.sum("attempts").as("attempts"),
+      fn.max("last_at").as("activity"),
+    ])
+    .execute();
+  return new Map(rows.map((row) => [row.learner_id, {
+    points: Number(row.hundredths) / 100,
+    begun: Number(row.begun),
+    passed: Number(row.passed),
+    attempts: Number(row.attempts),
+    activity: row.activity,
+  }]));
 }
 
 async function readCells(db: Database, cohortId: string, ids: readonly string[]) {
@@ -230,7 +206,7 @@ async function readCells(db: Database, cohortId: string, ids: readonly string[])
     .orderBy("learner_id")
     .orderBy("slug")
     .select(["learner_id", "slug", "state", "score", "is_late", "attempts", "last_at"])
-    .select(["failing_check", "failing_run", "override_id"])
+    .select(["failing_check", "override_id"])
     .execute();
   return rows.map(({ learner_id, override_id, ...cell }) => ({
     learner_id,
@@ -238,11 +214,24 @@ async function readCells(db: Database, cohortId: string, ids: readonly string[])
   }));
 }
 
-/** Counts members by progress, for each exercise. */
+/** Numbers of members in an exercise. */
+export interface ProgressCounts {
+  readonly begun: number;
+  readonly passed: number;
+  /** Those who need help, whether or not they have begun. */
+  readonly stuck: number;
+}
+
+/**
+ * Counts members by progress, for each exercise.
+ *
+ * @param helpNeeds those of the whole cohort, if the caller has them already.
+ */
 export async function countMembersByProgress(
   db: Database,
   cohortId: string,
-): Promise<Map<string, { passed: number; stuck: number; begun: number }>> {
+  helpNeeds?: HelpNeeds,
+): Promise<Map<string, ProgressCounts>> {
   const rows = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
@@ -251,16 +240,20 @@ export async function countMembersByProgress(
       "slug",
       each.fn.countAll().as("begun"),
       each.fn.countAll().filterWhere("state", "=", "passed").as("passed"),
-      each.fn.countAll().filterWhere("failing_run", ">=", STUCK_AFTER_SUBMISSIONS)
-        .filterWhere("state", "<>", "passed").as("stuck"),
     ])
     .execute();
-  return new Map(
-    rows.map(({ slug, begun, passed, stuck }) => [
-      slug,
-      { begun: Number(begun), passed: Number(passed), stuck: Number(stuck) },
-    ]),
+  const counts = new Map(
+    rows.map((
+      { slug, begun, passed },
+    ) => [slug, { begun: Number(begun), passed: Number(passed), stuck: 0 }]),
   );
+  for (const reasons of (helpNeeds ?? await findHelpNeeds(db, cohortId)).values()) {
+    for (const slug of reasons.keys()) {
+      if (!counts.has(slug)) counts.set(slug, { begun: 0, passed: 0, stuck: 0 });
+      counts.get(slug)!.stuck++;
+    }
+  }
+  return counts;
 }
 
 /**

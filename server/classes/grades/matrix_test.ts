@@ -11,7 +11,7 @@ const POINTS = { gcounter: 10, lamport: 20 };
 const ALL_ROWS: MatrixQuery = { sort: "name", isDescending: false, offset: 0, limit: 9 };
 
 /**
- * Provides a cohort with three members: one has passed both exercises, one is stuck at the first,
+ * Provides a cohort with three members: one has passed both exercises, one needs help with the first,
  * and one has not begun.
  */
 async function inMatrix(
@@ -34,8 +34,8 @@ async function inMatrix(
     }
     await db.insertInto("standings").values([
       createStanding(id, "Ada", "gcounter", { state: "passed", score: 100 }),
-      createStanding(id, "Ada", "lamport", { state: "passed", score: 90, failing_run: 3 }),
-      createStanding(id, "bob", "gcounter", { failing_check: "merge", failing_run: 3 }),
+      createStanding(id, "Ada", "lamport", { state: "passed", score: 90, stalled_attempts: 3 }),
+      createStanding(id, "bob", "gcounter", { failing_check: "merge", stalled_attempts: 3 }),
     ]).execute();
     const read = async (query: Partial<MatrixQuery>) => {
       const { rows, total } = await readCohortMatrix(db, id, { ...ALL_ROWS, ...query }, POINTS);
@@ -58,7 +58,7 @@ function createStanding(
     state: "failed",
     score: 30,
     is_late: 0,
-    counted_at: null,
+    counted_at: "2026-01-02",
     attempts: 3,
     first_at: "2026-01-01",
     last_at: "2026-01-02",
@@ -106,7 +106,39 @@ Deno.test("readCohortMatrix() shows and finds members by their name on the roste
     }
   }));
 
-Deno.test("countMembersByProgress() counts learners who have passed, and learners who are stuck", () =>
+Deno.test("readCohortMatrix() sorts and finds names the same way in both databases", () =>
+  inMatrix(async (read, db, id) => {
+    const entries = [["Ada", "Émile Zola"], ["bob", "emil Ångström"], ["Cyd", "Eve Bach"]];
+    await db.insertInto("roster").values(entries.map(([learner_id, name], index) => (
+      {
+        id: learner_id,
+        cohort_id: id,
+        learner_id,
+        name,
+        student_number: `0070${index}`,
+        added_at: "",
+      }
+    ))).execute();
+
+    assert.equal(await read({}), "emil Ångström 3, Émile Zola 28, Eve Bach 0 of 3");
+    assert.equal(
+      await read({ sort: "last_name" }),
+      "emil Ångström 3, Eve Bach 0, Émile Zola 28 of 3",
+    );
+    assert.equal(await read({ name: "angstrom EMIL" }), "emil Ångström 3 of 1");
+    assert.equal(await read({ name: "0702" }), "Eve Bach 0 of 1");
+  }));
+
+Deno.test("a learner who has not begun overdue work needs help, in the filter and in the counts", () =>
+  inMatrix(async (read, db, id) => {
+    await db.updateTable("cohort_exercises").set({ due_at: "2026-01-05T00:00:00.000Z" }).execute();
+
+    assert.equal(await read({ progress: "stuck", slug: "lamport" }), "bob 3, Cyd 0 of 2");
+    assert.equal(await read({ progress: "working" }), " of 0");
+    assert.equal((await countMembersByProgress(db, id)).get("lamport")?.stuck, 2);
+  }));
+
+Deno.test("countMembersByProgress() counts learners who have passed, and learners who need help", () =>
   inMatrix(async (_, db, id) => {
     const counts = await countMembersByProgress(db, id);
 

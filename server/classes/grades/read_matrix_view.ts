@@ -6,14 +6,16 @@ import {
   type StoredMatrixRow,
 } from "./matrix.ts";
 import {
+  LAST_NAME_SORT,
   type MatrixFilter,
   type MatrixRow,
   type MatrixView,
   PROGRESS,
   SORTS,
-  STUCK_AFTER_SUBMISSIONS,
 } from "@/lib/matrix_view.ts";
 import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
+import { describeHelpReason, type HelpReason } from "../needs_help/help_rule.ts";
+import { readSearchText } from "@/server/people/search_text.ts";
 
 const PAGE_SIZE = 50;
 /** Maximum page number, since databases reject very large offsets. */
@@ -32,7 +34,7 @@ export async function readMatrixView(
   // more instead of missing it.
   const revision = await readCohortRevision(db, cohort.id);
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const filter = readFilter(ctx.url.searchParams, exercises.map(({ slug }) => slug));
+  const filter = readFilter(ctx.url, exercises.map(({ slug }) => slug));
   const requestedPage = Math.floor(Number(ctx.url.searchParams.get("page"))) || 1;
   const page = Math.min(PAGE_NUMBER_MAX, Math.max(1, requestedPage));
   const query = {
@@ -45,10 +47,8 @@ export async function readMatrixView(
     limit: PAGE_SIZE,
   };
   const points = Object.fromEntries(exercises.map((each) => [each.slug, each.points]));
-  const [{ rows, total }, progress] = await Promise.all([
-    readCohortMatrix(db, cohort.id, query, points),
-    countMembersByProgress(db, cohort.id),
-  ]);
+  const { rows, total, helpNeeds } = await readCohortMatrix(db, cohort.id, query, points);
+  const progress = await countMembersByProgress(db, cohort.id, helpNeeds);
   const timeFormat = createTimeFormat(cohort.time_zone);
   return {
     cohortId: cohort.id,
@@ -59,7 +59,7 @@ export async function readMatrixView(
       passed: progress.get(slug)?.passed ?? 0,
       stuck: progress.get(slug)?.stuck ?? 0,
     })),
-    rows: rows.map((row) => toRow(row, timeFormat)),
+    rows: rows.map((row) => toRow(row, helpNeeds.get(row.id) ?? new Map(), timeFormat)),
     total,
     members: Number(cohort.members),
     page,
@@ -68,14 +68,14 @@ export async function readMatrixView(
   };
 }
 
-function readFilter(params: URLSearchParams, slugs: readonly string[]): MatrixFilter {
-  const read = (name: string) => (params.get(name) ?? "").trim();
+function readFilter(url: URL, slugs: readonly string[]): MatrixFilter {
+  const read = (name: string) => (url.searchParams.get(name) ?? "").trim();
   const readOneOf = <Text extends string>(name: string, texts: readonly Text[]) =>
     texts.find((text) => text === read(name)) ?? "";
   return {
-    sort: readOneOf("sort", [...SORTS, ...slugs]) || "name",
+    sort: readOneOf("sort", [...SORTS, LAST_NAME_SORT, ...slugs]) || "name",
     order: readOneOf("order", ["asc", "desc"]) || "asc",
-    q: read("q").slice(0, 80),
+    q: readSearchText(url),
     exercise: readOneOf("exercise", slugs),
     progress: readOneOf("progress", PROGRESS),
   };
@@ -91,7 +91,11 @@ function createTimeFormat(timeZone: string): Intl.DateTimeFormat {
   });
 }
 
-function toRow(row: StoredMatrixRow, timeFormat: Intl.DateTimeFormat): MatrixRow {
+function toRow(
+  row: StoredMatrixRow,
+  helpReasons: ReadonlyMap<string, HelpReason>,
+  timeFormat: Intl.DateTimeFormat,
+): MatrixRow {
   const { id, name, totalScore, points, passed, attempts, lastAt, cells } = row;
   return {
     id,
@@ -101,6 +105,9 @@ function toRow(row: StoredMatrixRow, timeFormat: Intl.DateTimeFormat): MatrixRow
     passed,
     attempts,
     lastText: lastAt === null ? "" : timeFormat.format(new Date(lastAt)),
+    needsHelp: Object.fromEntries(
+      [...helpReasons].map(([slug, reason]) => [slug, describeHelpReason(reason)]),
+    ),
     cells: cells.map((cell) => ({
       slug: cell.slug,
       state: cell.state,
@@ -108,7 +115,7 @@ function toRow(row: StoredMatrixRow, timeFormat: Intl.DateTimeFormat): MatrixRow
       attempts: cell.attempts,
       isLate: cell.is_late === 1,
       isByHand: cell.isByHand,
-      ...cell.failing_run >= STUCK_AFTER_SUBMISSIONS && cell.state !== "passed" &&
+      ...helpReasons.has(cell.slug) &&
         cell.failing_check !== null &&
         { stuckAt: cell.failing_check },
     })),

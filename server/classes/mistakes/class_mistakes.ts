@@ -1,8 +1,8 @@
 import { sql } from "kysely";
 import type { CheckResult } from "@/engine/types.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { sortByName } from "@/server/learners/names/compare_names.ts";
-import { rosterName } from "../roster/roster_names.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
+import { rosterName } from "@/server/people/roster_names.ts";
 import { selectStaffMemberIds } from "../roster/staff_members.ts";
 import { describeMistake } from "./describe_mistake.ts";
 

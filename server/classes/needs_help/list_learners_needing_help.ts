@@ -1,6 +1,6 @@
 import type { Database } from "@/server/db/schema.ts";
-import { compareNames } from "@/server/learners/names/compare_names.ts";
-import { readRosterNames } from "../roster/roster_names.ts";
+import { compareNames } from "@/server/people/compare_names.ts";
+import { readRosterNames } from "@/server/people/roster_names.ts";
 import { findHelpNeeds } from "./find_help_needs.ts";
 import { compareHelpReasons, describeHelpReason, type HelpReason } from "./help_rule.ts";
 

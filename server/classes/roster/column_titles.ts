@@ -125,6 +125,23 @@ export function isNameTitle(title: string): boolean {
       .test(title);
 }
 
+/** Titles of columns that sort people into groups. Their cells may look like names. */
+const GROUPING_WORDS = new Set(
+  `section, sections, group, groups, grouping, team, lab, tutorial, seminar, class, course, cohort,
+  program, programme, major, degree, department, faculty, school, college, campus, level, year, term,
+  semester, city, country, gender, pronouns, language, institution, comment, comments, note, notes,
+  tutor, ta, teacher, instructor, advisor, adviser, supervisor, parent, guardian,
+  gruppe, gruppen, übungsgruppe, kurs, klasse, studiengang, abteilung, groupe, groupes, classe,
+  cours, filière, grupo, grupos, sección, curso, carrera, turma, gruppo, corso, groep, grupp, grupa,
+  группа, 班级, クラス`.split(",").map(columnTitleKey),
+);
+
+/** Returns true for a title such as "Section" or "Team name", whose column does not name the person. */
+export function isGroupingTitle(title: string): boolean {
+  return findMeaning(title) === undefined &&
+    title.split(/[^\p{L}\p{M}]+/u).some((word) => GROUPING_WORDS.has(columnTitleKey(word)));
+}
+
 /** Added to the rank of a title that is known only in part, so that exact titles win. */
 const INEXACT_RANK = 1_000;
 

@@ -8,7 +8,7 @@ import {
   type RosterColumns,
   type RosterField,
 } from "./column_titles.ts";
-import { findNameColumns, findUnusedNameColumns } from "./find_name_columns.ts";
+import { findNameColumns, findNameDoubt, findUnusedNameColumns } from "./find_name_columns.ts";
 import { isMostly, type TableSample } from "./table_sample.ts";
 
 /** Finds the column of each field: by its title, or else by its content. */
@@ -108,17 +108,23 @@ export function listColumnDoubts(table: TableSample, columns: RosterColumns): st
     const [title, example] = [table.titles[column], table.values(column)[0]];
     return `Column ${title ? `"${title}"` : column + 1} (such as "${example ?? ""}")`;
   };
-  const { firstName, lastName, studentNumber } = columns;
+  const { name, firstName, lastName, email, studentNumber } = columns;
   const doubts = findUnusedNameColumns(table, columns).map((column) =>
     `${describe(column)} is not used, but may be a part of the names.`
   );
+  const nameDoubt = name === undefined || name === email ? undefined : findNameDoubt(table, name);
+  if (nameDoubt !== undefined) {
+    doubts.push(
+      `${describe(name!)} was taken for the names, but ${nameDoubt}. Check that it has names.`,
+    );
+  }
   if (
     firstName !== undefined && lastName !== undefined &&
     ![firstName, lastName].every((column) => isNameTitle(table.titles[column] ?? ""))
   ) {
     doubts.push(`${describe(firstName)} was taken for the first names. Check their order.`);
   }
-  if (columns.name === undefined && (firstName === undefined) !== (lastName === undefined)) {
+  if (name === undefined && (firstName === undefined) !== (lastName === undefined)) {
     doubts.push(`${describe((firstName ?? lastName)!)} seems to have only one half of each name.`);
   }
   if (studentNumber === undefined) {

@@ -1,5 +1,5 @@
 import { findAddresses, isBlank, resemblesName } from "./cell_kinds.ts";
-import { isNameTitle, type RosterColumns } from "./column_titles.ts";
+import { isGroupingTitle, isNameTitle, type RosterColumns } from "./column_titles.ts";
 import { isMostly, type TableSample } from "./table_sample.ts";
 import { splitName } from "./match_people.ts";
 
@@ -76,11 +76,26 @@ export function findUnusedNameColumns(table: TableSample, used: RosterColumns): 
   ).filter(addsWords);
 }
 
-/** Lists the unused columns with words. Leaves out logins, letter grades and constants. */
+/**
+ * Returns why a column that is used for whole names may have something else, or undefined if its
+ * title or the addresses confirm it.
+ */
+export function findNameDoubt(table: TableSample, column: number): string | undefined {
+  const [title, values] = [table.titles[column] ?? "", table.values(column)];
+  if (occursInAddresses(table, column)) return undefined;
+  const repeats = values.length - new Set(values).size;
+  if (repeats * 4 >= values.length && repeats > 0 && (values.length > 4 || !isNameTitle(title))) {
+    return "many of its values repeat";
+  }
+  return title === "" || isNameTitle(title) ? undefined : "its title does not say so";
+}
+
+/** Lists the unused columns with words. Leaves out groups, logins, letter grades and constants. */
 function listNameLikeColumns(table: TableSample, used: RosterColumns): number[] {
   const columns = table.columns.filter((column) => {
     const values = table.values(column);
     return !Object.values(used).includes(column) && isMostly(values, resemblesName) &&
+      (!isGroupingTitle(table.titles[column] ?? "") || occursInAddresses(table, column)) &&
       !isMostly(values, (cell) => /^[A-Z][+-]?$/i.test(cell));
   });
   const varying = columns.filter((column) => {

@@ -5,6 +5,8 @@ import { studentNumberKey } from "./match_people.ts";
 import { listMembers, type Member } from "./members.ts";
 import { listRoster } from "./roster.ts";
 import { selectStaffMemberIds } from "./staff_members.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
+import { createPersonMatcher } from "@/server/people/search_text.ts";
 
 /** A person who is a member of a cohort, on its roster, or both. */
 export interface Person {
@@ -62,8 +64,15 @@ export async function listPeople(db: Database, cohortId: string): Promise<Person
         member,
       })),
   ];
-  const collator = new Intl.Collator("en");
-  return people.toSorted((one, other) => collator.compare(one.name, other.name));
+  return sortByName(people);
+}
+
+/** Returns the people who match a search: see `createPersonMatcher`. */
+export function filterPeople<Each extends Person>(people: readonly Each[], search: string): Each[] {
+  const matches = createPersonMatcher(search);
+  return people.filter(({ name, email, studentNumber, member }) =>
+    matches([name, email, studentNumber, member?.name, member?.email])
+  );
 }
 
 /** Finds people who have the address or student number of somebody else in the list. */

@@ -9,6 +9,8 @@ import { refreshStandings } from "../grades/standings.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { isEmailAddress, normalizeEmail } from "@/server/learners/email_address.ts";
 import { IS_STAFF_MEMBER, isStaffOfCohort } from "./staff_members.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
+import { rosterName } from "@/server/people/roster_names.ts";
 
 /** Finds the cohort with this join code. Undefined if the code is wrong or the cohort archived. */
 export async function findCohortByCode(
@@ -263,4 +265,19 @@ export async function listMembers(db: Database, cohortId: string): Promise<Membe
       "memberships.email",
     ])
     .execute();
+}
+
+/** Lists all members except staff under their name on the roster, sorted by it. */
+export async function listNamedMembers(
+  db: Database,
+  cohortId: string,
+): Promise<Pick<Member, "id" | "name">[]> {
+  const members = await db.selectFrom("memberships")
+    .innerJoin("learners", "learners.id", "memberships.learner_id")
+    .where("memberships.cohort_id", "=", cohortId)
+    .where(({ not }) => not(IS_STAFF_MEMBER))
+    .orderBy("memberships.learner_id")
+    .select(["learners.id", rosterName(cohortId).as("name")])
+    .execute();
+  return sortByName(members);
 }

@@ -41,6 +41,26 @@ const CASES: Readonly<Record<string, Case>> = {
     people: [MIRA],
     skipped: [1],
   },
+  "sections, but no names": {
+    lines: ["Email,Student ID,Section", "a@uni.example,700101,Lab A", "b@uni.example,700102,Lab B"],
+    people: ["a@uni.example|a@uni.example|700101", "b@uni.example|b@uni.example|700102"],
+    doubts: [2, 3],
+  },
+  "tutors beside names under an unknown title": {
+    lines: ["Tutor name,Who,Email", "Petra Vance,Mira Holm,MIRA@", "Kai Berg,Tom Okafor,TOM@"],
+    people: [MIRA, TOM],
+    doubts: [1],
+  },
+  "an unknown title, and nothing that confirms the names": {
+    lines: ["Email,House", "a@uni.example,North Hall", "b@uni.example,South Hall"],
+    people: ["North Hall|a@uni.example", "South Hall|b@uni.example"],
+    doubts: [1],
+  },
+  "repeated values without titles": {
+    lines: ["a@uni.example,Lab A", "b@uni.example,Lab B", "c@uni.example,Lab A"],
+    people: ["Lab A|a@uni.example", "Lab B|b@uni.example", "Lab A|c@uni.example"],
+    doubts: [1],
+  },
   "unknown roles": {
     lines: ["Name,Role", "Mira Holm,Scribe"],
     people: ["Mira Holm"],

@@ -4,7 +4,7 @@ import { isPostgres } from "../in_transaction.ts";
 /**
  * Ids from `newId` begin with their time, and lists are sorted by id. PostgreSQL sorts text by the
  * database's collation, which can break that order. So id columns get the collation "C", which
- * compares bytes, as SQLite does. Also adds `fold_case`, which SQLite connections define as well.
+ * compares bytes, as SQLite does. Also adds `fold_case`, which earlier releases used.
  */
 export async function up(db: Kysely<never>): Promise<void> {
   if (!isPostgres(db as never)) return;

@@ -19,6 +19,9 @@ import {
   type RegradableLearners,
   selectStaleSubmissions,
 } from "./stale_verdicts.ts";
+import { isAmong } from "@/server/db/is_among.ts";
+import { findPeople } from "@/server/people/find_people.ts";
+import { rosterName, type RosterScope } from "@/server/people/roster_names.ts";
 
 export interface NewRegrade extends GraderVersion {
   readonly id: string;
@@ -459,12 +462,24 @@ export interface RegradedSubmission {
   readonly oldJson: string;
 }
 
+export interface RegradeResultsQuery {
+  readonly change: VerdictChange;
+  readonly after: string;
+  readonly limit: number;
+  /** Only submissions of the learners who match: see `findPeople`. */
+  readonly search?: string;
+  /** The rosters from which names come. Default: all. */
+  readonly rosters?: RosterScope;
+}
+
 /** Lists graded submissions of a regrade with a given change, in the order of submission. */
 export async function listRegradeResults(
   db: Database,
   regradeId: string,
-  page: { readonly change: VerdictChange; readonly after: string; readonly limit: number },
+  page: RegradeResultsQuery,
 ): Promise<RegradedSubmission[]> {
+  const { search = "", rosters } = page;
+  const ids = search === "" ? undefined : await findPeople(db, search, rosters);
   return await db.selectFrom("regrade_jobs as job")
     .innerJoin("submissions", "submissions.id", "job.submission_id")
     .innerJoin("learners", "learners.id", "submissions.learner_id")
@@ -478,12 +493,13 @@ export async function listRegradeResults(
     .where("job.regrade_id", "=", regradeId)
     .where("job.change", "=", page.change)
     .where("job.id", ">", page.after)
+    .$if(ids !== undefined, (query) => query.where(isAmong(db, "learners.id", ids!)))
     .orderBy("job.id")
     .limit(page.limit)
     .select((each) => [
       "job.id",
       "job.submission_id as submissionId",
-      "learners.name as learnerName",
+      rosterName(rosters).as("learnerName"),
       "submissions.created_at as createdAt",
       "job.old_verdict as oldVerdict",
       "job.old_score as oldScore",

@@ -6,6 +6,7 @@ import { isSiteStaff, listVisibleCohorts } from "@/server/classes/cohort_staff.t
 import type { ExercisePage } from "@/server/exercises/exercises.ts";
 import { readExerciseIn } from "../read_exercise_in.ts";
 import type { SubmissionContext } from "../load_submission.ts";
+import { withRosterNames } from "@/server/people/roster_names.ts";
 
 /** The programs to compare with each other, as selected in the URL. */
 export interface SimilarityQuery {
@@ -47,7 +48,8 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
     which: params.get("which") === "best" ? "best" : "latest",
   } as const;
   const cohortId = cohort === "" ? undefined : cohort;
-  const programs = await listFinalPrograms(db, { slug, which: query.which, cohortId });
+  const finalPrograms = await listFinalPrograms(db, { slug, which: query.which, cohortId });
+  const programs = await withRosterNames(db, finalPrograms, cohortId);
   return {
     query,
     title: exercise.title,

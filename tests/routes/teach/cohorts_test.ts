@@ -101,6 +101,9 @@ Deno.test("the matrix is sorted, filtered and searched by its URL", () =>
     await submit(site, "Ada", 40);
     await submit(site, "bob", 100);
     for (let count = 0; count < 3; count++) await submit(site, "Cyd", 60);
+    // With this much time left, nobody counts as having stopped.
+    await site.db.updateTable("cohort_exercises").set({ due_at: "2999-01-01T00:00:00.000Z" })
+      .execute();
 
     assert.deepEqual(await namesIn(site, ""), ["Ada", "bob", "Cyd", "Dan &lt;i>"]);
     const order = async (query: string) => (await namesIn(site, query)).join(" ");
@@ -112,7 +115,10 @@ Deno.test("the matrix is sorted, filtered and searched by its URL", () =>
     assert.equal(await order(`?progress=stuck&exercise=${FAKE_EXERCISE.slug}`), "Cyd");
     assert.equal(await order("?progress=not begun"), "Dan &lt;i>");
     assert.equal(await order("?q=nobody"), "");
-    assert.match(await site.read(`/teach/cohorts/${site.id}/learners`), /stuck at order/);
+    assert.match(
+      await site.read(`/teach/cohorts/${site.id}/learners`),
+      /needs help: 3 attempts without progress, fails first at order/,
+    );
     for (const page of ["0", "-1", "x", "1e18", "1e300", "Infinity"]) {
       await site.read(`/teach/cohorts/${site.id}?page=${page}`);
     }
@@ -244,7 +250,10 @@ Deno.test("a manual grade is shown with its reason until it is withdrawn", () =>
     );
 
     await send(path, { exercise: FAKE_EXERCISE.slug, deed: "withdraw" });
-    assert.match(await read(`/teach/cohorts/${id}/learners`), /failed, 60 of 100, 2 attempts"/);
+    assert.match(
+      await read(`/teach/cohorts/${id}/learners`),
+      /failed, 60 of 100, 2 attempts, needs help: stopped/,
+    );
     assert.match(await read(path), /withdrawn[^<]*<span[^>]*>Oral &lt;exam>/);
     const [withdrawn, set] = await listAudit(db, { limit: 2 });
     assert.deepEqual([withdrawn.action, set.action], ["grade.withdraw", "grade.override"]);

@@ -5,7 +5,7 @@ import { Page } from "@/components/Page.tsx";
 import { giveExtension, removeExtension } from "@/server/classes/due_times/extensions.ts";
 import type { Extension } from "@/server/classes/due_times/learner_due_time.ts";
 import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
-import { findIdentifier, listPeople } from "@/server/classes/roster/list_people.ts";
+import { filterPeople, findIdentifier, listPeople } from "@/server/classes/roster/list_people.ts";
 import type { Database } from "@/server/db/schema.ts";
 import {
   actorIdOf,
@@ -32,6 +32,8 @@ import {
 import { listExtensionPage } from "@/server/classes/due_times/list_extension_page.ts";
 import { sumExtensionsOfRoster } from "@/server/classes/due_times/sum_extensions.ts";
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
+import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
+import { readSearchText } from "@/server/people/search_text.ts";
 
 export const handler = define.handlers({
   /**
@@ -68,7 +70,7 @@ export const handler = define.handlers({
         );
       }
     } else {
-      const people = await listNamedPeople(db, id);
+      const people = await listNamedPeople(db, id, readSearchText(ctx.url));
       const { draft, extension } = readExtensionForm(readField, { people, timeZone });
       if (extension === undefined) {
         return page(await loadExtensionsPage(ctx, { draft }), { status: 422 });
@@ -97,19 +99,24 @@ interface PageState {
 async function loadExtensionsPage(ctx: Context<State>, shown: PageState) {
   const { db } = ctx.state.services;
   const cohort = await loadCohort(ctx);
+  const search = readSearchText(ctx.url);
   const [people, exercises] = await Promise.all([
-    listNamedPeople(db, cohort.id),
+    listNamedPeople(db, cohort.id, search),
     listCohortExerciseEntries(ctx, cohort.id),
   ]);
   const [list, sums] = await Promise.all([
     listExtensionPage(db, cohort.id, people, Number(ctx.url.searchParams.get("page"))),
     sumExtensionsOfRoster(db, cohort.id, exercises.map(({ slug }) => slug)),
   ]);
-  return { cohort, people, list, sums, exercises, ...shown };
+  return { cohort, search, people, list, sums, exercises, ...shown };
 }
 
-async function listNamedPeople(db: Database, cohortId: string): Promise<NamedPerson[]> {
-  return (await listPeople(db, cohortId)).map((person) => ({
+async function listNamedPeople(
+  db: Database,
+  cohortId: string,
+  search: string,
+): Promise<NamedPerson[]> {
+  return filterPeople(await listPeople(db, cohortId), search).map((person) => ({
     id: person.member?.id ?? person.entryId!,
     name: person.name,
     identifier: findIdentifier(person),
@@ -118,7 +125,7 @@ async function listNamedPeople(db: Database, cohortId: string): Promise<NamedPer
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, people, list, sums, exercises, draft } = data;
+  const { cohort, search, people, list, sums, exercises, draft } = data;
   const { isSaved, preview, lowered, removedId } = data;
   const path = `/teach/cohorts/${cohort.id}/extensions`;
   return (
@@ -140,6 +147,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           />
         </form>
       )}
+      {(people.length > 0 || search !== "") && <PersonSearchForm value={search} />}
       <div class="mt-8 grid gap-x-16 gap-y-12 lg:grid-cols-2">
         {state.isInstructor && (
           <section>
@@ -147,8 +155,9 @@ export default define.page<typeof handler>(({ data, state }) => {
             {people.length === 0
               ? (
                 <p class="mt-4 text-muted">
-                  Nobody is in this class yet. Import a roster, or give the join code to your
-                  learners.
+                  {search === ""
+                    ? "Nobody is in this class yet. Import a roster, or give the join code to your learners."
+                    : "Nobody matches."}
                 </p>
               )
               : (
@@ -177,8 +186,14 @@ export default define.page<typeof handler>(({ data, state }) => {
           exercises={exercises}
           mayChange={state.isInstructor}
           isSaved={isSaved === true}
+          isFiltered={search !== ""}
         >
-          <PageLinks path={path} pageNumber={list.pageNumber} pageCount={list.pageCount} />
+          <PageLinks
+            path={path}
+            kept={{ q: search }}
+            pageNumber={list.pageNumber}
+            pageCount={list.pageCount}
+          />
         </ExtensionList>
       </div>
     </Page>

@@ -1,12 +1,12 @@
 import { page } from "fresh";
-import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { loadSubmissionForStaff } from "@/server/submissions/load_submission.ts";
 import { define } from "@/server/site/define.ts";
 import { findFailedCheck, TraceViewerPage } from "@/server/submissions/TraceViewerPage.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
     const { grading } = ctx.state.services;
-    const submission = await loadFullSubmission(ctx);
+    const submission = await loadSubmissionForStaff(ctx);
     return page({
       submission,
       failure: await findFailedCheck(grading, submission, ctx.params.check),

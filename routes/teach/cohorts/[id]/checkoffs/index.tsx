@@ -8,8 +8,10 @@ import { Mark } from "@/server/classes/checkoffs/CheckoffHistory.tsx";
 import { type CheckoffStudent, listCheckoffStudents } from "@/server/classes/checkoffs/students.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
-import { findIdentifier } from "@/server/classes/roster/list_people.ts";
+import { filterPeople, findIdentifier } from "@/server/classes/roster/list_people.ts";
 import { define } from "@/server/site/define.ts";
+import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
+import { readSearchText } from "@/server/people/search_text.ts";
 
 const GROUPS = ["To be seen", "Asked to come back", "Seen"] as const;
 
@@ -20,7 +22,8 @@ export const handler = define.handlers({
     const wanted = ctx.url.searchParams.get("exercise");
     const slug = (exercises.find((each) => each.slug === wanted) ?? exercises.at(0))?.slug ?? "";
     const students = await listCheckoffStudents(ctx.state.services.db, cohort.id, slug);
-    return page({ cohort, exercises, slug, students });
+    const search = readSearchText(ctx.url);
+    return page({ cohort, exercises, slug, search, students: filterPeople(students, search) });
   },
 });
 
@@ -30,7 +33,7 @@ function groupOf({ hasPassed, checkoff }: CheckoffStudent): typeof GROUPS[number
 }
 
 export default define.page<typeof handler>(({ data, state, url: { searchParams } }) => {
-  const { cohort, exercises, slug, students } = data;
+  const { cohort, exercises, slug, search, students } = data;
   const saved = students.find(({ id, checkoff }) => checkoff && id === searchParams.get("saved"));
   const groups = Object.groupBy(students, groupOf);
   return (
@@ -60,6 +63,7 @@ export default define.page<typeof handler>(({ data, state, url: { searchParams }
                   <option key={value} value={value} selected={value === slug}>{title}</option>
                 ))}
               </SelectField>
+              <PersonSearchField value={search} />
               <Button kind="secondary">Show</Button>
             </form>
             {GROUPS.map((title) => (

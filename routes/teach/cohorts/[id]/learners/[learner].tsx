@@ -38,6 +38,9 @@ import {
   readGradeForm,
 } from "@/server/classes/grades/LearnerPage.tsx";
 import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
+import { findHelpNeeds } from "@/server/classes/needs_help/find_help_needs.ts";
+import { describeHelpReason, type HelpReason } from "@/server/classes/needs_help/help_rule.ts";
+import { findRosterName } from "@/server/people/roster_names.ts";
 
 const PAGE_SIZE = 20;
 
@@ -103,9 +106,11 @@ async function loadLearnerPage(ctx: Context<State>, cohort: StoredCohort, draft?
   const dueAt = chosenExercise
     ? learnerDueTime(chosenExercise, cohort.time_zone, extensions)
     : null;
+  const helpNeeds = await findHelpNeeds(db, cohort.id, { slugs: [slug], learnerId: learner.id });
   return {
     cohort,
-    learner,
+    learner: { ...learner, name: await findRosterName(db, learner.id, cohort.id) ?? learner.name },
+    helpReason: helpNeeds.get(learner.id)?.get(slug),
     exercises,
     standings,
     chosen: chosenExercise,
@@ -165,6 +170,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         {chosen && (
           <div class="min-w-0">
             <h2 class="mb-5 text-2xl font-semibold tracking-tight">{chosen.title}</h2>
+            <HelpNote reason={data.helpReason} />
             <LearnerDueTime
               dueAt={dueAt}
               exercise={chosen}
@@ -200,6 +206,11 @@ export default define.page<typeof handler>(({ data, state }) => {
     </Page>
   );
 });
+
+function HelpNote({ reason }: { reason: HelpReason | undefined }) {
+  if (reason === undefined) return null;
+  return <p class="mb-3 font-medium text-warn">{`Needs help: ${describeHelpReason(reason)}`}</p>;
+}
 
 /** Links to the learner's record, and to their account for those who may manage it. */
 function LearnerLinks({ cohort, learner, mayExport, mayManage }: {

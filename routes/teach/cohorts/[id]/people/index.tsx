@@ -9,7 +9,12 @@ import { removeMember } from "@/server/classes/roster/members.ts";
 import { mergeMembers } from "@/server/accounts/merge_members.ts";
 import { listCourses } from "@/server/lti/courses.ts";
 import { readRosterUpdateNotes, RosterUpdateNotes } from "@/server/lti/RosterUpdateNotes.tsx";
-import { listPeople, type Person, personKey } from "@/server/classes/roster/list_people.ts";
+import {
+  filterPeople,
+  listPeople,
+  type Person,
+  personKey,
+} from "@/server/classes/roster/list_people.ts";
 import CopyAddress from "@/islands/CopyAddress.tsx";
 import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
 import { define } from "@/server/site/define.ts";
@@ -19,6 +24,11 @@ import type { State } from "@/server/site/state.ts";
 import { listRosterGrades, withdrawRosterGrade } from "@/server/classes/grades/roster_grades.ts";
 import { RosterGrades } from "@/server/classes/grades/RosterGrades.tsx";
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
+import { LAST_NAME_SORT } from "@/lib/matrix_view.ts";
+import { createListUrl } from "@/server/http/list_url.ts";
+import { sortByLastName } from "@/server/people/compare_names.ts";
+import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
+import { readSearchText } from "@/server/people/search_text.ts";
 
 const PAGE_SIZE = 100;
 
@@ -28,8 +38,11 @@ const GRADE_GONE_MESSAGE = "Nothing was changed: this grade was already withdraw
 export const handler = define.handlers({
   async GET(ctx) {
     const cohort = await loadCohort(ctx);
-    const people = await listPeople(ctx.state.services.db, cohort.id);
+    const everybody = await listPeople(ctx.state.services.db, cohort.id);
     const { searchParams } = ctx.url;
+    const isByLastName = searchParams.get("sort") === LAST_NAME_SORT;
+    const asked = { q: readSearchText(ctx.url), sort: isByLastName ? LAST_NAME_SORT : "" };
+    const people = filterPeople(isByLastName ? sortByLastName(everybody) : everybody, asked.q);
     const pageCount = Math.max(1, Math.ceil(people.length / PAGE_SIZE));
     const savedIndex = people.findIndex((person) =>
       personKey(person) === searchParams.get("saved")
@@ -47,7 +60,8 @@ export const handler = define.handlers({
       cohort,
       duplicates: ctx.state.isInstructor ? await findDuplicatePeople(db, cohort.id) : [],
       people: people.slice((pageNumber - 1) * PAGE_SIZE, pageNumber * PAGE_SIZE),
-      expectedCount: people.filter(({ member }) => member === null).length,
+      asked,
+      expectedCount: everybody.filter(({ member }) => member === null).length,
       pageNumber,
       pageCount,
       addedCount: addedText !== null && /^\d{1,5}$/.test(addedText) ? Number(addedText) : undefined,
@@ -123,6 +137,7 @@ export default define.page<typeof handler>(({ data, state }) => {
   const {
     cohort,
     people,
+    asked,
     duplicates,
     expectedCount,
     pageNumber,
@@ -167,14 +182,19 @@ export default define.page<typeof handler>(({ data, state }) => {
         </div>
         {duplicates.length > 0 && <DuplicatesForm duplicates={duplicates} />}
         <RosterGrades grades={data.rosterGrades} titles={data.titles} mayWithdraw={mayChange} />
-        {people.length === 0
+        {people.length === 0 && asked.q === ""
           ? (
             <p class="mt-6 max-w-[50ch] font-serif text-lg text-muted">
               Nobody yet. Give the join code to your learners, or import a roster.
             </p>
           )
-          : <PeopleTable people={people} cohortId={cohort.id} mayChange={mayChange} />}
-        <PageLinks path={rosterPath} pageNumber={pageNumber} pageCount={pageCount} />
+          : (
+            <>
+              <RosterSearch path={rosterPath} asked={asked} />
+              <PeopleTable people={people} cohortId={cohort.id} mayChange={mayChange} />
+            </>
+          )}
+        <PageLinks path={rosterPath} kept={asked} pageNumber={pageNumber} pageCount={pageCount} />
       </section>
     </Page>
   );
@@ -225,11 +245,29 @@ function formatCount(count: number, noun: string): string {
   return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
+function RosterSearch({ path, asked: { q, sort } }: {
+  path: string;
+  asked: { readonly q: string; readonly sort: string };
+}) {
+  return (
+    <div class="flex flex-wrap items-end justify-between gap-x-6 gap-y-3">
+      <PersonSearchForm value={q} kept={{ sort }} />
+      <a
+        href={createListUrl(path, { q, sort: sort === "" ? LAST_NAME_SORT : "" })}
+        class="touch text-[0.9375rem] font-medium text-accent hover:underline"
+      >
+        {sort === "" ? "Sort by last name" : "Sort by first name"}
+      </a>
+    </div>
+  );
+}
+
 function PeopleTable({ people, cohortId, mayChange }: {
   people: readonly Person[];
   cohortId: string;
   mayChange: boolean;
 }) {
+  if (people.length === 0) return <p class="mt-6 text-muted">Nobody matches.</p>;
   return (
     <table class="mt-5 w-full text-left text-[0.9375rem]">
       <thead class="border-b-2 border-ink text-sm">
