@@ -45,6 +45,7 @@ import {
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import type { State } from "@/server/site/state.ts";
 import { errorOfField } from "@/server/accounts/PasswordFields.tsx";
+import { findPathAfterJoining } from "@/server/classes/roster/find_path_after_joining.ts";
 import { listCohortsWithFirstAccount } from "@/server/classes/roster/match_members.ts";
 
 interface PageData {
@@ -131,7 +132,7 @@ export const handler = define.handlers({
     if (form.has("code")) {
       const authError = await joinCohortByCode(ctx, decodeUtf8(form.get("code")));
       return authError === undefined
-        ? ctx.redirect("/account", 303)
+        ? ctx.redirect(await findPathAfterJoining(db, learner!.id), 303)
         : await renderWithError(ctx, authError);
     }
     const name = normalizeName(decodeUtf8(form.get("name")));

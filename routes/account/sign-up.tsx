@@ -20,7 +20,7 @@ import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { EmailField, errorOfField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
-import { listCohortsWithFirstAccount } from "@/server/classes/roster/match_members.ts";
+import { findPathAfterJoining } from "@/server/classes/roster/find_path_after_joining.ts";
 
 interface PageData extends SignInPageProps {
   readonly name: string;
@@ -57,9 +57,10 @@ export const handler = define.handlers({
       return page(data, { status: statusOfAuthError(result), headers: headersOfAuthError(result) });
     }
     const means = form.password === "" ? "code" : "password";
-    // The account page tells a learner who has joined for the second time what to do.
-    const hasJoinedBefore = (await listCohortsWithFirstAccount(db, result.id)).length > 0;
-    const redirectPath = hasJoinedBefore ? "/account" : readReturnPath(ctx);
+    const returnPath = ctx.url.searchParams.has("from") ? readReturnPath(ctx) : undefined;
+    const redirectPath = form.code === ""
+      ? readReturnPath(ctx)
+      : await findPathAfterJoining(db, result.id, returnPath);
     return await signInAndRedirect(ctx, result, { means, redirectPath });
   },
 });
@@ -128,7 +129,7 @@ export default define.page<typeof handler>(({ data }) => {
         <Button class="w-full">Create account</Button>
         <PasskeyButton purpose="add" label="Use a passkey instead" nextUrl={returnPath} />
       </form>
-      {provider !== undefined && <ProviderLink name={provider} query={query} />}
+      {provider !== undefined && <ProviderLink name={provider} query={returnQuery} />}
       <SignInAlternatives>
         <p>
           Already have an account?{" "}

@@ -1,19 +1,25 @@
 import { page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
+import { AccountReminders, readReminders } from "@/server/classes/AccountReminders.tsx";
+import {
+  type Assignment,
+  compareAssignments,
+  describeAssignment,
+  listCohortNames,
+} from "@/server/classes/assignments.ts";
+import { listCheckoffs } from "@/server/classes/checkoffs/checkoffs.ts";
 import { listCohortRules } from "@/server/classes/cohort_rules.ts";
 import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
 import { listActiveManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import type { NotificationTable } from "@/server/db/schema.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { OWN_PROGRAM_QUERY_VALUE } from "@/islands/raft_lab/lab.ts";
-import { isLate } from "@/server/classes/due_times/due_time.ts";
-import { describeMinutes } from "@/lib/describe_minutes.ts";
+import { describeWorkload } from "@/lib/describe_minutes.ts";
 import Continue from "@/islands/Continue.tsx";
 import { planNextStop } from "@/islands/path/next_stop.ts";
-import { isInCore, type Stop, sumMinutes } from "@/lib/path.ts";
+import { isInCore, type Stop } from "@/lib/path.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
-import { formatInTimeZone } from "@/server/classes/due_times/zoned_time.ts";
 import { define } from "@/server/site/define.ts";
 import { findBestVerdict } from "@/server/submissions/Attempts.tsx";
 
@@ -22,13 +28,14 @@ export const handler = define.handlers({
     const { db, grading } = ctx.state.services;
     const { learner } = ctx.state;
     const entries = await grading.exercises();
-    const [unread, grades, allRules] = learner
+    const [unread, grades, allRules, checkoffs] = learner
       ? await Promise.all([
         listUnreadNotifications(db, learner.id),
         listActiveManualGrades(db, learner.id),
         listCohortRules(db, learner.id, entries.map(({ slug }) => slug)),
+        listCheckoffs(db, { learner_id: learner.id }),
       ])
-      : [[], [], []];
+      : [[], [], [], []];
     const stops = await listLearnerStops(ctx.state);
     const entriesOnPath = stops.flatMap((stop) =>
       entries.filter(({ slug }) => stop.id === `exercise/${slug}`).map((entry) => ({
@@ -38,26 +45,31 @@ export const handler = define.handlers({
     );
     const exercises = await Promise.all(entriesOnPath.map(async (exercise) => {
       const attempts = learner ? await grading.attempts(learner.id, exercise.slug) : [];
-      const rules = allRules.filter(({ slug }) => slug === exercise.slug);
+      // An instructor's grade replaces the results of the grader.
+      const bestVerdict = grades.findLast(({ slug }) => slug === exercise.slug)?.state ??
+        findBestVerdict(attempts);
+      const assignments = allRules.filter(({ slug }) => slug === exercise.slug).map((rule) =>
+        describeAssignment(rule, {
+          isPassed: bestVerdict === "passed",
+          mark: checkoffs.find((each) =>
+            each.cohort_id === rule.cohortId && each.slug === rule.slug
+          )?.mark,
+          nowMs: Date.now(),
+        })
+      );
       return {
         ...exercise,
         sectionTitle: stops.find(({ id }) => id === `section/${exercise.stop.section}`)?.title,
         attempts: attempts.length,
-        // An instructor's grade replaces the results of the grader.
-        bestVerdict: grades.findLast(({ slug }) => slug === exercise.slug)?.state ??
-          findBestVerdict(attempts),
+        bestVerdict,
         news: unread.filter(({ slug }) => slug === exercise.slug)
           .map(({ id, kind, text }) => ({ id, kind, text })),
-        isInCourse: rules.length > 0,
-        dueAt: rules.map(({ dueAt }) => dueAt).filter((dueAt) => dueAt !== null).toSorted()[0],
-        dueTexts: rules.flatMap(({ cohortId, cohortName, dueAt, timeZone }) =>
-          dueAt === null
-            ? []
-            : [{ cohortId, text: `Due ${formatInTimeZone(dueAt, timeZone)}, ${cohortName}` }]
-        ),
+        assignments: assignments.toSorted(compareAssignments),
       };
     }));
-    return page({ exercises, next: planNextStop(stops) });
+    const cohortNames = learner ? await listCohortNames(db, learner.id, allRules) : [];
+    const reminders = cohortNames.length > 0 ? await readReminders(db, learner!) : undefined;
+    return page({ exercises, cohortNames, reminders, next: planNextStop(stops) });
   },
 });
 
@@ -70,59 +82,73 @@ type ListedExercise = ExerciseEntry & {
   readonly bestVerdict: Verdict | undefined;
   /** Unread notifications about the exercise. */
   readonly news: readonly Pick<NotificationTable, "id" | "kind" | "text">[];
-  /** True if a cohort of the learner uses the exercise. */
-  readonly isInCourse: boolean;
-  /** Earliest of the learner's due times, if there is one. */
-  readonly dueAt: string | undefined;
-  /** Describes the due time in each cohort. */
-  readonly dueTexts: readonly { readonly cohortId: string; readonly text: string }[];
+  /** One for each of the learner's cohorts that uses the exercise, the most urgent first. */
+  readonly assignments: readonly Assignment[];
 };
 
-export default define.page<typeof handler>(({ data: { exercises, next } }) => {
-  const courseExercises = listCourseExercises(exercises, Date.now());
-  const otherExercises = exercises.filter((exercise) => !courseExercises.includes(exercise));
-  const core = otherExercises.filter(({ stop }) => isInCore(stop));
-  const deeper = otherExercises.filter(({ stop }) => !isInCore(stop));
-  // Other pages link to `/exercises#judge-it`, which is the first exercise of that kind.
-  const firstJudgeIt = [...courseExercises, ...core, ...deeper].find(({ unit }) =>
-    unit === "Judge it"
-  );
-  return (
-    <Page
-      title="Exercises"
-      about="Write clocks, replicated data types and Raft in TypeScript or Python, in your browser. Hidden tests run your program under adversarial schedules, and show the shortest run that breaks it."
-      width="max-w-4xl"
-      padding="large"
-    >
-      <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Exercises</h1>
-      <p class="mt-5 max-w-[52ch] font-serif text-xl leading-relaxed text-muted">
-        Each exercise is one file, in TypeScript or Python. Run the public checks in your browser as
-        often as you like. When you submit, hidden tests run your program under adversarial
-        schedules.
-      </p>
-      <p class="mt-3 text-[0.9375rem] text-muted">{describeTotal(exercises)} in all</p>
-      <Group title="Your course" exercises={courseExercises} firstJudgeIt={firstJudgeIt} />
-      <p class="mt-8">
-        <Continue rendered={next} />
-      </p>
-      <Group title="The core" exercises={core} firstJudgeIt={firstJudgeIt} />
-      <PracticeLinks />
-      <Group title="Go deeper" exercises={deeper} firstJudgeIt={firstJudgeIt} />
-      <p class="mt-8">
-        <a
-          href={`/lab?program=${OWN_PROGRAM_QUERY_VALUE}`}
-          class="underline decoration-line underline-offset-4 hover:text-accent"
-        >
-          Watch your program in the Raft lab
-        </a>
-      </p>
-    </Page>
-  );
-});
+export default define.page<typeof handler>(
+  ({ data: { exercises, cohortNames, reminders, next } }) => {
+    const courseExercises = listCourseExercises(exercises);
+    const otherExercises = exercises.filter((exercise) => !courseExercises.includes(exercise));
+    const core = otherExercises.filter(({ stop }) => isInCore(stop));
+    const deeper = otherExercises.filter(({ stop }) => !isInCore(stop));
+    // Other pages link to `/exercises#judge-it`, which is the first exercise of that kind.
+    const firstJudgeIt = [...courseExercises, ...core, ...deeper].find(({ unit }) =>
+      unit === "Judge it"
+    );
+    return (
+      <Page
+        title="Exercises"
+        about="Write clocks, replicated data types and Raft in TypeScript or Python, in your browser. Hidden tests run your program under adversarial schedules, and show the shortest run that breaks it."
+        width="max-w-4xl"
+        padding="large"
+      >
+        <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Exercises</h1>
+        <Introduction cohortNames={cohortNames} exercises={exercises} />
+        {reminders === undefined
+          ? <p class="mt-3 text-[0.9375rem] text-muted">{describeWorkload(exercises)} in all</p>
+          : <AccountReminders {...reminders} />}
+        <Group title="Your course" exercises={courseExercises} firstJudgeIt={firstJudgeIt} />
+        <p class="mt-8">
+          <Continue rendered={next} />
+        </p>
+        <Group title="The core" exercises={core} firstJudgeIt={firstJudgeIt} />
+        <PracticeLinks />
+        <Group title="Go deeper" exercises={deeper} firstJudgeIt={firstJudgeIt} />
+        <p class="mt-8">
+          <a
+            href={`/lab?program=${OWN_PROGRAM_QUERY_VALUE}`}
+            class="underline decoration-line underline-offset-4 hover:text-accent"
+          >
+            Watch your program in the Raft lab
+          </a>
+        </p>
+      </Page>
+    );
+  },
+);
 
-function describeTotal(exercises: readonly ListedExercise[]): string {
-  const time = describeMinutes(sumMinutes(exercises.map(({ stop }) => stop)));
-  return `${exercises.length} ${exercises.length === 1 ? "exercise" : "exercises"}, ${time}`;
+function Introduction({ cohortNames, exercises }: {
+  cohortNames: readonly string[];
+  exercises: readonly ListedExercise[];
+}) {
+  return (
+    <p class="mt-5 max-w-[52ch] break-words font-serif text-xl leading-relaxed text-muted">
+      {cohortNames.length === 0
+        ? "Each exercise is one file, in TypeScript or Python. Run the public checks in your " +
+          "browser as often as you like. When you submit, hidden tests run your program under " +
+          "adversarial schedules."
+        : (
+          <>
+            You are in <bdi class="text-ink">{new Intl.ListFormat("en").format(cohortNames)}</bdi>.
+            {exercises.every(isAssignedWithoutTimes) &&
+              " All exercises are assigned, and none has a due time."}
+            {exercises.every(({ assignments }) => assignments.length === 0) &&
+              " No exercises are assigned yet."}
+          </>
+        )}
+    </p>
+  );
 }
 
 function Group({ title, exercises, firstJudgeIt }: {
@@ -135,7 +161,7 @@ function Group({ title, exercises, firstJudgeIt }: {
     <section class="mt-14">
       <div class="flex flex-wrap items-baseline justify-between gap-x-6 border-b-2 border-ink pb-3">
         <h2 class="text-2xl font-semibold tracking-tight">{title}</h2>
-        <p class="text-sm text-muted">{describeTotal(exercises)}</p>
+        <p class="text-sm text-muted">{describeWorkload(exercises)}</p>
       </div>
       <ol>
         {exercises.map((exercise) => (
@@ -151,29 +177,18 @@ function Group({ title, exercises, firstJudgeIt }: {
 }
 
 /**
- * Returns the exercises of the learner's cohorts: first those to do next, by due time, and last
- * those that the learner has passed. Returns none if the cohorts use all exercises without a due
- * time.
+ * Returns the exercises of the learner's cohorts, the most urgent first. Returns none if the
+ * cohorts use all exercises, and there is nothing to say about any of them.
  */
-function listCourseExercises(
-  exercises: readonly ListedExercise[],
-  nowMs: number,
-): ListedExercise[] {
-  const courseExercises = exercises.filter(({ isInCourse }) => isInCourse);
-  if (
-    courseExercises.length === exercises.length &&
-    courseExercises.every(({ dueAt }) => dueAt === undefined)
-  ) {
-    return [];
-  }
-  const rankOf = ({ bestVerdict, dueAt }: ListedExercise) => {
-    if (bestVerdict === "passed") return 3;
-    if (dueAt === undefined) return 2;
-    return isLate(nowMs, dueAt) ? 1 : 0;
-  };
-  return courseExercises.toSorted((one, other) =>
-    rankOf(one) - rankOf(other) || (one.dueAt ?? "").localeCompare(other.dueAt ?? "")
-  );
+function listCourseExercises(exercises: readonly ListedExercise[]): ListedExercise[] {
+  if (exercises.every(isAssignedWithoutTimes)) return [];
+  return exercises.filter(({ assignments }) => assignments.length > 0)
+    .toSorted((one, other) => compareAssignments(one.assignments[0], other.assignments[0]));
+}
+
+function isAssignedWithoutTimes({ assignments }: ListedExercise): boolean {
+  return assignments.length > 0 &&
+    assignments.every(({ dueAt, text }) => dueAt === null && text === "");
 }
 
 /** Links to other kinds of practice. */
@@ -200,13 +215,24 @@ function PracticeLinks() {
   );
 }
 
+const CLASS_BY_URGENCY: Partial<Record<Assignment["urgency"], string>> = {
+  "come back": "font-semibold text-warn",
+  due: "font-semibold",
+  overdue: "font-semibold text-warn",
+};
+
 function NewMark() {
   return <span class="mr-2 font-semibold text-accent">New</span>;
 }
 
 function Exercise({ exercise, id }: { exercise: ListedExercise; id?: string }) {
-  const { slug, title, summary, minutes, attempts, bestVerdict, dueTexts, news } = exercise;
+  const { slug, title, summary, minutes, attempts, bestVerdict, assignments, news } = exercise;
   const { stop, sectionTitle } = exercise;
+  // A new due time and a request to come back have their line among the assignments.
+  const asksToComeBack = assignments.some(({ urgency }) => urgency === "come back");
+  const otherNews = news.filter(({ kind }) =>
+    kind !== "due" && !(kind === "checkoff" && asksToComeBack)
+  );
   return (
     <li id={id} class="border-b border-line">
       <a
@@ -231,21 +257,25 @@ function Exercise({ exercise, id }: { exercise: ListedExercise; id?: string }) {
         <p class="mt-1.5 max-w-[56ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
           {summary}
         </p>
-        {news.filter(({ kind }) => kind !== "due").map(({ id, text }) => (
+        {otherNews.map(({ id, text }) => (
           <p key={id} class="col-start-1 mt-1.5 break-words text-sm font-medium">
             <NewMark />
             {text}
           </p>
         ))}
-        {bestVerdict !== "passed" &&
-          dueTexts.map(({ cohortId, text }) => (
-            <p key={cohortId} class="col-start-1 mt-1.5 break-words text-sm font-medium">
-              {news.some(({ kind }) =>
-                kind === "due"
-              ) && <NewMark />}
-              {text}
-            </p>
-          ))}
+        {assignments.filter(({ text }) => text !== "").map((
+          { cohortId, cohortName, urgency, text },
+        ) => (
+          <p
+            key={cohortId}
+            class={`col-start-1 mt-1.5 break-words text-sm ${
+              CLASS_BY_URGENCY[urgency] ?? "text-muted"
+            }`}
+          >
+            {otherNews.length < news.length && <NewMark />}
+            {assignments.length > 1 ? `${text}, ${cohortName}` : text}
+          </p>
+        ))}
       </a>
     </li>
   );

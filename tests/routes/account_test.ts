@@ -132,6 +132,30 @@ Deno.test("a join code and a name are enough to sign up", () =>
     assert.match(account, /You are in .*Autumn/);
   }));
 
+Deno.test("every way to join leads to the assigned exercises", () =>
+  withFakeSite(async (site) => {
+    const { code } = await openClass(site);
+    const [byCode, byPassword, signedIn, byPasskey] = [1, 2, 3, 4].map(() => browse(site));
+    await signedIn.post("/account/sign-up", { ...ADA, email: "cyd@example.org" });
+    const ask = { purpose: "add", name: "Dan", code };
+    const options = await (await byPasskey.postJson("/api/passkeys/options", ask)).json();
+    const passkey = await (await makeAuthenticator("http://localhost:8000")).create(options);
+
+    const paths = [
+      await byCode.post("/account/sign-up", { name: "Bob", code }),
+      await byPassword.post("/account/sign-up", { ...ADA, code }),
+      await signedIn.post("/account", { code }),
+    ].map(({ headers }) => headers.get("location"));
+    paths.push((await (await byPasskey.postJson("/api/passkeys", passkey)).json()).next);
+
+    assert.deepEqual(paths, Array(4).fill("/exercises"));
+    for (const browser of [byCode, byPassword, signedIn, byPasskey]) {
+      const html = await (await browser.get("/exercises")).text();
+      assert.match(html, /You are in <bdi[^>]*>Autumn/);
+      assert.equal(html.includes("Choose a password"), browser === byCode);
+    }
+  }));
+
 Deno.test("nobody gets an account with a password and a join code that no longer works", () =>
   withFakeSite(async (site) => {
     const { id, code } = await openClass(site);

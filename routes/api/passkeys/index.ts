@@ -1,6 +1,7 @@
 import { HttpError } from "fresh";
 import { describeBrowser } from "@/server/accounts/describe_browser.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
+import { findPathAfterJoining } from "@/server/classes/roster/find_path_after_joining.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { limitAttemptOrThrow } from "@/server/accounts/auth_errors.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
@@ -10,12 +11,12 @@ import { readJsonBody } from "@/server/http/read_body.ts";
 
 export const handler = define.handlers({
   /**
-   * Stores a new passkey. An anonymous learner gets an account with it, and is signed in. If their
-   * join code has become invalid since they entered it, the response is `{ next }`: the URL of a
-   * page on which they can enter another code.
+   * Stores a new passkey. An anonymous learner gets an account with it, and is signed in. If they
+   * gave a join code, the response is `{ next }`: the URL of their exercises, or of a page that asks
+   * for another code if theirs has become invalid since they entered it.
    */
   async POST(ctx) {
-    const { passkeys, tickets } = ctx.state.services;
+    const { db, passkeys, tickets } = ctx.state.services;
     const response = await readJsonBody(ctx.req);
     const currentLearner = ctx.state.learner;
     const { ticket, newPasskey } = await limitAttemptOrThrow(ctx, async () => {
@@ -38,10 +39,10 @@ export const handler = define.handlers({
       : await signInLearner(ctx, newPasskey, "passkey");
     headers.append("Set-Cookie", tickets.discard(ctx.req, "add"));
     const { code, email } = ticket;
-    const hasJoined = code === "" ||
-      await joinCohort(ctx.state.services.db, code, newPasskey.id, email || undefined) !==
-        undefined;
-    const nextUrl = hasJoined ? undefined : `/account?closed=${encodeURIComponent(code)}`;
+    if (code === "") return ctx.json({}, { status: 201, headers });
+    const nextUrl = await joinCohort(db, code, newPasskey.id, email || undefined) === undefined
+      ? `/account?closed=${encodeURIComponent(code)}`
+      : await findPathAfterJoining(db, newPasskey.id);
     return ctx.json({ next: nextUrl }, { status: 201, headers });
   },
 });

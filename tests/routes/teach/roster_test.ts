@@ -326,6 +326,7 @@ Deno.test("a student who joins under another name is found by the university's a
       await (await get("/account", { headers })).text(),
       /Find your name on the class list/,
     );
+    assert.match(await (await get("/exercises", { headers })).text(), /Find your name/);
     assert.equal((await send("jweiss@uni.example")).status, 422);
     assert.equal((await send("eve@uni.example")).status, 303);
 
