@@ -1,8 +1,16 @@
+import type { ComponentChildren } from "preact";
+
 /** Opening time, due time and late rule of an exercise in one of the learner's cohorts. */
 export interface CohortNote {
   readonly cohort: string;
-  /** Describes when the exercise opens and is due, what happens to late work, and a checkoff. */
+  /** Describes when the exercise opens and is due, and what happens to late work. */
   readonly sentences: readonly string[];
+  /** The learner's newest checkoff. */
+  readonly checkoff?: {
+    readonly title: string;
+    readonly note: string;
+    readonly asksToComeBack: boolean;
+  };
 }
 
 /** A grade that an instructor has set by hand. */
@@ -13,28 +21,53 @@ export interface ManualGradeNote {
   readonly reason: string;
 }
 
-/** Shows the rules of the learner's cohorts for an exercise, and manual grades. */
+/** Shows the rules of the learner's cohorts for an exercise, checkoffs and manual grades. */
 export function CohortNotes({ notes, grades }: {
   notes: readonly CohortNote[];
   grades: readonly ManualGradeNote[];
 }) {
-  if (notes.length + grades.length === 0) return null;
   return (
-    <ul class="mt-4 space-y-1 border-l-4 border-accent pl-4 text-[0.9375rem]">
-      {notes.map(({ cohort, sentences }) => (
-        <li key={cohort} class="break-words">
-          <span class="font-semibold">{cohort}</span>
-          {`: ${sentences.join(" ")}`}
-        </li>
+    <>
+      {notes.map(({ cohort, checkoff }) =>
+        checkoff && (
+          <Note key={cohort} label={`Checkoff in ${cohort}`} isUrgent={checkoff.asksToComeBack}>
+            <p class="font-semibold">{checkoff.title}</p>
+            {checkoff.note !== "" && <p class="mt-1 whitespace-pre-line">{checkoff.note}</p>}
+          </Note>
+        )
+      )}
+      {notes.filter(({ sentences }) => sentences.length > 0).map(({ cohort, sentences }) => (
+        <Note key={cohort}>
+          <p class="whitespace-pre-line">
+            <span class="font-semibold">{cohort}</span>
+            {`: ${sentences.join(" ")}`}
+          </p>
+        </Note>
       ))}
       {grades.map(({ cohort, state, score, reason }) => (
-        <li key={`${cohort} by hand`} class="break-words">
-          <span class="font-semibold">
-            {`${cohort}: set by hand to ${state}, ${score} of 100.`}
-          </span>
-          {` ${reason}`}
-        </li>
+        <Note key={cohort}>
+          <p class="font-semibold">{`${cohort}: set by hand to ${state}, ${score} of 100.`}</p>
+          <p class="whitespace-pre-line">{reason}</p>
+        </Note>
       ))}
-    </ul>
+    </>
+  );
+}
+
+function Note({ label, isUrgent = false, children }: {
+  label?: string;
+  isUrgent?: boolean;
+  children: ComponentChildren;
+}) {
+  return (
+    <div
+      role="note"
+      class={`mt-4 break-words border-l-4 pl-4 text-[0.9375rem] ${
+        isUrgent ? "border-warn bg-warn/10 py-3 pr-4" : "border-accent"
+      }`}
+    >
+      {label !== undefined && <p class="text-sm">{label}</p>}
+      {children}
+    </div>
   );
 }

@@ -24,7 +24,7 @@ export function RevokedList({ title, items }: RevokedListProps) {
             <p class="break-words text-sm text-muted">
               By {by === null ? "staff" : `${by} (staff)`}, <Timestamp iso={at} />
             </p>
-            <p class="mt-1 break-words font-serif italic">“{reason}”</p>
+            <p class="mt-1 whitespace-pre-line break-words font-serif italic">“{reason}”</p>
           </li>
         ))}
       </ul>

@@ -28,11 +28,13 @@ export async function readCohortNotes(
   const notes = rules.map((rule) => ({
     cohort: rule.cohortName,
     sentences: describeTimes(rule).concat(describeLateScore(lateScores.get(rule.cohortId)))
-      .concat(describeUncounted(uncounted.filter(({ cohortId }) => cohortId === rule.cohortId)))
-      .concat(describeCheckoff(checkoffs.find((each) => each.cohort_id === rule.cohortId))),
+      .concat(describeUncounted(uncounted.filter(({ cohortId }) => cohortId === rule.cohortId))),
+    checkoff: describeCheckoff(checkoffs.find((each) => each.cohort_id === rule.cohortId)),
   }));
   return {
-    notes: notes.filter(({ sentences }) => sentences.length > 0),
+    notes: notes.filter(({ sentences, checkoff }) =>
+      sentences.length > 0 || checkoff !== undefined
+    ),
     grades: manualGrades.filter((grade) => grade.slug === slug)
       .map(({ cohort, state, score, reason }) => ({ cohort, state, score, reason })),
   };
@@ -61,10 +63,14 @@ function withoutPeriod(text: string): string {
   return text.replace(/\.\s*$/, "");
 }
 
-function describeCheckoff(checkoff: StoredCheckoff | undefined): string[] {
-  if (checkoff === undefined) return [];
+function describeCheckoff(checkoff: StoredCheckoff | undefined): CohortNote["checkoff"] {
+  if (checkoff === undefined) return undefined;
   const { author, mark, note } = checkoff;
-  return [`${author ?? "Staff"} marked your checkoff “${MARK_LABELS[mark]}”.`, note];
+  return {
+    title: `${author ?? "Staff"} marked your checkoff “${MARK_LABELS[mark]}”.`,
+    note,
+    asksToComeBack: mark === "come back",
+  };
 }
 
 function describeLateScore(score: number | undefined): string[] {

@@ -387,7 +387,7 @@ export interface TestStudentTable {
 export interface NotificationTable {
   id: string;
   learner_id: string;
-  kind: "comment" | "grade" | "due" | "announcement";
+  kind: "comment" | "grade" | "checkoff" | "due" | "announcement";
   /** Slug of the exercise; null for announcements. */
   slug: string | null;
   /** Path of the page that shows what is new. Opening it marks the notification as read. */

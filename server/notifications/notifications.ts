@@ -14,7 +14,7 @@ export interface NewNotification
 }
 
 /** Kinds of notifications that replace earlier unread ones of the same kind and exercise. */
-const REPLACING_KINDS: readonly NotificationTable["kind"][] = ["due", "grade"];
+const REPLACING_KINDS: readonly NotificationTable["kind"][] = ["due", "grade", "checkoff"];
 /** Time to wait before sending an e-mail, so that it can contain several notifications. */
 const MAIL_DELAY_MS = 2 * 60_000;
 

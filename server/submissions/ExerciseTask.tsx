@@ -173,7 +173,7 @@ export function RegradeFailures({ failures }: { failures: readonly RegradeFailur
       class="mt-5 max-w-[70ch] space-y-2 rounded-xl border border-warn/50 bg-warn/10 px-5 py-4 text-[0.9375rem] leading-relaxed"
     >
       {failures.map(({ submissionId, replacedAt, reason }) => (
-        <p key={submissionId} class="break-words">
+        <p key={submissionId} class="whitespace-pre-line break-words">
           <Timestamp iso={replacedAt} />: one of your submissions that had passed was graded again
           and failed. “{reason}”{" "}
           <a

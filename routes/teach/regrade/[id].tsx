@@ -235,7 +235,9 @@ function RegradeOutcome({ regrade: { policy, reason, applied_at } }: { regrade: 
     <p class="mt-2 max-w-[64ch] text-[0.9375rem] text-muted">
       {policy && `${REGRADE_POLICY_TEXTS[policy].name}, `}
       {applied_at && <Timestamp iso={applied_at} />}.
-      {reason !== "" && <span class="mt-1 block font-serif italic text-ink">“{reason}”</span>}
+      {reason !== "" && (
+        <span class="mt-1 block whitespace-pre-line font-serif italic text-ink">“{reason}”</span>
+      )}
     </p>
   );
 }

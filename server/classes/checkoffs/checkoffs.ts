@@ -3,6 +3,7 @@ import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { selectBrokenRule } from "../grades/uncounted_submissions.ts";
+import { notifyOfCheckoff } from "./notify_of_checkoff.ts";
 
 export const MARK_LABELS: Readonly<Record<CheckoffTable["mark"], string>> = {
   explained: "Explained it",
@@ -38,6 +39,7 @@ export function markCheckoff(
     await transaction.insertInto("checkoffs")
       .values({ ...checkoff, id: newId(), created_at: new Date().toISOString() })
       .execute();
+    await notifyOfCheckoff(transaction, checkoff, { isFirst: newest === undefined });
     // The log leaves out the note, since entries remain when a learner is deleted.
     await recordAudit(transaction, {
       actorId: author_id,

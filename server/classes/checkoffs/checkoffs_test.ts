@@ -118,7 +118,15 @@ Deno.test("a mark holds in one cohort, rests while its learner is out, and is de
     await joinCohort(db, code, "ada");
     await deleteLearner(db, "tom");
     assert.deepEqual((await readCohortNotes(db, "ada", slug)).notes, [
-      { cohort: "Autumn", sentences: ["Staff marked your checkoff “Come back”.", BY_TOM.note] },
+      {
+        cohort: "Autumn",
+        sentences: [],
+        checkoff: {
+          title: "Staff marked your checkoff “Come back”.",
+          note: BY_TOM.note,
+          asksToComeBack: true,
+        },
+      },
     ]);
 
     await deleteLearner(db, "ada");

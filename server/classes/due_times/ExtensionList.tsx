@@ -96,7 +96,7 @@ function ExtensionEntry(
               formatInTimeZone(dueAt, cohort.time_zone)
             }`}
         </p>
-        <p class="break-words text-muted">{reason}</p>
+        <p class="whitespace-pre-line break-words text-muted">{reason}</p>
         {slug === "" && (
           <OwnDueTimes
             cohort={cohort}

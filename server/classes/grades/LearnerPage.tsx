@@ -128,7 +128,7 @@ export function ManualGrades(props: ManualGradesProps) {
               {`, ${formatInTimeZone(grade.created_at, timeZone)}`}
               {grade.withdrawn_at !== null &&
                 `; withdrawn ${formatInTimeZone(grade.withdrawn_at, timeZone)}`}
-              <span class="block break-words">{grade.reason}</span>
+              <span class="block whitespace-pre-line break-words">{grade.reason}</span>
             </li>
           ))}
         </ul>

@@ -55,7 +55,8 @@ Deno.test("a checkoff goes from the list to the learner and the export", async (
     await assertAccessible(page);
 
     await learner.page.goto(`${site.url}/exercises/vector-clock`);
-    await learner.page.getByText("your checkoff “Partly”. Reread how you merge.").waitFor();
+    await learner.page.getByRole("note").filter({ hasText: "your checkoff “Partly”." })
+      .getByText("Reread how you merge.").waitFor();
     await page.getByRole("link", { name: "Exports" }).click();
     const link = page.getByRole("link", { name: "Marks of all checkoffs" });
     const csv = await page.request.get(site.url + await link.getAttribute("href"));

@@ -4,6 +4,7 @@ import { listCheckoffs } from "@/server/classes/checkoffs/checkoffs.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import {
   enqueueSubmission,
@@ -122,6 +123,30 @@ Deno.test("a refused form keeps its note, and a colleague's mark is replaced onl
     const note = "a\r\n".repeat(499) + "bc";
     await assistant.send(pathOf("Bob"), { mark: "partly", note, replaces: readReplacedId(html) });
     assert.equal((await listCheckoffs(site.db, { cohort_id: id }))[0].note.length, 1_000);
+  }));
+
+Deno.test("“Come back” notifies the learner, and stays in their list until the next mark", () =>
+  withFakeSite(async (site) => {
+    const { pathOf, assistant } = await makeCohort(site);
+    const learner = await signIn(site, "learner");
+    const mark = async (learnerId: string, mark: string, note = "") => {
+      const hidden = (await assistant.read(pathOf(learnerId)))
+        .matchAll(/type="hidden" name="(\w+)" value="([^"]*)"/g)
+        .map(([, name, value]) => [name, value]);
+      await assistant.send(pathOf(learnerId), { ...Object.fromEntries(hidden), mark, note });
+      return (await listUnreadNotifications(site.db, learnerId)).map(({ text }) => text);
+    };
+
+    assert.deepEqual(await mark("Bob", "explained"), []);
+    assert.deepEqual(await mark("Bob", "come back"), ["Please come back for another checkoff"]);
+    assert.deepEqual(await mark("Bob", "explained"), ["Your checkoff is done"]);
+
+    await mark("learner", "come back", "1. merge\r\n2. state");
+    assert.match(await learner.read(`/exercises/${slug}`), /pre-line">1\. merge\n2\. state<\/p>/);
+    assert.deepEqual(await listUnreadNotifications(site.db, "learner"), []);
+    assert.match(await learner.read("/exercises"), /Come back for another checkoff/);
+    await mark("learner", "explained");
+    assert.doesNotMatch(await learner.read("/exercises"), /Come back/);
   }));
 
 Deno.test("a mark is on the learner's exercise, in both records and in the export", () =>
