@@ -46,6 +46,8 @@ interface SubmissionReportProps extends ReportProps {
   /** Content to show until there is a verdict. */
   readonly children?: ComponentChildren;
   readonly checkHints?: CheckHints;
+  /** Content above the checks of a verdict. */
+  readonly mistakeHint?: ComponentChildren;
   /** Comments on lines of the program. */
   readonly comments?: readonly SourceComment[];
   /** Content below the program. */
@@ -81,6 +83,7 @@ export function SubmissionReport(props: SubmissionReportProps) {
         : (
           <DataLanguage.Provider value={language.name}>
             <VerdictNotes verdict={verdict} />
+            {props.mistakeHint}
             {verdict.checks.length > 0 && (
               <section class="mt-6">
                 <h2 class="mb-2 text-lg font-semibold tracking-tight">

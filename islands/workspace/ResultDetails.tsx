@@ -5,6 +5,7 @@ import { sortChecks } from "@/components/sort_checks.ts";
 import type { Output, SourcePosition } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { CheckProgressBar } from "../live/CheckProgressBar.tsx";
+import MistakeHint from "../MistakeHint.tsx";
 import { Demos } from "../trace_viewer/Demos.tsx";
 import { CheckRuns } from "./CheckRuns.tsx";
 import { JumpButton } from "./JumpButton.tsx";
@@ -45,6 +46,13 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
       <p class="pb-3 pl-[3.125rem] empty:hidden">
         <JumpButton place={findErrorPosition(status)} jump={jump} />
       </p>
+      {graded?.submission.verdict?.verdict === "failed" && (
+        <MistakeHint
+          key={`hint ${graded.submission.id}`}
+          submissionId={graded.submission.id}
+          class="pb-2 pl-[3.125rem] pr-4"
+        />
+      )}
       <ProgramOutput {...findOutput(status)} class="program-output px-4 pb-2" />
       {hasPassed && !graded?.isEarlier && (
         <Demos

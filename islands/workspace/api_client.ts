@@ -1,6 +1,7 @@
 import type { CheckResult, SourcePosition, TraceEvent } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
+import type { MistakeHintState } from "@/lib/mistake_hint.ts";
 import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
@@ -231,6 +232,18 @@ export async function readReferenceRun(id: string, check: string): Promise<reado
     events: readonly TraceEvent[];
   };
   return events;
+}
+
+/**
+ * Reads the hint that names a submission's likely mistake, or opens it with POST.
+ *
+ * @throws ApiError
+ */
+export async function requestMistakeHint(
+  id: string,
+  method: "GET" | "POST",
+): Promise<MistakeHintState> {
+  return await request(`/api/submissions/${id}/hint`, { method }) as MistakeHintState;
 }
 
 const POLL_DELAY_MS_MIN = 150;

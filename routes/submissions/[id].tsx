@@ -5,7 +5,10 @@ import { markNotificationsRead } from "@/server/notifications/notifications.ts";
 import { listPastVerdicts } from "@/server/submissions/regrades/regrades.ts";
 import { listComments } from "@/server/submissions/comments.ts";
 import LiveSubmission from "@/islands/LiveSubmission.tsx";
-import { loadSubmissionForDisplay } from "@/server/submissions/load_submission.ts";
+import MistakeHint from "@/islands/MistakeHint.tsx";
+import { findCheckNamesRule, loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { toPublicSubmission } from "@/server/submissions/public_submission.ts";
+import { readMistakeHint } from "@/server/submissions/mistakes/mistake_hints.ts";
 import { readExerciseIn } from "@/server/submissions/read_exercise_in.ts";
 import { seesPoints } from "@/server/submissions/sees_points.ts";
 import { define } from "@/server/site/define.ts";
@@ -15,7 +18,8 @@ import { UncountedNotes } from "@/server/classes/grades/UncountedNotes.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const submission = await loadSubmissionForDisplay(ctx);
+    const stored = await loadFullSubmission(ctx);
+    const submission = toPublicSubmission(stored, await findCheckNamesRule(ctx, stored));
     const { db, grading } = ctx.state.services;
     if (ctx.state.learner) await markNotificationsRead(db, ctx.state.learner.id, ctx.url.pathname);
     const exercise = await grading.exercise(submission.slug);
@@ -34,13 +38,14 @@ export const handler = define.handlers({
       past,
       title,
       checkHints,
+      mistakeHint: await readMistakeHint(ctx, stored),
       showsPoints: await seesPoints(ctx),
     });
   },
 });
 
 export default define.page<typeof handler>((
-  { data: { submission, comments, past, title, checkHints, showsPoints, uncounted } },
+  { data: { submission, comments, past, title, checkHints, mistakeHint, showsPoints, uncounted } },
 ) => (
   <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
     <Breadcrumbs
@@ -55,6 +60,9 @@ export default define.page<typeof handler>((
       title={title}
       shownVerdict={chooseDisplayedVerdict(submission)}
       checkHints={checkHints}
+      mistakeHint={mistakeHint.state !== "none" && (
+        <MistakeHint submissionId={submission.id} initial={mistakeHint} class="mt-6" />
+      )}
       comments={comments}
       past={past}
       showsPoints={showsPoints}

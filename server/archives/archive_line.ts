@@ -167,6 +167,7 @@ export interface AnnouncementLine {
   readonly kind: "announcement";
   readonly audience: AnnouncementTable["audience"];
   readonly slug: string | null;
+  readonly mistake?: string;
   readonly title: string;
   readonly text: string;
   readonly createdAt: string;
@@ -326,6 +327,7 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
   override: { entry: ID_SCHEMA },
   submission: { language: LANGUAGE_SCHEMA, missingLanguages: listSchema(LANGUAGE_SCHEMA, 20) },
   extension: { entry: nullableSchema(ID_SCHEMA) },
+  announcement: { mistake: textSchema(20_000) },
 };
 
 /** Schema of the fields of a verdict's JSON that pages use. Other fields are allowed. */

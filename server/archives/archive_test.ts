@@ -41,7 +41,7 @@ function verdict(slug: string, score: number) {
   return {
     json: JSON.stringify({ version: 1, slug, verdict: outcome, ...commonFields }),
     ...{ verdict: outcome, score, createdAt: AT, graderHash: "g", engineHash: "e" },
-    failures: score === 100 ? [] : [{ check: "order", shape: "shape" }],
+    failures: score === 100 ? [] : [{ check: "order" }],
   };
 }
 
@@ -62,6 +62,8 @@ async function makeCohort(db: Database): Promise<string> {
   await importRoster(db, id, [cyd], "eve");
   const announcement = { audience: "all", slug: null, title: "Room", text: "In 204" } as const;
   await sendAnnouncement(db, id, announcement, "eve");
+  const group = { audience: "stuck", slug: "x", mistake: "throws an exception" } as const;
+  await sendAnnouncement(db, id, { ...announcement, ...group, learnerIds: ["ada"] }, "eve");
   const extension = { slug: "x", days: 2, percent: null, due_at: null, reason: "Ill" };
   await giveExtension(db, id, { ...extension, learnerIds: ["ada"] }, { actorId: "eve" });
   for (const [index, score] of [40, 100].entries()) {

@@ -193,9 +193,13 @@ async function listAnnouncements(db: Database, cohortId: string): Promise<Archiv
   const rows = await db.selectFrom("announcements")
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
-    .select(["audience", "slug", "title", "text", "created_at as createdAt"])
+    .select(["audience", "slug", "mistake", "title", "text", "created_at as createdAt"])
     .execute();
-  return rows.map((row) => ({ kind: "announcement", ...row }));
+  return rows.map(({ mistake, ...row }) => ({
+    kind: "announcement",
+    ...row,
+    ...mistake !== null && { mistake },
+  }));
 }
 
 /** Lists a member's graded submissions to the cohort's exercises. */

@@ -1,5 +1,4 @@
 import type { Selectable } from "kysely";
-import { STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
 import { newId } from "@/lib/new_id.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { AnnouncementTable, Database } from "@/server/db/schema.ts";
@@ -7,10 +6,15 @@ import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { listMemberIds } from "./roster/list_member_ids.ts";
 
-/** Selects the members of a cohort who get an announcement. */
-export type AnnouncementAudience = Pick<AnnouncementTable, "audience" | "slug">;
+/** Describes the members of a cohort who get an announcement. */
+export type AnnouncementAudience = Pick<AnnouncementTable, "audience" | "slug"> & {
+  readonly mistake?: string | null;
+};
 
-export type NewAnnouncement = AnnouncementAudience & Pick<AnnouncementTable, "title" | "text">;
+export type NewAnnouncement = AnnouncementAudience & Pick<AnnouncementTable, "title" | "text"> & {
+  /** The recipients. Default: all members. */
+  readonly learnerIds?: readonly string[];
+};
 
 /** Page that shows announcements. */
 const NOTIFICATIONS_PATH = "/notifications";
@@ -19,13 +23,13 @@ const NOTIFICATIONS_PATH = "/notifications";
 export async function sendAnnouncement(
   db: Database,
   cohortId: string,
-  announcement: NewAnnouncement,
+  { learnerIds: chosenIds, ...announcement }: NewAnnouncement,
   actorId: string,
 ): Promise<void> {
-  const { title, audience, slug } = announcement;
+  const { title, audience, slug, mistake } = announcement;
   await inTransaction(db, async (transaction) => {
     const id = newId();
-    const learnerIds = await listAnnouncementRecipients(transaction, cohortId, announcement);
+    const learnerIds = chosenIds ?? await listMemberIds(transaction, cohortId);
     await transaction.insertInto("announcements")
       .values({
         id,
@@ -47,25 +51,14 @@ export async function sendAnnouncement(
       actorId,
       action: "announcement.send",
       subject: cohortId,
-      detail: { title, to: audience, exercise: slug, learners: learnerIds.length },
+      detail: {
+        title,
+        to: mistake ? "shared mistake" : audience,
+        exercise: slug,
+        learners: learnerIds.length,
+      },
     });
   });
-}
-
-/** Returns the members who would get an announcement now. */
-export async function listAnnouncementRecipients(
-  db: Database,
-  cohortId: string,
-  { audience, slug }: AnnouncementAudience,
-): Promise<string[]> {
-  if (audience === "all") return await listMemberIds(db, cohortId);
-  const stuckMembers = await db.selectFrom("standings")
-    .where("cohort_id", "=", cohortId)
-    .where("state", "<>", "passed")
-    .where("failing_run", ">=", STUCK_AFTER_SUBMISSIONS)
-    .$if(slug !== null, (query) => query.where("slug", "=", slug!))
-    .select("learner_id").distinct().execute();
-  return stuckMembers.map(({ learner_id }) => learner_id);
 }
 
 /** Deletes an announcement, also for learners who have read it. E-mails stay sent. */

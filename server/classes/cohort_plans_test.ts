@@ -23,12 +23,7 @@ import { listCheckoffStudents } from "./checkoffs/students.ts";
 import { isInCohortOfStaff } from "./cohort_staff.ts";
 import { findCohort } from "./cohorts.ts";
 import { listExerciseProgress } from "@/server/submissions/exercise_progress.ts";
-import {
-  countFailuresByDay,
-  listExerciseStandings,
-  listFailureGroups,
-  listStuckLearners,
-} from "./grades/exercise_stats.ts";
+import { countFailuresByDay, listExerciseStandings } from "./grades/exercise_stats.ts";
 import { listGrades } from "./grades/grades.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { countMembersByProgress, readCohortMatrix, readCohortRevision } from "./grades/matrix.ts";
@@ -47,6 +42,7 @@ import {
   readRegradeProgress,
 } from "@/server/submissions/regrades/regrades.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { leaseNamingJob } from "@/server/submissions/mistakes/naming_queue.ts";
 import { listFinalPrograms } from "@/server/submissions/similarity/final_programs.ts";
 import { refreshStandings } from "./grades/standings.ts";
 import { listNewestSubmissions } from "@/server/submissions/submissions.ts";
@@ -136,11 +132,11 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "the class": (db) => findCohort(db, cohort),
   "its members": (db) => listMembers(db, cohort),
   "its mistakes": (db) => listClassMistakes(db, cohort, { slugs: Object.keys(POINTS), limit: 3 }),
+  "the next program to name": (db) =>
+    leaseNamingJob(db, { workerId: "w", nowMs: 0, untilMs: 1 }, Object.keys(POINTS)),
   "a verdict's mistake": (db) => refreshMistakes(db, { learnerId: learner, slug }),
   "failures by day": (db) => countFailuresByDay(db, cohort, slug),
-  "failures by shape": (db) => listFailureGroups(db, cohort, slug, 20),
   "an exercise's standings": (db) => listExerciseStandings(db, cohort, slug),
-  "who is stuck": (db) => listStuckLearners(db, cohort, slug, 20),
   "who needs help": (db) =>
     listLearnersNeedingHelp(db, cohort, { exercises: [{ slug, title: "" }], limit: 20 }),
   "a learner's way": (db) => listSubmissionTimeline(db, { learnerId: learner, slug, limit: 20 }),

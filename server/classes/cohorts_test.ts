@@ -130,7 +130,7 @@ Deno.test("joinCohort() takes the roster entry with the learner's e-mail address
 
 Deno.test("standings include submissions and verdicts from before the learner joined", () =>
   inCohort(async (db, id, code) => {
-    const failures = [{ check: "merge", shape: "a" }, { check: "order", shape: "b" }];
+    const failures = [{ check: "merge" }, { check: "order" }];
     await attempt(db, { id: "s1", createdAt: at("10:00"), score: 40, failures });
     await joinCohort(db, code, "ada");
     await attempt(db, { id: "s2", createdAt: at("11:00"), score: 30, failures });

@@ -364,11 +364,11 @@ export interface ExtensionTable {
 export interface AnnouncementTable {
   id: string;
   cohort_id: string;
-  /** "stuck": only members who were stuck when it was sent. */
+  /** "stuck": only members who needed help, or had `mistake`, when it was sent. */
   audience: "all" | "stuck";
-  /** Exercise at which members had to be stuck, for the audience "stuck"; null for any exercise. */
+  /** Exercise of the audience "stuck"; null for any exercise. */
   slug: string | null;
-  /** If it went to those with one mistake in that exercise: its words, from `describeMistake`. */
+  /** The mistake that its recipients shared, in the words of `describeMistake` for one program. */
   mistake: Generated<string | null>;
   title: string;
   text: string;
@@ -521,9 +521,7 @@ export interface FailedCheckTable {
   place: number;
   slug: string;
   learner_id: string;
-  /**
-   * Hash of the counterexample's shape, for grouping similar ones: see `hashCounterexampleShape`.
-   */
+  /** Unused, and empty in new rows. Earlier releases need it in their graders and in archives. */
   shape: string;
   /** Creation time of the submission. */
   created_at: string;

@@ -28,6 +28,8 @@ import { createReadinessCheck, type Readiness } from "./queue/readiness.ts";
 import { type Grader, openGrader } from "./grader/grader.ts";
 import { type ProgressFollower, SubmissionProgressHub } from "./queue/submission_progress_hub.ts";
 import { createReplayService, type ReplayService } from "./grader/replays.ts";
+import { readFamilies } from "./mistakes/families.ts";
+import { startNaming } from "./mistakes/naming_worker.ts";
 import { openQuestionMaker } from "./questions/question_maker.ts";
 import {
   createLearnerLimiter,
@@ -193,6 +195,9 @@ export async function startGradingService(options: GradingServiceOptions): Promi
   const gradingWorkers = startGradingWorkers({ db, grader, hub: sharedHub, workerCount, log });
   wakeWorkers = gradingWorkers.wake;
   const heartbeat = startGraderHeartbeat(db, () => workerCount > 0 && grader.fault() === undefined);
+  const naming = workerCount > 0
+    ? startNaming({ db, grader, readFamilies: (slug) => readFamilies(slug, root), log })
+    : undefined;
   const regradeApplier = startRegradeApplier({
     db,
     onProgress: () => regradeFeed.reportChange(),
@@ -230,7 +235,9 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     stats: () => readGradingStats({ db, hub, grader, dataDir }),
     async close() {
       [hub, cohortFeed, regradeFeed].forEach((each) => each.close());
-      await Promise.all([gradingWorkers.stop(), regradeApplier.stop(), heartbeat.stop()]);
+      await Promise.all(
+        [naming, gradingWorkers, regradeApplier, heartbeat].map((each) => each?.stop()),
+      );
       await peers?.close();
     },
   };

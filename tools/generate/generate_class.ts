@@ -225,8 +225,8 @@ async function insertWork(db: Database, work: readonly MemberAttempt[]): Promise
         grader_hash: verdict.hashes.grader,
         engine_hash: verdict.hashes.engine,
       },
-      failures: failures.map(({ check, shape }, place) => (
-        { submission_id: id, check_name: check, place, shape, ...shared }
+      failures: failures.map(({ check }, place) => (
+        { submission_id: id, check_name: check, place, shape: "", ...shared }
       )),
     };
   });

@@ -34,10 +34,8 @@ export async function preparePrograms({ root, slug, language, examples }: {
   readonly language: LanguageName;
   readonly examples: readonly GradedMutant[];
 }): Promise<ExercisePrograms> {
-  const real = await Promise.all(
-    examples.filter(({ verdict }) => (verdict.language ?? "typescript") === language)
-      .map(prepareExample),
-  );
+  const real = examples.filter(({ verdict }) => (verdict.language ?? "typescript") === language)
+    .map(prepareExample);
   const wrong = real.filter(({ verdict }) => verdict.verdict === "failed");
   const { allChecks } = await readSuiteSummary(root, slug);
   return {
@@ -51,13 +49,13 @@ export async function preparePrograms({ root, slug, language, examples }: {
   };
 }
 
-async function prepareExample({ source, verdict }: GradedMutant): Promise<ClassProgram> {
+function prepareExample({ source, verdict }: GradedMutant): ClassProgram {
   const failedChecks = verdict.checks.filter((check) => check.verdict === "failed");
   return {
     source,
     verdict,
     json: JSON.stringify(verdict),
-    failures: await listFailedChecks(verdict),
+    failures: listFailedChecks(verdict),
     placeholder: createPlaceholder(verdict.slug, verdict.score, failedChecks),
   };
 }
@@ -90,7 +88,6 @@ function createPlaceholder(
       `export const score = ${score};\n`,
     verdict,
     json: JSON.stringify(verdict),
-    // The shape describes a counterexample, and a drawn failure has none.
-    failures: failedChecks.map(({ name }) => ({ check: name, shape: "" })),
+    failures: failedChecks.map(({ name }) => ({ check: name })),
   };
 }

@@ -8,6 +8,7 @@ import { listPastVerdicts } from "@/server/submissions/regrades/regrades.ts";
 import { addComment, listComments, removeComment } from "@/server/submissions/comments.ts";
 import { define } from "@/server/site/define.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
+import { listOpenedMistakeHints } from "@/server/submissions/mistakes/mistake_hints.ts";
 import type { Submission } from "@/server/submissions/grading_service.ts";
 import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
 import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
@@ -62,6 +63,7 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
   const submission = await loadSubmissionForStaff(ctx);
   const exercise = await grading.exercise(submission.slug);
   const hints = await listOpenedHints(db, submission.learnerId, submission.slug);
+  const mistakeHints = await listOpenedMistakeHints(db, submission.learnerId, submission.slug);
   const comments = await listComments(db, submission.id);
   const past = await listPastVerdicts(db, submission.id);
   const visibleIds = new Set((await listVisibleCohorts(ctx)).map(({ id }) => id));
@@ -77,7 +79,7 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
     ? requestedLine
     : undefined;
   const form = { draft, lineCount, line, needsName: await hasRandomName(ctx) };
-  return { submission, hints, comments, past, cohorts, title, form, uncounted };
+  return { submission, hints, mistakeHints, comments, past, cohorts, title, form, uncounted };
 }
 
 export default define.page<typeof handler>(({ data }) => {
@@ -104,7 +106,11 @@ export default define.page<typeof handler>(({ data }) => {
           </>
         }
       />
-      <HintsSeen hints={hints} submittedAt={submission.createdAt} />
+      <HintsSeen
+        hints={hints}
+        mistakeHints={data.mistakeHints}
+        submittedAt={submission.createdAt}
+      />
     </SubmissionPage>
   );
 });

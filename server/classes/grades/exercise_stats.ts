@@ -1,4 +1,3 @@
-import { STUCK_AFTER_SUBMISSIONS } from "@/lib/matrix_view.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import type { FailureRow } from "@/components/FailureTable.tsx";
 import { selectStaffMemberIds } from "../roster/staff_members.ts";
@@ -29,46 +28,6 @@ export async function countFailuresByDay(
   return rows.map(({ count, ...row }) => ({ ...row, count: Number(count) }));
 }
 
-/** Submissions that fail the same check in a similar way. */
-export interface FailureGroup {
-  readonly check: string;
-  /** Hash of the counterexample's shape: see `hashCounterexampleShape`. */
-  readonly shape: string;
-  readonly submissions: number;
-  readonly learners: number;
-  /** Id of the newest of these submissions. */
-  readonly example: string;
-}
-
-/** Lists the failures that affect the most learners. */
-export async function listFailureGroups(
-  db: Database,
-  cohortId: string,
-  slug: string,
-  limit: number,
-): Promise<FailureGroup[]> {
-  const rows = await selectFailures(db, cohortId, slug)
-    .where("shape", "<>", "")
-    .groupBy(["check_name", "shape"])
-    .select((each) => [
-      "check_name as check",
-      "shape",
-      each.fn.countAll().as("submissions"),
-      each.fn.count("failures.learner_id").distinct().as("learners"),
-      each.fn.max("submission_id").as("example"),
-    ])
-    .orderBy("learners", "desc")
-    .orderBy("submissions", "desc")
-    .orderBy("check_name")
-    .limit(limit)
-    .execute();
-  return rows.map((row) => ({
-    ...row,
-    submissions: Number(row.submissions),
-    learners: Number(row.learners),
-  }));
-}
-
 export type ExerciseStanding =
   & Pick<StandingTable, "learner_id" | "state" | "attempts" | "attempts_to_pass">
   & Pick<StandingTable, "first_at" | "last_at" | "passed_at" | "failing_check" | "failing_run">;
@@ -85,39 +44,6 @@ export async function listExerciseStandings(
     .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
     .select(["learner_id", "state", "attempts", "attempts_to_pass", "first_at", "last_at"])
     .select(["passed_at", "failing_check", "failing_run"])
-    .execute();
-}
-
-/** A learner who repeatedly fails the same check. */
-export interface StuckLearner {
-  readonly id: string;
-  readonly name: string;
-  readonly check: string;
-  /** Number of failures of this check in a row. */
-  readonly run: number;
-  readonly lastAt: string;
-}
-
-/** Lists the learners with the most failures in a row. */
-export async function listStuckLearners(
-  db: Database,
-  cohortId: string,
-  slug: string,
-  limit: number,
-): Promise<StuckLearner[]> {
-  return await db.selectFrom("standings")
-    .innerJoin("learners", "learners.id", "standings.learner_id")
-    .where("cohort_id", "=", cohortId)
-    .where("slug", "=", slug)
-    .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
-    .where("state", "<>", "passed")
-    .where("failing_run", ">=", STUCK_AFTER_SUBMISSIONS)
-    .where("failing_check", "is not", null)
-    .orderBy("failing_run", "desc")
-    .orderBy("learners.name")
-    .limit(limit)
-    .select(["learners.id", "learners.name", "failing_run as run", "last_at as lastAt"])
-    .select((each) => each.ref("failing_check").$notNull().as("check"))
     .execute();
 }
 

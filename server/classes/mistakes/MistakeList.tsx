@@ -1,4 +1,5 @@
 import { formatCount } from "@/lib/format_count.ts";
+import { formatMistakeAddress } from "../announcement_recipients.ts";
 import type { ClassMistake } from "./class_mistakes.ts";
 
 export interface MistakeListProps {
@@ -17,14 +18,14 @@ const OPEN_NAMES_MAX = 8;
 
 /** A class's mistakes, each with the learners who have it. */
 export function MistakeList({ cohortId, mistakes, exercises, mayWrite }: MistakeListProps) {
-  if (mistakes.length === 0) return <p class="text-muted">Nobody has a failing program.</p>;
+  if (mistakes.length === 0) return <p class="py-2 text-muted">Nobody has a failing program.</p>;
   const cohortPath = `/teach/cohorts/${cohortId}`;
   return (
     <ol>
       {mistakes.map((mistake) => {
-        const { slug, key, count, predicate, exampleId } = mistake;
+        const { slug, count, predicate, exampleId } = mistake;
         const title = exercises?.find((exercise) => exercise.slug === slug)?.title;
-        const to = new URLSearchParams({ to: `${slug}/${key}` });
+        const to = new URLSearchParams({ to: formatMistakeAddress(mistake) });
         const sentenceId = `mistake-${exampleId}`;
         return (
           <li

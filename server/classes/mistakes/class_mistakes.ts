@@ -7,7 +7,7 @@ import { selectStaffMemberIds } from "../roster/staff_members.ts";
 import { describeMistake } from "./describe_mistake.ts";
 
 /** Identifies a mistake of a class. */
-export interface MistakeId {
+interface MistakeId {
   readonly slug: string;
   /** The family's id, otherwise the first broken check, otherwise the verdict: see `MISTAKE_KEY`. */
   readonly key: string;
@@ -63,7 +63,7 @@ export async function listClassMistakes(
     .execute();
   const mistakes = await Promise.all(groups.map(async (group) => {
     const count = Number(group.count);
-    const predicate = await describeSubmission(db, group.exampleId, count);
+    const predicate = await describeMistakeOf(db, group.exampleId, count);
     const learners = (await listLearnersWithMistake(db, cohortId, group)).slice(0, namesMax);
     // The example's learner may have submitted again since the first query.
     return predicate === undefined ? [] : { ...group, count, predicate, learners };
@@ -72,7 +72,7 @@ export async function listClassMistakes(
 }
 
 /** Lists the members who have a mistake now, sorted by name. */
-export async function listLearnersWithMistake(
+async function listLearnersWithMistake(
   db: Database,
   cohortId: string,
   { slug, key }: MistakeId,
@@ -99,7 +99,8 @@ function selectMistakes(db: Database, cohortId: string, slugs: readonly string[]
     .where("standings.learner_id", "not in", selectStaffMemberIds(db, cohortId));
 }
 
-async function describeSubmission(
+/** Returns `describeMistake` for a submission, or undefined if the submission has no mistake. */
+export async function describeMistakeOf(
   db: Database,
   id: string,
   count: number,

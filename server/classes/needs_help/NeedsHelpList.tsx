@@ -47,7 +47,7 @@ export function NeedsHelpList({ help: { learners, total }, cohortId, slug, mayWr
         )}
         {mayWrite && (
           <a
-            href={`${cohortPath}/announcements?to=${slug ?? "stuck"}`}
+            href={`${cohortPath}/announcements?to=${slug ?? "needs-help"}`}
             class="touch hover:underline"
           >
             Write to them

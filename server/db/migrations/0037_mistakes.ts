@@ -28,7 +28,8 @@ export async function up(db: Kysely<never>): Promise<void> {
   await db.schema.createIndex("mistakes_of_program").on("mistakes")
     .columns(["slug", "program_hash"]).execute();
   await db.schema.createIndex("mistakes_waiting").on("mistakes")
-    .column("submission_id").where("state" as never, "<>", "done" as never).execute();
+    .column("submission_id").where("state" as never, "<>", "done" as never)
+    .where("verdict" as never, "=", "failed" as never).execute();
   await db.schema.alterTable("announcements").addColumn("mistake", "text").execute();
   await findMistakes(db as unknown as Kysely<Old>);
 }

@@ -165,10 +165,8 @@ export interface NewVerdict {
   readonly failures?: readonly NewFailure[];
 }
 
-/** A failed check with the shape of its counterexample. */
 export interface NewFailure {
   readonly check: string;
-  readonly shape: string;
 }
 
 /**
@@ -220,11 +218,11 @@ export async function storeFailures(
     .select(["learner_id", "slug", "created_at"])
     .executeTakeFirstOrThrow();
   await transaction.deleteFrom("failures").where("submission_id", "=", id).execute();
-  const rows = failures.map(({ check, shape }, place) => ({
+  const rows = failures.map(({ check }, place) => ({
     submission_id: id,
     check_name: check,
     place,
-    shape,
+    shape: "",
     slug,
     learner_id,
     created_at,

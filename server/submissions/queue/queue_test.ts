@@ -241,7 +241,7 @@ Deno.test("lists of submissions show each result, and contain no programs or com
     await submit(db, "s1");
     await submit(db, "s2");
     await leaseSubmission(db, { workerId: "worker", nowMs: 0, untilMs: 1 });
-    const failures = [{ check: "order", shape: "a" }, { check: "causes", shape: "b" }];
+    const failures = [{ check: "order" }, { check: "causes" }];
     await storeVerdict(db, "s1", "worker", { ...VERDICT, verdict: "failed", score: 40, failures });
 
     const attempts = await listAttempts(db, "ada", "vector-clock");

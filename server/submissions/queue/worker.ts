@@ -225,7 +225,7 @@ class Worker {
       createdAt: new Date().toISOString(),
       graderHash: verdict.hashes.grader,
       engineHash: verdict.hashes.engine,
-      failures: await listFailedChecks(verdict),
+      failures: listFailedChecks(verdict),
     });
     log({
       level: verdict.verdict === "our fault" ? "error" : "info",

@@ -151,7 +151,7 @@ async function applyVerdictChange(
     score,
     json,
     createdAt: graded_at,
-    failures: await listFailedChecks(newVerdict),
+    failures: listFailedChecks(newVerdict),
     graderHash: newVerdict.hashes.grader,
     engineHash: newVerdict.hashes.engine,
   });

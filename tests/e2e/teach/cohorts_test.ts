@@ -73,6 +73,13 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
     await page.keyboard.press("Enter");
     await page.waitForURL(/sort=points&order=desc/);
 
+    await page.goto(`${home}/exercises/${SLUG}`);
+    await assertAccessible(page);
+    await page.getByRole("link", { name: /^Show one/ }).first().click();
+    await page.getByRole("heading", { name: /^This program / }).waitFor();
+    assert.doesNotMatch(await page.locator("main").innerText(), /Ada/);
+
+    await page.goto(`${home}/learners`);
     await cell.click();
     await page.getByRole("heading", { name: "Ada Lovelace" }).waitFor();
     await page.getByText("Set grade manually").click();
@@ -98,12 +105,6 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
     await assertAccessible(learner.page);
     await learner.page.goto(`${site.url}/exercises/${SLUG}`);
     await learner.page.getByText("set by hand to passed, 70 of 100").waitFor();
-
-    await page.goto(`${home}/exercises/${SLUG}`);
-    await assertAccessible(page);
-    await page.getByRole("link", { name: /^Show one/ }).first().click();
-    await page.getByRole("heading", { level: 1 }).waitFor();
-    assert.doesNotMatch(await page.locator("main").innerText(), /Ada/);
     assert.deepEqual([...teacher.errors, ...learner.errors], []);
   } finally {
     await teacher.close();

@@ -71,7 +71,7 @@ async function submit(
   await enqueueSubmission(db, { id, ...learner, slug: FAKE_EXERCISE.slug, source: "", createdAt });
   await leaseSubmission(db, { workerId: "worker", nowMs: 0, untilMs: 1 });
   const verdict = score === 100 ? "passed" : "failed";
-  const failures = score === 100 ? [] : [{ check: "order", shape: "a" }];
+  const failures = score === 100 ? [] : [{ check: "order" }];
   await storeVerdict(db, id, "worker", { verdict, score, json: "{}", createdAt, failures });
 }
 
@@ -286,29 +286,6 @@ Deno.test("only the learner sees a comment on a line", () =>
     const [, remark] = (await read("/teach/submissions/s1")).match(/name="remark" value="(\w+)"/)!;
     await send("/teach/submissions/s1", { deed: "remove", remark });
     assert.doesNotMatch(await (await get("/submissions/s1", { headers })).text(), /Why/);
-  }));
-
-Deno.test("an exercise's page shows stuck learners, and an anonymous example of a failure", () =>
-  inClass(async (site) => {
-    const { id, read, grading } = site;
-    await join(site, "Ada", "Bob");
-    for (let count = 0; count < 3; count++) await submit(site, "Ada", 40);
-    await submit(site, "Bob", 40, "zz9");
-    await submit(site, "Bob", 100);
-    const check = { name: "order", promise: "Order is kept.", message: "n1 lost it." };
-    grading.all.push({
-      ...{ id: "zz9", learnerId: "bob", learnerName: "Bob", slug: FAKE_EXERCISE.slug, source: "" },
-      ...{ language: "typescript", createdAt: "2026", state: "done" },
-      verdict: { checks: [{ ...check, verdict: "failed", counterexample: null }] } as never,
-    });
-
-    const html = await read(`/teach/cohorts/${id}/exercises/${FAKE_EXERCISE.slug}`);
-    assert.match(html, /3 times in a row at <span[^>]*>order/);
-    assert.match(html, /2 learners, 4 submissions/);
-    assert.match(html, />2<\/th><td.*?>1<\/span>/);
-    const projectedPage = await read(html.match(/\/teach\/show\/zz9\/order/)![0]);
-    assert.match(projectedPage, /Order is kept/);
-    assert.doesNotMatch(projectedPage, /Bob|bob/);
   }));
 
 Deno.test("a learner sees when an exercise is due, and how late work is scored", () =>

@@ -18,6 +18,8 @@ export interface GradedProgram {
   readonly failed?: readonly string[];
 }
 
+const STATS = { schedules: 0, events: 0, states: 0, milliseconds: 0 };
+
 /** Sends a program through the queue, and stores a verdict without grading. Returns its id. */
 export async function storeGraded(db: Database, program: GradedProgram): Promise<string> {
   const id = newId();
@@ -30,10 +32,10 @@ export async function storeGraded(db: Database, program: GradedProgram): Promise
     ...{ name, promise: `It keeps ${name}.`, verdict: "failed" },
     ...{ message: `It lost ${name}.`, counterexample: null, coverage: "" },
   }));
-  const rest = { version: 1, slug, reason: "", hashes: {}, seeds: [], stats: {} };
+  const rest = { version: 1, slug, reason: "", hashes: {}, seeds: [], stats: STATS };
   await storeVerdict(db, id, "w", {
     ...{ verdict, score, createdAt, json: JSON.stringify({ ...rest, verdict, score, checks }) },
-    failures: failed.map((check) => ({ check, shape: "" })),
+    failures: failed.map((check) => ({ check })),
   });
   return id;
 }

@@ -1,12 +1,20 @@
 import { type Context, page } from "fresh";
+import type { ComponentChildren } from "preact";
+import { formatCount } from "@/lib/format_count.ts";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { LinkedText } from "@/components/LinkedText.tsx";
 import { Page } from "@/components/Page.tsx";
 import {
+  countRecipients,
+  findRecipients,
+  type Recipients,
+  TO_EVERYBODY,
+  toAudience,
+} from "@/server/classes/announcement_recipients.ts";
+import {
   type AnnouncementAudience,
-  listAnnouncementRecipients,
   listAnnouncements,
   type NewAnnouncement,
   removeAnnouncement,
@@ -32,15 +40,11 @@ import { define } from "@/server/site/define.ts";
 
 const TITLE_LENGTH_MAX = 120;
 const TEXT_LENGTH_MAX = 5_000;
-/**
- * Value of the field `to` for announcements to everybody. For the learners who are stuck, it is
- * `TO_STUCK_LEARNERS`, or the slug of the exercise in which they are stuck.
- */
-const TO_EVERYBODY = "";
-const TO_STUCK_LEARNERS = "stuck";
 
 interface AnnouncementDraft {
   readonly to: string;
+  /** `listHash` of the recipients that the form named, if it did. */
+  readonly listHash?: string;
   readonly title: string;
   readonly text: string;
   /** The author's name, if the form asked for it. */
@@ -49,7 +53,7 @@ interface AnnouncementDraft {
 }
 
 export const handler = define.handlers({
-  /** Shows the announcements. `?to=SLUG` selects the learners who are stuck in this exercise. */
+  /** Shows the announcements. `?to=` selects the recipients: see `findRecipients`. */
   async GET(ctx) {
     const { searchParams } = ctx.url;
     const draft = { to: searchParams.get("to") ?? TO_EVERYBODY, title: "", text: "" };
@@ -68,6 +72,7 @@ export const handler = define.handlers({
     }
     const draft = {
       to: readField("to"),
+      listHash: readField("listHash"),
       title: readField("title"),
       text: readField("text").replaceAll("\r\n", "\n"),
       signature: readField(STAFF_NAME_FIELD),
@@ -91,7 +96,7 @@ export const handler = define.handlers({
 async function readAnnouncement(
   ctx: Context<State>,
   cohortId: string,
-  { to, title, text }: AnnouncementDraft,
+  { to, listHash, title, text }: AnnouncementDraft,
 ): Promise<NewAnnouncement | string> {
   if (title === "" || title.length > TITLE_LENGTH_MAX) {
     return `Enter a title of at most ${TITLE_LENGTH_MAX} characters.`;
@@ -99,17 +104,16 @@ async function readAnnouncement(
   if (text === "" || text.length > TEXT_LENGTH_MAX) {
     return `Enter a message of at most ${TEXT_LENGTH_MAX.toLocaleString("en")} characters.`;
   }
-  const audience = readAudience(to);
+  const recipients = await findRecipients(ctx.state.services.db, cohortId, to);
+  const { audience, learnerIds } = recipients;
   // An announcement to everybody may have no recipients yet: learners who join later get it, too.
-  const reachesNobody = audience.audience === "stuck" &&
-    (await listAnnouncementRecipients(ctx.state.services.db, cohortId, audience)).length === 0;
-  if (reachesNobody) return "Nobody is stuck there, so nobody would get it: choose other learners.";
-  return { ...audience, title, text };
-}
-
-function readAudience(to: string): AnnouncementAudience {
-  if (to === TO_EVERYBODY) return { audience: "all", slug: null };
-  return { audience: "stuck", slug: to === TO_STUCK_LEARNERS ? null : to };
+  if (learnerIds?.length === 0) {
+    return "Nobody is in this group right now, so nobody would get it: choose other learners.";
+  }
+  if (listHash && listHash !== recipients.listHash) {
+    return "The learners with this mistake have changed since you opened the page. Check the names above, and send it again.";
+  }
+  return { ...audience, learnerIds, title, text };
 }
 
 async function loadAnnouncementsPage(
@@ -120,17 +124,14 @@ async function loadAnnouncementsPage(
   const { db, sendsMail } = ctx.state.services;
   const cohort = await loadCohort(ctx);
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const groups = await Promise.all(
-    [TO_EVERYBODY, TO_STUCK_LEARNERS, ...exercises.map(({ slug }) => slug)].map(async (to) => ({
-      to,
-      count: (await listAnnouncementRecipients(db, cohort.id, readAudience(to))).length,
-    })),
-  );
+  const counts = await countRecipients(db, cohort.id, exercises.map(({ slug }) => slug));
+  const recipients = await findRecipients(db, cohort.id, draft.to);
   const announcements = await listAnnouncements(db, cohort.id);
   return {
     cohort,
     exercises,
-    groups,
+    counts,
+    recipients,
     announcements,
     draft,
     isSent,
@@ -140,7 +141,7 @@ async function loadAnnouncementsPage(
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, exercises, groups, announcements, draft, isSent, sendsMail, isUnnamed } = data;
+  const { cohort, exercises, announcements, draft, isSent, sendsMail, isUnnamed } = data;
   return (
     <Page title={`Announcements: ${cohort.name}`}>
       <CohortHeader
@@ -150,15 +151,15 @@ export default define.page<typeof handler>(({ data, state }) => {
         otherInstructorNames={state.otherInstructorNames}
       />
       {isSent && <p role="status" class="mt-6 font-medium text-good">Sent.</p>}
-      <div class="mt-8 grid gap-x-16 gap-y-12 lg:grid-cols-2">
+      <div class="mt-8 grid grid-cols-1 gap-x-16 gap-y-12 lg:grid-cols-2">
         {state.isInstructor && (
           <AnnouncementForm
             draft={draft}
-            groups={groups}
-            exercises={exercises}
             sendsMail={sendsMail}
             isUnnamed={isUnnamed}
-          />
+          >
+            <RecipientsField {...data} />
+          </AnnouncementForm>
         )}
         <section>
           <h2 class="text-2xl font-semibold tracking-tight">Sent</h2>
@@ -180,10 +181,10 @@ export default define.page<typeof handler>(({ data, state }) => {
   );
 });
 
-function AnnouncementForm({ draft, groups, exercises, sendsMail, isUnnamed }: {
+function AnnouncementForm({ draft, sendsMail, isUnnamed, children }: {
   draft: AnnouncementDraft;
-  groups: readonly { readonly to: string; readonly count: number }[];
-  exercises: readonly CohortExerciseEntry[];
+  /** The field for the recipients. */
+  children: ComponentChildren;
   sendsMail: boolean;
   /** True if the author still has a random name, so the form must ask for a real one. */
   isUnnamed: boolean;
@@ -198,14 +199,8 @@ function AnnouncementForm({ draft, groups, exercises, sendsMail, isUnnamed }: {
           : "Learners see it on this site. The site sends no e-mail."}{" "}
         If it is for everybody, learners who join later get it too.
       </p>
-      <form method="post" aria-describedby={errorId} class="mt-5 grid gap-5">
-        <SelectField label="To" name="to">
-          {groups.map(({ to, count }) => (
-            <option key={to} value={to} selected={to === draft.to}>
-              {`${describeAudience(readAudience(to), exercises)} (${count})`}
-            </option>
-          ))}
-        </SelectField>
+      <form method="post" aria-describedby={errorId} class="mt-5 grid grid-cols-1 gap-5">
+        {children}
         <TextField
           label="Title"
           name="title"
@@ -237,14 +232,54 @@ function AnnouncementForm({ draft, groups, exercises, sendsMail, isUnnamed }: {
   );
 }
 
+/** Names the learners who share a mistake, or otherwise offers all groups. */
+function RecipientsField({ cohort, recipients, counts, exercises }: {
+  cohort: { readonly id: string };
+  recipients: Recipients;
+  counts: ReadonlyMap<string, number>;
+  exercises: readonly CohortExerciseEntry[];
+}) {
+  const { to, audience, names, listHash } = recipients;
+  if (names === undefined) {
+    return (
+      <SelectField label="To" name="to">
+        {/* A link to a group that is gone must not select everybody. */}
+        {!counts.has(to) && <option value={to} selected>Nobody is in this group now (0)</option>}
+        {[...counts].map(([value, count]) => (
+          <option key={value} value={value} selected={value === to}>
+            {`${describeAudience(toAudience(value), exercises)} (${count})`}
+          </option>
+        ))}
+      </SelectField>
+    );
+  }
+  return (
+    <div class="text-[0.9375rem]">
+      <input type="hidden" name="to" value={to} />
+      <input type="hidden" name="listHash" value={listHash} />
+      <p class="text-sm font-semibold">{`To ${formatCount(names.length, "learner")}`}</p>
+      <p class="mt-1.5 break-words">{describeAudience(audience, exercises)}</p>
+      <p class="mt-1 break-words text-sm text-muted">{names.join(", ")}</p>
+      <a
+        href={`/teach/cohorts/${cohort.id}/announcements`}
+        class="touch mt-1 text-sm font-medium text-accent hover:underline"
+      >
+        Choose other learners
+      </a>
+    </div>
+  );
+}
+
 function describeAudience(
-  { audience, slug }: AnnouncementAudience,
+  { audience, slug, mistake }: AnnouncementAudience,
   exercises: readonly CohortExerciseEntry[],
 ): string {
   if (audience === "all") return "Everybody";
-  if (slug === null) return "Everybody who is stuck";
+  if (slug === null) return "Everybody who needs help";
   const title = exercises.find((exercise) => exercise.slug === slug)?.title ?? slug;
-  return `Stuck in “${title}”`;
+  return mistake
+    ? `Everybody whose program for “${title}” ${mistake}`
+    : `Needs help with “${title}”`;
 }
 
 function Announcement({ announcement, exercises, timeZone, mayRemove }: {

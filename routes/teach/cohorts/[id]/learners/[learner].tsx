@@ -20,6 +20,7 @@ import {
 } from "@/server/classes/grades/timeline.ts";
 import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
+import { listOpenedMistakeHints } from "@/server/submissions/mistakes/mistake_hints.ts";
 import {
   actorIdOf,
   type CohortExerciseEntry,
@@ -115,6 +116,7 @@ async function loadLearnerPage(ctx: Context<State>, cohort: StoredCohort, draft?
     standings,
     chosen: chosenExercise,
     hints,
+    mistakeHints: await listOpenedMistakeHints(db, learner.id, slug),
     attempts,
     uncounted,
     overrides,
@@ -199,7 +201,7 @@ export default define.page<typeof handler>(({ data, state }) => {
               pageUrl={`${pageUrl}?exercise=${chosen.slug}`}
               timeZone={cohort.time_zone}
             />
-            <HintsSeen hints={hints} />
+            <HintsSeen hints={hints} mistakeHints={data.mistakeHints} />
           </div>
         )}
       </div>

@@ -1,0 +1,84 @@
+/** The values of the field and parameter `to` on the page "Announcements". */
+import { sha256 } from "@/lib/hash_files.ts";
+import type { Database } from "@/server/db/schema.ts";
+import type { AnnouncementAudience } from "./announcements.ts";
+import {
+  type ClassMistake,
+  describeMistakeOf,
+  listClassMistakes,
+} from "./mistakes/class_mistakes.ts";
+import { findHelpNeeds } from "./needs_help/find_help_needs.ts";
+import { listMemberIds } from "./roster/list_member_ids.ts";
+
+export const TO_EVERYBODY = "";
+const TO_NEEDS_HELP = "needs-help";
+/** @deprecated Use `TO_NEEDS_HELP`. */
+const TO_STUCK = "stuck";
+
+export interface Recipients {
+  /** The value of `to`, in its present spelling. */
+  readonly to: string;
+  readonly audience: AnnouncementAudience;
+  /** Undefined for everybody. */
+  readonly learnerIds?: readonly string[];
+  /** Only for a mistake that somebody has. */
+  readonly names?: readonly string[];
+  /** Only with `names`. Changes when they are other people. */
+  readonly listHash?: string;
+}
+
+/** Returns the value of `to` for the members who have a mistake. */
+export function formatMistakeAddress({ slug, key }: Pick<ClassMistake, "slug" | "key">): string {
+  return `${slug}/${key}`;
+}
+
+/**
+ * Returns the members whom an announcement would reach now.
+ *
+ * @param address `TO_EVERYBODY`, `TO_NEEDS_HELP`, a slug for those who need help with that
+ *   exercise, or the result of `formatMistakeAddress`.
+ */
+export async function findRecipients(
+  db: Database,
+  cohortId: string,
+  address: string,
+): Promise<Recipients> {
+  const to = address === TO_STUCK ? TO_NEEDS_HELP : address;
+  const audience = toAudience(to);
+  if (audience.audience === "all") return { to, audience };
+  const [, slug, key] = to.match(/^([^/]*)\/(.*)$/) ?? [];
+  if (key === undefined) {
+    const slugs = audience.slug === null ? undefined : [audience.slug];
+    return { to, audience, learnerIds: [...(await findHelpNeeds(db, cohortId, { slugs })).keys()] };
+  }
+  const [found] = await listClassMistakes(db, cohortId, { slugs: [slug], key });
+  if (found === undefined) return { to, audience, learnerIds: [] };
+  const learnerIds = found.learners.map(({ id }) => id);
+  return {
+    to,
+    audience: { ...audience, slug, mistake: await describeMistakeOf(db, found.exampleId, 1) },
+    learnerIds,
+    names: found.learners.map(({ name }) => name),
+    listHash: await sha256(learnerIds.toSorted().join()),
+  };
+}
+
+/** Counts the members of the groups that the form always offers, by the value of `to`. */
+export async function countRecipients(
+  db: Database,
+  cohortId: string,
+  slugs: readonly string[],
+): Promise<Map<string, number>> {
+  const needs = [...(await findHelpNeeds(db, cohortId)).values()];
+  return new Map([
+    [TO_EVERYBODY, (await listMemberIds(db, cohortId)).length],
+    [TO_NEEDS_HELP, needs.length],
+    ...slugs.map((slug) => [slug, needs.filter((reasons) => reasons.has(slug)).length] as const),
+  ]);
+}
+
+/** Returns the audience of one of the groups of `countRecipients`. */
+export function toAudience(to: string): AnnouncementAudience {
+  if (to === TO_EVERYBODY) return { audience: "all", slug: null };
+  return { audience: "stuck", slug: to === TO_NEEDS_HELP ? null : to };
+}

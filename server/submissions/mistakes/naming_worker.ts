@@ -1,0 +1,129 @@
+import { sha256 } from "@/lib/hash_files.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { type Grader, GradingAbortedError } from "../grader/grader.ts";
+import { DebouncedPoller } from "../queue/debounced_poller.ts";
+import { countUngradedSubmissions } from "../queue/queue.ts";
+import type { ExerciseFamilies } from "./families.ts";
+import {
+  findNaming,
+  leaseNamingJob,
+  type NamingJob,
+  releaseNamingJob,
+  requeueOutdated,
+  storeNaming,
+} from "./naming_queue.ts";
+
+/** Longer than the sandbox lets a job run, so the lease needs no renewal. */
+const LEASE_MS = 6 * 60_000;
+const POLL_MS = 1_000;
+/** Number of crashes after which a program stays without a name. */
+const CRASHES_MAX = 2;
+
+type Families = Pick<ExerciseFamilies, "version" | "families">;
+
+export interface NamingOptions {
+  readonly db: Database;
+  readonly grader: Pick<Grader, "slugs" | "nameMistake">;
+  readonly readFamilies: (slug: string) => Promise<Families | undefined>;
+  readonly log: (line: Record<string, unknown>) => void;
+}
+
+/**
+ * Names the mistakes of failed programs, one at a time, until it is stopped. It is not one of the
+ * grading workers, so a new submission never waits for it. Close the grader to end a running job.
+ */
+export function startNaming(options: NamingOptions): { stop(): Promise<void> } {
+  const worker = new NamingWorker(options);
+  let step = Promise.resolve(false);
+  // The last error, to log a repeated one only once.
+  let lastError = "";
+  const poller = new DebouncedPoller({
+    async poll() {
+      step = worker.nameNext(Date.now());
+      if (await step) poller.reportChange();
+      lastError = "";
+    },
+    hasSubscribers: () => true,
+    onError(error) {
+      if (String(error) === lastError) return;
+      lastError = String(error);
+      options.log({ level: "error", event: "naming-failed", error: lastError });
+    },
+    pollMs: POLL_MS,
+    debounceMs: 0,
+  });
+  poller.start();
+  return {
+    async stop() {
+      poller.close();
+      await step.catch(() => {});
+    },
+  };
+}
+
+export class NamingWorker {
+  readonly #options: NamingOptions;
+  readonly #workerId = crypto.randomUUID();
+  /** Each exercise's families, once the outdated names are queued. */
+  readonly #catalogs = new Map<string, Families>();
+
+  constructor(options: NamingOptions) {
+    this.#options = options;
+  }
+
+  /** Names one program, unless a learner waits for a verdict. Returns whether to go on at once. */
+  async nameNext(nowMs: number): Promise<boolean> {
+    const { db, grader } = this.#options;
+    if (await countUngradedSubmissions(db) > 0) return false;
+    await this.#loadCatalogs();
+    const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
+    const job = await leaseNamingJob(db, lease, grader.slugs);
+    if (job === undefined) return false;
+    const { version, families } = this.#catalogs.get(job.slug)!;
+    const unnamed = { family: null, does: null, version };
+    if (families.length === 0) {
+      await storeNaming(db, { slug: job.slug }, unnamed);
+      return true;
+    }
+    const known = await findNaming(db, job, version);
+    if (known === undefined && job.deaths < CRASHES_MAX) return await this.#run(job);
+    await storeNaming(db, job, known ?? unnamed);
+    return true;
+  }
+
+  /**
+   * Queues outdated names only once. During an upgrade, processes of two versions would otherwise
+   * keep undoing each other's work.
+   */
+  async #loadCatalogs(): Promise<void> {
+    const { db, grader, readFamilies } = this.#options;
+    for (const slug of grader.slugs.filter((slug) => !this.#catalogs.has(slug))) {
+      const { families = [], version: base = "" } = await readFamilies(slug) ?? {};
+      // The sentences are stored with the names, so new words are a new version too.
+      const version = await sha256(JSON.stringify([base, families.map(({ does }) => does)]));
+      await requeueOutdated(db, slug, version);
+      this.#catalogs.set(slug, { version, families });
+    }
+  }
+
+  async #run(job: NamingJob): Promise<boolean> {
+    const { db, grader, log } = this.#options;
+    const { submission_id: submission, slug, source, language } = job;
+    let family: string | undefined;
+    try {
+      family = await grader.nameMistake(slug, source, language);
+    } catch (error) {
+      // A grader that is closing, or cannot start a process, says nothing about the program.
+      const hasCrashed = !(error instanceof GradingAbortedError) || error.kind === "died";
+      if (hasCrashed) {
+        log({ level: "error", event: "not-named", submission, reason: String(error) });
+      }
+      await releaseNamingJob(db, job, { workerId: this.#workerId, hasCrashed });
+      return false;
+    }
+    const { version, families } = this.#catalogs.get(slug)!;
+    const { id = null, does = null } = families.find(({ id }) => id === family) ?? {};
+    await storeNaming(db, job, { family: id, does, version });
+    return true;
+  }
+}

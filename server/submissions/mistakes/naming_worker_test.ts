@@ -1,0 +1,114 @@
+import assert from "node:assert/strict";
+import type { Database } from "@/server/db/schema.ts";
+import { type GradedProgram, storeGraded } from "@/tests/support/storage/store_graded.ts";
+import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { GradingAbortedError } from "../grader/grader.ts";
+import { enqueueSubmission } from "../queue/queue.ts";
+import { leaseNamingJob } from "./naming_queue.ts";
+import { NamingWorker } from "./naming_worker.ts";
+
+const slug = "gcounter";
+
+/** Creates a worker whose grader takes a program's source for its family, or for its error. */
+function createWorker(db: Database, { version = "1", does = "forgets" } = {}) {
+  const sources: string[] = [];
+  const families = [{ id: "forgets", does, mutants: [] }];
+  const worker = new NamingWorker({
+    db,
+    log: () => {},
+    readFamilies: (name) => Promise.resolve(name === slug ? { version, families } : undefined),
+    grader: {
+      slugs: [slug, "paxos"],
+      nameMistake(_, source) {
+        sources.push(source);
+        return source === "died" || source === "abandoned"
+          ? Promise.reject(new GradingAbortedError(source, ""))
+          : Promise.resolve(source === "forgets" ? source : undefined);
+      },
+    },
+  });
+  const work = async (nowMs = 0) => {
+    for (let step = 0; step < 6; step++) await worker.nameNext(nowMs);
+  };
+  return { sources, work };
+}
+
+function submit(db: Database, learnerId: string, source: string, rest?: Partial<GradedProgram>) {
+  return storeGraded(db, { learnerId, slug, source, failed: ["order"], ...rest });
+}
+
+async function readNames(db: Database): Promise<string[]> {
+  const rows = await db.selectFrom("mistakes").orderBy("submission_id").selectAll().execute();
+  return rows.map((row) => `${row.learner_id} ${row.state} ${row.does}`);
+}
+
+Deno.test("NamingWorker runs only the latest failed programs, the newest first, and equal ones once", () =>
+  withDatabase(async (db) => {
+    const { sources, work } = createWorker(db);
+    await submit(db, "ada", "replaced");
+    await submit(db, "ada", "forgets");
+    await submit(db, "bob", "forgets");
+    await submit(db, "cyd", "strange");
+    await submit(db, "dan", "no families", { slug: "paxos" });
+    await submit(db, "eve", "endless", { verdict: "ran out", failed: [] });
+    await work();
+    await submit(db, "fay", "forgets");
+    await submit(db, "gus", "strange");
+    await work();
+
+    assert.deepEqual(sources, ["strange", "forgets"]);
+    assert.deepEqual(await readNames(db), [
+      ...["ada done forgets", "bob done forgets", "cyd done null", "dan done null"],
+      ...["eve queued null", "fay done forgets", "gus done null"],
+    ]);
+  }));
+
+Deno.test("NamingWorker starts nothing while a learner waits for a verdict", () =>
+  withDatabase(async (db) => {
+    const { sources, work } = createWorker(db);
+    await submit(db, "ada", "forgets");
+    const learner = { learnerId: "bob", learnerName: "bob" };
+    await enqueueSubmission(db, { id: "s", ...learner, slug, source: "", createdAt: "2026" });
+
+    await work();
+
+    assert.deepEqual(sources, []);
+  }));
+
+Deno.test("NamingWorker names programs again only for new families or new words", () =>
+  withDatabase(async (db) => {
+    await submit(db, "ada", "forgets");
+    const runCounts: number[] = [];
+    for (const options of [{}, {}, { version: "2" }, { version: "2", does: "loses it" }]) {
+      const { sources, work } = createWorker(db, options);
+      await work();
+      runCounts.push(sources.length);
+    }
+
+    assert.deepEqual(runCounts, [1, 0, 1, 1]);
+    assert.deepEqual(await readNames(db), ["ada done loses it"]);
+  }));
+
+Deno.test("NamingWorker gives up a program that kills its child, but not if the grader closes", () =>
+  withDatabase(async (db) => {
+    const { sources, work } = createWorker(db);
+    await submit(db, "ada", "died");
+    await work();
+    assert.deepEqual(sources, ["died", "died"]);
+
+    await submit(db, "bob", "abandoned");
+    await work();
+    assert.deepEqual(await readNames(db), ["ada done null", "bob queued null"]);
+  }));
+
+Deno.test("NamingWorker takes over from another process only when its lease has expired", () =>
+  withDatabase(async (db) => {
+    const { work } = createWorker(db);
+    await submit(db, "ada", "forgets");
+    await leaseNamingJob(db, { workerId: "other", nowMs: 0, untilMs: 10 }, [slug]);
+
+    await work(10);
+    assert.deepEqual(await readNames(db), ["ada running null"]);
+    await work(11);
+    assert.deepEqual(await readNames(db), ["ada done forgets"]);
+  }));

@@ -1,0 +1,184 @@
+/** A class's mistakes on the pages of staff, and as a learner's hint. */
+import assert from "node:assert/strict";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { findCohort } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { findSubmission } from "@/server/submissions/submissions.ts";
+import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { joinClass } from "@/tests/support/storage/join_class.ts";
+import { storeGraded } from "@/tests/support/storage/store_graded.ts";
+
+const { slug } = FAKE_EXERCISE;
+const DOES = "forgets its own count";
+const MESSAGE = { title: "Order", text: "Come at ten.", signature: "Grace Hopper" };
+
+interface Visitor {
+  readonly read: (path: string) => Promise<string>;
+  readonly send: (path: string, fields?: Record<string, string>) => Promise<Response>;
+}
+
+interface Class extends FakeSite {
+  readonly path: string;
+  readonly teacher: Visitor;
+  readonly ada: Visitor & { readonly id: string };
+  /** Stores a submission that fails a check. With `isNamed`, its mistake has a name. */
+  readonly fail: (learnerId: string, check: string, isNamed?: boolean) => Promise<string>;
+}
+
+function inClass(body: (site: Class) => Promise<void>): Promise<void> {
+  return withFakeSite(async (site) => {
+    const { db } = site;
+    const visitWith = (cookies: readonly string[]): Visitor => {
+      const headers = { cookie: cookies.map((text) => text.split(";")[0]).join("; ") };
+      return {
+        read: async (path) => await (await site.get(path, { headers })).text(),
+        send: (path, fields) => site.post(path, { headers, body: new URLSearchParams(fields) }),
+      };
+    };
+    const token = await createInstructorToken(site.dataDir);
+    const opened = await site.post("/teach/open", { body: new URLSearchParams({ token }) });
+    const { learner, cookie } = await site.sessions.newLearner(new Request("http://localhost/"));
+    await insertLearnerIfMissing(db, { id: learner.id, name: "Ada", createdAt: "" });
+    const id = await joinClass(db, learner.id, { slug, solutionsOpen: "never", dueAt: null });
+    for (const name of ["Bob", "Cyd"]) {
+      await insertLearnerIfMissing(db, { id: name, name, createdAt: "" });
+      await joinCohort(db, (await findCohort(db, id))!.join_code, name);
+    }
+    await body({
+      ...site,
+      path: `/teach/cohorts/${id}`,
+      teacher: visitWith(opened.headers.getSetCookie()),
+      ada: { ...visitWith([cookie]), id: learner.id },
+      fail: (learnerId, check, isNamed = false) => fail(site, { learnerId, check, isNamed }),
+    });
+  });
+}
+
+async function fail(
+  { db, grading }: FakeSite,
+  { learnerId, check, isNamed }: { learnerId: string; check: string; isNamed: boolean },
+): Promise<string> {
+  const id = await storeGraded(db, { learnerId, slug, failed: [check] });
+  const { source, learner_name, created_at, json } = (await findSubmission(db, id))!;
+  grading.all.push({
+    ...{ id, learnerId, learnerName: learner_name, slug, source, createdAt: created_at },
+    ...{ language: "typescript", state: "done", verdict: JSON.parse(json!) },
+  });
+  await db.updateTable("mistakes").where("submission_id", "=", id)
+    .set({ state: "done", ...isNamed && { family: "forgets", does: DOES } }).execute();
+  return id;
+}
+
+function findLink(html: string, text: string): string {
+  return html.match(new RegExp(`href="([^"]+)"[^>]*>${text}<`))![1];
+}
+
+function readHiddenFields(html: string): Record<string, string> {
+  const fields = html.matchAll(/type="hidden" name="(to|listHash)" value="([^"]+)"/g);
+  return Object.fromEntries(fields.map(([, name, value]) => [name, value]));
+}
+
+async function listRecipients({ db }: FakeSite): Promise<string[]> {
+  const rows = await db.selectFrom("notifications").select("learner_id").execute();
+  return rows.map((row) => row.learner_id).toSorted();
+}
+
+Deno.test("an exercise's page has mistakes in words, and an anonymous example of each", () =>
+  inClass(async ({ path, teacher, ada, fail }) => {
+    await fail(ada.id, "order", true);
+    const id = await fail("Bob", "count", true);
+    await fail("Cyd", "order");
+
+    const html = await teacher.read(`${path}/exercises/${slug}`);
+    const text = html.replace(/<[^>]+>/g, "");
+    assert.match(text, new RegExp(`2 programs fail like one that ${DOES}Ada, Bob`));
+    assert.match(text, /1 program breaks the promise “It keeps order.”Cyd/);
+    const example = await teacher.read(findLink(html, "Show one"));
+    assert.match(example, new RegExp(`<h1[^>]*>This program fails like one that ${DOES}<`));
+    assert.match(example, /It keeps count/);
+    assert.doesNotMatch(example, /Bob/);
+    assert.match(await teacher.read(`/teach/show/${id}/count`), /<h1[^>]*>It keeps count/);
+  }));
+
+Deno.test('"Write to them" reaches the learners that the form named, or asks again', () =>
+  inClass(async (site) => {
+    const { path, teacher, ada, fail } = site;
+    await fail(ada.id, "count");
+    await fail("Bob", "order");
+    const link = findLink(await teacher.read(`${path}/exercises/${slug}`), "Write to them");
+    const form = readHiddenFields(await teacher.read(link));
+    await fail("Cyd", "order");
+
+    const refused = await (await teacher.send(link, { ...form, ...MESSAGE })).text();
+    assert.match(refused, /Bob, Cyd.*Come at ten.*have changed since/s);
+    assert.deepEqual(await listRecipients(site), []);
+
+    await teacher.send(link, { ...readHiddenFields(refused), ...MESSAGE });
+    assert.deepEqual(await listRecipients(site), ["Bob", "Cyd"]);
+    assert.match(
+      await teacher.read(`${path}/announcements`),
+      /whose program for “Vector clocks” breaks the promise “It keeps order.”.*Read by 0 of 2/,
+    );
+  }));
+
+Deno.test("a link to a mistake that nobody has selects nobody", () =>
+  inClass(async ({ path, teacher }) => {
+    const to = `${slug}/like.gone`;
+
+    assert.match(await teacher.read(`${path}/announcements?to=${to}`), /selected>Nobody is in/);
+    assert.equal((await teacher.send(`${path}/announcements`, { to, ...MESSAGE })).status, 422);
+  }));
+
+Deno.test("an announcement reaches those who need help, with an exercise or with any", () =>
+  inClass(async (site) => {
+    const { path, teacher, fail } = site;
+    for (let count = 0; count < 5; count++) await fail("Bob", "order");
+    await fail("Cyd", "order");
+
+    for (const to of ["needs-help", "stuck", slug]) {
+      const html = await teacher.read(`${path}/announcements?to=${to}`);
+      assert.match(html, /selected>[^<]*eeds help[^<]*\(1\)/);
+      await teacher.send(`${path}/announcements`, { to, ...MESSAGE });
+    }
+    assert.deepEqual(await listRecipients(site), ["Bob", "Bob", "Bob"]);
+  }));
+
+Deno.test("a learner gets the sentence only by opening it, which staff then see", () =>
+  inClass(async ({ path, teacher, ada, fail }) => {
+    const id = await fail(ada.id, "order", true);
+    const hint = `/api/submissions/${id}/hint`;
+    const learnerPage = `${path}/learners/${ada.id}`;
+    await teacher.send(hint);
+    assert.deepEqual(JSON.parse(await ada.read(hint)), { state: "closed" });
+    assert.doesNotMatch(await ada.read(`/submissions/${id}`), new RegExp(DOES));
+    assert.match(await teacher.read(learnerPage), /No hints were opened/);
+
+    const response = await ada.send(hint);
+    await fail(ada.id, "order");
+
+    assert.equal(response.headers.get("location"), `/submissions/${id}`);
+    assert.match(await ada.read(`/submissions/${id}`), new RegExp(`fails like one that ${DOES}`));
+    assert.match(await teacher.read(learnerPage), /The likely mistake/);
+    assert.equal(
+      (await ada.send(`/api/submissions/${await fail("Bob", "a", true)}/hint`)).status,
+      404,
+    );
+  }));
+
+Deno.test("a class that hides names of checks hides the sentence, even one that was opened", () =>
+  inClass(async ({ db, ada, fail }) => {
+    const id = await fail(ada.id, "order", true);
+    const hint = `/api/submissions/${id}/hint`;
+    await ada.send(hint);
+
+    for (const rule of ["failed", "none"] as const) {
+      await db.updateTable("cohorts").set({ hidden_names: rule }).execute();
+      assert.deepEqual(JSON.parse(await ada.read(hint)), { state: "none" });
+      assert.equal((await ada.send(hint)).status, 404);
+      for (const path of [`/submissions/${id}`, `/api/submissions/${id}`, "/progress/export"]) {
+        const text = await ada.read(path);
+        assert.ok(text.includes(id) && !text.includes("forgets"), path);
+      }
+    }
+  }));
