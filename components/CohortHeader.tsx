@@ -52,9 +52,9 @@ export function CohortHeader(
   const trail = [{ href: "/teach", label: "Classes" }];
   if (title !== undefined) trail.push({ href: cohortUrl, label: cohort.name });
   return (
-    <header>
+    <header class="-mt-5 sm:-mt-9">
       <Breadcrumbs trail={trail} />
-      <h1 class="mt-5 break-words text-4xl font-semibold tracking-[-0.03em]">
+      <h1 class="mt-1 break-words text-3xl font-semibold tracking-[-0.03em]">
         {title ?? cohort.name}
       </h1>
       {cohort.archived_at !== null && (
@@ -67,7 +67,7 @@ export function CohortHeader(
           }. They or an owner can add you.`}
         </p>
       )}
-      <div class="mt-5 flex flex-wrap items-start justify-between gap-4">
+      <div class="mt-2 flex flex-wrap items-center justify-between gap-4">
         <PageTabs
           label={cohort.name}
           currentPath={cohortUrl + currentTab}

@@ -232,6 +232,22 @@ export async function countMembersByProgress(
   cohortId: string,
   helpNeeds?: HelpNeeds,
 ): Promise<Map<string, ProgressCounts>> {
+  const standings = await countStandings(db, cohortId);
+  const counts = new Map(standings.map(({ slug, ...each }) => [slug, { ...each, stuck: 0 }]));
+  for (const reasons of (helpNeeds ?? await findHelpNeeds(db, cohortId)).values()) {
+    for (const slug of reasons.keys()) {
+      if (!counts.has(slug)) counts.set(slug, { begun: 0, passed: 0, stuck: 0 });
+      counts.get(slug)!.stuck++;
+    }
+  }
+  return counts;
+}
+
+/** Counts the members who have begun and passed each exercise that somebody has begun. */
+export async function countStandings(
+  db: Database,
+  cohortId: string,
+): Promise<{ slug: string; begun: number; passed: number }[]> {
   const rows = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
@@ -242,18 +258,11 @@ export async function countMembersByProgress(
       each.fn.countAll().filterWhere("state", "=", "passed").as("passed"),
     ])
     .execute();
-  const counts = new Map(
-    rows.map((
-      { slug, begun, passed },
-    ) => [slug, { begun: Number(begun), passed: Number(passed), stuck: 0 }]),
-  );
-  for (const reasons of (helpNeeds ?? await findHelpNeeds(db, cohortId)).values()) {
-    for (const slug of reasons.keys()) {
-      if (!counts.has(slug)) counts.set(slug, { begun: 0, passed: 0, stuck: 0 });
-      counts.get(slug)!.stuck++;
-    }
-  }
-  return counts;
+  return rows.map(({ slug, begun, passed }) => ({
+    slug,
+    begun: Number(begun),
+    passed: Number(passed),
+  }));
 }
 
 /**

@@ -30,7 +30,7 @@ export function MistakeList({ cohortId, mistakes, exercises, mayWrite }: Mistake
         return (
           <li
             key={exampleId}
-            class="grid gap-x-8 gap-y-1 border-b border-line py-3 sm:grid-cols-[minmax(0,1fr)_auto] sm:items-baseline"
+            class="grid gap-x-8 gap-y-1 border-b border-line py-2 sm:grid-cols-[minmax(0,1fr)_auto] sm:items-baseline"
           >
             <div class="min-w-0 break-words">
               <p id={sentenceId}>
@@ -93,7 +93,12 @@ function Learners({ cohortPath, mistake }: { cohortPath: string; mistake: ClassM
     return (
       <>
         {linkNames(openNames)} and{" "}
-        <a href={`${cohortPath}/exercises/${slug}`} class="underline underline-offset-4">{more}</a>
+        <a
+          href={`${cohortPath}/exercises/${slug}`}
+          class="whitespace-nowrap underline underline-offset-4"
+        >
+          {more}
+        </a>
       </>
     );
   }

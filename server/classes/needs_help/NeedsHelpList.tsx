@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
-import { formatCount } from "@/lib/format_count.ts";
 import { matrixUrl } from "@/lib/matrix_view.ts";
-import type { LearnerNeedingHelp, LearnersNeedingHelp } from "./list_learners_needing_help.ts";
+import type { LearnersNeedingHelp } from "./list_learners_needing_help.ts";
 
 /** Learners who need help, with links to all of them and to an announcement for them. */
 export function NeedsHelpList({ help: { learners, total }, cohortId, slug, mayWrite }: {
@@ -20,18 +19,29 @@ export function NeedsHelpList({ help: { learners, total }, cohortId, slug, mayWr
         {learners.map((learner) => (
           <li
             key={learner.id}
-            class="flex flex-wrap items-baseline justify-between gap-x-4 border-b border-line py-2"
+            class={`border-b border-line py-1.5 ${
+              slug === undefined
+                ? "grid justify-items-start"
+                : "flex flex-wrap items-baseline justify-between gap-x-4"
+            }`}
           >
-            <a
-              href={`${cohortPath}/learners/${
-                encodeURIComponent(learner.id)
-              }?exercise=${learner.slug}`}
-              class="min-w-0 break-words font-medium hover:text-accent"
-            >
-              {learner.name}
-            </a>
+            <span class="min-w-0 break-words">
+              <a
+                href={`${cohortPath}/learners/${
+                  encodeURIComponent(learner.id)
+                }?exercise=${learner.slug}`}
+                class="font-medium hover:text-accent"
+              >
+                {learner.name}
+              </a>
+              {learner.otherExercises > 0 && (
+                <span class="text-sm text-muted">
+                  {`, in ${learner.otherExercises + 1} exercises`}
+                </span>
+              )}
+            </span>
             <span class="text-sm text-muted">
-              {slug === undefined ? describeWithExercise(learner) : learner.reason}
+              {slug === undefined ? `${learner.title} · ${learner.reason}` : learner.reason}
             </span>
           </li>
         ))}
@@ -56,11 +66,4 @@ export function NeedsHelpList({ help: { learners, total }, cohortId, slug, mayWr
       </p>
     </>
   );
-}
-
-function describeWithExercise({ title, reason, otherExercises }: LearnerNeedingHelp): string {
-  const others = otherExercises === 0
-    ? ""
-    : ` (and ${formatCount(otherExercises, "more exercise")})`;
-  return `${title}: ${reason}${others}`;
 }

@@ -1,6 +1,8 @@
 import type { ComponentChildren } from "preact";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { formatLocalTime } from "@/server/classes/due_times/zoned_time.ts";
+import { MistakeList } from "@/server/classes/mistakes/MistakeList.tsx";
+import { NeedsHelpList } from "@/server/classes/needs_help/NeedsHelpList.tsx";
 import { describeDistance, type ExerciseCounts } from "./current_exercises.ts";
 import type { CohortOverview } from "./read_overview.ts";
 import type { WaitingWork } from "./waiting_work.ts";
@@ -14,7 +16,7 @@ export function Overview({ cohort, overview, isInstructor }: {
   overview: CohortOverview;
   isInstructor: boolean;
 }) {
-  const { current, waiting, nowMs } = overview;
+  const { exercises, current, mistakes, help, waiting, nowMs } = overview;
   const path = `/teach/cohorts/${cohort.id}`;
   const exercisesLink = current.kind === "undated" && isInstructor
     ? "Set due times"
@@ -22,20 +24,37 @@ export function Overview({ cohort, overview, isInstructor }: {
     ? `${current.leftOut} more at that time`
     : "All exercises";
   return (
-    <div class="mt-6 grid gap-x-12 gap-y-7 text-[0.9375rem] lg:grid-cols-[3fr_2fr]">
-      <Part title={CURRENT_TITLES[current.kind]} link={[exercisesLink, `${path}/exercises`]}>
-        {current.exercises.length === 0 && (
-          <p class="py-2 text-muted">This class has no exercises.</p>
-        )}
-        <ul>
-          {current.exercises.map((exercise) => (
-            <ExerciseRow key={exercise.slug} exercise={exercise} cohort={cohort} nowMs={nowMs} />
-          ))}
-        </ul>
-      </Part>
-      <Part title="Waiting for staff">
-        <WaitingList waiting={waiting} />
-      </Part>
+    <div class="mt-5 grid gap-x-12 gap-y-6 text-[0.9375rem] lg:grid-cols-[minmax(0,1fr)_26rem]">
+      <div class="min-w-0 space-y-6">
+        <Part title={CURRENT_TITLES[current.kind]} link={[exercisesLink, `${path}/exercises`]}>
+          {current.exercises.length === 0 && <p class="text-muted">This class has no exercises.</p>}
+          <ul>
+            {current.exercises.map((exercise) => (
+              <ExerciseRow key={exercise.slug} exercise={exercise} cohort={cohort} nowMs={nowMs} />
+            ))}
+          </ul>
+        </Part>
+        <Part title="Most common mistakes">
+          <MistakeList
+            cohortId={cohort.id}
+            mistakes={mistakes}
+            exercises={exercises}
+            mayWrite={isInstructor}
+          />
+        </Part>
+      </div>
+      <div class="min-w-0 space-y-6">
+        <Part
+          title={help.total === 0
+            ? "Needs help"
+            : `Needs help (${help.total.toLocaleString("en")})`}
+        >
+          <NeedsHelpList cohortId={cohort.id} help={help} mayWrite={isInstructor} />
+        </Part>
+        <Part title="Waiting for staff">
+          <WaitingList waiting={waiting} />
+        </Part>
+      </div>
     </div>
   );
 }
@@ -46,9 +65,9 @@ function Part({ title, link, children }: {
   children: ComponentChildren;
 }) {
   return (
-    <section aria-label={title} class="min-w-0">
+    <section aria-label={title} class="[&>p:only-of-type]:mt-2">
       <div class="flex flex-wrap items-baseline justify-between gap-x-4 border-b-2 border-ink pb-1.5">
-        <h2 class="text-lg font-semibold tracking-tight">{title}</h2>
+        <h2 class="text-lg font-semibold">{title}</h2>
         {link && <a href={link[1]} class={`touch ${LINK_CLASS}`}>{link[0]}</a>}
       </div>
       {children}
@@ -94,11 +113,11 @@ function ExerciseRow({ exercise, cohort, nowMs }: {
 }
 
 function WaitingList({ waiting }: { waiting: readonly WaitingWork[] }) {
-  if (waiting.length === 0) return <p class="py-2 text-muted">Nothing.</p>;
+  if (waiting.length === 0) return <p class="text-muted">Nothing is waiting.</p>;
   return (
     <ul>
       {waiting.map(({ text, href, isUrgent }) => (
-        <li key={text} class="border-b border-line py-2">
+        <li key={text} class="border-b border-line py-1.5">
           <a
             href={href}
             class={isUrgent ? "font-medium text-bad underline underline-offset-4" : LINK_CLASS}

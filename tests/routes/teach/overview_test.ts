@@ -1,0 +1,96 @@
+import assert from "node:assert/strict";
+import { findCohort } from "@/server/classes/cohorts.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { createVisitorHeaders } from "@/tests/server/visitors.ts";
+import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { joinClass } from "@/tests/support/storage/join_class.ts";
+import { storeGraded } from "@/tests/support/storage/store_graded.ts";
+
+const { slug, title } = FAKE_EXERCISE;
+const DAY_MS = 86_400_000;
+
+/** Creates a class of six: Ada and Bob have passed, Cyd, Dan and Eli fail, and Fay has not begun. */
+async function makeClass({ db }: FakeSite): Promise<string> {
+  const dueAt = new Date(Date.now() + 3.5 * DAY_MS).toISOString();
+  const id = await joinClass(db, "Ada", { slug, solutionsOpen: "never", dueAt });
+  for (const name of ["Bob", "Cyd", "Dan", "Eli", "Fay"]) {
+    await insertLearnerIfMissing(db, { id: name, name, createdAt: "2026" });
+    await joinCohort(db, (await findCohort(db, id))!.join_code, name);
+  }
+  for (const learnerId of ["Ada", "Bob"]) {
+    await storeGraded(db, { learnerId, slug, verdict: "passed" });
+  }
+  for (const learnerId of ["Cyd", "Dan", "Dan", "Dan"]) {
+    await storeGraded(db, { learnerId, slug, failed: ["order"] });
+  }
+  await storeGraded(db, { learnerId: "Eli", slug, failed: ["votes"] });
+  return `/teach/cohorts/${id}`;
+}
+
+async function signIn(site: FakeSite, role: "assistant" | "owner") {
+  const headers = await createVisitorHeaders(site, role);
+  const read = async (path: string) => await (await site.get(path, { headers })).text();
+  return {
+    read,
+    /** Returns the text of the overview's part with this title. */
+    async readPart(path: string, label: string): Promise<string> {
+      const part = new RegExp(`<section aria-label="${label}.*?</section>`, "s");
+      return (await read(path)).match(part)![0].replace(/<[^>]+>/g, " ").replace(/\s+/g, " ");
+    },
+    send: (path: string, fields: Record<string, string>) =>
+      site.post(path, { headers, body: new URLSearchParams(fields) }),
+  };
+}
+
+Deno.test("a class opens on what is due, its mistakes and who needs help", () =>
+  withFakeSite(async (site) => {
+    const home = await makeClass(site);
+    const { readPart } = await signIn(site, "owner");
+
+    const due = await readPart(home, "Due next");
+    assert.match(due, new RegExp(`${title} due in 3 days.* 2 of 6 passed , 1 not begun`));
+    const mistakes = await readPart(home, "Most common mistakes");
+    assert.match(mistakes, /2 programs .*keeps order.*Cyd , Dan.*1 program .*keeps votes.*Eli/);
+    const help = await readPart(home, "Needs help");
+    assert.match(help, /Needs help \(1\) Dan .*3 attempts without progress Write to them/);
+    assert.match(await readPart(home, "Waiting for staff"), /Nothing is waiting/);
+  }));
+
+Deno.test("checkoffs wait from the first mark until everybody who passed has been seen", () =>
+  withFakeSite(async (site) => {
+    const home = await makeClass(site);
+    const { readPart, send } = await signIn(site, "assistant");
+    const mark = async (learner: string, mark: string) => {
+      await send(`${home}/checkoffs/${slug}/${learner}`, { mark });
+      return await readPart(home, "Waiting for staff");
+    };
+
+    assert.match(await mark("Ada", "explained"), /1 checkoff to hold/);
+    assert.match(await mark("Bob", "come back"), /1 checkoff to hold/);
+    await site.db.updateTable("checkoffs").set({ mark: "partly" }).execute();
+    assert.match(await readPart(home, "Waiting for staff"), /Nothing is waiting/);
+  }));
+
+Deno.test("only instructors are offered what only they can do", () =>
+  withFakeSite(async (site) => {
+    const home = await makeClass(site);
+    const owner = await signIn(site, "owner");
+    await owner.send(`${home}/people/import`, { deed: "import", text: "Gil Gray\nHal Hart" });
+
+    assert.match(await owner.read(home), /2 people on the roster have not joined/);
+    const page = await (await signIn(site, "assistant")).read(home);
+    assert.match(page, /Show one/);
+    assert.doesNotMatch(page, /not joined|Write to them/);
+  }));
+
+Deno.test("a saved link to the matrix still shows it", () =>
+  withFakeSite(async (site) => {
+    const home = await makeClass(site);
+    const { read } = await signIn(site, "assistant");
+
+    assert.doesNotMatch(await read(home), /Learners and exercises/);
+    for (const query of ["q=", "sort=points", "progress=stuck", "page=1"]) {
+      assert.match(await read(`${home}?${query}`), /Learners and exercises/, query);
+    }
+  }));
