@@ -6,15 +6,19 @@ import { Timestamp } from "@/components/Timestamp.tsx";
 import {
   type Account,
   changeRole,
+  findAccountRole,
   listAccounts,
   type RoleRefusal,
 } from "@/server/accounts/account_queries.ts";
 import { type Role, ROLES } from "@/lib/roles.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
-import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
+import { createFieldReader } from "@/server/classes/load_cohort.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Maximum number of accounts listed; search finds the others. */
 const ACCOUNTS_SHOWN_MAX = 200;
@@ -44,12 +48,17 @@ export const handler = define.handlers({
    * nothing.
    */
   async POST(ctx) {
-    const form = await readForm(ctx.req);
-    const role = decodeUtf8(form.get("role"));
+    const readField = await createFieldReader(ctx.req);
+    const role = readField("role");
     if (role === "") return ctx.redirect(ctx.url.pathname + ctx.url.search, 303);
     if (!isRole(role)) throw new HttpError(400, `The roles are ${ROLES.join(", ")}.`);
-    const change = { learnerId: decodeUtf8(form.get("id")), role, actorId: ctx.state.learner!.id };
-    const refusal = await changeRole(ctx.state.services.db, change);
+    const change = { learnerId: readField("id"), role, actorId: ctx.state.learner!.id };
+    const refusal = await saveForm(ctx.state.services.db, {
+      readField,
+      pageUrl: ctx.url.pathname + ctx.url.search,
+      list: (db) => listReplacedRole(db, change.learnerId, role),
+      save: (db) => changeRole(db, change),
+    });
     if (refusal === undefined) return ctx.redirect(ctx.url.pathname + ctx.url.search, 303);
     return page<PageData>({
       ...await loadAccountsPage(ctx),
@@ -59,6 +68,18 @@ export const handler = define.handlers({
     });
   },
 });
+
+async function listReplacedRole(db: Database, id: string, typed: Role): Promise<ReplacedValue[]> {
+  const account = await findAccountRole(db, id);
+  if (account === undefined) return [];
+  const log = { actions: ["role.change"], subject: id } as const;
+  const label = `Role of ${account.name}`;
+  return [{ name: "role", label, stored: describeRole(account), typed, log }];
+}
+
+function describeRole({ role, site_role }: Pick<Account, "role" | "site_role">): string {
+  return site_role === null ? role : `${role}, own courses`;
+}
 
 function isRole(text: string): text is Role {
   return (ROLES as readonly string[]).includes(text);
@@ -120,12 +141,13 @@ function AccountItem({ account, isSelf }: { account: Account; isSelf: boolean })
       </div>
       <form method="post" class="flex items-center gap-3">
         <input type="hidden" name="id" value={id} />
+        <SeenField values={{ role: describeRole(account) }} />
         <select
           name="role"
           aria-label={`Role of ${name}`}
           class="min-h-[2.5rem] rounded-md border border-muted bg-panel px-3 text-[0.9375rem]"
         >
-          {site_role !== null && <option value="" selected>{`${role}, own courses`}</option>}
+          {site_role !== null && <option value="" selected>{describeRole(account)}</option>}
           {ROLES.map((each) => (
             <option key={each} value={each} selected={site_role === null && each === role}>
               {each}

@@ -1,7 +1,13 @@
 import { type Context, HttpError, page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
-import { addPlatform, listPlatforms, removePlatform } from "@/server/lti/platforms.ts";
+import {
+  addPlatform,
+  findPlatform,
+  findPlatformById,
+  listPlatforms,
+  removePlatform,
+} from "@/server/lti/platforms.ts";
 import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
@@ -10,10 +16,14 @@ import {
   type PlatformDraft,
   PlatformForm,
   readPlatformForm,
+  toReplacedPlatform,
+  toSeenPlatforms,
 } from "@/server/lti/PlatformForm.tsx";
 import { PlatformList, RegistrationLink } from "@/server/lti/PlatformList.tsx";
 import { ltiToolUrlsOf, platformsOf } from "@/server/lti/platform_context.ts";
 import { makeRegistrationLink, OTHER_KEYS_MESSAGE } from "@/server/lti/registration_link.ts";
+import { type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
+import { saveForm } from "@/server/forms/save_form.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -25,6 +35,7 @@ export const handler = define.handlers({
     const { client } = platformsOf(ctx);
     const { db } = ctx.state.services;
     const readField = await createFieldReader(ctx.req);
+    const form = { readField, pageUrl: "/teach/platforms" };
     switch (readField("action")) {
       case "make link": {
         const link = await makeRegistrationLink(ctx);
@@ -34,26 +45,41 @@ export const handler = define.handlers({
       case "add": {
         const formResult = readPlatformForm(readField, client);
         if ("draft" in formResult) {
-          return page(await loadPlatformsPage(ctx, formResult), { status: 422 });
+          const shown = { ...formResult, seen: readSeenValues(readField) };
+          return page(await loadPlatformsPage(ctx, shown), { status: 422 });
         }
-        if (!await addPlatform(db, formResult.platform, actorIdOf(ctx))) {
-          throw new HttpError(409, OTHER_KEYS_MESSAGE);
-        }
+        const { platform } = formResult;
+        const isAdded = await saveForm(db, {
+          ...form,
+          list: async (db) =>
+            toReplacedPlatform(
+              await findPlatform(db, platform.issuer, platform.client_id),
+              platform,
+            ),
+          save: (db) => addPlatform(db, platform, actorIdOf(ctx)),
+        });
+        if (isAdded === false) throw new HttpError(409, OTHER_KEYS_MESSAGE);
         break;
       }
       case "remove":
-        await removePlatform(db, readField("id"), actorIdOf(ctx));
+        await saveForm(db, {
+          ...form,
+          list: async (db) =>
+            toReplacedPlatform(await findPlatformById(db, readField("id")), undefined),
+          save: (db) => removePlatform(db, readField("id"), actorIdOf(ctx)),
+        });
         break;
       default:
         throw new HttpError(400, "The form is incomplete: reload the page and try again.");
     }
-    return ctx.redirect("/teach/platforms", 303);
+    return ctx.redirect(form.pageUrl, 303);
   },
 });
 
 async function loadPlatformsPage(
   ctx: Context<State>,
-  shown: { readonly link?: string; readonly draft?: PlatformDraft } = {},
+  shown: { readonly link?: string; readonly draft?: PlatformDraft; readonly seen?: FormValues } =
+    {},
 ) {
   const { db, platforms } = ctx.state.services;
   return {
@@ -81,6 +107,7 @@ export default define.page<typeof handler>(({ data, state }) => {
             <RegistrationLink link={link} />
             <PlatformForm
               draft={draft ?? EMPTY_PLATFORM_DRAFT}
+              seen={data.seen ?? toSeenPlatforms(platforms)}
               urls={urls}
               isOpen={draft !== undefined}
             />

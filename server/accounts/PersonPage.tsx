@@ -8,6 +8,7 @@ import type { StoredLearner } from "@/server/learners/learners.ts";
 import type { PasskeyTable } from "@/server/db/schema.ts";
 import { describeShare, type ListedShare } from "@/server/submissions/shares/shares.ts";
 import { decodeUtf8 } from "@/server/http/read_body.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 const SECTION_CLASS = "mt-12 border-t border-line pt-8";
 const TITLE_CLASS = "text-2xl font-semibold tracking-tight";
@@ -106,6 +107,7 @@ export function ResetLinkSection({ person, link, newLink }: {
         </p>
       )}
       <form method="post" class="mt-5 flex flex-wrap gap-3">
+        <SeenField values={{ link: link?.createdAt ?? "" }} />
         <Button kind={newLink ? "secondary" : "primary"} name="deed" value="make link">
           {link === undefined ? "Create reset link" : "Replace reset link"}
         </Button>

@@ -156,3 +156,11 @@ async function canSignIn(db: Database, learnerId: string): Promise<boolean> {
   }
   return false;
 }
+
+export function findAccountRole(
+  db: Database,
+  id: string,
+): Promise<Pick<Account, "name" | "role" | "site_role"> | undefined> {
+  return db.selectFrom("learners").where("id", "=", id).select(["name", "role", "site_role"])
+    .executeTakeFirst();
+}

@@ -1,7 +1,7 @@
 import { HttpError } from "fresh";
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import { findCohort, listCohortExercises, type StoredCohort } from "./cohorts.ts";
-import type { CohortExerciseTable } from "@/server/db/schema.ts";
+import type { CohortExerciseTable, Database } from "@/server/db/schema.ts";
 import { readForm } from "@/server/http/read_body.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
@@ -14,8 +14,11 @@ export type CohortContext = RequestContext<{ readonly grading: ExerciseCatalog }
  *
  * @throws HttpError 404 if not found.
  */
-export async function loadCohort(ctx: CohortContext): Promise<StoredCohort> {
-  const cohort = await findCohort(ctx.state.services.db, ctx.params.id);
+export async function loadCohort(
+  ctx: CohortContext,
+  db: Database = ctx.state.services.db,
+): Promise<StoredCohort> {
+  const cohort = await findCohort(db, ctx.params.id);
   if (cohort === undefined) throw new HttpError(404, "There is no such class.");
   return cohort;
 }

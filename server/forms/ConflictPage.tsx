@@ -2,7 +2,12 @@ import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { KEEP_FIELD, SEEN_FIELD } from "./posted_form.ts";
-import { type Conflict, CONFLICTS_SHOWN_MAX, type FormConflictError } from "./save_form.ts";
+import {
+  type Conflict,
+  CONFLICTS_SHOWN_MAX,
+  type FormConflictError,
+  toStoredValues,
+} from "./save_form.ts";
 import { SeenField } from "./SeenField.tsx";
 
 /** Shows the changes that a form would replace, and sends the same form again on request. */
@@ -13,7 +18,7 @@ export function ConflictPage({ error: { conflicts, form }, userId, isMultipart }
   isMultipart: boolean;
 }) {
   const { readField, seen, pageUrl, hasOtherEdits } = form;
-  const stored = Object.fromEntries(conflicts.map(({ name, stored }) => [name, stored]));
+  const stored = toStoredValues(conflicts);
   return (
     <Page title="Not saved yet" width="max-w-3xl" padding="medium">
       <h1 class="text-4xl font-semibold tracking-[-0.03em]">Not saved yet</h1>

@@ -22,12 +22,8 @@ export interface ReplacedValue {
   readonly log?: AuditSearch;
 }
 
-export interface FormChange<Result> {
-  readonly readField: FieldReader;
-  /** The values that the page showed. Default: those of the form's `SeenField`. */
-  readonly seen?: FormValues;
-  /** URL of the page with the form. */
-  readonly pageUrl: string;
+/** A change of stored values. */
+interface Change<Result> {
   /**
    * True if the values are independent, so that the form can save some and keep others. It then
    * replaces only those that the sender has edited.
@@ -38,6 +34,29 @@ export interface FormChange<Result> {
   save(transaction: Database, values: FormValues): Promise<Result>;
 }
 
+/** A posted form. */
+interface PostedForm {
+  readonly readField: FieldReader;
+  /** URL of the page with the form. */
+  readonly pageUrl: string;
+}
+
+/** The values that the sender of a change knew about. */
+interface Knowledge {
+  /** Values that their page showed; undefined to replace whatever is stored. */
+  readonly seen: FormValues | undefined;
+  /** Names of the values that they chose not to replace. Default: none. */
+  readonly keptNames?: ReadonlySet<string>;
+}
+
+type Outcome<Result> =
+  | { readonly stale?: undefined; readonly result: Result | undefined }
+  | {
+    readonly stale: readonly ReplacedValue[];
+    readonly listed: readonly ReplacedValue[];
+    readonly changedCount: number;
+  };
+
 /** A value that has changed since the sender's page was loaded. */
 export interface Conflict extends ReplacedValue {
   readonly lastChange?: Pick<StoredAuditEntry, "actorId" | "actorName" | "createdAt">;
@@ -47,7 +66,7 @@ export interface Conflict extends ReplacedValue {
 export class FormConflictError extends HttpError {
   constructor(
     readonly conflicts: readonly Conflict[],
-    readonly form: Pick<FormChange<unknown>, "readField" | "pageUrl"> & {
+    readonly form: PostedForm & {
       readonly seen: FormValues;
       /** True if the form has edits that could be saved without the conflicting ones. */
       readonly hasOtherEdits: boolean;
@@ -70,37 +89,49 @@ export const CONFLICTS_SHOWN_MAX = 30;
  */
 export async function saveForm<Result>(
   db: Database,
-  change: FormChange<Result>,
+  { readField, pageUrl, ...change }: PostedForm & Change<Result>,
 ): Promise<Result | undefined> {
-  const { readField, pageUrl, savesEditsOnly = false } = change;
-  const seen = change.seen ?? readSeenValues(readField);
-  const keptNames = readKeptNames(readField);
-  const isStale = ({ name, stored }: ReplacedValue): boolean =>
-    seen !== undefined && (seen[name] ?? "") !== stored;
-  const isEdited = ({ name, typed }: ReplacedValue): boolean =>
-    !savesEditsOnly || seen === undefined || (!keptNames.has(name) && (seen[name] ?? "") !== typed);
-  const outcome = await inTransaction(db, async (transaction) => {
-    const listed = await change.list(transaction);
-    const edited = listed.filter(isEdited);
-    const changed = edited.filter(({ stored, typed }) => stored !== typed);
-    const stale = changed.filter(isStale);
-    if (stale.length > 0) return { stale, listed, hasOtherEdits: changed.length > stale.length };
-    if (changed.length === 0 && edited.some(isStale)) return { result: undefined };
-    const values = listed.map((each) => [each.name, isEdited(each) ? each.typed : each.stored]);
-    return { result: await change.save(transaction, Object.fromEntries(values)) };
-  });
+  const [seen, keptNames] = [readSeenValues(readField), readKeptNames(readField)];
+  const outcome = await saveUnlessStale(db, { ...change, seen, keptNames });
   if (outcome.stale === undefined) return outcome.result;
-  const hasOtherEdits = savesEditsOnly && outcome.hasOtherEdits;
+  const { stale, listed, changedCount } = outcome;
   // Values that the sender has chosen to keep count as unedited when the form is sent again.
-  const kept = outcome.listed.filter(({ name }) => keptNames.has(name))
-    .map(({ name, typed }) => [name, typed]);
-  const form = {
+  const kept = listed.filter(({ name }) => keptNames.has(name)).map((
+    { name, typed },
+  ) => [name, typed]);
+  throw new FormConflictError(await addLastChanges(db, stale), {
     readField,
     pageUrl,
     seen: { ...seen, ...Object.fromEntries(kept) },
-    hasOtherEdits,
-  };
-  throw new FormConflictError(await addLastChanges(db, outcome.stale), form);
+    hasOtherEdits: change.savesEditsOnly === true && changedCount > stale.length,
+  });
+}
+
+/** Like `saveForm`, for a page that shows a conflict itself. Returns the stale values, if any. */
+export function saveUnlessStale<Result>(
+  db: Database,
+  { seen, keptNames, savesEditsOnly, list, save }: Knowledge & Change<Result>,
+): Promise<Outcome<Result>> {
+  const isStale = ({ name, stored }: ReplacedValue): boolean =>
+    seen !== undefined && (seen[name] ?? "") !== stored;
+  const isEdited = ({ name, typed }: ReplacedValue): boolean =>
+    !savesEditsOnly || seen === undefined ||
+    (!keptNames?.has(name) && (seen[name] ?? "") !== typed);
+  return inTransaction(db, async (transaction) => {
+    const listed = await list(transaction);
+    const edited = listed.filter(isEdited);
+    const changed = edited.filter(({ stored, typed }) => stored !== typed);
+    const stale = changed.filter(isStale);
+    if (stale.length > 0) return { stale, listed, changedCount: changed.length };
+    if (changed.length === 0 && edited.some(isStale)) return { result: undefined };
+    const values = listed.map((each) => [each.name, isEdited(each) ? each.typed : each.stored]);
+    return { result: await save(transaction, Object.fromEntries(values)) };
+  });
+}
+
+/** Returns the stored values by name, as a `SeenField` takes them. */
+export function toStoredValues(values: readonly ReplacedValue[]): FormValues {
+  return Object.fromEntries(values.map(({ name, stored }) => [name, stored]));
 }
 
 function addLastChanges(db: Database, values: readonly ReplacedValue[]): Promise<Conflict[]> {

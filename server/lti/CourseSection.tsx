@@ -12,6 +12,9 @@ import {
 import { retryFailedScores } from "./failed_scores.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { LtiContext } from "./platform_context.ts";
+import { type FieldReader, readSeenValues } from "@/server/forms/posted_form.ts";
+import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /**
  * The courses of learning platforms whose links open a cohort, and other cohorts that they could
@@ -29,35 +32,71 @@ export async function readCourseChoice(
   const { db } = ctx.state.services;
   const courses = await listCourses(db, cohortId);
   if (courses.length === 0) return { courses, otherCohorts: [] };
-  const cohorts = await listCohorts(db);
+  return { courses, otherCohorts: await listOtherCohorts(ctx, cohortId, await listCohorts(db)) };
+}
+
+/** Returns the cohorts to which the current user may move a cohort's courses. */
+async function listOtherCohorts(
+  ctx: LtiContext,
+  cohortId: string,
+  cohorts: readonly StoredCohort[],
+): Promise<StoredCohort[]> {
   const manageableCohorts = ctx.state.learner!.role === "owner"
     ? cohorts
-    : await filterCohortsOfInstructor(db, cohorts, actorIdOf(ctx));
-  const otherCohorts = manageableCohorts.filter(({ id, archived_at }) =>
-    id !== cohortId && archived_at === null
-  );
-  return { courses, otherCohorts };
+    : await filterCohortsOfInstructor(ctx.state.services.db, cohorts, actorIdOf(ctx));
+  return manageableCohorts.filter(({ id, archived_at }) => id !== cohortId && archived_at === null);
 }
 
 /** Lets the cohort's courses open another cohort instead. Returns the path of its page. */
 export async function moveCoursesToOtherCohort(
   ctx: LtiContext,
   cohortId: string,
-  newCohortId: string,
+  readField: FieldReader,
 ): Promise<string> {
-  const { otherCohorts } = await readCourseChoice(ctx, cohortId);
-  if (!otherCohorts.some(({ id }) => id === newCohortId)) {
+  const { db } = ctx.state.services;
+  const newCohortId = readField("cohort");
+  const cohorts = await listCohorts(db);
+  const seenIds = Object.keys(readSeenValues(readField) ?? {});
+  const allowedCohorts = await listOtherCohorts(ctx, cohortId, cohorts);
+  if (!allowedCohorts.some(({ id }) => id === newCohortId)) {
     throw new HttpError(409, "Choose a class that you are an instructor of.");
   }
-  await moveCoursesToCohort(ctx.state.services.db, cohortId, newCohortId, actorIdOf(ctx));
+  await saveForm(db, {
+    readField,
+    pageUrl: `/teach/cohorts/${cohortId}/settings`,
+    async list(transaction) {
+      const courses = await listCourses(transaction, cohortId);
+      const knownIds = [...courses, ...await listCourses(transaction, newCohortId)].map(({ id }) =>
+        id
+      );
+      const isGone = seenIds.length === 0
+        ? courses.length === 0
+        : seenIds.some((id) => !knownIds.includes(id));
+      if (isGone) throw new HttpError(409, MOVED_AWAY_MESSAGE);
+      return courses.map(({ id, title }): ReplacedValue => ({
+        name: id,
+        label: `The class that ${title} opens`,
+        stored: cohortId,
+        typed: newCohortId,
+        describe: (value) => cohorts.find(({ id }) => id === value)!.name,
+      }));
+    },
+    async save(transaction, moved) {
+      if (Object.keys(moved).length === 0) return;
+      await moveCoursesToCohort(transaction, cohortId, newCohortId, actorIdOf(ctx));
+    },
+  });
   return `/teach/cohorts/${newCohortId}`;
 }
+
+const MOVED_AWAY_MESSAGE = "Nothing was changed: the course opens another class by now. " +
+  "To move it from there, open that class's settings.";
 
 /** Saves the settings of a course's gradebook, or sends its failed scores again. */
 export async function changeCourseGradebook(
   ctx: LtiContext,
   cohortId: string,
-  readField: (name: string) => string,
+  readField: FieldReader,
 ): Promise<void> {
   const { db } = ctx.state.services;
   const course = (await listCourses(db, cohortId)).find(({ id }) => id === readField("course"));
@@ -67,10 +106,29 @@ export async function changeCourseGradebook(
   if (readField("deed") === "retry scores") {
     return await retryFailedScores(db, course, actorIdOf(ctx));
   }
-  await changeGradebookSettings(db, course, {
-    makesColumns: readField("columns") !== "",
-    sendsZeros: readField("zeros") !== "",
-  }, actorIdOf(ctx));
+  await saveForm(db, {
+    readField,
+    pageUrl: `/teach/cohorts/${cohortId}/settings`,
+    savesEditsOnly: true,
+    async list(transaction) {
+      const stored = (await listCourses(transaction, cohortId)).find(({ id }) => id === course.id);
+      return listGradebookSettings(stored ?? course).map(({ name, label, isOn }) => ({
+        name,
+        label,
+        stored: toSwitchText(isOn),
+        typed: toSwitchText(readField(name) !== ""),
+      }));
+    },
+    save: (transaction, { columns, zeros }) =>
+      changeGradebookSettings(transaction, course, {
+        makesColumns: columns === toSwitchText(true),
+        sendsZeros: zeros === toSwitchText(true),
+      }, actorIdOf(ctx)),
+  });
+}
+
+function toSwitchText(isOn: boolean): string {
+  return isOn ? "On" : "Off";
 }
 
 /** Shows the courses that open the cohort, their settings, and a form to choose another cohort. */
@@ -88,6 +146,9 @@ export function CourseSection({ choice: { courses, otherCohorts } }: { choice: C
       </p>
       {otherCohorts.length > 0 && (
         <form method="post" class="mt-4 flex items-end gap-3">
+          <SeenField
+            values={Object.fromEntries(courses.map((each) => [each.id, each.cohort_id]))}
+          />
           <div class="min-w-0 flex-1">
             <SelectField label="Another class" name="cohort">
               {otherCohorts.map(({ id, name }) => <option key={id} value={id}>{name}</option>)}
@@ -101,8 +162,8 @@ export function CourseSection({ choice: { courses, otherCohorts } }: { choice: C
   );
 }
 
-function GradebookForm({ course }: { course: CohortCourse }) {
-  const settings = [
+function listGradebookSettings(course: CohortCourse) {
+  return [
     {
       name: "columns",
       isOn: course.makes_columns === 1,
@@ -116,8 +177,14 @@ function GradebookForm({ course }: { course: CohortCourse }) {
       hint: "Only for students who have opened Truthlab. An extension takes the 0 back.",
     },
   ];
+}
+
+function GradebookForm({ course }: { course: CohortCourse }) {
+  const settings = listGradebookSettings(course);
+  const seen = Object.fromEntries(settings.map(({ name, isOn }) => [name, toSwitchText(isOn)]));
   return (
     <form method="post" class="mt-6">
+      <SeenField values={seen} />
       <input type="hidden" name="course" value={course.id} />
       <fieldset>
         <legend class="break-words font-semibold">Gradebook of {course.title}</legend>

@@ -3,6 +3,10 @@ import type { LtiToolUrls } from "./registrations.ts";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import type { NewPlatform } from "./platforms.ts";
+import type { PlatformTable } from "@/server/db/platform_tables.ts";
+import type { FormValues } from "@/server/forms/posted_form.ts";
+import type { ReplacedValue } from "@/server/forms/save_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 type FieldName = keyof NewPlatform;
 
@@ -66,6 +70,35 @@ export function readPlatformForm(
   };
 }
 
+/** Returns the settings of platforms as texts, by issuer and client id. */
+export function toSeenPlatforms(platforms: readonly NewPlatform[]): FormValues {
+  return Object.fromEntries(platforms.map((each) => [namePlatform(each), describePlatform(each)]));
+}
+
+/** Returns what adding or removing a platform would replace. */
+export function toReplacedPlatform(
+  stored: PlatformTable | undefined,
+  typed: NewPlatform | undefined,
+): ReplacedValue[] {
+  if (stored === undefined) return [];
+  return [{
+    name: namePlatform(stored),
+    label: stored.name,
+    stored: describePlatform(stored),
+    typed: typed === undefined ? "Removed" : describePlatform(typed),
+    log: { actions: ["platform.add"], subject: stored.id },
+  }];
+}
+
+function namePlatform({ issuer, client_id }: NewPlatform): string {
+  return `${issuer} ${client_id}`;
+}
+
+function describePlatform(platform: NewPlatform): string {
+  return FIELD_NAMES.filter((name) => platform[name] !== null)
+    .map((name) => `${LABELS[name]}: ${platform[name]}`).join("\n");
+}
+
 function errorMessageOf(check: () => unknown): string | undefined {
   try {
     check();
@@ -75,7 +108,8 @@ function errorMessageOf(check: () => unknown): string | undefined {
 }
 
 /** Form to connect a platform that cannot register the site by itself. */
-export function PlatformForm({ draft: { values, errors }, urls, isOpen }: {
+export function PlatformForm({ draft: { values, errors }, seen, urls, isOpen }: {
+  seen: FormValues;
   draft: PlatformDraft;
   urls: LtiToolUrls;
   isOpen: boolean;
@@ -105,6 +139,7 @@ export function PlatformForm({ draft: { values, errors }, urls, isOpen }: {
       </dl>
       <p class="mt-3 text-[0.9375rem] text-muted">Then copy what the platform shows you:</p>
       <form method="post" class="mt-4 grid gap-5 sm:grid-cols-2">
+        <SeenField values={seen} />
         {FIELD_NAMES.map((name) => (
           <TextField
             key={name}

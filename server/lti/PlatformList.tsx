@@ -2,13 +2,15 @@ import { Button } from "@/components/Button.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import type { PlatformTable } from "@/server/db/platform_tables.ts";
 import CopyAddress from "@/islands/CopyAddress.tsx";
+import { SeenField } from "@/server/forms/SeenField.tsx";
+import { toSeenPlatforms } from "./PlatformForm.tsx";
 
 /** Lists the connected platforms. */
 export function PlatformList({ platforms }: { platforms: readonly PlatformTable[] }) {
   if (platforms.length === 0) return null;
   return (
     <ul class="mt-8 border-t-2 border-ink">
-      {platforms.map(({ id, name, issuer, client_id, added_at }) => (
+      {platforms.map(({ id, name, issuer, client_id, added_at }, index) => (
         <li key={id} class="flex flex-wrap items-center gap-x-6 gap-y-3 border-b border-line py-4">
           <div class="min-w-[12rem] flex-1">
             <p class="break-words font-medium">{name}</p>
@@ -23,6 +25,7 @@ export function PlatformList({ platforms }: { platforms: readonly PlatformTable[
             <form method="post" class="mt-3 max-w-[28ch] space-y-3 text-[0.9375rem]">
               <p>Its courses can no longer open their classes. Classes and accounts stay.</p>
               <input type="hidden" name="id" value={id} />
+              <SeenField values={toSeenPlatforms([platforms[index]])} />
               <Button kind="danger" name="action" value="remove">Remove</Button>
             </form>
           </details>

@@ -22,6 +22,8 @@ import {
   SignInMethodSection,
 } from "@/server/accounts/PersonPage.tsx";
 import { findRosterName } from "@/server/people/roster_names.ts";
+import { saveResetLinkForm } from "@/server/accounts/save_reset_link_form.ts";
+import { toFieldReader } from "@/server/forms/posted_form.ts";
 
 const NOT_ALLOWED_MESSAGE =
   "There is no such person, or you may not manage them: instructors can manage the learners of " +
@@ -36,11 +38,13 @@ export const handler = define.handlers({
   async POST(ctx) {
     const person = await loadPerson(ctx);
     const form = await readForm(ctx.req);
-    const { resetLinks, tokens, shares } = ctx.state.services;
+    const { db, tokens, shares } = ctx.state.services;
     const action = decodeUtf8(form.get("deed"));
-    if (action === "make link") return await createResetLink(ctx, person);
-    if (action === "take back link") await resetLinks.revoke(person.id, actorIdOf(ctx));
-    else if (action === "tokens" || action === "shares") {
+    if (action === "make link" || action === "take back link") {
+      const people = { learnerId: person.id, actorId: actorIdOf(ctx) };
+      const secret = await saveResetLinkForm(db, people, toFieldReader(form));
+      if (action === "make link") return await showResetLink(ctx, person, secret ?? undefined);
+    } else if (action === "tokens" || action === "shares") {
       const formResult = readRevokeForm(form);
       if ("error" in formResult) {
         return page(await loadPersonPage(ctx, person, { draft: { ...formResult, action } }), {
@@ -69,8 +73,11 @@ async function loadPerson(ctx: Context<State>): Promise<StoredLearner> {
   return { ...person, name: name ?? person.name };
 }
 
-async function createResetLink(ctx: Context<State>, person: StoredLearner) {
-  const secret = await ctx.state.services.resetLinks.make(person.id, actorIdOf(ctx));
+async function showResetLink(
+  ctx: Context<State>,
+  person: StoredLearner,
+  secret: string | undefined,
+) {
   if (secret === undefined) throw new HttpError(409, "This person has no account.");
   // The code is in the URL's fragment, which browsers do not send, so no log contains it: see
   // `ResetCode`.

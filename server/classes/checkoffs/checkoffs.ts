@@ -1,9 +1,9 @@
 import { newId } from "@/lib/new_id.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
-import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { selectBrokenRule } from "../grades/uncounted_submissions.ts";
 import { notifyOfCheckoff } from "./notify_of_checkoff.ts";
+import { type ReplacedValue, saveUnlessStale } from "@/server/forms/save_form.ts";
 
 export const MARK_LABELS: Readonly<Record<CheckoffTable["mark"], string>> = {
   explained: "Explained it",
@@ -25,17 +25,26 @@ export type StoredCheckoff = CheckoffTable & { readonly author: string | null };
  * @param replacedId the newest checkoff that the author has seen, or "" if there was none.
  * @returns false, and stores nothing, if another mark was given in the meantime.
  */
-export function markCheckoff(
+export async function markCheckoff(
   db: Database,
   checkoff: Omit<CheckoffTable, "id" | "created_at">,
   replacedId: string,
 ): Promise<boolean> {
   const { cohort_id, learner_id, slug, mark, note, author_id } = checkoff;
-  return inTransaction(db, async (transaction) => {
-    const newest = (await listCheckoffs(transaction, { cohort_id, learner_id, slug })).at(0);
-    if (newest !== undefined && newest.id !== replacedId) {
-      return newest.author_id === author_id && newest.mark === mark && newest.note === note;
-    }
+  let newest: StoredCheckoff | undefined;
+  const list = async (transaction: Database): Promise<ReplacedValue[]> => {
+    newest = (await listCheckoffs(transaction, { cohort_id, learner_id, slug })).at(0);
+    if (newest === undefined) return [];
+    const isRepeated = newest.author_id === author_id && newest.mark === mark &&
+      newest.note === note;
+    return [{
+      name: "mark",
+      label: "Mark",
+      stored: newest.id,
+      typed: isRepeated ? newest.id : mark,
+    }];
+  };
+  const save = async (transaction: Database): Promise<void> => {
     await transaction.insertInto("checkoffs")
       .values({ ...checkoff, id: newId(), created_at: new Date().toISOString() })
       .execute();
@@ -47,8 +56,9 @@ export function markCheckoff(
       subject: learner_id,
       detail: { cohort: cohort_id, exercise: slug, from: newest?.mark ?? null, to: mark },
     });
-    return true;
-  });
+  };
+  const { stale } = await saveUnlessStale(db, { seen: { mark: replacedId }, list, save });
+  return stale === undefined;
 }
 
 /** Lists the checkoffs that match, newest first, including those that were replaced. */

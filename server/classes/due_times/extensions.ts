@@ -79,10 +79,19 @@ async function findRecipients(
  * time tells which extensions come from one action: see `identifyAction`.
  */
 async function chooseCreationTime(db: Database, cohortId: string): Promise<string> {
+  const latest = await findLatestCreationTime(db, cohortId);
+  return new Date(Math.max(Date.now(), latest === null ? 0 : Date.parse(latest) + 1)).toISOString();
+}
+
+/** Returns when the cohort's newest extension was given; null if it has none. */
+export async function findLatestCreationTime(
+  db: Database,
+  cohortId: string,
+): Promise<string | null> {
   const { latest } = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
     .select(({ fn }) => fn.max<string | null>("created_at").as("latest"))
     .executeTakeFirstOrThrow();
-  return new Date(Math.max(Date.now(), latest === null ? 0 : Date.parse(latest) + 1)).toISOString();
+  return latest;
 }
 
 /** Removes an extension. Recomputes late scores. */

@@ -11,6 +11,9 @@ import { isLate } from "../due_times/due_time.ts";
 import { formatInTimeZone } from "../due_times/zoned_time.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
 import type { UncountedSubmission } from "./uncounted_submissions.ts";
+import { toSeenGrade } from "./save_grade_form.ts";
+import type { FormValues } from "@/server/forms/posted_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Links to the cohort's exercises, with the learner's progress in each. */
 export function ExerciseTabs({ exercises, standings, chosenSlug, pageUrl }: {
@@ -51,6 +54,8 @@ export function ExerciseTabs({ exercises, standings, chosenSlug, pageUrl }: {
 export interface GradeDraft {
   readonly values: Readonly<Record<"state" | "score" | "reason", string>>;
   readonly error: string;
+  /** The grade that the page showed when the form was filled in. */
+  readonly seen?: FormValues;
 }
 
 /** A learner's due time for an exercise, with a link to give more time. */
@@ -136,6 +141,7 @@ export function ManualGrades(props: ManualGradesProps) {
       {mayGrade && activeGrade !== undefined && (
         <form method="post" class="mt-3">
           <input type="hidden" name="exercise" value={slug} />
+          <SeenField values={toSeenGrade(overrides)} />
           <Button kind="secondary" name="deed" value="withdraw">Use the grader's score</Button>
         </form>
       )}
@@ -163,7 +169,7 @@ function Standing({ standing }: { standing: StandingTable }) {
   );
 }
 
-function GradeForm({ slug, draft }: ManualGradesProps) {
+function GradeForm({ slug, draft, overrides }: ManualGradesProps) {
   const { state = "passed", score = "", reason = "" } = draft?.values ?? {};
   const errorId = draft === undefined ? undefined : "grade-error";
   return (
@@ -175,6 +181,7 @@ function GradeForm({ slug, draft }: ManualGradesProps) {
         class="mt-4 grid gap-4 sm:grid-cols-[9rem_9rem_1fr]"
       >
         <input type="hidden" name="exercise" value={slug} />
+        <SeenField values={draft?.seen ?? toSeenGrade(overrides)} />
         <SelectField label="State" name="state">
           {["passed", "failed"].map((each) => (
             <option key={each} value={each} selected={each === state}>

@@ -95,7 +95,7 @@ async function readRosterGrades(db: Database, cohortId: string, slug?: string): 
       rosterName: name,
       ...grade,
       ...{ isByHand: true, isLate: false, attempts: 0 },
-      ...{ firstAt: null, lastAt: null, passedAt: null, countedAt: null },
+      ...{ firstAt: null, lastAt: null, passedAt: null, countedAt: null, language: null },
       dueAt: learnerDueTime(exercise, exercise.time_zone, extensions.get(entryId) ?? []),
     }];
   });

@@ -1,6 +1,7 @@
 import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { listMembers, listNamedMembers } from "../roster/members.ts";
+import { listRosterGrades } from "./roster_grades.ts";
 
 /**
  * A score that a change of the cohort lowers: a member's score in an exercise, before and after the
@@ -66,9 +67,10 @@ export async function listDroppedExercises(
       .select(["learner_id", "slug"]).distinct().execute())
       .filter(({ learner_id }) => memberIds.has(learner_id));
   const [standings, checkoffs] = [await listResults("standings"), await listResults("checkoffs")];
+  const grades = [...standings, ...await listRosterGrades(db, cohortId)];
   return slugs.map((slug) => ({
     slug,
-    grades: standings.filter((row) => row.slug === slug).length,
+    grades: grades.filter((row) => row.slug === slug).length,
     checkoffs: checkoffs.filter((row) => row.slug === slug).length,
   })).filter(({ grades, checkoffs }) => grades + checkoffs > 0);
 }

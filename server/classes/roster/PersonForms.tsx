@@ -3,6 +3,8 @@ import { SelectField, TextField } from "@/components/Field.tsx";
 import type { RosterEntry } from "./roster.ts";
 import { findIdentifier, type Person, personKey } from "./list_people.ts";
 import type { RosterEntryError } from "./find_entry_error.ts";
+import { toSeenPerson } from "./replaced_person_values.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Submitted values of a form about a person, and error messages by field. */
 export interface RosterEntryDraft {
@@ -19,6 +21,7 @@ export function RosterEntryForm(
     draft?.error.field === field ? draft.error.message : undefined;
   return (
     <form method="post">
+      <SeenField values={toSeenPerson(person)} />
       <div class="grid items-start gap-5 sm:grid-cols-2">
         <div class="sm:col-span-2">
           <TextField label="Name" name="name" value={name} error={errorOf("name")} required />
@@ -44,9 +47,12 @@ export function RosterEntryForm(
 }
 
 /** Form to merge this person with another entry for the same person. */
-export function MergePeopleForm({ others, error }: { others: readonly Person[]; error?: string }) {
+export function MergePeopleForm(
+  { person, others, error }: { person: Person; others: readonly Person[]; error?: string },
+) {
   return (
     <form method="post">
+      <SeenField values={toSeenPerson(person)} />
       <h2 class="text-xl font-semibold tracking-tight">Listed twice?</h2>
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
         Merge this person with another row. What this row has stays, and the other row fills in what
@@ -80,12 +86,13 @@ function describePerson(person: Person): string {
 }
 
 /** Form to separate a roster entry from the wrong account. */
-export function SeparateAccountForm({ account }: { account: string }) {
+export function SeparateAccountForm({ person }: { person: Person }) {
   return (
     <form method="post">
+      <SeenField values={toSeenPerson(person)} />
       <h2 class="text-xl font-semibold tracking-tight">Somebody else's account?</h2>
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
-        {`If ${account} is not this person, separate the two. Both stay on the list, and this person ` +
+        {`If ${person.member?.name} is not this person, separate the two. Both stay on the list, and this person ` +
           "can still join. Their extensions stay with them, and the submissions with the account."}
       </p>
       <div class="mt-4">
@@ -96,9 +103,11 @@ export function SeparateAccountForm({ account }: { account: string }) {
 }
 
 /** Form to remove a person from the roster and the cohort. */
-export function RemovePersonForm({ isMember }: { isMember: boolean }) {
+export function RemovePersonForm({ person }: { person: Person }) {
+  const isMember = person.member !== null;
   return (
     <form method="post">
+      <SeenField values={toSeenPerson(person)} />
       <h2 class="text-xl font-semibold tracking-tight">Remove</h2>
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
         {isMember

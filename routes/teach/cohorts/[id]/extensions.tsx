@@ -2,7 +2,7 @@ import { type Context, page } from "fresh";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
-import { giveExtension, removeExtension } from "@/server/classes/due_times/extensions.ts";
+import { removeExtension } from "@/server/classes/due_times/extensions.ts";
 import type { Extension } from "@/server/classes/due_times/learner_due_time.ts";
 import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
 import { filterPeople, findIdentifier, listPeople } from "@/server/classes/roster/list_people.ts";
@@ -34,6 +34,12 @@ import { sumExtensionsOfRoster } from "@/server/classes/due_times/sum_extensions
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
 import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
+import {
+  readSeenExtensions,
+  saveExtensionForm,
+} from "@/server/classes/due_times/save_extension_form.ts";
+import { type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 export const handler = define.handlers({
   /**
@@ -72,13 +78,17 @@ export const handler = define.handlers({
     } else {
       const people = await listNamedPeople(db, id, readSearchText(ctx.url));
       const { draft, extension } = readExtensionForm(readField, { people, timeZone });
+      const seen = readSeenValues(readField);
       if (extension === undefined) {
-        return page(await loadExtensionsPage(ctx, { draft }), { status: 422 });
+        return page(await loadExtensionsPage(ctx, { draft, seen }), { status: 422 });
       }
       if (readField("deed") === "preview") {
-        return page(await loadExtensionsPage(ctx, { draft, preview: extension }));
+        return page(await loadExtensionsPage(ctx, { draft, seen, preview: extension }));
       }
-      await giveExtension(db, id, extension, changeOptions);
+      const exercises = await listCohortExerciseEntries(ctx, id);
+      const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
+      const form = { readField, extension, people, titles, timeZone, actorId: actorIdOf(ctx) };
+      await saveExtensionForm(db, id, form);
     }
     return ctx.redirect(`/teach/cohorts/${id}/extensions?saved`, 303);
   },
@@ -87,6 +97,8 @@ export const handler = define.handlers({
 /** The form's draft, and the result of the last request. */
 interface PageState {
   readonly draft: ExtensionDraft;
+  /** The extensions that the page showed when the form was filled in. */
+  readonly seen?: FormValues;
   readonly isSaved?: boolean;
   /** An extension that is not saved. The page shows which due times it would change. */
   readonly preview?: Extension;
@@ -100,6 +112,7 @@ async function loadExtensionsPage(ctx: Context<State>, shown: PageState) {
   const { db } = ctx.state.services;
   const cohort = await loadCohort(ctx);
   const search = readSearchText(ctx.url);
+  const seen = shown.seen ?? await readSeenExtensions(db, cohort.id);
   const [people, exercises] = await Promise.all([
     listNamedPeople(db, cohort.id, search),
     listCohortExerciseEntries(ctx, cohort.id),
@@ -108,7 +121,7 @@ async function loadExtensionsPage(ctx: Context<State>, shown: PageState) {
     listExtensionPage(db, cohort.id, people, Number(ctx.url.searchParams.get("page"))),
     sumExtensionsOfRoster(db, cohort.id, exercises.map(({ slug }) => slug)),
   ]);
-  return { cohort, search, people, list, sums, exercises, ...shown };
+  return { cohort, search, people, list, sums, exercises, ...shown, seen };
 }
 
 async function listNamedPeople(
@@ -162,6 +175,7 @@ export default define.page<typeof handler>(({ data, state }) => {
               )
               : (
                 <form method="post" class="mt-5">
+                  <SeenField values={data.seen} />
                   <ExtensionFields draft={draft} people={people} exercises={exercises} />
                   <SubmitButtons />
                   {preview && (

@@ -103,7 +103,7 @@ export const handler = define.handlers({
         return ctx.redirect(`/teach/cohorts/${cohort.id}?retrying`, 303);
       case "move course":
         return ctx.redirect(
-          await moveCoursesToOtherCohort(ctx, cohort.id, readField("cohort")),
+          await moveCoursesToOtherCohort(ctx, cohort.id, readField),
           303,
         );
       default:

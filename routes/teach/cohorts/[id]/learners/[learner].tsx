@@ -9,11 +9,7 @@ import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { learnerDueTime, listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
 import { isMember } from "@/server/classes/roster/members.ts";
 import { findLearner } from "@/server/learners/learners.ts";
-import {
-  listManualGrades,
-  setManualGrade,
-  withdrawManualGrade,
-} from "@/server/classes/grades/manual_grades.ts";
+import { listManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import {
   listStandingsOfLearner,
   listSubmissionTimeline,
@@ -42,6 +38,8 @@ import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_subm
 import { findHelpNeeds } from "@/server/classes/needs_help/find_help_needs.ts";
 import { describeHelpReason, type HelpReason } from "@/server/classes/needs_help/help_rule.ts";
 import { findRosterName } from "@/server/people/roster_names.ts";
+import { saveGradeForm } from "@/server/classes/grades/save_grade_form.ts";
+import { readSeenValues } from "@/server/forms/posted_form.ts";
 
 const PAGE_SIZE = 20;
 
@@ -61,21 +59,24 @@ export const handler = define.handlers({
     }
     const { learner } = await loadLearnerPage(ctx, cohort);
     const gradedExercise = { cohortId: cohort.id, learnerId: learner.id, slug };
-    if (readField("deed") === "withdraw") {
-      await withdrawManualGrade(db, gradedExercise, actorIdOf(ctx));
-    } else {
-      const formResult = readGradeForm(readField);
-      if ("error" in formResult) {
-        return page(await loadLearnerPage(ctx, cohort, formResult), { status: 422 });
-      }
-      await setManualGrade(db, gradedExercise, { ...formResult, actorId: actorIdOf(ctx) });
+    const grade = readField("deed") === "withdraw" ? undefined : readGradeForm(readField);
+    if (grade !== undefined && "error" in grade) {
+      const draft = { ...grade, seen: readSeenValues(readField) };
+      return page(await loadLearnerPage(ctx, cohort, draft, slug), { status: 422 });
     }
-    const pageUrl = `/teach/cohorts/${cohort.id}/learners/${encodeURIComponent(learner.id)}`;
-    return ctx.redirect(`${pageUrl}?exercise=${slug}`, 303);
+    const learnerUrl = `/teach/cohorts/${cohort.id}/learners/${encodeURIComponent(learner.id)}`;
+    const pageUrl = `${learnerUrl}?exercise=${slug}`;
+    await saveGradeForm(db, gradedExercise, { grade, readField, pageUrl, actorId: actorIdOf(ctx) });
+    return ctx.redirect(pageUrl, 303);
   },
 });
 
-async function loadLearnerPage(ctx: Context<State>, cohort: StoredCohort, draft?: GradeDraft) {
+async function loadLearnerPage(
+  ctx: Context<State>,
+  cohort: StoredCohort,
+  draft?: GradeDraft,
+  requestedSlug = ctx.url.searchParams.get("exercise"),
+) {
   const { db } = ctx.state.services;
   const learner = await findLearner(db, ctx.params.learner);
   if (learner === undefined || !await isMember(db, cohort.id, learner.id)) {
@@ -86,7 +87,7 @@ async function loadLearnerPage(ctx: Context<State>, cohort: StoredCohort, draft?
     listStandingsOfLearner(db, cohort.id, learner.id),
   ]);
   const { searchParams } = ctx.url;
-  const chosenExercise = chooseExercise(exercises, standings, searchParams.get("exercise"));
+  const chosenExercise = chooseExercise(exercises, standings, requestedSlug);
   const slug = chosenExercise?.slug ?? "";
   // Read one more attempt than the page shows. The oldest one shown is compared with it, and the
   // page links to older ones if it exists.

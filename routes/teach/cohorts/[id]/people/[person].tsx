@@ -33,6 +33,14 @@ import {
   readConsent,
   tryCohortChange,
 } from "@/server/classes/grades/LoweredScores.tsx";
+import {
+  listReplacedPersonValues,
+  toSeenPerson,
+} from "@/server/classes/roster/replaced_person_values.ts";
+import type { Database } from "@/server/db/schema.ts";
+import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
+import { saveForm } from "@/server/forms/save_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 interface PageData {
   readonly cohort: StoredCohort;
@@ -50,81 +58,90 @@ interface PageData {
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const { cohort, person, others } = await loadPersonPage(ctx);
-    return page<PageData>({ cohort, person, others });
+    return page(await loadPersonPage(ctx, ctx.state.services.db));
   },
 
   async POST(ctx) {
-    const { db } = ctx.state.services;
-    const { cohort, people, person, others } = await loadPersonPage(ctx);
     const readField = await createFieldReader(ctx.req);
-    const actorId = actorIdOf(ctx);
-    const refuse = (reason: Partial<PageData>, status = 422) =>
-      page<PageData>({ cohort, person, others, ...reason }, { status });
-    let savedKey = personKey(person);
-    switch (readField("action")) {
-      case "change": {
-        const entry = {
-          name: readField("name"),
-          email: readField("email") || null,
-          studentNumber: readField("studentNumber") || null,
-        };
-        const otherPeople = people.filter((other) => other !== person);
-        const error = findEntryError(entry) ?? findDuplicateError(entry, otherPeople);
-        if (error !== undefined) {
-          return refuse({ draft: { entry, error } });
-        }
-        savedKey = await changeRosterEntry(
-          db,
-          cohort.id,
-          { ...toPersonKey(person), entry },
-          actorId,
-        );
-        break;
-      }
-      case "merge": {
+    const exercises = await listCohortExerciseEntries(ctx, ctx.params.id);
+    const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
+    const rosterUrl = `/teach/cohorts/${ctx.params.id}/people`;
+    let shown: PageData;
+    const result = await saveForm(ctx.state.services.db, {
+      readField,
+      pageUrl: ctx.url.pathname,
+      savesEditsOnly: readField("action") === "change",
+      async list(db) {
+        const { cohort, person, others } = shown = await loadPersonPage(ctx, db);
         const other = others.find((each) => personKey(each) === readField("other"));
-        if (other === undefined) throw new HttpError(422, "Choose a person who is still there.");
-        const people = [toPersonKey(person), toPersonKey(other)] as const;
-        const result = await mergeMembers(db, cohort.id, people, actorId);
-        if ("error" in result) return refuse({ mergeError: result.error });
-        savedKey = result.key;
-        break;
-      }
-      case "separate": {
-        const { entryId } = person;
-        if (entryId === null) break;
-        const options = { actorId, ...readConsent(readField) };
-        const scores = await tryCohortChange(() =>
-          separateAccount(db, cohort.id, entryId, options)
-        );
-        if (scores === undefined) break;
-        const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-        const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
-        return refuse({ lowered: { scores, titles } }, 200);
-      }
-      case "remove":
-        await removePerson(db, cohort.id, toPersonKey(person), actorId);
-        break;
-      default:
-        throw new HttpError(400, "The form is incomplete: reload the page and try again.");
+        return await listReplacedPersonValues(db, cohort.id, { readField, person, other });
+      },
+      save: (db, values) =>
+        changePerson(db, shown, { readField, values, titles, actorId: actorIdOf(ctx) }),
+    }) ?? personKey(shown!.person);
+    if (typeof result !== "string") {
+      return page<PageData>({ ...shown!, ...result }, { status: result.lowered ? 200 : 422 });
     }
-    const anchor = encodeURIComponent(savedKey);
-    return ctx.redirect(`/teach/cohorts/${cohort.id}/people?saved=${anchor}#${anchor}`, 303);
+    const anchor = encodeURIComponent(result);
+    return ctx.redirect(`${rosterUrl}?saved=${anchor}#${anchor}`, 303);
   },
 });
+
+/** Does the form's action. Returns the key of the person's row, or why nothing was saved. */
+async function changePerson(
+  db: Database,
+  { cohort, person, others }: PageData,
+  { readField, values, titles, actorId }: {
+    readonly readField: FieldReader;
+    readonly values: FormValues;
+    readonly titles: ReadonlyMap<string, string>;
+    readonly actorId: string;
+  },
+): Promise<string | Partial<PageData>> {
+  switch (readField("action")) {
+    case "change": {
+      const { name, email, studentNumber } = values;
+      const entry = { name, email: email || null, studentNumber: studentNumber || null };
+      const error = findEntryError(entry) ?? findDuplicateError(entry, others);
+      if (error !== undefined) return { draft: { entry, error } };
+      return await changeRosterEntry(db, cohort.id, { ...toPersonKey(person), entry }, actorId);
+    }
+    case "merge": {
+      const other = others.find((each) => personKey(each) === readField("other"));
+      if (other === undefined) throw new HttpError(422, "Choose a person who is still there.");
+      const people = [toPersonKey(person), toPersonKey(other)] as const;
+      const result = await mergeMembers(db, cohort.id, people, actorId);
+      return "error" in result ? { mergeError: result.error } : result.key;
+    }
+    case "separate": {
+      const { entryId } = person;
+      if (entryId === null) return personKey(person);
+      const options = { actorId, ...readConsent(readField) };
+      const scores = await tryCohortChange(() => separateAccount(db, cohort.id, entryId, options));
+      return scores === undefined ? entryId : { lowered: { scores, titles } };
+    }
+    case "remove":
+      await removePerson(db, cohort.id, toPersonKey(person), actorId);
+      return personKey(person);
+    default:
+      throw new HttpError(400, "The form is incomplete: reload the page and try again.");
+  }
+}
 
 function toPersonKey({ entryId, member }: Person): PersonKey {
   return { entryId, learnerId: member?.id ?? null };
 }
 
-async function loadPersonPage(ctx: Context<State>) {
-  const cohort = await loadCohort(ctx);
-  const people = await listPeople(ctx.state.services.db, cohort.id);
-  const person = people.find((each) => personKey(each) === ctx.params.person);
+async function loadPersonPage(ctx: Context<State>, db: Database): Promise<PageData> {
+  const cohort = await loadCohort(ctx, db);
+  const people = await listPeople(db, cohort.id);
+  // A member's row gets another key with its roster entry, perhaps while their page is open.
+  const person = people.find(({ entryId, member }) =>
+    [entryId, member?.id].includes(ctx.params.person)
+  );
   if (person === undefined) throw new HttpError(404, "This person is not on the roster any more.");
   const others = people.filter((other) => other !== person);
-  return { cohort, people, person, others: sortBySimilarity(others, person) };
+  return { cohort, person, others: sortBySimilarity(others, person) };
 }
 
 /** Sorts people by how similar their name is to this person's, most similar first. */
@@ -151,6 +168,7 @@ export default define.page<typeof handler>(({ data, state }) => {
       />
       {lowered && (
         <form method="post" class="max-w-2xl">
+          <SeenField values={toSeenPerson(person)} />
           <ConfirmLoweredScores
             {...lowered}
             cancelUrl={`/teach/cohorts/${cohort.id}/people`}
@@ -160,11 +178,13 @@ export default define.page<typeof handler>(({ data, state }) => {
       )}
       <div class="mt-8 max-w-2xl space-y-12">
         <RosterEntryForm person={person} draft={draft} />
-        {others.length > 0 && <MergePeopleForm others={others} error={mergeError} />}
-        {person.entryId !== null && person.member !== null && (
-          <SeparateAccountForm account={person.member.name} />
+        {others.length > 0 && (
+          <MergePeopleForm person={person} others={others} error={mergeError} />
         )}
-        <RemovePersonForm isMember={person.member !== null} />
+        {person.entryId !== null && person.member !== null && (
+          <SeparateAccountForm person={person} />
+        )}
+        <RemovePersonForm person={person} />
       </div>
     </Page>
   );

@@ -17,6 +17,10 @@ import {
   readRosterChoices,
   RosterChoicesForm,
 } from "@/server/classes/roster/RosterChoicesForm.tsx";
+import { listReplacedAddresses } from "@/server/classes/roster/replaced_person_values.ts";
+import { toFieldReader } from "@/server/forms/posted_form.ts";
+import { saveForm, toStoredValues } from "@/server/forms/save_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Maximum size of a roster file: the gradebook of a large class with a hundred columns. */
 const ROSTER_BYTES_MAX = 16 * 1024 * 1024;
@@ -47,7 +51,13 @@ export const handler = define.handlers({
       throw error;
     }
     if (decodeUtf8(form.get("deed")) === "import") {
-      const addedCount = await importRoster(db, cohort.id, roster.entries, actorIdOf(ctx));
+      const addedCount = await saveForm(db, {
+        readField: toFieldReader(form),
+        pageUrl: `/teach/cohorts/${cohort.id}/people`,
+        list: async (db) =>
+          listReplacedAddresses(await planRosterImport(db, cohort.id, roster.entries)),
+        save: (db) => importRoster(db, cohort.id, roster.entries, actorIdOf(ctx)),
+      });
       return ctx.redirect(`/teach/cohorts/${cohort.id}/people?added=${addedCount}`, 303);
     }
     const planned = await planRosterImport(db, cohort.id, roster.entries);
@@ -137,6 +147,7 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
   return (
     <form method="post" enctype="multipart/form-data">
       <input type="hidden" name="packed" value={packed} />
+      <SeenField values={toStoredValues(listReplacedAddresses(planned))} />
       <h2 class="text-2xl font-semibold tracking-tight">
         {planned.length === 0 && errors.length === 0
           ? "No people found"

@@ -29,6 +29,10 @@ import { createListUrl } from "@/server/http/list_url.ts";
 import { sortByLastName } from "@/server/people/compare_names.ts";
 import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
+import { findNewestAudit } from "@/server/audit/audit.ts";
+import { type FieldReader, readSeenValues } from "@/server/forms/posted_form.ts";
+import { saveForm } from "@/server/forms/save_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 const PAGE_SIZE = 100;
 
@@ -79,7 +83,7 @@ export const handler = define.handlers({
     const readField = await createFieldReader(ctx.req);
     switch (readField("deed")) {
       case "code":
-        await renewJoinCode(db, cohort.id, actorIdOf(ctx));
+        await saveJoinCodeForm(ctx, cohort.id, readField);
         break;
       case "course": {
         const addedCount = await importParticipants(ctx, cohort.id);
@@ -104,6 +108,28 @@ export const handler = define.handlers({
     return ctx.redirect(`/teach/cohorts/${cohort.id}/people`, 303);
   },
 });
+
+async function saveJoinCodeForm(
+  ctx: Context<State>,
+  cohortId: string,
+  readField: FieldReader,
+): Promise<void> {
+  const log = { actions: ["cohort.code"], subject: cohortId } as const;
+  const seenCode = readSeenValues(readField)?.code;
+  await saveForm(ctx.state.services.db, {
+    readField,
+    pageUrl: `/teach/cohorts/${cohortId}/people`,
+    async list(db) {
+      const stored = (await loadCohort(ctx, db)).join_code;
+      // After a double click, the sender has already replaced the code that they saw.
+      const isDone = seenCode !== undefined && seenCode !== stored &&
+        (await findNewestAudit(db, log))?.actorId === actorIdOf(ctx);
+      const typed = isDone ? stored : "Another new code";
+      return [{ name: "code", label: "Join code", stored, typed, log }];
+    },
+    save: (db) => renewJoinCode(db, cohortId, actorIdOf(ctx)),
+  });
+}
 
 /**
  * Merges the rows that the instructor has ticked.
@@ -232,6 +258,7 @@ function JoinCode({ cohort, mayChange }: { cohort: StoredCohort; mayChange: bool
             Create new code
           </summary>
           <form method="post" class="mt-3 max-w-[28ch] space-y-3 text-[0.9375rem]">
+            <SeenField values={{ code: cohort.join_code }} />
             <p>Nobody can join any more with {cohort.join_code}. Members stay.</p>
             <Button kind="danger" name="deed" value="code">Create</Button>
           </form>

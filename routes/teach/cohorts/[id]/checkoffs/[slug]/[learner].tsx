@@ -38,7 +38,10 @@ const CONFLICT_MESSAGE = "Not saved: this learner got another mark while your pa
   "It is shown below. Save again to replace it.";
 
 /** Submitted values of the form, and the reason why it was rejected. */
-type MarkDraft = Readonly<Record<"mark" | "note" | "signature" | "error", string>>;
+type MarkDraft = Readonly<Record<"mark" | "note" | "signature" | "error", string>> & {
+  /** The newest checkoff that the author has seen. Default: the one that the page shows. */
+  readonly replacedId?: string;
+};
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -51,8 +54,12 @@ export const handler = define.handlers({
     const readField = await createFieldReader(ctx.req);
     const [mark, signature] = ["mark", STAFF_NAME_FIELD].map(readField);
     const note = readField("note").replaceAll("\r\n", "\n");
-    const refuse = async (error: string, status = 422) =>
-      page(await loadCheckoffPage(ctx, { mark, note, signature, error }), { status });
+    const refuse = async (error: string, status = 422) => {
+      // Only the page that reports a conflict counts as having shown the other mark.
+      const replacedId = status === 409 ? undefined : readField("replaces");
+      const draft = { mark, note, signature, error, replacedId };
+      return page(await loadCheckoffPage(ctx, draft), { status });
+    };
     if (!isMark(mark)) return await refuse("Choose a mark.");
     if (note.length > NOTE_LENGTH_MAX) return await refuse(`Shorten the note to ${NOTE_LIMIT}.`);
     const nameError = await storeStaffName(ctx, readField);
@@ -121,7 +128,11 @@ export default define.page<typeof handler>(({ data, url }) => {
       </div>
       {program && <ProgramQuiz {...program} isForStaff />}
       {!program && !draft && <p class="mt-6">This learner has no passing program.</p>}
-      <MarkForm draft={draft} replacedId={checkoffs.at(0)?.id ?? ""} needsName={needsName} />
+      <MarkForm
+        draft={draft}
+        replacedId={draft?.replacedId ?? checkoffs.at(0)?.id ?? ""}
+        needsName={needsName}
+      />
       <CheckoffHistory checkoffs={checkoffs} timeZone={cohort.time_zone} />
       <MarkBar chosen={draft?.mark} />
     </Page>
