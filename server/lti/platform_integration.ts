@@ -34,7 +34,7 @@ export async function createPlatformIntegration({ db, dataDir, tickets, hosts }:
   const key = await openLtiKey(dataDir);
   const send = createRequestSender({ key, client });
   return {
-    origins: hosts.map(originOfHost),
+    origins: hosts.flatMap(listOriginsOfHost),
     key,
     client,
     launches: createLtiLaunchService({ db, tickets, client }),
@@ -44,10 +44,10 @@ export async function createPlatformIntegration({ db, dataDir, tickets, hosts }:
 }
 
 /**
- * Returns the origin of a host, such as `https://canvas.example.org`. Uses HTTP for hosts on this
- * machine, and HTTPS for all others.
+ * Lists the origins of a host, such as `https://canvas.example.org`. A host on this machine may
+ * also use HTTP.
  */
-function originOfHost(host: string): string {
+function listOriginsOfHost(host: string): string[] {
   const isLocal = /^(?:127\.0\.0\.1|localhost|\[::1\]):/.test(host);
-  return `${isLocal ? "http" : "https"}://${host.replace(/:443$/, "")}`;
+  return [`https://${host.replace(/:443$/, "")}`, ...isLocal ? [`http://${host}`] : []];
 }

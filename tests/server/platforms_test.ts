@@ -13,6 +13,8 @@ const server = await startSite(undefined, { LTI_HOSTS: new URL(platform.issuer).
 const site = { ...server, url: server.url.replace("127.0.0.1", "localhost") };
 const owner = createBrowser(fetch);
 
+/** A platform on this machine may use HTTPS or HTTP. */
+const ORIGINS = `https://${new URL(platform.issuer).host} ${platform.issuer}`;
 const TITLE = "Vector clocks";
 const EXERCISE = `${site.url}/exercises/vector-clock`;
 const course = platform.addCourse({ title: "Distributed Systems" });
@@ -63,7 +65,7 @@ Deno.test("a platform registers the site by itself, with a link that works once"
   const confirmation = await admin.visit(url);
   assert.match(confirmation.text, /Connect Truthlab with localhost/);
   const policy = confirmation.headers.get("content-security-policy")!;
-  assert.match(policy, new RegExp(`frame-ancestors ${platform.issuer}$`));
+  assert.match(policy, new RegExp(`frame-ancestors ${ORIGINS}$`));
   const connected = await post(admin, url, {});
 
   assert.match(await connected.text(), /Truthlab is connected/);
@@ -131,7 +133,7 @@ Deno.test("inside a frame, the site opens in a window of its own", async () => {
   assert.match(framed.text, /signed in as Ada Lovelace/);
   assert.match(framed.text, /target="_blank"/);
   const policy = framed.headers.get("content-security-policy")!;
-  assert.match(policy, new RegExp(`frame-ancestors ${platform.issuer}$`));
+  assert.match(policy, new RegExp(`frame-ancestors ${ORIGINS}$`));
   assert.equal(framed.headers.get("x-frame-options"), null);
   // The new window gets none of the frame's cookies, so the form must sign the learner in.
   const opened = await browser.submit(framed, { button: /^Open/, opensWindow: true });
@@ -147,7 +149,7 @@ Deno.test("an instructor adds links to exercises, each with a column in the grad
   const choose = async (button: string, fields = {}) => {
     const page = await browser.visit(newCourse.deepLinkingUrl(eve));
     const policy = page.headers.get("content-security-policy")!;
-    assert.match(policy, new RegExp(`form-action 'self' ${platform.issuer};`));
+    assert.match(policy, new RegExp(`form-action 'self' ${ORIGINS};`));
     const answer = await browser.submit(page, { button, fields });
     return answer.status === 200 ? await browser.submit(answer) : answer;
   };
