@@ -88,7 +88,10 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_LEARNER,
     exportedColumns: ["kind", "slug", "text", "created_at", "read_at"],
   },
-  sent_scores: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "slug", "score", "sent_at"] },
+  sent_scores: {
+    ...ROWS_OF_LEARNER,
+    exportedColumns: ["cohort_id", "slug", "score", "sent_at", "found_score"],
+  },
   course_people: { ...ROWS_OF_LEARNER, exportedColumns: ["course_id", "role"] },
   student_views: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id"] },
   cohort_instructors: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "added_at"] },

@@ -40,6 +40,7 @@ import * as mistakes from "./migrations/0037_mistakes.ts";
 import * as decimalScores from "./migrations/0038_decimal_scores.ts";
 import * as deletedLearners from "./migrations/0039_deleted_learners.ts";
 import * as rulesSince from "./migrations/0040_rules_since.ts";
+import * as comparedGradebooks from "./migrations/0041_compared_gradebooks.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -88,6 +89,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0038_decimal_scores": decimalScores,
   "0039_deleted_learners": deletedLearners,
   "0040_rules_since": rulesSince,
+  "0041_compared_gradebooks": comparedGradebooks,
 };
 
 /**

@@ -89,6 +89,8 @@ export interface CoursePersonTable {
   course_id: string;
   learner_id: string;
   role: CourseRole;
+  /** 1 if the student has come from the course since the site last checked their grades there. */
+  has_returned: Generated<number>;
 }
 
 /** A column of a course's gradebook. An exercise can have several. */
@@ -101,6 +103,18 @@ export interface LineItemTable {
   has_link: number;
   /** 1 if it has been in the platform's list of columns. */
   was_listed: number;
+  /** The resource id in that list when it was last read. It changes when the link is changed. */
+  listed_slug: string | null;
+  /**
+   * Set if the site added this column, and has not deleted it although the exercise has a link's
+   * column: it "waits" for staff, or they have "declined" to delete it.
+   */
+  replacement: "waits" | "declined" | null;
+  /** Time of the next comparison, in milliseconds since 1970; 0 if it is wanted at once. */
+  compare_at_ms: Generated<number>;
+  compared_at: string | null;
+  /** Reason why the site could not read the column's grades; null after a success. */
+  results_error: string | null;
 }
 
 /** Reason why a gradebook did not take a score. */
@@ -114,6 +128,15 @@ export type RefusalCause =
   | "not allowed"
   | "newer grade"
   | "unknown";
+
+/**
+ * The way in which a cell differs from the last score that it accepted.
+ *
+ * - "missing": the score is gone, or may be
+ * - "changed": a person has entered another value or feedback, or emptied the cell
+ * - "kept": the same, and staff have chosen to keep it
+ */
+export type Finding = "missing" | "changed" | "kept";
 
 /** A cell of a gradebook: the last score that it accepted, and the attempts since then. */
 export interface SentScoreTable {
@@ -129,6 +152,12 @@ export interface SentScoreTable {
   submitted_at: string | null;
   /** 1 if an attempt got no answer, so that the cell may hold another score than `score`. */
   is_in_doubt: number;
+  /** 1 if the cell may hold a zero that the site sent for missing work. */
+  is_automatic: Generated<number>;
+  /** Result of the last comparison; null if it found no difference, or a score was sent since. */
+  finding: Finding | null;
+  /** Value of a changed cell, on the site's scale; null if it is empty. */
+  found_score: number | null;
   /** Score of the last attempt; null if it was to empty the cell. */
   tried_score: number | null;
   /** Timestamp of the last attempt, in milliseconds since 1970. Each attempt has a later one. */

@@ -3,6 +3,7 @@ import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { filterCohortsOfInstructor } from "@/server/classes/cohort_instructors.ts";
 import { listCohorts, type StoredCohort } from "@/server/classes/cohorts.ts";
+import type { Database } from "@/server/db/schema.ts";
 import {
   changeGradebookSettings,
   type CohortCourse,
@@ -99,10 +100,7 @@ export async function changeCourseGradebook(
   readField: FieldReader,
 ): Promise<void> {
   const { db } = ctx.state.services;
-  const course = (await listCourses(db, cohortId)).find(({ id }) => id === readField("course"));
-  if (course === undefined) {
-    throw new HttpError(409, "This course no longer opens this class. Reload the page.");
-  }
+  const course = await loadCourse(db, cohortId, readField("course"));
   if (readField("deed") === "retry scores") {
     return await retryFailedScores(db, course, actorIdOf(ctx));
   }
@@ -129,6 +127,17 @@ export async function changeCourseGradebook(
 
 function toSwitchText(isOn: boolean): string {
   return isOn ? "On" : "Off";
+}
+
+/** @throws HttpError 409 unless the course opens the cohort. */
+export async function loadCourse(
+  db: Database,
+  cohortId: string,
+  courseId: string,
+): Promise<CohortCourse> {
+  const course = (await listCourses(db, cohortId)).find(({ id }) => id === courseId);
+  if (course !== undefined) return course;
+  throw new HttpError(409, "This course no longer opens this class. Reload the page.");
 }
 
 /** Shows the courses that open the cohort, their settings, and a form to choose another cohort. */

@@ -1,6 +1,7 @@
 import { Button } from "@/components/Button.tsx";
 import { listPeople } from "@/server/classes/roster/list_people.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { ComparisonSection, type CourseComparison, readComparison } from "./Comparison.tsx";
 import { type CohortCourse, listCourses } from "./courses.ts";
 import { type FailedScore, listFailedScores } from "./failed_scores.ts";
 import { type GradebookProblem, PROBLEM_TEXTS } from "./refusals.ts";
@@ -8,8 +9,12 @@ import { listNames } from "./RosterUpdateNotes.tsx";
 
 /** The gradebooks of a cohort's courses. */
 export interface CourseGradebook {
-  readonly courses: readonly { course: CohortCourse; failed: readonly FailedScore[] }[];
-  /** Names of the members by id, if any score has failed. */
+  readonly courses: readonly {
+    course: CohortCourse;
+    failed: readonly FailedScore[];
+    comparison: CourseComparison;
+  }[];
+  /** Names of the members by id, if any score has failed or differs. */
   readonly names: ReadonlyMap<string | undefined, string>;
 }
 
@@ -22,10 +27,16 @@ export async function readCourseGradebook(
   cohortId: string,
 ): Promise<CourseGradebook | undefined> {
   const courses = await Promise.all((await listCourses(db, cohortId))
-    .map(async (course) => ({ course, failed: await listFailedScores(db, course) })));
+    .map(async (course) => ({
+      course,
+      failed: await listFailedScores(db, course),
+      comparison: await readComparison(db, course),
+    })));
   if (courses.length === 0) return undefined;
-  const hasFailures = courses.some(({ failed }) => failed.length > 0);
-  const people = hasFailures ? await listPeople(db, cohortId) : [];
+  const needsNames = courses.some(({ failed, comparison }) =>
+    failed.length + comparison.differences.length > 0
+  );
+  const people = needsNames ? await listPeople(db, cohortId) : [];
   return { courses, names: new Map(people.map(({ member, name }) => [member?.id, name])) };
 }
 
@@ -36,13 +47,14 @@ export function describeFailedScores(count: number): string {
 
 interface GradebookProps {
   readonly gradebook: CourseGradebook;
+  readonly isArchived: boolean;
   /** Titles of the exercises by slug. */
   readonly titles: ReadonlyMap<string, string>;
 }
 
 /** Shows whether scores arrive in the gradebooks, and what to do if they do not. */
 export function GradebookSection(props: GradebookProps) {
-  const { courses } = props.gradebook;
+  const { courses, names } = props.gradebook;
   const settingsPath = `/teach/cohorts/${courses[0].course.cohort_id}/settings`;
   return (
     <section class="mt-10 max-w-3xl">
@@ -50,10 +62,24 @@ export function GradebookSection(props: GradebookProps) {
       <p class="mt-2 text-[0.9375rem] text-muted">
         Truthlab sends each new score to{" "}
         {courses.map(({ course }) => `${course.title} (${course.platform})`).join(" and ")}{" "}
-        by itself, for students who opened Truthlab from there. The{" "}
+        by itself, for students who opened Truthlab from there. Every hour, it compares the
+        gradebook with its own scores and sends those that are missing. The{" "}
         <a href={settingsPath} class="underline underline-offset-4">settings</a>{" "}
         say whether it adds columns and sends zeros.
       </p>
+      {props.isArchived
+        ? (
+          <p class="mt-4 text-[0.9375rem]">
+            Nothing is sent or compared while the class is archived.
+          </p>
+        )
+        : courses.map(({ course, comparison }) => (
+          <ComparisonSection
+            key={course.id}
+            {...{ course, comparison, names }}
+            titles={props.titles}
+          />
+        ))}
       {courses.filter(({ failed }) => failed.length > 0).map(({ course, failed }) => (
         <div
           key={course.id}
@@ -85,7 +111,7 @@ function Problem(
 ) {
   const { what, advice } = PROBLEM_TEXTS[problem];
   const describe = ({ learnerId, score }: FailedScore) =>
-    `${names.get(learnerId)} (${score ?? "withdrawn"})`;
+    `${names.get(learnerId) ?? "A former member"} (${score ?? "withdrawn"})`;
   return (
     <div class="mt-4">
       <p>

@@ -1,7 +1,7 @@
 import type { PlatformTable } from "@/server/db/platform_tables.ts";
 import { type PlatformClient, PlatformError, readPlatformJson } from "./platform_client.ts";
 import type { LtiKey } from "./lti_key.ts";
-import { readJsonText, toJsonObject } from "./claims.ts";
+import { readJsonText, RESULT_SCOPE, toJsonObject } from "./claims.ts";
 
 interface PlatformToken {
   readonly text: string;
@@ -24,6 +24,9 @@ export type SendRequest = (
   init: { readonly method?: string; readonly headers: HeadersInit; readonly body?: string },
 ) => Promise<Response>;
 
+/** The platform does not let the site read grades, in any course. */
+export class ScopeRefusal extends PlatformError {}
+
 export function createRequestSender(options: ServiceOptions): SendRequest {
   const tokens = new Map<string, PlatformToken>();
   const send: SendRequest = async (platform, scope, url, init) => {
@@ -31,7 +34,9 @@ export function createRequestSender(options: ServiceOptions): SendRequest {
     const cachedToken = tokens.get(cacheKey);
     const token = cachedToken !== undefined && cachedToken.usableUntilMs > Date.now()
       ? cachedToken
-      : await requestToken(options, platform, scope).catch(throwAsOutage);
+      : await requestToken(options, platform, scope).catch((error) =>
+        throwTokenError(error, scope)
+      );
     tokens.set(cacheKey, token);
     const headers = new Headers(init.headers);
     headers.set("Authorization", `Bearer ${token.text}`);
@@ -48,9 +53,15 @@ export function createRequestSender(options: ServiceOptions): SendRequest {
   return send;
 }
 
-/** Without an access token, no request to the platform can succeed. */
-function throwAsOutage(error: unknown): never {
+/**
+ * Without an access token, no request to the platform can succeed. Reading grades is the exception:
+ * a platform may withhold that permission, and earlier releases did not ask for it.
+ */
+function throwTokenError(error: unknown, scope: string): never {
   if (!(error instanceof PlatformError)) throw error;
+  if (scope === RESULT_SCOPE && !error.isOutage) {
+    throw new ScopeRefusal(`No permission to read grades: ${error.message}`);
+  }
   const options = { isOutage: true, retryAfterMs: error.retryAfterMs };
   throw new PlatformError(`No access token: ${error.message}`, options);
 }

@@ -61,12 +61,20 @@ export const LINE_ITEM_SCOPE = `${GRADEBOOK_SCOPE_PREFIX}lineitem`;
 /** Permission to send scores to a platform's gradebook. */
 export const SCORE_SCOPE = `${GRADEBOOK_SCOPE_PREFIX}score`;
 
+/** Permission to read the grades in a platform's gradebook. */
+export const RESULT_SCOPE = `${GRADEBOOK_SCOPE_PREFIX}result.readonly`;
+
 /** Permission to list the participants of a platform's course. */
 export const MEMBERS_SCOPE =
   "https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly";
 
 /** All permissions that the site asks platforms for. */
-export const LTI_SCOPES: readonly string[] = [LINE_ITEM_SCOPE, SCORE_SCOPE, MEMBERS_SCOPE];
+export const LTI_SCOPES: readonly string[] = [
+  LINE_ITEM_SCOPE,
+  SCORE_SCOPE,
+  RESULT_SCOPE,
+  MEMBERS_SCOPE,
+];
 
 /**
  * Reads the claims of a verified message (LTI Core 1.3, section 5).

@@ -1,4 +1,4 @@
-import type { Selectable, Updateable } from "kysely";
+import { type Selectable, sql, type Updateable } from "kysely";
 import { newId } from "@/lib/new_id.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { CourseTable } from "@/server/db/platform_tables.ts";
@@ -48,6 +48,22 @@ export async function touchCourse(
     .set((each) => ({ ...change, version: each("version", "+", 1) }))
     .where("id", "=", courseId)
     .execute();
+}
+
+/** Selects the accounts that have or had a role in a course, with their ids at its platform. */
+export function selectCoursePeople(db: Database, course: Course) {
+  return db.selectFrom("course_people")
+    .innerJoin("identities", "identities.learner_id", "course_people.learner_id")
+    .where("course_people.course_id", "=", course.id)
+    .where(isIdentityAt(course))
+    .select(["course_people.learner_id as learnerId", "identities.subject"]);
+}
+
+/** Returns the condition that a row of `identities` is from a course's platform. */
+export function isIdentityAt({ platform_id }: Course) {
+  // The concatenation keeps SQLite from scanning the issuer's identities once for each person.
+  return sql<boolean>`identities.issuer || '' =
+    (select 'lti:' || issuer from platforms where id = ${platform_id})`;
 }
 
 /** Sets whether the site adds columns to a course's gradebook, and whether it sends zeros. */

@@ -1,13 +1,14 @@
 import type { Database } from "@/server/db/schema.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
+import { tryToCompare } from "./compare_tasks.ts";
 import { storeCourseRole } from "./course_people.ts";
-import { type Course, touchCourse } from "./courses.ts";
-import { forgetLineItem, listLineItems } from "./line_items.ts";
+import { type Course, selectCoursePeople, touchCourse } from "./courses.ts";
+import { forgetLineItem, listLineItems, updateLineItem } from "./line_items.ts";
 import { listParticipants } from "./participants.ts";
 import { PlatformError } from "./platform_client.ts";
 import type { PlatformConnection } from "./read_pages.ts";
-import { type Cell, sendScore } from "./send_score.ts";
-import { selectPlatformMembers, type UnsentScore } from "./unsent_scores.ts";
+import { type Cell, recordEmptyCell, sendScore } from "./send_score.ts";
+import { mayOverwrite, selectPlatformMembers, type UnsentScore } from "./unsent_scores.ts";
 import { addColumn, type ColumnService, updateColumns } from "./update_columns.ts";
 
 /** The context of one round's tasks. Each task throws a PlatformError if it fails. */
@@ -32,8 +33,13 @@ export async function deliverScore(
   const { addedColumnIds } = context;
   const { lineItemId, slug } = score;
   if (lineItemId === null) return await ensureColumn(context, course, slug);
+  const cell = score as Cell;
+  if (!await needsWriting(context, course, cell)) return;
   try {
-    await sendScore(context, course.cohort_id, score as Cell);
+    await sendScore(context, course.cohort_id, cell);
+    // A person's value may have outlasted the score, as an overridden grade does in Moodle.
+    const wasChanged = cell.finding === "changed" || cell.finding === "kept";
+    if (wasChanged) await updateLineItem(context.db, lineItemId, { compare_at_ms: 0 });
   } catch (error) {
     const isMissing = error instanceof PlatformError && error.status === 404;
     if (isMissing && !addedColumnIds.has(lineItemId)) {
@@ -43,26 +49,41 @@ export async function deliverScore(
   }
 }
 
+/**
+ * Reads a cell just before the site writes something that must not replace a person's value. The
+ * last comparison may be an hour old.
+ */
+async function needsWriting(context: TaskContext, course: Course, cell: Cell): Promise<boolean> {
+  if (mayOverwrite(cell) || cell.resultsError !== null) return true;
+  const column = { id: cell.lineItemId, url: cell.url };
+  const comparison = await tryToCompare(context, course, { column, subject: cell.subject });
+  const finding = comparison?.findings.get(cell.learnerId);
+  if (finding === "changed" || finding === "kept") return false;
+  if (finding !== "missing" || cell.score !== null) return true;
+  await recordEmptyCell(context.db, cell);
+  return false;
+}
+
 /** Brings the stored columns of a course up to date. */
 export async function checkColumns(context: TaskContext, course: Course): Promise<void> {
   await changeColumns(context, course, updateColumns);
 }
 
 /**
- * Finds members who are students of a course, but have not opened the site from it since they
+ * Finds people who are students of a course, but have not opened the site from it since they
  * enrolled. Reads the list of participants only if there can be any.
  */
 export async function findStudents(context: TaskContext, course: Course): Promise<void> {
-  const candidates = await selectPlatformMembers(context.db, course)
-    .where((each) =>
-      each.or([each("course_people.role", "is", null), each("course_people.role", "=", "absent")])
-    )
-    .execute();
+  const { db } = context;
+  const candidates = [
+    ...await selectPlatformMembers(db, course).where("course_people.role", "is", null).execute(),
+    ...await selectCoursePeople(db, course).where("course_people.role", "=", "absent").execute(),
+  ];
   if (candidates.length === 0 || course.members_url === null) return;
   const { participants } = await listParticipants(context, course.members_url);
   for (const { learnerId, subject } of candidates) {
     if (participants.get(subject)?.role !== "student") continue;
-    await storeCourseRole(context.db, { courseId: course.id, learnerId }, "student");
+    await storeCourseRole(db, { courseId: course.id, learnerId }, "student");
   }
 }
 
@@ -108,7 +129,7 @@ async function changeColumns(
   const titles = new Map((await grading.exercises()).map(({ slug, title }) => [slug, title]));
   await touchCourse(db, course.id, { columns_due_at_ms: Date.now() + COLUMNS_INTERVAL_MS });
   try {
-    await change({ ...context, courseId: course.id, url: course.line_items_url!, titles });
+    await change({ ...context, course, url: course.line_items_url!, titles });
     await touchCourse(db, course.id, { columns_error: null });
   } catch (error) {
     if (!(error instanceof PlatformError)) throw error;

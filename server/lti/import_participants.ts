@@ -15,6 +15,7 @@ import {
   toRosterEntry,
 } from "./course_roster.ts";
 import { type Course, listCourses } from "./courses.ts";
+import { scheduleComparison } from "./line_items.ts";
 import { listParticipants, type ParticipantList } from "./participants.ts";
 import { convertPlatformErrors, type LtiContext, platformsOf } from "./platform_context.ts";
 import { findPlatformById } from "./platforms.ts";
@@ -50,6 +51,7 @@ export async function importParticipants(ctx: LtiContext, cohortId: string): Pro
     const { students, others } = await followLists(transaction, lists);
     await takeOffRoster(transaction, cohortId, others, actorId);
     await completeRosterEntries(transaction, cohortId, students);
+    for (const { course } of lists) await scheduleComparison(transaction, course.id);
     return students;
   });
   const knownEntries = await findRosterEntries(db, cohortId, students);

@@ -1,26 +1,55 @@
+import type { Selectable, Updateable } from "kysely";
 import { newId } from "@/lib/new_id.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { LineItemTable } from "@/server/db/platform_tables.ts";
 import { touchCourse } from "./courses.ts";
 
-export async function listLineItems(db: Database, courseId: string): Promise<LineItemTable[]> {
+export type LineItem = Selectable<LineItemTable>;
+
+export async function listLineItems(db: Database, courseId: string): Promise<LineItem[]> {
   return await db.selectFrom("line_items").where("course_id", "=", courseId).orderBy("id")
     .selectAll().execute();
+}
+
+export function selectLineItemIds(db: Database, courseId: string) {
+  return db.selectFrom("line_items").where("course_id", "=", courseId).select("id");
 }
 
 /** Adds a column of a course's gradebook, or updates the one with this URL. Returns its id. */
 export async function storeLineItem(
   db: Database,
-  item: Omit<LineItemTable, "id">,
+  item:
+    & Pick<LineItem, "course_id" | "url" | "slug" | "has_link" | "was_listed">
+    & Partial<Pick<LineItem, "listed_slug">>,
 ): Promise<string> {
-  const { slug, has_link, was_listed } = item;
+  const { slug, has_link, was_listed, listed_slug } = item;
   const { id } = await db.insertInto("line_items").values({ ...item, id: newId() })
     .onConflict((conflict) =>
-      conflict.columns(["course_id", "url"]).doUpdateSet({ slug, has_link, was_listed })
+      conflict.columns(["course_id", "url"]).doUpdateSet({
+        slug,
+        has_link,
+        was_listed,
+        listed_slug,
+      })
     )
     .returning("id")
     .executeTakeFirstOrThrow();
   return id;
+}
+
+export async function updateLineItem(
+  db: Database,
+  id: string,
+  change: Updateable<LineItemTable>,
+): Promise<void> {
+  await db.updateTable("line_items").set(change).where("id", "=", id).execute();
+}
+
+/** Makes the sender read a course's columns and their grades as soon as it can. */
+export async function scheduleComparison(db: Database, courseId: string): Promise<void> {
+  await db.updateTable("line_items").set({ compare_at_ms: 0 })
+    .where("course_id", "=", courseId).execute();
+  await touchCourse(db, courseId, { columns_due_at_ms: 0 });
 }
 
 /** Stores the column of a link that somebody has opened, as part of a transaction. */

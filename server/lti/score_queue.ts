@@ -7,6 +7,10 @@ export interface WatchedCourse extends Course {
   readonly lastStandingAt: string | null;
   /** Covers changes that leave no standing behind, such as a withdrawn grade or an extension. */
   readonly lastAuditId: string | null;
+  /** Time at which its next column is to be compared; null if it has no column. */
+  readonly compareAtMs: number | null;
+  /** A student whose grades are to be checked, if there is one. */
+  readonly returnedLearnerId: string | null;
 }
 
 /** The unsent scores of a course. It is only a cache of what `listUnsentScores` returns. */
@@ -38,6 +42,10 @@ export async function listWatchedCourses(
       each.selectFrom("standings").whereRef("standings.cohort_id", "=", "courses.cohort_id")
         .select((row) => row.fn.max("updated_at").as("last")).as("lastStandingAt"),
       each.selectFrom("audit").select((row) => row.fn.max("audit.id").as("last")).as("lastAuditId"),
+      each.selectFrom("line_items").whereRef("line_items.course_id", "=", "courses.id")
+        .select((row) => row.fn.min("compare_at_ms").as("first")).as("compareAtMs"),
+      each.selectFrom("course_people").whereRef("course_people.course_id", "=", "courses.id")
+        .where("has_returned", "=", 1).select("learner_id").limit(1).as("returnedLearnerId"),
     ])
     .execute();
 }
@@ -54,9 +62,12 @@ export async function refreshQueue(
   if (isCurrent) return { ...queue, course };
   const scores = (await listUnsentScores(db, course, nowMs))
     .filter(({ lineItemId }) => lineItemId !== null || course.columns_error === null);
-  // Empty cells first, and send zeros last: a whole class may get them at once.
-  const urgencyOf = ({ changedAt, score }: UnsentScore) =>
-    changedAt !== null ? Date.parse(changedAt) : score === null ? nowMs : 0;
+  // A withdrawn grade goes first. Zeros and old exercises' scores go last, since they may be sent
+  // or taken back for a whole class at once.
+  const urgencyOf = ({ changedAt, score, wasAutomatic, slug, sentSlug }: UnsentScore) => {
+    if (changedAt !== null) return Date.parse(changedAt);
+    return score === null && wasAutomatic !== 1 && slug === sentSlug ? nowMs : 0;
+  };
   const isFresh = ({ nextTryAtMs, score, triedScore, refusal }: UnsentScore) =>
     score !== triedScore || (!nextTryAtMs && refusal === null);
   return {

@@ -1,3 +1,4 @@
+import type { Updateable } from "kysely";
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { SentScoreTable } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -19,6 +20,7 @@ const FIRST_RETRY_MS = 60_000;
 /** Less than an hour, within which a score must arrive once nothing stops it any more. */
 const RETRY_MS_MAX = 50 * 60_000;
 const CANVAS_SUBMISSION = "https://canvas.instructure.com/lti/submission";
+const SUCCESS = { is_in_doubt: 0, refusal: null, error: null, failures: 0, next_try_at_ms: 0 };
 
 /**
  * Sends one score and records the result. Does nothing if another process has tried to send it
@@ -35,7 +37,7 @@ export async function sendScore(
   // Moodle compares whole seconds, and refuses a timestamp that is not later than the last one.
   const timestampMs = Math.max(Date.now(), (Math.floor((cell.timestampMs ?? 0) / 1000) + 1) * 1000);
   if (!await reserveCell(db, { ...cell, cohortId }, timestampMs)) return;
-  const record = (change: Partial<SentScoreTable>) =>
+  const record = (change: Updateable<SentScoreTable>) =>
     db.updateTable("sent_scores").set(change)
       .where("line_item_id", "=", cell.lineItemId)
       .where("learner_id", "=", cell.learnerId)
@@ -55,11 +57,22 @@ export async function sendScore(
     throw error;
   }
   await record({
-    score: cell.score,
+    ...{ cohort_id: cohortId, slug: cell.slug, score: cell.score },
+    ...{ is_automatic: Number(cell.isAutomatic), finding: null, found_score: null },
     sent_at: new Date().toISOString(),
     submitted_at: isSubmission ? cell.countedAt : cell.submittedAt,
-    ...{ is_in_doubt: 0, refusal: null, error: null, failures: 0, next_try_at_ms: 0 },
+    ...SUCCESS,
   });
+}
+
+/** Records that a cell which the site was to empty is empty already. */
+export async function recordEmptyCell(db: Database, cell: Cell): Promise<void> {
+  await db.updateTable("sent_scores")
+    .set({ score: null, tried_score: null, is_automatic: 0, finding: null, ...SUCCESS })
+    .where("line_item_id", "=", cell.lineItemId)
+    .where("learner_id", "=", cell.learnerId)
+    .where("timestamp_ms", "=", cell.timestampMs)
+    .execute();
 }
 
 /** Marks a cell as in doubt before the request leaves, since the process may die meanwhile. */
@@ -69,17 +82,23 @@ async function reserveCell(
   timestampMs: number,
 ): Promise<boolean> {
   const attempt = {
-    cohort_id: cell.cohortId,
-    slug: cell.slug,
     is_in_doubt: 1,
+    is_automatic: cell.isAutomatic ? 1 : cell.wasAutomatic ?? 0,
     tried_score: cell.score,
     timestamp_ms: timestampMs,
     next_try_at_ms: Date.now() + RESERVATION_MS,
   };
+  const key = { line_item_id: cell.lineItemId, learner_id: cell.learnerId };
+  // The row names the exercise whose score the cell holds, so a refusal must not change that.
+  const origin = { cohort_id: cell.cohortId, slug: cell.slug };
+  const isEmpty = cell.sentScore === null && cell.isInDoubt !== 1;
   const reserved = await db.insertInto("sent_scores")
-    .values({ ...attempt, line_item_id: cell.lineItemId, learner_id: cell.learnerId, failures: 0 })
+    .values({ ...attempt, ...key, ...origin, failures: 0 })
     .onConflict((conflict) =>
-      conflict.columns(["line_item_id", "learner_id"]).doUpdateSet(attempt)
+      conflict.columns(["line_item_id", "learner_id"]).doUpdateSet({
+        ...attempt,
+        ...isEmpty && origin,
+      })
         .where("sent_scores.timestamp_ms", "=", cell.timestampMs ?? -1)
     )
     .returning("slug")
@@ -87,12 +106,13 @@ async function reserveCell(
   return reserved !== undefined;
 }
 
-function describeFailure(cell: Cell, error: PlatformError): Partial<SentScoreTable> {
+function describeFailure(cell: Cell, error: PlatformError): Updateable<SentScoreTable> {
   const failures = cell.failures ?? 0;
   // After an outage, the whole platform waits instead.
   const delayMs = error.isOutage ? 0 : Math.min(FIRST_RETRY_MS * 4 ** failures, RETRY_MS_MAX);
   return {
     is_in_doubt: error.isOutage ? 1 : cell.isInDoubt ?? 0,
+    ...!error.isOutage && { is_automatic: cell.wasAutomatic ?? 0 },
     refusal: findRefusalCause(error),
     error: error.message,
     failures: error.isOutage ? failures : failures + 1,

@@ -1,17 +1,24 @@
 import type { PlatformTable } from "@/server/db/platform_tables.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { CommonServices } from "@/server/learners/request_context.ts";
+import { compareNextColumn, comparePerson } from "./compare_tasks.ts";
 import type { Course } from "./courses.ts";
 import { checkColumns, deliverScore, findStudents, type TaskContext } from "./gradebook_tasks.ts";
 import { endOutage, pausePlatform } from "./outages.ts";
 import { PlatformError } from "./platform_client.ts";
 import type { PlatformIntegration } from "./platform_integration.ts";
 import { listPlatforms } from "./platforms.ts";
-import { listWatchedCourses, mayMissChange, refreshQueue, type ScoreQueue } from "./score_queue.ts";
+import {
+  listWatchedCourses,
+  mayMissChange,
+  refreshQueue,
+  type ScoreQueue,
+  type WatchedCourse,
+} from "./score_queue.ts";
 
 /**
- * Sends every score that differs from what a gradebook has accepted. So no score is lost if the
- * site or a platform is down, whatever changed it.
+ * Sends every score that a gradebook has not accepted, or has lost since. So no score is lost if
+ * the site or a platform is down, whatever changed it.
  */
 export interface ScoreSender {
   /** Runs one round: sends until nothing more is due now. It never waits for a later time. */
@@ -111,7 +118,7 @@ async function servePlatform(
   for (const [id, queue] of queues) if (mayMissChange(queue)) queues.delete(id);
 }
 
-/** Takes new scores first, then checks of courses, then refused scores. Courses take turns. */
+/** Takes new scores first, then checks and comparisons, then refused scores. Courses take turns. */
 function takeNextTask({ queues, studentsDueAtMs }: PlatformState): Task | undefined {
   const nowMs = Date.now();
   const takeScore = (queue: ScoreQueue, list: "fresh" | "waiting"): Task => {
@@ -128,6 +135,8 @@ function takeNextTask({ queues, studentsDueAtMs }: PlatformState): Task | undefi
       return { course, run: (context) => checkColumns(context, course) };
     }
   }
+  const comparison = findComparison([...queues.values()].map(({ course }) => course), nowMs);
+  if (comparison !== undefined) return comparison;
   const withDue = queues.values().find(({ waiting }) =>
     waiting.length > 0 && waiting.at(-1)!.nextTryAtMs! <= nowMs
   );
@@ -138,6 +147,18 @@ function takeNextTask({ queues, studentsDueAtMs }: PlatformState): Task | undefi
     return { course, run: (context) => findStudents(context, course) };
   }
   return undefined;
+}
+
+/** Students who have returned go first, then the column that has been due for longest. */
+function findComparison(courses: readonly WatchedCourse[], nowMs: number): Task | undefined {
+  for (const course of courses) {
+    const learnerId = course.returnedLearnerId;
+    if (learnerId === null) continue;
+    return { course, run: (context) => comparePerson(context, course, learnerId) };
+  }
+  const [course] = courses.filter(({ compareAtMs }) => compareAtMs !== null && compareAtMs <= nowMs)
+    .sort((one, other) => one.compareAtMs! - other.compareAtMs!);
+  return course && { course, run: (context) => compareNextColumn(context, course) };
 }
 
 /** Runs a task, and pauses the platform after an outage. Returns the platform's error, if any. */

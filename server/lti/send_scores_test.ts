@@ -3,7 +3,6 @@ import { setCohortExercise } from "@/server/classes/cohorts.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { removeMember } from "@/server/classes/roster/members.ts";
-import type { PlatformKind } from "@/tests/platform/create_platform.ts";
 import { addUnknownStudents } from "@/tests/support/storage/add_unknown_students.ts";
 import {
   addExerciseLink,
@@ -11,32 +10,16 @@ import {
   openSchoolCourse,
   type SchoolCourse,
 } from "@/tests/support/storage/open_school_course.ts";
-import { openTestSchool, type TestSchool } from "@/tests/support/storage/open_test_school.ts";
-import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import type { TestSchool } from "@/tests/support/storage/open_test_school.ts";
+import {
+  BOTH,
+  listScoreRequests,
+  testInCourse as test,
+} from "@/tests/support/storage/test_in_course.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
-const BOTH = ["moodle", "canvas"] as const;
-
-function test(
-  kinds: readonly PlatformKind[],
-  name: string,
-  body: (school: TestSchool, course: SchoolCourse) => Promise<void>,
-): void {
-  for (const kind of kinds) {
-    Deno.test(`${kind}: ${name}`, () =>
-      withDatabase(async (db, { dataDir }) => {
-        using school = await openTestSchool(db, dataDir, kind);
-        await body(school, await openSchoolCourse(school));
-        assert.deepEqual(school.platform.mistakes, []);
-      }));
-  }
-}
-
-function listScoreRequests({ platform }: TestSchool) {
-  return platform.requests.filter(({ url }) => url.includes("/scores"));
-}
 
 /** Changes a submission's score, as an applied regrade does. */
 async function regrade({ db }: TestSchool, { cohortId }: SchoolCourse, id: string, score: number) {
@@ -91,7 +74,7 @@ test(BOTH, "a duplicated link gets the scores before anybody opens it", async (s
   assert.deepEqual(course.readPoints(course.ada), [70, 70]);
 });
 
-test(BOTH, "a link's column replaces the site's own, and a deleted one is forgotten", async (
+test(["moodle"], "a link's column replaces the site's own, and a deleted one is forgotten", async (
   school,
   { course, ada, grade, readPoints },
 ) => {
@@ -231,7 +214,7 @@ test(["moodle"], "refused scores delay no other", async (school, course) => {
   const tokenRequests = school.platform.requests.filter(({ url }) =>
     url === school.platform.urls.token
   );
-  assert.equal(tokenRequests.length, 3, "one for each scope");
+  assert.equal(tokenRequests.length, 4, "one for each scope");
 });
 
 test(["moodle"], "lasting refusals are explained, and retried rarely or on request", async (

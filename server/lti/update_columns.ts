@@ -1,14 +1,23 @@
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { LINE_ITEM_SCOPE, readJsonText, toJsonObject } from "./claims.ts";
-import { forgetLineItem, listLineItems, normalizeColumnUrl, storeLineItem } from "./line_items.ts";
+import { tryToCompare } from "./compare_tasks.ts";
+import type { Course } from "./courses.ts";
+import {
+  forgetLineItem,
+  type LineItem,
+  listLineItems,
+  normalizeColumnUrl,
+  storeLineItem,
+  updateLineItem,
+} from "./line_items.ts";
 import { PlatformError, readPlatformJson } from "./platform_client.ts";
 import { type PlatformConnection, readPages } from "./read_pages.ts";
 
 /** The columns of a course's gradebook (LTI Assignment and Grade Services 2.0, section 3.2). */
 export interface ColumnService extends PlatformConnection {
   readonly db: Database;
-  readonly courseId: string;
+  readonly course: Course;
   /** URL of the list of columns. */
   readonly url: string;
   /** Titles of all exercises by slug. */
@@ -19,19 +28,20 @@ interface ListedColumn {
   readonly url: string;
   /** Undefined if the list does not say which exercise it belongs to. */
   readonly slug: string | undefined;
+  readonly resourceId: string | undefined;
   readonly hasLink: boolean;
   /** True if it looks like a column that the site made: for an exercise, but not for a link. */
   readonly looksOwn: boolean;
 }
 
 /**
- * Reads a gradebook's list of columns. Stores new ones, forgets deleted ones, and deletes the
- * site's own column of an exercise that has a link's column now.
+ * Reads a gradebook's list of columns. Stores new ones, follows changed ones, forgets deleted ones,
+ * and deletes the site's own column of an exercise that has a link's column now.
  *
  * @param missingId a column for which the platform has answered 404.
  */
 export async function updateColumns(service: ColumnService, missingId?: string): Promise<void> {
-  const { db, courseId } = service;
+  const { db, course: { id: courseId } } = service;
   // Read the stored columns first: one that a launch adds meanwhile may not be in the list.
   const knownItems = await listLineItems(db, courseId);
   const { columns, isCut } = await listColumns(service);
@@ -43,17 +53,27 @@ export async function updateColumns(service: ColumnService, missingId?: string):
   const itemsByUrl = new Map((await listLineItems(db, courseId)).map((item) => [item.url, item]));
   for (const { url, hasLink, ...column } of columns.values()) {
     const known = itemsByUrl.get(url);
-    const slug = known?.slug ?? column.slug;
+    const slug = chooseSlug(known, column);
     const has_link = Math.max(known?.has_link ?? 0, Number(hasLink));
-    if (slug === undefined || (known?.was_listed === 1 && known.has_link === has_link)) continue;
-    await storeLineItem(db, { course_id: courseId, url, slug, has_link, was_listed: 1 });
+    const listed_slug = column.resourceId ?? known?.listed_slug ?? null;
+    const isStored = known?.was_listed === 1 && known.has_link === has_link &&
+      known.listed_slug === listed_slug;
+    if (slug === undefined || isStored) continue;
+    await storeLineItem(db, {
+      course_id: courseId,
+      url,
+      slug,
+      has_link,
+      was_listed: 1,
+      listed_slug,
+    });
   }
   await deleteReplacedColumns(service, columns);
 }
 
 /** Adds a column for an exercise to the gradebook. Returns its id. */
 export async function addColumn(service: ColumnService, slug: string): Promise<string> {
-  const { db, send, platform, titles, courseId } = service;
+  const { db, send, platform, titles, course: { id: courseId } } = service;
   const response = await send(platform, LINE_ITEM_SCOPE, service.url, {
     method: "POST",
     headers: { "Content-Type": "application/vnd.ims.lis.v2.lineitem+json" },
@@ -70,6 +90,19 @@ export async function addColumn(service: ColumnService, slug: string): Promise<s
     throw new PlatformError("The gradebook answered with the column of another exercise");
   }
   return await storeLineItem(db, { course_id: courseId, url, slug, has_link: 0, was_listed: 0 });
+}
+
+/**
+ * Follows the list when a column's resource id changes there. Otherwise the last launch decides,
+ * since editing a link's address leaves the resource id as it was.
+ */
+function chooseSlug(
+  known: LineItem | undefined,
+  { slug, resourceId }: Pick<ListedColumn, "slug" | "resourceId">,
+): string | undefined {
+  if (known === undefined) return slug;
+  const isChanged = known.listed_slug !== null && known.listed_slug !== resourceId;
+  return isChanged ? resourceId ?? known.slug : known.slug;
 }
 
 async function listColumns(service: ColumnService) {
@@ -94,29 +127,42 @@ function readColumn(json: unknown, titles: ColumnService["titles"]): ListedColum
   )?.[0];
   const hasLink = linkId !== undefined;
   const looksOwn = !hasLink && resourceId !== undefined;
-  return { url: normalizeColumnUrl(id), slug, hasLink, looksOwn };
+  return { url: normalizeColumnUrl(id), slug, resourceId, hasLink, looksOwn };
 }
 
 async function deleteReplacedColumns(
-  { db, send, platform, courseId }: ColumnService,
+  service: ColumnService,
   columns: ReadonlyMap<string, ListedColumn>,
 ): Promise<void> {
-  const items = await listLineItems(db, courseId);
+  const { db, course } = service;
+  const items = await listLineItems(db, course.id);
   // A link that is not in the list may have been deleted, and then replaces nothing.
   const linkedSlugs = items.filter(({ has_link, url }) => has_link === 1 && columns.has(url))
     .map(({ slug }) => slug);
-  for (const { id, url, slug, has_link } of items) {
-    if (has_link === 1 || !columns.get(url)?.looksOwn || !linkedSlugs.includes(slug)) continue;
-    try {
-      const response = await send(platform, LINE_ITEM_SCOPE, url, {
-        method: "DELETE",
-        headers: {},
-      });
-      await response.body?.cancel();
-      await forgetLineItem(db, id);
-    } catch (error) {
-      // A column that cannot be deleted keeps getting scores, so it does not go stale.
-      if (!(error instanceof PlatformError) || error.isOutage) throw error;
+  for (const item of items) {
+    const { id, url, slug, has_link, replacement } = item;
+    if (has_link === 1 || !columns.get(url)?.looksOwn || !linkedSlugs.includes(slug)) {
+      if (replacement !== null) await updateLineItem(db, id, { replacement: null });
+    } else if (replacement === null) {
+      // A column that stays keeps getting scores, so it does not go stale.
+      if (await deleteIfUntouched(service, item)) await forgetLineItem(db, id);
+      else await updateLineItem(db, id, { replacement: "waits" });
     }
+  }
+}
+
+/** Deletes a column if its results prove that it holds only the site's scores. */
+async function deleteIfUntouched(service: ColumnService, column: LineItem): Promise<boolean> {
+  const { send, platform, course } = service;
+  // Canvas's results leave out teachers' comments, so they prove nothing.
+  if (course.product === "canvas") return false;
+  if (!(await tryToCompare(service, course, { column }))?.holdsOnlySentScores) return false;
+  try {
+    const init = { method: "DELETE", headers: {} };
+    await (await send(platform, LINE_ITEM_SCOPE, column.url, init)).body?.cancel();
+    return true;
+  } catch (error) {
+    if (!(error instanceof PlatformError) || error.isOutage) throw error;
+    return false;
   }
 }

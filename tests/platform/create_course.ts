@@ -65,6 +65,8 @@ interface Links {
   addLink(item: ContentItem, ids?: { readonly id?: string; readonly columnId?: string }): Link;
   /** Duplicates a link with its column, without grades. In Canvas, the copy starts unpublished. */
   duplicateLink(link: Named): Link;
+  /** Lets a link open something else, as "Select content" does. Its grades stay. Moodle only. */
+  changeLink(link: Named, item: ContentItem): void;
   /** Deletes a link with its column. */
   deleteLink(link: Named): void;
   /** Shows a link to students, or hides it with false. */
@@ -87,6 +89,8 @@ interface Gradebook {
   ): void;
   /** Enters a grade as a teacher. In a Moodle link's column, it overrides all later scores. */
   gradeByHand(column: Named, person: Named, grade: Pick<Grade, "points" | "comment">): void;
+  /** Deletes all grades, as a reset of the course does. Moodle only. */
+  resetGrades(): void;
   /** Locks a column, or one person's grade in it. Moodle only. */
   lock(column: Named, person?: Named): void;
   unlock(column: Named, person?: Named): void;
@@ -128,7 +132,10 @@ export function createCourse(state: PlatformState, fields: NewCourse): Course {
   };
 }
 
-function manageEnrollments(state: PlatformState, { enrollments }: CourseState): Enrollments {
+function manageEnrollments(
+  state: PlatformState,
+  { enrollments, columns }: CourseState,
+): Enrollments {
   return {
     enroll(person, role) {
       if (!state.rules.roles.includes(role)) throw new Error(`${state.kind} has no ${role}.`);
@@ -136,6 +143,8 @@ function manageEnrollments(state: PlatformState, { enrollments }: CourseState): 
     },
     unenroll(person) {
       enrollments.delete(person.id);
+      if (!state.rules.deletesGradesOnUnenrollment) return;
+      for (const { cells } of columns.values()) cells.delete(person.id);
     },
     suspend(person) {
       find(enrollments, person).isSuspended = true;
@@ -150,6 +159,14 @@ function manageLinks(state: PlatformState, course: CourseState): Links {
     addLink: (item, ids) => insertLink(state, course, rules.planLink(item), ids),
     duplicateLink: (link) =>
       insertLink(state, course, rules.planDuplicate(planCopy(course, find(course.links, link)))),
+    // Source: recordings/changed_columns.json.
+    changeLink(named, { url, title, lineItem }) {
+      requireKind(state, "moodle", "changed links");
+      const link = Object.assign(find(course.links, named), { url, title });
+      for (const column of listColumnsOf(course, link)) {
+        Object.assign(column, { label: title, resourceId: lineItem?.resourceId });
+      }
+    },
     deleteLink: (link) => deleteLink(course, find(course.links, link)),
     publish(link, isPublished = true) {
       find(course.links, link).isPublished = isPublished;
@@ -186,6 +203,11 @@ function manageGradebook(state: PlatformState, course: CourseState): Gradebook {
     gradeByHand(named, person, grade) {
       const column = find(course.columns, named);
       state.rules.gradeByHand(state, column, openCell(column, person.id), grade);
+    },
+    // Source: grade_course_reset() in lib/gradelib.php.
+    resetGrades() {
+      requireKind(state, "moodle", "resets that keep the course");
+      for (const { cells } of course.columns.values()) cells.clear();
     },
     lock: setLock(true),
     unlock: setLock(false),

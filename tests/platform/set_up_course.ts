@@ -64,7 +64,7 @@ export function setUpPlatform(kind: PlatformKind) {
     const headers = {
       authorization: `Bearer ${token ?? (await requestToken()).body.access_token}`,
       ...method === "GET"
-        ? { accept: MEDIA_TYPES.columns }
+        ? { accept: url.includes("/results") ? MEDIA_TYPES.results : MEDIA_TYPES.columns }
         : { "content-type": url.includes("/scores") ? MEDIA_TYPES.score : MEDIA_TYPES.column },
     };
     return await fetchJson(url, { method, headers, body: JSON.stringify(body) });

@@ -33,8 +33,8 @@ export interface Enrollment {
 /** An activity in Moodle, or an assignment or module item in Canvas. */
 export interface Link {
   readonly id: string;
-  readonly url: string;
-  readonly title: string;
+  url: string;
+  title: string;
   readonly custom?: Readonly<Record<string, string>>;
   isPublished: boolean;
 }
@@ -58,6 +58,8 @@ export interface Cell {
   /** Points out of the column's maximum, before any late penalty. */
   points?: number;
   comment?: string;
+  /** The last comment that came with a score. Canvas only. */
+  toolComment?: string;
   /** The time with which the next score's timestamp is compared. */
   modifiedAt?: number;
   isLocked?: boolean;
@@ -78,7 +80,7 @@ export interface Column {
   isLocked?: boolean;
   dueAt?: number;
   allowedAttempts?: number;
-  /** Cells by person. They outlast an enrollment, so a student who returns has them again. */
+  /** Cells by person. */
   readonly cells: Map<string, Cell>;
 }
 
@@ -168,6 +170,8 @@ export interface Rules {
   readonly deploymentId: string;
   readonly paths: Readonly<Record<"configuration" | "authorization" | "token" | "keys", string>>;
   readonly roles: readonly Role[];
+  /** True if unenrolling a person deletes their grades. */
+  readonly deletesGradesOnUnenrollment: boolean;
   /** Roles that can add links. */
   readonly editors: readonly Role[];
   readonly routes: readonly Route[];

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import type { Link, Outage } from "@/tests/platform/create_platform.ts";
 import { HOUR_MS } from "./calendar.ts";
-import { type Cohort, SLUGS } from "./model.ts";
+import { type Cohort, type Slug, SLUGS } from "./model.ts";
+import { deleteGrades } from "./model_cells.ts";
 import {
   fillIn,
   findEntryOf,
@@ -104,12 +105,14 @@ const updateRoster: Step = async (term, choose) => {
 };
 
 const changeEnrollment: Step = (term, choose) => {
-  const { course, roles } = choose(term.courses);
+  const linked = choose(term.courses);
+  const { course, roles } = linked;
   const student = choose(term.students.slice(0, 3));
   const isLeaving = roles.delete(student);
   term.story.push(
     `${student.nickname} ${isLeaving ? "leaves" : "enrolls in"} course ${course.title}.`,
   );
+  if (isLeaving && term.platform!.kind === "moodle") deleteGrades(linked, student);
   if (isLeaving) course.unenroll(student.platformUser!);
   else {
     course.enroll(student.platformUser!, "student");
@@ -127,19 +130,25 @@ const addLink: Step = (term, choose) => {
     `Course ${course.title} gets a ${isPublished ? "published" : "hidden"} ` +
       `${original ? "copy of its link" : `link worth ${scoreMaximum}`} to ${slug}.`,
   );
-  const lineItem = { scoreMaximum, resourceId: slug };
   const link = original
     ? course.duplicateLink(original)
-    : course.addLink({ url: `${SITE_URL}/exercises/${slug}`, title: slug, lineItem });
+    : course.addLink(describeLink(slug, scoreMaximum));
   course.publish(link, isPublished);
   return Promise.resolve();
 };
 
+export function describeLink(slug: Slug, scoreMaximum = 100) {
+  const lineItem = { scoreMaximum, resourceId: slug };
+  return { url: `${SITE_URL}/exercises/${slug}`, title: slug, lineItem };
+}
+
 const deleteColumn: Step = (term, choose) => {
-  const { course } = choose(term.courses);
+  const linked = choose(term.courses);
+  const { course } = linked;
   const column = choose(course.readGradebook());
   term.story.push(`Column ${column.id} of course ${course.title} is deleted.`);
   course.deleteColumn(column);
+  linked.cells = linked.cells.filter(({ columnId }) => columnId !== column.id);
   return Promise.resolve();
 };
 
@@ -177,13 +186,17 @@ const changeGradebookSettings: Step = async (term, choose) => {
   const key = choose(["sendsZeros", "sendsZeros", "makesColumns"] as const);
   linked[key] = !linked[key];
   term.story.push(`In course ${linked.course.title}, ${key} is now ${linked[key]}.`);
+  await saveGradebookSettings(term, linked);
+};
+
+export async function saveGradebookSettings(term: Term, linked: LinkedCourse): Promise<void> {
   await post(term.instructor, `${pathOf(linked.cohort)}/settings`, {
     deed: "gradebook",
     course: linked.siteId,
     columns: linked.makesColumns ? "on" : "",
     zeros: linked.sendsZeros ? "on" : "",
   });
-};
+}
 
 export const PLATFORM_STEPS = {
   launch,

@@ -6,9 +6,10 @@ import { createScoreSender } from "@/server/lti/send_scores.ts";
 import type { Clock } from "@/tests/support/stop_clock.ts";
 import { HOUR_MS, MINUTE_MS } from "./calendar.ts";
 import { copyByArchive } from "./archive_step.ts";
-import { watchGradebooks } from "./compare_gradebooks.ts";
+import { compareGradebooks } from "./compare_gradebooks.ts";
 import { comparePages } from "./compare_pages.ts";
 import { GRADE_STEPS, STEP_MS } from "./grade_steps.ts";
+import { GRADEBOOK_STEPS } from "./gradebook_steps.ts";
 import { watchLosses } from "./losses.ts";
 import { SLUGS } from "./model.ts";
 import { PEOPLE_STEPS, signOut } from "./people_steps.ts";
@@ -17,7 +18,13 @@ import { type Setup, startTerm } from "./start_term.ts";
 import { type Choose, type Consent, post, type Step, type Term } from "./term.ts";
 import type { TermSite } from "./term_site.ts";
 
-const STEPS = { ...PEOPLE_STEPS, ...GRADE_STEPS, ...PLATFORM_STEPS, copyByArchive };
+const STEPS = {
+  ...PEOPLE_STEPS,
+  ...GRADE_STEPS,
+  ...PLATFORM_STEPS,
+  ...GRADEBOOK_STEPS,
+  copyByArchive,
+};
 type StepName = keyof typeof STEPS;
 
 /** Steps that are more frequent than the others. */
@@ -32,6 +39,8 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   separate: 2,
   gradeByHand: 2,
   addLink: 2,
+  changeLink: 2,
+  enterGrade: 2,
 };
 
 export interface TermPlan {
@@ -78,6 +87,7 @@ export async function playTerm(
 ): Promise<number> {
   const term = await startTerm(site, clock, plan.setup);
   const settle = createSettler(term);
+  term.settle = () => settle(SETTLING_MS);
   const compareLosses = watchLosses(term.cohorts);
   let count = 0;
   try {
@@ -123,7 +133,6 @@ async function tryStep(term: Term, step: Step, choices: number[]): Promise<Conse
 function createSettler(term: Term): (ms: number) => Promise<void> {
   const { site, clock, instructor, students } = term;
   const sender = createScoreSender({ ...site.services, platforms: site.services.platforms! });
-  const compareGradebooks = watchGradebooks(term);
   let signedInAtMs = clock.nowMs;
   return async (ms) => {
     if (ms === SETTLING_MS) await sender.sendDueScores();
@@ -137,7 +146,7 @@ function createSettler(term: Term): (ms: number) => Promise<void> {
     for (const student of students) {
       if (clock.nowMs > (student.sessionEndMs ?? Infinity)) signOut(student);
     }
-    compareGradebooks();
+    await compareGradebooks(term);
     await learnEntryIds(term);
   };
 }

@@ -53,6 +53,7 @@ export async function startTerm(site: TermSite, clock: Clock, setup: Setup) {
     courses: [],
     submissions: [],
     isPlatformDown: false,
+    settle: () => Promise.reject(new Error("The term has not begun")),
     story: [`A term with ${JSON.stringify(setup)}.`],
   };
   await post(term.instructor, "/teach/open", { token: site.ownerToken });
@@ -151,6 +152,11 @@ async function addCourse(term: Term, name: string, setup: Setup, network: Networ
   );
   if (sharesCohort) roles.delete(tom);
   for (const [student, role] of roles) course.enroll(student.platformUser!, role);
-  const state = { makesColumns: true, sendsZeros: false };
+  const state = {
+    makesColumns: true,
+    sendsZeros: false,
+    cells: [],
+    touchedColumnIds: new Set<string>(),
+  };
   term.courses.push({ ...state, course, siteId, cohort, roles, staff: new Set() });
 }

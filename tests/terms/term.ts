@@ -6,8 +6,10 @@ import {
   findPerson,
   type Identity,
   type Person,
+  type Slug,
   type Submission,
 } from "./model.ts";
+import type { ModelCell } from "./model_cells.ts";
 import type { Browser } from "@/tests/platform/create_browser.ts";
 import type { Course, Person as PlatformUser, Platform } from "@/tests/platform/create_platform.ts";
 import type { Clock } from "@/tests/support/stop_clock.ts";
@@ -35,6 +37,11 @@ export interface LinkedCourse {
   readonly staff: Set<Student>;
   makesColumns: boolean;
   sendsZeros: boolean;
+  cells: ModelCell[];
+  /** Columns that have held a foreign value or an emptied cell, and so may have to stay. */
+  readonly touchedColumnIds: Set<string>;
+  /** An exercise that has left the class during the current step. */
+  droppedSlug?: Slug;
 }
 
 export interface Term {
@@ -47,6 +54,8 @@ export interface Term {
   submissions: Submission[];
   readonly platform?: Platform;
   isPlatformDown: boolean;
+  /** Lets the site catch up with the platform in the middle of a step, and compares gradebooks. */
+  settle(): Promise<void>;
   /** The steps so far, as sentences. */
   readonly story: string[];
 }

@@ -6,6 +6,7 @@ import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import type { Database } from "../schema.ts";
 import * as learningPlatforms from "./0023_learning_platforms.ts";
 import * as courseGradebooks from "./0030_course_gradebooks.ts";
+import * as comparedGradebooks from "./0041_compared_gradebooks.ts";
 
 const AT = "2026-11-01T00:00:00.000Z";
 const URL = "https://moodle.example/mod/lti/services.php";
@@ -51,6 +52,7 @@ Deno.test("the migration gives columns and people to their courses, and sends no
     await restoreReleasedTables(db);
 
     await courseGradebooks.up(db as unknown as Kysely<never>);
+    await comparedGradebooks.up(db as unknown as Kysely<never>);
 
     const courses = [...await listCourses(db, "one"), ...await listCourses(db, "two")];
     const summaries = await Promise.all(courses.map(async (course) => {
@@ -71,4 +73,20 @@ Deno.test("the migration gives columns and people to their courses, and sends no
       [["ada student"], ["8"], []],
     ]);
     assert.ok(courses.every((course) => course.makes_columns === 1 && course.sends_zeros === 0));
+  }));
+
+Deno.test("a zero from an earlier release counts as automatic unless a grade explains it", () =>
+  withDatabase(async (db) => {
+    await restoreReleasedTables(db);
+    await sql`update sent_scores set score = 0`.execute(db);
+    await sql`insert into overrides (id, cohort_id, learner_id, slug, state, score, reason,
+      author_id, created_at) values ('o', 'one', 'ada', 'lamport', 'failed', 0, '', 'eve', '')`
+      .execute(db);
+
+    await courseGradebooks.up(db as unknown as Kysely<never>);
+    await comparedGradebooks.up(db as unknown as Kysely<never>);
+
+    const rows = await db.selectFrom("sent_scores").where("cohort_id", "=", "one")
+      .orderBy("learner_id").select("is_automatic").execute();
+    assert.deepEqual(rows.map(({ is_automatic }) => is_automatic), [0, 1]);
   }));

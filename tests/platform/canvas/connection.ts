@@ -69,7 +69,9 @@ export async function grantToken(state: PlatformState, call: Call): Promise<Resp
   state.usedAssertions.add(claims.jti!);
   const scopes = (fields.get("scope") ?? "").split(" ");
   if (!scopes.every((scope) => state.tool!.scopes.includes(scope))) {
-    throw refuse("invalid_scope", "a scope has not been granted");
+    const { response, mistake } = refuse("invalid_scope", "a scope has not been granted");
+    // A tool can do without results, and may ask whether it has been given them since.
+    throw new Refusal(response, fields.get("scope") === SCOPES.results ? undefined : mistake);
   }
   return issueAccessToken(state, scopes);
 }

@@ -28,6 +28,8 @@ export const CANVAS: Rules = {
   deploymentId: "7:8865aa05b4b79b64a91a86042e43af5ea8ae79eb",
   paths: PATHS,
   roles: ["teacher", "assistant", "student", "designer", "observer", "test student"],
+  // A result belongs to a line item and a user, not to an enrollment. Source: result.rb.
+  deletesGradesOnUnenrollment: false,
   editors: ["teacher", "assistant", "designer"],
   routes: [
     { methods: ["GET"], path: PATHS.configuration, answer: describePlatform },

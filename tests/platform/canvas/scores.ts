@@ -47,6 +47,11 @@ export function acceptScore(state: PlatformState, call: Call): Response {
   return sendJson({ [SUBMISSION_EXTENSION]: { content_items: [] }, resultUrl }, MEDIA_TYPES.score);
 }
 
+/**
+ * Lists the cells that the tool has scored, with any grade that a teacher entered there later, but
+ * without teachers' comments. Source: results_serializer.rb, and update_line_item_result in
+ * submission.rb.
+ */
 export function listResults(state: PlatformState, call: Call): Response {
   const course = openGradebook(state, call, [SCOPES.results]);
   const column = findColumn(course, call);
@@ -56,7 +61,7 @@ export function listResults(state: PlatformState, call: Call): Response {
     modifiedAt !== undefined && (wanted ?? id) === id
   );
   const { page, link } = takePage(cells, call);
-  const results = page.map(([userId, { points, comment }]) => ({
+  const results = page.map(([userId, { points, toolComment: comment }]) => ({
     id: `${scoreOf}/results/${userId}`,
     scoreOf,
     userId,
@@ -119,6 +124,7 @@ function grade(column: Column, cell: Cell, score: Unchecked): void {
   const { preserve_score, prioritize_non_tool_grade } = score[SUBMISSION_EXTENSION] ?? {};
   cell.modifiedAt = Date.parse(score.timestamp);
   cell.comment = score.comment || cell.comment;
+  cell.toolComment = score.comment || cell.toolComment;
   if (preserve_score) return;
   if (!hasPoints(score)) cell.points = undefined;
   else if (!prioritize_non_tool_grade || cell.points === undefined) {

@@ -11,10 +11,14 @@ async function readRecording(name: string): Promise<Unchecked> {
 }
 
 /** Sends the recorded requests at their times, and compares the answers. */
-async function replay({ platform, clock, call }: SetUp, exchanges: Unchecked[]): Promise<void> {
+async function replay(
+  { platform, clock, call }: SetUp,
+  exchanges: Unchecked[],
+  day = "2026-12-25",
+): Promise<void> {
   assert.notEqual(exchanges.length, 0);
   for (const { time, method, path, request, status, response } of exchanges) {
-    clock.time = Date.parse(`2026-12-25T${time}Z`);
+    clock.time = Date.parse(`${day}T${time}Z`);
     const answer = await call(method, platform.issuer + path, request);
     assert.deepEqual([time, answer.status, answer.body], [time, status, response]);
   }
@@ -193,4 +197,50 @@ Deno.test("Moodle answers as recorded for other courses' students and repeated s
   addExercise(summer, "pncounter", "38");
 
   await replay(setUp, await readRecording("two_courses"));
+});
+
+Deno.test("Moodle answers as recorded with a returning student and a changed link", async () => {
+  const setUp = setUpPlatform("moodle");
+  const { platform } = setUp;
+  const recorded: Unchecked[] = await readRecording("changed_columns");
+  const replayUntil = (end: string) =>
+    replay(
+      setUp,
+      recorded.splice(0, recorded.filter(({ time }) => time < end).length),
+      "2026-12-27",
+    );
+  const course = platform.addCourse({ id: "2", title: "Distributed Systems" });
+  const students = ["5", "6", "7", "8"].map((id) => platform.addPerson({ id, name: "A Student" }));
+  const [, , locked, returning] = students;
+  for (const student of students) course.enroll(student, "student");
+  const lamport = addExercise(course, "lamport-clock", "2", "Lamport clocks");
+  addExercise(course, "vector-clock", "3", "Vector clocks");
+  const counter = addExercise(course, "gcounter", "4", "A counter that only grows");
+  const read = (id: string) => {
+    const { grades } = course.readGradebook().find((column) => column.id === id)!;
+    return students.map(({ id }) => grades[id]?.points);
+  };
+
+  await replayUntil("08:43:35");
+  course.unenroll(returning);
+  course.lock({ id: "3" }, locked);
+  await replayUntil("08:44:00");
+  course.lock({ id: "6" });
+  const copy = course.duplicateLink(counter);
+  addExercise(course, "pncounter", "8", "A counter that goes up and down");
+  await replayUntil("08:45:00");
+  course.enroll(returning, "student");
+  course.unlock({ id: "3" }, locked);
+  await replayUntil("08:45:30");
+  assert.deepEqual(read("4"), [100, 100, undefined, undefined]);
+
+  const lineItem = { scoreMaximum: 100, resourceId: "raft-election" };
+  course.changeLink(copy, { url: TOOL_URL, title: "Raft: electing a leader", lineItem });
+  await replayUntil("08:45:50");
+  assert.deepEqual(read("7"), [100, 100, 77, 55]);
+
+  await replayUntil("08:46:00");
+  course.deleteLink(lamport);
+  await replayUntil("24:00:00");
+  assert.deepEqual(read("7"), [undefined, 20, undefined, undefined]);
 });

@@ -26,6 +26,8 @@ export const MOODLE: Rules = {
   deploymentId: TYPE_ID,
   paths: PATHS,
   roles: ["teacher", "assistant", "student"],
+  // Source: grade_user_unenrol() in lib/gradelib.php. By default, enrolling does not recover them.
+  deletesGradesOnUnenrollment: true,
   editors: ["teacher"],
   routes: [
     { methods: ["GET"], path: PATHS.configuration, answer: describePlatform },

@@ -50,7 +50,7 @@ Deno.test("Moodle clears a grade that is not fully graded, but not an overridden
   assert.equal(readGrade().points, 42);
 });
 
-Deno.test("Moodle takes a suspended student's score, and keeps it for their return", async () => {
+Deno.test("Moodle takes a suspended student's score, and deletes it when they are unenrolled", async () => {
   const { course, ada, score, readGrade } = setUpCourse("moodle");
 
   course.suspend(ada);
@@ -59,7 +59,7 @@ Deno.test("Moodle takes a suspended student's score, and keeps it for their retu
   assert.equal((await score({ scoreGiven: 90 })).status, 400);
   assert.equal(readGrade(), undefined);
   course.enroll(ada, "student");
-  assert.equal(readGrade().points, 80);
+  assert.equal(readGrade(), undefined);
 });
 
 Deno.test("Moodle refuses malformed requests, which count as mistakes", async () => {

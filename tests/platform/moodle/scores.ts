@@ -17,6 +17,7 @@ import {
   formatGradeLink,
   isNumeric,
   openCourse,
+  readAccept,
   requireType,
   takePage,
 } from "./services.ts";
@@ -57,8 +58,14 @@ export function gradeByHand(state: PlatformState, column: Column, cell: Cell, gr
   cell.isOverridden = column.owner === "link";
 }
 
+/**
+ * Lists the final grade of each cell that was written, also an overridden or locked one. A cell
+ * without a grade shows no feedback. Source: results.php, and result_for_json() in
+ * gradebookservices.php. No recording has this service.
+ */
 export function listResults(state: PlatformState, call: Call): Response {
   const course = openCourse(state, call, [SCOPES.results]);
+  requireType(call, readAccept(call), MEDIA_TYPES.results);
   const column = findColumn(course, call);
   const scoreOf = formatColumnUrl(state, course, column);
   const wanted = call.url.searchParams.get("user_id");

@@ -80,8 +80,14 @@ const REQUESTS: readonly AuditedRequest[] = [
   ["/teach/cohorts/:id/people", { deed: "remove", learner: "ada" }, "member.remove"],
 ];
 
-/** Routes with their own tests, since they need a token or a file, or only dismiss a notice. */
-const TESTED_ELSEWHERE = ["/teach", "/teach/open", "/teach/cohorts/import", "/teach/platforms"];
+/** Routes with their own tests, since they need a token, a file or a course, or only dismiss a notice. */
+const TESTED_ELSEWHERE = [
+  "/teach",
+  "/teach/open",
+  "/teach/cohorts/import",
+  "/teach/platforms",
+  "/teach/cohorts/:id/exports",
+];
 
 const CREATED_AT = "2026-11-25T10:00:00.000Z";
 

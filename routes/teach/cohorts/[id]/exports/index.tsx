@@ -4,8 +4,15 @@ import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import { findDoubles, listPeople } from "@/server/classes/roster/list_people.ts";
-import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
+import {
+  actorIdOf,
+  createFieldReader,
+  listCohortExerciseEntries,
+  loadCohort,
+} from "@/server/classes/load_cohort.ts";
 import { define } from "@/server/site/define.ts";
+import { submitComparisonForm } from "@/server/lti/Comparison.tsx";
+import { loadCourse } from "@/server/lti/CourseSection.tsx";
 import { GradebookSection, readCourseGradebook } from "@/server/lti/Gradebook.tsx";
 import { chooseMoodleIdentifier } from "@/server/classes/grades/gradebook_csv.ts";
 
@@ -21,11 +28,22 @@ export const handler = define.handlers({
       nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
       doubleNames: findDoubles(people).map(({ name }) => name),
       gradebook: await readCourseGradebook(db, cohort.id),
+      allExercises: await ctx.state.services.grading.exercises(),
     });
+  },
+
+  async POST(ctx) {
+    const cohort = await loadCohort(ctx);
+    const { db } = ctx.state.services;
+    const readField = await createFieldReader(ctx.req);
+    const course = await loadCourse(db, cohort.id, readField("course"));
+    await submitComparisonForm(db, { course, actorId: actorIdOf(ctx) }, readField);
+    const query = readField("deed") === "send all" ? "?sending" : "";
+    return ctx.redirect(`/teach/cohorts/${cohort.id}/exports${query}`, 303);
   },
 });
 
-export default define.page<typeof handler>(({ data, state }) => {
+export default define.page<typeof handler>(({ data, state, url }) => {
   const { cohort, exercises, moodle, nameOnlyCount, doubleNames, gradebook } = data;
   const dueExercises = exercises.filter(({ due_at }) => due_at !== null);
   const cohortPath = `/teach/cohorts/${cohort.id}`;
@@ -44,10 +62,16 @@ export default define.page<typeof handler>(({ data, state }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
+      {url.searchParams.has("sending") && (
+        <p role="status" class="mt-6 font-medium text-good">
+          Truthlab is sending all scores again. Any that the gradebook refuses will be listed here.
+        </p>
+      )}
       {gradebook !== undefined && (
         <GradebookSection
           gradebook={gradebook}
-          titles={new Map(exercises.map(({ slug, title }) => [slug, title]))}
+          isArchived={cohort.archived_at !== null}
+          titles={new Map(data.allExercises.map(({ slug, title }) => [slug, title]))}
         />
       )}
       <section class="mt-10 max-w-3xl">
