@@ -7,6 +7,12 @@ import {
   LEARNER_NAME_LENGTH_MAX,
   normalizeName,
 } from "@/server/learners/learner_name.ts";
+import {
+  ConnectAccountsNote,
+  type PlatformConnection,
+  PlatformSignInMethod,
+  readPlatformConnection,
+} from "@/server/accounts/connect/PlatformConnection.tsx";
 import { describeBrowser } from "@/server/accounts/describe_browser.ts";
 import type { UnusedResetLink } from "@/server/accounts/reset_links.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
@@ -56,6 +62,7 @@ interface PageData {
   readonly provider?: { readonly name: string; readonly isLinked: boolean };
   /** True if the learner can sign in through the provider or a learning platform. */
   readonly hasIdentity: boolean;
+  readonly connection: PlatformConnection;
   readonly sessions: readonly Session[];
   readonly replacedDrafts: readonly ReplacedDraft[];
   /** An unused reset link that a staff member created for this account. */
@@ -214,6 +221,7 @@ async function loadAccountPage({ state, url }: Context<State>): Promise<PageData
     passkeys,
     provider: provider && { name: provider.name, isLinked: identities > 0 },
     hasIdentity: identities > 0,
+    connection: await readPlatformConnection(db, learner),
     replacedDrafts,
     resetLink,
     sessions: sessions.map((session) => ({
@@ -248,7 +256,11 @@ export default define.page<typeof handler>(({ data }) => {
           <Button kind="secondary">Sign out</Button>
         </form>
       </div>
-      {data.cohortsWithFirstAccount.map((name) => <SecondAccountNote key={name} cohort={name} />)}
+      {data.connection.hasLikelySecondAccount
+        ? <ConnectAccountsNote />
+        : data.cohortsWithFirstAccount.map((name) => (
+          <SecondAccountNote key={name} cohort={name} />
+        ))}
       {needsSignInMethod(data)
         ? <SignedInByLinkNote />
         : !canSignInAgain && <NoSignInMethodNote {...learner} />}
@@ -352,7 +364,7 @@ function NameAndClassForms({ learner, cohorts, code, authError }: PageData) {
   );
 }
 
-function SignInMethods({ email, passkeys, provider }: PageData) {
+function SignInMethods({ email, passkeys, provider, connection }: PageData) {
   return (
     <section class={SECTION_CLASS}>
       <h2 class={TITLE_CLASS}>Sign-in methods</h2>
@@ -369,6 +381,7 @@ function SignInMethods({ email, passkeys, provider }: PageData) {
         </ButtonLink>
       </div>
       <PasskeyList passkeys={passkeys} />
+      <PlatformSignInMethod {...connection} />
       {provider !== undefined && (
         <div class="mt-4 flex flex-wrap items-center justify-between gap-3">
           <p class="text-[0.9375rem]">

@@ -1,4 +1,8 @@
 import { type Context, HttpError } from "fresh";
+import {
+  CONNECTION_WISH_PURPOSE,
+  shouldOfferConnection,
+} from "@/server/accounts/connect/connection_offer.ts";
 import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
 import { findLearner } from "@/server/learners/learners.ts";
 import { define } from "@/server/site/define.ts";
@@ -26,9 +30,15 @@ export const handler = define.handlers({
 });
 
 async function signIn(ctx: Context<State>, ticket: TicketFields | undefined): Promise<Response> {
-  const learner = ticket && await findLearner(ctx.state.services.db, ticket.learner);
+  const { db, tickets } = ctx.state.services;
+  const learner = ticket && await findLearner(db, ticket.learner);
   if (learner === undefined) throw new HttpError(400, EXPIRED_MESSAGE);
-  return await signInAndRedirect(ctx, learner, { means: "provider", redirectPath: ticket!.to });
+  const hasAsked = await tickets.redeem(ctx.req, CONNECTION_WISH_PURPOSE) !== undefined;
+  const offersConnection = learner.role === "learner" &&
+    (hasAsked || await shouldOfferConnection(db, learner.id, ctx.state.learner?.id));
+  const { to } = ticket!;
+  const redirectPath = offersConnection ? `/account/connect?from=${encodeURIComponent(to)}` : to;
+  return await signInAndRedirect(ctx, learner, { means: "provider", redirectPath });
 }
 
 const EXPIRED_MESSAGE =

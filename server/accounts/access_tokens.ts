@@ -236,8 +236,18 @@ async function findToken(
     .executeTakeFirst();
 }
 
+/** Gives one learner's tokens to another, as part of a transaction. Numbers names that are taken. */
+export async function moveTokens(db: Database, fromId: string, intoId: string): Promise<void> {
+  const listTokensOf = (id: string) =>
+    db.selectFrom("tokens").where("learner_id", "=", id).select(["hash", "name"]).execute();
+  for (const { hash, name } of await listTokensOf(fromId)) {
+    const values = { learner_id: intoId, name: findFreeName(name, await listTokensOf(intoId)) };
+    await db.updateTable("tokens").set(values).where("hash", "=", hash).execute();
+  }
+}
+
 /** Returns `name`, or the first of `name (2)`, `name (3)`, ... that no token has. */
-function findFreeName(name: string, tokens: readonly AccessToken[]): string {
+function findFreeName(name: string, tokens: readonly Pick<AccessToken, "name">[]): string {
   let freeName = name;
   for (let number = 2; tokens.some((token) => token.name === freeName); number++) {
     const suffix = ` (${number})`;

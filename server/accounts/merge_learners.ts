@@ -1,5 +1,6 @@
 import type { Selectable } from "kysely";
 import { newId } from "@/lib/new_id.ts";
+import { withdrawReplacedManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import type { Database, DraftTable, Schema } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
@@ -57,10 +58,11 @@ export const MERGED_TABLES: readonly string[] = [
   ...Object.keys(MOVED_UNLESS_DUPLICATE),
   ...DELETED_TABLES,
   "drafts",
-  // A learner with rows in these tables is never merged into another.
+  // Only `connectAccounts` moves these.
   "passwords",
   "passkeys",
   "identities",
+  // A learner with rows in these tables is never merged into another.
   "course_people",
   "sent_scores",
 ];
@@ -105,6 +107,11 @@ export async function dissolveLearner(
     await transaction.deleteFrom(table).where("learner_id", "=", fromId).execute();
   }
   await transaction.deleteFrom("learners").where("id", "=", fromId).execute();
+  const graded = await transaction.selectFrom("overrides").where("learner_id", "=", intoId)
+    .select("cohort_id").distinct().execute();
+  for (const { cohort_id: cohortId } of graded) {
+    await withdrawReplacedManualGrades(transaction, { cohortId, learnerId: intoId }, intoId);
+  }
   await refreshVerdictCounts(transaction, { learnerId: intoId });
   await refreshMistakes(transaction, { learnerId: intoId });
   await refreshStandings(transaction, { learnerId: intoId });

@@ -9,6 +9,7 @@ import {
 } from "@/server/classes/roster/roster_entries.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { listPlatformsOfLearner } from "./list_platforms_of_learner.ts";
 import { dissolveLearner } from "./merge_learners.ts";
 
 /** The merged person's key on the roster, or the reason why nothing was changed. */
@@ -36,7 +37,7 @@ export async function mergeMembers(
     const accounts = await listAccounts(transaction, cohortId, learnerIds);
     if (accounts.length < 2) return GONE_ERROR;
     const dissolved = accounts.find(({ reasonToStay }) => reasonToStay === undefined);
-    if (dissolved === undefined) return { error: describeRefusal(accounts) };
+    if (dissolved === undefined) return { error: await describeRefusal(transaction, accounts) };
     const kept = accounts.find((account) => account !== dissolved)!;
     const member = { cohortId, learnerId: kept.id };
     await withdrawLowerManualGrades(transaction, cohortId, [dissolved.id, kept.id], actorId);
@@ -96,7 +97,14 @@ async function findReasonToStay(
   return otherCohort && "is also in another class";
 }
 
-function describeRefusal(accounts: readonly Account[]): string {
+async function describeRefusal(db: Database, accounts: readonly Account[]): Promise<string> {
+  const platforms = await Promise.all(accounts.map(({ id }) => listPlatformsOfLearner(db, id)));
+  const [platform, other] = platforms.flatMap((names) => names.slice(0, 1));
+  if (platform && !other && accounts.every(({ role }) => role === "learner")) {
+    return "Only the learner can connect these accounts, by signing in to both. Ask them to open " +
+      `Truthlab from ${platform}, choose "Connect another account" on their account page, and ` +
+      "enter the password of the other account. If it has none, they must choose one first.";
+  }
   const reasons = accounts.map(({ name, reasonToStay }) => `${name} ${reasonToStay}`);
   return `These accounts cannot be merged, since neither can be deleted: ${
     reasons.join(", and ")

@@ -6,6 +6,7 @@ export const AUDIT_ACTIONS = {
   "account.create": "Created an account",
   "account.delete": "Deleted an account",
   "account.merge": "Merged two accounts of a learner",
+  "account.connect": "Connected their own two accounts",
   "account.export": "Exported a learner's record",
   "role.change": "Changed a role",
   "reset.make": "Created a reset link",

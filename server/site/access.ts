@@ -35,6 +35,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/about/grader": "anyone",
   "/about/hosting": "anyone",
   "/account": "account",
+  "/account/connect": "account",
   "/account/passkeys": "account",
   "/account/password": "account",
   "/account/provider": "anyone",

@@ -4,6 +4,7 @@ import {
   type Cohort,
   type Entry,
   extensionsOf,
+  findPerson,
   type Identity,
   listPeople,
   type Membership,
@@ -156,14 +157,13 @@ export function chooseDissolved(
   accounts: readonly Account[],
 ): Account | undefined {
   return [...cohort.members.keys()].find((account) =>
-    accounts.includes(account) && account.kind === "code" &&
+    accounts.includes(account) && account.kind === "code" && !account.signInEmail &&
     cohorts.every((each) => each === cohort || !each.members.has(account))
   );
 }
 
 /** Makes one person of two rows. The first one's data wins. */
 export function mergePeople(cohorts: readonly Cohort[], cohort: Cohort, people: readonly Person[]) {
-  const [entry, otherEntry] = people.flatMap((each) => each.entry ?? []);
   const accounts = people.flatMap((each) => each.account ?? []);
   const dissolved = accounts.length === 2 ? chooseDissolved(cohorts, cohort, accounts) : undefined;
   const account = accounts.find((each) => each !== dissolved);
@@ -171,6 +171,10 @@ export function mergePeople(cohorts: readonly Cohort[], cohort: Cohort, people: 
     for (const slug of SLUGS) withdrawLowerGrade(cohort, people, slug);
     mergeAccounts(cohorts, dissolved, account!);
   }
+  mergeEntries(cohort, people.flatMap((each) => each.entry ?? []), account);
+}
+
+function mergeEntries(cohort: Cohort, [entry, otherEntry]: readonly Entry[], account?: Account) {
   if (otherEntry !== undefined) {
     storeEntry(cohort, otherEntry, entry);
     moveExtensions(cohort, otherEntry, entry);
@@ -202,9 +206,30 @@ export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: A
       kept.email ??= dissolved.email;
       kept.separatedFrom ??= dissolved.separatedFrom;
     }
+    if (dissolved !== undefined && kept === undefined) cohort.members.set(into, dissolved);
     cohort.members.delete(from);
     moveExtensions(cohort, from, into);
     for (const grade of cohort.grades) if (grade.account === from) grade.account = into;
+    keepNewestGrades(cohort);
+  }
+}
+
+/** A learner cannot connect accounts whose entries contradict each other. */
+export function areTwoPeople(cohort: Cohort, accounts: readonly Account[]): boolean {
+  const [one, other] = accounts.flatMap((account) => findPerson(cohort, account).entry ?? []);
+  if (other === undefined) return false;
+  if (one.number !== null && other.number !== null) return one.number !== other.number;
+  return one.name !== other.name && isOtherPerson(one, other);
+}
+
+/** A learner makes one account of two. The platform's stays, and so does its entry if it has an address. */
+export function connectAccounts(cohorts: readonly Cohort[], pair: readonly [Account, Account]) {
+  const [kept, dissolved] = pair;
+  kept.signInEmail = dissolved.signInEmail;
+  mergeAccounts(cohorts, dissolved, kept);
+  for (const cohort of cohorts) {
+    const entries = pair.flatMap((account) => findPerson(cohort, account).entry ?? []);
+    mergeEntries(cohort, entries[0]?.email === null ? entries.toReversed() : entries, kept);
   }
 }
 

@@ -55,7 +55,8 @@ const joinWithCode: Step = async (term, choose) => {
   }
   term.story.push(`${student.nickname}, signed in, enters the join code of ${cohort.name}.`);
   await send(student.browser, "/account", { code });
-  if (!isStaffOf(term, cohort, student)) roster.joinByCode(cohort, student.account, null);
+  if (isStaffOf(term, cohort, student)) return;
+  roster.joinByCode(cohort, student.account, student.account.signInEmail ?? null);
 };
 
 /** Returns whether the account in a student's browser is on the staff of a cohort. */
@@ -90,7 +91,10 @@ const giveAddress: Step = async (term, choose) => {
 };
 
 const deleteOwnData: Step = async (term, choose) => {
-  const student = choose(term.students.filter((each) => isLearnerWithAccount(term, each)));
+  await deleteData(term, choose(term.students.filter((each) => isLearnerWithAccount(term, each))));
+};
+
+export async function deleteData(term: Term, student: Student): Promise<void> {
   term.story.push(`${student.nickname} deletes their data.`);
   const { status } = await send(student.browser, "/progress/delete", {
     words: "delete everything",
@@ -98,16 +102,21 @@ const deleteOwnData: Step = async (term, choose) => {
   assert.equal(status, 200);
   for (const cohort of term.cohorts) roster.deleteAccount(cohort, student.account!);
   if (student.platformAccount === student.account) student.platformAccount = undefined;
+  if (student.passwordAccount === student.account) student.passwordAccount = undefined;
   term.submissions = term.submissions.filter((each) =>
     !student.account!.submissions.includes(each)
   );
   signOut(student);
-};
+}
 
-function isLearnerWithAccount({ courses }: Term, student: Student): boolean {
+function isLearnerWithAccount(term: Term, student: Student): boolean {
   const { kind } = student.account ?? {};
-  return kind === "code" ||
-    (kind === "platform" && !courses.some(({ staff }) => staff.has(student)));
+  return kind === "code" || (kind === "platform" && !isStaff(term, student));
+}
+
+/** Returns whether a student's account from the platform is on the staff of any cohort. */
+export function isStaff({ courses }: Term, student: Student): boolean {
+  return courses.some(({ staff }) => staff.has(student));
 }
 
 export function signOut(student: Student): void {

@@ -34,7 +34,7 @@ const launch: Step = async (term, choose) => {
   await openLink(term, linked, student, link);
 };
 
-async function openLink(term: Term, linked: LinkedCourse, student: Student, link: Link) {
+export async function openLink(term: Term, linked: LinkedCourse, student: Student, link: Link) {
   const { course, cohort, roles, staff } = linked;
   term.story.push(`${student.nickname} opens "${link.title}" in course ${course.title}.`);
   const page = await student.browser.visit(course.launchUrl(student.platformUser!, link));

@@ -5,6 +5,7 @@ import { listRoster } from "@/server/classes/roster/roster.ts";
 import { createScoreSender } from "@/server/lti/send_scores.ts";
 import type { Clock } from "@/tests/support/stop_clock.ts";
 import { HOUR_MS, MINUTE_MS } from "./calendar.ts";
+import { ACCOUNT_STEPS } from "./account_steps.ts";
 import { copyByArchive } from "./archive_step.ts";
 import { compareGradebooks } from "./compare_gradebooks.ts";
 import { comparePages } from "./compare_pages.ts";
@@ -20,6 +21,7 @@ import type { TermSite } from "./term_site.ts";
 
 const STEPS = {
   ...PEOPLE_STEPS,
+  ...ACCOUNT_STEPS,
   ...GRADE_STEPS,
   ...PLATFORM_STEPS,
   ...GRADEBOOK_STEPS,
@@ -34,6 +36,8 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   joinWithCode: 4,
   extend: 3,
   wait: 3,
+  connect: 3,
+  deleteAndReturn: 2,
   importRoster: 2,
   merge: 2,
   separate: 2,

@@ -22,6 +22,7 @@ export interface Student extends Readonly<Identity> {
   /** The account that the browser is signed in to. */
   account?: Account;
   platformAccount?: Account;
+  passwordAccount?: Account;
   platformUser?: PlatformUser;
   /** End of the browser's session, if they are staff. */
   sessionEndMs?: number;

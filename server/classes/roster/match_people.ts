@@ -81,7 +81,7 @@ export function shareWord(name: string, otherName: string): boolean {
   return splitName(name).some((word) => otherWords.includes(word));
 }
 
-function differInNameAndAddress(person: IdentifyingData, other: IdentifyingData): boolean {
+export function differInNameAndAddress(person: IdentifyingData, other: IdentifyingData): boolean {
   return areDifferent(person.email, other.email) &&
     splitName(person.name).sort().join() !== splitName(other.name).sort().join();
 }

@@ -1,0 +1,119 @@
+/** Steps with passwords, and those that follow a deletion or lead to connected accounts. */
+import assert from "node:assert/strict";
+import { listRosterGrades } from "@/server/classes/grades/roster_grades.ts";
+import { type Account, findPerson } from "./model.ts";
+import { areTwoPeople, claimEntry, connectAccounts } from "./model_roster.ts";
+import { deleteData, isStaff, signOut } from "./people_steps.ts";
+import { openLink } from "./platform_steps.ts";
+import {
+  type Choose,
+  pathOf,
+  post,
+  send,
+  type Step,
+  type Student,
+  type Term,
+  toText,
+} from "./term.ts";
+
+const PASSWORD = "correct horse battery";
+
+const choosePassword: Step = async (term, choose) => {
+  await setPassword(term, choose(term.students.filter(mayChoosePassword)));
+};
+
+function mayChoosePassword({ account, passwordAccount }: Student): boolean {
+  return account?.kind === "code" && passwordAccount === undefined;
+}
+
+async function setPassword(term: Term, student: Student): Promise<void> {
+  const account = student.passwordAccount = student.account!;
+  // A private address, which is on no imported list.
+  const email = account.signInEmail = `home${term.story.length}@mail.example`;
+  term.story.push(`${student.nickname} chooses a password for ${email}.`);
+  await post(student.browser, "/account/password", { email, password: PASSWORD });
+  for (const cohort of term.cohorts.filter(({ members }) => members.has(account))) {
+    if (!findPerson(cohort, account).entry) claimEntry(cohort, account, email);
+  }
+}
+
+const signInWithPassword: Step = async (term, choose) => {
+  const student = choose(
+    term.students.filter((each) => each.passwordAccount && !isStaff(term, each)),
+  );
+  term.story.push(`${student.nickname} signs in with the password, in a new browser.`);
+  signOut(student);
+  student.account = student.passwordAccount!;
+  const fields = { email: student.account.signInEmail!, password: PASSWORD };
+  await post(student.browser, "/account/sign-in", fields);
+};
+
+/** Chooses a student who meets a condition, and returns a function that opens their course's link. */
+function chooseVisit(term: Term, choose: Choose, isFit: (student: Student) => boolean) {
+  const visits = (term.isPlatformDown ? [] : term.courses).flatMap((linked) => {
+    const link = linked.course.listLinks().find(({ isPublished }) => isPublished);
+    return term.students
+      .filter((each) => linked.roles.get(each) === "student" && !isStaff(term, each) && isFit(each))
+      .flatMap((student) => link ? [{ linked, student, link }] : []);
+  });
+  const { linked, student, link } = choose(visits);
+  return { student, visit: () => openLink(term, linked, student, link) };
+}
+
+const connect: Step = async (term, choose) => {
+  const { student, visit } = chooseVisit(
+    term,
+    choose,
+    (each) => mayChoosePassword(each) || each.passwordAccount?.kind === "code",
+  );
+  if (mayChoosePassword(student)) await setPassword(term, student);
+  await visit();
+  const pair: [Account, Account] = [student.platformAccount!, student.passwordAccount!];
+  term.story.push(`${student.nickname} connects the account of ${pair[1].signInEmail}.`);
+  const fields = { email: pair[1].signInEmail!, password: PASSWORD };
+  const { status, text } = await send(student.browser, "/account/connect", fields);
+  const isRefused = term.cohorts.some((cohort) => areTwoPeople(cohort, pair));
+  assert.equal(status, isRefused ? 422 : 200, toText(text));
+  if (isRefused) return;
+  const [, ticket] = text.match(/name="ticket" value="([^"]+)"/)!;
+  await post(student.browser, "/account/connect", { ticket });
+  connectAccounts(term.cohorts, pair);
+  student.passwordAccount = student.platformAccount;
+};
+
+/** Tries to get rid of a grade by hand. */
+const deleteAndReturn: Step = async (term, choose) => {
+  const { student, visit } = chooseVisit(
+    term,
+    choose,
+    ({ account }) =>
+      account !== undefined &&
+      term.cohorts.some(({ grades }) => grades.some((each) => each.account === account)),
+  );
+  await deleteData(term, student);
+  await visit();
+};
+
+const withdrawKeptGrade: Step = async (term, choose) => {
+  const { cohort, grade } = choose(
+    term.cohorts.flatMap((cohort) =>
+      cohort.grades.filter(({ account }) => !account).map((grade) => ({ cohort, grade }))
+    ),
+  );
+  const { entry, slug } = grade;
+  term.story.push(`In ${cohort.name}, the kept grade of ${entry!.name} in ${slug} is withdrawn.`);
+  const stored = (await listRosterGrades(term.site.services.db, cohort.siteId))
+    .find((each) => each.entryId === entry!.siteId && each.slug === slug);
+  assert(stored, "The roster has not kept the grade");
+  await post(term.instructor, `${pathOf(cohort)}/people`, { deed: "withdraw", grade: stored.id });
+  cohort.grades = cohort.grades.filter((each) => each !== grade);
+  return { points: true };
+};
+
+export const ACCOUNT_STEPS = {
+  choosePassword,
+  signInWithPassword,
+  connect,
+  deleteAndReturn,
+  withdrawKeptGrade,
+} as const;
