@@ -275,7 +275,8 @@ async function removeToken(
     if (numDeletedRows === 0n) return;
     const { actorId, reason } = by ?? { actorId: learnerId };
     const entry = { actorId, action: "token.revoke", subject: learnerId } as const;
-    await recordAudit(transaction, { ...entry, detail: { reason } });
+    // The learner reads there which token staff revoked: see `revocations.ts`.
+    await recordAudit(transaction, { ...entry, detail: by && { name, reason } });
   });
 }
 

@@ -15,7 +15,7 @@ export interface AuditEntry {
   /**
    * Old and new value as `from` and `to`, the reason as `reason`, and further details. Never a
    * secret such as a password, token or join code. Entries outlive the people whom they mention, so
-   * use ids: never a person's name, address or student number, or a text that a learner typed.
+   * use ids: never a person's name, address or student number.
    */
   readonly detail?: AuditDetail;
 }

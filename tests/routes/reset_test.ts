@@ -273,7 +273,7 @@ Deno.test("instructors can revoke a learner's shared links and tokens, with a re
     assert.deepEqual(
       audit.map(({ actor_id, action, subject, detail }) => [actor_id, action, subject, detail]),
       [
-        ["olga", "token.revoke", "ada", JSON.stringify({ reason })],
+        ["olga", "token.revoke", "ada", JSON.stringify({ name: "box & <i>", reason })],
         [
           "olga",
           "share.revoke",

@@ -58,10 +58,15 @@ const PERSONAL_DETAILS: Readonly<Record<string, readonly string[]>> = {
   "token.revoke": ["name"],
 };
 
+/** Learners read which of their tokens staff revoked, so that name stays as long as they do. */
+const IS_READ_BY_LEARNER = sql`action = 'token.revoke' and actor_id <> subject
+  and subject in (select id from learners)`;
+
 export async function removeNamesFromAudit(db: Kysely<never>): Promise<void> {
   const { rows } = await sql<{ id: string; action: string; subject: string; detail: string }>`
     select id, action, subject, detail from audit
-    where action in (${sql.join(Object.keys(PERSONAL_DETAILS))})`.execute(db);
+    where action in (${sql.join(Object.keys(PERSONAL_DETAILS))})
+      and not (${IS_READ_BY_LEARNER})`.execute(db);
   for (const { id, action, subject, detail: text } of rows) {
     const detail: Record<string, unknown> = JSON.parse(text);
     if (action === "roster.change" || action === "roster.merge") {

@@ -18,10 +18,13 @@ Deno.test("the migration takes names out of old audit entries, and keeps the oth
       { ...byEve, action: "roster.merge", detail: { ...person, name: "M.", merged: "Mira" } },
       { ...byEve, action: "account.merge", detail: { cohort, merged: "Mira", account: "old" } },
       { ...byEve, action: "token.revoke", detail: { name: "Mira's laptop", reason: "Lost" } },
+      { ...byEve, action: "token.revoke", subject: "bob", detail: { name: "laptop" } },
     ]);
 
     await removeNamesFromAudit(db as unknown as Kysely<never>);
 
-    const details = (await listAudit(db, { limit: 4 })).map(({ detail }) => detail).toReversed();
-    assert.deepEqual(details, [{ entry }, {}, { cohort, account: "old" }, { reason: "Lost" }]);
+    const details = (await listAudit(db, { limit: 5 })).map(({ detail }) => detail).toReversed();
+    assert.deepEqual(details, [{ entry }, {}, { cohort, account: "old" }, { reason: "Lost" }, {
+      name: "laptop",
+    }]);
   }));

@@ -44,6 +44,33 @@ Deno.test("an administrator connects a platform, an instructor adds an exercise,
   }
 });
 
+Deno.test("a student with a password arrives through the frame, and connects the two accounts", async () => {
+  const wei = platform.addPerson({ name: "Wei Chen" });
+  moodle.enroll(wei, "student");
+  const signIn = { email: "wei@home.example", password: "correct horse battery" };
+  const { page, errors, close } = await visit(browser);
+  try {
+    await page.request.post(`${site.url}/account/sign-up`, { form: { name: "panda", ...signIn } });
+
+    const course = await showInFrame(page, platform, moodle.launchUrl(wei, moodle.listLinks()[0]));
+    const opened = page.context().waitForEvent("page");
+    await course.getByRole("button", { name: "Open Vector clocks" }).click();
+    const tab = await opened;
+    await tab.getByLabel("E-mail address").fill(signIn.email);
+    await tab.getByLabel("Password").fill(signIn.password);
+    await tab.keyboard.press("Enter");
+    await tab.getByText("panda").waitFor();
+    await assertAccessible(tab);
+    await tab.getByRole("button", { name: "Connect accounts" }).click();
+    await tab.getByRole("link", { name: "Continue" }).last().click();
+
+    await tab.waitForURL(`${site.url}/exercises/vector-clock`);
+    assert.deepEqual(errors, []);
+  } finally {
+    await close();
+  }
+});
+
 Deno.test.afterAll(async () => {
   await site.stop();
   await platform.stop();

@@ -405,12 +405,19 @@ Deno.test("the audit log names nobody who has deleted their data", () =>
       await course.send(`people/${entryId}`, { action: "merge", other });
     }
     await course.send(`people/${spare}`, { action: "remove" });
+    const token = { learner_id: id, hash: "1", name: "Mira's laptop", created_at: on(10) };
+    await course.site.db.insertInto("tokens").values(token).execute();
+    const revocation = { deed: "tokens", [`chosen:${token.name}`]: "on", reason: "Lost" };
+    await course.send(`/teach/people/${id}`, revocation);
     await course.read("/teach/audit?person=Mira&format=csv");
     assert.match(await course.read("/teach/audit?action=roster.change"), /Mira H\./);
 
     await course.send("/progress/delete", { words: "delete everything" }, cookie);
 
     const csv = await course.read("/teach/audit?format=csv");
-    assert.match(csv, /roster\.remove.*account\.merge.*roster\.merge.*roster\.change/s);
+    assert.match(
+      csv,
+      /token\.revoke.*roster\.remove.*account\.merge.*roster\.merge.*roster\.change/s,
+    );
     assert.doesNotMatch(csv + await course.read("/teach/audit"), /mira/i);
   }));
