@@ -27,6 +27,10 @@ export const PROBES: readonly Probe[] = [
       7,
       ({ n1, n2 }) => n2.merge(n1.update(up(9))).merge(n1.update(down(2))),
     ],
+    "a decrement follows a decrement": [
+      4,
+      ({ n1, n2 }) => n2.merge(n1.update(up(9), down(2))).merge(n1.update(down(3))),
+    ],
     "an increment follows a decrement": [
       12,
       ({ n1, n2 }) => n2.merge(n1.update(up(9), down(2))).merge(n1.update(up(5))),

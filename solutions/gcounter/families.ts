@@ -4,11 +4,11 @@ import type { Families } from "@/lib/families.ts";
 export default {
   merge_adds: {
     does: "adds the counts when it merges, instead of taking the larger one",
-    mutants: ["merge_adds", "merge_adds_larger"],
+    mutants: ["merge_adds", "merge_adds_larger", "merge_adds_others"],
   },
   merge_overwrites: {
-    does: "overwrites its counts when it merges, even with older ones",
-    mutants: ["merge_takes_theirs", "merge_replaces_all"],
+    does: "overwrites counts when it merges, even with older ones",
+    mutants: ["merge_takes_theirs", "merge_replaces_all", "merge_takes_others"],
   },
   merge_takes_smaller: {
     does: "keeps the smaller count when it merges",

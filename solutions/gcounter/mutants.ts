@@ -310,6 +310,14 @@ export class GCounter {`,
       if (count > known) this.counts[node] = known + count;`,
     ]],
   },
+  merge_adds_others: {
+    fails: "merge-idempotent",
+    why: "Merging adds the counts of other replicas, and skips the own one.",
+    edits: [[
+      "this.counts[node] = Math.max(this.counts[node] ?? 0, count);",
+      "if (node !== this.id) this.counts[node] = (this.counts[node] ?? 0) + count;",
+    ]],
+  },
   merge_adopts_argument: {
     fails: "arguments-untouched",
     why:
@@ -344,6 +352,14 @@ export class GCounter {`,
       this.counts[node] = Math.max(this.counts[node] ?? 0, count);
     }`,
       "    this.counts = { ...state };",
+    ]],
+  },
+  merge_takes_others: {
+    fails: "merge-commutative",
+    why: "Merging takes the other replicas' counts that arrived last, and skips the own one.",
+    edits: [[
+      "this.counts[node] = Math.max(this.counts[node] ?? 0, count);",
+      "if (node !== this.id) this.counts[node] = count;",
     ]],
   },
   merge_takes_smaller: {

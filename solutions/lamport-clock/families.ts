@@ -19,6 +19,7 @@ export default {
       "receipt_only_passes_the_sender",
       "receive_ticks_only_when_behind",
       "receive_at_equal_time_stays",
+      "receive_moves_only_forward",
     ],
   },
   receive_overwrites: {

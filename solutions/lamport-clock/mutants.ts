@@ -530,6 +530,16 @@ export class LamportClock {`,
       "    return { time: Math.max(this.time, stamp.time) + 1, node: this.node };",
     ]],
   },
+  receive_moves_only_forward: {
+    fails: "clock-condition",
+    why: "A receipt moves the clock only if the message has a larger time.",
+    edits: [[
+      `    this.time = Math.max(this.time, stamp.time);
+    return this.tick();`,
+      `    if (stamp.time > this.time) this.time = stamp.time + 1;
+    return { time: this.time, node: this.node };`,
+    ]],
+  },
   receive_takes_smaller: {
     fails: "clock-condition",
     why: "Receiving takes the smaller of the two times.",

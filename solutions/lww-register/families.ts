@@ -46,7 +46,7 @@ export default {
   },
   earlier_wins: {
     does: "keeps the earlier write when it merges",
-    mutants: ["first_writer_wins"],
+    mutants: ["first_writer_wins", "merge_compares_backwards"],
   },
   compares_values: {
     does: "compares the values instead of the timestamps when it merges",
@@ -54,7 +54,7 @@ export default {
   },
   keeps_old_timestamp: {
     does: "takes the winning value when it merges, but not its timestamp",
-    mutants: ["merge_keeps_old_time"],
+    mutants: ["merge_keeps_old_time", "merge_takes_value_only"],
   },
   compares_as_text: {
     does: 'compares timestamps as text, where "9" is larger than "10"',

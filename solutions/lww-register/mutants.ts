@@ -311,6 +311,14 @@ const MAX_SKEW_MS = 365 * 24 * 3_600_000;`,
     this.written = { ...this.written, time: this.written.time + 1 };`,
     ]],
   },
+  merge_compares_backwards: {
+    fails: "later-wins",
+    why: "Merging takes a write only if it is earlier, so a new replica never takes any.",
+    edits: [[
+      "if (state.time > time || (state.time === time && state.writer > writer)) this.written = state;",
+      "if (state.time < time || (state.time === time && state.writer < writer)) this.written = state;",
+    ]],
+  },
   merge_keeps_old_time: {
     fails: "later-wins",
     why: "Merging takes the winning value and its writer, but not its time.",
@@ -339,6 +347,16 @@ const MAX_SKEW_MS = 365 * 24 * 3_600_000;`,
       `    const { time, writer } = this.written;
     if (state.time > time || (state.time === time && state.writer > writer)) this.written = state;`,
       "    this.written = state;",
+    ]],
+  },
+  merge_takes_value_only: {
+    fails: "later-wins",
+    why: "Merging takes the winning value, but neither its time nor its writer.",
+    edits: [[
+      "    if (state.time > time || (state.time === time && state.writer > writer)) this.written = state;",
+      `    if (state.time > time || (state.time === time && state.writer > writer)) {
+      this.written = { value: state.value, time, writer };
+    }`,
     ]],
   },
   merger_signs: {
@@ -586,7 +604,7 @@ export class LWWRegister {`,
     ]],
   },
   state_has_own_name: {
-    fails: "converges",
+    fails: "merge-commutative",
     why:
       "The state names this replica as the writer, so a write that is passed on changes its rank in ties.",
     edits: [["return this.written;", "return { ...this.written, writer: this.id };"]],

@@ -69,8 +69,8 @@ export default {
     mutants: ["larger_quantity", "last_quantity", "one_for_each_add"],
   },
   lists_removed: {
-    does: "still lists removed items in its contents",
-    mutants: ["lists_what_is_gone", "shows_what_is_gone", "contents_ignore_tombstones"],
+    does: "lists a removed item with the quantity 0, instead of leaving it out",
+    mutants: ["lists_what_is_gone", "shows_what_is_gone"],
   },
   confuses_names: {
     does: 'treats 1 and "1" as the same item',

@@ -91,16 +91,6 @@ export default {
     for (const [tag, added] of state.added) this.added.set(tag, added);`,
     ]],
   },
-  contents_ignore_tombstones: {
-    fails: "holds-alone",
-    why: "The contents include the adds that were removed.",
-    edits: [[
-      `    for (const [tag, { sku, quantity }] of this.added) {
-      if (!this.removed.has(tag)) contents.set(sku, (contents.get(sku) ?? 0) + quantity);`,
-      `    for (const { sku, quantity } of this.added.values()) {
-      contents.set(sku, (contents.get(sku) ?? 0) + quantity);`,
-    ]],
-  },
   context_forgets_removes: {
     fails: "removes-what-was-seen",
     why:

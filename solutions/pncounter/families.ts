@@ -19,8 +19,8 @@ export default {
     mutants: ["merge_adds", "merge_adds_decrements"],
   },
   merge_overwrites: {
-    does: "overwrites its counts when it merges, even with older ones",
-    mutants: ["merge_takes_theirs"],
+    does: "overwrites counts when it merges, even with older ones",
+    mutants: ["merge_takes_theirs", "merge_takes_their_decrements"],
   },
   merge_swaps: {
     does: "swaps increments and decrements when it merges",
@@ -58,9 +58,9 @@ export default {
     does: "computes its value from its own updates only",
     mutants: ["value_is_own_count", "value_is_remembered"],
   },
-  decrement_replaces: {
-    does: "remembers only its last decrement, instead of adding them up",
-    mutants: ["decrement_replaces_count"],
+  update_replaces: {
+    does: "sets a count to the amount, instead of adding the amount",
+    mutants: ["decrement_replaces_count", "updates_replace_count"],
   },
   accepts_invalid: {
     does: "accepts an invalid amount instead of rejecting it",

@@ -239,6 +239,11 @@ export default {
     }`,
     ]],
   },
+  merge_takes_their_decrements: {
+    fails: "counts-all",
+    why: "Merging takes the decrements that arrived last, so an old state undoes later ones.",
+    edits: [["keepLarger(this.down, state.down);", "Object.assign(this.down, state.down);"]],
+  },
   merge_takes_theirs: {
     fails: "counts-all",
     why: "Merging takes the counts that arrived last, so an old state undoes later updates.",
@@ -684,6 +689,11 @@ function keepLarger(mine: Counts, theirs: Counts): void {
         "if (node in mine) mine[node] = Math.max(mine[node], count);",
       ],
     ],
+  },
+  updates_replace_count: {
+    fails: "counts-alone",
+    why: "An update replaces the replica's count with the amount.",
+    edits: [["counts[id] = (counts[id] ?? 0) + amount;", "counts[id] = amount;"]],
   },
   value_adds_decrements: {
     fails: "counts-alone",

@@ -2,17 +2,15 @@
 import type { Families } from "@/lib/families.ts";
 
 export default {
-  increment_mutates: {
-    does: "changes the given clock when it increments, instead of returning a new one",
-    mutants: ["increment_changes_argument", "one_clock_for_all"],
-  },
-  merge_mutates: {
-    does: "changes a given clock when it merges, instead of returning a new one",
-    mutants: ["merge_changes_first"],
-  },
-  compare_mutates: {
-    does: "changes a clock when it compares",
-    mutants: ["compare_changes_clock"],
+  changes_argument: {
+    does: "changes a clock that it is given, instead of working on a copy",
+    mutants: [
+      "increment_changes_argument",
+      "one_clock_for_all",
+      "merge_changes_first",
+      "compare_changes_clock",
+      "changes_clocks_in_place",
+    ],
   },
   first_event_lost: {
     does: "counts a replica's first event as 0 instead of 1",
@@ -76,6 +74,10 @@ export default {
   too_strict: {
     does: "puts a clock before another only if every count is strictly smaller",
     mutants: ["strictly_less_everywhere", "equal_counts_conflict"],
+  },
+  equal_count_differs: {
+    does: "treats an equal count as larger or smaller when it compares",
+    mutants: ["equal_count_is_ahead", "equal_count_is_behind"],
   },
   one_count_decides: {
     does: "orders two clocks as soon as one count fits, instead of checking all of them",

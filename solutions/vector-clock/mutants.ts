@@ -10,6 +10,20 @@ export default {
       `if (isAhead && isBehind) return "CONCURRENT" as Order;`,
     ]],
   },
+  changes_clocks_in_place: {
+    fails: "arguments-untouched",
+    why: "Incrementing and merging both change the given clock instead of a copy.",
+    edits: [
+      [
+        "return { ...clock, [node]: (clock[node] ?? 0) + 1 };",
+        "return Object.assign(clock, { [node]: (clock[node] ?? 0) + 1 });",
+      ],
+      [
+        "const merged: Record<NodeId, number> = { ...one };",
+        "const merged: Record<NodeId, number> = one;",
+      ],
+    ],
+  },
   compare_as_text: {
     fails: "happens-before",
     why: "Counts are compared as text, where 10 is smaller than 9.",
@@ -111,6 +125,16 @@ function byRank([oneNode, oneCount]: Row, [otherNode, otherCount]: Row): number 
     fails: "runs-on",
     why: "The counts have 16 bits.",
     edits: [["(clock[node] ?? 0) + 1 }", "((clock[node] ?? 0) + 1) & 0xffff }"]],
+  },
+  equal_count_is_ahead: {
+    fails: "irreflexive",
+    why: "An equal count counts as larger, since it uses >= where it needs >.",
+    edits: [["if (difference > 0) isAhead = true;", "if (difference >= 0) isAhead = true;"]],
+  },
+  equal_count_is_behind: {
+    fails: "irreflexive",
+    why: "An equal count counts as smaller, since it uses <= where it needs <.",
+    edits: [["if (difference < 0) isBehind = true;", "if (difference <= 0) isBehind = true;"]],
   },
   equal_counts_conflict: {
     fails: "irreflexive",
