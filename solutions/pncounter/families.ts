@@ -56,7 +56,7 @@ export default {
   },
   value_is_own_count: {
     does: "computes its value from its own updates only",
-    mutants: ["value_is_own_count", "value_is_remembered"],
+    mutants: ["value_is_own_count"],
   },
   update_replaces: {
     does: "sets a count to the amount, instead of adding the amount",

@@ -104,3 +104,22 @@ Deno.test("a program that throws in a probe gets no name", async () => {
 
   assert.equal(await nameEdited("gcounter/python/solution.py", edit), undefined);
 });
+
+for (
+  const [slug, ...methods] of [
+    ["gcounter", "increment", "merge"],
+    ["pncounter", "increment", "decrement", "merge"],
+    ["lww-register", "set", "delete", "merge"],
+    ["orset-cart", "add", "remove", "merge"],
+  ]
+) {
+  Deno.test(`${slug}: a method that does nothing yet gets no name`, async () => {
+    const solution = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
+    for (const method of methods) {
+      const source = solution.replace(new RegExp(`^  ${method}\\(.*\\{$`, "m"), "$& return;");
+
+      assert.notEqual(source, solution);
+      assert.equal(await nameMistake({ slug, source }), undefined, method);
+    }
+  });
+}
