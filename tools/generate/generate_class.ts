@@ -13,7 +13,6 @@ import { drawAttempts, drawEfforts, type DrawnAttempt } from "./draw_attempts.ts
 import { type DrawnPerson, drawPeople } from "./draw_people.ts";
 import { type PlannedExercise, planTerm, TIME_ZONE } from "./plan_term.ts";
 import { type ExercisePrograms, type GradedMutant, preparePrograms } from "./programs.ts";
-import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 
 export type { GradedMutant };
 
@@ -201,8 +200,6 @@ async function insertRoster(
 }
 
 async function insertWork(db: Database, work: readonly MemberAttempt[]): Promise<void> {
-  const programs = new Set(work.map(({ program }) => program));
-  const passedChecks = new Map([...programs].map((each) => [each, listPassedChecks(each.json)]));
   const rows = work.map(({ learnerId, createdMs, program }, index) => {
     const { source, verdict, json, failures } = program;
     const id = createdMs.toString(36).padStart(9, "0") +
@@ -214,7 +211,7 @@ async function insertWork(db: Database, work: readonly MemberAttempt[]): Promise
     return {
       submission: {
         ...{ id, ...shared, language, source, state: "done", turn: 0, deaths: 0 },
-        passed_checks: passedChecks.get(program),
+        passed_checks: program.passedChecks,
       },
       verdict: {
         submission_id: id,

@@ -1,4 +1,5 @@
 import type { LanguageName } from "@/languages/languages.ts";
+import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import { listFailedChecks } from "@/server/submissions/grader/list_failed_checks.ts";
 import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
@@ -14,7 +15,8 @@ export interface GradedMutant {
 export interface ClassProgram extends GradedMutant {
   readonly json: string;
   readonly failures: readonly NewFailure[];
-  /** A small stand-in for a real program, which fails the same checks. */
+  readonly passedChecks: ReturnType<typeof listPassedChecks>;
+  /** A small stand-in for a real program, which fails and passes the same checks. */
   readonly placeholder?: ClassProgram;
 }
 
@@ -51,12 +53,15 @@ export async function preparePrograms({ root, slug, language, examples }: {
 
 function prepareExample({ source, verdict }: GradedMutant): ClassProgram {
   const failedChecks = verdict.checks.filter((check) => check.verdict === "failed");
+  const json = JSON.stringify(verdict);
+  const passedChecks = listPassedChecks(json);
   return {
     source,
     verdict,
-    json: JSON.stringify(verdict),
+    json,
+    passedChecks,
     failures: listFailedChecks(verdict),
-    placeholder: createPlaceholder(verdict.slug, verdict.score, failedChecks),
+    placeholder: { ...createPlaceholder(verdict.slug, verdict.score, failedChecks), passedChecks },
   };
 }
 
@@ -83,11 +88,13 @@ function createPlaceholder(
     seeds: [],
     stats: { schedules: 0, events: 0, states: 0, milliseconds: 0 },
   };
+  const json = JSON.stringify(verdict);
   return {
     source: `// ${slug}: drawn at random, not a program that could pass.\n` +
       `export const score = ${score};\n`,
     verdict,
-    json: JSON.stringify(verdict),
+    json,
+    passedChecks: listPassedChecks(json),
     failures: failedChecks.map(({ name }) => ({ check: name })),
   };
 }
