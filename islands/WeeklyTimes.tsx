@@ -19,7 +19,7 @@ export default function WeeklyTimes({ formId }: { formId: string }) {
   };
   if (!isReady) return null;
   return (
-    <details class="mt-6 max-w-3xl rounded-xl border border-line bg-panel px-5 py-3">
+    <details class="rounded-xl border border-line bg-panel px-5 py-3">
       <summary class="font-medium text-accent">Weekly due times</summary>
       <form
         onSubmit={fill}

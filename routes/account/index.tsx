@@ -355,6 +355,7 @@ function NameAndClassForms({ learner, cohorts, code, authError }: PageData) {
             autocomplete="off"
             spellcheck={false}
             value={code}
+            autofocus={code !== ""}
             error={errorOfField(authError, "code")}
           />
         </div>

@@ -88,8 +88,10 @@ export default define.page<typeof handler>(({ data }) => {
     : `?from=${encodeURIComponent(createJoinPath(joinCode))}`;
   return (
     <AccountPage
-      title="Create account"
-      introduction="Your work so far is kept, and available in every browser."
+      title={joinCode === "" ? "Create account" : "Join your class"}
+      introduction={joinCode === ""
+        ? "Your work so far is kept, and available in every browser."
+        : "Create an account to see what is assigned. Your work so far is kept."}
     >
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (

@@ -36,6 +36,7 @@ export const handler = define.handlers({
         listCheckoffs(db, { learner_id: learner.id }),
       ])
       : [[], [], [], []];
+    const cohortNames = learner ? await listCohortNames(db, learner.id, allRules) : [];
     const stops = await listLearnerStops(ctx.state);
     const entriesOnPath = stops.flatMap((stop) =>
       entries.filter(({ slug }) => stop.id === `exercise/${slug}`).map((entry) => ({
@@ -65,9 +66,9 @@ export const handler = define.handlers({
         news: unread.filter(({ slug }) => slug === exercise.slug)
           .map(({ id, kind, text }) => ({ id, kind, text })),
         assignments: assignments.toSorted(compareAssignments),
+        namesCohort: cohortNames.length > 1,
       };
     }));
-    const cohortNames = learner ? await listCohortNames(db, learner.id, allRules) : [];
     const reminders = cohortNames.length > 0 ? await readReminders(db, learner!) : undefined;
     return page({ exercises, cohortNames, reminders, next: planNextStop(stops) });
   },
@@ -84,6 +85,8 @@ type ListedExercise = ExerciseEntry & {
   readonly news: readonly Pick<NotificationTable, "id" | "kind" | "text">[];
   /** One for each of the learner's cohorts that uses the exercise, the most urgent first. */
   readonly assignments: readonly Assignment[];
+  /** True if the learner is in several cohorts. */
+  readonly namesCohort: boolean;
 };
 
 export default define.page<typeof handler>(
@@ -273,7 +276,7 @@ function Exercise({ exercise, id }: { exercise: ListedExercise; id?: string }) {
             }`}
           >
             {otherNews.length < news.length && <NewMark />}
-            {assignments.length > 1 ? `${text}, ${cohortName}` : text}
+            {exercise.namesCohort ? `${cohortName}: ${text}` : text}
           </p>
         ))}
       </a>

@@ -38,7 +38,7 @@ export function describeAssignment(rule: CohortRule, { isPassed, mark, nowMs }: 
   const dueText = `Due ${format(dueAt)}`;
   if (!isLate(nowMs, dueAt)) return create("due", dueText);
   const urgency = lateRule === "refuse" ? "closed" : "overdue";
-  return create(urgency, `${dueText}: ${urgency}`);
+  return create(urgency, `${dueText}, ${urgency}`);
 }
 
 /** Sorts assignments by urgency, and then by due time. */

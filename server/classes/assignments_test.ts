@@ -22,10 +22,10 @@ Deno.test("assignments begin with what the learner can and should do next", () =
     "Come back for another checkoff",
     "Due 18 Mar 2027, 12:00 (UTC)",
     "Due 20 Mar 2027, 12:00 (UTC)",
-    "Due 11 Mar 2027, 12:00 (UTC): overdue",
+    "Due 11 Mar 2027, 12:00 (UTC), overdue",
     "",
     "Opens 16 Mar 2027, 12:00 (UTC). Due 17 Mar 2027, 12:00 (UTC)",
-    "Due 10 Mar 2027, 12:00 (UTC): closed",
+    "Due 10 Mar 2027, 12:00 (UTC), closed",
     "",
   ]);
 });

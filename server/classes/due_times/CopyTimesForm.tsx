@@ -46,7 +46,7 @@ export function CopyTimesForm({ cohort, others }: {
   others: readonly StoredCohort[];
 }) {
   return (
-    <details class="mt-3 max-w-3xl rounded-xl border border-line bg-panel px-5 py-3">
+    <details class="rounded-xl border border-line bg-panel px-5 py-3">
       <summary class="font-medium text-accent">
         Copy times from another class, or move them
       </summary>

@@ -62,7 +62,8 @@ export function ExerciseFields(props: ExerciseListProps & { readonly formId: str
     { slug, minutes, isInCore, isTicked: !times.isRemoved }
   ));
   return (
-    <div class="[&:not(:has(#opening-times:checked))_.opening-time]:hidden">
+    // The margin keeps a field with the focus clear of the button that sticks to the window's edge.
+    <div class="[&:not(:has(#opening-times:checked))_.opening-time]:hidden [&_*]:scroll-mb-24">
       <ExercisePresets formId={props.formId} exercises={presetExercises} />
       <label class="touch mt-2 inline-flex items-center gap-2 text-sm text-muted">
         <input

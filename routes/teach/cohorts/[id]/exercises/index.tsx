@@ -102,9 +102,11 @@ export default define.page<typeof handler>(({ data, state }) => {
       {mayChange
         ? (
           <>
-            <WeeklyTimes formId={FORM_ID} />
-            <CopyTimesForm cohort={cohort} others={cohorts} />
-            <form method="post" id={FORM_ID} class="mt-8">
+            <div class="mt-4 grid items-start gap-3 lg:grid-cols-2">
+              <WeeklyTimes formId={FORM_ID} />
+              <CopyTimesForm cohort={cohort} others={cohorts} />
+            </div>
+            <form method="post" id={FORM_ID} class="mt-6">
               <SeenField values={data.seen} />
               {lowered !== undefined && (
                 <ConfirmLoweredScores
