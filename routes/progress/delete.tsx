@@ -157,11 +157,11 @@ function DataDeleted(
       <p class="mt-4 max-w-[55ch] font-serif text-xl leading-relaxed">
         Your data has been deleted from this server.
       </p>
-      <div class="prose">
+      <ForgetBrowser learnerId={pageOwnerId} />
+      <div class="prose mt-10">
         <h2>What stays</h2>
         <DeletionRemains {...remains} />
       </div>
-      <ForgetBrowser learnerId={pageOwnerId} />
       <div class="mt-8">
         <ButtonLink href="/">Home</ButtonLink>
       </div>

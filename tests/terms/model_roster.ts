@@ -222,7 +222,7 @@ export function areTwoPeople(cohort: Cohort, accounts: readonly Account[]): bool
   return one.name !== other.name && isOtherPerson(one, other);
 }
 
-/** A learner makes one account of two. The platform's stays, and so does its entry if it has an address. */
+/** A learner makes one account of two. The platform's stays, and its entry if that has an address. */
 export function connectAccounts(cohorts: readonly Cohort[], pair: readonly [Account, Account]) {
   const [kept, dissolved] = pair;
   kept.signInEmail = dissolved.signInEmail;
