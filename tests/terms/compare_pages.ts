@@ -159,7 +159,9 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
     const { score, isByHand } = standingOf(cohort, findPerson(cohort, account), slug);
     return isByHand ? [`${cohort.name}: set by hand to failed, ${score} of`] : [];
   });
-  const notes = toText(html.match(/<ul class="[^"]*border-l-4.*?<\/ul>/s)?.[0] ?? "");
+  const notes = toText(
+    html.match(/<div role="note" class="[^"]*border-l-4.*?<\/div>/gs)?.join("") ?? "",
+  );
   const found = notes.match(
     /ue \d+ \w+ \d+, \d+:\d+|counts \d+ of|Reason \d+!|\w: set by hand.*? of/g,
   );
