@@ -1,4 +1,4 @@
-import type { ComponentType } from "preact";
+import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { CheckHint } from "@/components/CheckHint.tsx";
 import { Chevron } from "@/components/Chevron.tsx";
@@ -33,6 +33,8 @@ export interface CheckRunsProps {
    * code.
    */
   readonly checkHints: Readonly<Record<string, string>>;
+  /** Shown with the hint of the first failed check, since the pane scrolls to that check. */
+  readonly mistakeHint?: ComponentChildren;
 }
 
 /** All checks of a result. An open one shows its run; passed checks are collapsed. */
@@ -107,6 +109,7 @@ function OpenableCheck(
           class="min-w-0 leading-snug"
         />
       )}
+      {isFirst && props.mistakeHint}
       <JumpButton place={counterexample?.position ?? check.position} jump={jump} />
     </div>
   );

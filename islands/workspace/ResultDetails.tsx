@@ -46,13 +46,6 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
       <p class="pb-3 pl-[3.125rem] empty:hidden">
         <JumpButton place={findErrorPosition(status)} jump={jump} />
       </p>
-      {graded?.submission.verdict?.verdict === "failed" && (
-        <MistakeHint
-          key={`hint ${graded.submission.id}`}
-          submissionId={graded.submission.id}
-          class="pb-2 pl-[3.125rem] pr-4"
-        />
-      )}
       <ProgramOutput {...findOutput(status)} class="program-output px-4 pb-2" />
       {hasPassed && !graded?.isEarlier && (
         <Demos
@@ -75,6 +68,9 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
           startsClosed={graded?.isEarlier ?? false}
           readProgram={read}
           checkHints={checkHints}
+          mistakeHint={graded?.submission.verdict?.verdict === "failed" && (
+            <MistakeHint submissionId={graded.submission.id} class="min-w-0 leading-snug" />
+          )}
           jump={jump}
           markLines={markLines}
         />

@@ -81,7 +81,7 @@ function Learners({ cohortPath, mistake }: { cohortPath: string; mistake: ClassM
       <a
         key={id}
         href={`${cohortPath}/learners/${encodeURIComponent(id)}?exercise=${slug}`}
-        class="hover:text-accent hover:underline"
+        class="inline-block max-w-full hover:text-accent hover:underline"
       >
         {name}
       </a>,
@@ -106,7 +106,7 @@ function Learners({ cohortPath, mistake }: { cohortPath: string; mistake: ClassM
     <>
       {linkNames(openNames)}
       <details>
-        <summary class="w-fit cursor-pointer py-0.5 hover:text-accent">{more}</summary>
+        <summary class="w-fit py-0.5 font-medium text-accent hover:underline">{more}</summary>
         {linkNames(learners.slice(OPEN_NAMES_MAX))}
       </details>
     </>

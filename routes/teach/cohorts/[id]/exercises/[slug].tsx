@@ -1,7 +1,6 @@
 import { HttpError, page } from "fresh";
 import type { ComponentChildren } from "preact";
 import { BarTable } from "@/components/BarTable.tsx";
-import { Chevron } from "@/components/Chevron.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { FailureTable } from "@/components/FailureTable.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -89,10 +88,9 @@ function Charts({ standings, failures }: {
   failures: readonly DailyFailures[];
 }) {
   return (
-    <details class="group mt-12">
-      <summary class="flex w-fit items-center gap-2 font-medium text-accent">
+    <details class="mt-12">
+      <summary class="w-fit font-medium text-accent hover:underline">
         Charts of attempts, time and failures
-        <Chevron />
       </summary>
       <div class="mt-8 grid gap-x-16 gap-y-14 lg:grid-cols-2">
         <Section title="Attempts to pass">
