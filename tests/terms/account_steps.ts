@@ -91,6 +91,7 @@ const deleteAndReturn: Step = async (term, choose) => {
       term.cohorts.some(({ grades }) => grades.some((each) => each.account === account)),
   );
   await deleteData(term, student);
+  await term.settle();
   await visit();
 };
 
