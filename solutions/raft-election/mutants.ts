@@ -53,6 +53,15 @@ export default {
       `this.context.setTimer("election", ELECTION_MS + (this.term * 50) % ELECTION_MS);`,
     ]],
   },
+  candidacy_not_saved: {
+    fails: "term-monotone",
+    why: "A candidate saves neither its new term nor its vote for itself.",
+    edits: [[
+      `    this.voters = [this.context.id];
+    this.save();`,
+      "    this.voters = [this.context.id];",
+    ]],
+  },
   candidate_backs_off_too_far: {
     fails: "stands-in-silence",
     why: "A candidate waits longer after every few lost elections, soon far more than 900 ms.",
@@ -316,6 +325,15 @@ const UNANSWERED_MAX = 2;`,
       ],
     ],
   },
+  granted_vote_not_recorded: {
+    fails: "one-vote-per-term",
+    why: "A node does not set votedFor when it grants a vote.",
+    edits: [[
+      `      this.votedFor = from;
+`,
+      "",
+    ]],
+  },
   grants_to_higher_without_log: {
     fails: "up-to-date",
     why: "A candidate with a higher term gets the vote immediately, whatever its log.",
@@ -338,6 +356,14 @@ const UNANSWERED_MAX = 2;`,
     edits: [[
       "if (this.voters.length * 2 <= nodeCount) return;",
       "if (this.voters.length < nodeCount / 2) return;",
+    ]],
+  },
+  half_rounded_down: {
+    fails: "leader-authority",
+    why: "A candidate needs half of the votes, rounded down, so one vote of three is enough.",
+    edits: [[
+      "this.voters.length * 2 <= nodeCount",
+      "this.voters.length < Math.floor(nodeCount / 2)",
     ]],
   },
   heartbeat_frees_vote: {
@@ -415,6 +441,15 @@ const UNANSWERED_MAX = 2;`,
       ],
     ],
   },
+  higher_term_not_saved: {
+    fails: "term-monotone",
+    why: "A node does not save a higher term that it learns from a message.",
+    edits: [[
+      `    this.votedFor = null;
+    this.save();`,
+      "    this.votedFor = null;",
+    ]],
+  },
   higher_term_saved_with_vote_only: {
     fails: "term-monotone",
     why:
@@ -450,6 +485,11 @@ const UNANSWERED_MAX = 2;`,
     why: "The field lastLogIndex counts from 0 instead of 1.",
     edits: [["lastLogIndex: this.log.length,", "lastLogIndex: this.log.length - 1,"]],
   },
+  last_index_one_too_high: {
+    fails: "tells-own-log",
+    why: "The field lastLogIndex is one more than the index of the last entry.",
+    edits: [["lastLogIndex: this.log.length,", "lastLogIndex: this.log.length + 1,"]],
+  },
   late_vote_joins_the_poll: {
     fails: "leader-authority",
     why: "A late vote is counted together with poll answers, so a node leads without a majority.",
@@ -458,6 +498,38 @@ const UNANSWERED_MAX = 2;`,
       `        if (isCurrent && message.voteGranted && this.role === "candidate") this.addVote(from);`,
       `        if (this.role === "follower" || this.role === "leader") return;
         if (isCurrent && message.voteGranted) this.addVote(from);`,
+    ]],
+  },
+  leader_times_out: {
+    fails: "waits-for-leader",
+    why:
+      "A new leader does not stop its election timer. When it fires, the leader becomes a candidate again.",
+    edits: [
+      [
+        `    this.context.clearTimer("election");
+`,
+        "",
+      ],
+      ["else this.sendHeartbeats();", `else if (this.role === "leader") this.sendHeartbeats();`],
+    ],
+  },
+  older_log_wins: {
+    fails: "up-to-date",
+    why: "The comparison of the last terms is the wrong way around.",
+    edits: [["request.lastLogTerm > lastLogTerm", "request.lastLogTerm < lastLogTerm"]],
+  },
+  shorter_log_wins: {
+    fails: "up-to-date",
+    why: "The comparison of the logs' lengths is the wrong way around.",
+    edits: [["request.lastLogIndex >= this.log.length", "request.lastLogIndex <= this.log.length"]],
+  },
+  term_never_increases: {
+    fails: "stands-in-silence",
+    why: "A candidate does not increase its term.",
+    edits: [[
+      `    this.term++;
+`,
+      "",
     ]],
   },
   vote_counted_in_straw_poll: {

@@ -175,6 +175,11 @@ export default {
       this.lastApplied = this.commitIndex;`,
     ]],
   },
+  applies_one_behind: {
+    fails: "commits-what-it-knows",
+    why: "An off-by-one error: a node applies an entry only when the next one is committed.",
+    edits: [["this.lastApplied < this.commitIndex", "this.lastApplied < this.commitIndex - 1"]],
+  },
   applies_uncommitted: {
     fails: "commit-by-majority",
     why: "A follower applies entries as soon as it has them, before they are committed.",
@@ -476,6 +481,12 @@ export default {
     why: "A candidate counts a duplicated vote twice.",
     edits: [["if (!this.votes.includes(from)) this.votes.push(from);", "this.votes.push(from);"]],
   },
+  counts_old_votes: {
+    fails: "leader-authority",
+    why:
+      "A candidate does not check the term of a vote, so it also counts votes from earlier elections.",
+    edits: [["message.term !== this.term || !message.voteGranted", "!message.voteGranted"]],
+  },
   counts_on_sending: {
     fails: "commit-by-majority",
     why: "The leader assumes that followers have all entries that it has sent.",
@@ -681,6 +692,21 @@ export default {
     why: "A leader commits an entry that exactly half of the nodes have.",
     edits: [["matches.length >> 1", "(matches.length - 1) >> 1"]],
   },
+  half_is_a_majority: {
+    fails: "leader-authority",
+    why: "Half of the votes count as a majority.",
+    edits: [["this.votes.length * 2 <=", "this.votes.length * 2 <"]],
+  },
+  heartbeat_resets_nothing: {
+    fails: "waits-for-leader",
+    why: "A message from the leader does not reset the election timer.",
+    edits: [[
+      `      this.becomeFollower();
+      success =`,
+      `      this.role = "follower";
+      success =`,
+    ]],
+  },
   heartbeats_always_succeed: {
     fails: "consistency-check",
     why: "A follower answers heartbeats with success before it checks prevLogIndex.",
@@ -845,6 +871,15 @@ export default {
       "if (this.votes.length === 0) this.votes.push(this.context.id);",
     ]],
   },
+  keeps_the_conflicting_entry: {
+    fails: "cuts-conflicts",
+    why:
+      "An off-by-one error: a follower deletes the entries after a conflicting one, but not that one.",
+    edits: [[
+      "this.log.length = index - 1;",
+      "this.log.length = Math.min(this.log.length, index);",
+    ]],
+  },
   leader_applies_at_once: {
     fails: "commit-by-majority",
     why: "A leader applies a command before any other node has it.",
@@ -852,6 +887,26 @@ export default {
       "    this.log.push({ term: this.term, command });",
       `    this.log.push({ term: this.term, command });
     this.commit(this.log.length);`,
+    ]],
+  },
+  leader_of_its_next_term: {
+    fails: "leader-authority",
+    why: "A leader that learns of a higher term adopts it and keeps leading.",
+    edits: [[
+      `      this.becomeFollower();
+    }
+    switch`,
+      `    }
+    switch`,
+    ]],
+  },
+  leader_stands_again: {
+    fails: "waits-for-leader",
+    why: "A new leader does not stop its election timer, so it starts another election.",
+    edits: [[
+      `    this.context.clearTimer("election");
+`,
+      "",
     ]],
   },
   leads_on_after_stepping_down: {
@@ -959,6 +1014,11 @@ export default {
       this.sendAppend(from);`,
       "      void matchIndex;",
     ]],
+  },
+  never_sends_commit_index: {
+    fails: "catches-up",
+    why: "The leader always sends 0 as leaderCommit, so followers apply nothing.",
+    edits: [["leaderCommit: this.commitIndex", "leaderCommit: 0"]],
   },
   never_truncates: {
     fails: "cuts-conflicts",
@@ -1105,6 +1165,21 @@ export default {
       ],
     ],
   },
+  old_candidate_gets_vote: {
+    fails: "old-terms-refused",
+    why: "A node also votes for a candidate with an older term.",
+    edits: [["message.term === this.term && isFree", "isFree"]],
+  },
+  one_heartbeat: {
+    fails: "heartbeats-go-on",
+    why:
+      "The leader does not set its heartbeat timer, so it sends messages only when a command arrives.",
+    edits: [[
+      `    this.context.setTimer("heartbeat", HEARTBEAT_MS);
+`,
+      "",
+    ]],
+  },
   only_followers_answer: {
     fails: "answers-every-client",
     why: "Followers answer the leader's clients, and the leader does not.",
@@ -1130,6 +1205,17 @@ export default {
       this.log.push(entry);`,
       "      this.log[index - 1] = entry;",
     ]],
+  },
+  own_copy_does_not_count: {
+    fails: "majority-is-enough",
+    why: "The leader does not count its own copy of an entry, so it needs one follower too many.",
+    edits: [["    matches.push(this.log.length);", "    matches.push(0);"]],
+  },
+  own_vote_not_taken: {
+    fails: "one-vote-per-term",
+    why:
+      "A candidate counts its own vote without setting votedFor, so it can also vote for another node.",
+    edits: [["    this.votedFor = this.context.id;", "    this.votedFor = null;"]],
   },
   pre_vote_trusts_length_hint: {
     fails: "catches-up",
@@ -1185,6 +1271,19 @@ export default {
         this.append`,
     ]],
   },
+  refusals_count: {
+    fails: "leader-authority",
+    why: "A candidate counts every reply as a vote, since it does not check voteGranted.",
+    edits: [[" || !message.voteGranted", ""]],
+  },
+  refuses_at_end_of_log: {
+    fails: "consistency-check",
+    why: "An off-by-one error: a follower refuses entries that come right after its last one.",
+    edits: [[
+      "prevLogIndex <= this.log.length",
+      "(prevLogIndex === 0 || prevLogIndex < this.log.length)",
+    ]],
+  },
   remembers_32_clients: {
     fails: "answers-every-client",
     why: "A leader remembers only the last 32 waiting clients, and never answers the others.",
@@ -1230,6 +1329,11 @@ export default {
         "entries: this.log.slice(prevLogIndex, prevLogIndex + 1),",
       ],
     ],
+  },
+  same_timeout_for_all: {
+    fails: "fresh-timeouts",
+    why: "All nodes have the same election timeout, so nodes that collide once collide forever.",
+    edits: [[" + this.context.random() * ELECTION_MS", ""]],
   },
   sends_ahead_and_never_back: {
     fails: "catches-up",
@@ -1425,6 +1529,11 @@ export default {
       ],
     ],
   },
+  votes_for_everybody: {
+    fails: "one-vote-per-term",
+    why: "A node votes for every candidate of a term, since it does not check votedFor.",
+    edits: [["this.votedFor === null || this.votedFor === from", "true"]],
+  },
   votes_for_longer_logs_only: {
     fails: "catches-up",
     why:
@@ -1432,6 +1541,15 @@ export default {
     edits: [[
       "(message.lastLogTerm === lastTerm && message.lastLogIndex >= this.log.length);",
       "(message.lastLogTerm === lastTerm && message.lastLogIndex > this.log.length);",
+    ]],
+  },
+  votes_once_for_all: {
+    fails: "votes-when-asked",
+    why: "A node does not clear its vote when the term changes.",
+    edits: [[
+      `      this.votedFor = null;
+`,
+      "",
     ]],
   },
   waits_for_ever_after_leading: {

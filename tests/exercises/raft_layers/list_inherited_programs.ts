@@ -39,8 +39,10 @@ const INHERITANCES: readonly Inheritance[] = [
       ...FROM_ELECTION.harmless,
       "Nodes do not crash.": [
         "answers_then_saves",
+        "candidacy_not_saved",
         "forgets_term_in_crash",
         "forgets_vote_in_crash",
+        "higher_term_not_saved",
         "higher_term_saved_with_vote_only",
         "loads_term_only",
         "loses_vote_in_second_crash",
