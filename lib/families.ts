@@ -11,3 +11,9 @@ export interface Family {
 
 /** Default export of `solutions/<slug>/families.ts`: families by id. The site stores the ids. */
 export type Families = Readonly<Record<string, Family>>;
+
+/**
+ * The optional export `inherits` of the same file: names of mutants, by the slug of an earlier
+ * exercise. Their edits are applied to this exercise's solution, and they keep their families.
+ */
+export type InheritedMutants = Readonly<Record<string, readonly string[]>>;

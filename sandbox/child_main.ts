@@ -47,7 +47,7 @@ export async function serveOneJob(graders: Graders): Promise<void> {
     const loadGrader = graders[job.slug];
     if (loadGrader === undefined) throw new Error(`No grader for ${job.slug}`);
     const { suite } = await loadGrader();
-    if (job.signature !== undefined) signatureJob(suite, job, send);
+    if (job.wantsSignature) signatureJob(suite, job, send);
     else if (job.play !== undefined) replayJob(suite, job, send);
     else gradeJob(suite, job, send);
   } catch (error) {
@@ -137,8 +137,7 @@ function signatureJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
   const [createGuest, program] = openProgram(suite, job);
   const guest = createGuest(program);
   guest.instantiate();
-  const failures = computeSignature(suite, guest, { ...job.signature!, seed: job.seed });
-  send("signature", { failures });
+  send("signature", { failures: computeSignature(suite, guest, job.seed) });
 }
 
 /**

@@ -35,13 +35,8 @@ export interface ChildJob {
   readonly firstLookMs?: number;
   /** If set, the child process replays a schedule and returns no verdict. */
   readonly play?: ReplayRequest;
-  /** If set, the child process lists the failures in the suite's scripts and returns no verdict. */
-  readonly signature?: SignatureRequest;
-}
-
-export interface SignatureRequest {
-  /** Number of walks of each random plan that count as scripts. */
-  readonly walkCount: number;
+  /** If true, the child process lists the failures in the suite's scripts and returns no verdict. */
+  readonly wantsSignature?: boolean;
 }
 
 /** A check that a program fails in a script. All of these together are its signature. */

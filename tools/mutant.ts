@@ -91,7 +91,7 @@ async function runMutantCommand(
     if (name !== undefined || isSaving || isBreaking) {
       throw new UsageError("--signatures is for all mutants: give only the exercise with it");
     }
-    return console.log(await writeSignatures(folders));
+    return console.log(await writeSignatures(slug));
   }
   if (name !== undefined && !/^(?:variants\/)?[a-z0-9_]+$/.test(name)) {
     throw new UsageError(`The name is "${name}": choose one like merge_takes_theirs`);

@@ -26,7 +26,7 @@ const SLUGS = [
 async function listWrongAnswers(program: Program): Promise<ScriptFailure[]> {
   const { suite } = await import(`@/graders/${program.slug}/grader.ts`) as { suite: Suite };
   assert.ok(suite.probes, `${program.slug} has no probes`);
-  return computeSignature(suite, await loadProgram(suite, program), { seed: 1, walkCount: 0 });
+  return computeSignature(suite, await loadProgram(suite, program), 1);
 }
 
 async function nameMistake(program: Program): Promise<string | undefined> {

@@ -3,12 +3,12 @@ import "@/sandbox/inner/lockdown.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import { computeSignature } from "@/sandbox/compute_signature.ts";
-import type { ScriptFailure, SignatureRequest } from "@/sandbox/protocol.ts";
+import type { ScriptFailure } from "@/sandbox/protocol.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { loadProgram } from "../check/load_program.ts";
 
-export type SignatureWork = TestProgram & SignatureRequest;
+export type SignatureWork = Pick<TestProgram, "path" | "slug" | "source">;
 
 const workerScope = self as unknown as {
   onmessage: (event: MessageEvent<SignatureWork>) => void;
@@ -20,8 +20,7 @@ workerScope.onmessage = async ({ data }) => workerScope.postMessage(await listFa
 async function listFailures(work: SignatureWork): Promise<ScriptFailure[]> {
   const { suite } = await import(`@/graders/${work.slug}/grader.ts`) as { suite: Suite };
   try {
-    const request = { walkCount: work.walkCount, seed: HIDDEN_SUITE_SEED };
-    return computeSignature(suite, await loadProgram(suite, work), request);
+    return computeSignature(suite, await loadProgram(suite, work), HIDDEN_SUITE_SEED);
   } catch (error) {
     if (!(error instanceof GuestError || error instanceof LimitExceededError)) throw error;
     return [];

@@ -64,6 +64,8 @@ Deno.test("files that grading does not load change no hash", async () => {
     ),
     "engine/counterexamples/shiviz.ts",
     "server/submissions/queue/worker.ts",
+    `solutions/${ELECTION}/families.ts`,
+    `solutions/${ELECTION}/signatures.txt`,
   ];
 
   assert.deepEqual(await listChanged(paths), []);

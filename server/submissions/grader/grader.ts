@@ -12,7 +12,7 @@ import type { ChildCounts } from "@/sandbox/child_pool.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
 import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
 import { detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
-import type { ScriptFailure, SignatureRequest } from "@/sandbox/protocol.ts";
+import type { ScriptFailure } from "@/sandbox/protocol.ts";
 import { MistakeNamer } from "../mistakes/mistake_namer.ts";
 import {
   gradeAndVerify,
@@ -271,11 +271,11 @@ async function replayProgram(
 }
 
 async function readSignature(
-  { slug, source, language, walkCount }: GradedProgram & SignatureRequest,
+  { slug, source, language }: GradedProgram,
   log: NonNullable<GraderOptions["log"]>,
 ): Promise<readonly ScriptFailure[] | undefined> {
   const job = { slug, source, nonce: crypto.randomUUID(), seed: HIDDEN_SUITE_SEED };
-  const outcome = await language.run("short", { ...job, signature: { walkCount } });
+  const outcome = await language.run("short", { ...job, wantsSignature: true });
   if (outcome.kind === "abandoned" || outcome.kind === "died" || outcome.kind === "not started") {
     throw createAbortedError(outcome);
   }

@@ -1,8 +1,7 @@
-import type { Families } from "@/lib/families.ts";
+import type { Families, InheritedMutants } from "@/lib/families.ts";
 import { listFiles, sha256 } from "@/lib/hash_files.ts";
 import { importFile } from "@/lib/import_file.ts";
 import { ROOT } from "@/lib/root.ts";
-import type { SignatureRequest } from "@/sandbox/protocol.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { locateSignatures, parseSignatures, type Signatures } from "./signature_file.ts";
 
@@ -14,11 +13,17 @@ export interface MistakeFamily {
   readonly mutants: readonly string[];
 }
 
-export interface ExerciseFamilies extends SignatureRequest {
+export interface ExerciseFamilies {
   /** Changes with the families' members and signatures. Names from another version are outdated. */
   readonly version: string;
   readonly families: readonly MistakeFamily[];
+  readonly inherits: InheritedMutants;
   readonly signatures: Signatures;
+}
+
+interface FamiliesFile {
+  readonly default: Families;
+  readonly inherits?: InheritedMutants;
 }
 
 const cache = new Map<string, Promise<ExerciseFamilies | undefined>>();
@@ -43,13 +48,22 @@ export async function readFamilies(
 async function loadFamilies(slug: string, root: string): Promise<ExerciseFamilies | undefined> {
   const paths = await listFiles(root, [`solutions/${slug}`]);
   if (!paths.includes(`solutions/${slug}/families.ts`)) return undefined;
-  const { default: byId, walkCount = 0 } = await importFile(
-    `${root}/solutions/${slug}/families.ts`,
-  ) as { default: Families; walkCount?: number };
-  const families = Object.entries(byId).map(([id, family]) => ({ id, ...family }));
+  const importFamilies = (owner: string) =>
+    importFile(`${root}/solutions/${owner}/families.ts`) as Promise<FamiliesFile>;
+  const { inherits = {} } = await importFamilies(slug);
+  const byId = new Map<string, MistakeFamily>();
+  for (const owner of [slug, ...Object.keys(inherits)]) {
+    for (const [id, family] of Object.entries((await importFamilies(owner)).default)) {
+      const added = owner === slug ? family.mutants : family.mutants
+        .filter((name) => inherits[owner].includes(name)).map((name) => `${owner}/${name}`);
+      const { does, mutants } = byId.get(id) ?? { ...family, mutants: [] };
+      if (added.length > 0) byId.set(id, { id, does, mutants: [...mutants, ...added] });
+    }
+  }
+  const families = [...byId.values()];
   const path = locateSignatures(slug);
   const text = paths.includes(path) ? await Deno.readTextFile(`${root}/${path}`) : "";
   const members = families.map(({ id, mutants }) => [id, mutants]);
   const version = await sha256(JSON.stringify(members) + text);
-  return { version, families, walkCount, signatures: parseSignatures(text) };
+  return { version, families, inherits, signatures: parseSignatures(text) };
 }

@@ -13,9 +13,12 @@ export interface Match {
 
 type Catalog = Pick<ExerciseFamilies, "families" | "signatures">;
 
-const SIMILARITY_MIN = 0.7;
-/** Minimum lead over the most similar mutant outside the family. */
-const LEAD_MIN = 0.1;
+const SIMILARITY_MIN = 0.8;
+/** Minimum lead over the most similar mutant outside the family, for an exact match. */
+const LEAD_MIN = 0.05;
+/** Further lead for each difference from the best mutant: a loose match must stand out more. */
+const LEAD_PER_DIFFERENCE = 0.5;
+/** Many unrelated mistakes can cause the same single failure. */
 const PAIRS_MIN = 2;
 
 /** Returns the mutant that a program fails like, if it is in a family and has no close rival. */
@@ -32,7 +35,8 @@ export function matchFamily(
   if (catalog.signatures.areProbes) {
     return best.similarity === 1 && rival?.similarity !== 1 ? best : undefined;
   }
-  return best.similarity - (rival?.similarity ?? 0) >= LEAD_MIN ? best : undefined;
+  const leadMin = LEAD_MIN + LEAD_PER_DIFFERENCE * (1 - best.similarity);
+  return best.similarity - (rival?.similarity ?? 0) >= leadMin ? best : undefined;
 }
 
 /** Lists the mutants by the Jaccard similarity of their signatures to a program's, highest first. */

@@ -1,15 +1,11 @@
-import type { Mutants } from "@/engine/exercise_files.ts";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
-import { applyEdits, ProgramError } from "@/lib/apply_edits.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
-import { importFile } from "@/lib/import_file.ts";
-import type { ScriptFailure, SignatureRequest } from "@/sandbox/protocol.ts";
-import { readVariants } from "../solutions/read_variants.ts";
+import type { ScriptFailure } from "@/sandbox/protocol.ts";
 import { type ExerciseFamilies, readFamilies } from "./families.ts";
 import { matchFamily, toPairs } from "./match_family.ts";
+import { readMutants } from "./read_mutants.ts";
 import { formatRefreshCommand } from "./signature_file.ts";
 
-export interface SignatureJob extends SignatureRequest {
+export interface SignatureJob {
   readonly slug: string;
   readonly source: string;
   readonly language: LanguageName;
@@ -43,10 +39,10 @@ export class MistakeNamer {
 
   /** Leaves out scripts that are newer than the stored signatures. */
   async #readKnownFailures(
-    { walkCount, signatures }: ExerciseFamilies,
-    program: Omit<SignatureJob, "walkCount">,
+    { signatures }: ExerciseFamilies,
+    program: SignatureJob,
   ): Promise<ScriptFailure[] | undefined> {
-    const failures = await this.#options.readSignature({ ...program, walkCount });
+    const failures = await this.#options.readSignature(program);
     const scripts = new Set(signatures.scripts);
     return failures?.filter(({ script }) => scripts.has(script));
   }
@@ -59,7 +55,7 @@ export class MistakeNamer {
     const key = `${slug}/${mutant}`;
     const known = this.#isCurrent.get(key);
     if (known !== undefined) return known;
-    const source = await readMutant(this.#options.root, slug, mutant);
+    const source = (await readMutants(this.#options.root, slug, catalog.inherits)).get(mutant);
     const failures = source === undefined
       ? undefined
       : await this.#readKnownFailures(catalog, { slug, source, language: DEFAULT_LANGUAGE.name });
@@ -71,21 +67,5 @@ export class MistakeNamer {
     }
     this.#isCurrent.set(key, isCurrent);
     return isCurrent;
-  }
-}
-
-/** Returns a mutant's program, or undefined if it is gone or its edits do not apply. */
-async function readMutant(root: string, slug: string, name: string): Promise<string | undefined> {
-  const folder = `solutions/${slug}`;
-  const module = await importFile(`${root}/${folder}/mutants.ts`) as { default: Mutants };
-  if (!Object.hasOwn(module.default, name)) return undefined;
-  const { of = "solution", edits } = module.default[name];
-  const base = of === "solution"
-    ? await Deno.readTextFile(`${root}/${folder}/solution.ts`)
-    : (await readVariants(root, slug)).get(`${folder}/${of}.ts`);
-  try {
-    return base && applyEdits(removeTopComments(base), edits);
-  } catch (error) {
-    if (!(error instanceof ProgramError)) throw error;
   }
 }

@@ -1,17 +1,77 @@
 import assert from "node:assert/strict";
+import type { Edit } from "@/engine/exercise_files.ts";
 import { applyEdits } from "@/lib/apply_edits.ts";
 import { ROOT } from "@/lib/root.ts";
-import { openGrader } from "../grader/grader.ts";
+import { GradingAbortedError, openGrader } from "../grader/grader.ts";
+import { readFamilies } from "./families.ts";
+import { MistakeNamer } from "./mistake_namer.ts";
 
-const SLUG = "raft-election";
+const KV = "raft-kv";
 
-Deno.test("a Raft that does not save its vote gets that name", async () => {
-  const grader = await openGrader({ root: ROOT, slugs: [SLUG] });
-  try {
-    const solution = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
-    const source = applyEdits(solution, [["      this.save();\n", ""]]);
-    assert.equal(await grader.nameMistake(SLUG, source), "forgets_vote");
-  } finally {
-    await grader.close();
-  }
+const grader = await openGrader({ root: ROOT });
+Deno.test.afterAll(() => grader.close());
+
+function edit(path: string, ...edits: Edit[]): string {
+  return applyEdits(Deno.readTextFileSync(path), edits);
+}
+
+Deno.test("a mistake gets its name in a program that is unlike the solution", async () => {
+  const source = edit("solutions/raft-election/variants/ticks_and_ledger.ts", [
+    " && this.isUpToDate(message)",
+    "",
+  ]);
+
+  assert.equal(await grader.nameMistake("raft-election", source), "votes_for_outdated_log");
+});
+
+Deno.test("a mistake gets its name in Python", async () => {
+  const source = edit(`solutions/${KV}/python/solution.py`, [
+    "if command.id not in self.done:",
+    "if True:",
+  ]);
+
+  assert.equal(await grader.nameMistake(KV, source, "python"), "executes_retries");
+});
+
+Deno.test("the starter, and programs that loop, throw or do not load, get no name", async () => {
+  const addToApply = (code: string) =>
+    edit(`solutions/${KV}/solution.ts`, ["this.appliedTerm = term;", code]);
+  const sources = [
+    edit(`exercises/${KV}/starter.ts`),
+    addToApply("for (;;);"),
+    addToApply("throw new Error();"),
+    "export class {",
+  ];
+
+  for (const source of sources) assert.equal(await grader.nameMistake(KV, source), undefined);
+});
+
+Deno.test("an exercise without families starts no child process", async () => {
+  const { started } = grader.childCounts();
+
+  assert.equal(await grader.nameMistake("paxos", ""), undefined);
+  assert.equal(await grader.nameMistake("../solutions/raft-kv", ""), undefined);
+  assert.equal(grader.childCounts().started, started);
+});
+
+Deno.test("a closed grader aborts the naming", async () => {
+  const closed = await openGrader({ root: ROOT, slugs: [KV] });
+  await closed.close();
+
+  await assert.rejects(closed.nameMistake(KV, ""), GradingAbortedError);
+});
+
+Deno.test("a mutant that fails differently than stored gives no name, and the log says why", async () => {
+  const stored = (await readFamilies(KV))!.signatures.byMutant.get("executes_every_copy")!;
+  const lines: unknown[] = [];
+  const name = (ofMutant: typeof stored) =>
+    new MistakeNamer({
+      root: ROOT,
+      readSignature: ({ source }) => Promise.resolve(source === "learner" ? stored : ofMutant),
+      log: ({ reason }) => lines.push(reason),
+    }).name(KV, "learner", "typescript");
+
+  assert.equal(await name([...stored, { script: "a new one", check: "once" }]), "executes_retries");
+  assert.equal(await name(stored.slice(1)), undefined);
+  assert.match(lines.join(), /^[^,]*out of date: run deno task mutant raft-kv --signatures$/);
 });
