@@ -1,7 +1,7 @@
 import { page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
-import { AccountReminders, readReminders } from "@/server/classes/AccountReminders.tsx";
+import { AccountReminders, readReminders } from "@/server/accounts/AccountReminders.tsx";
 import {
   type Assignment,
   compareAssignments,
@@ -89,47 +89,46 @@ type ListedExercise = ExerciseEntry & {
   readonly namesCohort: boolean;
 };
 
-export default define.page<typeof handler>(
-  ({ data: { exercises, cohortNames, reminders, next } }) => {
-    const courseExercises = listCourseExercises(exercises);
-    const otherExercises = exercises.filter((exercise) => !courseExercises.includes(exercise));
-    const core = otherExercises.filter(({ stop }) => isInCore(stop));
-    const deeper = otherExercises.filter(({ stop }) => !isInCore(stop));
-    // Other pages link to `/exercises#judge-it`, which is the first exercise of that kind.
-    const firstJudgeIt = [...courseExercises, ...core, ...deeper].find(({ unit }) =>
-      unit === "Judge it"
-    );
-    return (
-      <Page
-        title="Exercises"
-        about="Write clocks, replicated data types and Raft in TypeScript or Python, in your browser. Hidden tests run your program under adversarial schedules, and show the shortest run that breaks it."
-        width="max-w-4xl"
-        padding="large"
-      >
-        <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Exercises</h1>
-        <Introduction cohortNames={cohortNames} exercises={exercises} />
-        {reminders === undefined
-          ? <p class="mt-3 text-[0.9375rem] text-muted">{describeWorkload(exercises)} in all</p>
-          : <AccountReminders {...reminders} />}
-        <Group title="Your course" exercises={courseExercises} firstJudgeIt={firstJudgeIt} />
-        <p class="mt-8">
-          <Continue rendered={next} />
-        </p>
-        <Group title="The core" exercises={core} firstJudgeIt={firstJudgeIt} />
-        <PracticeLinks />
-        <Group title="Go deeper" exercises={deeper} firstJudgeIt={firstJudgeIt} />
-        <p class="mt-8">
-          <a
-            href={`/lab?program=${OWN_PROGRAM_QUERY_VALUE}`}
-            class="underline decoration-line underline-offset-4 hover:text-accent"
-          >
-            Watch your program in the Raft lab
-          </a>
-        </p>
-      </Page>
-    );
-  },
-);
+export default define.page<typeof handler>(({ data }) => {
+  const { exercises, cohortNames, reminders, next } = data;
+  const courseExercises = listCourseExercises(exercises);
+  const otherExercises = exercises.filter((exercise) => !courseExercises.includes(exercise));
+  const core = otherExercises.filter(({ stop }) => isInCore(stop));
+  const deeper = otherExercises.filter(({ stop }) => !isInCore(stop));
+  // Other pages link to `/exercises#judge-it`, which is the first exercise of that kind.
+  const firstJudgeIt = [...courseExercises, ...core, ...deeper].find(({ unit }) =>
+    unit === "Judge it"
+  );
+  return (
+    <Page
+      title="Exercises"
+      about="Write clocks, replicated data types and Raft in TypeScript or Python, in your browser. Hidden tests run your program under adversarial schedules, and show the shortest run that breaks it."
+      width="max-w-4xl"
+      padding="large"
+    >
+      <h1 class="text-4xl font-semibold tracking-[-0.03em] sm:text-5xl">Exercises</h1>
+      <Introduction cohortNames={cohortNames} exercises={exercises} />
+      {reminders === undefined
+        ? <p class="mt-3 text-[0.9375rem] text-muted">{describeWorkload(exercises)} in all</p>
+        : <AccountReminders {...reminders} />}
+      <Group title="Your course" exercises={courseExercises} firstJudgeIt={firstJudgeIt} />
+      <p class="mt-8">
+        <Continue rendered={next} />
+      </p>
+      <Group title="The core" exercises={core} firstJudgeIt={firstJudgeIt} />
+      <PracticeLinks />
+      <Group title="Go deeper" exercises={deeper} firstJudgeIt={firstJudgeIt} />
+      <p class="mt-8">
+        <a
+          href={`/lab?program=${OWN_PROGRAM_QUERY_VALUE}`}
+          class="underline decoration-line underline-offset-4 hover:text-accent"
+        >
+          Watch your program in the Raft lab
+        </a>
+      </p>
+    </Page>
+  );
+});
 
 function Introduction({ cohortNames, exercises }: {
   cohortNames: readonly string[];

@@ -72,6 +72,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "roster/list_people.ts",
     "roster/match_people.ts",
     "roster/members.ts",
+    "roster/pick_roster_name.ts",
     "roster/roster.ts",
     "roster/roster_entries.ts",
     "roster/staff_members.ts",

@@ -5,7 +5,7 @@ import { Page } from "@/components/Page.tsx";
 import { createCohort, listCohorts } from "@/server/classes/cohorts.ts";
 import ProposeTimeZone from "@/islands/ProposeTimeZone.tsx";
 import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
-import { listPresetExercises, PresetField } from "@/server/classes/PresetField.tsx";
+import { listPresetExercises, PresetField } from "@/server/path/PresetField.tsx";
 import { define } from "@/server/site/define.ts";
 import {
   CohortFields,

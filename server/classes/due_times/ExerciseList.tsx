@@ -2,7 +2,6 @@ import { TextField } from "@/components/Field.tsx";
 import ExercisePresets from "@/islands/ExercisePresets.tsx";
 import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
-import { listCoreExercises } from "@/server/path/core_exercises.ts";
 import type { StoredCohort } from "../cohorts.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
 import {
@@ -17,6 +16,8 @@ interface ExerciseListProps {
   readonly cohort: StoredCohort;
   /** All exercises of the site. */
   readonly exercises: readonly ExerciseEntry[];
+  /** Those that are in the core, in its order. */
+  readonly core: readonly ExerciseEntry[];
   readonly cohortExercises: readonly CohortExerciseEntry[];
   readonly progress: Readonly<Record<string, { readonly passed: number; readonly stuck: number }>>;
   /** Times to show instead of the stored ones, by slug. */
@@ -90,8 +91,7 @@ export function ExerciseFields(props: ExerciseListProps & { readonly formId: str
 
 /** Returns the exercises by due time. Of those without one, the core comes first. */
 function listRows(props: ExerciseListProps): Row[] {
-  const { cohort, exercises, cohortExercises, progress, unsavedTimes } = props;
-  const core = listCoreExercises(exercises);
+  const { cohort, exercises, core, cohortExercises, progress, unsavedTimes } = props;
   const formatLocal = (iso: string | null) =>
     iso === null ? "" : toLocalTime(iso, cohort.time_zone);
   const rows = [...new Set([...core, ...exercises])].map((exercise): Row => {

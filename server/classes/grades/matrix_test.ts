@@ -84,6 +84,18 @@ Deno.test("readCohortMatrix() sorts by any column, with learners who never start
     assert.equal(await read({ offset: 1, limit: 1 }), "bob 3 of 3");
   }));
 
+Deno.test("readCohortMatrix() sorts by the sum of the scores, whatever the exercises' weights", () =>
+  inMatrix(async (_, db, id) => {
+    await db.insertInto("standings").values([
+      createStanding(id, "Cyd", "lamport", { score: 20 }),
+    ]).execute();
+
+    const { rows } = await readCohortMatrix(db, id, { ...ALL_ROWS, sort: "points" }, POINTS);
+
+    const totals = rows.map(({ name, totalScore, points }) => [name, totalScore, points]);
+    assert.deepEqual(totals, [["Cyd", 20, 4], ["bob", 30, 3], ["Ada", 190, 28]]);
+  }));
+
 Deno.test("readCohortMatrix() filters by name and by progress", () =>
   inMatrix(async (read) => {
     assert.equal(await read({ name: "B" }), "bob 3 of 1");

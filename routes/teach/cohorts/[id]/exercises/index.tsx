@@ -12,6 +12,7 @@ import {
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
 import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import { listCoreExercises } from "@/server/path/core_exercises.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { CopyTimesForm, readCopiedTimes } from "@/server/classes/due_times/CopyTimesForm.tsx";
@@ -69,7 +70,8 @@ async function loadExercisesPage(ctx: Context<State>, cohort: StoredCohort, show
   const cohorts = (await listVisibleCohorts(ctx)).filter(({ id }) => id !== cohort.id);
   const progress = Object.fromEntries(await countMembersByProgress(db, cohort.id));
   const seen = formatStoredTimes(cohortExercises, cohort.time_zone);
-  return { cohort, exercises, cohortExercises, progress, cohorts, seen, ...shown };
+  const core = listCoreExercises(exercises);
+  return { cohort, exercises, core, cohortExercises, progress, cohorts, seen, ...shown };
 }
 
 /** HTML id of the form with the times of all exercises. */

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from "preact";
-import { countIdentities, findPasswordOfLearner } from "@/server/accounts/credentials.ts";
-import { listPasskeys } from "@/server/accounts/passkeys.ts";
+import { countIdentities, findPasswordOfLearner } from "./credentials.ts";
+import { listPasskeys } from "./passkeys.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
-import { readRosterSearch } from "./roster/pick_roster_name.ts";
+import { readRosterSearch } from "@/server/classes/roster/pick_roster_name.ts";
 
 /** Things that a member still has to do on their account page. */
 export interface Reminders {

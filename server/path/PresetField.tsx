@@ -1,6 +1,6 @@
 import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
-import { listCoreExercises } from "@/server/path/core_exercises.ts";
+import { listCoreExercises } from "./core_exercises.ts";
 
 /** Returns the exercises of a preset. Any value other than "core" stands for all of them. */
 export function listPresetExercises(
