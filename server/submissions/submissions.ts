@@ -86,10 +86,15 @@ export async function listNewestSubmissions(
   options: NewestSubmissionsQuery,
 ): Promise<ListedSubmission[]> {
   const { limit, before, staffId, learnerIds } = options;
+  // An index has these ids. Sorting the whole rows of many learners takes far longer.
+  const selectIdsOf = (ids: readonly string[]) =>
+    db.selectFrom("submissions").where(isAmong(db, "learner_id", ids))
+      .$if(before !== undefined, (query) => query.where("id", "<", before!))
+      .orderBy("id", "desc").limit(limit).select("id");
   return await selectListedSubmissions(db)
     .$if(
       learnerIds !== undefined,
-      (query) => query.where(isAmong(db, "submissions.learner_id", learnerIds!)),
+      (query) => query.where("submissions.id", "in", selectIdsOf(learnerIds!)),
     )
     .$if(before !== undefined, (query) => query.where("submissions.id", "<", before!))
     .$if(staffId !== undefined, (query) =>
