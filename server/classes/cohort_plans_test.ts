@@ -48,6 +48,7 @@ import { refreshStandings } from "./grades/standings.ts";
 import { listNewestSubmissions } from "@/server/submissions/submissions.ts";
 import { listStandingsOfLearner, listSubmissionTimeline } from "./grades/timeline.ts";
 import { isPostgres } from "@/server/db/in_transaction.ts";
+import { findPeople } from "@/server/people/find_people.ts";
 
 /** Tables that grow with every submission, dry run or cohort. */
 const LARGE_TABLES = ["submissions", "verdicts", "failures", "standings", "memberships", "learners"]
@@ -139,6 +140,9 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "an exercise's standings": (db) => listExerciseStandings(db, cohort, slug),
   "who needs help": (db) =>
     listLearnersNeedingHelp(db, cohort, { exercises: [{ slug, title: "" }], limit: 20 }),
+  "a search for members": (db) => findPeople(db, "a", cohort),
+  "the newest submissions of some learners": (db) =>
+    listNewestSubmissions(db, { limit: 20, learnerIds: [learner] }),
   "a learner's way": (db) => listSubmissionTimeline(db, { learnerId: learner, slug, limit: 20 }),
   "a learner's standings": (db) => listStandingsOfLearner(db, cohort, learner),
   "a learner's grades by hand": (db) => listManualGrades(db, of),

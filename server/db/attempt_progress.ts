@@ -11,21 +11,22 @@ export interface AttemptResult {
 }
 
 /**
- * Counts the attempts since the last one that beat the best score, or passed a check that no
- * earlier one had passed. The first attempt has nothing to beat, so it counts too. Attempts must be
- * sorted oldest first.
+ * Counts the attempts since the last one that beat the best score, or passed checks that no single
+ * earlier one had all passed. That covers a new stage, whose checks may each have passed before: a
+ * program that does nothing keeps every safety rule. The first attempt has nothing to beat, so it
+ * counts too. Attempts must be sorted oldest first.
  */
 export function countStalledAttempts(attempts: readonly AttemptResult[]): number {
   const judged = attempts.filter(({ verdict }) => verdict !== null && verdict !== "our fault");
-  const everPassed = new Set<string>();
+  const passedBefore: Set<string>[] = [];
   let bestScore = 0;
   let count = 0;
   for (const [index, { score, passedChecks }] of judged.entries()) {
-    const passed: string[] = JSON.parse(passedChecks ?? "[]");
-    const isBetter = (score ?? 0) > bestScore || passed.some((check) => !everPassed.has(check));
-    count = index > 0 && isBetter ? 0 : count + 1;
+    const passed = new Set<string>(JSON.parse(passedChecks ?? "[]"));
+    const isNew = !passedBefore.some((earlier) => passed.isSubsetOf(earlier));
+    count = index > 0 && (isNew || (score ?? 0) > bestScore) ? 0 : count + 1;
     bestScore = Math.max(bestScore, score ?? 0);
-    for (const check of passed) everPassed.add(check);
+    if (isNew) passedBefore.push(passed);
   }
   return count;
 }

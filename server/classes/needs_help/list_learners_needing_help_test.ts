@@ -79,6 +79,7 @@ async function submitWithAndWithoutProgress({ submit }: TestClass): Promise<void
   await submit("broken", [broken, ranOut, broken, "", ranOut]);
   await submit("same", ["a", "a", "a"]);
   await submit("steps", ["", "a", "ab", "abc", "abcd"]);
+  await submit("stages", ["bcde", "a", "ab", "abc", "abcd"]);
   await submit("better", [{ score: 20 }, { score: 20 }, { score: 20 }, { score: 40 }]);
   await submit("unlucky", ["a", fault, fault, "a"]);
   await submit("done", ["a", "a", "a", { verdict: "passed", score: 100 }, "a", "a", "a"]);
