@@ -11,20 +11,21 @@ import type { Database } from "@/server/db/schema.ts";
 import type { MemberKey } from "../roster/members.ts";
 import { createWithdrawal, withdrawReplacedManualGrades } from "./manual_grades.ts";
 import { refreshStandings } from "./standings.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
 
 /** A manual grade of a roster entry that nobody has claimed. */
 export type RosterGrade = Awaited<ReturnType<typeof listRosterGrades>>[number];
 
 /** Lists the manual grades of a cohort's unclaimed roster entries, sorted by name. */
 export async function listRosterGrades(db: Database, cohortId: string) {
-  return await selectRosterGrades(db, cohortId)
-    .orderBy("roster.name")
+  const grades = await selectRosterGrades(db, cohortId)
     .orderBy("roster.id")
     .orderBy("overrides.slug")
     .select(["overrides.id", "overrides.slug", "overrides.state", "overrides.score"])
     .select(["overrides.reason", "roster.id as entryId", "roster.name", "roster.email"])
     .select("roster.student_number as studentNumber")
     .execute();
+  return sortByName(grades);
 }
 
 /** Withdraws a manual grade of an unclaimed roster entry. Returns false if there is no such grade. */

@@ -165,32 +165,24 @@ export default define.page<typeof handler>(({ data, state }) => {
         {state.isInstructor && (
           <section>
             <h2 class="text-2xl font-semibold tracking-tight">Give more time</h2>
-            {people.length === 0
-              ? (
-                <p class="mt-4 text-muted">
-                  {search === ""
-                    ? "Nobody is in this class yet. Import a roster, or give the join code to your learners."
-                    : "Nobody matches."}
-                </p>
-              )
-              : (
-                <form method="post" class="mt-5">
-                  <SeenField values={data.seen} />
-                  <ExtensionFields draft={draft} people={people} exercises={exercises} />
-                  <SubmitButtons />
-                  {preview && (
-                    <ExtensionPreview
-                      cohort={cohort}
-                      extensions={sums}
-                      exercises={exercises}
-                      preview={preview}
-                      people={people.filter(({ id }) =>
-                        draft.isForEverybody || draft.chosen.includes(id)
-                      )}
-                    />
-                  )}
-                </form>
-              )}
+            {people.length === 0 ? <NoPeople search={search} /> : (
+              <form method="post" class="mt-5">
+                <SeenField values={data.seen} />
+                <ExtensionFields draft={draft} people={people} exercises={exercises} />
+                <SubmitButtons />
+                {preview && (
+                  <ExtensionPreview
+                    cohort={cohort}
+                    extensions={sums}
+                    exercises={exercises}
+                    preview={preview}
+                    people={people.filter(({ id }) =>
+                      draft.isForEverybody || draft.chosen.includes(id)
+                    )}
+                  />
+                )}
+              </form>
+            )}
           </section>
         )}
         <ExtensionList
@@ -202,17 +194,22 @@ export default define.page<typeof handler>(({ data, state }) => {
           isSaved={isSaved === true}
           isFiltered={search !== ""}
         >
-          <PageLinks
-            path={path}
-            kept={{ q: search }}
-            pageNumber={list.pageNumber}
-            pageCount={list.pageCount}
-          />
+          <PageLinks path={path} kept={{ q: search }} {...list} />
         </ExtensionList>
       </div>
     </Page>
   );
 });
+
+function NoPeople({ search }: { search: string }) {
+  return (
+    <p class="mt-4 text-muted">
+      {search === ""
+        ? "Nobody is in this class yet. Import a roster, or give the join code to your learners."
+        : "Nobody matches."}
+    </p>
+  );
+}
 
 function SubmitButtons() {
   return (
