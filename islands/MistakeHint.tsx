@@ -50,7 +50,7 @@ export default function MistakeHint(
         <p>
           <strong class="font-semibold">{hint.text}</strong>{" "}
           <span class="text-muted">
-            The two go wrong in much the same runs, but your mistake may be a different one.
+            Both go wrong in similar runs, but your mistake may be a different one.
           </span>
         </p>
       )}

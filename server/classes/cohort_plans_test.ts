@@ -42,7 +42,6 @@ import {
   readRegradeProgress,
 } from "@/server/submissions/regrades/regrades.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { leaseNamingJob } from "@/server/submissions/mistakes/naming_queue.ts";
 import { listFinalPrograms } from "@/server/submissions/similarity/final_programs.ts";
 import { refreshStandings } from "./grades/standings.ts";
 import { listNewestSubmissions } from "@/server/submissions/submissions.ts";
@@ -133,8 +132,6 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "the class": (db) => findCohort(db, cohort),
   "its members": (db) => listMembers(db, cohort),
   "its mistakes": (db) => listClassMistakes(db, cohort, { slugs: Object.keys(POINTS), limit: 3 }),
-  "the next program to name": (db) =>
-    leaseNamingJob(db, { workerId: "w", nowMs: 0, untilMs: 1 }, Object.keys(POINTS)),
   "a verdict's mistake": (db) => refreshMistakes(db, { learnerId: learner, slug }),
   "failures by day": (db) => countFailuresByDay(db, cohort, slug),
   "an exercise's standings": (db) => listExerciseStandings(db, cohort, slug),

@@ -7,7 +7,7 @@ import type { Submission } from "../grading_service.ts";
 import { findCheckNamesRule, type SubmissionContext } from "../load_submission.ts";
 import { readFamilies } from "./families.ts";
 
-export type MistakeName = Pick<Selectable<MistakeTable>, "family" | "does" | "state" | "shown_at">;
+type MistakeName = Pick<Selectable<MistakeTable>, "family" | "does" | "state" | "shown_at">;
 
 /** Returns what is known about the name of a submission's mistake. */
 export async function findMistakeName(

@@ -109,7 +109,7 @@ export async function storeNaming(
     .execute();
 }
 
-/** Queues the latest programs that were named with another version. They keep their names so far. */
+/** Queues the latest programs that were named with another version. Their names stay meanwhile. */
 export async function requeueOutdated(db: Database, slug: string, version: string): Promise<void> {
   await db.updateTable("mistakes")
     .set({ state: "queued", deaths: 0 })

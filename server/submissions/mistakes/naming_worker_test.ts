@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Database } from "@/server/db/schema.ts";
+import { explainLastStatement } from "@/tests/support/storage/explain_query.ts";
 import { type GradedProgram, storeGraded } from "@/tests/support/storage/store_graded.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { GradingAbortedError } from "../grader/grader.ts";
@@ -111,4 +112,13 @@ Deno.test("NamingWorker takes over from another process only when its lease has 
     assert.deepEqual(await readNames(db), ["ada running null"]);
     await work(11);
     assert.deepEqual(await readNames(db), ["ada done forgets"]);
+  }));
+
+Deno.test("leaseNamingJob() reads only the programs that wait", () =>
+  withDatabase(async (db) => {
+    const lease = { workerId: "w", nowMs: 0, untilMs: 1 };
+
+    const plan = await explainLastStatement(db, (db) => leaseNamingJob(db, lease, [slug, "x"]));
+
+    assert.match(plan, /mistakes_waiting/);
   }));

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
-import { type RootOperationNode, sql } from "kysely";
-import { explainQuery } from "@/tests/support/storage/explain_query.ts";
-import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
+import { sql } from "kysely";
+import { explainLastStatement, explainQuery } from "@/tests/support/storage/explain_query.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import type { Database } from "@/server/db/schema.ts";
 import {
@@ -282,22 +281,11 @@ Deno.test("leaseSubmission() and enqueueSubmission() use the index of waiting su
 
 Deno.test("leaseSubmission() reads no graded submissions to find those of its exercises", () =>
   withDatabase(async (db) => {
-    let statement: RootOperationNode | undefined;
-    const recordingDb = db.withPlugin({
-      transformQuery: ({ node }) => statement = node,
-      transformResult: ({ result }) => Promise.resolve(result),
-    });
-    await leaseSubmission(recordingDb, { workerId: "w", nowMs: 0, untilMs: 1, slugs: ["x", "y"] });
-    const query = db.getExecutor().compileQuery(statement!, { queryId: "lease" });
-    const explain = isPostgres(db) ? "explain" : "explain query plan";
+    const lease = { workerId: "w", nowMs: 0, untilMs: 1, slugs: ["x", "y"] };
 
-    const { rows } = await inTransaction(db, async (transaction) => {
-      // PostgreSQL would scan small tables completely.
-      if (isPostgres(db)) await sql`set local enable_seqscan = off`.execute(transaction);
-      return await transaction.executeQuery({ ...query, sql: `${explain} ${query.sql}` });
-    });
+    const plan = await explainLastStatement(db, (db) => leaseSubmission(db, lease));
 
-    assert.match(JSON.stringify(rows), /submissions_waiting/);
+    assert.match(plan, /submissions_waiting/);
   }));
 
 Deno.test("leaseSubmission() gives each submission to only one of many concurrent workers", () =>

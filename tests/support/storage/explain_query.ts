@@ -1,4 +1,4 @@
-import { type RawBuilder, sql } from "kysely";
+import { type RawBuilder, type RootOperationNode, sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
 
@@ -14,4 +14,24 @@ export async function explainQuery(db: Database, query: RawBuilder<unknown>): Pr
     const { rows } = await sql<{ "QUERY PLAN": string }>`explain ${query}`.execute(transaction);
     return rows.map((row) => row["QUERY PLAN"]).join("\n");
   });
+}
+
+/** Runs a function, and returns the database's plan for its last statement. */
+export async function explainLastStatement(
+  db: Database,
+  run: (db: Database) => Promise<unknown>,
+): Promise<string> {
+  let statement: RootOperationNode | undefined;
+  await run(db.withPlugin({
+    transformQuery: ({ node }) => statement = node,
+    transformResult: ({ result }) => Promise.resolve(result),
+  }));
+  const query = db.getExecutor().compileQuery(statement!, { queryId: "explained" });
+  const explain = isPostgres(db) ? "explain" : "explain query plan";
+  const { rows } = await inTransaction(db, async (transaction) => {
+    // PostgreSQL would scan small tables completely.
+    if (isPostgres(db)) await sql`set local enable_seqscan = off`.execute(transaction);
+    return await transaction.executeQuery({ ...query, sql: `${explain} ${query.sql}` });
+  });
+  return JSON.stringify(rows);
 }
