@@ -27,6 +27,7 @@ submissions, seed 1. The class has a roster, weekly due times around today, chec
 It first grades solutions and programs with everyday mistakes in each language, which takes a minute
 or two. These are the first 4,000 submissions, and everybody's last one for each exercise. All others
 are placeholders, and say so. With --without-examples, nothing is graded and all are placeholders.
+At its default size, the class takes about 700 MB.
 
 Exit code: 0 done, ${EXIT_USAGE} wrong usage.`;
 
