@@ -12,6 +12,7 @@ import {
   extensionsOf,
   listPeople,
   maySubmit,
+  mayUse,
   type Result,
   SLUGS,
   type Submission,
@@ -36,24 +37,33 @@ const submit: Step = async (term, choose) => {
   const slug = choose([SLUGS[0], ...SLUGS]);
   const result = choose([80, 100, 40, 0, "our fault"] as const);
   const isGradedLater = choose([false, false, false, true]);
+  const language = choose(["typescript", "python"] as const);
   term.story.push(
-    `${student.nickname} submits ${slug} at ${toPageText(Date.now())}, for ${result}` +
+    `${student.nickname} submits ${slug} in ${language} at ${
+      toPageText(Date.now())
+    }, for ${result}` +
       (isGradedLater ? ". It waits in the queue." : "."),
   );
   const source = `// ${JSON.stringify([result, term.story.length])}`;
-  const { status, location } = await send(student.browser, "/api/submissions", { slug, source });
-  const expected = maySubmit(term.cohorts, student.account, slug) ? 303 : 403;
+  const { status, location } = await send(student.browser, "/api/submissions", {
+    slug,
+    source,
+    language,
+  });
+  const isAccepted = maySubmit(term.cohorts, student.account, slug) &&
+    mayUse(term.cohorts, student.account, language);
+  const expected = isAccepted ? 303 : 403;
   assert.equal(status, expected, `The site answers ${status}, and the model ${expected}`);
   if (status !== 303) return;
   student.account = await findAccount(term, student);
-  const submission: Submission = { source, slug, atMs: Date.now(), result: "queued" };
+  const submission: Submission = { source, slug, language, atMs: Date.now(), result: "queued" };
   student.account.submissions.push(submission);
   term.submissions.push(submission);
   assert.match(location, /^\/submissions\//);
   if (!isGradedLater) await gradeSubmissions(term);
 };
 
-async function gradeSubmissions(term: Term): Promise<void> {
+export async function gradeSubmissions(term: Term): Promise<void> {
   await gradeQueue(term.site, SUBMISSION_QUEUE, (source) => {
     const [result] = JSON.parse(source.slice("// ".length));
     return findSubmission(term, source).result = result;

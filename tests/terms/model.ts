@@ -10,10 +10,14 @@ export type Slug = typeof SLUGS[number];
 /** A score, or what stands in its place. */
 export type Result = number | "queued" | "our fault";
 
+export type Language = "typescript" | "python";
+export type LanguageRule = Language | "all";
+
 export interface Submission {
   /** No two submissions have the same source. */
   readonly source: string;
   readonly slug: Slug;
+  readonly language: Language;
   readonly atMs: number;
   result: Result;
   /** True once a regrade has looked at it. */
@@ -78,6 +82,8 @@ export interface Cohort {
   lateRule: LateRule;
   /** Set while it refuses late work that it used to accept. */
   accepted?: { readonly untilMs: number; readonly rule: LateRule };
+  /** Set while it accepts only one language. */
+  onlyLanguage?: { readonly name: Language; readonly sinceMs: number };
   readonly solutionRule: SolutionRule;
   isArchived: boolean;
   entries: Entry[];
@@ -148,7 +154,7 @@ export interface Standing {
 
 export function standingOf(cohort: Cohort, person: Person, slug: Slug): Standing {
   const dueMs = dueTimeOf(cohort, person, slug);
-  const submissions = person.account?.submissions.filter((each) => each.slug === slug) ?? [];
+  const submissions = countedSubmissionsOf(cohort, person.account, slug);
   const [best] = submissions
     .flatMap(({ result, atMs }) =>
       typeof result === "number" ? [{ atMs, score: deduct(cohort, result, atMs, dueMs) }] : []
@@ -165,6 +171,18 @@ export function standingOf(cohort: Cohort, person: Person, slug: Slug): Standing
     countedAtMs: best?.atMs,
     isMissing: submissions.length === 0 && grade === undefined && isAfter(Date.now(), dueMs),
   };
+}
+
+/** A rule about languages spares earlier submissions, and no others, however they came in. */
+export function countedSubmissionsOf(
+  { onlyLanguage }: Cohort,
+  account: Account | undefined,
+  slug: Slug,
+): Submission[] {
+  return (account?.submissions ?? []).filter((each) =>
+    each.slug === slug &&
+    (!onlyLanguage || each.language === onlyLanguage.name || each.atMs < onlyLanguage.sinceMs)
+  );
 }
 
 function deduct(cohort: Cohort, score: number, atMs: number, dueMs: number | null): number {
@@ -192,14 +210,30 @@ export function maySubmit(cohorts: readonly Cohort[], account: Account | undefin
   );
 }
 
+/** If cohorts require different languages, each of these is accepted. */
+export function mayUse(
+  cohorts: readonly Cohort[],
+  account: Account | undefined,
+  language: Language,
+) {
+  const required = activeCohortsOf(cohorts, account).flatMap((each) =>
+    each.onlyLanguage?.name ?? []
+  );
+  return required.length === 0 || required.includes(language);
+}
+
 /** The strictest cohort decides. Outsiders wait until the exercise is due for everybody. */
 export function maySeeSolution(cohorts: readonly Cohort[], account: Account, slug: Slug): boolean {
-  const hasPassed = account.submissions.some((each) => each.slug === slug && each.result === 100);
+  const isPass = (each: Submission) => each.slug === slug && each.result === 100;
   const own = activeCohortsOf(cohorts, account);
   const deciding = own.length > 0 ? own : cohorts.filter(({ isArchived }) => !isArchived);
-  if (deciding.length === 0) return hasPassed;
+  if (deciding.length === 0) return account.submissions.some(isPass);
   return deciding.every((cohort) => {
     const people = own.length > 0 ? [findPerson(cohort, account)] : [{}, ...listPeople(cohort)];
+    const hasPassed =
+      (own.length > 0 ? countedSubmissionsOf(cohort, account, slug) : account.submissions).some(
+        isPass,
+      );
     const isDue = people.every((each) => isAfter(Date.now(), dueTimeOf(cohort, each, slug)));
     return { passed: hasPassed, due: isDue, "passed and due": hasPassed && isDue, never: false }[
       cohort.solutionRule

@@ -15,6 +15,7 @@ import { watchLosses } from "./losses.ts";
 import { SLUGS } from "./model.ts";
 import { PEOPLE_STEPS, signOut } from "./people_steps.ts";
 import { PLATFORM_STEPS, setOutage } from "./platform_steps.ts";
+import { RULE_STEPS } from "./rule_steps.ts";
 import { type Setup, startTerm } from "./start_term.ts";
 import { type Choose, type Consent, post, type Step, type Term } from "./term.ts";
 import type { TermSite } from "./term_site.ts";
@@ -23,6 +24,7 @@ const STEPS = {
   ...PEOPLE_STEPS,
   ...ACCOUNT_STEPS,
   ...GRADE_STEPS,
+  ...RULE_STEPS,
   ...PLATFORM_STEPS,
   ...GRADEBOOK_STEPS,
   copyByArchive,
@@ -45,6 +47,8 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   addLink: 2,
   changeLink: 2,
   enterGrade: 2,
+  changeLanguages: 2,
+  submitSignedOut: 2,
 };
 
 export interface TermPlan {
@@ -70,7 +74,7 @@ export const termPlans: fc.Arbitrary<TermPlan> = fc.record({
           Array<StepName>(WEIGHTS[name] ?? 1).fill(name)
         ),
       ),
-      ...Array.from({ length: 5 }, () => choice),
+      ...Array.from({ length: 6 }, () => choice),
     )),
     { maxLength: 44, size: "max" },
   ),
