@@ -6,6 +6,7 @@ import {
   type Assignment,
   compareAssignments,
   describeAssignment,
+  describeUncountedPass,
   listCohortNames,
 } from "@/server/classes/assignments.ts";
 import { listCheckoffs } from "@/server/classes/checkoffs/checkoffs.ts";
@@ -22,6 +23,7 @@ import { isInCore, type Stop } from "@/lib/path.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
 import { define } from "@/server/site/define.ts";
 import { findBestVerdict } from "@/server/submissions/Attempts.tsx";
+import { listUncountedPasses } from "@/server/classes/grades/uncounted_submissions.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -37,6 +39,9 @@ export const handler = define.handlers({
       ])
       : [[], [], [], []];
     const cohortNames = learner ? await listCohortNames(db, learner.id, allRules) : [];
+    const uncountedPasses = allRules.length > 0
+      ? await listUncountedPasses(db, learner!.id, allRules.map(({ slug }) => slug))
+      : [];
     const stops = await listLearnerStops(ctx.state);
     const entriesOnPath = stops.flatMap((stop) =>
       entries.filter(({ slug }) => stop.id === `exercise/${slug}`).map((entry) => ({
@@ -49,15 +54,19 @@ export const handler = define.handlers({
       // An instructor's grade replaces the results of the grader.
       const bestVerdict = grades.findLast(({ slug }) => slug === exercise.slug)?.state ??
         findBestVerdict(attempts);
-      const assignments = allRules.filter(({ slug }) => slug === exercise.slug).map((rule) =>
-        describeAssignment(rule, {
+      const assignments = allRules.filter(({ slug }) => slug === exercise.slug).map((rule) => {
+        const isOfRule = (each: { cohort_id: string; slug: string }): boolean =>
+          each.cohort_id === rule.cohortId && each.slug === rule.slug;
+        const progress = {
           isPassed: bestVerdict === "passed",
-          mark: checkoffs.find((each) =>
-            each.cohort_id === rule.cohortId && each.slug === rule.slug
-          )?.mark,
+          mark: checkoffs.find(isOfRule)?.mark,
           nowMs: Date.now(),
-        })
-      );
+        };
+        const describe = uncountedPasses.some(isOfRule) && !grades.some(isOfRule)
+          ? describeUncountedPass
+          : describeAssignment;
+        return describe(rule, progress);
+      });
       return {
         ...exercise,
         sectionTitle: stops.find(({ id }) => id === `section/${exercise.stop.section}`)?.title,

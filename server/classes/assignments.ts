@@ -41,6 +41,16 @@ export function describeAssignment(rule: CohortRule, { isPassed, mark, nowMs }: 
   return create(urgency, `${dueText}, ${urgency}`);
 }
 
+/** Like `describeAssignment`, for a learner whose passes do not count in the cohort. */
+export function describeUncountedPass(
+  rule: CohortRule,
+  progress: Parameters<typeof describeAssignment>[1],
+): Assignment {
+  const assignment = describeAssignment(rule, { ...progress, isPassed: false });
+  const sentences = [assignment.text, "Your pass does not count in this class: see why"];
+  return { ...assignment, text: sentences.filter(Boolean).join(". ") };
+}
+
 /** Sorts assignments by urgency, and then by due time. */
 export function compareAssignments(one: Assignment, other: Assignment): number {
   return URGENCIES.indexOf(one.urgency) - URGENCIES.indexOf(other.urgency) ||

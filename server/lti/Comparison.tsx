@@ -15,6 +15,9 @@ import {
   settleDifferences,
 } from "./differences.ts";
 import { type LineItem, listLineItems } from "./line_items.ts";
+import type { FieldReader } from "@/server/forms/posted_form.ts";
+import { saveForm } from "@/server/forms/save_form.ts";
+import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** The state of the comparison with a course's gradebook. */
 export interface CourseComparison {
@@ -46,7 +49,7 @@ export async function readComparison(db: Database, course: Course): Promise<Cour
 export async function submitComparisonForm(
   db: Database,
   action: GradebookAction,
-  readField: (name: string) => string,
+  readField: FieldReader,
 ): Promise<void> {
   const deed = readField("deed");
   if (deed === "compare") return await compareNow(db, action);
@@ -60,13 +63,33 @@ export async function submitComparisonForm(
   if (!["keep", "keep all", "replace"].includes(deed)) {
     throw new HttpError(400, "The form is incomplete: reload the page and try again.");
   }
-  const differences = (await listDifferences(db, action.course)).filter((each) =>
-    deed === "keep all" ? !each.isKept : identify(each) === readField("difference")
-  );
-  if (differences.length !== (deed === "keep all" ? Number(readField("count")) : 1)) {
-    throw new HttpError(409, OUTDATED_MESSAGE);
-  }
-  await settleDifferences(db, action, { differences, keeps: deed !== "replace" });
+  let differences: readonly Difference[];
+  await saveForm(db, {
+    readField,
+    pageUrl: `/teach/cohorts/${action.course.cohort_id}/exports`,
+    async list(transaction) {
+      differences = (await listDifferences(transaction, action.course)).filter((each) =>
+        deed === "keep all" ? !each.isKept : identify(each) === readField("difference")
+      );
+      if (differences.length !== (deed === "keep all" ? Number(readField("count")) : 1)) {
+        throw new HttpError(409, OUTDATED_MESSAGE);
+      }
+      if (deed !== "replace") return [];
+      const stored = describeDecision(differences[0]);
+      return [{
+        name: "decision",
+        label: "The grade in the gradebook",
+        stored,
+        typed: "Replace it",
+      }];
+    },
+    save: (transaction) =>
+      settleDifferences(transaction, action, { differences, keeps: deed !== "replace" }),
+  });
+}
+
+function describeDecision({ isKept }: Difference): string {
+  return isKept ? "Keep it" : "Not decided";
 }
 
 /** Includes both values, so that an old page settles nothing that its reader has not seen. */
@@ -213,6 +236,7 @@ function DifferenceList(
                 </span>
               </span>
               <input type="hidden" name="difference" value={identify(difference)} />
+              <SeenField values={{ decision: describeDecision(difference) }} />
               {!isKept && (
                 <Button kind="secondary" name="deed" value="keep" aria-label={`Keep ${cell}`}>
                   Keep

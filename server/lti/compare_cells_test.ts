@@ -16,6 +16,7 @@ import {
 import { countGradebookDifferences } from "./differences.ts";
 import { countFailedScores } from "./failed_scores.ts";
 import { createLtiToolUrls } from "./registrations.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -69,8 +70,7 @@ function withholdResults({ platform, intercept }: TestSchool): void {
 }
 
 async function readFirstDifference(course: SchoolCourse) {
-  const difference = (await course.read("/exports")).match(/name="difference" value="(.*?)"/)![1];
-  return { course: course.courseId, difference };
+  return readFormFields(await course.read("/exports"), 'name="difference"');
 }
 
 const NOTICES: Record<string, (school: TestSchool, course: SchoolCourse) => Promise<unknown>> = {
@@ -212,6 +212,7 @@ test(BOTH, "a teacher's grade is listed, and stays until staff replace it", asyn
   await course.post("/exports", { ...oldPage, deed: "keep" });
   await school.sendScores(HOUR_MS);
   assert.deepEqual([await count(), course.readPoints(ada, "gcounter")], [0, [87.5]]);
+  await assert.rejects(course.post("/exports", { ...oldPage, deed: "replace" }), /Keep it/);
 
   await enter(undefined);
   assert.deepEqual([await count(), course.readPoints(ada, "gcounter")], [1, [null]]);

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import {
+  changeCohort,
   type CohortSettings,
   createCohort,
   findCohort,
@@ -8,6 +9,11 @@ import {
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
 
 const SETTINGS: CohortSettings = {
   ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: 10 },
@@ -22,6 +28,7 @@ const EXERCISES = ["clock", "counter", "cart", "lock"].map((slug, order) => ({
 async function listAsMember(
   { db, get, grading, sessions }: FakeSite,
   used: Record<string, string | null>,
+  prepare?: (learnerId: string, cohortId: string) => Promise<void>,
 ): Promise<{ headings: string[]; html: string }> {
   Object.assign(grading, { exercises: () => Promise.resolve(EXERCISES) });
   const { learner, cookie } = await sessions.newLearner(new Request("http://localhost:8000/"));
@@ -32,6 +39,7 @@ async function listAsMember(
     await setCohortExercise(db, { cohort_id: id, slug, opens_at: null, due_at }, learner.id);
   }
   await joinCohort(db, (await findCohort(db, id))!.join_code, learner.id);
+  await prepare?.(learner.id, id);
   const html = await (await get("/exercises", { headers: { cookie: cookie.split(";")[0] } }))
     .text();
   return { headings: listHeadings(html), html };
@@ -84,4 +92,19 @@ Deno.test("links to “Judge it” work if all its exercises are in the course",
     const { html } = await listAsMember(site, { lock: null });
 
     assert.match(html, /<li[^>]* id="judge-it"|<li id="judge-it"/);
+  }));
+
+Deno.test("a member sees that a pass in another language does not count", () =>
+  withFakeSite(async (site) => {
+    const { db } = site;
+    const { html } = await listAsMember(site, { cart: null }, async (learnerId, cohortId) => {
+      await changeCohort(db, cohortId, { ...SETTINGS, languages: "python" }, { actorId: "eve" });
+      const createdAt = new Date().toISOString();
+      const program = { slug: "cart", source: "", createdAt };
+      await enqueueSubmission(db, { id: "s", learnerId, learnerName: "Ada", ...program });
+      await leaseSubmission(db, { workerId: "w", nowMs: 0, untilMs: 1 });
+      await storeVerdict(db, "s", "w", { verdict: "passed", score: 100, json: "{}", createdAt });
+    });
+
+    assert.match(html, />cart<.*Your pass does not count in this class.*Go deeper/s);
   }));

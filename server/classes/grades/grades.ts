@@ -165,6 +165,7 @@ async function readGrades(
         .whereRef("submissions.slug", "=", "standings.slug")
         .whereRef("submissions.created_at", "=", "standings.counted_at")
         .where(selectBrokenRule(cohortId), "is", null)
+        .orderBy("submissions.id", "desc")
         .limit(1)
         .select("submissions.language")
         .as("language")

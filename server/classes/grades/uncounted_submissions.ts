@@ -5,6 +5,8 @@
 import { type Expression, type RawBuilder, sql } from "kysely";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { listMemberIds } from "../roster/list_member_ids.ts";
 
 /**
  * Returns SQL for the rule of a cohort that a row of `submissions` breaks; null if the submission
@@ -69,20 +71,28 @@ export async function listUncountedSubmissions(
   }));
 }
 
+/** Number of members whose work is read at once. Other requests wait for one such batch. */
+const MEMBERS_PER_BATCH = 20;
+
 /** Lists the members and exercises of a cohort that have a submission that does not count. */
-export function listUncountedWork(
+export async function listUncountedWork(
   db: Database,
   cohortId: string,
   slugs?: readonly string[],
 ): Promise<{ learner_id: string; slug: string }[]> {
-  return db.selectFrom("memberships")
-    .innerJoin("submissions", "submissions.learner_id", "memberships.learner_id")
-    .where("memberships.cohort_id", "=", cohortId)
-    .$if(slugs !== undefined, (query) => query.where("submissions.slug", "in", slugs!))
-    .where(selectBrokenRule(cohortId), "is not", null)
-    .select(["submissions.learner_id", "submissions.slug"])
-    .distinct()
-    .execute();
+  const work = [];
+  for (const learnerIds of splitIntoBatches(await listMemberIds(db, cohortId), MEMBERS_PER_BATCH)) {
+    work.push(
+      ...await db.selectFrom("submissions")
+        .where("learner_id", "in", learnerIds)
+        .$if(slugs !== undefined, (query) => query.where("slug", "in", slugs!))
+        .where(selectBrokenRule(cohortId), "is not", null)
+        .select(["learner_id", "slug"])
+        .distinct()
+        .execute(),
+    );
+  }
+  return work;
 }
 
 /** Lists the cohorts and exercises in which a member has passed, but no pass counts. */
@@ -90,7 +100,7 @@ export function listUncountedPasses(
   db: Database,
   learnerId: string,
   slugs: readonly string[],
-): Promise<{ cohortId: string; slug: string }[]> {
+): Promise<{ cohort_id: string; slug: string }[]> {
   const brokenRule = selectBrokenRule(sql.ref("memberships.cohort_id"));
   return db.selectFrom("memberships")
     .innerJoin("submissions", "submissions.learner_id", "memberships.learner_id")
@@ -100,6 +110,6 @@ export function listUncountedPasses(
     .where("verdicts.verdict", "=", "passed")
     .groupBy(["memberships.cohort_id", "submissions.slug"])
     .having(sql<boolean>`count(${brokenRule}) = count(*)`)
-    .select(["memberships.cohort_id as cohortId", "submissions.slug"])
+    .select(["memberships.cohort_id", "submissions.slug"])
     .execute();
 }

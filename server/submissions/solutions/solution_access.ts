@@ -59,7 +59,7 @@ export async function readSolutionAccessBySlug(
     : await listUncountedPasses(db, learnerId, [...passedSlugs]);
   const didPass = (slug: string, { cohortId }: SolutionRule): boolean =>
     passedSlugs.has(slug) &&
-    !uncounted.some((each) => each.cohortId === cohortId && each.slug === slug);
+    !uncounted.some((each) => each.cohort_id === cohortId && each.slug === slug);
   return new Map(slugs.map((slug) => {
     const exerciseRules: readonly SolutionRule[] = rules.filter((rule) => rule.slug === slug);
     const reason = (exerciseRules.length > 0 ? exerciseRules : [RULE_WITHOUT_COHORT])
