@@ -544,7 +544,7 @@ export interface MistakeTable {
   program_hash: string;
   /** Id of the family of wrong programs that it fails like; null if none is known. */
   family: string | null;
-  /** What that family's programs do: "forgets its vote in a crash". */
+  /** The sentence of that family: "forgets its vote in a crash". */
   does: string | null;
   /** Version of the families that it was compared with; null before that. */
   version: string | null;

@@ -181,10 +181,8 @@ export async function startGradingService(options: GradingServiceOptions): Promi
   });
   const hub = new SubmissionProgressHub({ db, log });
   const cohortFeed = new ChangeFeed({ read: (id) => readCohortRevision(db, id), log });
-  const regradeFeed = new ChangeFeed({
-    read: async (id) => JSON.stringify(await readRegradeProgress(db, id)),
-    log,
-  });
+  const readRegrade = async (id: string) => JSON.stringify(await readRegradeProgress(db, id));
+  const regradeFeed = new ChangeFeed({ read: readRegrade, log });
   const localHub = withChangeFeed(hub, regradeFeed);
   // A message may arrive before there are workers.
   let wakeWorkers = (): void => {};
@@ -204,27 +202,23 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     log,
   });
   const limits = createLearnerLimiter(options.limits, rates);
-  const dependencies = { db, grader, limits, log };
+  const onStored = () => {
+    gradingWorkers.wake();
+    sharedHub.reportChange();
+  };
   const countReplay = (learnerId: string) =>
     ignoreFullDisk(() => limits.countAction("plays", learnerId));
   const makeQuestions = openQuestionMaker({ root, niceness: CHILD_NICENESS, requiresOsSandbox });
   return {
     ...createReadMethods(db, root),
-    ...createWriteMethods({
-      ...dependencies,
-      onStored: () => {
-        gradingWorkers.wake();
-        sharedHub.reportChange();
-      },
-    }),
+    ...createWriteMethods({ db, grader, limits, log, onStored }),
     ...createReplayService({ root, run: grader.replay, makeQuestions, log, countReplay }),
     sandboxLayers: grader.sandboxLayers,
     sandboxAdvice: grader.sandboxAdvice,
     currentGraders: () => listGraderVersions(grader),
     wake: () => {
-      gradingWorkers.wake();
       regradeApplier.wake();
-      sharedHub.reportChange();
+      onStored();
     },
     follow: (id, follower, onEnd) => hub.follow(id, follower, onEnd),
     followCohort: (id, onRevision, onEnd) => cohortFeed.follow(id, onRevision, onEnd),
@@ -235,9 +229,8 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     stats: () => readGradingStats({ db, hub, grader, dataDir }),
     async close() {
       [hub, cohortFeed, regradeFeed].forEach((each) => each.close());
-      await Promise.all(
-        [naming, gradingWorkers, regradeApplier, heartbeat].map((each) => each?.stop()),
-      );
+      const loops = [naming, gradingWorkers, regradeApplier, heartbeat];
+      await Promise.all(loops.map((loop) => loop?.stop()));
       await peers?.close();
     },
   };

@@ -67,6 +67,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "grades/matrix.ts",
     "grades/standings.ts",
     "grades/summarize_attempts.ts",
+    "mistakes/describe_mistake.ts",
     "mistakes/refresh_mistakes.ts",
     "roster/join_code.ts",
     "roster/list_people.ts",

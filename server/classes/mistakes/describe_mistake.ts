@@ -4,7 +4,7 @@ import type { VerdictKind } from "@/lib/verdict_change.ts";
 
 /** The facts by which programs are grouped, the most telling first. */
 export interface MistakeFacts {
-  /** What the programs of its family do: "forgets its vote in a crash". Null without a name. */
+  /** The sentence of its family: "forgets its vote in a crash". Null without a name. */
   readonly does: string | null;
   /** The first check that failed. */
   readonly check?: Pick<CheckResult, "name" | "promise">;
