@@ -11,6 +11,7 @@ export default {
       "puts_taken_for_idempotent",
       "remembers_512_writes",
       "remembers_last_512_writes",
+      "remembers_no_ids",
       "remembers_ten_ids",
       "remembers_the_last_id",
     ],
@@ -29,12 +30,7 @@ export default {
   },
   reads_unconfirmed: {
     does: "answers a read without first making sure that it still leads",
-    mutants: [
-      "answers_reads_at_once",
-      "every_node_answers_reads",
-      "trusts_a_lease",
-      "trusts_silence",
-    ],
+    mutants: ["answers_reads_at_once", "every_node_answers_reads", "trusts_a_lease"],
   },
   confirms_old_leader: {
     does: "confirms a leader from an earlier term",
@@ -89,6 +85,10 @@ export default {
   answers_too_early: {
     does: "confirms a write before it is committed",
     mutants: ["confirms_before_the_log"],
+  },
+  skips_own_writes: {
+    does: "marks a write as done before it has taken effect",
+    mutants: ["done_on_arrival"],
   },
   no_default_value: {
     does: "does not return 0 for a key that was never written",

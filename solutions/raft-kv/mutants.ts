@@ -86,6 +86,18 @@ export default {
       "if (this.appliedTerm > message.term) return;",
     ]],
   },
+  done_on_arrival: {
+    fails: "one-copy",
+    why:
+      "The leader marks a command as done when it appends it, so it skips the command when it is committed.",
+    edits: [[
+      "else this.context.append(command);",
+      `else {
+      this.done.add(command.id);
+      this.context.append(command);
+    }`,
+    ]],
+  },
   every_node_answers_reads: {
     fails: "fresh-reads",
     why: "Followers answer reads, too, although they may be behind.",
@@ -204,6 +216,15 @@ const MAX_REMEMBERED_IDS = 512;`,
       const before = this.values.get(write.key) ?? 0;`,
       ],
     ],
+  },
+  remembers_no_ids: {
+    fails: "once",
+    why: "It never records that a command has taken effect, so every copy counts.",
+    edits: [[
+      `    this.done.add(id);
+`,
+      "",
+    ]],
   },
   report_names_only_the_key: {
     fails: "fresh-reads",

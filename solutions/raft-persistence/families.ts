@@ -51,8 +51,8 @@ export default {
       "votes_in_saved_term",
     ],
   },
-  votes_twice: {
-    does: "votes for more than one candidate in a term",
+  clears_vote_in_term: {
+    does: "clears its vote although the term has not changed",
     mutants: ["forgets_vote_when_following"],
   },
   sends_before_saving: {

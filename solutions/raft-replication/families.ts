@@ -183,7 +183,11 @@ export default {
   },
   votes_twice: {
     does: "votes for more than one candidate in a term",
-    mutants: ["own_vote_not_taken", "steps_down_for_equal_terms", "votes_for_everybody"],
+    mutants: ["own_vote_not_taken", "votes_for_everybody"],
+  },
+  clears_vote_in_term: {
+    does: "clears its vote although the term has not changed",
+    mutants: ["steps_down_for_equal_terms"],
   },
   keeps_old_vote: {
     does: "does not clear its vote when a new term begins",

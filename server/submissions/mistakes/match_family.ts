@@ -13,7 +13,7 @@ export interface Match {
 
 type Catalog = Pick<ExerciseFamilies, "families" | "signatures">;
 
-const SIMILARITY_MIN = 0.8;
+const SIMILARITY_MIN = 0.7;
 /** Minimum lead over the most similar mutant outside the family, for an exact match. */
 const LEAD_MIN = 0.05;
 /** Further lead for each difference from the best mutant: a loose match must stand out more. */
