@@ -10,19 +10,13 @@ import {
   findConnectionRefusal,
 } from "@/server/accounts/connect/connect_accounts.ts";
 import { CONNECTION_WISH_PURPOSE } from "@/server/accounts/connect/connection_offer.ts";
-import {
-  type AccountSummary,
-  ConnectPage,
-  type ConnectStep,
-} from "@/server/accounts/connect/ConnectPage.tsx";
+import { ConnectPage, type ConnectStep } from "@/server/accounts/connect/ConnectPage.tsx";
+import { summarizeAccount } from "@/server/accounts/connect/summarize_account.ts";
 import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import { listPlatformsOfLearner } from "@/server/accounts/list_platforms_of_learner.ts";
 import { listSessions } from "@/server/accounts/session_queries.ts";
 import { readReturnPath } from "@/server/accounts/sign_in.ts";
-import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
-import type { Database } from "@/server/db/schema.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
-import { findLearner } from "@/server/learners/learners.ts";
 import { define } from "@/server/site/define.ts";
 import type { State } from "@/server/site/state.ts";
 
@@ -112,17 +106,6 @@ async function checkPassword(
     passwordAccount: await summarizeAccount(db, other.id),
     ticket: await tickets.issueText(TICKET_PURPOSE, fields),
   });
-}
-
-async function summarizeAccount(db: Database, id: string): Promise<AccountSummary> {
-  const { count } = await db.selectFrom("submissions").where("learner_id", "=", id)
-    .select((each) => each.fn.countAll().as("count")).executeTakeFirstOrThrow();
-  return {
-    name: (await findLearner(db, id))!.name,
-    email: (await findPasswordOfLearner(db, id))?.email,
-    classes: (await listCohortsOfLearner(db, id)).map(({ name }) => name),
-    attempts: Number(count),
-  };
 }
 
 async function connect(ctx: Context<State>, ticketText: string): Promise<Response> {

@@ -1,15 +1,7 @@
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
-
-/** An account, as its owner would recognize it. */
-export interface AccountSummary {
-  readonly name: string;
-  /** Address of its password, if it has one. */
-  readonly email: string | undefined;
-  readonly classes: readonly string[];
-  readonly attempts: number;
-}
+import type { AccountSummary } from "./summarize_account.ts";
 
 /** The step at which a learner is. `platform` is the name of their learning platform. */
 export type ConnectStep =
