@@ -137,7 +137,7 @@ export function ComparisonSection(props: ComparisonProps) {
       ))}
       {kept.length > 0 && (
         <details class="mt-4 text-[0.9375rem]">
-          <summary class="cursor-pointer">
+          <summary class="font-medium text-accent">
             Differences that you have kept ({kept.length})
           </summary>
           <DifferenceList {...props} differences={kept} />
@@ -151,6 +151,9 @@ function Progress({ course, columns }: { course: Course; columns: readonly LineI
   const times = columns.filter(({ results_error }) => results_error === null)
     .map(({ compared_at }) => compared_at);
   if (columns.length === 0) return <>Truthlab knows of no column in {course.title} yet.</>;
+  if (course.outage_error !== null) {
+    return <>The platform does not answer. Truthlab compares {course.title} when it is back.</>;
+  }
   if (columns.some(({ compare_at_ms }) => compare_at_ms === 0) || times.includes(null)) {
     return <>A comparison with {course.title} is under way. Reload this page to see the result.</>;
   }
@@ -201,13 +204,13 @@ function OpenDifferences(props: ComparisonProps) {
         changes. To make a grade count here too, open the student and set it by hand. All values are
         out of 100.
         {course.product === "moodle" &&
-          " To replace a grade in an activity's column, also remove its override in Moodle."}
+          " To replace a grade in an activity’s column, also remove its override in Moodle."}
       </p>
       <DifferenceList {...props} differences={differences} />
       {count > 1 && (
         <CourseForm course={course} class="mt-4">
           <input type="hidden" name="count" value={count} />
-          <Button kind="secondary" name="deed" value="keep all">Keep all {count}</Button>
+          <Button kind="secondary" name="deed" value="keep all">Keep all</Button>
         </CourseForm>
       )}
     </div>

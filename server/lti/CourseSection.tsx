@@ -183,7 +183,8 @@ function listGradebookSettings(course: CohortCourse) {
       name: "zeros",
       isOn: course.sends_zeros === 1,
       label: "Send 0 for missing work once it is due",
-      hint: "Only for students who have opened Truthlab. An extension takes the 0 back.",
+      hint:
+        "Only for students who have opened Truthlab. It takes the 0 back if the work is no longer due.",
     },
   ];
 }

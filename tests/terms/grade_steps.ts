@@ -7,12 +7,15 @@ import { hasApprovedRegrade } from "@/server/submissions/regrades/regrade_queue.
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { addDays, HOUR_MS, MINUTE_MS, timeOn, toFieldText, toPageText } from "./calendar.ts";
 import {
+  type Cohort,
   dueTimeOf,
   type Extension,
   extensionsOf,
   listPeople,
+  type ManualGrade,
   maySubmit,
   mayUse,
+  type Person,
   type Result,
   SLUGS,
   type Submission,
@@ -174,6 +177,16 @@ const gradeByHand: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
   const person = choose(listMembers(cohort));
   const [slug, score] = [choose(SLUGS), choose([70.35, 100, 0])];
+  await setGradeByHand(term, cohort, person, { slug, score });
+  return { points: true };
+};
+
+export async function setGradeByHand(
+  term: Term,
+  cohort: Cohort,
+  person: Person,
+  { slug, score }: Pick<ManualGrade, "slug" | "score">,
+): Promise<void> {
   term.story.push(`In ${cohort.name}, ${describePerson(person)} gets ${score} by hand in ${slug}.`);
   const account = person.account!;
   await post(term.instructor, `${pathOf(cohort)}/learners/${account.siteId}`, {
@@ -184,8 +197,7 @@ const gradeByHand: Step = async (term, choose) => {
   });
   cohort.grades = cohort.grades.filter((each) => each.account !== account || each.slug !== slug);
   cohort.grades.push({ account, slug, score });
-  return { points: true };
-};
+}
 
 const withdrawGrade: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);

@@ -1,45 +1,45 @@
 /** Steps after which a gradebook no longer holds what the site sent, or must no longer hold it. */
 import type { GradebookColumn } from "@/tests/platform/create_platform.ts";
 import { toFieldText } from "./calendar.ts";
-import { isAfter, type Slug, SLUGS } from "./model.ts";
+import { setGradeByHand } from "./grade_steps.ts";
+import { findPerson, isAfter, type Slug, SLUGS } from "./model.ts";
 import { deleteGrades, findCell } from "./model_cells.ts";
-import { describeLink, saveGradebookSettings } from "./platform_steps.ts";
+import { describeLink, openLink, saveGradebookSettings } from "./platform_steps.ts";
 import { type Choose, type LinkedCourse, pathOf, post, type Step, type Term } from "./term.ts";
-
-function listMoodleCourses({ platform, courses }: Term): LinkedCourse[] {
-  return platform?.kind === "moodle" ? courses : [];
-}
 
 function listStudents({ roles }: LinkedCourse) {
   return [...roles.keys()].filter((student) => roles.get(student) === "student");
 }
 
-const enrollAgain: Step = (term, choose) => {
-  const linked = choose(listMoodleCourses(term));
-  const student = choose(listStudents(linked));
+const enrollAgain: Step = async (term, choose) => {
+  const linked = chooseLiveCourse(term, choose, "moodle");
+  const student = await giveScore(term, choose, linked, choose(SLUGS));
   term.story.push(`${student.nickname} leaves course ${linked.course.title}, and enrolls again.`);
   linked.course.unenroll(student.platformUser!);
   linked.course.enroll(student.platformUser!, "student");
   deleteGrades(linked, student);
-  return Promise.resolve();
+  return { points: true };
 };
 
 const resetGrades: Step = (term, choose) => {
-  const linked = choose(listMoodleCourses(term));
+  const linked = choose(term.platform?.kind === "moodle" ? term.courses : []);
   term.story.push(`The grades of course ${linked.course.title} are reset.`);
   linked.course.resetGrades();
   deleteGrades(linked);
   return Promise.resolve();
 };
 
-/** The site reads no list of an archived class, so it cannot tell a changed link from an edited address. */
-const changeLink: Step = (term, choose) => {
-  const { course } = choose(listMoodleCourses(term).filter(({ cohort }) => !cohort.isArchived));
-  const { id, link, resourceId } = choose(course.readGradebook().filter(({ link }) => link));
-  const slug = SLUGS.find((each) => each !== resourceId)!;
-  term.story.push(`The link of column ${id} is changed to ${slug}.`);
-  course.changeLink(link!, describeLink(slug));
-  return Promise.resolve();
+const changeLink: Step = async (term, choose) => {
+  const linked = chooseLiveCourse(term, choose, "moodle");
+  const { course } = linked;
+  const [from, to] = choose([SLUGS, SLUGS.toReversed()]);
+  await giveScore(term, choose, linked, from);
+  const link = course.readGradebook().find((each) => each.link && each.resourceId === from)?.link ??
+    course.addLink(describeLink(from));
+  await term.settle();
+  term.story.push(`A link of course ${course.title} is changed from ${from} to ${to}.`);
+  course.changeLink(link, describeLink(to));
+  return { points: true };
 };
 
 const enterGrade: Step = (term, choose) => {
@@ -49,19 +49,38 @@ const enterGrade: Step = (term, choose) => {
 };
 
 /** A teacher grades in the site's own column, locks it if they can, and adds a link. */
-const linkAfterGrading: Step = (term, choose) => {
+const linkAfterGrading: Step = async (term, choose) => {
   const linked = chooseLiveCourse(term, choose);
   const { course } = linked;
-  const column = choose(course.readGradebook().filter((each) => !each.link && isOpen(each)));
+  const listColumns = (slug: Slug) => course.readGradebook().filter((c) => c.resourceId === slug);
+  const slug = choose(
+    SLUGS.filter((each) =>
+      linked.makesColumns && listColumns(each).every((column) => !column.link && isOpen(column))
+    ),
+  );
+  await giveScore(term, choose, linked, slug);
+  const [column] = listColumns(slug);
   enterGradeIn(term, choose, linked, column);
-  term.story.push(`  The column is locked, and ${column.resourceId} gets a link.`);
+  term.story.push(`  The column is locked, and ${slug} gets a link.`);
   if (term.platform!.kind === "moodle") course.lock(column);
-  course.publish(course.addLink(describeLink(column.resourceId as Slug)));
-  return Promise.resolve();
+  course.publish(course.addLink(describeLink(slug)));
+  return { points: true };
 };
 
-function chooseLiveCourse(term: Term, choose: Choose): LinkedCourse {
-  return choose(term.courses.filter(({ cohort }) => !term.isPlatformDown && !cohort.isArchived));
+/** Chooses a course that gets scores now, on a platform of this kind. Default: any. */
+function chooseLiveCourse(term: Term, choose: Choose, kind = term.platform?.kind): LinkedCourse {
+  const isLive = !term.isPlatformDown && term.platform?.kind === kind;
+  return choose(term.courses.filter(({ cohort }) => isLive && !cohort.isArchived));
+}
+
+/** Puts a student's score in the gradebook. In most terms, there would be none to lose. */
+async function giveScore(term: Term, choose: Choose, linked: LinkedCourse, slug: Slug) {
+  const student = choose(listStudents(linked));
+  await openLink(term, linked, student, linked.course.listLinks()[0]);
+  const person = findPerson(linked.cohort, student.platformAccount!);
+  await setGradeByHand(term, linked.cohort, person, { slug, score: 55 });
+  await term.settle();
+  return student;
 }
 
 function isOpen({ isLocked, link }: GradebookColumn): boolean {
@@ -98,6 +117,7 @@ const dropForAnHour: Step = async (term, choose) => {
   const linked = chooseLiveCourse(term, choose);
   const { cohort } = linked;
   const slug = choose(SLUGS.filter((each) => isAfter(Date.now(), cohort.times[each].dueMs)));
+  await openLink(term, linked, choose(listStudents(linked)), linked.course.listLinks()[0]);
   term.story.push(`Course ${linked.course.title} gets zeros, and ${slug} is dropped for an hour.`);
   linked.sendsZeros = true;
   await saveGradebookSettings(term, linked);

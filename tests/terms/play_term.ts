@@ -45,7 +45,6 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   separate: 2,
   gradeByHand: 2,
   addLink: 2,
-  changeLink: 2,
   enterGrade: 2,
   changeLanguages: 2,
   submitSignedOut: 2,
