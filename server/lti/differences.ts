@@ -42,11 +42,14 @@ export async function countGradebookDifferences(db: Database, cohortId: string):
 /** Lists the differences that the last comparisons found in a course's gradebook. */
 export async function listDifferences(db: Database, course: Course): Promise<Difference[]> {
   const isChanged = sql<boolean>`sent_scores.finding in ('changed', 'kept')`;
-  const any = await db.selectFrom("sent_scores")
+  const learnerIds = db.selectFrom("sent_scores")
     .where("line_item_id", "in", selectLineItemIds(db, course.id))
-    .where(isChanged).select("slug").limit(1).executeTakeFirst();
-  if (any === undefined) return [];
-  return (await listCells(db, course, { nowMs: Date.now(), where: isChanged }))
+    .where(isChanged)
+    .select("learner_id");
+  // Naming the learners first saves going through the cells of the whole class.
+  const where = sql<boolean>`(memberships.learner_id in ${learnerIds} and ${isChanged})`;
+  if (await learnerIds.limit(1).executeTakeFirst() === undefined) return [];
+  return (await listCells(db, course, { nowMs: Date.now(), where }))
     .filter(({ score, foundScore }) => score !== foundScore)
     .map(({ lineItemId, learnerId, slug, score, foundScore, finding }) => (
       { lineItemId: lineItemId!, learnerId, slug, score, foundScore, isKept: finding === "kept" }

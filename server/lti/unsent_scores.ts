@@ -104,8 +104,8 @@ export async function listUnsentScores(
 }
 
 /**
- * Returns whether a score may replace a value that a person entered in the gradebook. Only news may:
- * no automatic zero, no emptying, and no score that is merely sent again.
+ * Returns whether a score may replace a value that a person entered in the gradebook. A new grade
+ * may. An automatic zero, a withdrawal and a score that is only sent again may not.
  */
 export function mayOverwrite(cell: UnsentScore): boolean {
   if (cell.isInDoubt === 1) return true;

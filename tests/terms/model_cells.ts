@@ -14,6 +14,8 @@ export interface WantedScore {
 export interface ModelCell {
   readonly columnId: string;
   readonly student: Student;
+  /** The site's id of the student's account after the last step. */
+  accountId?: string;
   /** The last score that the site could send. */
   sent?: WantedScore;
   /** A value that the site did not send, or no longer knows as its own. */
@@ -29,8 +31,9 @@ export function findCell(
   { id: columnId }: Pick<GradebookColumn, "id">,
   student: Student,
 ): ModelCell {
+  const accountId = student.platformAccount?.siteId;
   const known = cells.find((each) => each.columnId === columnId && each.student === student);
-  if (known === undefined) cells.push({ columnId, student, hasNews: false });
+  if (known === undefined) cells.push({ columnId, student, accountId, hasNews: false });
   return known ?? cells.at(-1)!;
 }
 
@@ -43,7 +46,10 @@ export function deleteGrades({ cells }: LinkedCourse, student?: Student): void {
 
 /** A learner who deletes their data also deletes the site's record of what it has sent. */
 export function forgetDeletedLearners({ cells }: LinkedCourse): void {
-  for (const cell of cells.filter(({ student }) => student.platformAccount === undefined)) {
+  for (const cell of cells) {
+    const accountId = cell.student.platformAccount?.siteId;
+    if (accountId === cell.accountId) continue;
+    cell.accountId = accountId;
     const points = cell.seen?.points;
     if (points !== undefined || cell.foreign) cell.foreign = { points, mustBeListed: false };
     cell.sent = undefined;
