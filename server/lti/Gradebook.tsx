@@ -48,6 +48,8 @@ export function describeFailedScores(count: number): string {
 interface GradebookProps {
   readonly gradebook: CourseGradebook;
   readonly isArchived: boolean;
+  /** True if the reader has just chosen "Send all scores again". */
+  readonly isSendingAll: boolean;
   /** Titles of the exercises by slug. */
   readonly titles: ReadonlyMap<string, string>;
 }
@@ -67,6 +69,11 @@ export function GradebookSection(props: GradebookProps) {
         <a href={settingsPath} class="underline underline-offset-4">settings</a>{" "}
         say whether it adds columns and sends zeros.
       </p>
+      {props.isSendingAll && (
+        <p role="status" class="mt-4 font-medium text-good">
+          Truthlab is sending all scores again. Any that the gradebook refuses will be listed here.
+        </p>
+      )}
       {props.isArchived
         ? (
           <p class="mt-4 text-[0.9375rem]">
@@ -76,7 +83,9 @@ export function GradebookSection(props: GradebookProps) {
         : courses.map(({ course, comparison }) => (
           <ComparisonSection
             key={course.id}
-            {...{ course, comparison, names }}
+            course={course}
+            comparison={comparison}
+            names={names}
             titles={props.titles}
           />
         ))}

@@ -387,6 +387,7 @@ test(BOTH, "without the permission to read, scores flow and no column is deleted
 
   platform.gradeByHand(platform.readGradebook()[1], ada, {});
   await course.post("/exports", { deed: "send all", course: courseId });
+  assert.match(await course.read("/exports?sending"), /sending all scores again/);
   await school.sendScores(1_000);
   assert.deepEqual(course.readPoints(ada, "gcounter"), [70, 70]);
 

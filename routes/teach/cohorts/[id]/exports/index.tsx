@@ -62,14 +62,10 @@ export default define.page<typeof handler>(({ data, state, url }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      {url.searchParams.has("sending") && (
-        <p role="status" class="mt-6 font-medium text-good">
-          Truthlab is sending all scores again. Any that the gradebook refuses will be listed here.
-        </p>
-      )}
       {gradebook !== undefined && (
         <GradebookSection
           gradebook={gradebook}
+          isSendingAll={url.searchParams.has("sending")}
           isArchived={cohort.archived_at !== null}
           titles={new Map(data.allExercises.map(({ slug, title }) => [slug, title]))}
         />
