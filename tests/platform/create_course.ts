@@ -204,7 +204,7 @@ function manageGradebook(state: PlatformState, course: CourseState): Gradebook {
       const column = find(course.columns, named);
       state.rules.gradeByHand(state, column, openCell(column, person.id), grade);
     },
-    // Source: grade_course_reset() in lib/gradelib.php.
+    // Source: the reset in lib/gradelib.php.
     resetGrades() {
       requireKind(state, "moodle", "resets that keep the course");
       for (const { cells } of course.columns.values()) cells.clear();

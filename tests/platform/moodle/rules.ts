@@ -26,7 +26,7 @@ export const MOODLE: Rules = {
   deploymentId: TYPE_ID,
   paths: PATHS,
   roles: ["teacher", "assistant", "student"],
-  // Source: grade_user_unenrol() in lib/gradelib.php. By default, enrolling does not recover them.
+  // Source: lib/gradelib.php. By default, enrolling does not recover them.
   deletesGradesOnUnenrollment: true,
   editors: ["teacher"],
   routes: [

@@ -60,7 +60,7 @@ export function gradeByHand(state: PlatformState, column: Column, cell: Cell, gr
 
 /**
  * Lists the final grade of each cell that was written, also an overridden or locked one. A cell
- * without a grade shows no feedback. Source: results.php, and result_for_json() in
+ * without a grade shows no feedback. Source: results.php and
  * gradebookservices.php. No recording has this service.
  */
 export function listResults(state: PlatformState, call: Call): Response {
