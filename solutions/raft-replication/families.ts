@@ -66,7 +66,7 @@ export default {
     ],
   },
   followers_lag: {
-    does: "does not apply all committed entries on its followers",
+    does: "does not get the latest entries committed and applied on every node",
     mutants: [
       "applies_one_behind",
       "commit_only_with_entries",
