@@ -117,7 +117,7 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     sharesResources: true,
     // Repeat tests that use a database directly. Those of routes contain no SQL, which a test in
     // tests/tidy ensures.
-    repeats: /from "@\/tests\/support\/storage\/test_storage\.ts"/,
+    repeats: /from "@\/tests\/support\/storage\/test_(?:storage|in_course)\.ts"/,
   },
   {
     name: "Firefox and WebKit",
