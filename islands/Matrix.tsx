@@ -102,7 +102,7 @@ function ColumnHeads({ view: { asked: filter, exercises, cohortId } }: { view: M
         >
           {renderSortLink("name", "Learner")}
           <span class="mt-1 block text-xs font-normal text-muted underline decoration-line underline-offset-4">
-            {renderSortLink(LAST_NAME_SORT, "by last name")}
+            {renderSortLink(LAST_NAME_SORT, "Sort by last name")}
           </span>
         </th>
         {[["points", "Points"], ["attempts", "Attempts"], ["activity", "Last"]].map((

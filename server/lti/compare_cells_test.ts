@@ -229,7 +229,7 @@ test(BOTH, "a teacher's grade is listed, and stays until staff replace it", asyn
 
 test(["moodle"], "an override is listed until the site has the same grade", async (
   school,
-  { course, cohortId, ada, grade },
+  { course, ada, grade, read },
 ) => {
   course.editColumn(course.readGradebook()[0], { maximum: 20 });
   course.gradeByHand(course.readGradebook()[0], ada, { points: 12 });
@@ -237,9 +237,9 @@ test(["moodle"], "an override is listed until the site has the same grade", asyn
   for (const score of [95, 90, 60]) {
     await grade(ada, score);
     await school.sendScores(1_000);
-    counts.push(await countGradebookDifferences(school.db, cohortId));
+    counts.push((await read("")).match(/(\d+) differences? in the gradebook/)?.[1]);
   }
-  assert.deepEqual(counts, [1, 1, 0]);
+  assert.deepEqual(counts, ["1", "1", undefined]);
 });
 
 test(["moodle"], "a changed link gets the new exercise's scores, and loses the old ones", async (

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { matrixUrl } from "@/lib/matrix_view.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { formatLocalTime } from "@/server/classes/due_times/zoned_time.ts";
 import { MistakeList } from "@/server/classes/mistakes/MistakeList.tsx";
@@ -8,7 +9,12 @@ import type { CohortOverview } from "./read_overview.ts";
 import type { WaitingWork } from "./waiting_work.ts";
 
 const LINK_CLASS = "font-medium text-accent hover:underline";
-const CURRENT_TITLES = { due: "Due next", past: "Due last", undated: "Being worked on" };
+const CURRENT_TITLES = {
+  coming: "Due next",
+  both: "Due next, and due last",
+  past: "Due last",
+  undated: "Being worked on",
+};
 
 /** Shows a cohort's state in one screen. Each part links to the page that has the rest. */
 export function Overview({ cohort, overview, isInstructor }: {
@@ -41,6 +47,11 @@ export function Overview({ cohort, overview, isInstructor }: {
             exercises={exercises}
             mayWrite={isInstructor}
           />
+          {mistakes.length > 0 && (
+            <p class="text-sm text-muted">
+              Programs that fail alike often have the same mistake, but not always.
+            </p>
+          )}
         </Part>
       </div>
       <div class="min-w-0 space-y-6">
@@ -80,11 +91,10 @@ function ExerciseRow({ exercise, cohort, nowMs }: {
   cohort: StoredCohort;
   nowMs: number;
 }) {
-  const { slug, title, due_at, passed, begun } = exercise;
-  const members = Number(cohort.members);
-  const format = (count: number) => count.toLocaleString("en");
+  const { slug, title, opens_at, due_at, begun } = exercise;
+  const isClosed = opens_at !== null && Date.parse(opens_at) > nowMs && begun === 0;
   return (
-    <li class="grid items-center gap-x-6 gap-y-1 border-b border-line py-1.5 sm:grid-cols-[minmax(0,1fr)_17rem]">
+    <li class="grid items-center gap-x-6 gap-y-1 border-b border-line py-1.5 sm:grid-cols-[minmax(0,1fr)_21rem]">
       <span class="min-w-0">
         <a href={`/teach/cohorts/${cohort.id}/exercises/${slug}`} class={LINK_CLASS}>{title}</a>
         {due_at !== null && (
@@ -94,21 +104,50 @@ function ExerciseRow({ exercise, cohort, nowMs }: {
         )}
       </span>
       <span class="text-sm tabular-nums text-muted">
-        <span class="font-semibold text-ink">
-          {`${format(passed)} of ${format(members)} passed`}
-        </span>
-        {begun < members && `, ${format(members - begun)} not begun`}
-        <svg
-          viewBox={`0 0 ${members} 1`}
-          preserveAspectRatio="none"
-          aria-hidden="true"
-          class="mt-1 h-2 w-full rounded-full bg-line"
-        >
-          <rect width={begun} height="1" class="fill-accent opacity-30" />
-          <rect width={passed} height="1" class="fill-accent" />
-        </svg>
+        {isClosed
+          ? `Opens ${formatLocalTime(opens_at, cohort.time_zone)}`
+          : <ProgressBar exercise={exercise} cohort={cohort} />}
       </span>
     </li>
+  );
+}
+
+function ProgressBar({ exercise, cohort }: { exercise: ExerciseCounts; cohort: StoredCohort }) {
+  const { slug, passed, begun } = exercise;
+  const members = Number(cohort.members);
+  const format = (count: number) => count.toLocaleString("en");
+  const filter = {
+    sort: "name",
+    order: "asc",
+    q: "",
+    exercise: slug,
+    progress: "not begun",
+  } as const;
+  return (
+    <>
+      <span class="font-semibold text-ink">{`${format(passed)} of ${format(members)} passed`}</span>
+      {passed < begun && `, ${format(begun - passed)} unfinished`}
+      {begun < members && (
+        <>
+          {", "}
+          <a
+            href={matrixUrl(cohort.id, filter)}
+            class="underline underline-offset-4 hover:text-accent"
+          >
+            {`${format(members - begun)} not begun`}
+          </a>
+        </>
+      )}
+      <svg
+        viewBox={`0 0 ${members} 1`}
+        preserveAspectRatio="none"
+        aria-hidden="true"
+        class="mt-1 h-2 w-full rounded-full bg-line"
+      >
+        <rect width={begun} height="1" class="fill-accent opacity-30" />
+        <rect width={passed} height="1" class="fill-accent" />
+      </svg>
+    </>
   );
 }
 

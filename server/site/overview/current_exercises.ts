@@ -9,8 +9,8 @@ export interface ExerciseCounts extends TimedExercise {
 }
 
 export interface CurrentExercises {
-  /** "due": some are still to come. "past": all due times have passed. "undated": there are none. */
-  readonly kind: "due" | "past" | "undated";
+  /** Whether the due times of these exercises are still to come, have passed, or are not set. */
+  readonly kind: "coming" | "past" | "both" | "undated";
   readonly exercises: readonly ExerciseCounts[];
   /** Number of exercises that are left out, although they are due together with a listed one. */
   readonly leftOut: number;
@@ -45,8 +45,9 @@ export function chooseCurrentExercises(
     ? EXERCISES_MAX
     : EXERCISES_MAX - 1;
   const exercises = [...coming.slice(0, comingMax), ...past].slice(0, EXERCISES_MAX);
+  const hasPast = exercises.some((each) => past.includes(each));
   return {
-    kind: coming.length > 0 ? "due" : "past",
+    kind: coming.length === 0 ? "past" : hasPast ? "both" : "coming",
     exercises,
     leftOut: Math.max(0, dueNextCount - EXERCISES_MAX),
   };

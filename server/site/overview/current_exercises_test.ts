@@ -19,17 +19,17 @@ function choose(hours: (number | null)[], begun = hours.map(() => 0)) {
 }
 
 Deno.test("the next two due times come first, and then the last one", () => {
-  assert.deepEqual(choose([-200, -2, 300, 100, 500, null]), ["due", "dcb", 0]);
-  assert.deepEqual(choose([400, 300, 200, 100]), ["due", "dcb", 0]);
+  assert.deepEqual(choose([-200, -2, 300, 100, 500, null]), ["both", "dcb", 0]);
+  assert.deepEqual(choose([400, 300, 200, 100]), ["coming", "dcb", 0]);
   assert.deepEqual(choose([-200, -2, null]), ["past", "ba", 0]);
 });
 
 Deno.test("an exercise is still due during its due minute", () => {
-  assert.deepEqual(choose([0]), ["due", "a", 0]);
+  assert.deepEqual(choose([0]), ["coming", "a", 0]);
 });
 
 Deno.test("exercises that are due together replace the past one, and the rest are counted", () => {
-  assert.deepEqual(choose([-2, 5, 5, 5, 5, 9]), ["due", "bcd", 1]);
+  assert.deepEqual(choose([-2, 5, 5, 5, 5, 9]), ["coming", "bcd", 1]);
 });
 
 Deno.test("without due times, the exercises with the most learners at work come first", () => {

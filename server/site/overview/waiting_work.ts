@@ -2,6 +2,7 @@ import { formatCount } from "@/lib/format_count.ts";
 import type { CohortExerciseEntry } from "@/server/classes/load_cohort.ts";
 import { selectStaffMemberIds } from "@/server/classes/roster/staff_members.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { countGradebookDifferences } from "@/server/lti/differences.ts";
 import { countFailedScores } from "@/server/lti/failed_scores.ts";
 import { describeFailedScores } from "@/server/lti/Gradebook.tsx";
 import { findRegrade, listOpenRegrades } from "@/server/submissions/regrades/regrades.ts";
@@ -34,7 +35,12 @@ export async function listWaitingWork(
 async function listGradebookWork(db: Database, cohortId: string): Promise<WaitingWork[]> {
   const href = `/teach/cohorts/${cohortId}/exports`;
   const failed = await countFailedScores(db, cohortId);
-  return failed === 0 ? [] : [{ text: describeFailedScores(failed), href, isUrgent: true }];
+  const differences = await countGradebookDifferences(db, cohortId);
+  const differencesText = `${formatCount(differences, "difference")} in the gradebook to review`;
+  return [
+    ...failed === 0 ? [] : [{ text: describeFailedScores(failed), href, isUrgent: true }],
+    ...differences === 0 ? [] : [{ text: differencesText, href }],
+  ];
 }
 
 async function listFinishedDryRuns(

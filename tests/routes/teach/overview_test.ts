@@ -49,7 +49,10 @@ Deno.test("a class opens on what is due, its mistakes and who needs help", () =>
     const { readPart } = await signIn(site, "owner");
 
     const due = await readPart(home, "Due next");
-    assert.match(due, new RegExp(`${title} due in 3 days.* 2 of 6 passed , 1 not begun`));
+    assert.match(
+      due,
+      new RegExp(`${title} due in 3 days.* 2 of 6 passed , 3 unfinished, 1 not begun`),
+    );
     const mistakes = await readPart(home, "Most common mistakes");
     assert.match(mistakes, /2 programs .*keeps order.*Cyd , Dan.*1 program .*keeps votes.*Eli/);
     const help = await readPart(home, "Needs help");

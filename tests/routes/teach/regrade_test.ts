@@ -186,6 +186,9 @@ Deno.test("an instructor can regrade only their own cohort", () =>
     const regrade = await eve.send("/teach/regrade", { ...try_, cohort });
     assert.equal(regrade.status, 303);
     const path = regrade.headers.get("location")!;
+    const isWaiting = async () =>
+      /A regrade to apply/.test(await eve.read(`/teach/cohorts/${cohort}`));
+    assert.equal(await isWaiting(), false);
     await finishRegradeJob(
       site.db,
       (await leaseRegradeJob(site.db, LEASE))!.id,
@@ -193,6 +196,7 @@ Deno.test("an instructor can regrade only their own cohort", () =>
       createVerdict("failed", 80),
     );
 
+    assert.equal(await isWaiting(), true);
     assert.match(await max.read(path), /Only an instructor of Autumn or an owner can approve it/);
     assert.doesNotMatch(await max.read(path), /Apply/);
     const apply = { action: "apply", policy: "take passes", reason: "A hole." };
@@ -202,6 +206,7 @@ Deno.test("an instructor can regrade only their own cohort", () =>
     assert.equal((await eve.send(path, apply)).status, 303);
     await applyRegrades(site);
     assert.match(await eve.read(path), /Applied to 1 of 1/);
+    assert.equal(await isWaiting(), false);
   }));
 
 Deno.test("only an owner can regrade learners who are also in another cohort, and the page explains it", () =>
