@@ -275,7 +275,7 @@ async function readSignature(
   log: NonNullable<GraderOptions["log"]>,
 ): Promise<readonly ScriptFailure[] | undefined> {
   const job = { slug, source, nonce: crypto.randomUUID(), seed: HIDDEN_SUITE_SEED };
-  const outcome = await language.run("short", { ...job, wantsSignature: true });
+  const outcome = await language.run("background", { ...job, wantsSignature: true });
   if (outcome.kind === "abandoned" || outcome.kind === "died" || outcome.kind === "not started") {
     throw createAbortedError(outcome);
   }

@@ -7,14 +7,22 @@ import { DEFAULT_LIMITS, type ProcessLimits, SHORT_CPU_LIMITS } from "@/sandbox/
 import type { ChildJob } from "@/sandbox/protocol.ts";
 import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders.ts";
 
+/**
+ * "short" and "long" differ in their limit of CPU time. "background" has the short limit and the
+ * lowest priority, and takes none of the processes that were started in advance.
+ */
+type PoolName = "short" | "long" | "background";
+
+const BACKGROUND_NICENESS = 19;
+
 /** The part of a grader that differs by language: limits, image, API files and hashes. */
 export interface LanguageGrader {
   readonly name: LanguageName;
   /** Has only the exercises that can be solved in this language. */
   readonly hashes: GraderHashes;
   readonly pools: readonly ChildPool[];
-  /** Runs a job in a child process, with the short or the long limit of CPU time. */
-  run(length: "short" | "long", job: ChildJob, hooks?: ChildHooks): Promise<JobOutcome>;
+  /** Runs a job in a child process. */
+  run(pool: PoolName, job: ChildJob, hooks?: ChildHooks): Promise<JobOutcome>;
   /** Gives a result of an exercise the names of this language. */
   translate<Result>(slug: string, result: Result): Result;
 }
@@ -38,20 +46,22 @@ export async function openLanguageGrader(
   const imagePath = language.imagePackages && await locateImage(root, language);
   let image: Uint8Array | undefined;
   // A child process gets its limits when it starts, so each limit needs a pool.
-  const openPool = (limits: ProcessLimits, count: number) => {
+  const openPool = (limits: ProcessLimits, count: number, niceness = child.niceness) => {
     const cpuSeconds = limits.cpuSeconds * language.cpuFactor;
-    return new ChildPool({ ...child, limits: { ...limits, cpuSeconds } }, isDefault ? count : 0);
+    const options = { ...child, niceness, limits: { ...limits, cpuSeconds } };
+    return new ChildPool(options, isDefault ? count : 0);
   };
   const pools = {
     short: openPool(SHORT_CPU_LIMITS, warmCount),
     long: openPool(DEFAULT_LIMITS, Math.min(1, warmCount)),
+    background: openPool(SHORT_CPU_LIMITS, 0, BACKGROUND_NICENESS),
   };
   return {
     name,
     hashes: isDefault ? hashes : await addLanguageToHashes(hashes, root, language, apis),
     pools: Object.values(pools),
-    async run(length, job, hooks) {
-      if (isDefault) return await pools[length].run(job, hooks);
+    async run(pool, job, hooks) {
+      if (isDefault) return await pools[pool].run(job, hooks);
       const api = apis.get(job.slug);
       if (api === undefined) {
         const reason = `This exercise cannot be solved in ${language.title}. ` +
@@ -65,7 +75,7 @@ export async function openLanguageGrader(
           `run \`deno task build\`. ${error}`;
         return { kind: "not started", reason };
       }
-      return await pools[length].run({ ...job, language: name, api, image }, hooks);
+      return await pools[pool].run({ ...job, language: name, api, image }, hooks);
     },
     translate: (slug, result) => translateResult(result, language, apis.get(slug) ?? ""),
   };

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { Edit } from "@/engine/exercise_files.ts";
 import { applyEdits } from "@/lib/apply_edits.ts";
 import { ROOT } from "@/lib/root.ts";
+import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { GradingAbortedError, openGrader } from "../grader/grader.ts";
 import { readFamilies } from "./families.ts";
 import { MistakeNamer } from "./mistake_namer.ts";
@@ -52,6 +53,25 @@ Deno.test("an exercise without families starts no child process", async () => {
   assert.equal(await grader.nameMistake("paxos", ""), undefined);
   assert.equal(await grader.nameMistake("../solutions/raft-kv", ""), undefined);
   assert.equal(grader.childCounts().started, started);
+});
+
+Deno.test({
+  name: "naming runs with the lowest priority",
+  ignore: !(await detectOsSandbox()).hasLimits,
+  async fn() {
+    const { Command } = Deno;
+    const commands: string[] = [];
+    Deno.Command = class extends Command {
+      constructor(command: string | URL, options?: Deno.CommandOptions) {
+        super(command, options);
+        commands.push(options?.args?.join(" ") ?? "");
+      }
+    };
+
+    await grader.nameMistake(KV, "").finally(() => Deno.Command = Command);
+
+    assert.match(commands.join("\n"), /^.* nice -n 19 .*$/);
+  },
 });
 
 Deno.test("a closed grader aborts the naming", async () => {
