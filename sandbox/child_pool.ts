@@ -70,11 +70,16 @@ export class ChildPool {
     }
   }
 
+  /** Ends the running jobs. Their outcome is "abandoned". */
+  abandonJobs(): void {
+    for (const child of this.#busy) child.abandon();
+  }
+
   /** Stops all child processes, including busy ones. */
   async close(): Promise<void> {
     this.#isClosed = true;
     clearTimeout(this.#retryTimer);
-    for (const child of this.#busy) child.abandon();
+    this.abandonJobs();
     await Promise.all([
       ...this.#pendingDiscards,
       ...this.#warm.splice(0).map((child) => child.discard()),

@@ -174,6 +174,7 @@ export async function startGradingService(options: GradingServiceOptions): Promi
   const grader = await openGrader({
     root,
     warmCount: workerCount,
+    workerCount,
     niceness: CHILD_NICENESS,
     requiresOsSandbox,
     cacheDir: `${dataDir}/cache`,

@@ -44,6 +44,8 @@ export interface GraderOptions {
   readonly slugs?: readonly string[];
   /** Number of child processes started in advance. */
   readonly warmCount?: number;
+  /** Number of programs that are graded at once. Naming gives way to the last one. Default: any. */
+  readonly workerCount?: number;
   /** Niceness of the child processes, from 0 to 19. */
   readonly niceness?: number;
   readonly requiresOsSandbox?: boolean;
@@ -114,7 +116,7 @@ export interface Grader {
    * Returns the id of the family of mutants that a program fails like: see `readFamilies`. Undefined
    * if no family clearly fits, or if the program throws, does not load or exceeds a limit.
    *
-   * @throws GradingAbortedError like `grade`.
+   * @throws GradingAbortedError like `grade`, and also "abandoned" as soon as all workers grade.
    */
   nameMistake(slug: string, source: string, language?: LanguageName): Promise<string | undefined>;
   /** Returns a "not gradable" verdict with a reason, for a program that could not be graded. */
@@ -138,7 +140,7 @@ export interface Grader {
  * and starts the first child processes.
  */
 export async function openGrader(options: GraderOptions): Promise<Grader> {
-  const { root, warmCount = 0, niceness, log = () => {} } = options;
+  const { root, warmCount = 0, workerCount = Infinity, niceness, log = () => {} } = options;
   const [osSandbox, bundle, slugs] = await Promise.all([
     detectOsSandbox(),
     buildChildBundle(root, undefined, options.cacheDir),
@@ -150,17 +152,21 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
   const languages = await Promise.all(
     LANGUAGES.map(({ name }) => openLanguageGrader(name, { root, hashes, child, warmCount })),
   );
-  const pools = languages.flatMap((language) => language.pools);
+  const pools = languages.flatMap((language) => Object.values(language.pools));
   const units = new Map((await listExercises(root)).map(({ slug, unit }) => [slug, unit]));
   const summaryOf = cacheSummaries(root);
   // Load all summaries now: an upgrade may replace the files while the grader runs, but its child
   // processes keep using the old bundle.
   if (warmCount > 0) await Promise.all(slugs.map(summaryOf));
   const find = (name = DEFAULT_LANGUAGE.name) => languages.find((each) => each.name === name)!;
+  let gradingCount = 0;
   const namer = new MistakeNamer({
     root,
     log,
-    readSignature: (job) => readSignature({ ...job, language: find(job.language) }, log),
+    async readSignature(job) {
+      if (gradingCount >= workerCount) throw createAbortedError({ kind: "abandoned" });
+      return await readSignature({ ...job, language: find(job.language) }, log);
+    },
   });
   return {
     sandboxLayers: describeOsSandbox(osSandbox),
@@ -171,7 +177,12 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     grade(slug, source, options = {}) {
       const length = units.get(slug) === "Raft" ? "long" : "short";
       const language = find(options.language);
-      return gradeProgram({ slug, source, language, length, summaryOf, log }, options);
+      // A low priority frees no memory, and Linux ignores it while autogroups are on.
+      if (++gradingCount >= workerCount) {
+        for (const { pools } of languages) pools.background.abandonJobs();
+      }
+      return gradeProgram({ slug, source, language, length, summaryOf, log }, options)
+        .finally(() => gradingCount--);
     },
     replay: (slug, source, play, language) =>
       replayProgram({ slug, source, language: find(language) }, play, log),
@@ -288,7 +299,7 @@ async function readSignature(
 function createAbortedError(
   outcome: Extract<JobOutcome, { kind: "abandoned" | "died" | "not started" }>,
 ): GradingAbortedError {
-  const reason = outcome.kind === "abandoned" ? "The grader was closed" : outcome.reason;
+  const reason = outcome.kind === "abandoned" ? "The grader ended the job" : outcome.reason;
   return new GradingAbortedError(outcome.kind, reason);
 }
 

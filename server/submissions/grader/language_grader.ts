@@ -20,7 +20,7 @@ export interface LanguageGrader {
   readonly name: LanguageName;
   /** Has only the exercises that can be solved in this language. */
   readonly hashes: GraderHashes;
-  readonly pools: readonly ChildPool[];
+  readonly pools: Readonly<Record<PoolName, ChildPool>>;
   /** Runs a job in a child process. */
   run(pool: PoolName, job: ChildJob, hooks?: ChildHooks): Promise<JobOutcome>;
   /** Gives a result of an exercise the names of this language. */
@@ -59,7 +59,7 @@ export async function openLanguageGrader(
   return {
     name,
     hashes: isDefault ? hashes : await addLanguageToHashes(hashes, root, language, apis),
-    pools: Object.values(pools),
+    pools,
     async run(pool, job, hooks) {
       if (isDefault) return await pools[pool].run(job, hooks);
       const api = apis.get(job.slug);

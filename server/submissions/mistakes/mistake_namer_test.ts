@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { setImmediate } from "node:timers/promises";
 import type { Edit } from "@/engine/exercise_files.ts";
 import { applyEdits } from "@/lib/apply_edits.ts";
 import { ROOT } from "@/lib/root.ts";
@@ -6,6 +7,7 @@ import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { GradingAbortedError, openGrader } from "../grader/grader.ts";
 import { readFamilies } from "./families.ts";
 import { MistakeNamer } from "./mistake_namer.ts";
+import { readMutants } from "./read_mutants.ts";
 
 const KV = "raft-kv";
 
@@ -72,6 +74,24 @@ Deno.test({
 
     assert.match(commands.join("\n"), /^.* nice -n 19 .*$/);
   },
+});
+
+Deno.test("naming gives way when the last worker begins to grade, and goes on afterward", async () => {
+  const slug = "gcounter";
+  const single = await openGrader({ root: ROOT, slugs: [slug], workerCount: 1 });
+  const source = (await readMutants(ROOT, slug, {})).get("merge_adds")!;
+  try {
+    const running = assert.rejects(single.nameMistake(slug, source), { kind: "abandoned" });
+    while (single.childCounts().started === 0) await setImmediate();
+
+    const grading = single.grade(slug, source);
+
+    await assert.rejects(single.nameMistake(slug, source), { kind: "abandoned" });
+    await Promise.all([running, grading]);
+    assert.notEqual(await single.nameMistake(slug, source), undefined);
+  } finally {
+    await single.close();
+  }
 });
 
 Deno.test("a closed grader aborts the naming", async () => {

@@ -113,7 +113,7 @@ export class NamingWorker {
     try {
       family = await grader.nameMistake(slug, source, language);
     } catch (error) {
-      // A grader that is closing, or cannot start a process, says nothing about the program.
+      // A grader that is busy, closing or cannot start a process says nothing about the program.
       const hasCrashed = !(error instanceof GradingAbortedError) || error.kind === "died";
       if (hasCrashed) {
         log({ level: "error", event: "not-named", submission, reason: String(error) });
