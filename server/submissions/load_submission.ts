@@ -39,9 +39,23 @@ export async function loadFullSubmission(ctx: SubmissionContext): Promise<Submis
   return submission;
 }
 
-/** Like `loadFullSubmission`, with the learner's name on the roster. */
+/**
+ * Like `loadFullSubmission`, for a page that shows all checks and the name of the mistake. The
+ * learner has their name on the roster.
+ *
+ * @throws HttpError 403 for a staff member's own work in a cohort that hides names of checks.
+ */
 export async function loadSubmissionForStaff(ctx: SubmissionContext): Promise<Submission> {
-  const [submission, scope] = [await loadFullSubmission(ctx), await findRosterScope(ctx)];
+  const submission = await loadFullSubmission(ctx);
+  const isOwn = submission.learnerId === ctx.state.learner?.id;
+  if (isOwn && await findCheckNamesRule(ctx, submission) !== "all") {
+    throw new HttpError(
+      403,
+      "You submitted this as a learner in a class that hides names of checks. " +
+        "Open it from the exercise's page instead.",
+    );
+  }
+  const scope = await findRosterScope(ctx);
   return (await withRosterNames(ctx.state.services.db, [submission], scope))[0];
 }
 

@@ -1,6 +1,7 @@
 /** A class's mistakes on the pages of staff, and as a learner's hint. */
 import assert from "node:assert/strict";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
@@ -181,4 +182,35 @@ Deno.test("a class that hides names of checks hides the sentence, even one that 
         assert.ok(text.includes(id) && !text.includes("forgets"), path);
       }
     }
+  }));
+
+Deno.test("staff of another class see neither a stranger's mistake nor their own hidden one", () =>
+  inClass(async ({ db, teacher, fail }) => {
+    const { id } = await db.updateTable("learners").where("role", "=", "owner")
+      .set({ role: "assistant", site_role: "learner" }).returning("id").executeTakeFirstOrThrow();
+    const { join_code } = await db.selectFrom("cohorts").select("join_code")
+      .executeTakeFirstOrThrow();
+    await joinCohort(db, join_code, id);
+    await storeAssistant(
+      db,
+      await joinClass(db, "Dan", { slug, solutionsOpen: "never", dueAt: null }),
+      id,
+    );
+    const [own, strangers] = [await fail(id, "order", true), await fail("Bob", "order", true)];
+    const readPages = (id: string) =>
+      Promise.all(
+        [`show/${id}`, `show/${id}/order`, `submissions/${id}`].map((to) =>
+          teacher.read(`/teach/${to}`)
+        ),
+      );
+
+    for (const html of await readPages(own)) assert.match(html, /It keeps order/);
+    for (const html of await readPages(strangers)) assert.match(html, /no such submission/);
+
+    await db.updateTable("cohorts").set({ hidden_names: "none" }).execute();
+    for (const html of await readPages(own)) assert.match(html, /class that hides names of checks/);
+    assert.match(
+      await teacher.read(`/teach/show/${await fail("Dan", "order", true)}`),
+      /forgets its/,
+    );
   }));

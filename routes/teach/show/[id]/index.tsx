@@ -1,7 +1,7 @@
 import { HttpError, page } from "fresh";
 import { describeMistake } from "@/server/classes/mistakes/describe_mistake.ts";
 import { define } from "@/server/site/define.ts";
-import { loadFullSubmission } from "@/server/submissions/load_submission.ts";
+import { loadSubmissionForStaff } from "@/server/submissions/load_submission.ts";
 import { chooseFittingCheck } from "@/server/submissions/mistakes/choose_fitting_check.ts";
 import { readFamilies } from "@/server/submissions/mistakes/families.ts";
 import { findMistakeName } from "@/server/submissions/mistakes/mistake_hints.ts";
@@ -11,7 +11,7 @@ export const handler = define.handlers({
   /** Shows a submission's mistake in class: its sentence, and a run that fits it. */
   async GET(ctx) {
     const { db, grading } = ctx.state.services;
-    const submission = await loadFullSubmission(ctx);
+    const submission = await loadSubmissionForStaff(ctx);
     const { id, slug, verdict } = submission;
     if (verdict === null || verdict.verdict === "passed" || verdict.verdict === "our fault") {
       throw new HttpError(404, "This submission has no mistake to show.");
