@@ -12,7 +12,7 @@ export default {
     ],
   },
   removes_not_merged: {
-    does: "does not take over other replicas' removes when it merges",
+    does: "ignores other replicas' removes when it merges",
     mutants: ["tombstones_stay_at_home", "known_adds_stay_live"],
   },
   merge_undoes_removes: {
@@ -24,7 +24,7 @@ export default {
     mutants: ["merge_replaces_adds", "article_taken_over", "missing_is_removed"],
   },
   merge_counts_twice: {
-    does: "counts an add again each time that it merges it",
+    does: "counts an add again on every merge",
     mutants: ["merge_adds_quantities"],
   },
   removes_by_name: {

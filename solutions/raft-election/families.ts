@@ -40,7 +40,7 @@ export default {
     mutants: ["own_vote_not_taken"],
   },
   clears_vote_in_term: {
-    does: "clears its vote although the term has not changed",
+    does: "clears its vote even though the term has not changed",
     mutants: [
       "candidate_yields_vote",
       "heartbeat_frees_vote",
@@ -65,7 +65,7 @@ export default {
     ],
   },
   compares_logs_wrongly: {
-    does: "compares the logs wrongly when it votes: the last terms decide, and then the lengths",
+    does: "does not compare logs by last term first, and then by length, when it votes",
     mutants: [
       "log_ends_compared_as_arrays",
       "longer_and_newer",
@@ -101,7 +101,7 @@ export default {
     ],
   },
   majority_too_large: {
-    does: "does not become leader although a majority, itself included, has voted for it",
+    does: "does not become leader even though a majority, itself included, has voted for it",
     mutants: ["all_must_vote", "forgets_voters_on_grant", "own_vote_does_not_count"],
   },
   counts_old_votes: {

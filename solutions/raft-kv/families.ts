@@ -29,7 +29,7 @@ export default {
     ],
   },
   reads_unconfirmed: {
-    does: "answers a read without first making sure that it still leads",
+    does: "answers a read without first making sure that it is still the leader",
     mutants: ["answers_reads_at_once", "every_node_answers_reads", "trusts_a_lease"],
   },
   confirms_old_leader: {

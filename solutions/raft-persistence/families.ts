@@ -52,7 +52,7 @@ export default {
     ],
   },
   clears_vote_in_term: {
-    does: "clears its vote although the term has not changed",
+    does: "clears its vote even though the term has not changed",
     mutants: ["forgets_vote_when_following"],
   },
   sends_before_saving: {

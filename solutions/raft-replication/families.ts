@@ -87,7 +87,7 @@ export default {
     mutants: ["checks_index_only", "heartbeats_always_succeed", "no_consistency_check"],
   },
   refuses_matching_entries: {
-    does: "refuses entries that fit its log",
+    does: "rejects entries that match its log",
     mutants: ["refuses_at_end_of_log"],
   },
   keeps_conflicts: {
@@ -113,11 +113,11 @@ export default {
     ],
   },
   sends_wrong_entries: {
-    does: "sends entries that do not fit the previous index and term in its message",
+    does: "sends entries that do not match the previous index and term in its message",
     mutants: ["off_by_one_entries", "previous_from_follower", "wrong_previous_term"],
   },
   never_repairs: {
-    does: "does not go back far enough in its log when a follower refuses entries",
+    does: "does not go back far enough in its log when a follower rejects entries",
     mutants: [
       "drops_old_entries",
       "goes_back_ten_at_most",
@@ -149,7 +149,7 @@ export default {
     ],
   },
   answers_for_lost_command: {
-    does: "confirms a command although another leader's entry has replaced it",
+    does: "confirms a command even though another leader's entry has replaced it",
     mutants: [
       "answer_checks_role_not_term",
       "answers_by_index",
@@ -170,7 +170,7 @@ export default {
     ],
   },
   followers_append: {
-    does: "accepts a client's command although it is not the leader",
+    does: "accepts a client's command even though it is not the leader",
     mutants: ["followers_append"],
   },
   votes_for_outdated_log: {
@@ -186,7 +186,7 @@ export default {
     mutants: ["own_vote_not_taken", "votes_for_everybody"],
   },
   clears_vote_in_term: {
-    does: "clears its vote although the term has not changed",
+    does: "clears its vote even though the term has not changed",
     mutants: ["steps_down_for_equal_terms"],
   },
   keeps_old_vote: {
@@ -202,7 +202,7 @@ export default {
     mutants: ["half_is_a_majority"],
   },
   majority_too_large: {
-    does: "does not become leader although a majority, itself included, has voted for it",
+    does: "does not become leader even though a majority, itself included, has voted for it",
     mutants: ["needs_all_votes"],
   },
   counts_old_votes: {

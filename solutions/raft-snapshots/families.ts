@@ -51,7 +51,7 @@ export default {
     ],
   },
   snapshot_misfits: {
-    does: "gives a snapshot an index or term that does not fit its state",
+    does: "gives a snapshot an index or term that does not match its state",
     mutants: [
       "sends_the_current_state",
       "sends_the_term_of_the_base",
@@ -73,7 +73,7 @@ export default {
     mutants: ["ignores_the_snapshot", "installs_without_restoring"],
   },
   installs_old_snapshot: {
-    does: "installs a late snapshot that takes its state machine back",
+    does: "installs an outdated snapshot, which rolls back its state machine",
     mutants: [
       "old_is_judged_by_own_snapshot",
       "old_snapshot_compared_with_own_snapshot",
@@ -102,7 +102,7 @@ export default {
     ],
   },
   follower_never_catches_up: {
-    does: "does not bring a follower up to date when it needs the snapshot",
+    does: "does not catch up a follower that needs the snapshot",
     mutants: [
       "leader_never_sends_a_snapshot",
       "leads_from_the_length_of_its_log",

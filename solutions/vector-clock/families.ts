@@ -80,7 +80,7 @@ export default {
     mutants: ["equal_count_is_ahead", "equal_count_is_behind"],
   },
   one_count_decides: {
-    does: "orders two clocks as soon as one count fits, instead of checking all of them",
+    does: "orders two clocks by a single count, instead of checking all of them",
     mutants: ["one_count_is_enough"],
   },
   sizes_decide: {
