@@ -24,7 +24,7 @@ export default function MistakeHint(
     event.preventDefault();
     requestMistakeHint(submissionId, "POST").then(
       (opened) => {
-        // The button that has the focus is about to go.
+        // The button that has the focus is about to disappear.
         box.current?.focus({ preventScroll: true });
         setHint(opened);
       },

@@ -6,7 +6,7 @@ import type { ClassProgram, ExercisePrograms } from "./programs.ts";
 /** A learner's work on one exercise. */
 export interface Effort {
   readonly exercise: PlannedExercise;
-  /** "trying": has begun lately. "struggling": has failed many times, or has given up. */
+  /** "trying": has begun recently. "struggling": has failed many times, or has given up. */
   readonly outcome: "passed" | "trying" | "struggling";
   /** Share of the class's submissions, relative to other efforts. */
   readonly weight: number;

@@ -43,7 +43,7 @@ function inClass(body: (testClass: TestClass) => Promise<void>): Promise<void> {
   });
 }
 
-Deno.test("a learner stands in one row, for the first broken promise of their latest program", () =>
+Deno.test("a learner is in one row, for the first broken promise of their latest program", () =>
   inClass(async ({ submit, read }) => {
     await submit("ada", { failed: ["count"] });
     await submit("ada", { failed: ["order", "count"] });

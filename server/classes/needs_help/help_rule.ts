@@ -11,7 +11,8 @@ export const HELP_RULE_TEXT =
   "Learners need help with an open exercise if they have neither passed nor been graded by hand, " +
   `and their last ${STUCK_AFTER_SUBMISSIONS} attempts brought no better score and no newly passed check or combination of checks. ` +
   `They also need help if they stopped submitting ${STOPPED_AFTER_DAYS} or more days ago (unless their due time ` +
-  `is still over ${STOPPED_AFTER_DAYS} days away), or if their due time has passed and they have submitted nothing.`;
+  `is still over ${STOPPED_AFTER_DAYS} days away), or if their due time has passed and they have submitted nothing. ` +
+  "Submissions that do not count in the class are ignored.";
 
 export type HelpReason =
   | { readonly kind: "no progress"; readonly attempts: number }

@@ -68,9 +68,9 @@ export default define.page<typeof handler>(({ data, state }) => {
         <Section title="Mistakes">
           <MistakeList mistakes={mistakes} {...listProps} />
           <p class="mt-3 max-w-[70ch] text-sm text-muted">
-            Each learner who has not passed counts once, with their latest graded program. “Fails
-            like” compares it with programs that have one known mistake, so its own mistake may be
-            another.
+            A learner who has not passed is listed once, if their latest graded program fails.
+            “Fails like” compares it with programs that have one known mistake. Its own mistake may
+            be a different one.
           </p>
         </Section>
         <Section title="Needs help">
