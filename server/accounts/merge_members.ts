@@ -1,4 +1,9 @@
 import { recordAudit } from "@/server/audit/audit.ts";
+import {
+  assertLossesAgreed,
+  listLoweredScores,
+  readBestScores,
+} from "@/server/classes/grades/lowered_scores.ts";
 import { withdrawLowerManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { updateMembership } from "@/server/classes/roster/members.ts";
@@ -7,6 +12,7 @@ import {
   mergeRosterEntries,
   type PersonKey,
 } from "@/server/classes/roster/roster_entries.ts";
+import type { CohortChangeOptions } from "@/server/classes/run_cohort_change.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listPlatformsOfLearner } from "./list_platforms_of_learner.ts";
@@ -21,38 +27,55 @@ const GONE_ERROR = { error: "One of the two has left the class. Reload the page.
  * Merges two rows of a cohort's roster. If both have joined, one account is dissolved, and the
  * other gets its work, extensions and grades. If either could be dissolved, the one that joined
  * later stays: it is the one that the learner can still use.
+ *
+ * @throws LoweredScoresError if one of the two would lose points, as to the other's manual grade,
+ * and scores must not fall. Then nothing changes.
  */
-export async function mergeMembers(
+export function mergeMembers(
   db: Database,
+  cohortId: string,
+  people: readonly [PersonKey, PersonKey],
+  { actorId, mayLowerScores = true, agreedLosses = [] }: CohortChangeOptions,
+): Promise<MergeResult> {
+  const learnerIds = people.flatMap(({ learnerId }) => learnerId ?? []);
+  return inTransaction(db, async (transaction) => {
+    const before = await readBestScores(transaction, cohortId, learnerIds);
+    const result = await mergeRows(transaction, cohortId, people, actorId);
+    const after = await readBestScores(transaction, cohortId, learnerIds);
+    if (!mayLowerScores) assertLossesAgreed(listLoweredScores(before, after), agreedLosses);
+    return result;
+  });
+}
+
+async function mergeRows(
+  transaction: Database,
   cohortId: string,
   people: readonly [PersonKey, PersonKey],
   actorId: string,
 ): Promise<MergeResult> {
   const learnerIds = people.flatMap(({ learnerId }) => learnerId ?? []);
   if (learnerIds.length < 2) {
-    const key = await mergePeople(db, cohortId, people, actorId);
+    const key = await mergePeople(transaction, cohortId, people, actorId);
     return key === undefined ? GONE_ERROR : { key };
   }
-  return await inTransaction(db, async (transaction) => {
-    const accounts = await listAccounts(transaction, cohortId, learnerIds);
-    if (accounts.length < 2) return GONE_ERROR;
-    const dissolved = accounts.find(({ reasonToStay }) => reasonToStay === undefined);
-    if (dissolved === undefined) return { error: await describeRefusal(transaction, accounts) };
-    const kept = accounts.find((account) => account !== dissolved)!;
-    const member = { cohortId, learnerId: kept.id };
-    await withdrawLowerManualGrades(transaction, cohortId, [dissolved.id, kept.id], actorId);
-    await dissolveLearner(transaction, dissolved.id, kept.id);
-    await updateMembership(transaction, member, {
-      email: kept.email ?? dissolved.email,
-      separated_from: kept.separated_from ?? dissolved.separated_from,
-    });
-    const person = { entryIds: people.map(({ entryId }) => entryId), learnerId: kept.id };
-    const entryId = await mergeRosterEntries(transaction, cohortId, person, actorId);
-    await refreshStandings(transaction, member);
-    const detail = { cohort: cohortId, account: dissolved.id };
-    await recordAudit(transaction, { actorId, action: "account.merge", subject: kept.id, detail });
-    return { key: entryId ?? kept.id };
+  const accounts = await listAccounts(transaction, cohortId, learnerIds);
+  if (accounts.length < 2) return GONE_ERROR;
+  const dissolved = accounts.find(({ reasonToStay }) => reasonToStay === undefined);
+  if (dissolved === undefined) return { error: await describeRefusal(transaction, accounts) };
+  const kept = accounts.find((account) => account !== dissolved)!;
+  const member = { cohortId, learnerId: kept.id };
+  await withdrawLowerManualGrades(transaction, cohortId, [dissolved.id, kept.id], actorId);
+  await dissolveLearner(transaction, dissolved.id, kept.id);
+  await updateMembership(transaction, member, {
+    email: kept.email ?? dissolved.email,
+    separated_from: kept.separated_from ?? dissolved.separated_from,
   });
+  const person = { entryIds: people.map(({ entryId }) => entryId), learnerId: kept.id };
+  const entryId = await mergeRosterEntries(transaction, cohortId, person, actorId);
+  await refreshStandings(transaction, member);
+  const detail = { cohort: cohortId, account: dissolved.id };
+  await recordAudit(transaction, { actorId, action: "account.merge", subject: kept.id, detail });
+  return { key: entryId ?? kept.id };
 }
 
 type Account = Awaited<ReturnType<typeof listAccounts>>[number];

@@ -40,7 +40,7 @@ Deno.test("mergeMembers() keeps the higher manual grade, and counts a shared ext
     const expected = [["second", 90, "2026-11-22T12:00:00.000Z"]];
 
     const [{ first, second }] = await findDuplicatePeople(db, cohortId);
-    await mergeMembers(db, cohortId, [first, second], "eve");
+    await mergeMembers(db, cohortId, [first, second], { actorId: "eve" });
     assert.deepEqual(await readGrades(), expected);
 
     await separateAccount(db, cohortId, first.entryId!, BY_EVE);

@@ -1,10 +1,9 @@
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import {
+  assertLossesAgreed,
   listDroppedExercises,
   listLoweredScores,
-  LoweredScoresError,
-  nameLoss,
   readCohortScores,
 } from "./grades/lowered_scores.ts";
 import { notifyOfNewDueTimes } from "./due_times/notify_due_times.ts";
@@ -40,9 +39,7 @@ export async function runCohortChange(
       ...await listDroppedExercises(transaction, cohortId, [...droppedSlugs]),
       ...listLoweredScores(previousScores, await readCohortScores(transaction, cohortId)),
     ];
-    if (losses.some((loss) => !agreedLosses.includes(nameLoss(loss)))) {
-      throw new LoweredScoresError(losses);
-    }
+    assertLossesAgreed(losses, agreedLosses);
   });
 }
 

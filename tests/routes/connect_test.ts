@@ -184,7 +184,7 @@ Deno.test("the roster's refused merge says how the learner connects the accounts
       learnerId,
     }));
 
-    const result = await mergeMembers(scene.db, scene.cohortId, [ada, dragon], "eve");
+    const result = await mergeMembers(scene.db, scene.cohortId, [ada, dragon], { actorId: "eve" });
 
     assert.match(JSON.stringify(result), /open Truthlab from Moodle.*Connect another account/);
   }));

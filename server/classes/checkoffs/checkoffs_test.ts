@@ -143,7 +143,7 @@ Deno.test("merged accounts keep all marks, and the newest counts", () =>
       entryId: null,
       learnerId: "bob",
     }] as const;
-    await mergeMembers(db, cohortId, people, "eve");
+    await mergeMembers(db, cohortId, people, { actorId: "eve" });
 
     assert.deepEqual(await listMarks(db, cohortId), [["bob", "explained"]]);
     assert.equal((await listCheckoffs(db, bob)).length, 2);

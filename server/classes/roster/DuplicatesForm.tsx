@@ -30,7 +30,7 @@ export function DuplicatesForm({ duplicates }: { duplicates: readonly DuplicateP
       ) && (
         <p class="mt-2 text-sm text-muted">
           Anybody can type an address, and merging two accounts cannot be undone. Ask the learner
-          first. A grade that you set by hand for one account replaces the scores of both.
+          first.
         </p>
       )}
       <div class="mt-3">

@@ -57,8 +57,7 @@ export function MergePeopleForm(
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
         Merge this person with another row. What this row has stays, and the other row fills in what
         is missing. If both have joined, one account gets the work of both and the other is deleted.
-        That cannot be undone. A grade that you set by hand for one of them then replaces the scores
-        of both.
+        That cannot be undone.
       </p>
       {error !== undefined && (
         <p role="alert" class="mt-3 max-w-[60ch] text-[0.9375rem] font-medium text-bad">{error}</p>

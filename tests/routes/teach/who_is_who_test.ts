@@ -11,6 +11,7 @@ import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { insertIdentity } from "@/server/accounts/credentials.ts";
 import { findMailAddress } from "@/server/notifications/mail_queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 import { assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
 
 const SLUG = FAKE_EXERCISE.slug;
@@ -24,6 +25,7 @@ const SETTINGS = {
   hiddenNames: "all",
   solutionsOpen: "due",
 } as const;
+const COPIED = { state: "failed", score: 0, reason: "Copied", actorId: "eve" } as const;
 
 /** Returns noon of a day in January 2020. The exercise is due on the tenth. */
 const on = (day: number) => `2020-01-${day}T12:00:00.000Z`;
@@ -154,7 +156,7 @@ Deno.test("a learner who joins again sees a warning, and a merge moves all their
     assert.doesNotMatch(await course.read("/account", second.cookie), /second account/);
   }));
 
-Deno.test("a merge keeps the account with a password, and a grade by hand over a higher score", () =>
+Deno.test("a merge keeps the account with a password, and asks before a grade lowers a score", () =>
   inCourse(async (course) => {
     const first = await course.join("Ada", ADA, PASSWORD);
     const second = await course.join("Ada again");
@@ -163,9 +165,30 @@ Deno.test("a merge keeps the account with a password, and a grade by hand over a
     const grade = { state: "failed", score: 30, reason: "On paper", actorId: "eve" } as const;
     await setManualGrade(course.site.db, key, grade);
 
-    await course.send(`people/${second.id}`, { action: "merge", other: first.id });
+    const path = `people/${second.id}`;
+    const { html } = await course.send(path, { action: "merge", other: first.id });
+    assert.match(html, /30 instead of 100/);
+    assert.equal((await course.people()).length, 2);
+    await course.send(path, { ...readFormFields(html, "Save and lower"), action: "merge" });
 
     assert.deepEqual(await course.grades(), [["Ada", 30, on(10)]]);
+  }));
+
+Deno.test("the list of duplicates merges nobody whose score would fall", () =>
+  inCourse(async (course) => {
+    await course.list("Ada King", ADA);
+    const [first, second] = [await course.join("Ada", ADA), await course.join("Ada again", ADA)];
+    await course.pass(second.id, on(10));
+    const key = { cohortId: course.id, learnerId: first.id, slug: SLUG };
+    await setManualGrade(course.site.db, key, COPIED);
+
+    const { html } = await course.send("people", {
+      deed: "merge",
+      [`second-${second.id}`]: second.id,
+    });
+
+    assert.match(html, /Ada King was not merged, since that would lower a score/);
+    assert.deepEqual(await course.grades(), [["Ada", 0, on(10)], ["Ada again", 100, on(10)]]);
   }));
 
 Deno.test("a merge is refused with the reason if neither account can be dissolved", () =>
@@ -327,8 +350,6 @@ Deno.test("the exports warn of two rows with one address", () =>
 
     assert.match(await course.read("exports"), /listed twice: <bdi>Ada King; Ada Lovelace</);
   }));
-
-const COPIED = { state: "failed", score: 0, reason: "Copied", actorId: "eve" } as const;
 
 /** Lets a learner join, pass, get 0 by hand, and delete their data. Returns the page that asked. */
 async function deleteAfterGrade(course: Course, name: string): Promise<string> {

@@ -25,7 +25,7 @@ import {
   RosterEntryForm,
   SeparateAccountForm,
 } from "@/server/classes/roster/PersonForms.tsx";
-import { mergeMembers } from "@/server/accounts/merge_members.ts";
+import { mergeMembers, type MergeResult } from "@/server/accounts/merge_members.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
 import {
@@ -49,10 +49,12 @@ interface PageData {
   readonly others: readonly Person[];
   readonly draft?: RosterEntryDraft;
   readonly mergeError?: string;
-  /** Scores that separating entry and account would lower, and the titles of exercises by slug. */
+  /** Scores that merging or separating would lower, and the titles of exercises by slug. */
   readonly lowered?: {
     readonly scores: readonly ScoreLoss[];
     readonly titles: ReadonlyMap<string, string>;
+    /** Key of the other row of a merge. */
+    readonly otherKey?: string;
   };
 }
 
@@ -98,6 +100,7 @@ async function changePerson(
     readonly actorId: string;
   },
 ): Promise<string | Partial<PageData>> {
+  const options = { actorId, ...readConsent(readField) };
   switch (readField("action")) {
     case "change": {
       const { name, email, studentNumber } = values;
@@ -110,13 +113,16 @@ async function changePerson(
       const other = others.find((each) => personKey(each) === readField("other"));
       if (other === undefined) throw new HttpError(422, "Choose a person who is still there.");
       const people = [toPersonKey(person), toPersonKey(other)] as const;
-      const result = await mergeMembers(db, cohort.id, people, actorId);
-      return "error" in result ? { mergeError: result.error } : result.key;
+      let result: MergeResult;
+      const scores = await tryCohortChange(async () => {
+        result = await mergeMembers(db, cohort.id, people, options);
+      });
+      if (scores !== undefined) return { lowered: { scores, titles, otherKey: personKey(other) } };
+      return "error" in result! ? { mergeError: result.error } : result!.key;
     }
     case "separate": {
       const { entryId } = person;
       if (entryId === null) return personKey(person);
-      const options = { actorId, ...readConsent(readField) };
       const scores = await tryCohortChange(() => separateAccount(db, cohort.id, entryId, options));
       return scores === undefined ? entryId : { lowered: { scores, titles } };
     }
@@ -169,10 +175,12 @@ export default define.page<typeof handler>(({ data, state }) => {
       {lowered && (
         <form method="post" class="max-w-2xl">
           <SeenField values={toSeenPerson(person)} />
+          {lowered.otherKey && <input type="hidden" name="other" value={lowered.otherKey} />}
           <ConfirmLoweredScores
-            {...lowered}
+            scores={lowered.scores}
+            titles={lowered.titles}
             cancelUrl={`/teach/cohorts/${cohort.id}/people`}
-            action={{ name: "action", value: "separate" }}
+            action={{ name: "action", value: lowered.otherKey ? "merge" : "separate" }}
           />
         </form>
       )}

@@ -22,6 +22,7 @@ import { importParticipants } from "@/server/lti/import_participants.ts";
 import { DuplicatesForm, nameDuplicateField } from "@/server/classes/roster/DuplicatesForm.tsx";
 import type { State } from "@/server/site/state.ts";
 import { listRosterGrades, withdrawRosterGrade } from "@/server/classes/grades/roster_grades.ts";
+import { tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
 import { RosterGrades } from "@/server/classes/grades/RosterGrades.tsx";
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
 import { LAST_NAME_SORT } from "@/lib/matrix_view.ts";
@@ -142,6 +143,7 @@ async function mergeConfirmedDuplicates(
   readField: (name: string) => string,
 ): Promise<void> {
   const { db } = ctx.state.services;
+  const options = { actorId: actorIdOf(ctx), mayLowerScores: false };
   const errors: string[] = [];
   // A merge changes the rows of a person who is listed three times, so look again after each one.
   const handledFields = new Set<string>();
@@ -153,8 +155,15 @@ async function mergeConfirmedDuplicates(
     if (duplicate === undefined) break;
     handledFields.add(nameDuplicateField(duplicate));
     const { first, second } = duplicate;
-    const result = await mergeMembers(db, cohortId, [first, second], actorIdOf(ctx));
-    if ("error" in result) errors.push(result.error);
+    const lowered = await tryCohortChange(async () => {
+      const result = await mergeMembers(db, cohortId, [first, second], options);
+      if ("error" in result) errors.push(result.error);
+    });
+    if (lowered === undefined) continue;
+    errors.push(
+      `${first.name} was not merged, since that would lower a score. To see which, choose ` +
+        '"Edit" on their row of the roster, and merge there.',
+    );
   }
   if (errors.length > 0) throw new HttpError(422, errors.join(" "));
 }
