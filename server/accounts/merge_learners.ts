@@ -103,6 +103,7 @@ export async function dissolveLearner(
     await transaction.updateTable(table).set({ learner_id: intoId })
       .where("learner_id", "=", fromId).execute();
   }
+  await keepEarlierJoinTimes(transaction, fromId, intoId);
   await moveUnlessDuplicate(transaction, fromId, intoId);
   for (const table of DELETED_TABLES) {
     await transaction.deleteFrom(table).where("learner_id", "=", fromId).execute();
@@ -117,6 +118,19 @@ export async function dissolveLearner(
   await refreshVerdictCounts(transaction, { learnerId: intoId });
   await refreshMistakes(transaction, { learnerId: intoId });
   await refreshStandings(transaction, { learnerId: intoId });
+}
+
+/** Opening times spare work from before joining, so a second account must not move that time on. */
+async function keepEarlierJoinTimes(db: Database, fromId: string, intoId: string): Promise<void> {
+  const memberships = await db.selectFrom("memberships").where("learner_id", "=", fromId)
+    .select(["cohort_id", "joined_at"]).execute();
+  for (const { cohort_id, joined_at } of memberships) {
+    await db.updateTable("memberships").set({ joined_at })
+      .where("cohort_id", "=", cohort_id)
+      .where("learner_id", "=", intoId)
+      .where("joined_at", ">", joined_at)
+      .execute();
+  }
 }
 
 async function moveUnlessDuplicate(db: Database, fromId: string, intoId: string): Promise<void> {

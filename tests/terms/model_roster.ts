@@ -205,6 +205,13 @@ export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: A
     if (dissolved !== undefined && kept !== undefined) {
       kept.email ??= dissolved.email;
       kept.separatedFrom ??= dissolved.separatedFrom;
+      // Members are in the order of joining, and the earlier time of the two stays.
+      const members = [...cohort.members];
+      cohort.members.clear();
+      for (const [account, membership] of members) {
+        if (account === from) cohort.members.set(into, kept);
+        else cohort.members.set(account, membership);
+      }
     }
     if (dissolved !== undefined && kept === undefined) cohort.members.set(into, dissolved);
     cohort.members.delete(from);

@@ -12,6 +12,7 @@ import { insertIdentity } from "@/server/accounts/credentials.ts";
 import { findMailAddress } from "@/server/notifications/mail_queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
+import { stopClock } from "@/tests/support/stop_clock.ts";
 import { assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
 
 const SLUG = FAKE_EXERCISE.slug;
@@ -189,6 +190,23 @@ Deno.test("the list of duplicates merges nobody whose score would fall", () =>
 
     assert.match(html, /Ada King was not merged, since that would lower a score/);
     assert.deepEqual(await course.grades(), [["Ada", 0, on(10)], ["Ada again", 100, on(10)]]);
+  }));
+
+Deno.test("work from before the opening time does not count through a second account", () =>
+  inCourse(async (course) => {
+    using clock = stopClock(Date.now());
+    const times = { slug: SLUG, opens: "2999-01-01T12:00", due: "" };
+    await course.send("exercises", times);
+    const first = await course.join("Ada");
+    await course.pass(first.id, new Date(clock.nowMs += 1_000).toISOString());
+    clock.nowMs += 1_000;
+    const second = await course.join("Ada again");
+
+    await course.send(`people/${first.id}`, { action: "merge", other: second.id });
+    assert.deepEqual(await course.grades(), [["Ada again", 0, null]]);
+
+    await course.send("exercises", { ...times, opens: "" });
+    assert.deepEqual(await course.grades(), [["Ada again", 100, null]]);
   }));
 
 Deno.test("a merge is refused with the reason if neither account can be dissolved", () =>
