@@ -1,5 +1,6 @@
 /** The values that the forms about a person on the roster would replace: see `saveForm`. */
 import { type AuditSearch, findNewestAudit } from "@/server/audit/audit.ts";
+import type { AuditAction } from "@/server/audit/audit_actions.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type FieldReader, type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
 import type { ReplacedValue } from "@/server/forms/save_form.ts";
@@ -70,6 +71,36 @@ async function listEditedRow(
 function searchChanges(cohortId: string, { entryId }: Person): AuditSearch {
   const actions = ["roster.change", "roster.merge"] as const;
   return { actions, subject: cohortId, matches: ({ entry }) => entry === entryId };
+}
+
+/** The audit log's actions for each action of the form after which a row is gone. */
+const ROW_ENDING_ACTIONS = new Map<string, readonly AuditAction[]>([
+  ["merge", ["roster.merge", "account.merge"]],
+  ["remove", ["roster.remove", "member.remove"]],
+]);
+
+/**
+ * Returns whether the sender has merged or removed a row since their page was loaded, as the first
+ * request of a double click does.
+ */
+export async function hasJustEndedRow(
+  db: Database,
+  readField: FieldReader,
+  { key, actorId }: { readonly key: string; readonly actorId: string },
+): Promise<boolean> {
+  const loadedAt = readSeenValues(readField)?.loadedAt;
+  const actions = ROW_ENDING_ACTIONS.get(readField("action"));
+  if (loadedAt === undefined || actions === undefined) return false;
+  const entries = await db.selectFrom("audit")
+    .where("actor_id", "=", actorId)
+    .where("action", "in", actions)
+    .where("created_at", ">=", loadedAt)
+    .select(["subject", "detail"])
+    .execute();
+  const keys = [key, readField("other")];
+  return entries.some(({ subject, detail }) =>
+    [subject, ...Object.values<string>(JSON.parse(detail))].some((id) => keys.includes(id))
+  );
 }
 
 /** Lists the addresses on the roster that an import would replace, named by the new ones. */

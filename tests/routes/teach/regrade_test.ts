@@ -240,7 +240,9 @@ Deno.test("only an instructor of a cohort can add another one", () =>
     assert.match(await eve.read(path), /<option value="Max">Max<\/option>/);
     assert.equal((await eve.send(path, { ...add, instructor: "ada" })).status, 409);
     assert.equal((await eve.send(path, add)).status, 303);
+    assert.equal((await eve.send(path, add)).status, 303, "A double click is refused");
     const remove = { deed: "remove instructor", instructor: "Eve" };
     assert.equal((await max.send(path, remove)).status, 303);
+    assert.equal((await max.send(path, remove)).status, 303, "A double click is refused");
     assert.equal((await eve.send(path, add)).status, 403);
   }));

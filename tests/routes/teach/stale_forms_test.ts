@@ -32,8 +32,6 @@ interface Clash {
   readonly mine: Fields;
   /** Text that the refusal shows. */
   readonly shows: RegExp;
-  /** False if sending the form twice is not the same as sending it once. */
-  readonly isRepeatable?: false;
 }
 
 const CLASHES: readonly Clash[] = [{
@@ -72,7 +70,6 @@ const CLASHES: readonly Clash[] = [{
   theirs: { action: "change", name: "Ada Birch", studentNumber: "41" },
   mine: { action: "remove" },
   shows: /Ada Birch.*Changed by Colleague.*Removed/s,
-  isRepeatable: false,
 }, {
   route: `${CLASS}/people`,
   form: "Members stay",
@@ -151,7 +148,7 @@ function toText(html: string): string {
   return html.replace(/<[^>]*>/g, "");
 }
 
-for (const { route, form, theirs, mine, shows, isRepeatable } of CLASHES) {
+for (const { route, form, theirs, mine, shows } of CLASHES) {
   Deno.test(`the form "${form}" of ${route} replaces a colleague's change only on purpose`, () =>
     withColleagues(async ({ me, colleague, countChanges }) => {
       const loaded = readFormFields(await me.read(route), form);
@@ -169,7 +166,6 @@ for (const { route, form, theirs, mine, shows, isRepeatable } of CLASHES) {
       assert.equal((await me.send(route, confirmed)).status, 303);
       const countAfter = await countChanges();
       assert.ok(countAfter > countBefore);
-      if (isRepeatable === false) return;
       assert.equal((await me.send(route, confirmed)).status, 303, "A double click is refused");
       assert.equal(await countChanges(), countAfter, "A double click is saved twice");
     }));
@@ -296,7 +292,7 @@ Deno.test("an import replaces no address that was corrected after its preview", 
   }));
 
 Deno.test("a merge dissolves no row that was edited after the page was loaded", () =>
-  withColleagues(async ({ db, id, me }) => {
+  withColleagues(async ({ db, id, me, colleague }) => {
     using clock = stopClock(Date.now());
     const route = `${CLASS}/people/:person`;
     await importRoster(db, id, [{ name: "Bob", email: null }], "owner");
@@ -309,8 +305,11 @@ Deno.test("a merge dissolves no row that was edited after the page was loaded", 
     const refused = await me.send(route, { ...loaded, action: "merge", other });
 
     assert.match(toText(refused.html), /Bob Ray, bob@uni.example.*Changed by Colleague/s);
-    await me.send(route, readFormFields(refused.html, "Save mine anyway"));
+    const confirmed = readFormFields(refused.html, "Save mine anyway");
+    await me.send(route, confirmed);
     assert.equal((await listRoster(db, id)).length, 1);
+    assert.equal((await me.send(route, confirmed)).status, 303, "A double click is refused");
+    assert.equal((await colleague.send(route, confirmed)).status, 422);
   }));
 
 Deno.test("dropping an exercise with results asks first, and notices a change made meanwhile", () =>

@@ -6,6 +6,7 @@ import { Page } from "@/components/Page.tsx";
 import {
   addCohortInstructor,
   type CohortInstructor,
+  isCohortInstructor,
   listCohortInstructors,
   listPossibleInstructors,
   removeCohortInstructor,
@@ -221,12 +222,10 @@ async function changeInstructors(
   const change = { cohortId, learnerId: readField("instructor"), actorId: actorIdOf(ctx) };
   const isAdding = readField("deed") === "add instructor";
   const isDone = await (isAdding ? addCohortInstructor : removeCohortInstructor)(db, change);
-  if (!isDone) {
-    throw new HttpError(
-      409,
-      "This person does not have the role of an instructor, or has already been added or removed.",
-    );
-  }
+  if (isDone) return;
+  // After a double click, the first request has made the change.
+  if (await isCohortInstructor(db, cohortId, change.learnerId) === isAdding) return;
+  throw new HttpError(409, "This person does not have the role of an instructor.");
 }
 
 export default define.page<typeof handler>(({ data, state }) => {

@@ -34,6 +34,7 @@ import {
   tryCohortChange,
 } from "@/server/classes/grades/LoweredScores.tsx";
 import {
+  hasJustEndedRow,
   listReplacedPersonValues,
   toSeenPerson,
 } from "@/server/classes/roster/replaced_person_values.ts";
@@ -80,6 +81,11 @@ export const handler = define.handlers({
       },
       save: (db, values) =>
         changePerson(db, shown, { readField, values, titles, actorId: actorIdOf(ctx) }),
+    }).catch(async (error) => {
+      const isGone = error instanceof HttpError && [404, 422].includes(error.status);
+      const row = { key: ctx.params.person, actorId: actorIdOf(ctx) };
+      if (isGone && await hasJustEndedRow(ctx.state.services.db, readField, row)) return row.key;
+      throw error;
     }) ?? personKey(shown!.person);
     if (typeof result !== "string") {
       return page<PageData>({ ...shown!, ...result }, { status: result.lowered ? 200 : 422 });
