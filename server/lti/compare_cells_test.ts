@@ -281,6 +281,26 @@ test(["moodle"], "a link whose address was edited follows its launches", async (
   }
 });
 
+test(["moodle"], "after an upgrade, a changed link is followed and an edited address stays", async (
+  school,
+  { course, link, ada, grade, launch, readPoints },
+) => {
+  await grade(ada, 55);
+  await grade(ada, 20, "gcounter");
+  const copy = course.duplicateLink(link);
+  course.changeLink(link, { ...COUNTER, lineItem: { scoreMaximum: 100, resourceId: LINKED_SLUG } });
+  await launch(ada);
+  await school.sendScores(10 * MINUTE_MS);
+  assert.deepEqual(readPoints(ada), [20, 55]);
+  course.changeLink(copy, COUNTER);
+  // Earlier releases did not have this column.
+  await school.db.updateTable("line_items").set({ listed_slug: null }).execute();
+
+  await school.sendScores(10 * MINUTE_MS);
+
+  assert.deepEqual([readPoints(ada)[0], readPoints(ada, "gcounter")], [20, [20]]);
+});
+
 const ENDS_OF_ZEROS: Record<
   string,
   (school: TestSchool, course: SchoolCourse) => Promise<unknown>

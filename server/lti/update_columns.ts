@@ -29,6 +29,8 @@ interface ListedColumn {
   /** Undefined if the list does not say which exercise it belongs to. */
   readonly slug: string | undefined;
   readonly resourceId: string | undefined;
+  /** True if it has the title of the exercise that its resource id names. */
+  readonly hasMatchingTitle: boolean;
   readonly hasLink: boolean;
   /** True if it looks like a column that the site made: for an exercise, but not for a link. */
   readonly looksOwn: boolean;
@@ -98,10 +100,13 @@ export async function addColumn(service: ColumnService, slug: string): Promise<s
  */
 function chooseSlug(
   known: LineItem | undefined,
-  { slug, resourceId }: Pick<ListedColumn, "slug" | "resourceId">,
+  { slug, resourceId, hasMatchingTitle }: Omit<ListedColumn, "url" | "hasLink">,
 ): string | undefined {
   if (known === undefined) return slug;
-  const isChanged = known.listed_slug !== null && known.listed_slug !== resourceId;
+  // Earlier releases did not store the resource id, so the title must confirm a change.
+  const isChanged = known.listed_slug === null
+    ? known.was_listed === 1 && hasMatchingTitle
+    : known.listed_slug !== resourceId;
   return isChanged ? resourceId ?? known.slug : known.slug;
 }
 
@@ -127,7 +132,8 @@ function readColumn(json: unknown, titles: ColumnService["titles"]): ListedColum
   )?.[0];
   const hasLink = linkId !== undefined;
   const looksOwn = !hasLink && resourceId !== undefined;
-  return { url: normalizeColumnUrl(id), slug, resourceId, hasLink, looksOwn };
+  const hasMatchingTitle = label !== undefined && titles.get(resourceId ?? "") === label;
+  return { url: normalizeColumnUrl(id), slug, resourceId, hasMatchingTitle, hasLink, looksOwn };
 }
 
 async function deleteReplacedColumns(

@@ -27,9 +27,6 @@ export async function up(db: Kysely<never>): Promise<void> {
   await db.schema.createIndex("course_people_who_returned").on("course_people")
     .columns(["course_id", "has_returned"]).execute();
   await markAutomaticZeros(db);
-  // Moodle's list follows a changed link, so a column that it lists differently has been changed.
-  await sql`update line_items set listed_slug = slug where was_listed = 1
-    and course_id in (select id from courses where product = 'moodle')`.execute(db);
 }
 
 /** A zero was automatic if neither a submission nor a grade by hand can have caused it. */
