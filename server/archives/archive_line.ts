@@ -86,6 +86,8 @@ export interface RosterLine {
   readonly member: string | null;
   /** Ids of the members whom an instructor separated from this entry. */
   readonly separatedMembers?: readonly string[];
+  /** Missing unless the person has deleted their data. */
+  readonly accountDeletedAt?: string;
   readonly addedAt: string;
 }
 
@@ -323,6 +325,7 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
     id: ID_SCHEMA,
     studentNumber: nullableSchema(textSchema(200)),
     separatedMembers: listSchema(ID_SCHEMA, 1_000),
+    accountDeletedAt: TIME_SCHEMA,
   },
   override: { entry: ID_SCHEMA },
   submission: { language: LANGUAGE_SCHEMA, missingLanguages: listSchema(LANGUAGE_SCHEMA, 20) },

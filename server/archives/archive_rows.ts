@@ -160,6 +160,7 @@ export class ArchiveRows {
       student_number: studentNumber,
       learner_id: member === null ? null : this.#learnerIdOf(member),
       added_at: addedAt,
+      account_deleted_at: line.accountDeletedAt ?? null,
     });
     for (const separated of separatedMembers) {
       this.#batch.separations.push({ learnerId: this.#learnerIdOf(separated), entryId: id });

@@ -16,9 +16,10 @@ import { addComment } from "@/server/submissions/comments.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listAudit } from "@/server/audit/audit.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
+import { listRosterGrades } from "@/server/classes/grades/roster_grades.ts";
 import { type TestStorage, withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
-import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
+import { deleteLearner, deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { separateAccount } from "@/server/classes/roster/roster_entries.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
@@ -227,6 +228,19 @@ Deno.test("an archive keeps who is who, and leaves out staff and removed members
       ["dan", "dan@example.org", null],
       ["ida", null, "IDA"],
     ]);
+  }));
+
+Deno.test("an archive keeps the grade of a learner who deleted their data, and says so", () =>
+  withDatabase(async (db, scratch) => {
+    const id = await makeCohort(db);
+    await deleteLearner(db, "bob");
+
+    const copy = await importFile(await openImports(db, scratch), await archive(db, id));
+
+    const [{ name, score }] = await listRosterGrades(db, copy);
+    assert.deepEqual([name, score], ["=bob", 87.35]);
+    const deleted = (await listRoster(db, copy)).filter((entry) => entry.account_deleted_at);
+    assert.deepEqual(deleted.map((entry) => entry.name), ["=bob"]);
   }));
 
 /** The code of each release wrote its file in `released/`, from a cohort like that of `makeCohort`. */

@@ -155,9 +155,13 @@ async function listRosterEntries(db: Database, cohortId: string) {
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
     .select(["id", "name", "email", "student_number as studentNumber"])
-    .select(["learner_id as member", "added_at as addedAt"])
+    .select(["learner_id as member", "added_at as addedAt", "account_deleted_at as deletedAt"])
     .execute();
-  return rows.map((row) => ({ kind: "place" as const, ...row }));
+  return rows.map(({ deletedAt, ...row }) => ({
+    kind: "place" as const,
+    ...row,
+    ...deletedAt && { accountDeletedAt: deletedAt },
+  }));
 }
 
 async function listManualGrades(db: Database, cohortId: string) {
