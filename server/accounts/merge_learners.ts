@@ -120,7 +120,7 @@ export async function dissolveLearner(
   await refreshStandings(transaction, { learnerId: intoId });
 }
 
-/** Opening times spare work from before joining, so a second account must not move that time on. */
+/** Opening times spare work from before joining, so a second account must not make that time later. */
 async function keepEarlierJoinTimes(db: Database, fromId: string, intoId: string): Promise<void> {
   const memberships = await db.selectFrom("memberships").where("learner_id", "=", fromId)
     .select(["cohort_id", "joined_at"]).execute();

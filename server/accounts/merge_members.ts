@@ -28,8 +28,7 @@ const GONE_ERROR = { error: "One of the two has left the class. Reload the page.
  * other gets its work, extensions and grades. If either could be dissolved, the one that joined
  * later stays: it is the one that the learner can still use.
  *
- * @throws LoweredScoresError if one of the two would lose points, as to the other's manual grade,
- * and scores must not fall. Then nothing changes.
+ * @throws LoweredScoresError if the merge lowers a score but must not. Then nothing changes.
  */
 export function mergeMembers(
   db: Database,

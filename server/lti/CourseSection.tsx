@@ -184,7 +184,7 @@ function listGradebookSettings(course: CohortCourse) {
       isOn: course.sends_zeros === 1,
       label: "Send 0 for missing work once it is due",
       hint:
-        "Only for students who have opened Truthlab. It takes the 0 back if the work is no longer due.",
+        "Only for students who have opened Truthlab. The 0 is removed if the work is no longer due.",
     },
   ];
 }

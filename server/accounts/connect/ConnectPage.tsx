@@ -1,6 +1,7 @@
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
+import { formatCount } from "@/lib/format_count.ts";
 import type { AccountSummary } from "./summarize_account.ts";
 
 /** The step at which a learner is. `platform` is the name of their learning platform. */
@@ -140,7 +141,7 @@ function Confirmation(props: PropsOf<"confirm">) {
 }
 
 function AccountCard({ heading, name, classes, attempts }: AccountSummary & { heading: string }) {
-  const attemptsText = attempts === 1 ? "1 attempt" : `${attempts.toLocaleString("en")} attempts`;
+  const attemptsText = formatCount(attempts, "attempt");
   return (
     <section class="break-words rounded-lg border border-line bg-panel px-4 py-3">
       <h2 class="text-sm text-muted">{heading}</h2>

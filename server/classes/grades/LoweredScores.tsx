@@ -1,4 +1,5 @@
 import { Button, ButtonLink } from "@/components/Button.tsx";
+import { formatCount } from "@/lib/format_count.ts";
 import type { CohortChangeOptions } from "../run_cohort_change.ts";
 import {
   type DroppedExercise,
@@ -115,8 +116,4 @@ function LoweredList({ scores, titles }: {
       </ul>
     </>
   );
-}
-
-function formatCount(count: number, noun: string): string {
-  return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -25,6 +25,7 @@ import { listRosterGrades, withdrawRosterGrade } from "@/server/classes/grades/r
 import { tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
 import { RosterGrades } from "@/server/classes/grades/RosterGrades.tsx";
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
+import { formatCount } from "@/lib/format_count.ts";
 import { LAST_NAME_SORT } from "@/lib/matrix_view.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { sortByLastName } from "@/server/people/compare_names.ts";
@@ -275,10 +276,6 @@ function JoinCode({ cohort, mayChange }: { cohort: StoredCohort; mayChange: bool
       )}
     </section>
   );
-}
-
-function formatCount(count: number, noun: string): string {
-  return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 function RosterSearch({ path, asked: { q, sort } }: {
