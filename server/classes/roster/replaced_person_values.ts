@@ -1,6 +1,5 @@
 /** The values that the forms about a person on the roster would replace: see `saveForm`. */
 import { type AuditSearch, findNewestAudit } from "@/server/audit/audit.ts";
-import type { AuditAction } from "@/server/audit/audit_actions.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type FieldReader, type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
 import type { ReplacedValue } from "@/server/forms/save_form.ts";
@@ -74,7 +73,7 @@ function searchChanges(cohortId: string, { entryId }: Person): AuditSearch {
 }
 
 /** The audit log's actions for each action of the form after which a row is gone. */
-const ROW_ENDING_ACTIONS = new Map<string, readonly AuditAction[]>([
+const ROW_ENDING_ACTIONS = new Map<string, AuditSearch["actions"]>([
   ["merge", ["roster.merge", "account.merge"]],
   ["remove", ["roster.remove", "member.remove"]],
 ]);
