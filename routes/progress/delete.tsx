@@ -7,6 +7,7 @@ import { listClassRemains } from "@/server/accounts/class_remains.ts";
 import { DeletionRemains, type DeletionRemainsProps } from "@/server/accounts/DeletionRemains.tsx";
 import { listPlatformsOfLearner } from "@/server/accounts/list_platforms_of_learner.ts";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
+import { hasStoredNames } from "@/server/audit/stored_names.ts";
 import ForgetBrowser from "@/islands/ForgetBrowser.tsx";
 import { NOBODY } from "@/lib/page_owner.ts";
 import type { State } from "@/server/site/state.ts";
@@ -83,6 +84,7 @@ async function readRemains(
     classes: await listClassRemains(db, learnerId),
     titles: new Map((await grading.exercises()).map(({ slug, title }) => [slug, title])),
     platforms: await listPlatformsOfLearner(db, learnerId),
+    hasNamesInLog: await hasStoredNames(db),
   };
 }
 

@@ -1,16 +1,20 @@
 import type { ClassRemains } from "./class_remains.ts";
 
-/** The data that outlasts one learner's deletion, apart from the audit log and backups. */
+/** The data that outlasts one learner's deletion. */
 export interface DeletionRemainsProps {
   readonly classes: readonly ClassRemains[];
   /** Titles of exercises, by slug. */
   readonly titles: ReadonlyMap<string, string>;
   /** Names of the learning platforms from which the learner has opened the site. */
   readonly platforms: readonly string[];
+  /** True if the audit log has entries with people's names, from earlier releases. */
+  readonly hasNamesInLog: boolean;
 }
 
 /** Lists everything that stays when a learner deletes their data. */
-export function DeletionRemains({ classes, titles, platforms }: DeletionRemainsProps) {
+export function DeletionRemains(
+  { classes, titles, platforms, hasNamesInLog }: DeletionRemainsProps,
+) {
   return (
     <ul>
       {classes.map((each) => <ClassItem key={each.cohortId} remains={each} titles={titles} />)}
@@ -22,7 +26,10 @@ export function DeletionRemains({ classes, titles, platforms }: DeletionRemainsP
       <li>
         <strong>The audit log</strong>{" "}
         keeps its entries about you, under a number instead of your name or address. They include
-        any reasons that staff wrote for grades and extensions, from which staff may recognize you.
+        any reasons that staff wrote, from which they may recognize you, and the names of tokens
+        that they revoked.
+        {hasNamesInLog &&
+          " Entries from earlier versions of this site may also hold your name and address."}
       </li>
       <li>
         <strong>Backups and files that staff have exported</strong>{" "}

@@ -3,7 +3,6 @@ import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { findLearner } from "@/server/learners/learners.ts";
 import { leaveRemainsToClasses } from "./class_remains.ts";
-import { forgetTokenNames } from "./revocations.ts";
 
 type Column<Name extends keyof Schema> = keyof Schema[Name] & string;
 
@@ -124,7 +123,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_LEARNER,
     exportedColumns: ["created_at", "used_at", "expires_at", "means", "browser"],
   },
-  // Audit entries have ids instead of names, and the deleted learner's id leads to nobody.
+  // Audit entries never change. They have ids instead of names, and the learner's id is deleted.
   audit: {
     by: "actor_id",
     exportedColumns: ["created_at", "action", "subject", "detail"],
@@ -173,7 +172,6 @@ export async function deleteLearner(db: Database, learnerId: string): Promise<vo
 
 /** Deletes a learner and all their data, without an audit entry. */
 export async function deleteLearnerRows(transaction: Database, learnerId: string): Promise<void> {
-  await forgetTokenNames(transaction, learnerId);
   // The extensions of a roster entry stay with it. The account may have been somebody else's.
   await transaction.updateTable("extensions").set({ learner_id: null })
     .where("learner_id", "=", learnerId)

@@ -7,7 +7,6 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import { listTaskRuns, storeTaskRun } from "@/server/practice/task_runs.ts";
-import { forgetTokenNames } from "./revocations.ts";
 
 /**
  * Tables whose rows move from the anonymous learner to the account. They cannot conflict with the
@@ -108,7 +107,6 @@ export async function dissolveLearner(
   for (const table of DELETED_TABLES) {
     await transaction.deleteFrom(table).where("learner_id", "=", fromId).execute();
   }
-  await forgetTokenNames(transaction, fromId);
   await transaction.deleteFrom("learners").where("id", "=", fromId).execute();
   const graded = await transaction.selectFrom("overrides").where("learner_id", "=", intoId)
     .select("cohort_id").distinct().execute();

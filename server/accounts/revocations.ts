@@ -37,16 +37,3 @@ export async function listRevocations(
     return { name: name ?? link ?? "", reason: reason ?? "", by, at };
   });
 }
-
-/**
- * Removes the names of a learner's revoked tokens from the audit log, as part of the transaction that
- * deletes the account. A name such as "Ada's laptop" would identify them.
- */
-export async function forgetTokenNames(transaction: Database, learnerId: string): Promise<void> {
-  const rows = await transaction.selectFrom("audit").where("subject", "=", learnerId)
-    .where("action", "=", "token.revoke").select(["id", "detail"]).execute();
-  for (const row of rows) {
-    const detail = JSON.stringify({ ...JSON.parse(row.detail), name: undefined });
-    await transaction.updateTable("audit").set({ detail }).where("id", "=", row.id).execute();
-  }
-}

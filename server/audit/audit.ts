@@ -1,6 +1,7 @@
 import { newId } from "@/lib/new_id.ts";
 import type { AuditTable, Database } from "@/server/db/schema.ts";
 import type { AuditAction } from "./audit_actions.ts";
+import { hideNamesOfDeleted } from "./stored_names.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { findPeople } from "@/server/people/find_people.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
@@ -122,7 +123,9 @@ export async function listAudit(db: Database, filter: AuditFilter): Promise<Stor
       "audit.detail",
     ])
     .execute();
-  return rows.map(({ detail, ...row }) => ({ ...row, detail: JSON.parse(detail) }));
+  return rows.map(({ detail, ...row }) =>
+    hideNamesOfDeleted({ ...row, detail: JSON.parse(detail) })
+  );
 }
 
 /** Describes the entries that record the changes of one thing. */

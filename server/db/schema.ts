@@ -206,7 +206,7 @@ export interface DraftTable {
   begun_at: string | null;
 }
 
-/** An entry of the audit log. Entries are never changed, except by `forgetTokenNames`. */
+/** An entry of the audit log. Entries are never changed. */
 export interface AuditTable {
   /** Ids are in order of creation. */
   id: string;

@@ -123,7 +123,7 @@ export default define.page<typeof handler>(({ data, state }) => {
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Audit log</h1>
       <p class="mt-4 max-w-[60ch] font-serif text-lg leading-relaxed text-muted">
         All changes to grades, roles, classes and sign-in methods, with time, person and previous
-        value. Nobody can edit or delete an entry.
+        value. Entries are never changed.
       </p>
       <AuditFilterForm query={query} />
       {lines.length === 0

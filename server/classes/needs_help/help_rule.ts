@@ -56,7 +56,7 @@ export function describeHelpReason(reason: HelpReason): string {
   }
   const days = formatCount(reason.days, "day");
   if (reason.kind === "stopped") return `stopped ${days} ago`;
-  return `nothing submitted, ${reason.days === 0 ? "just" : days} overdue`;
+  return `no result, ${reason.days === 0 ? "just" : days} overdue`;
 }
 
 const KINDS_BY_URGENCY: readonly HelpReason["kind"][] = ["no progress", "stopped", "not begun"];

@@ -151,9 +151,9 @@ Deno.test("the need for help follows opening times, due times and extensions", (
     await setTimes(null, daysAgo(-2));
     assert.deepEqual(await list(), ["early: stopped 12 days ago"]);
     await setTimes(null, daysAgo(3));
-    assert.deepEqual((await list()).slice(1), ["absent: nothing submitted, 3 days overdue"]);
+    assert.deepEqual((await list()).slice(1), ["absent: no result, 3 days overdue"]);
     await setTimes(null, daysAgo(6));
-    assert.equal((await list())[1], "excused: nothing submitted, 1 day overdue");
+    assert.equal((await list())[1], "excused: no result, 1 day overdue");
   }));
 
 Deno.test("a class's list has each learner once, by the roster's name, with a limit and a total", () =>

@@ -1,14 +1,10 @@
 import { type Kysely, sql } from "kysely";
 import { isPostgres } from "../in_transaction.ts";
 
-/**
- * Lets a manual grade stay with a roster entry when its learner deletes their data, and takes
- * people's names out of the audit log.
- */
+/** Lets a manual grade stay with a roster entry when its learner deletes their data. */
 export async function up(db: Kysely<never>): Promise<void> {
   await db.schema.alterTable("roster").addColumn("account_deleted_at", "text").execute();
   await allowGradesOfEntries(db);
-  await removeNamesFromAudit(db);
 }
 
 async function allowGradesOfEntries(db: Kysely<never>): Promise<void> {
@@ -44,46 +40,4 @@ async function makeLearnerOptionalInSqlite(db: Kysely<never>): Promise<void> {
   await db.schema.dropTable("old_overrides").execute();
   await db.schema.createIndex("overrides_of_learner").on("overrides")
     .columns(["learner_id", "slug", "cohort_id"]).execute();
-}
-
-/** Details in which earlier releases stored who somebody is, by action. */
-const PERSONAL_DETAILS: Readonly<Record<string, readonly string[]>> = {
-  "account.merge": ["merged"],
-  "audit.export": ["person"],
-  "reset.use": ["made by"],
-  "roster.change": ["name", "email", "studentNumber"],
-  "roster.merge": ["name", "email", "studentNumber", "merged"],
-  "roster.remove": ["name"],
-  "token.make": ["name"],
-  "token.revoke": ["name"],
-};
-
-/** Learners read which of their tokens staff revoked, so that name stays as long as they do. */
-const IS_READ_BY_LEARNER = sql`action = 'token.revoke' and actor_id <> subject
-  and subject in (select id from learners)`;
-
-export async function removeNamesFromAudit(db: Kysely<never>): Promise<void> {
-  const { rows } = await sql<{ id: string; action: string; subject: string; detail: string }>`
-    select id, action, subject, detail from audit
-    where action in (${sql.join(Object.keys(PERSONAL_DETAILS))})
-      and not (${IS_READ_BY_LEARNER})`.execute(db);
-  for (const { id, action, subject, detail: text } of rows) {
-    const detail: Record<string, unknown> = JSON.parse(text);
-    if (action === "roster.change" || action === "roster.merge") {
-      detail.entry ??= await findEntryId(db, subject, detail);
-    }
-    for (const key of PERSONAL_DETAILS[action]) delete detail[key];
-    await sql`update audit set detail = ${JSON.stringify(detail)} where id = ${id}`.execute(db);
-  }
-}
-
-/** Finds the roster entry that a change was about, if exactly one still has its data. */
-async function findEntryId(
-  db: Kysely<never>,
-  cohortId: string,
-  { name, email }: Record<string, unknown>,
-): Promise<string | undefined> {
-  const { rows } = await sql<{ id: string }>`select id from roster where cohort_id = ${cohortId}
-    and name = ${name ?? ""} and coalesce(email, '') = ${email ?? ""}`.execute(db);
-  return rows.length === 1 ? rows[0].id : undefined;
 }
