@@ -165,11 +165,7 @@ export function createChildCommand(
     "--invocation-count-for-osr=100000",
     "--no-osr-from-maglev",
     "--enable-experimental-regexp-engine-on-excessive-backtracks",
-    // With V8's budget of 13 million, it optimizes many of CPython's functions that a verdict uses
-    // too little to repay it.
-    ...isBrief
-      ? ["--no-wasm-dynamic-tiering", "--no-wasm-tier-up"]
-      : ["--wasm-tiering-budget=60000000"],
+    ...isBrief ? ["--no-wasm-dynamic-tiering", "--no-wasm-tier-up"] : [],
   ];
   let command = [deno, "run", "--no-prompt", "--no-config", "--no-lock", "--no-remote"];
   command.push("--no-npm", `--v8-flags=${v8Flags.join()}`, bundle);
