@@ -116,7 +116,7 @@ function readOrder(program: Program, [one, other]: Pair): string {
   return result < 0 ? "before" : result > 0 ? "after" : "same";
 }
 
-/** Checks two concurrent events, either of which may come first. */
+/** Checks that two concurrent events get an order. Either one may come first. */
 function judgeTie(program: Program, [one, other]: Pair): string {
   const orders = [readOrder(program, [one, other]), readOrder(program, [other, one])];
   return orders.includes("before") && orders.includes("after") ? "ordered" : "tied";

@@ -161,7 +161,7 @@ test(["moodle"], "a reset course gets its scores again, but not over a teacher's
   assert.deepEqual([ada, bob].flatMap((each) => course.readPoints(each, "gcounter")), [70, 70]);
 });
 
-test(BOTH, "a score that another process sends during a reading is no difference", async (
+test(BOTH, "a score that another process sends during a reading is not a difference", async (
   school,
   course,
 ) => {

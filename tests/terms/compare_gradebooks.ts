@@ -87,7 +87,11 @@ function compareCell(view: CellView): void {
     if (isWritable) compareScore(view, cell.sent = wanted);
   } else if (holdsNoGrade(cell, column)) {
     if (isWritable) {
-      assert.equal(points, undefined, `The site has left ${points} in ${key}, which is no grade`);
+      assert.equal(
+        points,
+        undefined,
+        `The site has left ${points} in ${key}, which should have no grade`,
+      );
       cell.sent = undefined;
     }
   } else if (cell.seen !== undefined) {

@@ -22,7 +22,7 @@ export interface ModelCell {
   foreign?: { readonly points: number | undefined; readonly mustBeListed: boolean };
   /** True if there has been a new grade since `sent`, which may replace a foreign value. */
   hasNews: boolean;
-  /** The points after the last step. Undefined if nobody has seen them since they were deleted. */
+  /** The points after the last step. Undefined from their deletion until they are next read. */
   seen?: { readonly points: number | undefined };
 }
 

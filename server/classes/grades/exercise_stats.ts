@@ -30,7 +30,7 @@ export async function countFailuresByDay(
 
 export type ExerciseStanding =
   & Pick<StandingTable, "learner_id" | "state" | "attempts" | "attempts_to_pass">
-  & Pick<StandingTable, "first_at" | "last_at" | "passed_at" | "failing_check" | "failing_run">;
+  & Pick<StandingTable, "first_at" | "last_at" | "passed_at">;
 
 /** Returns the progress of each member who has started the exercise. */
 export async function listExerciseStandings(
@@ -43,7 +43,7 @@ export async function listExerciseStandings(
     .where("slug", "=", slug)
     .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
     .select(["learner_id", "state", "attempts", "attempts_to_pass", "first_at", "last_at"])
-    .select(["passed_at", "failing_check", "failing_run"])
+    .select(["passed_at"])
     .execute();
 }
 

@@ -13,7 +13,7 @@ import { createWithdrawal, withdrawReplacedManualGrades } from "./manual_grades.
 import { refreshStandings } from "./standings.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 
-/** A manual grade of a roster entry that nobody has claimed. */
+/** A manual grade on an unclaimed roster entry. */
 export type RosterGrade = Awaited<ReturnType<typeof listRosterGrades>>[number];
 
 /** Lists the manual grades of a cohort's unclaimed roster entries, sorted by name. */

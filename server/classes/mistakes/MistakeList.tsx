@@ -18,7 +18,7 @@ const OPEN_NAMES_MAX = 8;
 
 /** A class's mistakes, each with the learners who have it. */
 export function MistakeList({ cohortId, mistakes, exercises, mayWrite }: MistakeListProps) {
-  if (mistakes.length === 0) return <p class="py-2 text-muted">Nobody has a failing program.</p>;
+  if (mistakes.length === 0) return <p class="py-2 text-muted">No mistakes to show.</p>;
   const cohortPath = `/teach/cohorts/${cohortId}`;
   return (
     <ol>

@@ -106,6 +106,7 @@ async function listMissingPeople(db: Database, cohortId: string): Promise<Waitin
   const row = await db.selectFrom("roster")
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "is", null)
+    .where("account_deleted_at", "is", null)
     .select((each) => each.fn.countAll().as("count"))
     .executeTakeFirstOrThrow();
   const count = Number(row.count);

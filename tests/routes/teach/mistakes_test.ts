@@ -123,7 +123,7 @@ Deno.test('"Write to them" reaches the learners that the form named, or asks aga
     );
   }));
 
-Deno.test("a link to a mistake that nobody has selects nobody", () =>
+Deno.test("a link to a mistake without learners selects no recipients", () =>
   inClass(async ({ path, teacher }) => {
     const to = `${slug}/like.gone`;
 

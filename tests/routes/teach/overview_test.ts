@@ -82,6 +82,12 @@ Deno.test("only instructors are offered what only they can do", () =>
     await owner.send(`${home}/people/import`, { deed: "import", text: "Gil Gray\nHal Hart" });
 
     assert.match(await owner.read(home), /2 people on the roster have not joined/);
+    await site.db.updateTable("roster").set({ account_deleted_at: "2026" }).where(
+      "name",
+      "=",
+      "Gil Gray",
+    ).execute();
+    assert.match(await owner.read(home), /1 person on the roster has not joined/);
     const page = await (await signIn(site, "assistant")).read(home);
     assert.match(page, /Show one/);
     assert.doesNotMatch(page, /not joined|Write to them/);

@@ -264,7 +264,7 @@ Deno.test("an old page withdraws no grade that it has not shown", () =>
     assert.equal((await listGrades(db, id))[0].score, 55);
   }));
 
-Deno.test("an extension for another exercise is no conflict", () =>
+Deno.test("an extension for another exercise does not conflict", () =>
   withColleagues(async ({ me, colleague }) => {
     const route = `${CLASS}/extensions`;
     const loaded = readFormFields(await me.read(route), "Give more time");
