@@ -2,11 +2,20 @@ import { buildFailureReport, type FailedCheck } from "./counterexamples/build_fa
 import { describeCoverage } from "./counterexamples/describe_coverage.ts";
 import { EVENTS_MAX } from "./counterexamples/events_shown.ts";
 import { shrink } from "./counterexamples/shrink.ts";
-import { sortPlansByCost } from "./schedulers/sort_plans_by_cost.ts";
+import { isRandomPlan, sortPlansByCost } from "./schedulers/sort_plans_by_cost.ts";
 import { doesBasicWork } from "./scoring/does_basic_work.ts";
 import { findWorstOutcome } from "./scoring/find_worst_outcome.ts";
 import { scoreResults } from "./scoring/score_results.ts";
-import type { Check, FailingRun, Plan, PlanResult, RunContext, Sample, Suite } from "./suite.ts";
+import type {
+  Check,
+  FailingRun,
+  MonitorFactory,
+  Plan,
+  PlanResult,
+  RunContext,
+  Sample,
+  Suite,
+} from "./suite.ts";
 import { scenarioOfRun } from "./suite.ts";
 import type { CheckResult, Outcome, Stats } from "./types.ts";
 import { type Guest, LimitExceededError } from "./world/guest.ts";
@@ -54,8 +63,21 @@ export interface SuiteOptions {
   readonly sample?: Sample;
   /** Factor for the budgets of swarms. Default: 1. */
   readonly effort?: number;
+  /** If set, only the random plans run, and the result has only the checks that have such a plan. */
+  readonly moreRuns?: MoreRuns;
   /** Wraps the shrinking of a failure, so that callers can measure it. */
   readonly timeShrinking?: <Result>(work: () => Result) => Result;
+}
+
+/** Random runs beyond those of a verdict. */
+export interface MoreRuns {
+  /**
+   * Seed from which the plans draw their runs. Monitors keep the suite's seed, so a counterexample
+   * replays like any other.
+   */
+  readonly seed: number;
+  /** Factor for the budgets of swarms. */
+  readonly effort: number;
 }
 
 /** The outcome of a suite for one program. */
@@ -102,11 +124,14 @@ class SuiteRun {
   constructor(suite: Suite, guest: Guest, options: SuiteOptions) {
     this.#suite = suite;
     this.#options = options;
-    const { seed, only, sample, effort } = options;
+    const { seed, only, sample, effort, moreRuns } = options;
     const stats = { schedules: 0, events: 0, states: 0 };
     this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
-    this.#checks = suite.checks.filter((check) => only?.includes(check.name) ?? true);
-    this.#plans = sortPlansByCost(this.#checks.flatMap((check) => check.plans));
+    const isWanted = (plan: Plan) => moreRuns === undefined || isRandomPlan(plan);
+    this.#checks = suite.checks.filter(({ name, plans }) =>
+      (only?.includes(name) ?? true) && (moreRuns === undefined || plans.some(isRandomPlan))
+    );
+    this.#plans = sortPlansByCost(this.#checks.flatMap((check) => check.plans)).filter(isWanted);
   }
 
   run(): SuiteResult {
@@ -173,9 +198,14 @@ class SuiteRun {
   }
 
   #collectResult(plan: Plan, checks: readonly Check[]): PlanResult {
-    const runContext = { ...this.#runContext, hasFailed: this.#hasFailed() };
+    const suiteContext = { ...this.#runContext, hasFailed: this.#hasFailed() };
+    const runContext = { ...suiteContext, ...this.#options.moreRuns };
     const eventsBefore = runContext.stats.events;
-    const monitors = checks.map((check) => check.monitor);
+    const monitors = checks.map(({ monitor }): MonitorFactory =>
+      runContext.seed === suiteContext.seed
+        ? monitor
+        : (context, scenario) => monitor({ ...context, seed: suiteContext.seed }, scenario)
+    );
     const result = plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
     if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
     return result;

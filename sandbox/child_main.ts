@@ -84,7 +84,7 @@ function gradeJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
     shrinkMs += readTimeMs() - beginMs;
     return result;
   };
-  const { confirm, seed, only, firstLookMs } = job;
+  const { confirm, seed, only, firstLookMs, moreRuns } = job;
   const stop = () => {
     send("stopped", {});
     exit(0);
@@ -97,7 +97,7 @@ function gradeJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
   const endCpuMs = readCpuMs() + (firstLookMs ?? Infinity);
   const onPlan = () => readCpuMs() > endCpuMs && stop();
   const options = confirm === undefined
-    ? { seed, only, onCheck, onPlan, timeShrinking }
+    ? { seed, only, moreRuns, onCheck, onPlan, timeShrinking }
     : { seed, only: confirm.passed, sample: confirm.sample };
   for (const claim of confirm?.failures ?? []) {
     onCheck(reproduceFailure(suite, guest, { seed, claim }));

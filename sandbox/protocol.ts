@@ -1,5 +1,6 @@
 import type { ReplayRequest, ReplayResult } from "@/engine/counterexamples/replay_request.ts";
 import type { CounterexampleRef } from "@/engine/counterexamples/reproduce_failure.ts";
+import type { MoreRuns } from "@/engine/run_suite.ts";
 import type { Sample } from "@/engine/suite.ts";
 import type { CheckResult, Outcome, SourcePosition, Stats } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
@@ -33,6 +34,8 @@ export interface ChildJob {
    * and is no exception, or before a plan if the checks have taken this many milliseconds of CPU time.
    */
   readonly firstLookMs?: number;
+  /** If set, the child process makes these runs instead of the suite's usual ones. */
+  readonly moreRuns?: MoreRuns;
   /** If set, the child process replays a schedule and returns no verdict. */
   readonly play?: ReplayRequest;
   /** If true, the child process lists the failures in the suite's scripts and returns no verdict. */

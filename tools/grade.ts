@@ -9,6 +9,7 @@ import { GradingAbortedError, openGrader } from "@/server/submissions/grader/gra
 import { RequestError } from "@/server/http/request_error.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { readBooleanSetting } from "@/server/site/settings.ts";
+import { checkDeeply, type DeepVerdict, describeDeepCheck } from "./grade/check_deeply.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
 import { formatVerdict } from "./grade/format_verdict.ts";
 import { readProgram } from "./grade/read_program.ts";
@@ -18,10 +19,11 @@ import { UsageError } from "./terminal/usage_error.ts";
 
 const HELP = `Grades a file with an exercise's hidden checks, in the same sandbox as the site.
 
-  deno task grade SLUG FILE [--json] [--unfold] [--seed N]
+  deno task grade SLUG FILE [--deep] [--json] [--unfold] [--seed N]
 
   SLUG      the exercise, such as vector-clock
   FILE      the program: one file, in Python if it ends with .py, and otherwise in TypeScript
+  --deep    if the program passes, go on with the deep check: about 20 times the random runs
   --json    print the verdict as JSON
   --unfold  print every step of a failing run, and all of its data
   --seed N  use other schedules than the site: a whole number from 0 to 4294967295
@@ -35,12 +37,13 @@ interface GradeArguments {
   readonly slug: string;
   readonly file: string;
   readonly seed?: number;
+  readonly isDeep: boolean;
   readonly isJson: boolean;
   readonly isUnfolded: boolean;
 }
 
 async function gradeFile(
-  { slug, file, seed, isJson, isUnfolded }: GradeArguments,
+  { slug, file, seed, isDeep, isJson, isUnfolded }: GradeArguments,
 ): Promise<number> {
   const exercises = await listExercises(ROOT);
   const exercise = exercises.find((each) => each.slug === slug);
@@ -62,7 +65,13 @@ async function gradeFile(
     log: ({ reason }) => console.error(`The grader failed: ${reason}`),
   });
   try {
-    const verdict = await grader.grade(slug, source, { seed, language }).catch(throwCrashError);
+    let verdict: DeepVerdict = await grader.grade(slug, source, { seed, language })
+      .catch(throwCrashError);
+    if (isDeep && verdict.verdict === "passed") {
+      const checkSlice = (slice: number) =>
+        grader.checkSlice(slug, source, { slice, seed, language }).catch(throwCrashError);
+      verdict = await checkDeeply(verdict, checkSlice, console.error);
+    }
     const hasColor = Deno.stdout.isTerminal() && !Deno.noColor;
     console.log(
       isJson ? JSON.stringify(verdict, null, 2) : formatVerdict(verdict, {
@@ -72,6 +81,7 @@ async function gradeFile(
         isUnfolded,
       }),
     );
+    if (verdict.deepCheck !== undefined && !isJson) console.log(`\n${describeDeepCheck(verdict)}`);
     return VERDICT_EXIT_CODES[verdict.verdict];
   } finally {
     await grader.close();
@@ -116,13 +126,14 @@ function readSeed(text: string | undefined): number | undefined {
 await runCommand({
   help: HELP,
   options: {
+    deep: { type: "boolean", default: false },
     json: { type: "boolean", default: false },
     unfold: { type: "boolean", default: false },
     seed: { type: "string" },
   },
   argumentCount: [2, 2],
-  run: ({ json, unfold, seed }, [slug, file]) =>
-    gradeFile({ slug, file, seed: readSeed(seed), isJson: json, isUnfolded: unfold }),
+  run: ({ deep, json, unfold, seed }, [slug, file]) =>
+    gradeFile({ slug, file, seed: readSeed(seed), isDeep: deep, isJson: json, isUnfolded: unfold }),
   exitCodeOf: (error) =>
     VERDICT_EXIT_CODES[error instanceof RequestError ? "not gradable" : "our fault"],
 });

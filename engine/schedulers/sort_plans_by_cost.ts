@@ -18,5 +18,10 @@ export function sortPlansByCost(plans: readonly Plan[]): Plan[] {
   return [...new Set(plans)].sort((one, other) => costOf(one) - costOf(other));
 }
 
+/** Returns whether a plan draws its schedules, so that another seed gives others. */
+export function isRandomPlan({ kind = "walks" }: Plan): boolean {
+  return kind === "walks" || kind === "pct" || kind === "swarm";
+}
+
 /** @deprecated Use `sortPlansByCost`. */
 export { sortPlansByCost as portfolio };

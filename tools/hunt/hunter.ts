@@ -1,3 +1,4 @@
+import { isRandomPlan } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import type { Plan, RunContext, Suite } from "@/engine/suite.ts";
 import { type Guest, GuestError } from "@/engine/world/guest.ts";
 import { deriveSeed } from "@/engine/world/random.ts";
@@ -66,9 +67,7 @@ export class Hunter {
   attack(source: string): Finding | RanOut | undefined {
     const { suite, seed, effort } = this.#options;
     const runContext = this.#createContext(source);
-    const randomPlans = this.#plans.filter(({ kind = "walks" }) =>
-      kind === "walks" || kind === "swarm" || kind === "pct"
-    );
+    const randomPlans = this.#plans.filter(isRandomPlan);
     this.#attackCount++;
     let result: Failure | RanOut | undefined = this.#placeFaults(runContext);
     for (let number = 0; number < effort && result === undefined; number++) {

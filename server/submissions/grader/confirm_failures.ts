@@ -9,7 +9,7 @@ import type { CheckDefinition, SuiteSummary } from "./suite_summary.ts";
 export interface GradingJob {
   /** Runs a job in a new child process. */
   readonly run: (job: ChildJob, hooks?: ChildHooks) => Promise<JobOutcome>;
-  readonly job: Omit<ChildJob, "nonce" | "confirm" | "firstLookMs">;
+  readonly job: Omit<ChildJob, "nonce" | "confirm" | "firstLookMs" | "moreRuns">;
   readonly summary: SuiteSummary;
 }
 
@@ -17,6 +17,8 @@ export interface ConfirmedFailures {
   /** The failures that came out the same, byte for byte. */
   readonly checks: readonly CheckResult[];
   readonly cpuMs: number;
+  /** Set if the child process ended early, through no fault of the program. */
+  readonly interruption?: Extract<JobOutcome, { kind: "abandoned" | "died" | "not started" }>;
 }
 
 /** Confirms failures alone, without a verdict. Each must have a counterexample. */
@@ -36,6 +38,9 @@ export async function confirmFailures(
       ? [mergeResults(failure, definition, repeated[index])]
       : [];
   });
+  if (outcome.kind === "abandoned" || outcome.kind === "died" || outcome.kind === "not started") {
+    return { checks, cpuMs: 0, interruption: outcome };
+  }
   return { checks, cpuMs: outcome.kind === "done" ? outcome.cpuMs : 0 };
 }
 

@@ -22,6 +22,8 @@ import {
   type VerifiedOutcome,
 } from "./verify_verdict.ts";
 import { listExercises, listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import type { GradingJob } from "./confirm_failures.ts";
+import { type DeepSlice, runSlice, toDeepSlice } from "./deep_check.ts";
 import { type GraderHashes, hashGraders } from "./hash_graders.ts";
 import { type LanguageGrader, openLanguageGrader } from "./language_grader.ts";
 import { readSuiteSummary, selectChecks, type SuiteSummary } from "./suite_summary.ts";
@@ -44,7 +46,7 @@ export interface GraderOptions {
   readonly slugs?: readonly string[];
   /** Number of child processes started in advance. */
   readonly warmCount?: number;
-  /** Number of programs that are graded at once. Naming gives way to the last one. Default: any. */
+  /** Number of programs that are graded at once. Background work gives way to the last one. */
   readonly workerCount?: number;
   /** Niceness of the child processes, from 0 to 19. */
   readonly niceness?: number;
@@ -87,6 +89,13 @@ export interface GradeOptions {
   readonly firstLookMs?: number;
 }
 
+export interface SliceOptions extends Pick<GradeOptions, "language" | "seed"> {
+  /** From 0 to `DEEP_SLICE_COUNT - 1`. */
+  readonly slice: number;
+  /** If true, the slice is abandoned as soon as all workers grade. */
+  readonly givesWay?: boolean;
+}
+
 /** Grades programs in sandboxed child processes, without a queue or database. */
 export interface Grader {
   /** The active and inactive layers of the sandbox, for operators. */
@@ -105,6 +114,12 @@ export interface Grader {
    * start, or was stopped.
    */
   grade(slug: string, source: string, options?: GradeOptions): Promise<SubmissionVerdict>;
+  /**
+   * Runs one slice of the deep check, for a program that has passed.
+   *
+   * @throws GradingAbortedError like `grade`.
+   */
+  checkSlice(slug: string, source: string, options: SliceOptions): Promise<DeepSlice>;
   /** Replays one schedule with a program, without a verdict. */
   replay(
     slug: string,
@@ -160,13 +175,14 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
   if (warmCount > 0) await Promise.all(slugs.map(summaryOf));
   const find = (name = DEFAULT_LANGUAGE.name) => languages.find((each) => each.name === name)!;
   let gradingCount = 0;
+  const runInBackground = (language: LanguageGrader): GradingJob["run"] => async (job, hooks) =>
+    gradingCount < workerCount
+      ? await language.run("background", job, hooks)
+      : { kind: "abandoned" };
   const namer = new MistakeNamer({
     root,
     log,
-    async readSignature(job) {
-      if (gradingCount >= workerCount) throw createAbortedError({ kind: "abandoned" });
-      return await readSignature({ ...job, language: find(job.language) }, log);
-    },
+    readSignature: (job) => readSignature(job, runInBackground(find(job.language)), log),
   });
   return {
     sandboxLayers: describeOsSandbox(osSandbox),
@@ -183,6 +199,11 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
       }
       return gradeProgram({ slug, source, language, length, summaryOf, log }, options)
         .finally(() => gradingCount--);
+    },
+    checkSlice(slug, source, options) {
+      const language = find(options.language);
+      const run = options.givesWay ? runInBackground(language) : language.run.bind(null, "long");
+      return checkSlice({ slug, source, language, summaryOf, log }, run, options);
     },
     replay: (slug, source, play, language) =>
       replayProgram({ slug, source, language: find(language) }, play, log),
@@ -233,14 +254,35 @@ async function gradeProgram(
       (progress) => onProgress(language.translate(slug, progress)),
     ),
   });
-  if (verifiedOutcome.kind === "our fault") {
-    const event = verifiedOutcome.incident === undefined ? "our-fault" : "incident";
-    const { reason } = verifiedOutcome;
-    log({ level: "error", event, slug, submission: header.hashes.submission, reason });
-  }
+  logFault(verifiedOutcome, header, log);
   if (verifiedOutcome.kind === "done") onCpu?.(verifiedOutcome.cpuMs);
   const milliseconds = performance.now() - startMs;
   return language.translate(slug, toVerdict(verifiedOutcome, { ...header, seed, milliseconds }));
+}
+
+async function checkSlice(
+  { slug, source, language, summaryOf, log }: Omit<GradingContext, "length">,
+  run: GradingJob["run"],
+  { slice, seed = HIDDEN_SUITE_SEED }: SliceOptions,
+): Promise<DeepSlice> {
+  const startMs = performance.now();
+  const header = await createHeader({ slug, source, language });
+  const summary = await summaryOf(slug);
+  const outcome = await runSlice({ run, job: { slug, source, seed }, summary }, slice);
+  logFault(outcome, header, log);
+  const milliseconds = performance.now() - startMs;
+  const verdict = toVerdict(outcome, { ...header, seed, milliseconds });
+  return toDeepSlice(language.translate(slug, verdict));
+}
+
+function logFault(
+  outcome: VerifiedOutcome,
+  { slug, hashes: { submission } }: VerdictHeader,
+  log: GradingContext["log"],
+): void {
+  if (outcome.kind !== "our fault") return;
+  const event = outcome.incident === undefined ? "our-fault" : "incident";
+  log({ level: "error", event, slug, submission, reason: outcome.reason });
 }
 
 async function createHeader({ slug, source, language }: GradedProgram): Promise<VerdictHeader> {
@@ -282,11 +324,12 @@ async function replayProgram(
 }
 
 async function readSignature(
-  { slug, source, language }: GradedProgram,
+  { slug, source }: Pick<GradedProgram, "slug" | "source">,
+  run: GradingJob["run"],
   log: NonNullable<GraderOptions["log"]>,
 ): Promise<readonly ScriptFailure[] | undefined> {
   const job = { slug, source, nonce: crypto.randomUUID(), seed: HIDDEN_SUITE_SEED };
-  const outcome = await language.run("background", { ...job, wantsSignature: true });
+  const outcome = await run({ ...job, wantsSignature: true });
   if (outcome.kind === "abandoned" || outcome.kind === "died" || outcome.kind === "not started") {
     throw createAbortedError(outcome);
   }

@@ -8,7 +8,7 @@ import type { ChildJob } from "@/sandbox/protocol.ts";
 import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders.ts";
 
 /**
- * "short" and "long" differ in their limit of CPU time. "background" has the short limit and the
+ * "short" and "long" differ in their limit of CPU time. "background" has the long limit and the
  * lowest priority, and takes none of the processes that were started in advance.
  */
 type PoolName = "short" | "long" | "background";
@@ -54,7 +54,7 @@ export async function openLanguageGrader(
   const pools = {
     short: openPool(SHORT_CPU_LIMITS, warmCount),
     long: openPool(DEFAULT_LIMITS, Math.min(1, warmCount)),
-    background: openPool(SHORT_CPU_LIMITS, 0, BACKGROUND_NICENESS),
+    background: openPool(DEFAULT_LIMITS, 0, BACKGROUND_NICENESS),
   };
   return {
     name,

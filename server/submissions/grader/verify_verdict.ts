@@ -71,7 +71,7 @@ type GradedOutcome = Omit<Extract<ChildOutcome, { kind: "done" }>, "cpuMs"> & {
 };
 type CompletedJob = Extract<JobOutcome, { kind: "done" }>;
 
-const NO_TIMES: PhaseTimes = { start: 0, prepare: 0, run: 0, shrink: 0, confirm: 0 };
+export const NO_TIMES: PhaseTimes = { start: 0, prepare: 0, run: 0, shrink: 0, confirm: 0 };
 
 /**
  * Grades a program in one child process and verifies the result in a second one, since the program
@@ -264,6 +264,6 @@ function findMissingBasicWork(first: CompletedJob, second: CompletedJob): string
     : undefined;
 }
 
-function reportIncident(reason: string, times: PhaseTimes): VerifiedOutcome {
+export function reportIncident(reason: string, times: PhaseTimes): VerifiedOutcome {
   return { kind: "our fault", reason, incident: reason, times };
 }

@@ -48,6 +48,7 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
       hashesOf: () => grader.hashes,
       grade,
       replay: () => Promise.reject(new Error("Nothing is played here")),
+      checkSlice: () => Promise.resolve({ runs: 0 }),
       nameMistake: () => Promise.resolve(undefined),
       createUngradedVerdict: (slug, _, reason) =>
         Promise.resolve(verdictOf(slug, "not gradable", reason)),
