@@ -3,9 +3,10 @@ import { trustedGuest } from "./world/trusted_guest.ts";
 import { callGuest } from "./world/guest.ts";
 import { eventually } from "./monitors/eventually.ts";
 import { scriptedPlan } from "./schedulers/scripted_plan.ts";
-import { runSuite, summarizeResults } from "./run_suite.ts";
+import { planWalks } from "./schedulers/plan_walks.ts";
+import { type MoreRuns, runSuite, summarizeResults } from "./run_suite.ts";
 import { EVENTS_SHOWN } from "./counterexamples/events_shown.ts";
-import type { Plan, Suite } from "./suite.ts";
+import type { Plan, RunContext, Suite } from "./suite.ts";
 import type { Context, Monitor, Node } from "./types.ts";
 
 /** Sets its timer again and again, and never sends a message. */
@@ -316,4 +317,32 @@ Deno.test("summarizeResults() takes a share of all points for each penalty", () 
   equal(scoreOf("works", "fast"), 35);
   equal(scoreOf("safe", "old", "works"), 75);
   equal(scoreOf("safe", "old"), 0, "a program that only breaks no rule");
+});
+
+Deno.test("runSuite() with more runs draws only random plans anew, and monitors keep the seed", () => {
+  const run = (moreRuns?: MoreRuns) => {
+    const draws = { walks: [] as number[], script: [] as number[] };
+    const seeds = new Set<number>();
+    const createScenario = (numbers: number[]) => ({
+      nodes: ["n1"],
+      stepsMax: 10,
+      spawn: (context: Context) => ({ onStart: () => void numbers.push(context.random()) }),
+    });
+    const monitor = ({ seed }: RunContext) => (seeds.add(seed), { observe: () => undefined });
+    const script = scriptedPlan("script", createScenario(draws.script), "run 1ms");
+    const walks = planWalks("walks", createScenario(draws.walks), 3);
+    const checks = [
+      { name: "both", promise: "", monitor, plans: [walks, script] },
+      { name: "scripted", promise: "", monitor, plans: [script] },
+    ];
+    const suite = { slug: "test", exports: {}, checks };
+    const result = runSuite(suite, trustedGuest(() => ({})), { seed: 1, moreRuns });
+    return { draws, seeds, checks: result.checks.map(({ name, verdict }) => `${name} ${verdict}`) };
+  };
+
+  const { draws, seeds, checks } = run({ seed: 2, effort: 1 });
+
+  deepEqual(checks, ["no-exception passed", "both passed"]);
+  deepEqual([draws.script, [...seeds]], [[], [1]]);
+  equal(new Set([...draws.walks, ...run().draws.walks]).size, 6);
 });

@@ -1,0 +1,21 @@
+import assert from "node:assert/strict";
+import { runTask } from "@/tests/server/run_task.ts";
+
+Deno.test("grade --deep shows its progress, and says how many more runs a program survived", async () => {
+  const solution = "solutions/gcounter/solution.ts";
+
+  const { code, output } = await runTask("grade", ["gcounter", solution, "--deep"]);
+
+  assert.equal(code, 0, output);
+  assert.match(output, /Deep check, part 5 of 5/);
+  assert.match(output, /also survived \d+,\d{3} more runs/);
+});
+
+Deno.test("grade --deep stops at an ordinary failure", async () => {
+  const starter = "exercises/gcounter/starter.ts";
+
+  const { code, output } = await runTask("grade", ["gcounter", starter, "--deep"]);
+
+  assert.equal(code, 1, output);
+  assert.doesNotMatch(output, /deep check/i);
+});
