@@ -31,7 +31,8 @@ export interface ClusterSizes {
 
 /**
  * A kind of fault. With "delay", messages take any time and overtake each other. A "torn crash"
- * happens inside a handler, and a "power failure" loses writes that were not synced.
+ * happens inside a handler or during a restart, and a "power failure" loses writes that were not
+ * synced.
  */
 export type Fault =
   | "loss"

@@ -125,7 +125,14 @@ export type Action =
     /** True for a power failure, which also loses writes that were not synced. */
     readonly losesUnsynced?: boolean;
   }
-  | { readonly kind: "restart" | "pause" | "resume"; readonly node: NodeId; readonly atMs: number }
+  | {
+    readonly kind: "restart";
+    readonly node: NodeId;
+    readonly atMs: number;
+    /** Counts the effects of the constructor, and then those of `onStart`. */
+    readonly torn?: number;
+  }
+  | { readonly kind: "pause" | "resume"; readonly node: NodeId; readonly atMs: number }
   | {
     /** Cuts or heals the one-way links from each node of `from` to each node of `to`. */
     readonly kind: "cut" | "heal";

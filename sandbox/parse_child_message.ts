@@ -79,7 +79,7 @@ const ACTION_READERS: Readonly<Record<Action["kind"], Reader<object>>> = {
     losesUnsynced: optionalField(readFlag),
     atMs: readAtMs,
   }),
-  restart: objectReader({ kind: readName, node: readName, atMs: readAtMs }),
+  restart: objectReader({ kind: readName, node: readName, atMs: readAtMs, torn: tornField }),
   pause: objectReader({ kind: readName, node: readName, atMs: readAtMs }),
   resume: objectReader({ kind: readName, node: readName, atMs: readAtMs }),
   cut: objectReader({ kind: readName, from: readIds, to: readIds, atMs: readAtMs }),

@@ -61,6 +61,43 @@ Deno.test("a lock passes only if it saves its holder before the grant", () => {
   assert.deepEqual(check({ ...createLock("before the grant"), random }), { states: 0, runs: 50 });
 });
 
+function createEpochs(saves: "first" | "last", crashes: number) {
+  class Leader {
+    constructor(readonly context: Context) {}
+    onStart() {
+      const epoch = (this.context.load("epoch") as number ?? 0) + 1;
+      if (saves === "first") this.context.save("epoch", epoch);
+      this.context.send("follower", epoch);
+      if (saves === "last") this.context.save("epoch", epoch);
+    }
+    onMessage() {}
+  }
+  class Follower {
+    epochs: number[] = [];
+    onMessage(_from: string, epoch: number) {
+      this.epochs.push(epoch);
+    }
+  }
+  const isUnique = ({ follower }: { follower?: Follower }) =>
+    new Set(follower?.epochs).size === (follower?.epochs.length ?? 0);
+  return {
+    nodes: { leader: Leader, follower: Follower },
+    always: { isUnique },
+    faults: { crashes },
+  };
+}
+
+Deno.test("with two crashes, a node can lose power while it restarts", () => {
+  assertBothThrow(
+    createEpochs("last", 2),
+    /^At step 5, .*RESTART.*CRASH in the middle.*not done: save epoch.*RESTART/s,
+  );
+  for (const mode of BOTH_MODES) {
+    checkUntyped({ ...createEpochs("last", 1), ...mode });
+    checkUntyped({ ...createEpochs("first", 2), ...mode });
+  }
+});
+
 Deno.test("a search that gives up throws, and says what to do", () => {
   const lock = createLock("before the grant");
   const { states } = check(lock);

@@ -27,7 +27,7 @@ interface Handlers<Message> {
 
 /** Maximum number of each fault in one run, over all nodes together. */
 export interface FaultLimits<Crashes extends number = number> {
-  /** Crashes between handlers or inside one. The node restarts with its disk. Default: 0. */
+  /** Crashes between handlers, inside one, or during a restart. The disk survives. Default: 0. */
   readonly crashes?: Crashes;
   /** Lost messages. Default: 0. */
   readonly losses?: number;

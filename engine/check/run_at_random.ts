@@ -76,9 +76,10 @@ function walk(
     const choices = isFault ? allowed : ordinary;
     if (choices.length === 0) break;
     let action = random.pick(choices);
-    if (isFault && left.crashes > 0 && (action.kind === "deliver" || action.kind === "fire")) {
+    if (isFault && left.crashes > 0 && ordinary.includes(action)) {
       // Most handlers have few effects, so prefer small numbers.
-      action = { ...action, torn: random.between(0, random.between(1, world.nodes.length + 2)) };
+      const torn = random.between(0, random.between(1, world.nodes.length + 2));
+      action = { ...action, torn } as Action;
       left.crashes--;
     }
     const limit = LIMIT_BY_KIND[action.kind];

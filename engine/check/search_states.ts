@@ -118,8 +118,6 @@ class StateSearch {
     this.#space.expand(state.row, {
       state: (action, words, length) => {
         const { kind, torn } = decodeAction(action);
-        // The simulator does not interrupt a node that is starting.
-        if (kind === STEP_KIND.restart && torn >= 0) return;
         if (torn === ENCODED_EFFECTS_MAX - 1) {
           this.#obstacle = `a handler has ${ENCODED_EFFECTS_MAX} effects or more, too many to ` +
             `crash after each: split it, or ${USE_RANDOM}`;

@@ -103,6 +103,7 @@ function performOnNode(
   world.advanceTo(action.atMs);
   if (action.kind === "crash") world.crash(node, action.losesUnsynced ?? false);
   else if (action.kind === "skew") world.skew(node, action.byMs);
+  else if (action.kind === "restart") world.restart(node, action.torn);
   else world[action.kind](node);
   return true;
 }

@@ -2,16 +2,20 @@ import { replay } from "../counterexamples/replay.ts";
 import type { FailingRun, Plan, PlanResult, RunContext, Scenario } from "../suite.ts";
 import type { Action, Moment, Monitor, NodeId, Observation, Schedule } from "../types.ts";
 import { Recorder } from "../world/recorder.ts";
+import { listRecoveryCrashPoints } from "./recovery_crashes.ts";
 import { createWorld, walkScenario } from "./run_scenario.ts";
 
 /** Maximum number of crash points. Some programs never stop sending. */
 const CRASH_POINTS_MAX = 60;
+/** Maximum number of schedules, including those with a crash during the restart. */
+const SCHEDULES_MAX = 4 * CRASH_POINTS_MAX;
 
 /**
  * Creates a plan that repeats one run of a scenario without faults, each time with a crash at
  * another point: before or after each call that saves, sends, applies or replies. The scenario's
  * `settleMs` follow. Each point is also tried with a second crash right after the restart, and
- * with late copies of all earlier messages.
+ * with late copies of all earlier messages. If the restart changes the disk, the second crash is
+ * also tried at each point inside it.
  */
 export function planCrashPoints(name: string, scenario: Scenario): Plan {
   return {
@@ -23,11 +27,15 @@ export function planCrashPoints(name: string, scenario: Scenario): Plan {
       const found: (FailingRun | undefined)[] = monitors.map(() => undefined);
       let end: Pick<PlanResult, "exception" | "cutOff"> | undefined;
       let runCount = 0;
-      for (const schedule of listSchedules(runContext, scenario).slice(0, sample?.runs)) {
-        if (end !== undefined || !found.includes(undefined)) break;
+      const schedules = listSchedules(runContext, scenario);
+      const runsMax = Math.min(sample?.runs ?? Infinity, SCHEDULES_MAX);
+      for (const schedule of schedules) {
+        if (end !== undefined || !found.includes(undefined) || runCount >= runsMax) break;
         const created = monitors.map((monitor) => monitor(runContext, scenario));
-        const world = createWorld({ runContext, scenario, seed, monitors: created });
+        const observer = new RestartLog();
+        const world = createWorld({ runContext, scenario, seed, monitors: created, observer });
         replay(world, schedule);
+        schedules.push(...tearRestart(schedule, observer));
         runCount++;
         stats.events += world.step;
         world.violations.forEach((violation, index) => {
@@ -57,6 +65,31 @@ function listSchedules(runContext: RunContext, scenario: Scenario): Schedule[] {
     const settle: Action = { kind: "settle", forMs: scenario.settleMs ?? 0, atMs };
     return [[...before, crash, settle], [...before.flatMap(addCopy), crash, ...again, settle]];
   });
+}
+
+/** Returns the variations of a schedule with one crash in which the node's restart crashes, too. */
+function tearRestart(schedule: Schedule, { node, effects }: RestartLog): Schedule[] {
+  if (schedule.some(({ kind }) => kind === "restart")) return [];
+  const { atMs } = schedule.at(-1)!;
+  return listRecoveryCrashPoints(effects).map((torn) =>
+    schedule.toSpliced(-1, 0, { kind: "restart", node, atMs, torn })
+  );
+}
+
+/** Collects the effects of a run's last restart. */
+class RestartLog implements Monitor {
+  node: NodeId = "";
+  effects: Observation[] = [];
+  #step = -1;
+
+  observe({ node, step }: Moment, observation: Observation): undefined {
+    if (step === this.#step) this.effects.push(observation);
+    else if (observation.kind === "start" && observation.restarted) {
+      this.node = node;
+      this.effects = [];
+      this.#step = step;
+    }
+  }
 }
 
 /** Leaves a copy of a delivered message in the network. */

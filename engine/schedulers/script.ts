@@ -67,7 +67,7 @@ const LINGER_STEP_MS = 5_000;
  *     deliver n1>n2#3              the third message ever sent on the link, as traces name it
  *     command n1 id=t1 client=a 5  a command with this id and client
  *     timeout n1, crash after 1    the node loses power after one effect of the handler (also for
- *                                  `deliver n1>n2` and `command`)
+ *                                  `deliver n1>n2`, `command` and `restart`)
  */
 export type ScenarioScript = string;
 
@@ -106,7 +106,7 @@ interface ScriptLine {
 type Verb = (world: World, rest: string, torn?: number) => boolean;
 
 /** Lines that run one handler, which a crash can interrupt. */
-const HANDLER_LINE = /^(?:timeout |command |deliver (?!(?:.* )?all$))/;
+const HANDLER_LINE = /^(?:timeout |command |restart |deliver (?!(?:.* )?all$))/;
 
 /** White space other than a single space between two words. */
 const IRREGULAR_SPACE = /[^\S ]| (?!\S)/;
@@ -131,7 +131,7 @@ const ACTIONS_BY_VERB: Readonly<Record<string, Verb>> = {
   heal: (world, rest) => rest === "" ? healAll(world) : performLinkChange(world, "heal", rest),
   crash: (world, rest) => performNodeAction(world, "crash", rest),
   power: (world, rest) => performPowerOff(world, rest),
-  restart: (world, rest) => performNodeAction(world, "restart", rest),
+  restart: performRestart,
   pause: (world, rest) => performNodeAction(world, "pause", rest),
   resume: (world, rest) => performNodeAction(world, "resume", rest),
   skew: performSkew,
@@ -164,7 +164,7 @@ function parseLine(text: string, number: number): ScriptLine {
   const action = crash?.[1] ?? required;
   if (crash !== null && !HANDLER_LINE.test(action)) {
     throw new SyntaxError(
-      `Line ${number}: "crash after" needs one handler: expected timeout, command or deliver`,
+      `Line ${number}: "crash after" needs one handler: expected timeout, command, deliver or restart`,
     );
   }
   const words = IRREGULAR_SPACE.test(action) ? action.trim().replace(/\s+/g, " ") : action;
@@ -434,11 +434,16 @@ function healAll(world: World): boolean {
 
 function performNodeAction(
   world: World,
-  kind: "crash" | "restart" | "pause" | "resume",
+  kind: "crash" | "pause" | "resume",
   rest: string,
 ): boolean {
   readNode(world, rest);
   return perform(world, { kind, node: rest, atMs: world.nowMs });
+}
+
+function performRestart(world: World, node: string, torn?: number): boolean {
+  readNode(world, node);
+  return perform(world, { kind: "restart", node, atMs: world.nowMs, torn });
 }
 
 function performPowerOff(world: World, rest: string): boolean {

@@ -1,7 +1,8 @@
 import type { Command, NodeId } from "../types.ts";
 import type { FaultProfile } from "../world/fault_profile.ts";
 import { Random } from "../world/random.ts";
-import type { PendingEvent, World } from "../world/world.ts";
+import type { CrashChooser, PendingEvent, World } from "../world/world.ts";
+import { createRecoveryCrashes } from "./recovery_crashes.ts";
 
 /** A client's command during a walk. Default for `node`: a random running node. */
 export interface PlannedCommand {
@@ -56,6 +57,7 @@ class Walk {
    * cheap.
    */
   readonly #faultChance: number;
+  readonly #recoveryCrashes: CrashChooser | undefined;
 
   constructor(world: World, options: WalkOptions) {
     this.#world = world;
@@ -64,6 +66,7 @@ class Walk {
     this.#faults = world.faults;
     const { crashRate, partitionRate, pauseRate, clockJumpRate } = world.faults;
     this.#faultChance = (crashRate + partitionRate + pauseRate + clockJumpRate) / 1_000;
+    if (world.faults.torn > 0) this.#recoveryCrashes = createRecoveryCrashes(options.seed);
     for (const planned of options.commands ?? []) {
       if (!planned.isAfterHealing) this.#planCommand(planned);
     }
@@ -132,7 +135,7 @@ class Walk {
       case "command":
         return this.#processCommand(pending);
       case "restart":
-        if (!this.#world.isRunning(pending.node)) this.#world.restart(pending.node);
+        if (!this.#world.isRunning(pending.node)) this.#restart(pending.node);
         return;
       case "resume":
         if (this.#world.states[pending.node].isPaused) this.#world.resume(pending.node);
@@ -189,6 +192,11 @@ class Walk {
     }
     handle(this.#random.between(0, EFFECTS_BEFORE_CRASH_MAX));
     this.#planRestart(node);
+  }
+
+  #restart(node: number): void {
+    this.#world.restart(node, this.#recoveryCrashes);
+    if (!this.#world.isRunning(node)) this.#planRestart(node);
   }
 
   #planRestart(node: number): void {

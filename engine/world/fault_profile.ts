@@ -23,7 +23,10 @@ export interface FaultProfile extends LinkFaults {
   readonly links: Readonly<Record<string, Partial<LinkFaults>>>;
 
   readonly crashRate: number;
-  /** Share of crashes that happen inside a handler, between two of its effects. */
+  /**
+   * Share of crashes that happen inside a handler, between two of its effects. Above 0, a node may
+   * also crash again while it restarts.
+   */
   readonly torn: number;
   /**
    * True if a crash inside a handler keeps writes that were not synced. Searches ignore this.

@@ -68,7 +68,7 @@ export class Recorder {
       world,
       () => ({ kind: "deliver", message: world.nameOf(message), ...createTiming(world, torn) }),
     );
-    const draft = this.#beginEvent(world, "deliver", world.nodes[message.node], torn);
+    const draft = this.#beginEvent(world, "deliver", world.nodes[message.node]);
     if (draft === undefined) return;
     addCause(draft, message.causeStep);
     Object.assign(draft, describeMessage(world, message));
@@ -88,7 +88,7 @@ export class Recorder {
       world,
       () => ({ kind: "fire", node, timer: timer.name, ...createTiming(world, torn) }),
     );
-    const draft = this.#beginEvent(world, "fire", node, torn);
+    const draft = this.#beginEvent(world, "fire", node);
     if (draft === undefined) return;
     draft.payload = timer.name;
     addCause(draft, timer.causeStep);
@@ -100,7 +100,7 @@ export class Recorder {
       world,
       () => ({ kind: "command", node, command, ...createTiming(world, torn) }),
     );
-    const draft = this.#beginEvent(world, "command", node, torn);
+    const draft = this.#beginEvent(world, "command", node);
     if (draft !== undefined) Object.assign(draft, describePayload(command));
   }
 
@@ -150,8 +150,12 @@ export class Recorder {
   }
 
   /** Called when a node crashes inside a handler, with the effects that do not happen. */
-  tear(world: World, effects: readonly Effect[]): void {
+  tear(world: World, effects: readonly Effect[], torn: number): void {
+    // A `CrashChooser` decides only after the restart has been recorded.
+    const action = this.schedule.at(-1);
+    if (action?.kind === "restart") this.schedule[this.schedule.length - 1] = { ...action, torn };
     if (this.#draft === undefined) return;
+    this.#draft.torn = true;
     this.#draft.prevented = effects.map((effect) =>
       "key" in effect
         ? { kind: effect.kind, name: effect.key }
@@ -210,7 +214,6 @@ export class Recorder {
     world: World,
     kind: TraceEvent["kind"],
     node: string | null,
-    torn?: number,
   ): EventDraft | undefined {
     if (this.#isFull) return this.#draft = undefined;
     const draft: EventDraft = {
@@ -224,7 +227,6 @@ export class Recorder {
     };
     if (node !== null) addCause(draft, this.#previousStep);
     if (node !== null && this.#guest.notation) draft.types = {};
-    if (torn !== undefined) draft.torn = true;
     this.#draft = draft;
     this.events.push(draft);
     return draft;

@@ -96,6 +96,9 @@ export interface PendingEvent {
   isGone: boolean;
 }
 
+/** Sees the effects of a restart, and returns how many happen before a crash, if there is one. */
+export type CrashChooser = (effects: readonly Effect[]) => number | undefined;
+
 /** State of a node, for schedulers. */
 export interface NodeState {
   readonly process: Process;
@@ -301,11 +304,14 @@ export class World {
     this.#crash(node, losesUnsynced);
   }
 
-  /** Restarts a crashed node with the data on its disk. */
-  restart(node: number): void {
+  /**
+   * Restarts a crashed node with the data on its disk. With `torn`, it crashes again after that
+   * many effects of its constructor and `onStart`.
+   */
+  restart(node: number, torn?: number | CrashChooser): void {
     this.#beginStep(node);
     this.#options.recorder?.changeNode(this, "restart", node);
-    this.#startNode(node, true);
+    this.#startNode(node, true, torn);
   }
 
   /** Pauses a node: its messages and timers wait. */
@@ -453,7 +459,7 @@ export class World {
     };
   }
 
-  #startNode(node: number, restarted: boolean): void {
+  #startNode(node: number, restarted: boolean, torn?: number | CrashChooser): void {
     const state = this.states[node];
     const { guest, spawn } = this.#options;
     const program = guest.instantiate(state.process.context.random);
@@ -475,7 +481,7 @@ export class World {
     }
     state.provided = findProvidedCode(state.process.node);
     if (hasThrown) this.#recordException(node, "constructor", thrown);
-    else this.#run(state, "onStart", undefined);
+    else this.#run(state, "onStart", torn);
   }
 
   #setClock(state: NodeState, node: number): void {
@@ -489,7 +495,7 @@ export class World {
   #run(
     state: NodeState,
     handler: "onStart" | "onMessage" | "onTimer" | "onCommand",
-    torn: number | undefined,
+    crashPoint: number | CrashChooser | undefined,
     firstArgument?: unknown,
     secondArgument?: unknown,
   ): void {
@@ -515,6 +521,7 @@ export class World {
       guest.leave(thrown);
     }
     this.#copiedParts += countCopiedParts() - partsBefore;
+    const torn = typeof crashPoint === "function" ? crashPoint(process.effects) : crashPoint;
     this.#applyEffects(index, state, torn);
     recorder?.afterHandler(this, index);
     if (hasThrown) this.#recordException(index, handler, thrown);
@@ -568,7 +575,7 @@ export class World {
       recorder?.effect(this, effect, sent);
       this.#observe(node, effect);
     }
-    if (torn !== undefined) recorder?.tear(this, effects.slice(count));
+    if (torn !== undefined) recorder?.tear(this, effects.slice(count), torn);
     if (effects.length > 0) process.effects = [];
   }
 

@@ -4,8 +4,10 @@ import { createFirstRecord, VIEW_SERVICE_ID, type ViewRecord } from "./view_serv
 /** Follows the view service's decisions, and the crashes that it may not know of yet. */
 export class ViewLog {
   record: ViewRecord;
-  /** By node. */
+  /** By server: number of its incarnations that have crashed. */
   readonly crashCounts = new Map<NodeId, number>();
+  /** Servers that have restarted, but not saved their new incarnation. */
+  readonly restarting = new Set<NodeId>();
   /** By server: the last step at which it lost the role of primary, although it had not crashed. */
   readonly deposedSteps = new Map<NodeId, number>();
 
@@ -14,7 +16,9 @@ export class ViewLog {
   }
 
   observe({ node, step }: Moment, observation: Observation): void {
-    if (observation.kind === "crash") {
+    if (observation.kind === "save") this.restarting.delete(node);
+    if (observation.kind === "start" && observation.restarted) this.restarting.add(node);
+    else if (observation.kind === "crash" && !this.restarting.has(node)) {
       this.crashCounts.set(node, (this.crashCounts.get(node) ?? 0) + 1);
     } else if (observation.kind === "save" && node === VIEW_SERVICE_ID) {
       const primary = this.findPrimary();

@@ -123,5 +123,6 @@ function formatSendStep(
 export function describeFault(event: TraceEvent, trace: Pick<Trace, "roles">): string {
   const { text } = describeEvent(event, trace).action;
   const name = event.node && nameNode(trace, event.node);
-  return [name, event.torn ? "crashes" : text].filter(Boolean).join(" ");
+  const crash = event.kind === "restart" ? "crashes during its restart" : "crashes";
+  return [name, event.torn ? crash : text].filter(Boolean).join(" ");
 }

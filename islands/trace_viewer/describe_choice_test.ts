@@ -59,6 +59,7 @@ Deno.test("describeChoice() says what differs if an event is replaced by itself"
 
   assert.equal(describeChoice(deliver, { messages }, crashed), "n2 does not crash");
   assert.equal(describeFault(crashed, {}), "n2 crashes");
+  assert.equal(describeFault({ ...crashed, kind: "restart" }, {}), "n2 crashes during its restart");
 });
 
 Deno.test("describeBranch() names all choices, the latest one last", () => {

@@ -52,6 +52,7 @@ function labelCrash(event: TraceEvent): string[] {
   const done = [...new Set(event.effects.flatMap(labelDoneEffect))].slice(-2);
   const next = [...new Set(listPrevented(event).map(({ kind }) => kind))].slice(0, 2)
     .map((kind) => event.types ? toSnakeCase(kind) : kind);
+  if (event.kind === "restart") done.unshift("restarts");
   const crash = next.length === 0 ? "crashes" : `crashes before ${next.join(" and ")}`;
   return done.length === 0 ? [crash] : [`${done.join(", ")},`, `then ${crash}`];
 }

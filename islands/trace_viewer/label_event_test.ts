@@ -75,6 +75,16 @@ Deno.test("labelEvent() shows what a crash inside a handler prevented", () => {
   ]);
 });
 
+Deno.test("labelEvent() says that a node crashed during its restart", () => {
+  const crash = { kind: "restart", torn: true, prevented: [{ kind: "save", name: "b" }] } as const;
+
+  assert.deepEqual(label(crash), ["restarts,", "then crashes before save"]);
+  assert.deepEqual(label({ ...crash, effects: [{ kind: "save", name: "a", payload: 1 }] }), [
+    "restarts, saves a: 1,",
+    "then crashes before save",
+  ]);
+});
+
 Deno.test("labelEvent() uses the name of the API for a participant's answer", () => {
   const note = { kind: "note", name: "can commit", payload: { id: "t1", isAble: true } } as const;
 

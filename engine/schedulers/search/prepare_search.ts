@@ -197,7 +197,7 @@ export function toScheduleAction(
       return { kind: "crash", node: nodes[argument >> 1], losesUnsynced, atMs: 0 };
     }
     case STEP_KIND.restart:
-      return { kind: "restart", node: nodes[argument], atMs: 0 };
+      return { kind: "restart", node: nodes[argument], ...timing };
     case STEP_KIND.command: {
       const { command } = commands![Math.floor(argument / count)];
       return { kind: "command", node: nodes[argument % count], command, ...timing };

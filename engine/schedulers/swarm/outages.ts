@@ -1,6 +1,6 @@
 import type { Fault } from "../../declared_world.ts";
 import type { Random } from "../../world/random.ts";
-import type { PendingEvent, World } from "../../world/world.ts";
+import type { CrashChooser, PendingEvent, World } from "../../world/world.ts";
 import { drawByMagnitude, type FaultMix, SHORT_OUTAGE_MS_MAX } from "./fault_mix.ts";
 import { drawDurationNearConstant, type ProgramConstants } from "./program_constants.ts";
 
@@ -81,13 +81,15 @@ export class Outages {
     this.#count = 0;
   }
 
-  /** Performs a planned restart, resume or heal. */
-  end(planned: PendingEvent): void {
+  /** Performs a planned restart, resume or heal. A restart may end in another crash. */
+  end(planned: PendingEvent, recoveryCrashes?: CrashChooser): void {
     const world = this.#world;
     const { kind, node } = planned;
     planned.isGone = true;
-    if (kind === "restart" && !world.isRunning(node)) world.restart(node);
-    else if (kind === "resume" && world.states[node].isPaused) world.resume(node);
+    if (kind === "restart" && !world.isRunning(node)) {
+      world.restart(node, this.#mix.faults.has("torn crash") ? recoveryCrashes : undefined);
+      if (!world.isRunning(node)) this.planRestart(node);
+    } else if (kind === "resume" && world.states[node].isPaused) world.resume(node);
     else if (kind === "heal") {
       const { from, to } = planned.payload as Links;
       world.heal(from, to);

@@ -1,7 +1,8 @@
 import type { DeclaredWorld } from "../../declared_world.ts";
 import type { Data, Moment, Monitor, Observation } from "../../types.ts";
 import { hashText, Random } from "../../world/random.ts";
-import type { PendingEvent, World } from "../../world/world.ts";
+import type { CrashChooser, PendingEvent, World } from "../../world/world.ts";
+import { createRecoveryCrashes } from "../recovery_crashes.ts";
 import { type ClientContext, type Clients, CommandSource } from "./clients.ts";
 import { drawByMagnitude, drawFaultMix, SHORT_OUTAGE_MS_MAX } from "./fault_mix.ts";
 import { HostileNetwork } from "./hostile_network.ts";
@@ -61,6 +62,7 @@ export class SwarmRun implements Monitor {
   readonly #random: Random;
   readonly #network: HostileNetwork;
   readonly #outages: Outages;
+  readonly #recoveryCrashes: CrashChooser;
   readonly #commands: CommandSource | undefined;
   readonly #pace: Pace;
   /** By node and shape of its input: how often the node has handled that. */
@@ -87,6 +89,7 @@ export class SwarmRun implements Monitor {
     const mix = drawFaultMix(declared, world.nodes.length, random);
     this.#network = new HostileNetwork(world, declared, mix, random);
     this.#outages = new Outages(world, mix, random, constants);
+    this.#recoveryCrashes = createRecoveryCrashes(seed);
     this.#pace = drawPace(random, options);
     const clientRandom = new Random(seed, "clients");
     const values = new ValueDraws(clientRandom, constants);
@@ -149,9 +152,9 @@ export class SwarmRun implements Monitor {
       this.#lastShape = shape;
       this.#runHandler(event.node, shape, (torn) => world.deliver(event, torn));
     } else if (event.kind !== "timer") {
-      this.#outages.end(event);
+      this.#outages.end(event, this.#recoveryCrashes);
       this.#network.unblock();
-      if (event.kind !== "restart" || world.isOver) return;
+      if (event.kind !== "restart" || world.isOver || !world.isRunning(event.node)) return;
       if (this.#random.chance(0.5)) this.#network.releaseLate(event.node);
       this.#react(event.node, 1);
     } else if (world.states[event.node].isPaused) this.#network.block(event);
