@@ -17,10 +17,15 @@ export interface OpenTask {
 /** Records what the nodes have to do, and what they have done. */
 export interface TaskLog {
   observe(moment: Moment, observation: Observation): void;
-  /** Returns the first task that is not done. */
+  /** Returns the oldest task that is not done. */
   findOpenTask(): OpenTask | undefined;
   /** Returns the time that `allDoneWithin` adds for the current backlog. Default: 0. */
   countExtraMs?(): number;
+  /**
+   * True if a task keeps its deadline while further commands arrive. Default: each command starts
+   * the time of all open tasks again.
+   */
+  readonly keepsDeadlines?: boolean;
 }
 
 /**
@@ -68,9 +73,9 @@ class AllDone implements Monitor {
 }
 
 /**
- * Checks that everything is done whenever there have been no faults and no new commands for
- * `withinMs`. Unlike `allDone`, it suits runs in which commands arrive after the faults, and it
- * gives a slow program no extra time in a longer run.
+ * Checks that each task is done `withinMs` after the faults have ended, or after its command if that
+ * came later. Further commands postpone the deadline, unless the log has `keepsDeadlines`. Unlike
+ * `allDone`, it gives a slow program no extra time in a longer run.
  */
 export function allDoneWithin(
   log: TaskLog,
@@ -80,45 +85,81 @@ export function allDoneWithin(
   return new AllDoneWithin(log, withinMs, condition);
 }
 
+/** The time for all tasks that were open when a `settle` began. */
+interface Countdown {
+  readonly step: number;
+  readonly fromMs: number;
+  /** The extra time for the largest backlog since then. */
+  extraMs: number;
+}
+
 class AllDoneWithin implements Monitor {
-  /** The `settle` from which the time counts; -1 while it does not count. */
-  settledStep = -1;
+  countdowns: Countdown[] = [];
+  /** The earliest deadline of the countdowns. */
   deadlineMs = Infinity;
-  extraMs = 0;
   fairUntilMs = -1;
+  hasNewCommand = false;
 
   constructor(readonly log: TaskLog, readonly withinMs: number, readonly condition: string) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    const { step, timeMs } = moment;
-    const interrupts = observation.kind === "command" || observation.kind === "crash";
-    if (timeMs > this.deadlineMs || (interrupts && timeMs === this.deadlineMs)) {
-      const violation = this.finish();
+    const { timeMs } = moment;
+    const { kind } = observation;
+    const interrupts = kind === "command" || kind === "crash";
+    while (timeMs > this.deadlineMs || (interrupts && timeMs === this.deadlineMs)) {
+      const violation = this.endCountdown();
       if (violation !== undefined) return violation;
-      this.deadlineMs = Infinity;
     }
-    if (interrupts) {
-      this.deadlineMs = Infinity;
+    if (kind === "settle") this.settle(moment, observation.forMs);
+    else if (kind === "command" && this.log.keepsDeadlines) this.hasNewCommand = true;
+    else if (interrupts) {
+      this.setCountdowns([]);
       this.fairUntilMs = -1;
-    } else if (observation.kind === "settle") {
-      if (timeMs !== this.fairUntilMs) {
-        this.settledStep = step;
-        this.extraMs = this.log.countExtraMs?.() ?? 0;
-        this.deadlineMs = timeMs + this.withinMs + this.extraMs;
-      }
-      this.fairUntilMs = timeMs + observation.forMs;
     }
     this.log.observe(moment, observation);
   }
 
   finish(): Violation | undefined {
-    const openTask = this.fairUntilMs < this.deadlineMs ? undefined : this.log.findOpenTask();
-    return openTask && {
+    while (this.deadlineMs <= this.fairUntilMs) {
+      const violation = this.endCountdown();
+      if (violation !== undefined) return violation;
+    }
+  }
+
+  private settle({ step, timeMs }: Moment, forMs: number): void {
+    // Time between two settles is not fair. Shrinking leaves such gaps when it removes one.
+    const continues = timeMs === this.fairUntilMs;
+    this.fairUntilMs = timeMs + forMs;
+    if (continues && !this.hasNewCommand) return;
+    this.hasNewCommand = false;
+    const extraMs = this.log.countExtraMs?.() ?? 0;
+    const running = continues ? this.countdowns : [];
+    for (const countdown of running) countdown.extraMs = Math.max(countdown.extraMs, extraMs);
+    this.setCountdowns([...running, { step, fromMs: timeMs, extraMs }]);
+  }
+
+  /** Ends the countdown with the earliest deadline, and reports a task that has missed it. */
+  private endCountdown(): Violation | undefined {
+    const { countdowns, deadlineMs } = this;
+    const ended = countdowns.find((countdown) => this.findDeadlineMs(countdown) === deadlineMs)!;
+    this.setCountdowns(countdowns.filter((countdown) => countdown !== ended));
+    const openTask = this.fairUntilMs < deadlineMs ? undefined : this.log.findOpenTask();
+    if (openTask === undefined || (this.log.keepsDeadlines && openTask.step > ended.step)) return;
+    return {
       message: `${openTask.words}, although ${this.condition} for ` +
-        `${this.withinMs + this.extraMs} ms after step ${this.settledStep}.`,
-      steps: [openTask.step, this.settledStep],
+        `${this.withinMs + ended.extraMs} ms after step ${ended.step}.`,
+      steps: [openTask.step, ended.step],
       ...readDetails(openTask),
     };
+  }
+
+  private setCountdowns(countdowns: Countdown[]): void {
+    this.countdowns = countdowns;
+    this.deadlineMs = Math.min(...countdowns.map((countdown) => this.findDeadlineMs(countdown)));
+  }
+
+  private findDeadlineMs({ fromMs, extraMs }: Countdown): number {
+    return fromMs + this.withinMs + extraMs;
   }
 }
 

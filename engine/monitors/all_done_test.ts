@@ -99,3 +99,37 @@ Deno.test("the backlog at the end of the faults decides how much extra time a pr
 Deno.test("time after the fair part does not count", () => {
   equal(isLate([0, ASKED], [0, calm(50)], [900, { kind: "fire", timer: "retry" }]), false);
 });
+
+/** Returns the violation of a deadline of 100 ms that holds under load, with 50 ms for a third task. */
+function watchUnderLoad(...run: (readonly [number, Observation])[]): string | undefined {
+  const log = Object.assign(new CommandLog(), {
+    keepsDeadlines: true,
+    countExtraMs: (): number => log.open.size > 2 ? 50 : 0,
+  });
+  const monitor = allDoneWithin(log, 100);
+  const violations = run.map(([timeMs, seen], step) =>
+    monitor.observe({ node: "n1", step, timeMs }, seen)
+  );
+  return (violations.find(Boolean) ?? monitor.finish!())?.message;
+}
+
+const LOADED = [[0, command("c1")], [0, calm(60)], [60, command("c2")], [60, calm(500)]] as const;
+
+Deno.test("with `keepsDeadlines`, each task keeps its own deadline while commands arrive", () => {
+  equal(watchUnderLoad(...LOADED, [100, reply("c1")], [160, reply("c2")]), undefined);
+  match(watchUnderLoad(...LOADED, [101, reply("c1")])!, /c1 .* 100 ms after step 1\.$/);
+  match(watchUnderLoad(...LOADED, [100, reply("c1")])!, /c2 .* 100 ms after step 3\.$/);
+  equal(isLate(...LOADED, [160, reply("c1")], [160, reply("c2")]), false);
+});
+
+Deno.test("a backlog that grows under load gives older tasks extra time, too", () => {
+  const run = LOADED.toSpliced(3, 0, [60, command("c3")] as never);
+
+  match(watchUnderLoad(...run)!, /c1 .* 150 ms after step 1\.$/);
+});
+
+Deno.test("a deadline starts again after time that is not fair, which shrinking may leave", () => {
+  const run = [[0, command("c1")], [0, calm(30)], [60, command("c2")], [60, calm(500)]] as const;
+
+  equal(watchUnderLoad(...run, [160, reply("c1")], [160, reply("c2")]), undefined);
+});

@@ -18,6 +18,7 @@ import { addTimerDelays, readProgramConstants } from "./swarm/program_constants.
 import {
   drawRunSize,
   drawSmallerSize,
+  drawSteadyCount,
   listRunKinds,
   type RunKind,
   type RunSize,
@@ -166,13 +167,18 @@ class SwarmRuns<Setup extends SwarmSetup> {
   }
 
   #drawSpec(index: number): SizedSpec {
-    const { name, world, runContext } = this.#options;
+    const { name, world, runContext, recovery } = this.#options;
     const seed = deriveSeed(runContext.seed, name, index);
     const kind = index < FIRST_SMALL_RUNS ? "small" : this.#chooseKind();
     const constants = this.#constants;
-    const size = drawRunSize(kind, world, new Random(seed, "size"), constants);
+    const random = new Random(seed, "size");
+    const size = drawRunSize(kind, world, random, constants);
     const recovers = kind !== "small" || this.#recoveryWork <= RECOVERY_SHARE_MAX * this.#work;
-    return withSize({ seed, kind, recovers, workMax: RUN_WORK_MAX[kind], constants }, size);
+    const room = (world.commands?.countMax ?? 0) - size.commandCount;
+    const steadyMax = recovers ? Math.min(recovery?.steadyCommandsMax ?? 0, room) : 0;
+    const steadyCount = drawSteadyCount(steadyMax, random);
+    const workMax = RUN_WORK_MAX[kind];
+    return withSize({ seed, kind, recovers, steadyCount, workMax, constants }, size);
   }
 
   /** Returns the kind of run that is furthest behind its share of the work. */

@@ -1,12 +1,14 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { reproduceFailure } from "../counterexamples/reproduce_failure.ts";
 import type { DeclaredWorld, Fault } from "../declared_world.ts";
+import { allDoneWithin, type OpenTask } from "../monitors/all_done.ts";
 import { runSuite } from "../run_suite.ts";
 import type { MonitorFactory, RunContext, Suite } from "../suite.ts";
 import type { Command, Context, Node, Observation } from "../types.ts";
 import { LimitExceededError } from "../world/guest.ts";
 import { trustedGuest } from "../world/trusted_guest.ts";
 import { planSwarm } from "./plan_swarm.ts";
+import { replayScenario } from "./run_scenario.ts";
 
 const WORLD = {
   nodes: { min: 2, usual: 3, max: 9 },
@@ -36,6 +38,7 @@ class Sender implements Node {
 
   onMessage(from: string, { type, id }: { type: string; id: string }) {
     if (type === "ask") return this.context.send(from, { type: "answer", id });
+    this.tries.delete(id);
     this.context.clearTimer(id);
     this.context.reply(id, null);
   }
@@ -47,12 +50,17 @@ const noBug: MonitorFactory = () => ({
 
 const guest = trustedGuest(() => ({}));
 
-function createSuite(isBug: Sender["isBug"], world: DeclaredWorld = WORLD, monitor = noBug): Suite {
+function createSuite(
+  isBug: Sender["isBug"],
+  world: DeclaredWorld = WORLD,
+  monitor = noBug,
+  steadyCommandsMax = 0,
+): Suite {
   const plan = planSwarm(world, {
     work: 60_000,
     setUp: (nodes) => ({ nodes, spawn: (context: Context) => new Sender(context, isBug) }),
     createClients: ({ values }) => ({ next: () => ({ body: values.text(WORLD.values.name) }) }),
-    recovery: { forMs: 1_000 },
+    recovery: { forMs: 1_000, steadyCommandsMax },
   });
   const checks = [{ name: "no-bug", promise: "There is no bug.", monitor, plans: [plan] }];
   return { slug: "test", exports: {}, checks };
@@ -131,6 +139,46 @@ Deno.test("clients keep to the backlog and to the number of commands", () => {
 
   equal(largestBacklog, WORLD.commands.backlogMax);
   ok(mostCommands > 100 && mostCommands <= WORLD.commands.countMax, `${mostCommands} commands`);
+});
+
+Deno.test("no commands arrive in the first part of a recovery, unless the swarm asks for them", () => {
+  const settles = observeRuns(WORLD).flat().filter((each) => each.kind === "settle");
+
+  deepEqual(new Set(settles.map(({ forMs }) => forMs)), new Set([1_000]));
+});
+
+Deno.test("steady commands show starvation, in a shrunk run that a correct program passes", () => {
+  const world = { ...WORLD, faults: ["loss"] } as const;
+  const monitor: MonitorFactory = () => {
+    const open = new Map<string, OpenTask>();
+    return allDoneWithin({
+      keepsDeadlines: true,
+      findOpenTask: () => open.values().next().value,
+      observe({ step }, seen) {
+        if (seen.kind === "command") open.set(seen.command.id, { words: "No answer", step });
+        if (seen.kind === "reply") open.delete(seen.id);
+      },
+    }, 1_000);
+  };
+  const postponeRetries = ({ context, tries }: Sender) => {
+    for (const id of tries.keys()) context.setTimer(id, 100);
+    return false;
+  };
+  const grade = (steadyMax: number) =>
+    runSuite(createSuite(postponeRetries, world, monitor, steadyMax), guest, { seed: 1 }).checks[1];
+
+  const claim = grade(30).counterexample!;
+
+  equal(grade(0).verdict, "passed");
+  const scenario = createSuite(() => false, world).checks[0].plans[0].scenarioOf!(claim.seed);
+  const runContext = {
+    guest,
+    seed: 1,
+    slug: "test",
+    stats: { schedules: 0, events: 0, states: 0 },
+  };
+  const options = { ...claim, runContext, scenario, monitor: monitor(runContext, scenario) };
+  equal(replayScenario(options).violation, undefined);
 });
 
 Deno.test("a sample contains only runs that are also made after a failure", () => {

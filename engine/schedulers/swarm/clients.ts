@@ -15,8 +15,8 @@ export interface Clients {
    */
   countOpen?(): number;
   /**
-   * Returns the commands to send when the cluster has recovered from all faults. Default: in half
-   * of the runs, a few more of `next`.
+   * Returns the commands to send when the cluster has recovered from all faults. Default: a few
+   * more of `next`, after every long fault and in half of the other runs.
    */
   afterRecovery?(): readonly ClientCommand[];
 }
@@ -37,7 +37,7 @@ export interface ClientContext<Setup> {
   readonly scenario: Setup;
   readonly random: Random;
   readonly values: ValueDraws;
-  /** Number of commands before the faults end, unless the run ends early. */
+  /** Number of commands before those of `afterRecovery`, unless the run ends early. */
   readonly commandCount: number;
   /**
    * Picks one of these nodes (default: all). Prefers those that can handle a command now, and among
@@ -54,9 +54,10 @@ export class CommandSource {
   readonly #random: Random;
   readonly #backlogMax: number;
   readonly #clients: Clients;
-  readonly #openIds = new Set<string>();
+  /** By id of an open command: the index of its node. */
+  readonly #openIds = new Map<string, number>();
   /** Probability that a command goes to the node that has just acted. */
-  readonly #loyalty: number;
+  #loyalty: number;
   /** A command whose node could not handle it yet. */
   #waiting: AddressedCommand | undefined;
   #count = 0;
@@ -87,7 +88,7 @@ export class CommandSource {
     if (next === undefined) return undefined;
     this.#waiting = this.#canAct(next.node) ? undefined : next;
     if (this.#waiting !== undefined) return undefined;
-    this.#openIds.add(next.command.id);
+    this.#openIds.set(next.command.id, next.node);
     return next;
   }
 
@@ -96,14 +97,23 @@ export class CommandSource {
     this.#openIds.delete(id);
   }
 
-  /** Yields the commands for the recovered cluster. Send each before asking for the next. */
-  *takeAfterRecovery(countMax: number): Generator<AddressedCommand> {
+  /** Makes `pickNode` prefer the node of the oldest open command, so that new ones compete with it. */
+  focusOnOldest(): void {
+    [this.actingNode = this.actingNode] = this.#openIds.values();
+    this.#loyalty = 1;
+  }
+
+  /**
+   * Yields the commands for the recovered cluster. Send each before asking for the next. `chance` is
+   * the probability that clients without `afterRecovery` have any.
+   */
+  *takeAfterRecovery(countMax: number, chance = 0.5): Generator<AddressedCommand> {
     const ownCommands = this.#clients.afterRecovery?.();
     if (ownCommands !== undefined) {
       for (const command of ownCommands) yield this.#address(command)!;
       return;
     }
-    const count = this.#random.chance(0.5) ? Math.min(countMax, this.#random.between(1, 3)) : 0;
+    const count = this.#random.chance(chance) ? Math.min(countMax, this.#random.between(1, 3)) : 0;
     for (let number = 0; number < count; number++) {
       const next = this.take();
       if (next !== undefined) yield next;

@@ -54,6 +54,15 @@ export function drawRunSize(
   return size;
 }
 
+/** Share of the recoveries that begin with steady commands. */
+const STEADY_SHARE = 0.3;
+
+/** Draws the number of steady commands in a recovery. It is 0 in most runs. */
+export function drawSteadyCount(countMax: number, random: Random): number {
+  if (countMax <= 0 || !random.chance(STEADY_SHARE)) return 0;
+  return random.chance(0.5) ? countMax : random.between(Math.ceil(countMax / 4), countMax);
+}
+
 function drawLarge(
   random: Random,
   [min, max]: readonly [number, number],

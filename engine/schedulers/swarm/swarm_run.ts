@@ -18,6 +18,8 @@ export interface SwarmRunSpec {
   readonly longOutageMs: number;
   /** True if the run ends with a recovery. */
   readonly recovers: boolean;
+  /** Number of commands that arrive at equal intervals when the faults have ended. Default: 0. */
+  readonly steadyCount?: number;
   /** Amount of work after which the faults end early: see `World.work`. */
   readonly workMax: number;
   readonly constants: ProgramConstants;
@@ -29,6 +31,11 @@ export interface Recovery {
   readonly forMs: number;
   /** Time after the commands that follow: see `Clients.afterRecovery`. Default: `forMs`. */
   readonly thenMs?: number;
+  /**
+   * Some recoveries begin with up to this many more commands of `Clients.next`, spread evenly over
+   * an additional `forMs`. Monitors see a short `settle` before each. Default: 0.
+   */
+  readonly steadyCommandsMax?: number;
 }
 
 export interface SwarmRunOptions {
@@ -82,7 +89,7 @@ export class SwarmRun implements Monitor {
   #hasReplied = false;
 
   constructor(options: SwarmRunOptions) {
-    const { declared, spec: { seed, commandCount, constants } } = options;
+    const { declared, spec: { seed, commandCount, steadyCount = 0, constants } } = options;
     this.#options = options;
     const random = this.#random = new Random(seed, "swarm");
     const world = this.world = options.createWorld(this);
@@ -93,11 +100,12 @@ export class SwarmRun implements Monitor {
     this.#pace = drawPace(random, options);
     const clientRandom = new Random(seed, "clients");
     const values = new ValueDraws(clientRandom, constants);
+    const context = { random: clientRandom, values, commandCount: commandCount + steadyCount };
     this.#commands = new CommandSource(
       world,
       clientRandom,
       declared.commands?.backlogMax ?? Infinity,
-      (pickNode) => options.createClients({ random: clientRandom, values, commandCount, pickNode }),
+      (pickNode) => options.createClients({ ...context, pickNode }),
     );
     this.#commandsLeft = commandCount;
     if (commandCount >= MANY_COMMANDS_MIN) this.#renewalCommand = commandCount;
@@ -244,16 +252,29 @@ export class SwarmRun implements Monitor {
 
   #recover({ forMs, thenMs = forMs }: Recovery): void {
     const { world } = this;
-    const { declared, spec } = this.#options;
-    world.settle(forMs);
+    const { declared, spec: { commandCount, steadyCount = 0, longOutageMs } } = this.#options;
+    if (steadyCount > 0) this.#sendSteadily(steadyCount, forMs);
+    if (!world.isOver) world.settle(forMs);
     if (world.isOver) return;
-    const countMax = (declared.commands?.countMax ?? 0) - spec.commandCount;
+    const countMax = (declared.commands?.countMax ?? 0) - commandCount - steadyCount;
+    const chance = longOutageMs > 0 ? 1 : 0.5;
     const { step } = world;
-    for (const { node, command } of this.#commands!.takeAfterRecovery(countMax)) {
+    for (const { node, command } of this.#commands!.takeAfterRecovery(countMax, chance)) {
       world.command(node, command);
       if (world.isOver) return;
     }
     if (world.step > step) world.settle(thenMs);
+  }
+
+  /** Ends the faults, and keeps the cluster busy with new commands, which may starve older ones. */
+  #sendSteadily(count: number, forMs: number): void {
+    const { world } = this;
+    if (this.#random.chance(0.5)) this.#commands!.focusOnOldest();
+    for (let number = 0; number < count && !world.isOver; number++) {
+      world.settle(Math.ceil(forMs / count));
+      const next = world.isOver ? undefined : this.#commands!.take();
+      if (next !== undefined) world.command(next.node, next.command);
+    }
   }
 }
 
