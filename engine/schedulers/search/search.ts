@@ -1,4 +1,5 @@
 import type { Violation } from "../../types.ts";
+import { finalizeHash } from "./row_edit.ts";
 import { RowQueue } from "./row_queue.ts";
 import type { Space, SuccessorReceiver } from "./space.ts";
 import { StateTable } from "./state_table.ts";
@@ -67,7 +68,7 @@ export function search(
   return new BreadthFirstSearch(space, options).run(start);
 }
 
-/** Number of entries in the cache of recent rows, which takes 768 KB. */
+/** Number of entries in the cache of recent rows, which takes 512 KB. */
 const RECENT_ROWS = 1 << 16;
 
 /** Visits states in the order of their distance from the first one. */
@@ -79,39 +80,41 @@ class BreadthFirstSearch implements SuccessorReceiver {
   exceptionPath: SearchPath | undefined;
   readonly found: (SearchPath | undefined)[];
   /**
-   * Cache of recently added rows: digest and state. Most steps lead to a row that another step has
-   * just reached, and finding its canonical form again would cost more than everything else.
+   * Digests of recently reached rows, for symmetry reduction. Most steps lead to a row that another
+   * step has just reached, and finding its canonical form again would cost more than everything
+   * else. Zeros stand for the first row.
    */
   readonly #recent: Int32Array;
   readonly #isSymmetric: boolean;
+  /** Rows that are not expanded yet, and their digests. The first row's digest is 0. */
   readonly #frontier = new RowQueue();
-  /** Index and row of the state that is being expanded. */
+  readonly #frontierDigests = new RowQueue();
+  /** Index and digest of the state that is being expanded. */
   #parent = -1;
-  #parentRow: Int32Array | undefined;
+  #parentDigest: Int32Array = new Int32Array(2);
+  /** Digest of the row that `wants` has just accepted. */
+  readonly #digest = new Int32Array(2);
 
   constructor(readonly space: Space, readonly options: SearchOptions) {
     this.#isSymmetric = space.isSymmetric;
-    this.#recent = new Int32Array(space.isSymmetric ? 3 * RECENT_ROWS : 0);
+    this.#recent = new Int32Array(space.isSymmetric ? 2 * RECENT_ROWS : 0);
     this.found = Array.from({ length: options.monitors }, () => undefined);
   }
 
   run(start: Int32Array): SearchResult {
     const frontier = this.#frontier;
-    const { depthMax = Infinity, skipsDominated } = this.options;
-    frontier.push(this.add(start, start.length, -1, 0), start, start.length);
+    const { depthMax = Infinity } = this.options;
+    if (!this.#isSymmetric) this.table.add(0, 0, -1, 0);
+    this.state(0, start, start.length);
     while (frontier.size > 0 && !this.isDone) {
       if (this.depth >= depthMax) {
         this.isCutShort = true;
         break;
       }
-      for (let left = frontier.size; left > 0 && !this.isDone; left--) {
-        const { index, row } = frontier.pop();
-        this.#parent = index;
-        this.#parentRow = row;
-        this.space.expand(row, this, skipsDominated);
-      }
+      for (let left = frontier.size; left > 0 && !this.isDone; left--) this.#expandNext();
       if (frontier.size > 0) this.depth++;
     }
+    const bytes = this.table.bytes + frontier.bytes + this.#frontierDigests.bytes;
     return {
       states: this.states,
       distinctStates: this.table.size,
@@ -119,15 +122,41 @@ class BreadthFirstSearch implements SuccessorReceiver {
       isFinished: !this.isCutShort && !this.isDone,
       found: this.found,
       exception: this.exceptionPath,
-      bytesPerState: Math.ceil((this.table.bytes + frontier.bytes) / this.table.size),
+      bytesPerState: Math.ceil(bytes / this.table.size),
     };
   }
 
-  state(action: number, words: Int32Array, length: number): void {
+  #expandNext(): void {
+    const { index, row } = this.#frontier.pop();
+    this.#parent = index;
+    this.#parentDigest = this.#frontierDigests.pop().row;
+    this.space.expand(row, this, this.options.skipsDominated);
+  }
+
+  /** Returns true if a row may be a new state. Without symmetry, also adds it to the table. */
+  wants(action: number, lowChange: number, highChange: number): boolean {
     this.states++;
-    if (words === this.#parentRow) return;
-    const index = this.add(words, length, this.#parent, action);
-    if (index >= 0) this.#frontier.push(index, words, length);
+    if (lowChange === 0 && highChange === 0) return false;
+    const low = this.#digest[0] = this.#parentDigest[0] + lowChange | 0;
+    const high = this.#digest[1] = this.#parentDigest[1] + highChange | 0;
+    if (!this.#isSymmetric) return this.table.add(low, high, this.#parent, action) >= 0;
+    const recent = this.#recent;
+    const slot = 2 * (low & (RECENT_ROWS - 1));
+    if (recent[slot] === low && recent[slot + 1] === high) return false;
+    recent[slot] = low;
+    recent[slot + 1] = high;
+    return true;
+  }
+
+  state(action: number, words: Int32Array, length: number): void {
+    if (this.#isSymmetric) {
+      const canonical = this.space.canonicalForm(words, length);
+      computeDigest(canonical, canonical.length);
+      if (this.table.add(digest[0], digest[1], this.#parent, action) < 0) return;
+    }
+    const index = this.table.size - 1;
+    this.#frontier.push(index, words, length);
+    this.#frontierDigests.push(index, this.#digest, 2);
   }
 
   violation(action: number, monitor: number, violation: Violation): void {
@@ -151,33 +180,13 @@ class BreadthFirstSearch implements SuccessorReceiver {
     const { length } = this.found;
     return this.isCutShort || (length > 0 && !this.found.includes(undefined));
   }
-
-  /** Adds a state: see `StateTable.add`. */
-  add(words: Int32Array, length: number, parent: number, action: number): number {
-    computeDigest(words, length);
-    const rawLow = digest[0];
-    const rawHigh = digest[1];
-    if (!this.#isSymmetric) return this.table.add(rawLow, rawHigh, parent, action);
-    const slot = 3 * (rawLow & (RECENT_ROWS - 1));
-    const recent = this.#recent;
-    if (recent[slot] === rawLow && recent[slot + 1] === rawHigh && recent[slot + 2] !== 0) {
-      return -recent[slot + 2];
-    }
-    const canonical = this.space.canonicalForm(words, length);
-    computeDigest(canonical, canonical.length);
-    const index = this.table.add(digest[0], digest[1], parent, action);
-    recent[slot] = rawLow;
-    recent[slot + 1] = rawHigh;
-    recent[slot + 2] = index >= 0 ? index + 1 : -index;
-    return index;
-  }
 }
 
 /** Result of `computeDigest`. Returning an object would allocate memory in every step. */
 export const digest = new Int32Array(2);
 
 /**
- * Computes a 64-bit digest of a state, as two halves. Both multiply and rotate each word, and end
+ * Computes a 64-bit digest of a whole row, as two halves. Both multiply and rotate each word, and end
  * with the finalizer of MurmurHash3.
  */
 export function computeDigest(words: Int32Array, length: number): void {
@@ -192,10 +201,4 @@ export function computeDigest(words: Int32Array, length: number): void {
   }
   digest[0] = finalizeHash(low);
   digest[1] = finalizeHash(high ^ low);
-}
-
-function finalizeHash(hash: number): number {
-  let mixed = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
-  return mixed ^ (mixed >>> 16);
 }

@@ -13,20 +13,33 @@
  *
  * A step takes three calls:
  *
- * 1. `#deliver`, `#fire` or `#command` calls `#step`, which looks up the handler's `Outcome`.
- * 2. `#report` passes the outcome to the monitors.
- * 3. `#writeSuccessor` builds the next row in a buffer that all steps share, `#workingRow`.
+ * 1. `#step` looks up the node's `Move`, which has the step's changes to a row.
+ * 2. `#report` passes the move to the monitors.
+ * 3. `#offer` asks the receiver whether it wants the state with this digest, and only then builds
+ *    its row.
  */
 import type { Exports, Guest } from "../../world/guest.ts";
 import type { Process } from "../../world/process.ts";
 import type { PlannedCommand } from "../walk.ts";
-import type { Context, Data, Monitor, Node, NodeId, Observation, Violation } from "../../types.ts";
-import { encode } from "../../world/encode.ts";
-import { type LocalState, LocalStore, type Transition } from "./local_store.ts";
+import type { Context, Data, Monitor, Node, NodeId, Violation } from "../../types.ts";
+import { encodeAction, STEP_KIND, withCrashAfter } from "./action_code.ts";
+import { type LocalState, LocalStore } from "./local_store.ts";
 import { MessageStore } from "./message_store.ts";
 import { MonitorStates, type MonitorStep } from "./monitor_states.ts";
-import type { Batch } from "./monitor_store.ts";
+import { type LocalMoves, type Move, MoveStore } from "./move_store.ts";
+import {
+  BOUND_OFFSET,
+  createRowEdit,
+  highTerm,
+  lowTerm,
+  NONE,
+  type RowEdit,
+  RowWriter,
+  TERM,
+} from "./row_edit.ts";
 import { listPermutations, type Permutation } from "./symmetry.ts";
+
+export { decodeAction, ENCODED_EFFECTS_MAX, STEP_KIND } from "./action_code.ts";
 
 /** Maximum number of faults and timeouts in a search, over all nodes together. */
 export interface SearchBounds {
@@ -72,71 +85,17 @@ export interface SpaceOptions {
   readonly dice: number;
 }
 
-/** Kinds of steps, encoded in an action's number. */
-export const STEP_KIND = {
-  deliver: 0,
-  fire: 1,
-  crash: 2,
-  restart: 3,
-  command: 4,
-  duplicate: 5,
-} as const;
-
-const KIND_BITS = 3;
-const EFFECT_COUNT_BITS = 5;
-/** Maximum number of effects before a crash inside a handler that fits into an action's number. */
-export const ENCODED_EFFECTS_MAX = (1 << EFFECT_COUNT_BITS) - 2;
-
-/**
- * Decodes an action: kind, number of effects before a crash (-1 for none), and a message, timer or
- * node.
- */
-export function decodeAction(code: number): { kind: number; torn: number; argument: number } {
-  return {
-    kind: code & ((1 << KIND_BITS) - 1),
-    torn: ((code >> KIND_BITS) & ((1 << EFFECT_COUNT_BITS) - 1)) - 1,
-    argument: code >> (KIND_BITS + EFFECT_COUNT_BITS),
-  };
-}
-
-function encodeAction(kind: number, argument: number): number {
-  return (argument << (KIND_BITS + EFFECT_COUNT_BITS)) | kind;
-}
-
-/** Returns the action with a crash inside its handler, after a number of effects. */
-function withCrashAfter(action: number, effectCount: number): number {
-  return action | ((effectCount + 1) << KIND_BITS);
-}
-
 /** Receives the successors of a state. */
 export interface SuccessorReceiver {
   /**
-   * Called for each successor: the first `length` words of `words`. The buffer is reused
-   * afterwards. After a step that changes nothing, `words` may be the expanded row itself.
+   * Called for each step, with the amounts by which it changes the digest: see `RowEdit`. Returns
+   * whether `state` should be called. Default: always.
    */
+  wants?(action: number, low: number, high: number): boolean;
+  /** Called for each successor: the first `length` words of `words`. The buffer is reused. */
   state(action: number, words: Int32Array, length: number): void;
   violation(action: number, monitor: number, violation: Violation): void;
   exception(action: number): void;
-}
-
-/** Result of a step of one node. It is the same in all global states, so it is computed once. */
-interface Outcome {
-  readonly to: LocalState;
-  /** Messages that the node sent, without those outside the bounds. */
-  readonly sent: readonly number[];
-  readonly batch: Batch;
-  readonly isCrash: boolean;
-  /** Outcomes of a crash inside the handler, by number of effects before the crash. */
-  readonly torn: Outcome[];
-  /** The monitors' state when they last saw this step, and their result. It rarely changes. */
-  monitorsBefore: number;
-  monitorStep: MonitorStep | undefined;
-}
-
-/** A timer that may fire next. */
-interface DueTimer {
-  readonly inputId: number;
-  readonly action: number;
 }
 
 const IGNORE_SUCCESSORS: SuccessorReceiver = { state() {}, violation() {}, exception() {} };
@@ -154,17 +113,11 @@ export class Space {
   /** Violations during `start`. An entry without a monitor stands for an exception. */
   readonly failuresAtStart: { readonly monitor?: number; readonly violation?: Violation }[] = [];
   readonly #options: SpaceOptions;
+  readonly #moves: MoveStore;
   readonly #monitors: MonitorStates;
   readonly #hasMonitors: boolean;
   readonly #permutations: readonly Permutation[];
   readonly #symmetricNodes: readonly number[];
-  readonly #timerIds = new Map<string, number>();
-  readonly #timerNames: string[] = [];
-  /** Number of the input that restarts a node. */
-  readonly #restartInput: number;
-  readonly #messageInputs: number[] = [];
-  readonly #timerInputs: number[] = [];
-  readonly #commandInputs: readonly number[];
   /** Offsets of the sections of a row. */
   readonly #monitorsOffset: number;
   readonly #boundsOffset: number;
@@ -173,40 +126,34 @@ export class Space {
   #row: Int32Array = new Int32Array(0);
   #successors = IGNORE_SUCCESSORS;
   #skipsDominated = false;
-  /** Position of the message that the current step takes out of the row, or `NONE`. */
-  #takenAt = NONE;
-  /** Position of the bound that the current step uses, or `NONE`. */
-  #spentAt = NONE;
-  /** By id of a transition. */
-  readonly #outcomes: Outcome[] = [];
-  /** By twice the id of a local state, plus 1 for a power failure. */
-  readonly #crashOutcomes: Outcome[] = [];
-  /** By id of a local state. */
-  readonly #dueTimers: (readonly DueTimer[])[] = [];
-  readonly #batchByKey = new Map<string, Batch>();
-  #workingRow = new Int32Array(256);
+  /**
+   * The messages of the expanded row as one linked list for each receiver: the position of the
+   * first message by node, and that of the next one by position. `NONE` ends a list.
+   */
+  readonly #firstMessages: Int32Array;
+  #nextMessages = new Int32Array(256);
+  readonly #writer: RowWriter;
   #canonicalRow = new Int32Array(256);
   #scratch = new Int32Array(256);
   readonly #renamedLocals: Int32Array;
 
   constructor(options: SpaceOptions) {
     this.#options = options;
-    const { nodes, monitors, bounds, commands = [] } = options;
+    const { nodes, monitors, bounds } = options;
     this.locals = new LocalStore(options);
     this.messages = new MessageStore(bounds.isWithin ?? (() => true));
+    this.#moves = new MoveStore(this.locals, this.messages, options);
     this.#monitors = new MonitorStates(monitors, options.hasMonitorOrder ?? false);
     this.#hasMonitors = monitors.length > 0;
     this.#renamedLocals = new Int32Array(nodes.length);
     const { symmetricNodes = [], symmetry } = options;
     this.#symmetricNodes = symmetricNodes.map((id) => nodes.indexOf(id));
     this.#permutations = listPermutations(nodes, symmetry === "sorted" ? [] : symmetricNodes);
-    this.#restartInput = this.locals.internInput({ kind: "boot", restarted: true });
-    this.#commandInputs = commands.map(({ command }) =>
-      this.locals.internInput({ kind: "command", ...command })
-    );
     this.#monitorsOffset = nodes.length;
     this.#boundsOffset = nodes.length + 1;
     this.#messagesOffset = this.#boundsOffset + BOUND_OFFSET.count;
+    this.#firstMessages = new Int32Array(nodes.length);
+    this.#writer = new RowWriter(this.#boundsOffset);
   }
 
   /** Position of the first message in a row. */
@@ -229,10 +176,10 @@ export class Space {
     let monitors = 0;
     const locals = this.#options.nodes.map((_, node) => {
       const transition = this.locals.run(this.locals.down(node, new Map(), new Map()), startInput);
-      sent.push(...this.#internSent(node, transition.effects));
+      sent.push(...this.#moves.internSent(node, transition.effects));
       const { next, violations } = this.#monitors.observe(
         monitors,
-        this.#internBatch(node, transition.observations),
+        this.#moves.internBatch(node, transition.observations),
       );
       monitors = next;
       this.failuresAtStart.push(...violations, ...transition.isException ? [{}] : []);
@@ -267,42 +214,10 @@ export class Space {
   expand(row: Int32Array, successors: SuccessorReceiver, skipsDominated = false): void {
     this.#row = row;
     this.#successors = successors;
-    if (row.length > this.#workingRow.length) this.#workingRow = new Int32Array(2 * row.length);
     this.#skipsDominated = skipsDominated;
-    this.#reportNetworkSteps();
+    if (this.#hasLeft(BOUND_OFFSET.duplicates)) this.#reportDuplicates();
+    this.#linkMessages();
     for (let node = 0; node < this.#monitorsOffset; node++) this.#reportNodeSteps(node);
-  }
-
-  /** Reports the steps that involve only the network: duplicating a message. */
-  #reportNetworkSteps(): void {
-    const row = this.#row;
-    if (row[this.#boundsOffset + BOUND_OFFSET.duplicates] === 0) return;
-    for (let at = this.#messagesOffset; at < row.length; at++) {
-      if (at > this.#messagesOffset && row[at] === row[at - 1]) continue;
-      this.#duplicate(row[at]);
-    }
-  }
-
-  /** Reports all possible steps of one node. */
-  #reportNodeSteps(node: number): void {
-    const row = this.#row;
-    const local = this.locals.get(row[node]);
-    this.#takenAt = NONE;
-    this.#spentAt = NONE;
-    if (!local.isRunning) {
-      return this.#step(local, this.#restartInput, encodeAction(STEP_KIND.restart, node));
-    }
-    const { receivers } = this.messages;
-    for (let at = this.#messagesOffset, previous = NONE; at < row.length; at++) {
-      const id = row[at];
-      // Skip duplicates: delivering either message leads to the same state.
-      if (receivers[id] === node && id !== previous) this.#deliver(local, at);
-      previous = id;
-    }
-    this.#takenAt = NONE;
-    if (row[this.#boundsOffset + BOUND_OFFSET.timeouts] > 0) this.#fire(local);
-    if (row[this.#boundsOffset + BOUND_OFFSET.crashes] > 0) this.#crash(local);
-    if (this.#commandInputs.length > 0) this.#command(local);
   }
 
   /**
@@ -342,184 +257,123 @@ export class Space {
 
   /** Returns the name of the timer in an action. */
   timerName(argument: number): string {
-    return this.#timerNames[Math.floor(argument / this.#options.nodes.length)];
+    return this.#moves.timerName(argument);
   }
 
   // ---- Steps ----------------------------------------------------------------------------------
 
-  #deliver(local: LocalState, at: number): void {
-    const id = this.#row[at];
-    const inputId = this.#messageInputs[id] ??= this.#internMessageInput(id);
-    if (!this.#options.keepsMessages) this.#takenAt = at;
-    this.#step(local, inputId, encodeAction(STEP_KIND.deliver, id));
+  #hasLeft(bound: number): boolean {
+    return this.#row[this.#boundsOffset + bound] > 0;
   }
 
-  #internMessageInput(id: number): number {
-    const { from, payload } = this.messages.get(id);
-    return this.locals.internInput({ kind: "message", from: this.#options.nodes[from], payload });
-  }
-
-  #fire(local: LocalState): void {
-    const timers = this.#dueTimers[local.id] ?? this.#listDueTimers(local);
-    this.#spentAt = this.#boundsOffset + BOUND_OFFSET.timeouts;
-    for (let index = 0; index < timers.length; index++) {
-      this.#step(local, timers[index].inputId, timers[index].action);
+  #reportDuplicates(): void {
+    const row = this.#row;
+    for (let at = this.#messagesOffset; at < row.length; at++) {
+      if (at > this.#messagesOffset && row[at] === row[at - 1]) continue;
+      const action = encodeAction(STEP_KIND.duplicate, row[at]);
+      this.#offer(action, this.#moves.duplicate(row[at]), row[this.#monitorsOffset]);
     }
   }
 
-  #listDueTimers(local: LocalState): readonly DueTimer[] {
-    // All timers of a node use the same clock, so a later one cannot fire before an earlier one.
-    const firstMs = Math.min(...local.timers.values());
-    const timers: DueTimer[] = [];
-    for (const [name, dueMs] of local.timers) {
-      if (dueMs > firstMs) continue;
-      const timer = this.#timerId(name);
-      const inputId = this.#timerInputs[timer] ??= this.locals.internInput({ kind: "timer", name });
-      const argument = timer * this.#options.nodes.length + local.node;
-      timers.push({ inputId, action: encodeAction(STEP_KIND.fire, argument) });
+  /** Sorts the messages by receiver: see `#firstMessages`. */
+  #linkMessages(): void {
+    const row = this.#row;
+    if (row.length > this.#nextMessages.length) this.#nextMessages = new Int32Array(2 * row.length);
+    const first = this.#firstMessages;
+    const next = this.#nextMessages;
+    const { receivers } = this.messages;
+    for (let node = 0; node < first.length; node++) first[node] = NONE;
+    for (let at = row.length - 1, previous = NONE; at >= this.#messagesOffset; at--) {
+      const id = row[at];
+      // Skip duplicates: delivering either message leads to the same state.
+      if (id === previous) continue;
+      next[at] = first[receivers[id]];
+      first[receivers[id]] = at;
+      previous = id;
     }
-    return this.#dueTimers[local.id] = timers;
   }
 
-  #timerId(name: string): number {
-    const known = this.#timerIds.get(name);
-    if (known !== undefined) return known;
-    this.#timerIds.set(name, this.#timerNames.length);
-    this.#timerNames.push(name);
-    return this.#timerNames.length - 1;
+  /** Reports all possible steps of one node. */
+  #reportNodeSteps(node: number): void {
+    const row = this.#row;
+    const moves = this.#moves.of(row[node]);
+    if (!moves.local.isRunning) return this.#step(moves, encodeAction(STEP_KIND.restart, node));
+    for (let at = this.#firstMessages[node]; at !== NONE; at = this.#nextMessages[at]) {
+      this.#step(moves, encodeAction(STEP_KIND.deliver, row[at]));
+    }
+    if (this.#hasLeft(BOUND_OFFSET.timeouts)) {
+      const { timeouts } = moves;
+      for (let index = 0; index < timeouts.length; index++) this.#step(moves, timeouts[index]);
+    }
+    if (this.#hasLeft(BOUND_OFFSET.crashes)) {
+      if (moves.local.unsynced.size > 0) this.#report(this.#moves.crash(moves, false), NONE);
+      this.#report(this.#moves.crash(moves, true), NONE);
+    }
+    if (this.#options.commands !== undefined) this.#command(moves, this.#options.commands);
   }
 
-  #command(local: LocalState): void {
-    this.#spentAt = this.#boundsOffset + BOUND_OFFSET.commands;
-    const nextCommandIndex = this.#row[this.#spentAt];
-    const planned = this.#options.commands?.[nextCommandIndex];
+  #command(moves: LocalMoves, commands: readonly PlannedCommand[]): void {
+    const index = this.#row[this.#boundsOffset + BOUND_OFFSET.commands];
+    if (index === commands.length) return;
     const { nodes } = this.#options;
-    if (planned === undefined) return;
-    if (planned.node !== undefined && planned.node !== nodes[local.node]) return;
-    const action = encodeAction(STEP_KIND.command, nextCommandIndex * nodes.length + local.node);
-    this.#step(local, this.#commandInputs[nextCommandIndex], action);
-  }
-
-  #crash(local: LocalState): void {
-    this.#spentAt = NONE;
-    for (let power = local.unsynced.size > 0 ? 0 : 1; power <= 1; power++) {
-      const action = encodeAction(STEP_KIND.crash, local.node * 2 + power);
-      this.#report(action, this.#crashOutcomeOf(local, power === 1), NONE);
-    }
-  }
-
-  #crashOutcomeOf(local: LocalState, losesUnsynced: boolean): Outcome {
-    return this.#crashOutcomes[2 * local.id + Number(losesUnsynced)] ??= this.#createOutcome(
-      this.locals.crash(local, losesUnsynced),
-      [{ kind: "crash", losesUnsynced }],
-    );
-  }
-
-  #duplicate(id: number): void {
-    const length = this.#copyRow(NONE);
-    this.#workingRow[this.#boundsOffset + BOUND_OFFSET.duplicates]--;
-    const newLength = this.#insertMessage(length, id);
-    this.#successors.state(encodeAction(STEP_KIND.duplicate, id), this.#workingRow, newLength);
+    const { node } = moves.local;
+    if ((commands[index].node ?? nodes[node]) !== nodes[node]) return;
+    this.#step(moves, encodeAction(STEP_KIND.command, index * nodes.length + node));
   }
 
   /**
    * Runs a handler completely and, if the bounds allow crashes, also with a crash after each of its
    * effects.
    */
-  #step(local: LocalState, inputId: number, action: number): void {
-    const transition = this.locals.run(local, inputId);
-    if (transition.isException) return this.#successors.exception(action);
-    const outcome = this.#outcomes[transition.id] ??= this.#createOutcome(
-      transition.to,
-      transition.observations,
-    );
-    const isDominated = outcome.to === local && outcome.sent.length === 0 && this.#canSkip();
-    this.#report(action, outcome, isDominated ? this.#row[this.#monitorsOffset] : NONE);
-    const hasCrashesLeft = this.#row[this.#boundsOffset + BOUND_OFFSET.crashes] > 0;
-    if (hasCrashesLeft && this.#options.bounds.isTorn) this.#tear(local, transition, action);
-  }
-
-  /** A client's next command can only follow this one, so steps with a command always count. */
-  #canSkip(): boolean {
-    return this.#skipsDominated && this.#spentAt !== this.#boundsOffset + BOUND_OFFSET.commands;
-  }
-
-  /** Reports a step with a crash before each of its effects. */
-  #tear(local: LocalState, transition: Transition, action: number): void {
-    const canSkip = this.#canSkip();
-    // A crash that leaves no trace is dominated by a power failure before the step.
-    const failure = canSkip && local.isRunning ? this.#crashOutcomeOf(local, true) : undefined;
-    const monitors = (failure && this.#observe(failure))?.next ?? this.#row[this.#monitorsOffset];
-    const { effects, observations } = transition;
-    const { torn } = this.#outcomes[transition.id];
-    for (let count = 0; count < Math.min(ENCODED_EFFECTS_MAX, effects.length); count++) {
-      const outcome = torn[count] ??= this.#createOutcome(
-        this.locals.crashInsideHandler(local, transition, count),
-        [...observations.slice(0, count - effects.length), { kind: "crash", losesUnsynced: true }],
-      );
-      const isDominated = canSkip && outcome.sent.length === 0 &&
-        outcome.to === (failure?.to ?? local);
-      this.#report(withCrashAfter(action, count), outcome, isDominated ? monitors : NONE);
-    }
-  }
-
-  #createOutcome(to: LocalState, seen: readonly Observation[]): Outcome {
-    const sent = this.#internSent(to.node, seen).filter((id) => this.messages.get(id).isWithin);
-    return {
-      to,
-      sent,
-      batch: this.#internBatch(to.node, seen),
-      isCrash: seen.at(-1)!.kind === "crash",
-      torn: [],
-      monitorsBefore: NONE,
-      monitorStep: undefined,
-    };
-  }
-
-  #internSent(node: number, seen: readonly Observation[]): number[] {
-    return seen.filter((observation) => observation.kind === "send").map(({ to, message }) =>
-      this.messages.intern(node, this.#options.nodes.indexOf(to), message)
-    );
+  #step(moves: LocalMoves, action: number): void {
+    const move = this.#moves.get(moves, action);
+    if (move.isException) return this.#successors.exception(action);
+    const isDominated = this.#canSkip(move, moves.local.id);
+    this.#report(move, isDominated ? this.#row[this.#monitorsOffset] : NONE);
+    if (this.#hasLeft(BOUND_OFFSET.crashes) && this.#options.bounds.isTorn) this.#tear(moves, move);
   }
 
   /**
-   * Gives each different list of observations a number, since many steps look the same to monitors.
+   * Returns true if a move only takes its node to a state that it can reach without the move. A
+   * client's next command can only follow this one, so moves with a command always count.
    */
-  #internBatch(node: number, seen: readonly Observation[]): Batch {
-    const key = `${node} ${encode(seen)}`;
-    const known = this.#batchByKey.get(key);
-    if (known !== undefined) return known;
-    const batch = { id: this.#batchByKey.size, node: this.#options.nodes[node], seen };
-    this.#batchByKey.set(key, batch);
-    return batch;
+  #canSkip({ edit, isCommand }: Move, reachable: number): boolean {
+    return this.#skipsDominated && edit.to === reachable && edit.sent.length === 0 && !isCommand;
+  }
+
+  /** Reports a step with a crash before each of its effects. */
+  #tear(moves: LocalMoves, { action, isCommand, tornCount }: Move): void {
+    const { local } = moves;
+    // A crash that leaves no trace is dominated by a power failure before the step.
+    const failure = this.#skipsDominated && !isCommand && local.isRunning
+      ? this.#moves.crash(moves, true)
+      : undefined;
+    const monitors = (failure && this.#observe(failure))?.next ?? this.#row[this.#monitorsOffset];
+    for (let count = 0; count < tornCount; count++) {
+      const move = this.#moves.get(moves, withCrashAfter(action, count));
+      this.#report(move, this.#canSkip(move, failure?.edit.to ?? local.id) ? monitors : NONE);
+    }
   }
 
   /** Passes a step to the monitors, if there are any. */
-  #observe(outcome: Outcome): MonitorStep | undefined {
+  #observe(move: Move): MonitorStep | undefined {
     const before = this.#row[this.#monitorsOffset];
-    if (outcome.monitorsBefore !== before && this.#hasMonitors) {
-      outcome.monitorStep = this.#monitors.observe(before, outcome.batch);
-      outcome.monitorsBefore = before;
+    if (move.monitorsBefore !== before && this.#hasMonitors) {
+      move.monitorStep = this.#monitors.observe(before, move.batch);
+      move.monitorsBefore = before;
     }
-    return outcome.monitorStep;
+    return move.monitorStep;
   }
 
   /**
    * Reports the violations of a step and the resulting state. Skips that state if the monitors are
    * then in the state `dominatingMonitors`: see `SearchLimits.skipsDominated`.
    */
-  #report(action: number, outcome: Outcome, dominatingMonitors: number): void {
-    const row = this.#row;
-    const step = this.#observe(outcome);
-    const monitors = step === undefined ? row[this.#monitorsOffset] : step.next;
-    if (step !== undefined && step.violations.length > 0) this.#reportViolations(action, step);
-    if (monitors === dominatingMonitors) return;
-    const isUnchanged = this.#takenAt === NONE && this.#spentAt === NONE && !outcome.isCrash &&
-      outcome.to.id === row[outcome.to.node] && outcome.sent.length === 0 &&
-      monitors === row[this.#monitorsOffset];
-    if (isUnchanged) return this.#successors.state(action, row, row.length);
-    const length = this.#writeSuccessor(outcome, monitors);
-    this.#successors.state(action, this.#workingRow, length);
+  #report(move: Move, dominatingMonitors: number): void {
+    const step = this.#observe(move);
+    const monitors = step === undefined ? this.#row[this.#monitorsOffset] : step.next;
+    if (step !== undefined && step.violations.length > 0) this.#reportViolations(move.action, step);
+    if (monitors !== dominatingMonitors) this.#offer(move.action, move.edit, monitors);
   }
 
   #reportViolations(action: number, { violations }: MonitorStep): void {
@@ -528,54 +382,31 @@ export class Space {
     }
   }
 
-  /** Writes the state after the current step into the working row. Returns its length. */
-  #writeSuccessor({ to, sent, isCrash }: Outcome, monitors: number): number {
-    let length = this.#copyRow(this.#takenAt);
-    const row = this.#workingRow;
-    const spentAt = this.#spentAt;
-    row[to.node] = to.id;
-    row[this.#monitorsOffset] = monitors;
-    if (spentAt === this.#boundsOffset + BOUND_OFFSET.commands) row[spentAt]++;
-    else if (spentAt !== NONE && row[spentAt] !== UNLIMITED) row[spentAt]--;
-    if (isCrash) row[this.#boundsOffset + BOUND_OFFSET.crashes]--;
-    for (let index = 0; index < sent.length; index++) {
-      length = this.#insertMessage(length, sent[index]);
+  /** Passes the state after a step to the receiver, if it wants that state. */
+  #offer(action: number, edit: RowEdit, monitors: number): void {
+    if (edit.sent.length > 0 && this.#options.keepsMessages) edit = this.#withoutResent(edit);
+    let { low, high } = edit;
+    const before = this.#row[this.#monitorsOffset];
+    if (monitors !== before) {
+      low = low + lowTerm(TERM.monitors, monitors) - lowTerm(TERM.monitors, before) | 0;
+      high = high + highTerm(TERM.monitors, monitors) - highTerm(TERM.monitors, before) | 0;
     }
-    return length;
+    if (this.#successors.wants?.(action, low, high) === false) return;
+    const length = this.#writer.write(this.#row, edit);
+    const { words } = this.#writer;
+    words[this.#monitorsOffset] = monitors;
+    this.#successors.state(action, words, length);
   }
 
-  /** Copies the row into the working row, without the message at `removedAt`. Returns its length. */
-  #copyRow(removedAt: number): number {
-    const row = this.#row;
-    const into = this.#workingRow;
-    const { length } = row;
-    // For rows this short, a loop is faster than the methods of typed arrays.
-    if (removedAt === NONE) {
-      for (let at = 0; at < length; at++) into[at] = row[at];
-      return length;
-    }
-    for (let at = 0; at < removedAt; at++) into[at] = row[at];
-    for (let at = removedAt + 1; at < length; at++) into[at - 1] = row[at];
-    return length - 1;
+  /** Leaves out the messages that are already in flight. */
+  #withoutResent(edit: RowEdit): RowEdit {
+    const isNew = (id: number) => !this.#row.includes(id, this.#messagesOffset);
+    return edit.sent.every(isNew)
+      ? edit
+      : createRowEdit({ ...edit, sent: edit.sent.filter(isNew) });
   }
 
-  /** Inserts a message into the working row, which stays sorted. Returns the new length. */
-  #insertMessage(length: number, id: number): number {
-    if (length === this.#workingRow.length) {
-      const larger = new Int32Array(2 * length);
-      larger.set(this.#workingRow);
-      this.#workingRow = larger;
-    }
-    const row = this.#workingRow;
-    let at = length;
-    while (at > this.#messagesOffset && row[at - 1] > id) at--;
-    if (this.#options.keepsMessages && at > this.#messagesOffset && row[at - 1] === id) {
-      return length;
-    }
-    for (let to = length; to > at; to--) row[to] = row[to - 1];
-    row[at] = id;
-    return length + 1;
-  }
+  // ---- Symmetry -------------------------------------------------------------------------------
 
   /**
    * Returns the permutation that sorts symmetric nodes by state. It keeps the order of equal
@@ -629,13 +460,7 @@ export class Space {
   }
 }
 
-/** Stands for a missing position or id. */
-const NONE = -1;
-
-/** Offsets within the bounds section of a row. */
-const BOUND_OFFSET = { timeouts: 0, crashes: 1, duplicates: 2, commands: 3, count: 4 } as const;
-
-/** Value of an unlimited bound. It stays the same, so that it does not distinguish states. */
+/** Value of an unlimited bound. No step uses it up. */
 const UNLIMITED = 0x7fffffff;
 
 function boundToWord(bound: number): number {
