@@ -22,6 +22,10 @@ import {
 import { WORLD } from "@/exercises/gossip-membership/world.ts";
 import { planRandomGossip } from "./plan_random_gossip.ts";
 
+/** Times by which a suspicion must be over, and a silent peer dead, with a margin. */
+const SUSPICION_MS = WORLD.deadlines.suspicionMax.ms + 500;
+const DETECTION_MS = WORLD.deadlines.detection.ms + 500;
+
 // ---- Scripted peers ---------------------------------------------------------------------------
 
 const EIGHT_PEERS = ["n2", "n10", "n11", "n12", "n21", "n100", "n101", "n111"];
@@ -33,9 +37,9 @@ function scriptRequest(from: NodeId, seq: number, target = "n2"): string {
   return scriptMessage(from, { type: "ping-req", seq, target, news: [] });
 }
 
-/** Returns lines in which n1 hears the same news every 100 ms, for longer than a suspicion lasts. */
-function scriptRepeatedNews(line: string): string[] {
-  return Array.from({ length: 35 }, () => `${line}\nrun 100ms`);
+/** Returns lines in which n1 gets the same message again and again. Default: for a whole suspicion. */
+function scriptRepeatedNews(line: string, gapMs = 100, forMs = SUSPICION_MS): string[] {
+  return Array.from({ length: forMs / gapMs }, () => `${line}\nrun ${gapMs}ms`);
 }
 
 const SCRIPTED_PEER_PLANS: readonly Plan[] = [
@@ -55,12 +59,41 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
     ]),
   ),
   planScriptedPeers(
+    "news at the same large incarnation",
+    [5_000, 2 ** 41].flatMap((incarnation) => [
+      ...(["alive", "suspect", "alive", "dead", "suspect"] as const)
+        .map((status) => scriptNews("n3", status, incarnation)),
+      scriptNews("n1", "suspect", incarnation),
+      scriptNews("n1", "suspect", incarnation + 1),
+      ...scriptRepeatedNews(scriptNews("n3", "suspect", incarnation + 1), 500),
+    ]),
+  ),
+  planScriptedPeers(
     "the same suspicion, again and again",
     scriptRepeatedNews(scriptNews("n3", "suspect", 1)),
   ),
   planScriptedPeers(
     "old news of a suspect, again and again",
     [scriptNews("n3", "suspect", 2), ...scriptRepeatedNews(scriptNews("n3", "alive", 1))],
+  ),
+  planScriptedPeers(
+    "old news that a silent peer is alive, again and again",
+    scriptRepeatedNews(scriptNews("n3", "alive", 0), 40, DETECTION_MS),
+  ),
+  planScriptedPeers("a peer refutes many accusations, and then falls silent", [
+    ...Array.from({ length: 70 }, (_, incarnation) => [
+      scriptNews("n3", "suspect", incarnation),
+      ...incarnation % 2 === 0 ? [] : [scriptNews("n3", "dead", incarnation)],
+      scriptNews("n3", "alive", incarnation + 1),
+    ]).flat(),
+    `run ${DETECTION_MS}ms`,
+  ]),
+  // One pause for each stage of a probe.
+  ...[30, 100, 170].map((afterMs) =>
+    planScriptedPeers(`the longest pause, ${afterMs} ms into a suspicion`, [
+      scriptNews("n3", "suspect", 1),
+      `run ${afterMs}ms\npause n1\nwait ${OUTAGE_MS_MAX}ms\nresume n1\nrun ${DETECTION_MS}ms`,
+    ])
   ),
   planScriptedPeers(
     "an old ack, again and again",
@@ -90,7 +123,7 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
         status: node === "n2" ? "alive" : "suspect",
         incarnation: 1,
       })),
-    }) + "\nrun 3500ms",
+    }) + `\nrun ${SUSPICION_MS}ms`,
   ),
   planRandomGossip("random messages from two peers", ["n2", "n3"]),
   planRandomGossip("random messages from eight peers", EIGHT_PEERS),
@@ -113,6 +146,11 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
       .join("\n") + "\nrun 50ms",
   ),
   scriptedPlan(
+    "requests with large numbers",
+    HELPER_CLUSTER,
+    [5_000, 2 ** 41].map((seq) => `${scriptRequest("n3", seq)}\nrun 50ms`).join("\n"),
+  ),
+  scriptedPlan(
     "an ack from before the helper's restart",
     HELPER_CLUSTER,
     `${scriptRequest("n3", 1)}\ndeliver n1>n2 all\ncrash n1\nrestart n1
@@ -121,17 +159,21 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
   ...["+", "-"].map((sign) =>
     planScriptedPeers(`the clock jumps by ${sign}1 hour during a suspicion`, [
       scriptNews("n3", "suspect", 1),
-      `skew n1 ${sign}3600000ms\nrun 3500ms`,
+      `skew n1 ${sign}3600000ms\nrun ${SUSPICION_MS}ms`,
     ])
   ),
 ];
 
 // ---- Whole clusters ---------------------------------------------------------------------------
 
+/** Gives three nodes work that shows what they have built up: a bad link, and then a crash. */
+const NEW_FAULTS =
+  `partition n1 | n3\nrun 1500ms\nheal\ncrash n3\nrun ${DETECTION_MS}ms\n${SETTLE}`;
+
 const CLUSTER_PLANS: readonly Plan[] = [
   planCluster("nothing goes wrong", 3, "settle 1500ms"),
-  planCluster("the only peer crashes", 2, `crash n2\nrun 8500ms\n${SETTLE}`),
-  planCluster("a node crashes", 3, `run 1000ms\ncrash n3\nrun 8500ms\n${SETTLE}`),
+  planCluster("the only peer crashes", 2, `crash n2\nrun ${DETECTION_MS}ms\n${SETTLE}`),
+  planCluster("a node crashes", 3, `run 1000ms\ncrash n3\nrun ${DETECTION_MS}ms\n${SETTLE}`),
   planCluster("a bad link", 3, "cut n1 > n2\nrun 3000ms"),
   planCluster("two bad links", 4, "partition n1 | n2 n3\nrun 4000ms"),
   planCluster("two nodes need the same helper", 4, "partition n1 n2 | n3\nrun 4000ms"),
@@ -143,19 +185,21 @@ const CLUSTER_PLANS: readonly Plan[] = [
   planCluster(
     "a node is buried three times, and restarts",
     2,
-    `${"crash n2\nrun 4000ms\nrestart n2\nrun 1000ms\n".repeat(3)}crash n2\nrun 4000ms\n${SETTLE}`,
+    `${
+      "crash n2\nrun 4000ms\nrestart n2\nrun 1000ms\n".repeat(3)
+    }crash n2\nrun ${DETECTION_MS}ms\n${SETTLE}`,
   ),
-  planCluster("a large cluster loses a node", 9, `crash n9\nrun 8500ms\n${SETTLE}`),
+  planCluster("a large cluster loses a node", 9, `crash n9\nrun ${DETECTION_MS}ms\n${SETTLE}`),
   planCluster(
     "a large cluster loses most of its nodes, and then a link",
     9,
-    `${[2, 3, 4, 5, 6].map((number) => `crash n${number}\n`).join("")}run 8500ms
-    partition n1 | n9\nrun 8500ms\n${SETTLE}`,
+    `${[2, 3, 4, 5, 6].map((number) => `crash n${number}\n`).join("")}run ${DETECTION_MS}ms
+    partition n1 | n9\nrun ${DETECTION_MS}ms\n${SETTLE}`,
   ),
   planCluster(
     "one node of a large cluster hears nothing",
     9,
-    `cut n2 n3 n4 n5 n6 n7 n8 n9 > n1\nrun 8500ms\n${SETTLE}`,
+    `cut n2 n3 n4 n5 n6 n7 n8 n9 > n1\nrun ${DETECTION_MS}ms\n${SETTLE}`,
   ),
   // Only a large cluster shows a burst of pings, and few runs of the swarm are large and long.
   ...Object.entries({
@@ -166,15 +210,25 @@ const CLUSTER_PLANS: readonly Plan[] = [
   }).map(([what, fault]) =>
     planCluster(`one node of a large cluster ${what}`, 9, `run 500ms\n${fault}\nrun 4500ms`)
   ),
-  planCluster("the longest outage", 2, `crash n2\nlinger ${OUTAGE_MS_MAX}ms\n${SETTLE}`),
-  planCluster("a crash after a long calm", 3, `run 70000ms\ncrash n3\nrun 8500ms\n${SETTLE}`),
+  // n3 is alone, while the others keep asking each other about it. One `linger` would pause them.
+  planCluster(
+    "the longest outage",
+    3,
+    `partition n1 n2 | n3\n${`linger ${OUTAGE_MS_MAX / 2}ms\n`.repeat(2)}${SETTLE}\n${NEW_FAULTS}`,
+  ),
+  // A timer from the first crash may still be running.
+  planCluster(
+    "a crash after a long calm",
+    3,
+    `crash n3\nrun 4500ms\nrestart n3\nrun 65000ms\n${NEW_FAULTS}`,
+  ),
   planWalks("acks come late and twice", {
     ...createCluster(["n1", "n2", "n3", "n4"]),
     faults: { ...PROFILES.lossy, loss: 0.2, duplication: 0.2, slow: 0.3, slowMs: [30, 400] },
     stepsMax: 400,
   }, 12),
   planSwarm(WORLD, {
-    work: 50_000,
+    work: 40_000,
     setUp: (nodes) => ({ ...createCluster(nodes), faults: { delayMs: [1, 10] } }),
     recovery: { forMs: SETTLE_MS },
   }),

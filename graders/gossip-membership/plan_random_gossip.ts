@@ -14,7 +14,7 @@ const MESSAGES_PER_RUN = 30;
 export function planRandomGossip(name: string, peers: readonly NodeId[]): Plan {
   const commands = (random: Random): PlannedCommand[] => {
     const gapMs = random.pick([5, 30, 150]);
-    const firstIncarnation = random.pick([0, 0, 7]);
+    const firstIncarnation = random.pick([0, 0, 7, 997]);
     return Array.from({ length: MESSAGES_PER_RUN }, (_, index) => {
       const from = random.pick(peers);
       const message = drawMessage(random, { from, peers, lowest: firstIncarnation + (index >> 3) });

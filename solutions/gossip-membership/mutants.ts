@@ -260,4 +260,50 @@ export default {
     why: "A refutation does not stop the timer, which then buries the new incarnation.",
     edits: [["    else this.context.clearTimer(`bury ${node}`);\n", ""]],
   },
+  large_incarnations_never_tie: {
+    fails: "newer-wins",
+    why:
+      "Equal incarnations above 256 count as different, as with `is` in Python, so worse news is ignored there.",
+    edits: [[
+      "if (news.incarnation !== old.incarnation) return",
+      "if (news.incarnation !== old.incarnation || old.incarnation > 256) return",
+    ]],
+  },
+  old_news_closes_probe: {
+    fails: "detects",
+    why:
+      "Any news that the target is alive ends the probe if it comes early, however old that news is.",
+    edits: [[
+      "  private nextSeq = 0;",
+      `  private nextSeq = 0;
+  private hasAsked = false;`,
+    ], [
+      "    const target = this.round.pop()!;",
+      `    const target = this.round.pop()!;
+    this.hasAsked = false;`,
+    ], [
+      "    const { target, seq } = this.probe;",
+      `    const { target, seq } = this.probe;
+    this.hasAsked = true;`,
+    ], [
+      "  private hear(news: News): void {",
+      `  private hear(news: News): void {
+    const isTargetAlive = news.node === this.probe?.target && news.status === "alive";
+    if (isTargetAlive && !this.hasAsked) this.probe = undefined;`,
+    ]],
+  },
+  unanswered_requests_pile_up: {
+    fails: "answers",
+    why:
+      "A request is forgotten only when its ack arrives, so a long outage fills the table for good.",
+    edits: [[
+      `    this.requests.set(ownSeq, request);
+    this.context.setTimer(\`forget \${ownSeq}\`, PERIOD_MS);`,
+      "    if (this.requests.size < 200) this.requests.set(ownSeq, request);",
+    ], [
+      "    const request = this.requests.get(seq);",
+      `    const request = this.requests.get(seq);
+    if (request?.target === from) this.requests.delete(seq);`,
+    ]],
+  },
 } satisfies Mutants;
