@@ -162,8 +162,8 @@ const ROUND_TERMS = [2, 10]
   .filter((term) => term <= WORLD.values.term.max);
 
 /**
- * n1 leads a term near a round number. n2 leads the terms that a monitor may confuse with it, and
- * then the term itself.
+ * n1 leads a term near a round number, and may say so twice. n2 leads the terms that a monitor may
+ * confuse with it, and then the term itself.
  */
 export const similarTermsPlan = planWalks("terms that look alike", {
   nodes: ["n1", "n2", "n3"],
@@ -174,10 +174,11 @@ export const similarTermsPlan = planWalks("terms that look alike", {
     const first = Math.min(max, random.pick(ROUND_TERMS) + random.between(-1, 1));
     const similar = [first * 10, ...ROUND_TERMS.map((distance) => first + distance)];
     const others = random.chance(0.4) ? similar.filter((term) => term <= max) : [];
-    return [first, ...others, first].map((term, index) => {
+    const ofN1 = random.chance(0.5) ? [first] : [first, first];
+    return [...ofN1, ...others, first].map((term, index) => {
       const body: Instruction = { send: "AppendEntries", term, to: ["n3"] };
       const command = { id: `c${index + 1}`, client: "operator", body: body as never };
-      return { atMs: index, node: index === 0 ? "n1" : "n2", command };
+      return { atMs: index, node: index < ofN1.length ? "n1" : "n2", command };
     });
   },
 }, 60);

@@ -154,6 +154,10 @@ export const longRunPlans = [
     mistake: "charges the first order",
     batchMs: 0,
   }),
+  planManyOrders("many orders, and the last one twice", WORLD.commands.countMax, {
+    mistake: "charges twice at once",
+    batchMs: 0,
+  }),
   // All orders are open at once, and the oldest have to wait longest.
   planManyOrders("many orders, charged in reverse", 1, {
     mistake: "answers without a charge",

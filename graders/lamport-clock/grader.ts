@@ -188,15 +188,20 @@ const SCRIPTED_PLANS: readonly Plan[] = [
 
 /**
  * A message from a node that has had 1,100 events. A receiver must accept even such a large
- * timestamp.
+ * timestamp. The two receivers then have the same large time, and so do their messages.
  */
 const FAR_AHEAD_PLAN = scriptedPlan(
   "a message after 1,100 events",
   threeNodeScenario,
   `
   ${`command n2 {"op":"work","times":100}\n`.repeat(11)}
-  command n2 {"op":"send","to":["n1"]}
+  command n2 {"op":"send","to":["n1","n3"]}
   deliver n2>n1
+  deliver n2>n3
+  command n1 {"op":"send","to":["n3"]}
+  command n3 {"op":"send","to":["n1"]}
+  deliver n1>n3
+  deliver n3>n1
   `,
 );
 
@@ -478,14 +483,11 @@ const createCheck = (
   name,
   promise,
   monitor: orderMonitor(checkEvent, SEARCH_PLAN.scenario),
-  plans: PLANS,
+  plans: [...PLANS, FAR_AHEAD_PLAN],
 });
 
-/** Adds an exhaustive search to the plans of a check, and maybe more plans. */
-const withSearch = (check: Check, ...more: readonly Plan[]): Check => ({
-  ...check,
-  plans: [...PLANS, ...more, SEARCH_PLAN],
-});
+/** Adds an exhaustive search to the plans of a check. */
+const withSearch = (check: Check): Check => ({ ...check, plans: [...check.plans, SEARCH_PLAN] });
 
 export const suite: Suite = {
   slug: "lamport-clock",
@@ -523,7 +525,6 @@ export const suite: Suite = {
         "The receipt of a message has a larger timestamp than its sending.",
         createClockConditionChecker(isSendAndReceipt),
       ),
-      FAR_AHEAD_PLAN,
     ),
     withLargeTest(
       withSearch(
@@ -532,7 +533,6 @@ export const suite: Suite = {
           "If one event happened before another, it has the smaller timestamp.",
           createClockConditionChecker(() => true),
         ),
-        FAR_AHEAD_PLAN,
       ),
       ONE_EVENT_PLAN,
       createEndOfRunMonitor(checkDistantClocks),

@@ -111,13 +111,14 @@ const currentTimestampsPlan = scriptedPlan(
   `,
 );
 
-const equalTimestampsPlan = scriptedPlan(
-  "three writes at the same time",
-  threeReplicaScenario,
-  `
-  command n1 {"update":{"set":"tea","now":100},"to":["n2","n3"]}
-  command n2 {"update":{"set":"coffee","now":100},"to":["n1","n3"]}
-  command n3 {"update":{"set":null,"now":100},"to":["n1","n2"]}
+const planEqualTimestamps = (name: string, now: number) =>
+  scriptedPlan(
+    name,
+    threeReplicaScenario,
+    `
+  command n1 {"update":{"set":"tea","now":${now}},"to":["n2","n3"]}
+  command n2 {"update":{"set":"coffee","now":${now}},"to":["n1","n3"]}
+  command n3 {"update":{"set":null,"now":${now}},"to":["n1","n2"]}
   deliver n1>n2
   deliver n3>n2
   deliver n3>n1
@@ -125,7 +126,7 @@ const equalTimestampsPlan = scriptedPlan(
   deliver n2>n3
   deliver n1>n3
   `,
-);
+  );
 
 /**
  * The later write comes once from the larger node id and once from the smaller one, so that a
@@ -400,14 +401,19 @@ export const suite = crdtSuite(register, {
       fastClockPlan,
       sameMillisecondPlan,
       currentTimestampsPlan,
-      equalTimestampsPlan,
+      planEqualTimestamps("three writes at the same time", 100),
       laterWriteWinsPlan,
       deletePlan,
       lateDeletePlan,
       clockResetPlan,
       ...manyWritersPlans,
     ],
-    longScripts: [crashPlan, manyWritesPerMillisecondPlan, similarValuesPlan],
+    longScripts: [
+      crashPlan,
+      manyWritesPerMillisecondPlan,
+      similarValuesPlan,
+      planEqualTimestamps("three writes at the latest time", WORLD.values.now.max),
+    ],
     draw: drawWrite,
     many: { nodes: ["n1", "n2", "n3", "n4", "n10"], commands: 14 },
     everyOrder: {

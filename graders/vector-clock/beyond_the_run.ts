@@ -15,6 +15,7 @@ import {
   type Violation,
 } from "@/engine/mod.ts";
 import { callInLargeTest, unlessTooLarge, violationAbout } from "@/engine/replicated/mod.ts";
+import type { Order } from "@/exercises/vector-clock/api.ts";
 import {
   describeEvent,
   type HistoryEvent,
@@ -102,8 +103,32 @@ class ContinuationMonitor implements Monitor {
 /** Adds events to the first replica. */
 const addEvents: Continuation = (first, guest, events) => {
   const result = addEventsTo(first, guest, events);
-  return "message" in result ? result : undefined;
+  return "message" in result ? result : compareTiedClocks(first, guest, result);
 };
+
+/** Compares and merges clocks in which the first replica has the same large count. */
+function compareTiedClocks(
+  first: HistoryEvent,
+  guest: Guest,
+  { clock, count }: Sample,
+): Violation | undefined {
+  const program = withCopiedArguments(guest.instantiate() as unknown as Program);
+  const receive = (node: string) => program.increment(program.merge(program.create(), clock), node);
+  const claims: readonly (readonly [names: string, expected: Order, ask: () => unknown])[] = [
+    ["and its copy b", "equal", () => program.compare(clock, clock)],
+    ["and b = merge(a, a)", "equal", () => program.compare(clock, program.merge(clock, clock))],
+    ["and its receipt b by n9", "before", () => program.compare(clock, receive("n9"))],
+  ];
+  for (const [names, expected, ask] of claims) {
+    const answer = callGuest(guest, ask);
+    if (answer === expected) continue;
+    const message = `${first.node} had ${count} more events after ${describeEvent(first)}. For ` +
+      `the last clock a ${names}, compare(a, b) returned ${
+        quote(answer)
+      } instead of "${expected}".`;
+    return violationAbout(message, [first]);
+  }
+}
 
 /** Lets two replicas receive each other's clocks at the same time, again and again. */
 const exchangeClocks: Continuation = (first, guest, exchanges) => {

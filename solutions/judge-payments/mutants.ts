@@ -335,4 +335,10 @@ const MAX_STORY = 16;`,
       `${ADD}\n    if (this.charged.size > 20) this.charged.delete([...this.charged][0]);`,
     ]],
   },
+  high_numbers_never_repeat: {
+    fails: "retries",
+    why:
+      "Equal order numbers above 256 count as different, as with `is` in Python, so a second charge is missed there.",
+    edits: [[`kind === "charge" && isCharged`, `kind === "charge" && isCharged && number <= 256`]],
+  },
 } satisfies Mutants;

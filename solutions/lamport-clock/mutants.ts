@@ -997,4 +997,13 @@ export function compare(one: Stamp, other: Stamp): number {
       ],
     ],
   },
+  large_times_tie: {
+    fails: "no-ties",
+    why:
+      "Equal times above 256 count as different, as with `is` in Python, so the names break no tie there.",
+    edits: [[
+      "if (one.time !== other.time) return",
+      "if (one.time !== other.time || one.time > 256) return",
+    ]],
+  },
 } satisfies Mutants;

@@ -1013,4 +1013,13 @@ export type Clock = readonly number[];`,
       "return { ...clock, [node]: Date.now() };",
     ]],
   },
+  large_counts_never_tie: {
+    fails: "runs-on",
+    why:
+      "Equal counts above 256 count as different, as with `is` in Python, so such a clock is before its own copy.",
+    edits: [[
+      "if (difference < 0)",
+      "if (difference < 0 || (difference === 0 && one[node] > 256))",
+    ]],
+  },
 } satisfies Mutants;
