@@ -28,7 +28,10 @@ export function createGeneralsScenario(
     spawn(context, { Lieutenant }) {
       if (context.id === traitor) return new Traitor(context, strategy);
       if (context.id === COMMANDER_ID) return new Commander(context);
-      return new (Lieutenant as LieutenantClass)(context, createObeyFunction(context));
+      return new (Lieutenant as LieutenantClass)(
+        createLieutenantContext(context),
+        createObeyFunction(context),
+      );
     },
     faults: { delayMs: [1, MESSAGE_DELAY_MS_MAX - 1] },
     // The part of a run with random faults has no steps: the traitor is the only fault.
@@ -44,6 +47,13 @@ export function createGeneralsScenario(
 
 function createOrderCommand(order: Order): Command {
   return { id: "order", client: "emperor", body: order as never };
+}
+
+/** Keeps the program's own notes from passing for calls of `obey`. */
+function createLieutenantContext(context: Context): Context {
+  const note: Context["note"] = (label, data) =>
+    context.note(label === OBEYS_LABEL ? `my ${label}` : label, data);
+  return Object.freeze({ ...context, note: Object.freeze(note) });
 }
 
 function createObeyFunction(context: Context): Obey {

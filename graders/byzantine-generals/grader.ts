@@ -65,6 +65,12 @@ const PLANS: readonly Plan[] = [
       ORDERS.map((order) => createScriptedPlan(order, traitor, [...lies, ...lies.map(repeatLater)]))
     )
   ),
+  // A timer that is left over must not make a lieutenant obey again.
+  scriptedPlan(
+    "long after the order",
+    createGeneralsScenario(),
+    `command n1 "attack"\nsettle ${OBEYED_WITHIN_MS}ms\nlinger 10000ms`,
+  ),
   planWalks("all are loyal", createGeneralsScenario(), 5),
   planWalks("any lies of the commander", createGeneralsScenario("n1", drawLies), 100),
   ...LIEUTENANTS.map((traitor) =>

@@ -684,4 +684,17 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
       ],
     ],
   },
+  fallback_is_never_stopped: {
+    fails: "decides",
+    why: "A timer retreats in case nothing was decided, but the decision does not stop it.",
+    edits: [[
+      `    this.context.setTimer("tell", ROUND_MS);`,
+      `    this.context.setTimer("tell", ROUND_MS);
+    this.context.setTimer("give up", 2_000);`,
+    ], [
+      "  onTimer(name: string): void {",
+      `  onTimer(name: string): void {
+    if (name === "give up") return this.obey("retreat");`,
+    ]],
+  },
 } satisfies Mutants;
