@@ -79,4 +79,22 @@ const TORN_VOTE_PLANS = Array.from({ length: VOTE_EFFECTS_MAX }, (_, index) =>
     askN1("n2", 51),
   ));
 
-export const RESTART_PLANS: readonly Plan[] = [...POWER_FAILURE_PLANS, ...TORN_VOTE_PLANS];
+/** n1 votes, and then crashes at each point of its restart. It must still know its vote. */
+const TORN_RESTART_PLAN = createPlan(
+  "a vote, and crashes during the restart",
+  nodeWithLogScenario,
+  WAIT_FOR_ELECTION,
+  askN1("n2", 50),
+  "crash n1",
+  ...Array.from({ length: VOTE_EFFECTS_MAX }, (_, index) => `restart n1, crash after ${index + 1}`),
+  "restart n1",
+  askN1("n3", 50),
+  WAIT_FOR_ELECTION,
+  askN1("n3", 50),
+);
+
+export const RESTART_PLANS: readonly Plan[] = [
+  ...POWER_FAILURE_PLANS,
+  ...TORN_VOTE_PLANS,
+  TORN_RESTART_PLAN,
+];

@@ -264,10 +264,12 @@ export const VOTE_PLANS: readonly Plan[] = [
 
 const EFFECT_COUNTS = [1, 2, 3, 4, 5, 6];
 
+const TORN_RESTARTS = "restart n1, crash after 1\nrestart n1, crash after 2\n";
+
 /** Changes the lines of a peer's message, so that n1 loses power while it handles the message. */
-function crashInHandler(lines: string, effectCount: number): string {
+function crashInHandler(lines: string, effectCount: number, whileDown = ""): string {
   return lines.replace(/>n1\n.*/, `>n1, crash after ${effectCount}`) +
-    "restart n1\ndrop n1>n2 all?\ndrop n1>n3 all?\n";
+    `${whileDown}restart n1\ndrop n1>n2 all?\ndrop n1>n3 all?\n`;
 }
 
 /** n1 loses power after each possible number of effects of a vote. Then others ask for theirs. */
@@ -329,8 +331,8 @@ export const TORN_SNAPSHOT_PLANS: readonly Plan[] = [3, 5].flatMap((length) =>
 );
 
 /**
- * n1 loses power while it takes or installs a snapshot of five of its seven entries. Then its leader
- * goes on after the seventh.
+ * n1 loses power while it takes or installs a snapshot of five of its seven entries, and twice
+ * more during the restart that may repair its disk. Then its leader goes on after the seventh.
  */
 export const TORN_COMPACTION_PLANS: readonly Plan[] = [
   { verb: "takes", message: createAppendEntries(7, 0, 5), length: 14 },
@@ -341,7 +343,7 @@ export const TORN_COMPACTION_PLANS: readonly Plan[] = [
       `a crash after effect ${place + 1} while n1 ${verb} a snapshot of a part of its log`,
       oneNodeScenario,
       scriptLeaderMessage(createAppendEntries(0, 7)) +
-        crashInHandler(scriptLeaderMessage(message), place + 1) +
+        crashInHandler(scriptLeaderMessage(message), place + 1, TORN_RESTARTS) +
         scriptLeaderMessage(createAppendEntries(7, 1, 8)) + "settle 100ms",
     ))
 );

@@ -465,6 +465,19 @@ export default {
     if (request.type === "write" && token <= lastWritten) return { type: "written" };`,
     ]],
   },
+  recovery_saves_defaults_first: {
+    fails: "larger-tokens",
+    why:
+      "At a restart, the lock service saves its initial state and then the one that it loaded, so a crash in between resets the tokens.",
+    edits: [[
+      `    this.lease = (this.context.load("lease") ?? this.lease) as Lease;
+`,
+      `    const saved = this.context.load("lease") as Lease | undefined;
+    this.update({ token: 0 });
+    if (saved !== undefined) this.update(saved);
+`,
+    ]],
+  },
   refuses_everything: {
     fails: "added",
     why: "The storage refuses every request, so it never carries out a late write.",

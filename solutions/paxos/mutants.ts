@@ -154,6 +154,20 @@ export default {
     else if (message.type === "Accepted" && ballot !== attempt.ballot) return;`,
     ]],
   },
+  recovery_saves_the_promise_first: {
+    fails: "reports-accepted",
+    why:
+      "At a restart, the acceptor saves its promise alone and then adds what it accepted, so a crash in between loses the value.",
+    edits: [[
+      `    this.highestSeen = (context.load("ballot") ?? 0) as Ballot;
+`,
+      `    this.highestSeen = (context.load("ballot") ?? 0) as Ballot;
+    const { promised, accepted } = this.acceptor;
+    this.remember({ promised, accepted: null });
+    if (accepted !== null) this.remember({ promised, accepted });
+`,
+    ]],
+  },
   reports_promised_ballot: {
     fails: "reports-accepted",
     why: "A promise reports the accepted value with the last promised ballot instead of its own.",

@@ -518,6 +518,20 @@ const UNANSWERED_MAX = 2;`,
     why: "The comparison of the last terms is the wrong way around.",
     edits: [["request.lastLogTerm > lastLogTerm", "request.lastLogTerm < lastLogTerm"]],
   },
+  recovery_saves_the_term_first: {
+    fails: "one-vote-per-term",
+    why:
+      "At a restart, it follows the saved term, which saves an empty vote, and then restores the vote. A crash in between loses the vote.",
+    edits: [[
+      `    this.term = saved.term;
+    this.votedFor = saved.votedFor;
+`,
+      `    this.followTerm(saved.term);
+    this.votedFor = saved.votedFor;
+    this.save();
+`,
+    ]],
+  },
   shorter_log_wins: {
     fails: "up-to-date",
     why: "The comparison of the logs' lengths is the wrong way around.",

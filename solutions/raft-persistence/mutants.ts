@@ -513,6 +513,20 @@ export default {
     this.lastApplied = this.commitIndex;`,
     ]],
   },
+  recovery_saves_entry_by_entry: {
+    fails: "keeps-its-log",
+    why:
+      "At a restart, it appends the saved entries one by one and saves after each, so another crash loses the end of the log.",
+    edits: [[
+      `    this.log = saved.log;
+`,
+      `    for (const entry of saved.log) {
+      this.log.push(entry);
+      this.persist();
+    }
+`,
+    ]],
+  },
   replay_brings_back_deleted_tail: {
     fails: "keeps-its-log",
     why:

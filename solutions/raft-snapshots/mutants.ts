@@ -109,6 +109,20 @@ export default {
       "    this.snapshot = snapshot;",
     ]],
   },
+  recovery_empties_the_log_first: {
+    of: "variants/two_files_repaired_at_start",
+    fails: "keeps-its-log",
+    why:
+      "When a restart repairs the log, it saves an empty one and then the entries after the snapshot. A crash in between loses them.",
+    edits: [[
+      `      this.log = isSameHistory ? file.entries.slice(covered) : [];
+`,
+      `      this.log = [];
+      this.saveLog();
+      if (isSameHistory) this.log = file.entries.slice(covered);
+`,
+    ]],
+  },
   refused_snapshot_counts: {
     fails: "catches-up",
     why:

@@ -439,6 +439,16 @@ const MAX_NODES = 9;`,
   }`,
     ]],
   },
+  recovery_saves_order_by_order: {
+    fails: "confirmed",
+    why:
+      "At a restart, the shop places its open orders again one by one. Each saves the list so far, so another crash loses the rest.",
+    edits: [[
+      `    this.open = (this.context.load("open") ?? []) as Command[];
+    this.sendAll();`,
+      `    for (const command of (this.context.load("open") ?? []) as Command[]) this.onCommand(command);`,
+    ]],
+  },
   remembers_recent_orders_only: {
     fails: "charged-once",
     why:

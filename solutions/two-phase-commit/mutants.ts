@@ -397,6 +397,23 @@ const MAX_ROUNDS = 30;`,
       "if (isYes) this.context.save(`vote ${id}`, isYes);",
     ]],
   },
+  recovery_clears_the_disk_first: {
+    fails: "finishes",
+    why:
+      "At a restart, the coordinator clears its disk and then saves the transactions again, so a crash in between loses them.",
+    edits: [[
+      `    this.transactions = (this.context.load("all") ?? new Map()) as Map<string, Transaction>;
+`,
+      `    this.transactions = (this.context.load("all") ?? new Map()) as Map<string, Transaction>;
+    this.context.save("all", new Map());
+    for (const [id, transaction] of this.transactions) this.update(id, transaction);
+`,
+    ], [
+      "    const transaction = this.transactions.get(id)!;",
+      `    const transaction = this.transactions.get(id);
+    if (transaction === undefined) return;`,
+    ]],
+  },
   recovery_repeats_only_commits: {
     fails: "finishes",
     why:
