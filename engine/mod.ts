@@ -88,6 +88,7 @@ export { type ScriptedMessage, ScriptedPeer, scriptPeerMessage } from "./world/s
 
 // Steering a run from a plan
 export { performOnMessage } from "./counterexamples/replay.ts";
+export { type FaultShares, SteeredNetwork } from "./schedulers/steered_network.ts";
 export { Process } from "./world/process.ts";
 export { type PendingEvent, World } from "./world/world.ts";
 

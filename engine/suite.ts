@@ -98,9 +98,11 @@ export interface Scenario {
   readonly commands?: (random: Random) => readonly PlannedCommand[];
   /**
    * Chooses all actions of a random walk, for mistakes that need a rare order of messages: see
-   * `deliverChosen`. Default: events happen in order of time, with `faults` and `commands`.
+   * `SteeredNetwork`. Default: events happen in order of time, with `faults` and `commands`.
    */
   readonly walk?: (world: World, random: Random) => void;
+  /** Average work of a run above which `planWalks` makes fewer runs: see `World.work`. */
+  readonly meanWorkMax?: number;
   /** Maximum number of steps with faults. */
   readonly stepsMax: number;
   /** Maximum duration of the part with faults, in virtual time. */

@@ -25,6 +25,9 @@ export function planWalks(name: string, scenario: Scenario, runs: number): Plan 
   });
 }
 
+/** Share of a step's work that a timer takes if it only sets timers. */
+const IDLE_STEP_WORK = 0.3;
+
 interface WalksOptions {
   readonly name: string;
   readonly scenario: Scenario;
@@ -44,10 +47,13 @@ function runWalks(options: WalksOptions): PlanResult {
   let exception: FailingRun | undefined;
   let cutOffReason: string | undefined;
   const { first, runs: count } = runContext.sample ?? { first: 0, runs };
+  let workLeft = runs * (scenario.meanWorkMax ?? Infinity);
+  // A budget may end the plan early, so a sample repeats the first runs.
+  const offset = workLeft < Infinity ? 0 : first;
   let run = 0;
-  for (; run < Math.min(count, runs); run++) {
+  for (; run < Math.min(count, runs) && workLeft > 0; run++) {
     if (exception !== undefined || cutOffReason !== undefined || !found.includes(undefined)) break;
-    const seed = deriveSeed(runContext.seed, name, (first + run) % runs);
+    const seed = deriveSeed(runContext.seed, name, (offset + run) % runs);
     const passingIndexes = monitors.map((_, index) => index).filter((index) =>
       found[index] === undefined
     );
@@ -67,6 +73,7 @@ function runWalks(options: WalksOptions): PlanResult {
     });
     if (world.exception !== undefined) exception = createFailingRun(options, seed);
     cutOffReason = world.cutOff;
+    workLeft -= world.work - (1 - IDLE_STEP_WORK) * world.idleSteps;
   }
   const events = runContext.stats.events - eventsBefore;
   return {

@@ -6,11 +6,15 @@ import { planWalks } from "./plan_walks.ts";
 const RUNS = 10;
 
 /** Returns the first random number of each run: every run has its own. */
-function drawRuns(options: Pick<RunContext, "hasFailed" | "sample">): Set<number> {
+function drawRuns(
+  options: Pick<RunContext, "hasFailed" | "sample">,
+  meanWorkMax?: number,
+): Set<number> {
   const drawn = new Set<number>();
   const scenario: Scenario = {
     nodes: ["n1"],
     stepsMax: 10,
+    meanWorkMax,
     spawn: (context) => {
       drawn.add(context.random());
       return {};
@@ -32,4 +36,11 @@ Deno.test("a sample contains only runs that are also made after a failure", () =
     const [run] = drawRuns({ sample: { first, runs: 1 } });
     ok(runsAfterFailure.has(run), `run ${first}`);
   }
+});
+
+Deno.test("runs that take more work than planned are fewer, and a sample stays among them", () => {
+  const runs = drawRuns({}, 1);
+
+  equal(runs.size, 3);
+  ok(drawRuns({ sample: { first: 4, runs: 1 } }, 1).isSubsetOf(runs));
 });

@@ -151,6 +151,8 @@ export class World {
   cutOff: string | undefined;
   /** True while a `settle` runs. */
   isSettling = false;
+  /** Called with the id of each answered command. For walks, which have no observer. */
+  onReply: ((id: string) => void) | undefined;
 
   readonly #options: WorldOptions;
   readonly #links: readonly LinkFaults[];
@@ -572,6 +574,7 @@ export class World {
         this.#setTimer(node, state, effect.name, effect.delayMs);
       } else if (effect.kind === "clearTimer") this.#clearTimer(state, effect.name);
       else process.applyToDisk(effect);
+      if (effect.kind === "reply") this.onReply?.(effect.id);
       recorder?.effect(this, effect, sent);
       this.#observe(node, effect);
     }

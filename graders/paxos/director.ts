@@ -5,6 +5,7 @@ import {
   performOnMessage,
   type Random,
   runScript,
+  SteeredNetwork,
   type World,
 } from "@/engine/mod.ts";
 import { propose } from "@/exercises/paxos/cluster.ts";
@@ -28,19 +29,14 @@ const REPLAYED_MAX = 8;
  * whichever ballots a program uses, and whether or not nodes send messages to themselves. Nodes are
  * given by index. Messages that it does not deliver stay in flight.
  */
-export class Director {
-  readonly nodes: readonly number[];
-  readonly #world: World;
-  readonly #random: Random;
+export class Director extends SteeredNetwork {
   readonly #values: string[];
   /** Nodes that have had a client since they last started. */
   readonly #proposers = new Set<number>();
   #timersLeft = TIMERS_MAX;
 
   constructor(world: World, random: Random) {
-    this.#world = world;
-    this.#random = random;
-    this.nodes = world.nodes.map((_, node) => node);
+    super(world, random);
     const values = Array.from({ length: WORLD.commands.countMax }, (_, index) => `v${index + 1}`);
     this.#values = values.with(random.between(0, 5), "");
   }
@@ -49,7 +45,7 @@ export class Director {
   propose(node: number): void {
     if (this.#values.length === 0) return;
     this.#proposers.add(node);
-    runScript(this.#world, propose(this.#world.nodes[node], this.#values.shift()!));
+    runScript(this.world, propose(this.world.nodes[node], this.#values.shift()!));
   }
 
   /**
@@ -57,7 +53,7 @@ export class Director {
    * programs first ask around with messages of their own, which reach the `listeners`.
    */
   urge(node: number, listeners = this.nodes): void {
-    const world = this.#world;
+    const { world } = this;
     const { step } = world;
     if (!this.#proposers.has(node)) this.propose(node);
     awaitReaction(world, node);
@@ -72,7 +68,7 @@ export class Director {
 
   /** Lets a proposer try ballots with these acceptors until it sends `Accept`. */
   collectPromises(proposer: number, acceptors: readonly number[]): void {
-    const { step } = this.#world;
+    const { step } = this.world;
     for (let count = 0; count < BALLOTS_MAX; count++) {
       this.urge(proposer, acceptors);
       this.deliverAll(this.ask(proposer, "Prepare", acceptors));
@@ -90,7 +86,7 @@ export class Director {
     acceptors: readonly number[],
     deliver = (request: PendingEvent) => this.deliver(request),
   ): PendingEvent[] {
-    const { step } = this.#world;
+    const { step } = this.world;
     const requests = this.#listRequests(proposer).filter((each) => readPhase(each) === phase);
     const ballots = requests.map(({ payload }) => readMessage(payload)!.ballot);
     const latest = requests.filter((_, index) => ballots[index] === ballots.at(-1));
@@ -104,7 +100,7 @@ export class Director {
 
   /** Delivers a message. With `torn`, the receiver crashes after that many effects, and restarts. */
   deliver(message: PendingEvent, torn?: number): void {
-    const world = this.#world;
+    const { world } = this;
     if (world.isOver || message.isGone) return;
     performOnMessage(world, { kind: "deliver", atMs: world.nowMs, torn }, message);
     // Some programs collect their messages, and send them when a timer fires.
@@ -115,13 +111,13 @@ export class Director {
 
   /** Delivers messages in a random order. */
   deliverAll(messages: readonly PendingEvent[]): void {
-    for (const message of this.#random.shuffle(messages)) this.deliver(message);
+    for (const message of this.random.shuffle(messages)) this.deliver(message);
   }
 
   /** Duplicates messages, and returns the copies. */
   copy(messages: readonly PendingEvent[]): PendingEvent[] {
-    if (this.#world.isOver) return [];
-    return messages.filter(({ isGone }) => !isGone).map((each) => this.#world.duplicate(each));
+    if (this.world.isOver) return [];
+    return messages.filter(({ isGone }) => !isGone).map((each) => this.world.duplicate(each));
   }
 
   /**
@@ -129,7 +125,7 @@ export class Director {
    * whether the disks hold everything that the nodes have said so far.
    */
   replayRequests(): void {
-    const random = this.#random;
+    const { random } = this;
     const requests = random.shuffle(this.listMessages(this.nodes, this.nodes).filter(readPhase))
       .slice(0, REPLAYED_MAX);
     const restartChance = random.pick([0, 0.5, 1, 1]);
@@ -139,9 +135,8 @@ export class Director {
     }
   }
 
-  restart(node: number): void {
-    const id = this.#world.nodes[node];
-    runScript(this.#world, `crash ${id}?\nrestart ${id}`);
+  override restart(node: number): void {
+    super.restart(node);
     this.#proposers.delete(node);
   }
 
@@ -154,12 +149,6 @@ export class Director {
   /** Returns the messages in flight from which these nodes may learn the chosen value. */
   listAnnouncements(receivers = this.nodes): PendingEvent[] {
     return this.listMessages(this.nodes, receivers).filter((each) => !readPhase(each));
-  }
-
-  listMessages(senders: readonly number[], receivers: readonly number[]): PendingEvent[] {
-    return senders.flatMap((from) =>
-      receivers.flatMap((to) => [...this.#world.messagesOn(from, to).values()])
-    );
   }
 
   /** Delivers the messages of a program's own types that a node has sent since a step, and back. */

@@ -5,7 +5,6 @@
  */
 import {
   CLOCK_DRIFT_MAX,
-  type Context,
   type NodeId,
   OUTAGE_MS_MAX,
   type PendingEvent,
@@ -45,7 +44,6 @@ export function planInterruptions(size: number, lost: readonly NodeId[], runs: n
     planWalks(`${words} in a cluster of ${size}${losses}`, {
       ...cluster,
       faults: FAULTS,
-      spawn: (context, program) => cluster.spawn(watchAnswers(context), program),
       walk: (world, random) => direct(new Interruptions(world, random, lost)),
     }, count);
   return [
@@ -54,74 +52,60 @@ export function planInterruptions(size: number, lost: readonly NodeId[], runs: n
   ];
 }
 
-/** By node: the ids of its waiting commands, and the context that its program gets. */
-const watched = new WeakMap<Context, { waiting: Set<string>; context: Context }>();
-
-/** Lets a run see a node's answers, so that it can end once no client waits. */
-function watchAnswers(context: Context): Context {
-  if (!watched.has(context)) {
-    const waiting = new Set<string>();
-    const reply: Context["reply"] = (id, result) => {
-      context.reply(id, result);
-      waiting.delete(id);
-    };
-    watched.set(context, { waiting, context: { ...context, reply } });
-  }
-  const node = watched.get(context)!;
-  node.waiting.clear();
-  return node.context;
-}
-
-class Interruptions {
-  readonly #world: World;
-  readonly #random: Random;
-  readonly #director: Director;
+class Interruptions extends Director {
   readonly #lost: readonly number[];
   readonly #survivors: readonly number[];
-  readonly #majority: number;
-  /** Duplicates that wait for a later part of the run. */
-  readonly #copies = new Set<PendingEvent>();
+  /** By id of a command whose client waits: its node. */
+  readonly #open = new Map<string, number>();
 
   constructor(world: World, random: Random, lost: readonly NodeId[]) {
-    this.#world = world;
-    this.#random = random;
-    this.#director = new Director(world, random);
+    super(world, random);
     this.#lost = lost.map((id) => world.indexOf(id));
-    this.#survivors = this.#director.nodes.filter((node) => !this.#lost.includes(node));
-    this.#majority = Math.floor(world.nodes.length / 2) + 1;
+    this.#survivors = this.nodes.filter((node) => !this.#lost.includes(node));
+    world.onReply = (id) => this.#open.delete(id);
+  }
+
+  override propose(node: number): void {
+    // A script names a command after its step.
+    this.#open.set(`c${this.world.step + 1}`, node);
+    super.propose(node);
+  }
+
+  override restart(node: number): void {
+    super.restart(node);
+    for (const [id, at] of this.#open) if (at === node) this.#open.delete(id);
   }
 
   /** Lets proposers take turns. Then their delayed messages reach nodes that may have restarted. */
   interruptRivals(): void {
-    const random = this.#random;
-    const director = this.#director;
+    const { random } = this;
     const turns = random.between(1, 3);
     for (let turn = 1; turn <= turns; turn++) {
-      const group = this.#drawGroup(random.pick(director.nodes));
-      const { step } = this.#world;
-      if (this.#waitingAt(group[0]).size === 0 || random.chance(0.3)) this.#propose(group[0]);
+      const group = this.#drawGroup(random.pick(this.nodes));
+      const { step } = this.world;
+      if (!this.#isWaiting(group[0]) || random.chance(0.3)) this.propose(group[0]);
       this.#play(group, step, random.chance(turn === turns ? 0.4 : 0.85));
-      if (random.chance(0.2)) director.restart(random.pick(group));
+      if (random.chance(0.2)) this.restart(random.pick(group));
     }
     if (random.chance(0.2)) this.#idle();
-    if (random.chance(0.7)) director.replayRequests();
+    if (random.chance(0.7)) this.replayRequests();
     this.#recover(random.between(0, 2));
   }
 
   /** Interrupts a ballot for minutes, lets it go on for a moment, and interrupts it again. */
   interruptForLong(): void {
-    const random = this.#random;
+    const { random } = this;
     const group = this.#drawGroup(random.pick(this.#survivors));
     const [proposer] = group;
-    this.#propose(proposer);
+    this.propose(proposer);
     this.#play(group, 0, true);
-    if (random.chance(0.25)) this.#retryInVain(group.slice(0, this.#majority - 1));
+    if (random.chance(0.25)) this.#retryInVain(group.slice(0, this.nodes.length >> 1));
     const isDown = random.chance(0.15);
     if (isDown) this.#script("crash", proposer);
-    runScript(this.#world, `wait ${OUTAGE_MS}ms`);
+    runScript(this.world, `wait ${OUTAGE_MS}ms`);
     if (isDown) {
-      this.#director.restart(proposer);
-      this.#propose(proposer);
+      this.restart(proposer);
+      this.propose(proposer);
     }
     this.#play(group, 0, true);
     this.#recover(random.chance(0.8) ? 0 : 1);
@@ -129,17 +113,13 @@ class Interruptions {
 
   /** Draws the nodes that can reach each other in a turn. The proposer is the first. */
   #drawGroup(proposer: number): number[] {
-    const others = this.#random.shuffle(this.#director.nodes).filter((node) => node !== proposer);
-    return [
-      proposer,
-      ...others.slice(0, this.#random.chance(0.7) ? this.#majority - 1 : undefined),
-    ];
+    const quorum = this.drawQuorum(proposer);
+    return this.random.chance(0.7) ? quorum : [...new Set([...quorum, ...this.nodes])];
   }
 
   /** Runs the events that a group has caused since a step, perhaps only up to a random message. */
   #play(group: readonly number[], afterStep: number, isInterrupted: boolean): void {
-    const world = this.#world;
-    const random = this.#random;
+    const { world, random } = this;
     const stop = isInterrupted ? random.pick(STOPS) : "never";
     let stopsLeft = random.chance(0.6) ? 1 : random.between(1, group.length);
     for (let count = 0; count < EVENTS_PER_NODE_MAX * group.length && !world.isOver; count++) {
@@ -151,39 +131,34 @@ class Interruptions {
         world.fire(next);
         if (world.idleSteps > idleSteps) world.advanceTo(world.nowMs + IDLE_GAP_MS);
       } else if (readMessage(next.payload)?.type === stop && --stopsLeft === 0) {
-        if (random.chance(0.15)) this.#director.deliver(next, random.between(1, 4));
+        if (random.chance(0.15)) this.deliver(next, random.between(1, 4));
         return;
       } else {
-        if (readPhase(next) && random.chance(0.2)) this.#copies.add(world.duplicate(next));
+        if (readPhase(next) && random.chance(0.2)) this.holdBack(world.duplicate(next));
         world.deliver(next);
       }
     }
   }
 
   #findNext(group: readonly number[], afterStep: number): PendingEvent | undefined {
-    let next: PendingEvent | undefined;
-    for (const event of this.#world.queue.items) {
-      if (event.isGone || !group.includes(event.node) || this.#copies.has(event)) continue;
-      const isNew = event.causeStep > afterStep;
-      const mayHappen = event.kind === "timer"
-        ? isNew || event.node === group[0] || this.#waitingAt(event.node).size === 0
-        : isNew && group.includes(event.from);
-      if (mayHappen && (next === undefined || event.atMs < next.atMs)) next = event;
-    }
-    return next;
+    const isNew = ({ causeStep }: PendingEvent) => causeStep > afterStep;
+    const messages = this.listMessages(group, group).filter((each) => !this.late.has(each));
+    const timers = group.flatMap((node) => [...this.world.states[node].timers.values()])
+      .filter((timer) => isNew(timer) || timer.node === group[0] || !this.#isWaiting(timer.node));
+    return [...messages.filter(isNew), ...timers].sort((one, other) => one.atMs - other.atMs)[0];
   }
 
   /** Lets minutes pass, in which the nodes' timers may fire. */
   #idle(): void {
-    runScript(this.#world, `wait ${OUTAGE_MS}ms`);
-    for (const node of this.#director.nodes) this.#script("timeout", node);
+    runScript(this.world, `wait ${OUTAGE_MS}ms`);
+    for (const node of this.nodes) this.#script("timeout", node);
   }
 
   /** Cuts off a minority for long enough that it may give up on the others. */
   #retryInVain(minority: readonly number[]): void {
-    const world = this.#world;
+    const { world } = this;
     if (world.isOver || minority.length === 0) return;
-    const others = this.#director.nodes.filter((node) => !minority.includes(node));
+    const others = this.nodes.filter((node) => !minority.includes(node));
     world.cut(minority, others);
     world.cut(others, minority);
     runScript(world, `run ${RETRYING_MS}ms\nheal`);
@@ -191,37 +166,30 @@ class Interruptions {
 
   /** Ends the faults, most often after losing all messages. New clients then ask one by one. */
   #recover(clientCount: number): void {
-    const world = this.#world;
-    const { nodes } = this.#director;
+    const { world, nodes } = this;
     for (const node of this.#lost) this.#script("crash", node);
-    if (this.#random.chance(0.75) && !world.isOver) {
-      for (const message of this.#director.listMessages(nodes, nodes)) world.drop(message);
+    if (this.random.chance(0.75) && !world.isOver) {
+      for (const message of this.listMessages(nodes, nodes)) world.drop(message);
     }
-    if (clientCount === 0 || this.#random.chance(0.5)) this.#settle();
+    if (clientCount === 0 || this.random.chance(0.5)) this.#settle();
     for (let count = 0; count < clientCount; count++) {
-      this.#propose(this.#random.pick(this.#survivors));
+      this.propose(this.random.pick(this.#survivors));
       this.#settle();
     }
   }
 
   #settle(): void {
-    const isWaiting = () => this.#survivors.some((node) => this.#waitingAt(node).size > 0);
-    for (let ms = 0; ms < ANSWER_MS && isWaiting() && !this.#world.isOver; ms += SETTLE_SLICE_MS) {
-      this.#world.settle(SETTLE_SLICE_MS);
+    const isWaiting = () => this.#survivors.some((node) => this.#isWaiting(node));
+    for (let ms = 0; ms < ANSWER_MS && isWaiting() && !this.world.isOver; ms += SETTLE_SLICE_MS) {
+      this.world.settle(SETTLE_SLICE_MS);
     }
   }
 
-  #propose(node: number): void {
-    // A script names a command after its step.
-    this.#waitingAt(node).add(`c${this.#world.step + 1}`);
-    this.#director.propose(node);
-  }
-
-  #waitingAt(node: number): Set<string> {
-    return watched.get(this.#world.states[node].process.context)!.waiting;
+  #isWaiting(node: number): boolean {
+    return [...this.#open.values()].includes(node);
   }
 
   #script(verb: string, node: number): void {
-    runScript(this.#world, `${verb} ${this.#world.nodes[node]}?`);
+    runScript(this.world, `${verb} ${this.world.nodes[node]}?`);
   }
 }

@@ -4,47 +4,28 @@ import {
   type NodeId,
   type Plan,
   planWalks,
-  type Random,
-  type World,
+  type Scenario,
+  SteeredNetwork,
 } from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
 import { createCommand, spawn } from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";
 
-/**
- * Creates runs in which each round of a command reaches just a majority, drawn for that round. Many
- * writes get stuck on their way, so reads find them on some nodes and not on others.
- */
-export function planChosenQuorums(nodes: readonly NodeId[], runs: number): Plan {
-  const name = `${nodes.length} nodes, and other quorums for each round`;
-  return planWalks(name, { nodes, spawn, stepsMax: 0, walk }, runs);
-}
+const NODES = ["n1", "n2", "n3", "n4", "n5"];
 
-/**
- * Creates short runs in which a few writes choose their versions without knowing of each other, and
- * get stuck. The reads after them show whether all nodes agree on the winner.
- */
-export function planTiedWrites(nodes: readonly NodeId[], runs: number): Plan {
-  const name = `${nodes.length} nodes, and writes that do not know of each other`;
-  return planWalks(name, { nodes, spawn, stepsMax: 0, walk: walkTiedWrites }, runs);
-}
+export const QUORUM_PLANS: readonly Plan[] = [
+  plan(NODES.slice(0, 3), "writes that do not know of each other", tieWrites, 300),
+  plan(["n1", "n10", "n11"], "other quorums for each round", drawRounds, 500),
+  plan(NODES, "other quorums for each round", drawRounds, 250),
+  plan(NODES.slice(0, 3), "a write that reaches only a reader", strandWrite, 130),
+  plan(NODES, "a write that reaches only a reader", strandWrite, 50),
+  plan(NODES.slice(0, 4), "a write that reaches no majority", splitWrite, 16),
+  plan(NODES, "a write that reaches no majority", splitWrite, 16),
+];
 
-/**
- * Creates short runs in which an unfinished write reaches one node, before or during a read there.
- * The next read asks the other nodes.
- */
-export function planStuckWrite(nodes: readonly NodeId[], runs: number): Plan {
-  const name = `${nodes.length} nodes, and a write that reaches only a reader`;
-  return planWalks(name, { nodes, spawn, stepsMax: 0, walk: walkStuckWrite }, runs);
-}
-
-/**
- * Creates short runs in which an unfinished write reaches at most half of the nodes. A read at one
- * of them hears only these nodes, or only the others. The next read asks the others.
- */
-export function planSplitWrite(nodes: readonly NodeId[], runs: number): Plan {
-  const name = `${nodes.length} nodes, and a write that reaches no majority`;
-  return planWalks(name, { nodes, spawn, stepsMax: 0, walk: walkSplitWrite }, runs);
+function plan(nodes: NodeId[], name: string, play: (rounds: Rounds) => void, runs: number): Plan {
+  const walk: Scenario["walk"] = (world, random) => play(new Rounds(world, random));
+  return planWalks(`${nodes.length} nodes, and ${name}`, { nodes, spawn, stepsMax: 0, walk }, runs);
 }
 
 interface Operation {
@@ -54,12 +35,10 @@ interface Operation {
 }
 
 /** A run whose operations advance only when their messages are chosen. */
-class Rounds {
+class Rounds extends SteeredNetwork {
   readonly operations: Operation[] = [];
 
-  constructor(readonly world: World, readonly random: Random) {}
-
-  begin(request: Request, node = this.random.between(0, this.world.nodes.length - 1)): Operation {
+  begin(request: Request, node = this.random.pick(this.nodes)): Operation {
     this.world.command(node, createCommand(this.operations.length + 1, request));
     const operation = { node, steps: new Set([this.world.step]) };
     this.operations.push(operation);
@@ -82,9 +61,7 @@ class Rounds {
 
   /** Draws a majority that includes the operation's node, or sometimes fewer nodes. */
   drawGroup({ node }: Operation): number[] {
-    const { world: { nodes }, random } = this;
-    const peers = random.shuffle([...nodes.keys()].filter((other) => other !== node));
-    return [node, ...peers.slice(0, random.chance(0.1) ? 1 : nodes.length >> 1)];
+    return this.drawQuorum(node).slice(0, this.random.chance(0.1) ? 2 : undefined);
   }
 
   #deliver({ steps }: Operation, from: readonly number[], to: readonly number[]): void {
@@ -97,9 +74,12 @@ class Rounds {
   }
 }
 
-function walk(world: World, random: Random): void {
-  const rounds = new Rounds(world, random);
-  const { operations } = rounds;
+/**
+ * Each round of a command reaches just a majority, drawn for that round. Many writes get stuck on
+ * their way, so reads find them on some nodes and not on others.
+ */
+function drawRounds(rounds: Rounds): void {
+  const { world, random, operations } = rounds;
   const writeShare = random.pick([0.1, 0.25, 0.4]);
   const writesAtStart = random.between(1, 3);
   const valueCount = random.pick([2, Infinity, Infinity]);
@@ -116,9 +96,13 @@ function walk(world: World, random: Random): void {
   }
 }
 
-function walkTiedWrites(world: World, random: Random): void {
-  const rounds = new Rounds(world, random);
-  const nodes = random.shuffle([...world.nodes.keys()]);
+/**
+ * A few writes choose their versions without knowing of each other, and get stuck. The reads after
+ * them show whether all nodes agree on the winner.
+ */
+function tieWrites(rounds: Rounds): void {
+  const { world, random } = rounds;
+  const nodes = random.shuffle(rounds.nodes);
   const writes = [0, 1].map((place) =>
     rounds.begin({ op: "write", value: `v${place + 1}` }, nodes[random.chance(0.9) ? place : 0])
   );
@@ -139,17 +123,23 @@ function walkTiedWrites(world: World, random: Random): void {
   }
 }
 
-function walkStuckWrite(world: World, random: Random): void {
-  const rounds = new Rounds(world, random);
-  const nodes = random.shuffle([...world.nodes.keys()]);
+/** An unfinished write reaches one node, before or during a read there. The next read asks others. */
+function strandWrite(rounds: Rounds): void {
+  const { random } = rounds;
+  const nodes = random.shuffle(rounds.nodes);
   const [reader] = nodes;
   const others = nodes.slice(-1 - (nodes.length >> 1));
   const isDuringRead = random.chance(0.5);
+  // The read may hear just the nodes that missed the second write.
+  const heard = !isDuringRead && random.chance(0.4) ? nodes.slice(0, others.length) : undefined;
   const play = (operation: Operation) =>
-    rounds.play(operation, isDuringRead ? [operation.node, ...others.slice(1)] : undefined);
+    rounds.play(
+      operation,
+      isDuringRead || heard ? [operation.node, ...others.slice(1)] : undefined,
+    );
   const first = rounds.begin({ op: "write", value: "v1" });
   for (let round = 0; round < 2; round++) rounds.play(first, nodes);
-  const second = rounds.begin({ op: "write", value: "v2" }, isDuringRead ? others[0] : undefined);
+  const second = rounds.begin({ op: "write", value: "v2" }, isDuringRead ? others[0] : heard?.[0]);
   play(second);
   let read: Operation | undefined;
   if (isDuringRead) {
@@ -158,19 +148,26 @@ function walkStuckWrite(world: World, random: Random): void {
     play(read = rounds.begin({ op: "read" }, reader));
   }
   play(second);
-  const value = random.pick(["v1", "v3"]);
+  const value = heard ? "v1" : random.pick(["v1", "v3"]);
   const stuck = rounds.begin({ op: "write", value }, nodes[random.between(0, 1)]);
   play(stuck);
   rounds.ask(stuck, [reader]);
   read ??= rounds.begin({ op: "read" }, reader);
-  for (let round = 0; round < 2; round++) play(read);
+  for (let round = 0; round < 2; round++) {
+    if (heard) rounds.play(read, heard);
+    else play(read);
+  }
   const nextRead = rounds.begin({ op: "read" }, others.at(-1));
   for (let round = 0; round < 2; round++) rounds.play(nextRead, others);
 }
 
-function walkSplitWrite(world: World, random: Random): void {
-  const rounds = new Rounds(world, random);
-  const nodes = random.shuffle([...world.nodes.keys()]);
+/**
+ * An unfinished write reaches at most half of the nodes. A read at one of them hears only these
+ * nodes, or only the others. The next read asks the others.
+ */
+function splitWrite(rounds: Rounds): void {
+  const { random } = rounds;
+  const nodes = random.shuffle(rounds.nodes);
   const reached = nodes.slice(0, nodes.length >> 1);
   const others = nodes.slice(reached.length);
   const write = rounds.begin({ op: "write", value: "v1" }, random.pick(reached));

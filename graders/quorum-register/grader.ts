@@ -30,12 +30,7 @@ import {
   spawnWithSilentNodes,
 } from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";
-import {
-  planChosenQuorums,
-  planSplitWrite,
-  planStuckWrite,
-  planTiedWrites,
-} from "./chosen_quorums.ts";
+import { QUORUM_PLANS } from "./chosen_quorums.ts";
 import { type Cluster, SWARM_PLAN } from "./swarm.ts";
 
 // ---- Networks ---------------------------------------------------------------------------------
@@ -397,13 +392,7 @@ const PLANS: readonly Plan[] = [
     5,
   ),
   planWalks("as many writes as there can be", MOST_VERSIONS_SCENARIO, 1),
-  planTiedWrites(THREE_NODES, 300),
-  planChosenQuorums(["n1", "n10", "n11"], 500),
-  planChosenQuorums(FIVE_NODES, 250),
-  planStuckWrite(THREE_NODES, 150),
-  planStuckWrite(FIVE_NODES, 30),
-  planSplitWrite(FOUR_NODES, 16),
-  planSplitWrite(FIVE_NODES, 16),
+  ...QUORUM_PLANS,
   SWARM_PLAN,
 ];
 

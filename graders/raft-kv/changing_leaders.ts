@@ -5,8 +5,7 @@ import {
   type PendingEvent,
   type Plan,
   planWalks,
-  type Random,
-  type World,
+  SteeredNetwork,
 } from "@/engine/mod.ts";
 import type { Command } from "@/exercises/raft-kv/api.ts";
 import { cluster, createAdd, createGet } from "@/exercises/raft-kv/cluster.ts";
@@ -20,86 +19,74 @@ import { WORLD } from "@/exercises/raft-kv/world.ts";
 export function planChangingLeaders(nodeCount: number, runs: number): Plan {
   return planWalks(`${nodeCount} nodes whose leader keeps changing`, {
     ...cluster(nodeCount),
-    walk: (world, random) => new ChangingLeaders(world, random).run(),
+    walk: (world, random) => new ChangingLeaders(world, random).play(),
   }, runs);
 }
 
 const MOVES_MAX = 30;
 
-class ChangingLeaders {
-  readonly #world: World;
-  readonly #random: Random;
-  readonly #nodes: readonly number[];
+class ChangingLeaders extends SteeredNetwork {
   readonly #commands: Command[] = [];
   /** The node that stood for election last. */
   #newest = 0;
   /** In half of the runs, this node leads every other term and gets most reads. */
-  readonly #favorite: number | undefined;
+  readonly #favorite = this.random.chance(0.5) ? this.random.pick(this.nodes) : undefined;
   /** Share of the writes that are puts. */
-  readonly #putShare: number;
+  readonly #putShare = this.random.pick([0, 0, 0.6]);
 
-  constructor(world: World, random: Random) {
-    this.#world = world;
-    this.#random = random;
-    this.#nodes = [...world.nodes.keys()];
-    this.#favorite = random.chance(0.5) ? random.pick(this.#nodes) : undefined;
-    this.#putShare = random.pick([0, 0, 0.6]);
-  }
-
-  run(): void {
-    const world = this.#world;
+  play(): void {
+    const { world } = this;
     const moves = [
       ...Array(3).fill(() => this.#elect()),
       ...Array(3).fill(() => this.#send(this.#createWrite())),
       ...Array(3).fill(() => this.#send(createGet(`c${this.#commands.length + 1}`))),
-      () => this.#commands.length > 0 && this.#send(this.#random.pick(this.#commands)),
-      () => this.#replicate(this.#random.pick(this.#listLeaders())),
-      ...this.#random.chance(0.5) ? [() => this.#restart()] : [],
+      () => this.#commands.length > 0 && this.#send(this.random.pick(this.#commands)),
+      () => this.#replicate(this.random.pick(this.#listLeaders())),
+      ...this.random.chance(0.5) ? [() => this.restart(this.random.pick(this.#listLeaders()))] : [],
     ];
     this.#elect();
     for (let count = 0; count < MOVES_MAX && !world.isOver; count++) {
       if (this.#commands.length === WORLD.commands.backlogMax) return;
-      this.#random.pick(moves)();
+      this.random.pick(moves)();
     }
   }
 
   #createWrite(): Command {
     const number = this.#commands.length + 1;
     const add = createAdd(`c${number}`);
-    if (!this.#random.chance(this.#putShare)) return add;
+    if (!this.random.chance(this.#putShare)) return add;
     return { id: add.id, op: "put", key: add.key, value: 100 * number };
   }
 
   #elect(): void {
-    const world = this.#world;
+    const { world } = this;
     const favorite = this.#favorite;
     const node = favorite !== undefined && this.#newest !== favorite
       ? favorite
-      : this.#random.pick(this.#nodes.filter((other) => other !== favorite));
+      : this.random.pick(this.nodes.filter((other) => other !== favorite));
     // A deposed leader must learn of the later term before it can stand again.
     if (node !== this.#newest && this.#isLeader(node)) this.#replicate(this.#newest, [node]);
     const group = this.#drawGroup(node);
     // A node that has missed a term learns of it in its first attempt.
     for (let attempt = 0; attempt < 2 && !this.#isLeader(node); attempt++) {
       const { step } = world;
-      this.#fire(node, ELECTION_TIMER);
-      this.#exchange(node, group, ({ causeStep }) => causeStep > step);
+      this.fire(node, ELECTION_TIMER);
+      this.exchange(node, group, ({ causeStep }) => causeStep > step);
     }
     if (!this.#isLeader(node)) return;
     this.#newest = node;
-    if (this.#random.chance(0.4)) this.#replicate(node, group);
+    if (this.random.chance(0.4)) this.#replicate(node, group);
   }
 
   #send(command: Command): void {
-    const world = this.#world;
-    const random = this.#random;
+    const { world, random } = this;
     const isRead = command.op === "get";
-    const anyLeader = random.pick(random.chance(0.1) ? this.#nodes : this.#listLeaders());
+    const anyLeader = random.pick(random.chance(0.1) ? this.nodes : this.#listLeaders());
     const reader = random.chance(0.8) ? this.#favorite ?? anyLeader : anyLeader;
     const node = isRead ? reader : random.chance(0.2) ? anyLeader : this.#newest;
     if (!this.#commands.includes(command)) this.#commands.push(command);
     const { step } = world;
-    world.command(node, { id: `step ${step}`, client: "client", body: command as never });
+    this.command(node, command, `step ${step}`);
     awaitReaction(world, node);
     if (!isRead) return void (random.chance(0.8) && this.#replicate(node));
     const isOfStore = ({ payload }: PendingEvent) => !belongsToRaft(payload);
@@ -107,54 +94,32 @@ class ChangingLeaders {
     const isNew = (message: PendingEvent) => message.causeStep > step && isOfStore(message);
     // Old answers arrive, the questions of this read do, or a whole exchange happens.
     const kind = random.pick(["old answers", "questions", "exchange", "exchange"]);
-    if (kind === "exchange") this.#exchange(node, group, isNew);
+    if (kind === "exchange") this.exchange(node, group, isNew);
     else if (kind === "questions") {
       deliverChosen(world, { from: [node], to: group, isChosen: isNew });
-    } else deliverChosen(world, { from: this.#nodes, to: [node], isChosen: isOfStore });
+    } else deliverChosen(world, { from: this.nodes, to: [node], isChosen: isOfStore });
   }
 
   /** Lets a leader commit its log. The followers do not learn that it has. */
   #replicate(node: number, group = this.#drawGroup(node)): void {
-    const { step } = this.#world;
-    this.#fire(node, HEARTBEAT_TIMER);
+    const { step } = this.world;
+    this.fire(node, HEARTBEAT_TIMER);
     const isNew = ({ causeStep }: PendingEvent) => causeStep > step;
-    for (let round = 0; round < 4 && this.#exchange(node, group, isNew); round++);
-  }
-
-  #restart(): void {
-    const node = this.#random.pick(this.#listLeaders());
-    this.#world.crash(node, false);
-    this.#world.restart(node);
-  }
-
-  /** Delivers messages to a group, and then back. Returns whether any came back. */
-  #exchange(node: number, group: number[], isChosen: (message: PendingEvent) => boolean): boolean {
-    deliverChosen(this.#world, { from: [node], to: group, isChosen });
-    return deliverChosen(this.#world, { from: group, to: [node], isChosen }).length > 0;
-  }
-
-  #fire(node: number, name: string): void {
-    const timer = this.#world.states[node].timers.get(name);
-    if (timer === undefined || this.#world.isOver) return;
-    this.#world.advanceTo(timer.dueMs);
-    this.#world.fire(timer);
+    for (let round = 0; round < 4 && this.exchange(node, group, isNew); round++);
   }
 
   /** Draws just enough other nodes for a majority. Mostly avoids leaders, so that they go on. */
   #drawGroup(node: number): number[] {
-    const peers = this.#random.shuffle(this.#nodes.filter((other) => other !== node));
-    if (this.#random.chance(0.7)) {
-      peers.sort((one, other) => Number(this.#isLeader(one)) - Number(this.#isLeader(other)));
-    }
-    return peers.slice(0, this.#nodes.length >> 1);
+    const followers = this.nodes.filter((other) => !this.#isLeader(other));
+    return this.drawQuorum(node, this.random.chance(0.7) ? followers : []).slice(1);
   }
 
   #listLeaders(): number[] {
-    const leaders = this.#nodes.filter((node) => this.#isLeader(node));
+    const leaders = this.nodes.filter((node) => this.#isLeader(node));
     return leaders.length > 0 ? leaders : [this.#newest];
   }
 
   #isLeader(node: number): boolean {
-    return this.#world.states[node].timers.has(HEARTBEAT_TIMER);
+    return this.world.states[node].timers.has(HEARTBEAT_TIMER);
   }
 }

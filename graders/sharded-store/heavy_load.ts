@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { type Plan, type Random, runScript, type Scenario } from "@/engine/mod.ts";
+import { type Plan, planWalks, type Random, runScript, type Scenario } from "@/engine/mod.ts";
 import type { Add } from "@/exercises/sharded-store/api.ts";
 import {
   ANSWERED_WITHIN_MS,
@@ -19,7 +19,7 @@ import {
   TWO_GROUPS,
 } from "@/exercises/sharded-store/cluster.ts";
 import { CONFIGS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
-import { planLimitedWalks } from "./plan_limited_walks.ts";
+import { MEAN_WORK_MAX as meanWorkMax } from "./moving_shards.ts";
 import { alternate, EVERY_SHARD, giveAllTo, MANY_SHARDS, planScripts, repeat } from "./scripts.ts";
 
 /** Leaves room for a few other commands. */
@@ -127,5 +127,5 @@ export const HEAVY_PLANS: readonly Plan[] = [
     "early moves overtake stuck ones": writeOvertaking(2),
     "late moves overtake stuck ones": writeOvertaking(CONFIGS_MAX - 1),
   }),
-  planLimitedWalks("many shards are rebalanced", { ...MANY_SHARDS, walk: rebalance }, 10),
+  planWalks("many shards are rebalanced", { ...MANY_SHARDS, walk: rebalance, meanWorkMax }, 10),
 ];

@@ -248,3 +248,15 @@ Deno.test("texts and code use American spelling", async () => {
 
   assert.deepEqual(complaints, []);
 });
+
+Deno.test("graders leave the world's queue to the engine", async () => {
+  const complaints = await findComplaints((path, source) =>
+    !path.startsWith("graders/") ? [] : linesWith(
+      source,
+      /\.queue\b|\{[^}]*\bqueue\b[^}]*\} = /,
+      (line) => `${path}:${line}: steer the run with SteeredNetwork`,
+    )
+  );
+
+  assert.deepEqual(complaints, []);
+});

@@ -1,6 +1,7 @@
 import type { DeclaredWorld } from "../../declared_world.ts";
 import type { Random } from "../../world/random.ts";
 import type { PendingEvent, World } from "../../world/world.ts";
+import { HoldingNetwork } from "../holding_network.ts";
 import { drawByMagnitude, type FaultMix } from "./fault_mix.ts";
 
 /** The fate of a stream's messages, and how long it lasts. */
@@ -11,31 +12,23 @@ interface Stream {
 
 /** Maximum number of held messages if the network may lose the others. */
 const HELD_MAX = 200;
-/** Maximum number of old messages that wait for the end of the run. */
+/** Maximum number of old messages that wait for a restart of their receiver, or for the end. */
 const LATE_MAX = 12;
 
 /** Decides what happens to each message in a run of the swarm. */
-export class HostileNetwork {
-  readonly #world: World;
+export class HostileNetwork extends HoldingNetwork {
   readonly #mix: FaultMix;
-  readonly #random: Random;
   readonly #mayLose: boolean;
   readonly #mayDelay: boolean;
   /** By link and shape of the messages. */
   readonly #streams = new Map<number, Stream>();
-  /** Messages and timers that wait for the end of an outage. They are not in the world's queue. */
-  #blocked: PendingEvent[] = [];
-  /** Messages that arrive when their receiver restarts, or at the end. Not in the queue either. */
-  #late: PendingEvent[] = [];
-  #lateSeenCount = 0;
   #postponedCount = 0;
   /** A long outage that affects only the messages of one shape. */
   #blockedShape: { readonly shape: number; readonly untilMs: number } | undefined;
 
   constructor(world: World, { faults }: DeclaredWorld, mix: FaultMix, random: Random) {
-    this.#world = world;
+    super(world, random, LATE_MAX);
     this.#mix = mix;
-    this.#random = random;
     this.#mayLose = faults.includes("loss");
     this.#mayDelay = faults.includes("delay");
   }
@@ -45,17 +38,17 @@ export class HostileNetwork {
    * or will be due again.
    */
   admit(message: PendingEvent, shape: number): boolean {
-    const world = this.#world;
+    const { world } = this;
     const wasPostponed = message.atMs !== message.dueMs;
     if (wasPostponed) this.#postponedCount--;
     if (world.isCut(message.from, message.node) || !world.isRunning(message.node)) {
-      const isHeld = this.#blocked.length < HELD_MAX && this.#random.chance(this.#mix.held);
+      const isHeld = this.waiting.length < HELD_MAX && this.random.chance(this.#mix.held);
       if (isHeld || !this.#mayLose) this.block(message);
       else world.drop(message);
       return false;
     }
     if (world.states[message.node].isPaused) {
-      if (this.#blocked.length < HELD_MAX || !this.#mayLose) this.block(message);
+      if (this.waiting.length < HELD_MAX || !this.#mayLose) this.block(message);
       else world.drop(message);
       return false;
     }
@@ -64,34 +57,28 @@ export class HostileNetwork {
 
   /** Keeps a message or a timer until an outage ends. */
   block(event: PendingEvent): void {
-    this.#blocked.push(event);
+    this.waiting.push(event);
   }
 
   /** Loses or holds all messages of one shape for a while, if the world allows that. */
   blockShape(shape: number, forMs: number): void {
     if (!this.#mayDelay && !this.#mayLose) return;
-    this.#blockedShape = { shape, untilMs: this.#world.nowMs + forMs };
+    this.#blockedShape = { shape, untilMs: this.world.nowMs + forMs };
   }
 
   /** Lets blocked events try again. Call it when an outage has ended. */
   unblock(): void {
-    const spreadMs = this.#random.pick([0, 30]);
-    for (const event of this.#blocked.splice(0)) {
-      this.#postpone(event, this.#random.between(0, spreadMs));
+    const spreadMs = this.random.pick([0, 30]);
+    for (const event of this.waiting.splice(0)) {
+      this.#postpone(event, this.random.between(0, spreadMs));
     }
   }
 
   /** Lets the late messages to one node, or to all, arrive soon. Returns whether there were any. */
   releaseLate(node?: number): boolean {
-    const released = this.#late.filter((message) => (node ?? message.node) === message.node);
-    this.#late = this.#late.filter((message) => !released.includes(message));
-    for (const message of released) this.#postpone(message, this.#random.between(0, 20));
+    const released = this.takeLate(node);
+    for (const message of released) this.#postpone(message, this.random.between(0, 20));
     return released.length > 0;
-  }
-
-  /** Puts everything back into the world's queue, where a replay of the run has it, too. */
-  returnAll(): void {
-    for (const event of [...this.#blocked, ...this.#late]) this.#world.queue.push(event);
   }
 
   /** Loses or holds a message together with the others of its stream. Returns whether it did. */
@@ -99,14 +86,14 @@ export class HostileNetwork {
     const { fate, untilMs } = this.#findStream(message, shape);
     if (fate === "delivered") return false;
     const isFull = this.#postponedCount >= HELD_MAX;
-    if (fate === "held" && !isFull) this.#postpone(message, untilMs - this.#world.nowMs);
-    else if (this.#mayLose) this.#world.drop(message);
+    if (fate === "held" && !isFull) this.#postpone(message, untilMs - this.world.nowMs);
+    else if (this.#mayLose) this.world.drop(message);
     else return false;
     return true;
   }
 
   #findStream({ from, node }: PendingEvent, shape: number): Stream {
-    const { nowMs } = this.#world;
+    const { nowMs } = this.world;
     const { badStreams, faults, held, outageMsMax } = this.#mix;
     if (this.#blockedShape?.shape === shape && nowMs < this.#blockedShape.untilMs) {
       const fate = held > 0 || !this.#mayLose ? "held" : "lost";
@@ -116,7 +103,7 @@ export class HostileNetwork {
     const key = (Math.imul(shape, 256) + 16 * from + node) | 0;
     const known = this.#streams.get(key);
     if (known !== undefined && nowMs < known.untilMs) return known;
-    const random = this.#random;
+    const { random } = this;
     const isLost = faults.has("loss") && (!faults.has("delay") || random.chance(0.5));
     const stream: Stream = {
       fate: random.chance(badStreams) ? (isLost ? "lost" : "held") : "delivered",
@@ -128,34 +115,24 @@ export class HostileNetwork {
 
   /** Loses, duplicates or delays a single message. Returns true if it does not arrive now. */
   #disturb(message: PendingEvent): boolean {
-    const random = this.#random;
+    const { random } = this;
     const { loss, duplication, slow } = this.#mix;
     if (random.chance(loss)) {
-      this.#world.drop(message);
+      this.world.drop(message);
       return true;
     }
     const isDuplicated = random.chance(duplication);
-    if (isDuplicated) this.#world.duplicate(message);
+    if (isDuplicated) this.world.duplicate(message);
     if (!random.chance(isDuplicated && this.#mayDelay ? 0.6 : slow)) return false;
-    if (random.chance(isDuplicated ? 0.6 : 0.1)) this.#keepForLater(message);
-    else this.#postpone(message, drawByMagnitude(random, 5, this.#mix.slowMsMax));
+    const delayed = random.chance(isDuplicated ? 0.6 : 0.1) ? this.keepLate(message) : message;
+    if (delayed) this.#postpone(delayed, drawByMagnitude(random, 5, this.#mix.slowMsMax));
     return true;
   }
 
-  /** Keeps the first few late messages, and an even sample of all later ones. */
-  #keepForLater(message: PendingEvent): void {
-    this.#lateSeenCount++;
-    if (this.#late.length < LATE_MAX) return void this.#late.push(message);
-    const place = this.#random.between(LATE_MAX / 2, this.#lateSeenCount);
-    if (place >= LATE_MAX) return this.#postpone(message, 1);
-    this.#postpone(this.#late[place], 1);
-    this.#late[place] = message;
-  }
-
   #postpone(event: PendingEvent, byMs: number): void {
-    event.atMs = Math.max(this.#world.nowMs + byMs, event.dueMs + 1);
+    event.atMs = Math.max(this.world.nowMs + byMs, event.dueMs + 1);
     if (event.kind === "message") this.#postponedCount++;
-    this.#world.queue.push(event);
+    this.world.queue.push(event);
   }
 }
 
