@@ -10,6 +10,8 @@ export const RAFT_TIMING = {
   electionMsMin: 150,
   /** A node that receives nothing from a leader for this long starts an election. */
   electionMsMax: 600,
+  /** A candidate may wait this long before it tries again, to avoid another collision. */
+  candidateMsMax: 900,
   /** Maximum interval between a leader's heartbeats. */
   heartbeatMsMax: 100,
   /** Maximum time until a node answers a message. */

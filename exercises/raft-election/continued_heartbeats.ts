@@ -16,8 +16,6 @@ export const CONTINUED_HEARTBEATS: ElectionProperty = {
 const { heartbeatMsMax } = RAFT_TIMING;
 /** Time without replies from a majority after which a leader may step down. */
 const SILENCE_MS_MAX = 1.5 * heartbeatMsMax;
-/** Maximum interval between heartbeats, with a little time for a leader that sends in batches. */
-const HEARTBEAT_INTERVAL_MS_MAX = heartbeatMsMax + 8;
 
 interface Heartbeat {
   readonly step: number;
@@ -94,12 +92,12 @@ class ContinuedHeartbeats implements Monitor {
     for (const [node, { term, lastHeartbeats }] of this.leaderships) {
       for (const [peer, { step, ms }] of lastHeartbeats) {
         if (
-          this.fairTime.countFairMs(ms, timeMs) <= HEARTBEAT_INTERVAL_MS_MAX ||
+          this.fairTime.countFairMs(ms, timeMs) <= heartbeatMsMax ||
           this.lastMajorityMs(node, term) < ms
         ) continue;
         return {
           message: `${node} led term ${term}, but after step ${step} it sent ${peer} no ` +
-            `AppendEntries for more than ${HEARTBEAT_INTERVAL_MS_MAX} ms. One is due every ${heartbeatMsMax} ms.`,
+            `AppendEntries for more than ${heartbeatMsMax} ms.`,
           steps: [step],
           nodes: [node, peer],
           label: "heartbeats stop",

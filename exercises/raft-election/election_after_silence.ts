@@ -14,11 +14,7 @@ export const ELECTION_AFTER_SILENCE: ElectionProperty = {
   watch: () => new ElectionAfterSilence(),
 };
 
-const { answerMsMax, electionMsMax } = RAFT_TIMING;
-/** A follower's timeout begins when it handles a message, which may be after its arrival. */
-const FOLLOWER_SILENCE_MS_MAX = electionMsMax + answerMsMax;
-/** A candidate may wait longer before it tries again, to avoid another collision. */
-const CANDIDATE_SILENCE_MS_MAX = 1.5 * electionMsMax;
+const { answerMsMax, candidateMsMax, electionMsMax } = RAFT_TIMING;
 
 class ElectionAfterSilence implements Monitor {
   term = 0;
@@ -28,7 +24,9 @@ class ElectionAfterSilence implements Monitor {
   isInTimerHandler = false;
   silentSinceMs = 0;
   silentSinceStep = 0;
-  silenceMsMax = FOLLOWER_SILENCE_MS_MAX;
+  isCandidate = false;
+  /** Step at which the node last set a timer; -1 if it has since woken itself up. */
+  timerStep = -1;
   readonly fairTime = new FairTime();
   /** The last AppendEntries that the node sent, if it has learned of no other leader since. */
   lastHeartbeat: { readonly term: number; readonly step: number } | undefined;
@@ -45,7 +43,10 @@ class ElectionAfterSilence implements Monitor {
       this.isRunning = observation.kind === "start";
       this.isInTimerHandler = false;
       this.restartSilence(moment);
-    } else if (observation.kind === "fire") this.isInTimerHandler = true;
+    } else if (observation.kind === "fire") {
+      this.isInTimerHandler = true;
+      this.timerStep = -1;
+    } else if (observation.kind === "setTimer") this.timerStep = moment.step;
     else if (observation.kind === "deliver") this.recordReceipt(moment, observation);
     else if (observation.kind === "send") this.recordSend(moment, observation.message);
   }
@@ -59,6 +60,7 @@ class ElectionAfterSilence implements Monitor {
     { from, message: data }: { from: NodeId; message: unknown },
   ): void {
     this.isInTimerHandler = false;
+    if (from === moment.node) this.timerStep = -1;
     const message = readMessage(data);
     if (message === undefined) return;
     const mayRestartTimer = message.kind === "append" && message.term >= this.term ||
@@ -81,19 +83,27 @@ class ElectionAfterSilence implements Monitor {
     if (message !== undefined) this.term = Math.max(this.term, message.term);
     const isGrant = message?.kind === "vote" && message.granted;
     const isHeartbeat = message?.kind === "append";
-    if (isGrant) this.restartSilence(moment);
-    else if (this.isInTimerHandler || isHeartbeat || isRequest) {
-      this.restartSilence(moment, CANDIDATE_SILENCE_MS_MAX);
-    }
+    // A reply that waited for a timer is still only a reply.
+    const isUnasked = message === undefined ? this.isInTimerHandler : isHeartbeat || isRequest;
+    if (isGrant || isUnasked) this.restartSilence(moment, isUnasked);
     if (isHeartbeat) this.lastHeartbeat = { term: message.term, step: moment.step };
   }
 
-  private restartSilence({ step, timeMs }: Moment, msMax = FOLLOWER_SILENCE_MS_MAX): void {
-    this.silenceMsMax = msMax;
+  private restartSilence({ step, timeMs }: Moment, isCandidate = false): void {
+    this.isCandidate = isCandidate;
     this.silentSinceMs = timeMs;
     this.silentSinceStep = step;
     this.lastHeartbeat = undefined;
     this.ignorableMessages.clear();
+  }
+
+  /**
+   * A follower that works in batches sets its timer, or sends its requests, up to `answerMsMax`
+   * late. One that set a timer at once and has slept ever since needs no such allowance.
+   */
+  private get silenceMsMax(): number {
+    if (this.isCandidate) return candidateMsMax;
+    return electionMsMax + (this.timerStep === this.silentSinceStep ? 0 : answerMsMax);
   }
 
   private isLate(timeMs?: number): boolean {
@@ -110,7 +120,7 @@ class ElectionAfterSilence implements Monitor {
     const receivedText = receivedTexts.length === 0
       ? "no message"
       : `only ${receivedTexts.join(" and ")}`;
-    const rule = this.silenceMsMax === CANDIDATE_SILENCE_MS_MAX
+    const rule = this.isCandidate
       ? "the time within which a candidate must try again"
       : `and must start one after ${electionMsMax} ms at the latest`;
     const message = lastHeartbeat === undefined

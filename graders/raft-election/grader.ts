@@ -27,8 +27,10 @@ import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
 import { STABLE_LEADER } from "./stable_leader.ts";
 import { LATE_VOTES_IGNORED } from "./late_votes_ignored.ts";
 import { LEADERSHIP_AFTER_ELECTION } from "./leadership_after_election.ts";
+import { LATE_LEADER_PLANS, LONG_FAULT_PLANS } from "./long_faults.ts";
 import { RESTART_PLANS } from "./restart_scripts.ts";
 import { CANDIDATE_PLANS, TIMER_PLANS, VOTER_PLANS } from "./scripts.ts";
+import { scriptInstruction } from "./peer_steps.ts";
 import { ACCURATE_VOTE_REQUESTS } from "./accurate_vote_requests.ts";
 import { RAFT_SAFETY_RULES } from "./safety_rules.ts";
 
@@ -61,6 +63,9 @@ const INITIAL_LOGS = {
   longerCommitted: [[1, 1], [1, 1], [1]],
   mixed: [[1, 1, 2], [1, 1, 2], [1, 1, 1, 1], [1, 1, 2], [1]],
 };
+
+/** Makes the next term one digit longer. */
+const REFUSAL_IN_LATE_TERM = { type: "RequestVoteReply", term: 999, voteGranted: false };
 
 const ONE_FAULT_PLANS: readonly Plan[] = [
   scriptedPlan(
@@ -116,6 +121,11 @@ const ONE_FAULT_PLANS: readonly Plan[] = [
     RECOVERY_SCRIPT,
   ),
   scriptedPlan(
+    "two equal logs of a thousand entries, and a shorter one",
+    cluster(3, { logs: [1_000, 1_000, 999].map((length) => Array(length).fill(1)) }),
+    `${elect("n3", "n1", "n2")} ${RECOVERY_SCRIPT}`,
+  ),
+  scriptedPlan(
     "two nodes of three, and the third never answers",
     cluster(3, { programs: 2 }),
     RECOVERY_SCRIPT,
@@ -123,7 +133,8 @@ const ONE_FAULT_PLANS: readonly Plan[] = [
   scriptedPlan(
     "three nodes of five, and the others never answer",
     cluster(5, { programs: 3 }),
-    RECOVERY_SCRIPT,
+    `${scriptInstruction("n5", { to: "n1", message: REFUSAL_IN_LATE_TERM })}
+    deliver n5>n1\n ${RECOVERY_SCRIPT}`,
   ),
   scriptedPlan(
     "a leader cut off, three times",
@@ -136,6 +147,12 @@ const ONE_FAULT_PLANS: readonly Plan[] = [
     cluster(3),
     `run 1000ms\n cut n2 n3 > n1\n run 1000ms\n heal\n cut n1 n3 > n2\n run 1000ms\n heal
     cut n1 n2 > n3\n run 1000ms\n ${RECOVERY_SCRIPT}`,
+  ),
+  // n2 keeps granting its vote, and n1 never learns of it.
+  scriptedPlan(
+    "the only node that can win hears nothing for half a minute",
+    cluster(2, { logs: INITIAL_LOGS.longerInOneTerm.toReversed() }),
+    `urge n1 > n2\n cut n2 > n1\n ${passSeconds("run", 30)} ${RECOVERY_SCRIPT}`,
   ),
   scriptedPlan(
     "a leader that crashes, each in turn",
@@ -278,7 +295,13 @@ function createMessageFilter(termMax: number, hasHeartbeats: boolean): (message:
 
 // ---- Checks -----------------------------------------------------------------------------------
 
-const ONE_NODE_PLANS = [...VOTER_PLANS, ...CANDIDATE_PLANS, ...TIMER_PLANS, ...RESTART_PLANS];
+const ONE_NODE_PLANS = [
+  ...VOTER_PLANS,
+  ...CANDIDATE_PLANS,
+  ...TIMER_PLANS,
+  ...RESTART_PLANS,
+  ...LONG_FAULT_PLANS,
+];
 const RECOVERY_PLANS = [
   ...NO_FAULT_PLANS,
   ...ONE_FAULT_PLANS,
@@ -308,7 +331,7 @@ export const suite: Suite = {
   // The checks that learners should look at first come first.
   checks: [
     electionCheck(sharedProperty(RAFT_PROPERTIES.messageShape), PLANS_WITHOUT_SEARCHES),
-    electionCheck(EXPECTED_VOTES, VOTER_PLANS),
+    electionCheck(EXPECTED_VOTES, [...VOTER_PLANS, ...LONG_FAULT_PLANS]),
     electionCheck(ELECTION_RESTRICTION, PLANS_WITHOUT_SEARCHES),
     electionCheck(ACCURATE_VOTE_REQUESTS, PLANS_WITHOUT_SEARCHES),
     electionCheck(OLD_TERMS_REFUSED, PLANS_WITHOUT_SEARCHES),
@@ -318,7 +341,7 @@ export const suite: Suite = {
     ),
     electionCheck(sharedProperty(RAFT_PROPERTIES.oneVotePerTerm), ALL_PLANS),
     electionCheck(sharedProperty(RAFT_PROPERTIES.leaderAuthority), PLANS_WITHOUT_SEARCHES),
-    electionCheck(LEADERSHIP_AFTER_ELECTION, CANDIDATE_PLANS),
+    electionCheck(LEADERSHIP_AFTER_ELECTION, [...CANDIDATE_PLANS, ...LONG_FAULT_PLANS]),
     electionCheck(LATE_VOTES_IGNORED, CANDIDATE_PLANS),
     electionCheck(CONTINUED_HEARTBEATS, [
       ...CANDIDATE_PLANS,
@@ -326,16 +349,24 @@ export const suite: Suite = {
       ...NO_FAULT_PLANS,
       ...ONE_FAULT_PLANS,
       LONG_SILENCE_PLAN,
+      ...LATE_LEADER_PLANS,
       ACCURATE_CLOCK_SWARM,
     ]),
-    electionCheck(ANSWERED_HEARTBEATS, [...TIMER_PLANS, ...VOTER_PLANS]),
-    electionCheck(ELECTION_AFTER_SILENCE, [...TIMER_PLANS, ...VOTER_PLANS]),
+    electionCheck(ANSWERED_HEARTBEATS, [...TIMER_PLANS, ...VOTER_PLANS, ...LONG_FAULT_PLANS]),
+    electionCheck(ELECTION_AFTER_SILENCE, [...TIMER_PLANS, ...VOTER_PLANS, ...LONG_FAULT_PLANS]),
     electionCheck(
       NO_NEEDLESS_ELECTIONS,
-      [...TIMER_PLANS, ...CANDIDATE_PLANS, ...ACCURATE_CLOCK_PLANS, ACCURATE_CLOCK_SWARM],
+      [
+        ...TIMER_PLANS,
+        ...CANDIDATE_PLANS,
+        ...LONG_FAULT_PLANS,
+        LONG_SILENCE_PLAN,
+        ...ACCURATE_CLOCK_PLANS,
+        ACCURATE_CLOCK_SWARM,
+      ],
     ),
     electionCheck(RANDOM_TIMEOUTS, TIMER_PLANS),
-    electionCheck(STABLE_LEADER, RECOVERY_PLANS),
+    electionCheck(STABLE_LEADER, [...RECOVERY_PLANS, LONG_SILENCE_PLAN]),
     electionCheck(ELECTION_PROGRESS, [...RECOVERY_PLANS, SWARM]),
     electionCheck(LEADER_COMPLETENESS, [...COMMITTED_ENTRY_PLANS, ...RECOVERY_PLANS, SWARM]),
     electionCheck(sharedProperty(RAFT_PROPERTIES.electionSafety), ALL_PLANS),

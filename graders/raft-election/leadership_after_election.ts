@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, joinNames, majorityOf } from "@/engine/raft/mod.ts";
+import { FairTime, joinNames, majorityOf, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import {
   type ElectionProperty,
   type ElectionScenario,
@@ -9,7 +9,7 @@ import {
 
 /**
  * Checks that a node that has won an election acts as the leader, in runs of one node among
- * scripted peers. It may send its first heartbeat a little after the decisive vote.
+ * scripted peers. Its first heartbeat may wait for a timer, like all others.
  */
 export const LEADERSHIP_AFTER_ELECTION: ElectionProperty = {
   name: "leads-when-elected",
@@ -18,8 +18,7 @@ export const LEADERSHIP_AFTER_ELECTION: ElectionProperty = {
   watch: (scenario) => new LeadershipAfterElection(scenario),
 };
 
-/** Maximum time until the first heartbeat: twice the maximum interval between heartbeats. */
-const FIRST_HEARTBEAT_MS_MAX = 200;
+const { heartbeatMsMax } = RAFT_TIMING;
 
 class LeadershipAfterElection implements Monitor {
   /** Term of the node's current election; 0 if there is none. */
@@ -82,7 +81,7 @@ class LeadershipAfterElection implements Monitor {
   private isLate(timeMs?: number): boolean {
     const { elected } = this;
     return elected !== undefined && elected.silent.size > 0 &&
-      this.fairTime.countFairMs(elected.ms, timeMs) > FIRST_HEARTBEAT_MS_MAX;
+      this.fairTime.countFairMs(elected.ms, timeMs) > heartbeatMsMax;
   }
 
   /**
@@ -100,8 +99,7 @@ class LeadershipAfterElection implements Monitor {
     const nodes = ["n1", ...this.voters, ...silent];
     const missingText = `no AppendEntries to ${joinNames([...silent])}`;
     if (nextElection === undefined) {
-      const message =
-        `${electedText}. In the next ${FIRST_HEARTBEAT_MS_MAX} ms, it sent ${missingText}.`;
+      const message = `${electedText}. In the next ${heartbeatMsMax} ms, it sent ${missingText}.`;
       return { message, steps: [step], nodes, label: "no heartbeat follows", idleNodes: ["n1"] };
     }
     return {

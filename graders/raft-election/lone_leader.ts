@@ -1,46 +1,52 @@
 // hidden: truthlab-hidden-7f3a
 import {
+  canonicalText,
   formatMs,
   type Moment,
   type Monitor,
   type Observation,
   type Violation,
 } from "@/engine/mod.ts";
-import { RAFT_TIMING } from "@/engine/raft/mod.ts";
+import { FairTime, RAFT_TIMING } from "@/engine/raft/mod.ts";
 
-const { progressMsMax } = RAFT_TIMING;
+const { candidateMsMax, heartbeatMsMax, progressMsMax } = RAFT_TIMING;
 
 /**
- * Checks that a node without peers stops starting elections. It sends nothing, so only the term on
- * its disk shows them. A program that saves its term under an unusual name is not checked.
+ * Checks that a node without peers stops starting elections. It sends nothing, so only its disk
+ * shows them: whatever the layout, it changes after each random timeout. A leader may keep changing
+ * its disk too, but with its heartbeats or at a fixed interval.
  */
 export class LoneLeader implements Monitor {
-  term = 0;
-  recoveredMs = Infinity;
-  fairUntilMs = 0;
+  readonly fairTime = new FairTime();
+  /** By key: the last value, as text. */
+  readonly disk = new Map<string, string>();
+  lastChangeMs: number | undefined;
+  /** The last time between two changes that could have been an election timeout. */
+  lastWaitMs: number | undefined;
 
-  observe({ node, step, timeMs }: Moment, observation: Observation): Violation | undefined {
-    if (observation.kind === "settle") {
-      this.recoveredMs = timeMs + progressMsMax;
-      this.fairUntilMs = timeMs + observation.forMs;
-    }
-    if (observation.kind === "crash") this.recoveredMs = Infinity;
+  observe(moment: Moment, observation: Observation): Violation | undefined {
+    const { node, step, timeMs } = moment;
+    this.fairTime.observe(moment, observation);
+    if (observation.kind === "crash") this.fairTime.startMs = Infinity;
     if (observation.kind !== "save" && observation.kind !== "write") return;
-    const term = readTerm(observation.key, observation.value);
-    if (typeof term !== "number" || term <= this.term) return;
-    this.term = term;
-    if (timeMs <= this.recoveredMs || timeMs > this.fairUntilMs) return;
+    const text = canonicalText(observation.value);
+    if (this.disk.get(observation.key) === text) return;
+    this.disk.set(observation.key, text);
+    // By then, a correct node has won its first election.
+    if (this.fairTime.countFairMs(0, timeMs) <= candidateMsMax) return;
+    const { lastChangeMs = timeMs, lastWaitMs } = this;
+    const waitMs = timeMs - lastChangeMs;
+    this.lastChangeMs = timeMs;
+    if (waitMs <= heartbeatMsMax) return;
+    this.lastWaitMs = waitMs;
+    if (lastWaitMs === undefined || Math.abs(waitMs - lastWaitMs) <= 1) return;
+    if (this.fairTime.countFairMs(0, timeMs) <= progressMsMax) return;
     return {
       message: `${node} has no peers, so its own vote is a majority. But after ` +
-        `${formatMs(progressMsMax)} without faults, it still started elections: at step ${step}, ` +
-        `it saved term ${term}.`,
+        `${formatMs(progressMsMax)} without faults, it still changed its disk after random ` +
+        `timeouts, as a candidate does in each new election. It last did so at step ${step}.`,
       steps: [step],
       nodes: [node],
     };
   }
-}
-
-function readTerm(key: string, value: unknown): unknown {
-  const fields = { [key]: value, ...Object(value) };
-  return fields.currentTerm ?? fields.term;
 }

@@ -1,6 +1,5 @@
 // hidden: truthlab-hidden-7f3a
 import type { Plan, ScenarioScript } from "@/engine/mod.ts";
-import { passSeconds } from "@/engine/raft/mod.ts";
 import { cluster } from "@/exercises/raft-election/cluster.ts";
 import {
   CRASH_N1,
@@ -80,6 +79,16 @@ export const VOTER_PLANS: readonly Plan[] = [
     scriptVoteRequest("n2", 53, [1, 10]),
     scriptVoteRequest("n3", 54, [99, 8]),
     "settle 200ms",
+  ),
+  createPlan(
+    "candidates whose last entries have terms around a thousand",
+    cluster(3, { programs: 1, logs: [[999, 1_000]] }),
+    WAIT_FOR_ELECTION,
+    scriptVoteRequest("n2", 2_001, [3, 999]),
+    scriptVoteRequest("n3", 2_002, [2, 1_000]),
+    scriptVoteRequest("n2", 2_002, [2, 1_000]),
+    scriptVoteRequest("n2", 2_003, [1, 1_000]),
+    scriptVoteRequest("n3", 2_003, [3, 1_000]),
   ),
   createPlan(
     "a refused candidate, and a better one of the same term",
@@ -297,11 +306,6 @@ export const TIMER_PLANS: readonly Plan[] = [
       )
     ),
   createPlan("the only peer is silent", cluster(2, { programs: 1 }), "settle 9000ms"),
-  createPlan(
-    "nobody speaks for two minutes",
-    cluster(2, { programs: 1 }),
-    passSeconds("settle", 120),
-  ),
   createPlan(
     "a leader with a longer log is heard from every 100 ms",
     oneNodeScenario,

@@ -190,6 +190,7 @@ export default {
       "forgets_follower_after_600",
       "gives_up_silent_followers",
       "heartbeat_too_slow",
+      "heartbeats_at_105",
       "heartbeats_at_120",
       "heartbeats_at_the_last_moment",
       "heartbeats_on_replies_only",

@@ -1460,4 +1460,60 @@ const UNANSWERED_MAX = 2;`,
       `this.context.write("state", { term: this.term, votedFor: this.votedFor });`,
     ]],
   },
+  heartbeats_at_105: {
+    fails: "heartbeats-go-on",
+    why: "The leader sends a heartbeat every 105 ms, although one is due every 100 ms.",
+    edits: [["HEARTBEAT_MS = 50", "HEARTBEAT_MS = 105"]],
+  },
+  timeouts_up_to_650: {
+    fails: "stands-in-silence",
+    why: "Election timeouts are between 450 and 650 ms, so some are too long.",
+    edits: [[
+      "ELECTION_MS + ELECTION_MS * this.context.random()",
+      "450 + 200 * this.context.random()",
+    ]],
+  },
+  lone_node_with_a_pair_on_disk: {
+    fails: "keeps-leader",
+    why: "A node without peers never wins. It saves its term and its vote as a pair.",
+    edits: [
+      [
+        "if (this.voters.length * 2 <= nodeCount) return;",
+        "if (nodeCount === 1 || this.voters.length * 2 <= nodeCount) return;",
+      ],
+      [
+        "as { term: number; votedFor: NodeId | null } | undefined",
+        "as [number, NodeId | null] | undefined",
+      ],
+      [
+        `this.term = saved.term;
+    this.votedFor = saved.votedFor;`,
+        "[this.term, this.votedFor] = saved;",
+      ],
+      ["{ term: this.term, votedFor: this.votedFor }", "[this.term, this.votedFor]"],
+    ],
+  },
+  counts_votes_in_small_terms: {
+    fails: "leads-when-elected",
+    why: "The term of a vote is cut to one byte, so no vote counts after term 255.",
+    edits: [["this.onVote(from, message.term)", "this.onVote(from, message.term & 0xff)"]],
+  },
+  slower_after_each_deposal: {
+    fails: "stands-in-silence",
+    why: "The election timeout grows whenever a leader is deposed, and never shrinks again.",
+    edits: [
+      ["  private term = 0;", "  private term = 0;\n  private extraMs = 0;"],
+      [
+        `if (this.role === "leader") this.waitForLeader();`,
+        `if (this.role === "leader") {
+      this.extraMs += 40;
+      this.waitForLeader();
+    }`,
+      ],
+      [
+        "ELECTION_MS + ELECTION_MS * this.context.random()",
+        "this.extraMs + ELECTION_MS * (1 + this.context.random())",
+      ],
+    ],
+  },
 } satisfies Mutants;

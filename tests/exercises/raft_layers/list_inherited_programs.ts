@@ -27,7 +27,7 @@ const FROM_ELECTION = {
       "loyalty_by_the_clock",
       "waits_by_the_clock",
     ],
-    "A cluster has at least two nodes.": ["lone_node_never_leads"],
+    "A cluster has at least two nodes.": ["lone_node_never_leads", "lone_node_with_a_pair_on_disk"],
   },
 };
 
