@@ -14,6 +14,7 @@ import { deriveSeed, Random } from "../world/random.ts";
 import { Recorder } from "../world/recorder.ts";
 import { createWorld } from "./run_scenario.ts";
 import type { ClientContext, Clients } from "./swarm/clients.ts";
+import { drawFaultPair } from "./swarm/message_faults.ts";
 import { addTimerDelays, readProgramConstants } from "./swarm/program_constants.ts";
 import {
   drawRunSize,
@@ -99,7 +100,11 @@ const RUN_WORK_MAX: Readonly<Record<RunKind, number>> = {
   small: 1_000,
   "long outage": 15_000,
   "many commands": 15_000,
+  "fault pair": 8_000,
 };
+
+/** Maximum number of shapes that faults are drawn for. The first ones are the most common. */
+const SHAPES_MAX = 24;
 
 /** Maximum share of the work for recoveries, in which nodes mostly send heartbeats. */
 const RECOVERY_SHARE_MAX = 0.4;
@@ -124,6 +129,8 @@ class SwarmRuns<Setup extends SwarmSetup> {
   /** The kinds of runs that are still made, with their shares of the work. */
   readonly #shares: Map<RunKind, number>;
   readonly #workByKind = new Map<RunKind, number>();
+  /** The shapes of the program's messages in the runs so far. */
+  #shapes: readonly number[] = [];
   #work = 0;
   #recoveryWork = 0;
   #constants;
@@ -178,7 +185,10 @@ class SwarmRuns<Setup extends SwarmSetup> {
     const steadyMax = recovers ? Math.min(recovery?.steadyCommandsMax ?? 0, room) : 0;
     const steadyCount = drawSteadyCount(steadyMax, random);
     const workMax = RUN_WORK_MAX[kind];
-    return withSize({ seed, kind, recovers, steadyCount, workMax, constants }, size);
+    const messageFaults = kind === "fault pair"
+      ? drawFaultPair(world, { ...size, shapes: this.#shapes }, random)
+      : undefined;
+    return withSize({ seed, kind, recovers, steadyCount, messageFaults, workMax, constants }, size);
   }
 
   /** Returns the kind of run that is furthest behind its share of the work. */
@@ -199,6 +209,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
     if (run === undefined) return;
     if (kind === "small") this.#recoveryWork += work - run.workWithFaults;
     this.#constants = addTimerDelays(this.#constants, run.timerDelaysMs);
+    this.#shapes = [...new Set([...this.#shapes, ...run.messageShapes])].slice(0, SHAPES_MAX);
   }
 
   /**

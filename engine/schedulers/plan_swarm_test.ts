@@ -100,6 +100,37 @@ for (const [need, isBug] of Object.entries(BUGS)) {
   });
 }
 
+/** Sends its peers three kinds of messages. Notes "bug" if only one has arrived for 2.8 seconds. */
+class Beacon implements Node {
+  readonly heardMs: Record<string, number> = { red: 0, green: 0, blue: 0 };
+
+  constructor(readonly context: Context) {
+    this.onTimer();
+  }
+
+  onTimer() {
+    const { context, heardMs } = this;
+    const silences = Object.values(heardMs).map((ms) => context.now() - ms).sort((a, b) => a - b);
+    if (silences[0] < 200 && silences[1] > 2_800) context.note("bug");
+    for (const color in heardMs) context.send(context.peers[0], { color });
+    context.setTimer("blink", 100);
+  }
+
+  onMessage(_from: string, { color }: { color: string }) {
+    this.heardMs[color] = this.context.now();
+  }
+}
+
+Deno.test("the swarm finds a bug that needs two kinds of messages to fail for long", () => {
+  const plan = planSwarm({ nodes: { min: 2, usual: 2, max: 2 }, faults: ["loss"] }, {
+    work: 60_000,
+    setUp: (nodes) => ({ nodes, spawn: (context: Context) => new Beacon(context) }),
+  });
+  const stats = { schedules: 0, events: 0, states: 0 };
+
+  ok(plan.run({ guest, seed: 1, slug: "test", stats }, [noBug]).found[0]);
+});
+
 Deno.test("a failure is shown in the smallest cluster that has it", () => {
   const world = { ...WORLD, nodes: { min: 2, usual: 9, max: 9 } };
   const suite = createSuite(({ names }) => names.length > 20, world);
@@ -122,6 +153,7 @@ Deno.test("runs have only the faults of their world", () => {
   equal(hasCrash(["loss", "delay", "partition", "pause"]), false);
   equal(losesMessages(["loss"]), true);
   equal(losesMessages(["delay", "partition", "pause"]), false);
+  equal(losesMessages(["duplication"]), false);
 });
 
 Deno.test("clients keep to the backlog and to the number of commands", () => {

@@ -3,10 +3,11 @@ import type { Random } from "../../world/random.ts";
 import type { PendingEvent, World } from "../../world/world.ts";
 import { HoldingNetwork } from "../holding_network.ts";
 import { drawByMagnitude, type FaultMix } from "./fault_mix.ts";
+import { findFault, type MessageFault } from "./message_faults.ts";
 
 /** The fate of a stream's messages, and how long it lasts. */
 interface Stream {
-  readonly fate: "delivered" | "lost" | "held";
+  readonly fate: "delivered" | MessageFault["fate"];
   readonly untilMs: number;
 }
 
@@ -23,8 +24,10 @@ export class HostileNetwork extends HoldingNetwork {
   /** By link and shape of the messages. */
   readonly #streams = new Map<number, Stream>();
   #postponedCount = 0;
-  /** A long outage that affects only the messages of one shape. */
-  #blockedShape: { readonly shape: number; readonly untilMs: number } | undefined;
+  #longFaults: readonly MessageFault[] = [];
+  #longFaultsUntilMs = 0;
+  /** Copies of repeated messages, which must not be repeated in turn. */
+  readonly #copies = new Set<PendingEvent>();
 
   constructor(world: World, { faults }: DeclaredWorld, mix: FaultMix, random: Random) {
     super(world, random, LATE_MAX);
@@ -63,7 +66,14 @@ export class HostileNetwork extends HoldingNetwork {
   /** Loses or holds all messages of one shape for a while, if the world allows that. */
   blockShape(shape: number, forMs: number): void {
     if (!this.#mayDelay && !this.#mayLose) return;
-    this.#blockedShape = { shape, untilMs: this.world.nowMs + forMs };
+    const fate = this.#mix.held > 0 || !this.#mayLose ? "held" : "lost";
+    this.beginLongFaults([{ shape, fate }], forMs);
+  }
+
+  /** Begins faults that the world must allow. They replace those of an earlier call. */
+  beginLongFaults(faults: readonly MessageFault[], forMs: number): void {
+    this.#longFaults = faults;
+    this.#longFaultsUntilMs = this.world.nowMs + forMs;
   }
 
   /** Lets blocked events try again. Call it when an outage has ended. */
@@ -81,24 +91,33 @@ export class HostileNetwork extends HoldingNetwork {
     return released.length > 0;
   }
 
-  /** Loses or holds a message together with the others of its stream. Returns whether it did. */
+  /** Treats a message like the others of its stream. Returns true if it does not arrive now. */
   #disturbStream(message: PendingEvent, shape: number): boolean {
     const { fate, untilMs } = this.#findStream(message, shape);
     if (fate === "delivered") return false;
     const isFull = this.#postponedCount >= HELD_MAX;
+    if (fate === "repeated") return !isFull && this.#repeat(message, untilMs);
     if (fate === "held" && !isFull) this.#postpone(message, untilMs - this.world.nowMs);
     else if (this.#mayLose) this.world.drop(message);
     else return false;
     return true;
   }
 
-  #findStream({ from, node }: PendingEvent, shape: number): Stream {
+  /** Lets a copy arrive in a message's place, and the message itself at any time until `untilMs`. */
+  #repeat(message: PendingEvent, untilMs: number): boolean {
+    if (this.#copies.delete(message)) return false;
+    this.#copies.add(this.world.duplicate(message));
+    if (this.#mayDelay) this.#postpone(message, this.random.between(0, untilMs - this.world.nowMs));
+    return this.#mayDelay;
+  }
+
+  #findStream(message: PendingEvent, shape: number): Stream {
+    const { from, node } = message;
     const { nowMs } = this.world;
-    const { badStreams, faults, held, outageMsMax } = this.#mix;
-    if (this.#blockedShape?.shape === shape && nowMs < this.#blockedShape.untilMs) {
-      const fate = held > 0 || !this.#mayLose ? "held" : "lost";
-      return { fate, untilMs: this.#blockedShape.untilMs };
-    }
+    const { badStreams, faults, outageMsMax } = this.#mix;
+    const untilMs = this.#longFaultsUntilMs;
+    const fault = nowMs < untilMs ? findFault(this.#longFaults, message, shape) : undefined;
+    if (fault !== undefined) return { fate: fault.fate, untilMs };
     if (badStreams === 0) return UNDISTURBED;
     const key = (Math.imul(shape, 256) + 16 * from + node) | 0;
     const known = this.#streams.get(key);

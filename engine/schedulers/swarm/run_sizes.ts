@@ -1,19 +1,24 @@
 import { type DeclaredWorld, OUTAGE_MS_MAX } from "../../declared_world.ts";
 import type { Random } from "../../world/random.ts";
 import { drawByMagnitude, SHORT_OUTAGE_MS_MAX } from "./fault_mix.ts";
+import { listFates } from "./message_faults.ts";
+import { MANY_COMMANDS_MIN } from "./pace.ts";
 import {
   drawCountNearConstant,
   drawDurationNearConstant,
   type ProgramConstants,
 } from "./program_constants.ts";
-import { MANY_COMMANDS_MIN, type SwarmRunSpec } from "./swarm_run.ts";
+import type { SwarmRunSpec } from "./swarm_run.ts";
 
 /** A run is large in at most one way. Otherwise a few runs would use up the whole budget. */
-export type RunKind = "small" | "long outage" | "many commands";
+export type RunKind = "small" | "long outage" | "many commands" | "fault pair";
 
 export type RunSize = Pick<SwarmRunSpec, "commandCount" | "longOutageMs"> & {
   readonly nodeCount: number;
 };
+
+const PAIR_DURATIONS_MS = [3_000, 3_000, 30_000];
+const PAIR_COMMANDS_MAX = 24;
 
 /** Returns the kinds of runs that a world allows, with their shares of the work. */
 export function listRunKinds(world: DeclaredWorld): Map<RunKind, number> {
@@ -21,6 +26,7 @@ export function listRunKinds(world: DeclaredWorld): Map<RunKind, number> {
   const shares = new Map<RunKind, number>([["small", 0.6]]);
   if (outageMsMax > SHORT_OUTAGE_MS_MAX) shares.set("long outage", 0.2);
   if ((commands?.countMax ?? 0) > MANY_COMMANDS_MIN) shares.set("many commands", 0.2);
+  if (shares.has("long outage") && listFates(world).length > 0) shares.set("fault pair", 0.15);
   return shares;
 }
 
@@ -41,8 +47,14 @@ export function drawRunSize(
   if (kind === "long outage") {
     const range = [SHORT_OUTAGE_MS_MAX, outageMsMax] as const;
     const nearConstant = drawDurationNearConstant(constants, random, range);
-    const commandCount = Math.min(size.commandCount, random.between(1, 6));
+    const commandCount = Math.min(size.commandCount, drawByMagnitude(random, 1, 12));
     return { ...size, commandCount, longOutageMs: drawLarge(random, range, nearConstant) };
+  }
+  if (kind === "fault pair") {
+    // Leaves some commands for the recovery.
+    const commandCount = Math.min(PAIR_COMMANDS_MAX, Math.ceil(0.75 * countMax));
+    const longOutageMs = Math.min(outageMsMax, random.pick(PAIR_DURATIONS_MS));
+    return { ...size, commandCount, longOutageMs };
   }
   if (kind === "many commands") {
     const range = [MANY_COMMANDS_MIN, countMax] as const;

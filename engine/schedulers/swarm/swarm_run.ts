@@ -1,13 +1,16 @@
 import type { DeclaredWorld } from "../../declared_world.ts";
-import type { Data, Moment, Monitor, Observation } from "../../types.ts";
-import { hashText, Random } from "../../world/random.ts";
+import type { Moment, Monitor, Observation } from "../../types.ts";
+import { Random } from "../../world/random.ts";
 import type { CrashChooser, PendingEvent, World } from "../../world/world.ts";
 import { createRecoveryCrashes } from "../recovery_crashes.ts";
 import { type ClientContext, type Clients, CommandSource } from "./clients.ts";
-import { drawByMagnitude, drawFaultMix, SHORT_OUTAGE_MS_MAX } from "./fault_mix.ts";
+import { drawFaultMix, SHORT_OUTAGE_MS_MAX } from "./fault_mix.ts";
 import { HostileNetwork } from "./hostile_network.ts";
+import type { MessageFault } from "./message_faults.ts";
 import { OUTAGES, Outages } from "./outages.ts";
+import { drawPace, MANY_COMMANDS_MIN, type Pace } from "./pace.ts";
 import type { ProgramConstants } from "./program_constants.ts";
+import { Shapes } from "./shapes.ts";
 import { ValueDraws } from "./value_draws.ts";
 
 /** Everything that determines a run of the swarm, apart from the program. */
@@ -16,6 +19,8 @@ export interface SwarmRunSpec {
   readonly commandCount: number;
   /** Duration of the run's long outage; 0 if it has none. */
   readonly longOutageMs: number;
+  /** If set, the long outage consists of these faults, and the recovery follows it at once. */
+  readonly messageFaults?: readonly MessageFault[];
   /** True if the run ends with a recovery. */
   readonly recovers: boolean;
   /** Number of commands that arrive at equal intervals when the faults have ended. Default: 0. */
@@ -47,8 +52,8 @@ export interface SwarmRunOptions {
   readonly createClients: (context: Omit<ClientContext<unknown>, "scenario">) => Clients;
 }
 
-/** Number of commands from which they follow each other closely, so that the run stays short. */
-export const MANY_COMMANDS_MIN = 16;
+/** Share of the runs with `messageFaults` that have no other faults. */
+const CALM_SHARE = 0.75;
 
 /** Number of commands that count as the last few. */
 const LAST_COMMANDS = 3;
@@ -63,6 +68,7 @@ const PATIENCE_MS = 2 * SHORT_OUTAGE_MS_MAX;
 export class SwarmRun implements Monitor {
   readonly world: World;
   readonly timerDelaysMs = new Set<number>();
+  readonly messageShapes = new Set<number>();
   /** Work that was done when the faults ended. */
   workWithFaults = 0;
   readonly #options: SwarmRunOptions;
@@ -72,16 +78,20 @@ export class SwarmRun implements Monitor {
   readonly #recoveryCrashes: CrashChooser;
   readonly #commands: CommandSource | undefined;
   readonly #pace: Pace;
+  readonly #shapes: Shapes;
   /** By node and shape of its input: how often the node has handled that. */
   readonly #handledCounts = new Map<number, number>();
   #commandsLeft: number;
   #nextCommandMs: number;
-  /** Time from which only `Pace.tailMs` remain, once all commands are sent. */
+  /** Time from which only `#tailMs` remain, once all commands are sent. */
   #busyUntilMs: number;
+  #tailMs: number;
   /** Number of steps until the long outage begins; Infinity before its command, and afterwards. */
   #stepsUntilLongOutage = Infinity;
   /** Number of commands left at which `#renewOutages` is due; -1 for never. */
   #renewalCommand = -1;
+  /** While commands are spread over the long outage: its end, and their average distance. */
+  #steady: { readonly untilMs: number; readonly gapMs: number } | undefined;
   #lastShape = 0;
   #hasReleasedLate = false;
   // What the last handler did.
@@ -93,7 +103,10 @@ export class SwarmRun implements Monitor {
     this.#options = options;
     const random = this.#random = new Random(seed, "swarm");
     const world = this.world = options.createWorld(this);
-    const mix = drawFaultMix(declared, world.nodes.length, random);
+    const isCalm = options.spec.messageFaults !== undefined && random.chance(CALM_SHARE);
+    const faults = isCalm ? [] : declared.faults;
+    const mix = drawFaultMix({ ...declared, faults }, world.nodes.length, random);
+    this.#shapes = new Shapes(declared);
     this.#network = new HostileNetwork(world, declared, mix, random);
     this.#outages = new Outages(world, mix, random, constants);
     this.#recoveryCrashes = createRecoveryCrashes(seed);
@@ -110,7 +123,8 @@ export class SwarmRun implements Monitor {
     this.#commandsLeft = commandCount;
     if (commandCount >= MANY_COMMANDS_MIN) this.#renewalCommand = commandCount;
     this.#nextCommandMs = this.#busyUntilMs = this.#pace.firstCommandMs;
-    if (commandCount === 0) this.#stepsUntilLongOutage = drawByMagnitude(random, 1, 100);
+    this.#tailMs = this.#pace.tailMs;
+    if (this.#pace.longOutageCommand === 0) this.#stepsUntilLongOutage = this.#pace.longOutageSteps;
   }
 
   observe(moment: Moment, observation: Observation): undefined {
@@ -138,7 +152,7 @@ export class SwarmRun implements Monitor {
     const next = world.queue.peek();
     const nextMs = next?.atMs ?? Infinity;
     if (this.#commandsLeft > 0 && this.#nextCommandMs <= nextMs) this.#sendCommand();
-    else if (this.#commandsLeft === 0 && nextMs > this.#busyUntilMs + this.#pace.tailMs) {
+    else if (this.#commandsLeft === 0 && nextMs > this.#busyUntilMs + this.#tailMs) {
       if (this.#hasReleasedLate) return false;
       this.#hasReleasedLate = true;
       world.advanceTo(this.#busyUntilMs);
@@ -155,7 +169,8 @@ export class SwarmRun implements Monitor {
     const { world } = this;
     world.advanceTo(event.atMs);
     if (event.kind === "message") {
-      const shape = hashMessageShape(event.payload);
+      const shape = this.#shapes.ofMessage(event.payload);
+      this.messageShapes.add(shape);
       if (!this.#network.admit(event, shape)) return;
       this.#lastShape = shape;
       this.#runHandler(event.node, shape, (torn) => world.deliver(event, torn));
@@ -167,7 +182,7 @@ export class SwarmRun implements Monitor {
       this.#react(event.node, 1);
     } else if (world.states[event.node].isPaused) this.#network.block(event);
     else {
-      const shape = hashText(event.name.slice(0, 2));
+      const shape = this.#shapes.ofTimer(event.name);
       this.#runHandler(event.node, shape, (torn) => world.fire(event, torn));
     }
   }
@@ -175,7 +190,13 @@ export class SwarmRun implements Monitor {
   #sendCommand(): void {
     const { world } = this;
     const random = this.#random;
-    const { gapMsMax, longOutageCommand, longOutageSteps } = this.#pace;
+    const { longOutageCommand, longOutageSteps } = this.#pace;
+    if (this.#nextCommandMs >= (this.#steady?.untilMs ?? Infinity)) {
+      this.#steady = undefined;
+      // A new command could get a stalled program going again before its progress is checked.
+      if (this.#options.spec.messageFaults !== undefined) return void (this.#commandsLeft = 0);
+    }
+    const gapMsMax = this.#steady === undefined ? this.#pace.gapMsMax : 2 * this.#steady.gapMs;
     world.advanceTo(this.#nextCommandMs);
     const next = this.#commands!.take();
     if (next === undefined) {
@@ -231,19 +252,28 @@ export class SwarmRun implements Monitor {
   #react(node: number, weight: number): void {
     const { afterAnswer, afterUnusualStep } = this.#pace;
     this.#commands!.actingNode = node;
-    if (this.#random.chance(this.#hasReplied ? afterAnswer : afterUnusualStep * weight * weight)) {
+    const chance = this.#hasReplied ? afterAnswer : afterUnusualStep * weight * weight;
+    if (this.#steady === undefined && this.#random.chance(chance)) {
       this.#nextCommandMs = this.world.nowMs;
     }
     if (--this.#stepsUntilLongOutage <= 0) this.#beginLongOutage(node);
     else this.#outages.maybeBegin(node, weight);
   }
 
-  /** Begins an outage, or a long time in which one kind of message fails, or nothing does. */
+  /** Begins an outage, or a long time in which some kinds of messages fail, or nothing does. */
   #beginLongOutage(node: number): void {
-    const { declared, spec: { longOutageMs } } = this.#options;
+    const { declared, spec: { longOutageMs, messageFaults } } = this.#options;
     this.#stepsUntilLongOutage = Infinity;
     if (longOutageMs === 0) return;
     this.#busyUntilMs = this.world.nowMs + longOutageMs;
+    if (this.#pace.isSteady && this.#commandsLeft > 0) {
+      const gapMs = Math.ceil(longOutageMs / this.#commandsLeft);
+      this.#steady = { untilMs: this.#busyUntilMs, gapMs };
+    }
+    if (messageFaults !== undefined) {
+      this.#tailMs = 0;
+      return this.#network.beginLongFaults(messageFaults, longOutageMs);
+    }
     const kinds = OUTAGES.filter((kind) => declared.faults.includes(kind));
     if (kinds.length > 0 && this.#random.chance(0.65)) {
       this.#outages.beginLong(this.#random.pick(kinds), node, longOutageMs);
@@ -278,63 +308,4 @@ export class SwarmRun implements Monitor {
   }
 }
 
-/** When the commands of a run arrive, and when its outages may begin. */
-interface Pace {
-  readonly firstCommandMs: number;
-  readonly firstOutageMs: number;
-  readonly gapMsMax: number;
-  /** Probabilities that the next command comes at once. */
-  readonly afterAnswer: number;
-  readonly afterUnusualStep: number;
-  /** The long outage begins `longOutageSteps` after this command, counted from the last one. */
-  readonly longOutageCommand: number;
-  readonly longOutageSteps: number;
-  /** Time from the last command to the end of the faults. */
-  readonly tailMs: number;
-}
-
-function drawPace(random: Random, { spec, warmUpMs }: SwarmRunOptions): Pace {
-  const { commandCount } = spec;
-  const hasManyCommands = commandCount >= MANY_COMMANDS_MIN;
-  const firstCommandMs = random.chance(0.85) ? warmUpMs : random.between(0, warmUpMs);
-  const isOutageEarly = hasManyCommands && random.chance(0.6);
-  return {
-    firstCommandMs,
-    firstOutageMs: random.chance(0.5) ? firstCommandMs : 0,
-    gapMsMax: drawByMagnitude(random, 4, hasManyCommands ? 64 : 1_024),
-    afterAnswer: random.pick([0, 0.3, 0.9]),
-    afterUnusualStep: random.pick([0, 0, 0.3]),
-    longOutageCommand: random.between(isOutageEarly ? commandCount - 4 : 1, commandCount),
-    longOutageSteps: drawByMagnitude(random, 1, 24),
-    tailMs: drawByMagnitude(random, commandCount === 0 ? 400 : 50, 3_200),
-  };
-}
-
-/** Names of the fields in which programs usually keep the type of a message. */
-const TYPE_FIELDS: ReadonlySet<string> = new Set(["type", "kind", "op", "tag"]);
-
-/**
- * Returns a number that messages with the same purpose share. It depends on a message's type, the
- * names of its fields, its booleans, and which of its lists are empty. So a heartbeat differs from
- * an AppendEntries with entries, and a refusal from a success.
- */
-function hashMessageShape(message: Data): number {
-  if (typeof message !== "object" || message === null) return describeValue(message);
-  if (Array.isArray(message)) {
-    return typeof message[0] === "string" ? hashText(message[0].slice(0, 2)) : 1;
-  }
-  let hash = 0;
-  for (const name in message) {
-    const value = (message as Record<string, Data>)[name];
-    const isType = typeof value === "string" && TYPE_FIELDS.has(name);
-    const part = isType ? hashText(value) : describeValue(value);
-    hash = (Math.imul(hash, 31) + 8 * name.length + name.charCodeAt(0) + part) | 0;
-  }
-  return hash;
-}
-
-function describeValue(value: Data): number {
-  if (Array.isArray(value)) return value.length === 0 ? 1 : 2;
-  if (typeof value === "boolean") return value ? 3 : 4;
-  return value === undefined || value === null ? 5 : 6;
-}
+export { MANY_COMMANDS_MIN };
