@@ -8,6 +8,9 @@ export type Failure = Pick<CheckResult, "name" | "message" | "counterexample">;
 const NAN_HINT = "A calculation gives NaN if one of its numbers is missing, such as the value of " +
   "a key that an object does not have yet. Give it a default: `(counts[name] ?? 0) + 1`.";
 
+const RECOVERY_HINT = "In this run, a node crashed again while it restarted, before it had saved " +
+  "everything. Each save during a restart must leave a disk that the next restart can use.";
+
 /** A sentence with these words is only shown if the run has such an event. */
 const TOPICS: readonly (readonly [RegExp, (event: TraceEvent) => boolean])[] = [
   [
@@ -31,7 +34,13 @@ export function chooseHint(hints: CheckHints | undefined, failure: Failure): str
   const hint = hasThrown
     ? chooseExceptionHint(hints ?? {}, counterexample?.exception?.text ?? message)
     : findCheckHint(hints, checkName);
-  return hint && fitToRun(hint, counterexample);
+  const fitted = hint && fitToRun(hint, counterexample);
+  if (!counterexample?.trace.events.some(isInterruptedRecovery)) return fitted;
+  return fitted ? `${RECOVERY_HINT} ${fitted}` : RECOVERY_HINT;
+}
+
+function isInterruptedRecovery({ kind, prevented = [] }: TraceEvent): boolean {
+  return kind === "restart" && prevented.some(({ kind }) => kind === "save" || kind === "write");
 }
 
 function chooseExceptionHint(hints: CheckHints, text: string): string | undefined {

@@ -16,6 +16,15 @@ Deno.test("chooseHint() leaves out the sentences about faults that the run lacks
   assert.equal(hintFor("Retry. Do so for minutes.", { timeMs: 900 }), "Retry.");
 });
 
+Deno.test("chooseHint() points out a crash that kept a restart from saving", () => {
+  const restart = (kind: "save" | "send") =>
+    ({ kind: "restart", torn: true, prevented: [{ kind }] }) as const;
+
+  assert.match(hintFor("Count.", restart("save"))!, /^In this run, .* restarted, .*\. Count\.$/);
+  assert.equal(hintFor("Count.", restart("send")), "Count.");
+  assert.equal(hintFor("Count.", { ...restart("save"), kind: "fire" }), "Count.");
+});
+
 Deno.test("chooseHint() shows nothing if the hint's subject does not fit", () => {
   assert.equal(hintFor("After a restart, the object is new. Does it load that?"), undefined);
 });

@@ -98,7 +98,7 @@ function describeAction(event: TraceEvent, name: NodeNamer, trace: Cast): RawPhr
     case "crash":
       return createPhrase("crashes");
     case "restart":
-      return createPhrase("restarts");
+      return createPhrase(event.torn ? "begins to restart" : "restarts");
     case "pause":
       return createPhrase("is paused");
     case "resume":

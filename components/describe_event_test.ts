@@ -31,6 +31,20 @@ Deno.test("describeEvent() describes a message to several nodes once", () => {
   ]);
 });
 
+Deno.test("describeEvent() does not say that a node restarts if it crashes on the way", () => {
+  const { action, effects } = describeEvent({
+    ...EVENT,
+    kind: "restart",
+    torn: true,
+    prevented: [{ kind: "save", name: "log" }],
+  });
+
+  assert.deepEqual([action.text, effects[0].text], [
+    "begins to restart",
+    "crashes before it can save log",
+  ]);
+});
+
 Deno.test("describeEvent() lists an exception last", () => {
   const { effects } = describeEvent({ ...EVENT, threw: "TypeError: no", torn: true });
 

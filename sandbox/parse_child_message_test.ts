@@ -23,6 +23,7 @@ const CHECK = {
     schedule: [
       { kind: "deliver", message: { from: "n1", to: "n2", ordinal: 1, digest: 5 }, atMs: 0 },
       { kind: "cut", from: ["n1"], to: ["n2"], atMs: 1 },
+      { kind: "restart", node: "n1", atMs: 1, torn: 2 },
     ],
     program: "",
     trace: { version: 1, slug: "x", seed: 7, nodes: ["n1"], events: [EVENT] },

@@ -105,6 +105,17 @@ Deno.test("a stall matches the schema, reaches the learner, and is the same when
   assert.deepEqual(reproduceFailure(suite, guest, { seed: 1, claim }).counterexample, claim);
 });
 
+Deno.test("the schema allows a crash during a restart, but not during a pause", () => {
+  const validate = (kind: string) =>
+    validateCounterexample({
+      ...failure.counterexample,
+      schedule: [{ kind, node: "n1", atMs: 0, torn: 1 }],
+    });
+
+  assert.equal(validate("restart"), undefined);
+  assert.notEqual(validate("pause"), undefined);
+});
+
 Deno.test("a counterexample from before these fields still opens, with its crash", () => {
   const { label: _, namedSteps: __, stall: ___, ...old } = failure.counterexample!;
   const props = { counterexample: old, message: failure.message };
