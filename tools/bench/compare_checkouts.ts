@@ -4,13 +4,13 @@ import { type Benchmark, median } from "./benchmark.ts";
 
 /** Number of measurements in each checkout, for each exercise. The median counts. */
 const ROUNDS = 3;
-/** Maximum of the geometric means. */
-const RATIO_MAX = 1.25;
 
 /** A part of the CPU time of a passing verdict. */
 interface Part {
   readonly name: string;
   readonly method: string;
+  /** Maximum of the geometric mean. */
+  readonly ratioMax: number;
   readonly measureMs: (root: string, slug: string) => Promise<number>;
 }
 
@@ -18,9 +18,10 @@ const PARTS: readonly Part[] = [
   {
     name: "command",
     method: "`deno task grade` with all processes that it starts",
+    ratioMax: 1,
     measureMs: measureCommandMs,
   },
-  { name: "children", method: "both child processes", measureMs: measureChildrenMs },
+  { name: "children", method: "both child processes", ratioMax: 0.9, measureMs: measureChildrenMs },
 ];
 
 /**
@@ -62,7 +63,7 @@ async function comparePart(
   }
   return [...benchmarks, [`against-${name}`, {
     unit: "times, geometric mean",
-    target: { atMost: RATIO_MAX },
+    target: { atMost: part.ratioMax },
     method,
     measure: () => product ** (1 / slugs.length),
   }]];
