@@ -1,3 +1,5 @@
+import { basename, dirname } from "node:path";
+import type { OutputFile } from "esbuild";
 import { hashFiles, sha256 } from "@/lib/hash_files.ts";
 import { createBundleOptions } from "@/lib/source_aliases.ts";
 import { CHILD_MODULES, type ChildHashes, hashChild } from "./hash_loaded_files.ts";
@@ -6,6 +8,7 @@ import {
   createChildCommand,
   findCodeCacheFolder,
   findDenoFolder,
+  findPartsFolder,
   OsSandboxError,
 } from "./os_sandbox.ts";
 
@@ -17,12 +20,15 @@ const WARMING_RUNS_MIN = 3;
  */
 const WARMING_RUNS_MAX = 12;
 
+/** Argument that makes a child process load every grader, so that Deno caches them all. */
+const LOAD_ALL_ARGUMENT = "--load-all";
+
 /** Source folders bundled into every child process, in addition to its graders. */
 const BUNDLED_FOLDERS = ["engine", "sandbox", "languages", "exercises", "lib"];
 
 /**
- * Builds the single file that a child process runs: the engine, the inner sandbox and the graders
- * in a folder. Does nothing if the sources have not changed.
+ * Builds the file that a child process runs, and the parts that this file imports: the engine, the
+ * inner sandbox and the graders in a folder. Does nothing if the sources have not changed.
  *
  * @param cacheDir where to keep the bundle's compiled code if this process cannot write to
  *   `_fresh`, as in an installed package.
@@ -47,12 +53,20 @@ export async function buildChildBundle(
   }
   const copyPath = `${cacheDir}/${name}`;
   if (!await exists(copyPath)) {
-    await Deno.mkdir(cacheDir, { recursive: true });
-    await Deno.copyFile(path, copyPath);
+    for (const file of await listBundleFiles(path)) {
+      await writeAtomically(copyPath + file.slice(path.length), await Deno.readTextFile(file));
+    }
   }
   // Do not wait until the cache is filled, so that the site starts sooner.
   if (!await exists(findCodeCacheFolder(copyPath))) warmCodeCache(copyPath);
   return copyPath;
+}
+
+/** Lists the paths of a bundle's parts, followed by its own. */
+export async function listBundleFiles(bundle: string): Promise<string[]> {
+  const folder = findPartsFolder(bundle);
+  const parts = await Array.fromAsync(Deno.readDir(folder), ({ name }) => `${folder}/${name}`);
+  return [...parts.filter((path) => path.endsWith(".js")), bundle];
 }
 
 /** Reads the hashes in a bundle's first line. A running site may not start the bundler. */
@@ -63,11 +77,15 @@ export async function readChildHashes(bundle: string): Promise<ChildHashes> {
 
 async function writeBundle(path: string, root: string, graders: string): Promise<void> {
   try {
-    await Deno.mkdir(`${root}/_fresh`, { recursive: true });
-    // Writes a temporary file and renames it, so that no process starts an incomplete one.
-    const temporaryPath = `${path}.${crypto.randomUUID()}`;
-    await Deno.writeTextFile(temporaryPath, await bundleSources(root, graders));
-    await Deno.rename(temporaryPath, path);
+    // Fails without the permission to write, before esbuild is loaded.
+    await Deno.mkdir(findPartsFolder(path), { recursive: true });
+    const slugs = [...Deno.readDirSync(`${root}/${graders}`)]
+      .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();
+    const { main, parts } = await bundleSources(path, root, createEntryPoint(slugs, graders));
+    for (const part of parts) await writeAtomically(part.path, part.text);
+    // This file comes last, so its presence means that the bundle is complete.
+    const hashes = await hashChild(root, slugs, graders);
+    await writeAtomically(path, `//${JSON.stringify(hashes)}\n${main.text}`);
   } catch (error) {
     if (!(error instanceof Deno.errors.NotCapable)) throw error;
     throw new OsSandboxError(
@@ -75,6 +93,14 @@ async function writeBundle(path: string, root: string, graders: string): Promise
       { cause: error },
     );
   }
+}
+
+/** Writes a temporary file and renames it, so that no process reads an incomplete one. */
+async function writeAtomically(path: string, text: string): Promise<void> {
+  const temporaryPath = `${path}.${crypto.randomUUID()}`;
+  await Deno.mkdir(dirname(path), { recursive: true });
+  await Deno.writeTextFile(temporaryPath, text);
+  await Deno.rename(temporaryPath, path);
 }
 
 /**
@@ -108,11 +134,20 @@ async function fillCache(bundle: string, cacheFolder: string, isBrief: boolean):
   const [command, args] = createChildCommand(osSandbox, DEFAULT_LIMITS, launch);
   const folder = findDenoFolder(cacheFolder, isBrief);
   const env = { DENO_DIR: folder, DENO_NO_UPDATE_CHECK: "1" };
-  const { size } = await Deno.stat(bundle);
+  args.push(LOAD_ALL_ARGUMENT);
+  const options = { args, env, clearEnv: true, stdin: "null" } as const;
+  const size = await measureSource(bundle);
   for (let run = 1; run <= WARMING_RUNS_MIN || await measureCachedCode(folder) < size; run++) {
     if (run > WARMING_RUNS_MAX) throw new Error("Deno stores no code");
-    await new Deno.Command(command, { args, env, clearEnv: true, stdin: "null" }).output();
+    await new Deno.Command(command, options).output();
   }
+}
+
+/** Returns the number of bytes in a bundle and its parts. */
+export async function measureSource(bundle: string): Promise<number> {
+  let bytes = 0;
+  for (const path of await listBundleFiles(bundle)) bytes += (await Deno.stat(path)).size;
+  return bytes;
 }
 
 /**
@@ -127,37 +162,46 @@ export async function measureCachedCode(cache: string): Promise<number> {
   return bytes;
 }
 
-async function bundleSources(root: string, graders: string): Promise<string> {
-  const slugs = [...Deno.readDirSync(`${root}/${graders}`)]
-    .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();
+/** Splits the code into parts, since loading all graders takes a fifth of a child's start. */
+async function bundleSources(
+  path: string,
+  root: string,
+  entryPoint: string,
+): Promise<{ main: OutputFile; parts: OutputFile[] }> {
   // Import esbuild only if needed: usually the bundle is up to date.
   const esbuild = await import("esbuild");
   // The synchronous API leaves no esbuild process running.
-  const built = esbuild.buildSync({
+  const { outputFiles } = esbuild.buildSync({
     ...createBundleOptions(root),
-    stdin: { contents: createEntryPoint(slugs, graders), resolveDir: root, loader: "ts" },
+    stdin: { contents: entryPoint, resolveDir: root, loader: "ts" },
     target: "esnext",
     minifySyntax: true,
     minifyWhitespace: true,
+    splitting: true,
+    outdir: dirname(path),
+    chunkNames: `${basename(findPartsFolder(path))}/[name]-[hash]`,
     write: false,
   });
-  return `//${JSON.stringify(await hashChild(root, slugs, graders))}\n${
-    built.outputFiles![0].text
-  }`;
+  const main = outputFiles.find((file) => basename(file.path) === "stdin.js")!;
+  return { main, parts: outputFiles.filter((file) => file !== main) };
 }
 
 /**
- * Creates the bundle's entry point. Graders are imported dynamically, so that each is evaluated
- * only when needed.
+ * Creates the bundle's entry point. Only dynamic imports keep their order in a split bundle, and
+ * lockdown must come before the engine: its error classes would otherwise extend the untamed `Error`.
  */
 function createEntryPoint(slugs: readonly string[], folder: string): string {
   const graders = slugs.map((slug) =>
     `${JSON.stringify(slug)}: () => import("@/${folder}/${slug}/grader.ts")`
   );
   return [
-    ...CHILD_MODULES.map((path) => `import "@/${path}";`),
-    `import { serveOneJob } from "@/sandbox/child_main.ts";`,
-    `await serveOneJob({${graders.join()}});`,
+    ...CHILD_MODULES.map((path) => `await import("@/${path}");`),
+    `const { serveOneJob } = await import("@/sandbox/child_main.ts");`,
+    `const graders = {${graders.join()}};`,
+    `if (Deno.args[0] === "${LOAD_ALL_ARGUMENT}") {`,
+    `  await Promise.allSettled(Object.values(graders).map((load) => load()));`,
+    `}`,
+    `await serveOneJob(graders);`,
   ].join("\n");
 }
 

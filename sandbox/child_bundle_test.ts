@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { buildChildBundle, measureCachedCode } from "./child_bundle.ts";
+import { pathToFileURL } from "node:url";
+import { buildChildBundle, measureCachedCode, measureSource } from "./child_bundle.ts";
 import { findCodeCacheFolder, findDenoFolder } from "./os_sandbox.ts";
 
 for (const isBrief of [false, true]) {
@@ -13,10 +14,29 @@ for (const isBrief of [false, true]) {
     for (const name of ["dep_analysis_cache_v2", "v8_code_cache_v2"]) {
       for (const kind of ["shm", "wal"]) await Deno.stat(`${cache}/${name}-${kind}`);
     }
-    const { size } = await Deno.stat(path);
+    const size = await measureSource(path);
     assert.ok(bytes > size, `${bytes} bytes of compiled code for ${size} of source`);
   });
 }
+
+/** Returns the text of a file and of all that it imports statically. */
+function readWithImports(url: URL): string {
+  const text = Deno.readTextFileSync(url);
+  const imports = [...text.matchAll(/(?:from|import)"(\.[^"]+\.js)"/g)];
+  return text + imports.map(([, path]) => readWithImports(new URL(path, url))).join();
+}
+
+Deno.test("a child process loads the engine only after lockdown, and no grader with it", async () => {
+  const url = pathToFileURL(await buildChildBundle(Deno.cwd()));
+
+  const [, lockdown, main] = [...Deno.readTextFileSync(url).matchAll(/import\("(.+?)"\)/g)]
+    .map(([, path]) => readWithImports(new URL(path, url)));
+
+  assert.ok(lockdown.includes("hardenIntrinsics()"));
+  const hasEngine = (text: string) => text.includes("LimitExceededError");
+  assert.deepEqual([readWithImports(url), lockdown, main].map(hasEngine), [false, false, true]);
+  assert.ok(!main.includes("AppendEntries"));
+});
 
 Deno.test("a copy of the project does not reuse the code cache, in which Deno would find nothing", () => {
   const [original, copy] = ["/srv/course", "/srv/course-2"].map((root) =>

@@ -164,6 +164,8 @@ export function createChildCommand(
     "--invocation-count-for-turbofan=1000000",
     "--invocation-count-for-osr=100000",
     "--no-osr-from-maglev",
+    // Compiling the first iteration of each loop separately costs more than it saves.
+    "--no-maglev-loop-peeling",
     "--enable-experimental-regexp-engine-on-excessive-backtracks",
     ...isBrief ? ["--no-wasm-dynamic-tiering", "--no-wasm-tier-up"] : [],
   ];
@@ -201,6 +203,11 @@ export function findDenoFolder(cacheFolder: string, isBrief = false): string {
   return isBrief ? `${cacheFolder}/brief` : cacheFolder;
 }
 
+/** Returns the folder with the files that a bundle imports, if it has any. */
+export function findPartsFolder(bundle: string): string {
+  return `${bundle}.parts`;
+}
+
 /**
  * Returns the folder in which Deno caches the compiled bundle, for child processes to read. Deno
  * finds the code by the bundle's path, so a project that was moved or copied gets another folder.
@@ -228,7 +235,7 @@ function createNamespaceArgs({ deno, bundle, isBrief }: ChildLaunch): string[] {
     findDenoFolder("/cache", isBrief),
     "--chdir",
     "/",
-    ...libraries.flatMap((path) => ["--ro-bind-try", path, path]),
+    ...[...libraries, findPartsFolder(bundle)].flatMap((path) => ["--ro-bind-try", path, path]),
     ...[deno, bundle].flatMap((path) => ["--ro-bind", path, path]),
     "--ro-bind-try",
     findCodeCacheFolder(bundle),

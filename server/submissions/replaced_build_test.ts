@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { basename } from "node:path";
+import { relative } from "node:path";
 import { listFiles } from "@/lib/hash_files.ts";
-import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+import { buildChildBundle, listBundleFiles } from "@/sandbox/child_bundle.ts";
 import { copyFiles } from "@/tests/support/copy_files.ts";
 import { openGrader } from "./grader/grader.ts";
 
@@ -10,9 +10,10 @@ const SLUG = "lamport-clock";
 /** Copies all files of the project that a grader reads, including the build. */
 async function copyProject(): Promise<string> {
   const root = await Deno.makeTempDir();
-  const bundle = `_fresh/${basename(await buildChildBundle(Deno.cwd()))}`;
+  const bundle = (await listBundleFiles(await buildChildBundle(Deno.cwd())))
+    .map((path) => relative(Deno.cwd(), path));
   const folders = ["engine", "sandbox", "exercises", "graders", "languages", "lib"];
-  copyFiles(["deno.json", bundle, ...await listFiles(Deno.cwd(), folders)], root);
+  copyFiles(["deno.json", ...bundle, ...await listFiles(Deno.cwd(), folders)], root);
   return root;
 }
 

@@ -2,7 +2,7 @@ import { locateImage } from "@/languages/images.ts";
 import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
 import { locateScores } from "@/server/submissions/grader_score/score.ts";
 import { ROOT } from "@/lib/root.ts";
-import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+import { buildChildBundle, listBundleFiles } from "@/sandbox/child_bundle.ts";
 
 /** Files that the commands read, in addition to the child process's bundle and the images. */
 const PROGRAM_FILES = [
@@ -44,7 +44,8 @@ async function listGraderFiles(): Promise<string[]> {
   const images = LANGUAGES.map(({ name }) => getLanguage(name))
     .filter(({ imagePackages }) => imagePackages !== undefined)
     .map((language) => locateImage(ROOT, language));
-  const paths = await Promise.all([buildChildBundle(ROOT), ...images]);
+  const bundle = await listBundleFiles(await buildChildBundle(ROOT));
+  const paths = [...bundle, ...await Promise.all(images)];
   return paths.map((path) => path.slice(ROOT.length + 1));
 }
 
