@@ -17,6 +17,8 @@ export interface FaultMix {
    * on one link.
    */
   readonly badStreams: number;
+  /** Share of the broadcasts that reach a bare majority; the rest reach fewer. 0: no limit. */
+  readonly quorums: number;
   /** Share of messages that a cut link or a crashed node gets later, instead of losing them. */
   readonly held: number;
   /** Probability of an outage or a clock jump when a node does something for the first time. */
@@ -30,6 +32,9 @@ export interface FaultMix {
 /** Share of the runs that have all faults of their world. */
 const ALL_FAULTS_SHARE = 0.15;
 
+/** Share of the runs with loss or delay in which broadcasts reach only drawn quorums. */
+const QUORUMS_SHARE = 0.3;
+
 /** Maximum duration of the outages that every run may have. */
 export const SHORT_OUTAGE_MS_MAX = 2_500;
 
@@ -38,7 +43,9 @@ export function drawFaultMix(world: DeclaredWorld, nodeCount: number, random: Ra
   const faults = new Set(world.faults.filter(() => hasAll || random.chance(0.5)));
   const drawShare = (fault: Fault, percentMax: number): number =>
     faults.has(fault) ? drawByMagnitude(random, 2, percentMax) / 100 : 0;
-  const hasBadStreams = (faults.has("loss") || faults.has("delay")) && random.chance(0.6);
+  const mayWithhold = faults.has("loss") || faults.has("delay");
+  const hasQuorums = mayWithhold && nodeCount > 2 && random.chance(QUORUMS_SHARE);
+  const hasBadStreams = mayWithhold && random.chance(0.6);
   return {
     faults,
     loss: drawShare("loss", hasBadStreams ? 15 : 50),
@@ -46,6 +53,7 @@ export function drawFaultMix(world: DeclaredWorld, nodeCount: number, random: Ra
     slow: drawShare("delay", 60),
     slowMsMax: drawByMagnitude(random, 20, SHORT_OUTAGE_MS_MAX),
     badStreams: hasBadStreams ? random.between(10, 50) / 100 : 0,
+    quorums: hasQuorums ? random.pick([0.5, 0.8, 1]) : 0,
     held: world.faults.includes("delay") ? random.pick([0, 0.3, 1]) : 0,
     outageChance: drawByMagnitude(random, 5, 50) / 100,
     outagesMax: drawByMagnitude(random, 1, 16),

@@ -2,11 +2,12 @@ import type { DeclaredWorld } from "../../declared_world.ts";
 import type { Random } from "../../world/random.ts";
 import type { PendingEvent, World } from "../../world/world.ts";
 import { HoldingNetwork } from "../holding_network.ts";
+import { DrawnQuorums } from "./drawn_quorums.ts";
 import { drawByMagnitude, type FaultMix } from "./fault_mix.ts";
 import { findFault, type MessageFault } from "./message_faults.ts";
 
 /** The fate of a stream's messages, and how long it lasts. */
-interface Stream {
+export interface Stream {
   readonly fate: "delivered" | MessageFault["fate"];
   readonly untilMs: number;
 }
@@ -23,6 +24,7 @@ export class HostileNetwork extends HoldingNetwork {
   readonly #mayDelay: boolean;
   /** By link and shape of the messages. */
   readonly #streams = new Map<number, Stream>();
+  readonly #quorums: DrawnQuorums | undefined;
   #postponedCount = 0;
   #longFaults: readonly MessageFault[] = [];
   #longFaultsUntilMs = 0;
@@ -32,6 +34,7 @@ export class HostileNetwork extends HoldingNetwork {
   constructor(world: World, { faults }: DeclaredWorld, mix: FaultMix, random: Random) {
     super(world, random, LATE_MAX);
     this.#mix = mix;
+    this.#quorums = mix.quorums > 0 ? new DrawnQuorums(this, mix) : undefined;
     this.#mayLose = faults.includes("loss");
     this.#mayDelay = faults.includes("delay");
   }
@@ -118,7 +121,8 @@ export class HostileNetwork extends HoldingNetwork {
     const untilMs = this.#longFaultsUntilMs;
     const fault = nowMs < untilMs ? findFault(this.#longFaults, message, shape) : undefined;
     if (fault !== undefined) return { fate: fault.fate, untilMs };
-    if (badStreams === 0) return UNDISTURBED;
+    const outsider = this.#quorums?.findStream(message);
+    if (outsider !== undefined || badStreams === 0) return outsider ?? UNDISTURBED;
     const key = (Math.imul(shape, 256) + 16 * from + node) | 0;
     const known = this.#streams.get(key);
     if (known !== undefined && nowMs < known.untilMs) return known;
