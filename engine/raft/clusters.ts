@@ -13,7 +13,7 @@ import { ScriptedPeer } from "../world/scripted_peer.ts";
  * see `raftProgress`.
  */
 export const RECOVERY_MS = RAFT_TIMING.progressMsMax;
-/** Time within which at least one of the last commands must succeed. */
+/** Time within which a command must be done once the cluster has recovered. */
 export const DONE_WITHIN_MS = 3_000;
 
 /** Creates the progress monitor for runs that end with `commandsAfterRecovery`. */

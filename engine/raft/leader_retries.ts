@@ -1,13 +1,14 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
 import { formatMs } from "../monitors/format_ms.ts";
+import { FairTime } from "./fair_time.ts";
 import { joinNames } from "./leader_authority.ts";
 import { type Append, type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**
  * Checks that a leader keeps sending its entries until every follower has stored them (Raft,
  * section 5.3). So an entry that it appended in its own term is applied on every node, if it stays
- * leader for `withinMs` after all faults have ended.
+ * leader for `withinMs` after all faults have ended. Later entries do not extend that time.
  */
 export function leaderRetries(
   adapter: RaftAdapter,
@@ -20,21 +21,18 @@ export function leaderRetries(
 interface AppendedEntry {
   readonly index: number;
   readonly step: number;
+  readonly timeMs: number;
 }
 
 class LeaderRetries implements Monitor {
   readonly submitted: SubmittedCommands = new Map();
-  /** By node: ids of the commands that it has applied. */
-  readonly appliedIds = new Map<NodeId, Set<string>>();
+  /** By node and command id: when the node first applied the command. */
+  readonly appliedMs = new Map<NodeId, Map<string, number>>();
   leader: NodeId = "";
   term = 0;
   /** By command id: client commands that the leader has appended in its term. */
   readonly appendedEntries = new Map<string, AppendedEntry>();
-  /** Virtual time since which there were no faults and no new entries. */
-  quietSinceMs = 0;
-  /** Step at which all faults ended; -1 before that. */
-  healedStep = -1;
-  fairUntilMs = -1;
+  readonly fairTime = new FairTime();
 
   constructor(
     readonly adapter: RaftAdapter,
@@ -43,16 +41,15 @@ class LeaderRetries implements Monitor {
   ) {}
 
   observe(moment: Moment, observation: Observation): undefined {
-    const { node, step, timeMs } = moment;
+    const { node, timeMs } = moment;
+    this.fairTime.observe(moment, observation);
     if (observation.kind === "command") recordCommand(this.submitted, observation.command);
-    else if (observation.kind === "settle") {
-      if (this.healedStep < 0) this.quietSinceMs = timeMs;
-      if (this.healedStep < 0) this.healedStep = step;
-      this.fairUntilMs = timeMs + observation.forMs;
-    } else if (observation.kind === "apply") {
-      const applied = this.appliedIds.get(node) ?? new Set();
-      this.appliedIds.set(node, applied);
-      for (const id of submittedIds(this.submitted, observation.command)) applied.add(id);
+    else if (observation.kind === "apply") {
+      const applied = this.appliedMs.get(node) ?? new Map<string, number>();
+      this.appliedMs.set(node, applied);
+      for (const id of submittedIds(this.submitted, observation.command)) {
+        if (!applied.has(id)) applied.set(id, timeMs);
+      }
     } else if (observation.kind === "send") {
       const message = readRaft(this.adapter, observation.message);
       if (message?.kind === "append") this.recordAppend(moment, message);
@@ -60,10 +57,13 @@ class LeaderRetries implements Monitor {
   }
 
   finish(): Violation | undefined {
-    const { healedStep, withinMs, leader, term } = this;
-    if (healedStep < 0 || this.fairUntilMs - this.quietSinceMs < withinMs) return;
-    for (const [id, { index, step }] of this.appendedEntries) {
-      const lackingNodes = this.nodes.filter((node) => !this.appliedIds.get(node)?.has(id));
+    const { fairTime: { startStep: healedStep, startMs, endMs }, withinMs, leader, term } = this;
+    for (const [id, { index, step, timeMs }] of this.appendedEntries) {
+      const deadlineMs = Math.max(startMs, timeMs) + withinMs;
+      if (deadlineMs > endMs) return;
+      const lackingNodes = this.nodes.filter((node) =>
+        (this.appliedMs.get(node)?.get(id) ?? Infinity) > deadlineMs
+      );
       if (lackingNodes.length === 0) continue;
       return {
         message:
@@ -85,14 +85,12 @@ class LeaderRetries implements Monitor {
       this.term = term;
       this.leader = node;
       this.appendedEntries.clear();
-      this.quietSinceMs = timeMs;
     }
     entries.forEach((entry, place) => {
       if (entry.term !== term) return;
       const [id, ...others] = submittedIds(this.submitted, entry.command);
       if (id === undefined || others.length > 0 || this.appendedEntries.has(id)) return;
-      this.appendedEntries.set(id, { index: previousIndex + place + 1, step });
-      this.quietSinceMs = timeMs;
+      this.appendedEntries.set(id, { index: previousIndex + place + 1, step, timeMs });
     });
   }
 }

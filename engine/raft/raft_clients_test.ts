@@ -368,6 +368,40 @@ Deno.test("raftProgress() does not judge a run without a timely command to every
   }
 });
 
+Deno.test("raftProgress() keeps a command's deadline while further commands arrive", () => {
+  const judge = (appliedMs: number) =>
+    watch(goesOn("applied everywhere"), [
+      settles(1_000, 0),
+      sends("n1", "n2", { term: 1 }),
+      asks("n1", "a", 1_000),
+      settles(400, 1_000),
+      asks("n1", "b", 1_400),
+      settles(400, 1_400),
+      ["n1", { kind: "apply", index: 1, command: "do a" }, 1_400],
+      ["n2", { kind: "apply", index: 1, command: "do a" }, appliedMs],
+    ])?.message;
+
+  assert.equal(judge(1_500), undefined);
+  assert.equal(
+    judge(1_501),
+    "All faults ended at step 1. The cluster had 1 second to recover. At step 3, a client sent n1 " +
+      'the command "do a" (a). Another 500 ms later, n2 had not applied it, although n1 had.',
+  );
+});
+
+Deno.test("raftProgress() counts the time to recover again after a gap in the fair time", () => {
+  const judge = (firstMs: number) =>
+    watch(goesOn("applied everywhere"), [
+      settles(firstMs, 0),
+      settles(1_000, 500),
+      asks("n1", "a", 1_000),
+      asks("n2", "b", 1_000),
+    ]);
+
+  assert.ok(judge(500));
+  assert.equal(judge(499), undefined);
+});
+
 Deno.test("raftProgress() reports a rejection that repeats forever", () => {
   const refused = (
     after: number,

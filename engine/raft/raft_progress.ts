@@ -1,37 +1,42 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { formatMs } from "../monitors/format_ms.ts";
 import { joinNames } from "./leader_authority.ts";
 import { isDone } from "./answer_after_apply.ts";
 import { EndlessRefusal } from "./endless_refusal.ts";
+import { FairTime } from "./fair_time.ts";
 import { RAFT_ADAPTER } from "./raft_adapter.ts";
 import { readRaft } from "./raft_message.ts";
-import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
+import {
+  formatSubmitted,
+  recordCommand,
+  type SubmittedCommands,
+  submittedIds,
+} from "./submitted_commands.ts";
 
 export interface RaftProgressOptions {
   readonly nodes: readonly NodeId[];
   /**
    * The kind of progress to check after all faults have ended. "applied everywhere": every node
-   * applies the same late command. "answered": a client learns that its command is done. "none
-   * ignored": each late command is applied by a node, or its client gets an answer, which may be a
-   * refusal.
+   * applies the late commands. "answered": their clients learn that they are done. "none ignored":
+   * each late command is applied by a node, or its client gets an answer, which may be a refusal.
    */
   readonly aspect: "applied everywhere" | "answered" | "none ignored";
   /** Time that the cluster gets to recover before clients send commands. */
   readonly afterMs: number;
   readonly afterWords: string;
-  /** Time within which at least one of the commands must be done. */
+  /** Time within which a late command must be done. */
   readonly withinMs: number;
   /** Nodes that are down for the whole run. Default: none. */
   readonly down?: readonly NodeId[];
 }
 
 /**
- * Progress: some time after all faults have ended, clients send a command to every node, and soon
- * at least one of these commands is applied on every node, or answered as done. One is enough,
- * since followers may refuse theirs or forward them.
+ * Progress: a command that arrives some time after all faults have ended is soon applied on every
+ * node, and answered as done, unless a follower refuses it. If every node gets a command, at least
+ * one must succeed. Each command has its own deadline, which later commands do not extend.
  *
- * Only runs with all these commands are checked, since shrinking may remove some. If a leader and a
- * follower repeat the same request and refusal after the faults, the check fails at once.
+ * If a leader and a follower repeat the same request and refusal after the faults, the check fails
+ * at once.
  */
 export function raftProgress(options: RaftProgressOptions): Monitor {
   return new RaftProgress(options);
@@ -46,83 +51,104 @@ const ELECTIONS_SHOWN_MIN = 10;
 /** The missing progress. `words` is the end of the violation's sentence. */
 type Problem = { readonly words: string } & Pick<Violation, "label" | "idleNodes">;
 
+/** A command that arrived after the recovery, and what happened to it before its deadline. */
+interface LateCommand extends Moment {
+  readonly id: string;
+  readonly isAtLeader: boolean;
+  /** Nodes that have applied it, or another command with the same body. */
+  readonly holders: Set<NodeId>;
+  /** True if a node has applied an entry that can only be this command. */
+  isSurelyApplied: boolean;
+  answer?: "done" | "refused";
+}
+
 class RaftProgress implements Monitor {
+  readonly fairTime = new FairTime();
+  /** Has only the late commands. */
   readonly submitted: SubmittedCommands = new Map();
-  /** Step at which all faults ended; -1 before that. */
-  healedStep = -1;
-  healedMs = -1;
-  fairUntilMs = -1;
-  lastCommandMs = -1;
-  /** By node: the id of the command it received after the recovery. */
-  readonly lateCommandIds = new Map<NodeId, string>();
-  /** By node: ids of the commands that it has applied since its last start. */
-  readonly appliedIds = new Map<NodeId, Set<string>>();
-  isAnswered = false;
-  /** Ids of all commands that got an answer, even if it was a refusal. */
-  readonly repliedIds = new Set<string>();
+  readonly lateCommands = new Map<string, LateCommand>();
+  /** The last node that sent AppendEntries since all faults ended. */
+  leader: NodeId = "";
   /** Terms in which a node has started an election since all faults ended. */
   readonly electionTerms = new Set<number>();
   readonly endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
 
   constructor(readonly options: RaftProgressOptions) {}
 
-  observe({ node, step, timeMs }: Moment, observation: Observation): Violation | undefined {
+  observe(moment: Moment, observation: Observation): Violation | undefined {
+    const { node, timeMs } = moment;
+    this.fairTime.observe(moment, observation);
+    if (timeMs > this.fairTime.endMs) return;
     switch (observation.kind) {
       case "send":
       case "deliver":
-        return this.healedStep < 0 ? undefined : this.observeMessage(node, observation);
-      case "settle":
-        if (this.healedStep < 0) {
-          this.healedStep = step;
-          this.healedMs = timeMs;
-        }
-        this.fairUntilMs = timeMs + observation.forMs;
-        return;
+        return this.observeMessage(node, observation);
       case "command":
-        recordCommand(this.submitted, observation.command);
-        if (this.healedStep < 0 || timeMs - this.healedMs < this.options.afterMs) return;
-        this.lateCommandIds.set(node, observation.command.id);
-        this.lastCommandMs = timeMs;
-        return;
-      case "start":
-        this.appliedIds.set(node, new Set());
-        return;
-      case "apply": {
-        const applied = this.appliedIds.get(node);
-        for (const id of submittedIds(this.submitted, observation.command)) applied?.add(id);
-        return;
+        return this.recordLateCommand(moment, observation.command);
+      case "apply":
+        return this.recordApply(moment, observation.command);
+      case "reply": {
+        const command = this.findInTime(observation.id, timeMs);
+        if (command === undefined || command.answer === "done") return;
+        command.answer = isDone(observation.result) ? "done" : "refused";
       }
-      case "reply":
-        this.repliedIds.add(observation.id);
-        if (
-          isDone(observation.result) && [...this.lateCommandIds.values()].includes(observation.id)
-        ) {
-          this.isAnswered = true;
-        }
     }
   }
 
   finish(): Violation | undefined {
-    const { nodes, aspect, afterMs, afterWords, withinMs, down = [] } = this.options;
-    if (
-      this.lateCommandIds.size < nodes.length || this.fairUntilMs - this.lastCommandMs < withinMs
-    ) return;
-    const problem = {
-      "applied everywhere": () => this.describeUnapplied(),
-      answered: () => this.describeUnanswered(),
-      "none ignored": () => this.describeIgnored(),
-    }[aspect]();
-    if (problem === undefined) return;
-    return {
-      message: `All faults ended at step ${this.healedStep}. After ${formatMs(afterMs)} ` +
-        `(${afterWords}), clients sent a command to each of ${joinNames(nodes)}. Another ` +
-        `${formatMs(withinMs)} later, ${problem.words}.${this.describeElections()}` +
-        (down.length === 0 ? "" : ` All the time, ${joinNames(down)} sent no messages.`),
-      steps: [this.healedStep],
-      nodes: [...nodes, ...down],
-      label: problem.label,
-      idleNodes: problem.idleNodes,
-    };
+    const { nodes, afterMs, afterWords, withinMs } = this.options;
+    const { startMs } = this.fairTime;
+    const due = [...this.lateCommands.values()].filter(({ timeMs }) =>
+      timeMs >= startMs && this.fairTime.countFairMs(timeMs) >= withinMs
+    );
+    // Shrinking may have removed the command of a node.
+    const round = nodes.flatMap((node) => due.find((command) => command.node === node) ?? []);
+    const problem = round.length === nodes.length ? this.judgeRound(round) : undefined;
+    if (problem !== undefined) {
+      const sentText = `After ${formatMs(afterMs)} (${afterWords}), clients sent a command to ` +
+        `each of ${joinNames(nodes)}`;
+      return this.report(sentText, problem);
+    }
+    for (const command of due) {
+      const problem = this.judgeCommand(command);
+      if (problem === undefined) continue;
+      const sentText =
+        `The cluster had ${formatMs(afterMs)} to recover. At step ${command.step}, ` +
+        `a client sent ${command.node} the command ${formatSubmitted(this.submitted, command.id)}`;
+      return this.report(sentText, problem, [command.step]);
+    }
+  }
+
+  private recordLateCommand({ node, step, timeMs }: Moment, command: Command): undefined {
+    if (this.fairTime.countFairMs(0, timeMs) < this.options.afterMs) return;
+    recordCommand(this.submitted, command);
+    const { id } = command;
+    const isAtLeader = node === this.leader;
+    const holders = new Set<NodeId>();
+    this.lateCommands.set(id, {
+      id,
+      node,
+      step,
+      timeMs,
+      isAtLeader,
+      holders,
+      isSurelyApplied: false,
+    });
+  }
+
+  private recordApply({ node, timeMs }: Moment, entry: Data): undefined {
+    if (this.lateCommands.size === 0) return;
+    const ids = submittedIds(this.submitted, entry);
+    for (const command of ids.flatMap((id) => this.findInTime(id, timeMs) ?? [])) {
+      command.holders.add(node);
+      command.isSurelyApplied ||= ids.length === 1;
+    }
+  }
+
+  /** Returns the late command with this id, unless its deadline has passed. */
+  private findInTime(id: string, timeMs: number): LateCommand | undefined {
+    const command = this.lateCommands.get(id);
+    return command && timeMs - command.timeMs <= this.options.withinMs ? command : undefined;
   }
 
   private observeMessage(
@@ -131,13 +157,14 @@ class RaftProgress implements Monitor {
   ): Violation | undefined {
     const raftMessage = readRaft(RAFT_ADAPTER, observation.message);
     if (raftMessage?.kind === "vote request") this.electionTerms.add(raftMessage.term);
+    if (raftMessage?.kind === "append" && observation.kind === "send") this.leader = node;
     if (this.options.aspect !== "applied everywhere") return;
     const words = this.endlessRefusal.observe(node, observation);
     if (words === undefined) return;
-    const message = `All faults ended at step ${this.healedStep}. After that, ${words}.`;
+    const { startStep } = this.fairTime;
     return {
-      message,
-      steps: [this.healedStep],
+      message: `All faults ended at step ${startStep}. After that, ${words}.`,
+      steps: [startStep],
       nodes: this.endlessRefusal.listNodes(node),
       label: "refused again and again",
       idleNodes: [node],
@@ -151,51 +178,81 @@ class RaftProgress implements Monitor {
       : ` Since the faults ended, there were ${size} elections.`;
   }
 
-  /**
-   * Describes the failure if no client learned that its command is done. Returns undefined if no
-   * command was applied: then no client could get that answer.
-   */
-  private describeUnanswered(): Problem | undefined {
-    const applied = [...this.lateCommandIds].filter(([, id]) => this.findHolders(id).length > 0);
-    if (this.isAnswered || applied.length === 0) return undefined;
+  private report(sentText: string, problem: Problem, steps: readonly number[] = []): Violation {
+    const { nodes, withinMs, down = [] } = this.options;
+    const { startStep } = this.fairTime;
     return {
-      words: "no client had been told that its command is done, although one was applied",
-      label: "client never answered",
-      idleNodes: applied.map(([node]) => node),
+      message: `All faults ended at step ${startStep}. ${sentText}. Another ` +
+        `${formatMs(withinMs)} later, ${problem.words}.${this.describeElections()}` +
+        (down.length === 0 ? "" : ` All the time, ${joinNames(down)} sent no messages.`),
+      steps: [startStep, ...steps],
+      nodes: [...nodes, ...down],
+      label: problem.label,
+      idleNodes: problem.idleNodes,
     };
   }
 
-  private describeIgnored(): Problem | undefined {
-    const isApplied = (id: string) => this.findHolders(id).length > 0;
-    const lateCommands = [...this.lateCommandIds];
-    const ignored = lateCommands.find(([, id]) => !this.repliedIds.has(id) && !isApplied(id));
-    // Without a working leader, no command can be answered.
-    if (ignored === undefined || !lateCommands.some(([, id]) => isApplied(id))) return undefined;
-    return {
-      words: `no node had applied ${ignored[0]}'s command, and its client had no answer`,
-      label: "command ignored",
-      idleNodes: [ignored[0]],
-    };
-  }
-
-  private describeUnapplied(): Problem | undefined {
-    const { nodes } = this.options;
-    const holders = [...this.lateCommandIds.values()].map((id) => this.findHolders(id));
-    const largestGroup = holders.reduce((one, other) => other.length > one.length ? other : one);
-    if (largestGroup.length === nodes.length) return undefined;
-    if (largestGroup.length === 0) {
-      return { words: "no node had applied any of them", label: "nothing applied", idleNodes: [] };
+  /** Judges the first late commands of all nodes together. */
+  private judgeRound(round: readonly LateCommand[]): Problem | undefined {
+    const { aspect } = this.options;
+    const applied = round.filter(({ holders }) => holders.size > 0);
+    if (aspect === "applied everywhere") {
+      const best = round.reduce((one, other) =>
+        other.holders.size > one.holders.size ? other : one
+      );
+      return this.describeUnapplied(best, "any of them", "a command that");
     }
-    const nodesBehind = nodes.filter((node) => !largestGroup.includes(node));
+    // Without a working leader, no command can be answered.
+    if (applied.length === 0) return undefined;
+    if (aspect === "answered") {
+      if (round.some(({ answer }) => answer === "done")) return undefined;
+      return {
+        words: "no client had been told that its command is done, although one was applied",
+        label: "client never answered",
+        idleNodes: applied.map(({ node }) => node),
+      };
+    }
+    const ignored = round.find(({ answer, holders }) => answer === undefined && holders.size === 0);
+    return ignored && {
+      words: `no node had applied ${ignored.node}'s command, and its client had no answer`,
+      label: "command ignored",
+      idleNodes: [ignored.node],
+    };
+  }
+
+  /** Judges a command that went to the leader, or that a follower has passed on. */
+  private judgeCommand(command: LateCommand): Problem | undefined {
+    const { node, isAtLeader, isSurelyApplied, holders, answer } = command;
+    const { aspect } = this.options;
+    if (!isAtLeader && (!isSurelyApplied || answer === "refused")) return undefined;
+    if (aspect === "applied everywhere") {
+      return this.describeUnapplied(command, "it", "it, although");
+    }
+    if (aspect !== "answered" || holders.size === 0 || answer === "done") return undefined;
     return {
-      words: `${joinNames(nodesBehind)} had not applied a command that ` +
-        `${joinNames(largestGroup)} had`,
+      words: "the client had not been told that it is done, although it was applied",
+      label: "client never answered",
+      idleNodes: [node],
+    };
+  }
+
+  /** `object` follows "no node had applied", and `partialObject` follows "n2 had not applied". */
+  private describeUnapplied(
+    { holders }: LateCommand,
+    object: string,
+    partialObject: string,
+  ): Problem | undefined {
+    const { nodes } = this.options;
+    const nodesBehind = nodes.filter((node) => !holders.has(node));
+    if (nodesBehind.length === 0) return undefined;
+    if (holders.size === 0) {
+      return { words: `no node had applied ${object}`, label: "nothing applied", idleNodes: [] };
+    }
+    return {
+      words: `${joinNames(nodesBehind)} had not applied ${partialObject} ` +
+        `${joinNames(nodes.filter((node) => holders.has(node)))} had`,
       label: "command not applied everywhere",
       idleNodes: nodesBehind,
     };
-  }
-
-  private findHolders(id: string): NodeId[] {
-    return this.options.nodes.filter((node) => this.appliedIds.get(node)?.has(id));
   }
 }

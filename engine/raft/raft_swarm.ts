@@ -91,14 +91,10 @@ class RaftClients<Setup extends SwarmSetup> implements Clients {
 
   next(): ClientCommand | undefined {
     const { random, pickNode } = this.#context;
-    const { createBody, drawBody } = this.#options;
     const isStray = random.chance(this.#strayShare);
     const leaders = this.#leaders.nodes;
     if (!isStray && leaders.length === 0) return undefined;
-    const number = ++this.#count;
-    const isDrawn = random.chance(this.#drawnBodyShare);
-    const body = isDrawn ? drawBody!(this.#context) : createBody(number);
-    return { body, node: pickNode(isStray ? undefined : leaders) };
+    return { body: this.#createBody(), node: pickNode(isStray ? undefined : leaders) };
   }
 
   observe(moment: Moment, observation: Observation): void {
@@ -116,8 +112,16 @@ class RaftClients<Setup extends SwarmSetup> implements Clients {
   }
 
   afterRecovery(): ClientCommand[] {
-    const { createBody } = this.#options;
-    return this.#context.scenario.nodes.map((node) => ({ node, body: createBody(++this.#count) }));
+    // The second command of a leader arrives while its first one is open.
+    const nodes = [...this.#context.scenario.nodes, ...this.#leaders.nodes];
+    return nodes.map((node) => ({ node, body: this.#createBody() }));
+  }
+
+  #createBody(): Data {
+    const { createBody, drawBody } = this.#options;
+    const number = ++this.#count;
+    const isDrawn = this.#context.random.chance(this.#drawnBodyShare);
+    return isDrawn ? drawBody!(this.#context) : createBody(number);
   }
 
   #recordApply(node: NodeId, command: Data): void {

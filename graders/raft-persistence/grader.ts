@@ -69,12 +69,12 @@ const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
   planWalks(
     "three nodes, crashed and healed",
     { ...withRecoveryPhase(threeNodeScenario), faults: QUICK_RESTART_FAULTS },
-    6,
+    4,
   ),
   planWalks("five nodes, crashed and healed", {
     ...withRecoveryPhase(fiveNodeScenario),
     faults: ALL_FAULTS,
-  }, 3),
+  }, 2),
 ];
 
 const SWARM = planLogSwarm(WORLD);

@@ -465,9 +465,9 @@ export const SEVERAL_CLIENTS_PLAN = createOneFaultPlan(
 );
 
 /** The leader keeps its followers, but hears nothing from them while a client waits. */
-export const LONG_WAIT_PLAN = createOneFaultPlan(
+export const LONG_WAIT_PLAN = createRepairPlan(
   "a client waits for over a minute",
-  `cut n2 n3 > n1\ncommand n1 "a"\n${passSeconds("run", 65)}`,
+  `${elect("n1", "n2", "n3")}cut n2 n3 > n1\ncommand n1 "a"\n${passSeconds("run", 65)}`,
 );
 
 /**

@@ -181,6 +181,14 @@ export const CONFLICTING_ENTRY_PLANS: readonly Plan[] = [
     scriptAppendEntries("n3", 3, [1, 1]),
   ),
   createPlan(
+    "terms around a thousand",
+    scriptAppendEntries("n2", 1_000, START_OF_LOG, createLog([999, 1_000, 1_000])),
+    scriptAppendEntries("n2", 1_000, START_OF_LOG, createLog([999])),
+    scriptAppendEntries("n2", 1_000, [3, 1_000]),
+    scriptAppendEntries("n3", 1_256, [1, 999], [createEntry(1_256, "x")]),
+    scriptAppendEntries("n3", 1_256, [2, 1_256]),
+  ),
+  createPlan(
     "cut twice",
     scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c]),
     scriptAppendEntries("n3", 2, [1, 1], [

@@ -43,6 +43,7 @@ import {
   SEVERAL_CLIENTS_PLAN,
 } from "./cluster_scripts.ts";
 import { planLogSwarm, planSafetySwarm } from "./log_swarm.ts";
+import { BUSY_LEADER_PLAN, LARGE_NUMBERS_PLAN, LONG_FAULT_PLANS } from "./progress_scripts.ts";
 import { SEARCH_PLANS } from "./searches.ts";
 import {
   CONFLICTING_ENTRY_PLANS,
@@ -79,15 +80,17 @@ const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
   planWalks("three nodes, split and healed", {
     ...withRecoveryPhase(threeNodeScenario),
     faults: PROFILES.split,
-  }, 8),
+  }, 4),
   planWalks(
     "five nodes, split and healed",
     { ...withRecoveryPhase(fiveNodeScenario), faults: PROFILES.split },
-    4,
+    2,
   ),
 ];
 
 const SWARM = planLogSwarm(WORLD);
+
+const HARD_PROGRESS_PLANS = [BUSY_LEADER_PLAN, LONG_WAIT_PLAN, ...LONG_FAULT_PLANS];
 
 const ALL_CLUSTER_PLANS = [
   ...CLUSTER_PLANS,
@@ -166,8 +169,8 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   raftCheck(P.logContinuity, [...FOLLOWER_PLANS, ...ALL_CLUSTER_PLANS]),
   raftCheck(P.leaderCompleteness, ALL_CLUSTER_PLANS),
   raftCheck(P.commitByMajority, ALL_CLUSTER_PLANS),
-  raftCheck(P.stateMachineSafety, ALL_CLUSTER_PLANS),
-  raftCheck(P.applyInOrder, ALL_CLUSTER_PLANS),
+  raftCheck(P.stateMachineSafety, [...ALL_CLUSTER_PLANS, LARGE_NUMBERS_PLAN]),
+  raftCheck(P.applyInOrder, [...ALL_CLUSTER_PLANS, LARGE_NUMBERS_PLAN]),
   raftCheck(P.applyWhatWasAsked, ALL_CLUSTER_PLANS),
   raftCheck(P.answerAfterApply, ALL_CLUSTER_PLANS),
   raftCheck(P.answeredStays, ALL_CLUSTER_PLANS),
@@ -175,7 +178,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
     name: "keeps-leader",
     promise:
       "Without faults, a leader's heartbeats keep the other nodes from starting an election.",
-    plans: [EQUAL_LOGS_PLAN, SWARM],
+    plans: [EQUAL_LOGS_PLAN, ...HARD_PROGRESS_PLANS, SWARM],
     monitor: () => leaderStays(RAFT_ADAPTER, RECOVERY_MS),
   },
   createProgressCheck(
@@ -184,12 +187,18 @@ export const REPLICATION_CHECKS: readonly Check[] = [
       promise: "After all faults have ended, new commands are applied on every node.",
     },
     "applied everywhere",
-    [...REPAIR_PLANS, ...RANDOM_RECOVERY_PLANS, CUT_OFF_IN_TURN_PLAN, SWARM],
+    [
+      ...REPAIR_PLANS,
+      ...RANDOM_RECOVERY_PLANS,
+      CUT_OFF_IN_TURN_PLAN,
+      ...HARD_PROGRESS_PLANS,
+      SWARM,
+    ],
   ),
   {
     name: "sends-again",
     promise: "A leader resends an entry until every node has it.",
-    plans: [...LOST_MESSAGE_PLANS, LONG_WAIT_PLAN],
+    plans: [...LOST_MESSAGE_PLANS, LONG_WAIT_PLAN, ...LONG_FAULT_PLANS],
     monitor: (_, { nodes }) => leaderRetries(RAFT_ADAPTER, nodes, RAFT_TIMING.progressMsMax),
   },
   createProgressCheck(
@@ -198,7 +207,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
       promise: "After the faults end, the cluster applies a new command and answers its client.",
     },
     "answered",
-    [...REPAIR_PLANS, SWARM],
+    [...REPAIR_PLANS, ...HARD_PROGRESS_PLANS, LARGE_NUMBERS_PLAN, SWARM],
   ),
   createProgressCheck(
     {
@@ -206,18 +215,18 @@ export const REPLICATION_CHECKS: readonly Check[] = [
       promise: "A node that does not lead refuses a command or passes it on.",
     },
     "none ignored",
-    [...RANDOM_RECOVERY_PLANS, CUT_OFF_IN_TURN_PLAN, SWARM],
+    [...RANDOM_RECOVERY_PLANS, CUT_OFF_IN_TURN_PLAN, ...HARD_PROGRESS_PLANS, SWARM],
   ),
   {
     name: "answers-every-client",
     promise: "A leader tells each client when its command is done.",
-    plans: [SEVERAL_CLIENTS_PLAN, LONG_WAIT_PLAN, ...REPAIR_PLANS, SWARM],
+    plans: [SEVERAL_CLIENTS_PLAN, LONG_WAIT_PLAN, ...LONG_FAULT_PLANS, ...REPAIR_PLANS, SWARM],
     monitor: () => leaderReplies(RAFT_ADAPTER, DONE_WITHIN_MS),
   },
   {
     name: "majority-is-enough",
     promise: "A majority of the nodes is enough to apply commands.",
-    plans: BARE_MAJORITY_PLANS,
+    plans: [...BARE_MAJORITY_PLANS, LARGE_NUMBERS_PLAN],
     monitor: (_, { nodes }) => {
       const majority = majorityOf(nodes.length);
       return watchProgress(nodes.slice(0, majority), "applied everywhere", nodes.slice(majority));

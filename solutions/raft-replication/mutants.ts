@@ -1578,4 +1578,93 @@ export default {
       "prevLogTerm: prevLogIndex === 0 ? 0 : this.term,",
     ]],
   },
+  commits_only_when_idle: {
+    fails: "catches-up",
+    why:
+      "The leader commits only if a majority has its whole log, so new commands starve old ones.",
+    edits: [[
+      "if (this.termAt(index) === this.term) this.commit(index);",
+      "if (index === this.log.length && this.termAt(index) === this.term) this.commit(index);",
+    ]],
+  },
+  refuses_empty_commands: {
+    fails: "catches-up",
+    why: "The leader refuses a command whose body is 0, false or empty, as if it had none.",
+    edits: [[`if (this.role !== "leader") {`, `if (this.role !== "leader" || !command.body) {`]],
+  },
+  forwarded_commands_get_no_answer: {
+    fails: "answers-clients",
+    why: "Followers pass commands on, but the leader answers only its own clients.",
+    edits: [
+      [
+        "  private commitIndex = 0;",
+        "  private readonly ownIds = new Set<string>();\n  private commitIndex = 0;",
+      ],
+      [
+        "      this.context.reply(command.id, { ok: false });",
+        `      for (const peer of this.context.peers) this.context.send(peer, { type: "Forward", command });`,
+      ],
+      [
+        "    this.log.push({ term: this.term, command });",
+        "    this.ownIds.add(command.id);\n    this.log.push({ term: this.term, command });",
+      ],
+      [
+        "    switch (message.type) {",
+        `    if ("command" in message && this.role === "leader") {
+      this.log.push({ term: this.term, command: message.command });
+    }
+    switch (message.type) {`,
+      ],
+      [
+        `this.role === "leader" && command !== null`,
+        `this.role === "leader" && command !== null && this.ownIds.has(command.id)`,
+      ],
+    ],
+  },
+  answers_each_body_once: {
+    fails: "answers-clients",
+    why:
+      "The leader keeps its waiting clients by body, so one of two equal commands gets no answer.",
+    edits: [
+      [
+        "  private commitIndex = 0;",
+        "  private readonly waiting = new Map<string, string>();\n  private commitIndex = 0;",
+      ],
+      [
+        "    this.log.push({ term: this.term, command });",
+        "    this.waiting.set(JSON.stringify(command.body), command.id);\n    this.log.push({ term: this.term, command });",
+      ],
+      [
+        `this.role === "leader" && command !== null`,
+        `command !== null && this.waiting.get(JSON.stringify(command.body)) === command.id`,
+      ],
+    ],
+  },
+  commit_index_in_a_byte: {
+    fails: "majority-is-enough",
+    why: "The leader cuts a follower's index to one byte, so it commits nothing after entry 255.",
+    edits: [["(peer) => this.matchIndex[peer]", "(peer) => this.matchIndex[peer] & 0xff"]],
+  },
+  window_leaks_with_lost_answers: {
+    fails: "catches-up",
+    why: "The leader counts unanswered messages, and sends no entries after 500 of them were lost.",
+    edits: [
+      [
+        "  private commitIndex = 0;",
+        "  private unanswered: Record<NodeId, number> = {};\n  private commitIndex = 0;",
+      ],
+      [
+        "      this.matchIndex[peer] = 0;",
+        "      this.matchIndex[peer] = 0;\n      this.unanswered[peer] = 0;",
+      ],
+      [
+        "this.log.slice(prevLogIndex),",
+        "++this.unanswered[peer] > 500 ? [] : this.log.slice(prevLogIndex),",
+      ],
+      [
+        "    const matchIndex = message.matchIndex as number;",
+        "    this.unanswered[from]--;\n    const matchIndex = message.matchIndex as number;",
+      ],
+    ],
+  },
 } satisfies Mutants;
