@@ -35,6 +35,7 @@ export function planCrashPoints(name: string, scenario: Scenario): Plan {
         const observer = new RestartLog();
         const world = createWorld({ runContext, scenario, seed, monitors: created, observer });
         replay(world, schedule);
+        // The loop gets to these after all others.
         schedules.push(...tearRestart(schedule, observer));
         runCount++;
         stats.events += world.step;
