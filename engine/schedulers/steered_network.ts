@@ -51,6 +51,21 @@ export class SteeredNetwork extends HoldingNetwork {
     this.#blocked.add(`${this.#indexOf(from)}>${this.#indexOf(to)}`);
   }
 
+  /** Runs until more than `count` messages have been on a link, late ones aside. Then blocks it. */
+  blockAfter(
+    from: NodeKey,
+    to: NodeKey,
+    { count, withinMs }: { count: number; withinMs: number },
+  ): void {
+    const inFlight = this.world.messagesOn(this.#indexOf(from), this.#indexOf(to));
+    const seen = new Set<PendingEvent>();
+    this.run(withinMs, () => {
+      for (const message of inFlight.values()) if (!this.late.has(message)) seen.add(message);
+      return seen.size > count;
+    });
+    this.block(from, to);
+  }
+
   /** Opens all links. The waiting messages arrive now, in any order, or late, or never. */
   unblock(fate: "arrive" | "late" | "lost"): void {
     this.#blocked.clear();

@@ -46,3 +46,13 @@ Deno.test("copies wait for deliverLate, and the oldest ones survive a flood", ()
   equal(arrivals.length, network.lateMax);
   ok(arrivals.includes(0) && arrivals.some((number) => Number(number) > 100));
 });
+
+Deno.test("blockAfter lets some messages through, and holds the next", () => {
+  const [network, arrivals] = createNetwork();
+  network.command("n1", "a");
+  network.blockAfter("n1", "n2", { count: 1, withinMs: 100 });
+  network.command("n1", "b");
+  network.run(100);
+
+  deepEqual(arrivals, ["a"]);
+});

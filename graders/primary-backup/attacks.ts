@@ -10,7 +10,17 @@ import {
   repeatOldMessages,
 } from "./last_messages.ts";
 import { serveLong } from "./long_service.ts";
-import { audit, failOver, leaveCommandsOpen, recover, request, ROUND_MS, work } from "./moves.ts";
+import {
+  audit,
+  failOver,
+  leaveCommandsOpen,
+  recover,
+  request,
+  retryElsewhere,
+  ROUND_MS,
+  work,
+} from "./moves.ts";
+import { repeatExchange } from "./repeated_exchange.ts";
 
 type Move = (adversary: Adversary) => void;
 
@@ -174,6 +184,7 @@ const MOVES: readonly Move[] = [
   request,
   leaveCommandsOpen,
   askEverybody,
+  retryElsewhere,
   (adversary) => work(adversary, 1),
   (adversary) => adversary.listPrimaries().forEach((server) => request(adversary, server)),
   (adversary) => request(adversary, pickServer(adversary)),
@@ -250,8 +261,9 @@ export const SAFETY_PLANS: readonly Plan[] = [
 ];
 
 export const RECOVERY_PLANS: readonly Plan[] = [
-  planMoves("two servers change roles, and recover", 2, 150, recover),
-  planMoves("three servers change roles, and recover", 3, 50, recover),
+  planMoves("two servers change roles, and recover", 2, 110, recover),
+  planAttack("an exchange is repeated, and lost", { serverCount: 2, runs: 60 }, repeatExchange),
+  planMoves("three servers change roles, and recover", 3, 40, recover),
   planAttack("a large transfer is interrupted", { serverCount: 2, runs: 8 }, recoverFromTransfer),
   planAttack(
     "many writes in one view",

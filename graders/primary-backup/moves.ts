@@ -31,12 +31,33 @@ export function failOver(adversary: Adversary): void {
 export function audit(adversary: Adversary): void {
   const { workload } = adversary;
   failOver(adversary);
+  if (workload.open.size > 0 && adversary.random.chance(0.5)) retryElsewhere(adversary);
   adversary.unblock("late");
   adversary.stabilize();
   if (!adversary.listPrimaries().includes(adversary.view.primary)) return;
   adversary.ask(...workload.createReads());
   adversary.ask(...workload.listRetries());
   adversary.ask(...workload.createReads());
+}
+
+/**
+ * Retries the open commands at all servers but the primary. They may have learned of its view, but
+ * get nothing from it, so a replaced primary still has its old state.
+ */
+export function retryElsewhere(adversary: Adversary): void {
+  const { random, workload, view: { primary } } = adversary;
+  const others = adversary.servers.filter((server) => server !== primary);
+  for (const server of others) {
+    adversary.block(primary, server);
+    if (random.chance(0.8)) adversary.ping(server);
+  }
+  adversary.run(25);
+  for (const command of [...workload.open.values()]) {
+    for (const server of others) {
+      if (workload.mayAsk(server, command)) adversary.send(server, command);
+    }
+  }
+  adversary.run(25);
 }
 
 /** Ends all faults, and expects answers. */
@@ -47,10 +68,11 @@ export function recover(adversary: Adversary): void {
   const { primary } = adversary.view;
   const retries = random.chance(0.7) ? workload.listRetries() : [];
   for (const command of retries) adversary.send(primary, command);
-  const reads = workload.createReads();
-  for (const command of reads) adversary.send(primary, command);
+  const write = workload.isFull ? [] : [workload.create("append")];
+  const fresh = [...workload.createReads(), ...write];
+  for (const command of fresh) adversary.send(primary, command);
   adversary.settle(200);
-  const isWaiting = [...retries, ...reads].some(({ id }) => workload.open.has(id));
+  const isWaiting = [...retries, ...fresh].some(({ id }) => workload.open.has(id));
   if (isWaiting) adversary.settle(ANSWERED_WITHIN_MS - 200);
 }
 

@@ -15,12 +15,13 @@ const NODES = ["n1", "n2", "n3", "n4", "n5"];
 
 export const QUORUM_PLANS: readonly Plan[] = [
   plan(NODES.slice(0, 3), "writes that do not know of each other", tieWrites, 300),
-  plan(["n1", "n10", "n11"], "other quorums for each round", drawRounds, 500),
+  plan(["n1", "n10", "n11"], "other quorums for each round", drawRounds, 480),
   plan(NODES, "other quorums for each round", drawRounds, 250),
   plan(NODES.slice(0, 3), "a write that reaches only a reader", strandWrite, 130),
   plan(NODES, "a write that reaches only a reader", strandWrite, 50),
   plan(NODES.slice(0, 4), "a write that reaches no majority", splitWrite, 16),
   plan(NODES, "a write that reaches no majority", splitWrite, 16),
+  plan(NODES.slice(0, 3), "a read behind slow answers", readBehindAnswers, 30),
 ];
 
 function plan(nodes: NodeId[], name: string, play: (rounds: Rounds) => void, runs: number): Plan {
@@ -46,7 +47,7 @@ class Rounds extends SteeredNetwork {
   }
 
   /** Delivers an operation's messages to a group, and then the answers of these nodes. */
-  play(operation: Operation, group = this.drawGroup(operation)): void {
+  play(operation: Operation, group: readonly number[] = this.drawGroup(operation)): void {
     this.ask(operation, group);
     this.answer(operation, group);
   }
@@ -181,5 +182,30 @@ function splitWrite(rounds: Rounds): void {
   ) {
     const read = rounds.begin({ op: "read" }, node);
     for (let round = 0; round < 2; round++) rounds.play(read, group);
+  }
+}
+
+/**
+ * The answers to a round are still on their way while the other nodes confirm a write. A read that
+ * begins after that must not rely on them.
+ */
+function readBehindAnswers(rounds: Rounds): void {
+  const { random, nodes } = rounds;
+  const [reader, ...others] = random.shuffle(nodes);
+  const finishWrite = (value: string) => {
+    const write = rounds.begin({ op: "write", value }, random.pick(others));
+    for (let round = 0; round < 3; round++) rounds.play(write, others);
+  };
+  if (random.chance(0.5)) finishWrite("v1");
+  const slow = rounds.begin(
+    random.chance(0.8) ? { op: "read" } : { op: "write", value: "v2" },
+    reader,
+  );
+  for (let left = random.pick([0, 0, 1]); left > 0; left--) rounds.play(slow, nodes);
+  rounds.ask(slow, nodes);
+  finishWrite("v3");
+  const read = rounds.begin({ op: "read" }, reader);
+  for (let round = 0; round < 3; round++) {
+    for (const operation of [slow, read]) rounds.play(operation, nodes);
   }
 }

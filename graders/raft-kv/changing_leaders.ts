@@ -27,6 +27,7 @@ const MOVES_MAX = 30;
 
 class ChangingLeaders extends SteeredNetwork {
   readonly #commands: Command[] = [];
+  readonly #answeredIds = new Set<string>();
   /** The node that stood for election last. */
   #newest = 0;
   /** In half of the runs, this node leads every other term and gets most reads. */
@@ -44,11 +45,36 @@ class ChangingLeaders extends SteeredNetwork {
       () => this.#replicate(this.random.pick(this.#listLeaders())),
       ...this.random.chance(0.5) ? [() => this.restart(this.random.pick(this.#listLeaders()))] : [],
     ];
+    world.onReply = (id) => this.#answeredIds.add(id);
     this.#elect();
     for (let count = 0; count < MOVES_MAX && !world.isOver; count++) {
-      if (this.#commands.length === WORLD.commands.backlogMax) return;
+      if (this.#commands.length === WORLD.commands.backlogMax) break;
       this.random.pick(moves)();
     }
+    this.#retryElsewhere();
+  }
+
+  /** Retries open writes at all nodes but the newest leader. A read shows whether an answer is true. */
+  #retryElsewhere(): void {
+    const { world, random } = this;
+    const leader = this.#newest;
+    const others = this.nodes.filter((node) => node !== leader);
+    const listOpenWrites = () =>
+      this.#commands.filter(({ id, op }) => op !== "get" && !this.#answeredIds.has(id));
+    if (listOpenWrites().length === 0) return;
+    // One round deposes the old leaders, and the next one tells them what is committed.
+    for (let left = random.pick([0, 1, 2, 2]); left > 0; left--) this.#replicate(leader, others);
+    const writes = listOpenWrites();
+    for (const node of others) {
+      for (const write of writes) this.command(node, write, `step ${world.step}`);
+      awaitReaction(world, node);
+    }
+    if (listOpenWrites().length === writes.length) return;
+    const { step } = world;
+    this.command(leader, createGet(`c${this.#commands.length + 1}`), `step ${step}`);
+    awaitReaction(world, leader);
+    this.exchange(leader, others, ({ causeStep }) => causeStep > step);
+    this.#replicate(leader, others);
   }
 
   #createWrite(): Command {

@@ -4,7 +4,7 @@ import { CHECKS, EXPORTS } from "@/exercises/sharded-store/checks.ts";
 import { createCluster, THREE_GROUPS, TWO_GROUPS } from "@/exercises/sharded-store/cluster.ts";
 import { SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { HEAVY_PLANS } from "./heavy_load.ts";
-import { planAudits, planOutages, planRecoveries } from "./moving_shards.ts";
+import { planAudits, planOutages, planRecoveries, planRepeatedMoves } from "./moving_shards.ts";
 import { LONG_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
 import { SWARM_PLAN } from "./swarm.ts";
 
@@ -24,9 +24,11 @@ const AUDIT_PLANS: readonly Plan[] = [
 ];
 
 const RECOVERY_PLANS: readonly Plan[] = [
-  planRecoveries("two groups recover", TWO_GROUPS, 110),
-  planRecoveries("two groups with four shards recover", CROWDED_GROUPS, 70),
-  planRecoveries("three groups recover", THREE_GROUPS, 70),
+  planRepeatedMoves("two groups repeat a move", TWO_GROUPS, 30),
+  planRepeatedMoves("three groups repeat a move", THREE_GROUPS, 10),
+  planRecoveries("two groups recover", TWO_GROUPS, 90),
+  planRecoveries("two groups with four shards recover", CROWDED_GROUPS, 60),
+  planRecoveries("three groups recover", THREE_GROUPS, 60),
   planRecoveries("five groups recover", FIVE_GROUPS, 10),
   planOutages("a long outage among two groups", TWO_GROUPS, 40),
   planOutages("a long outage among three groups", THREE_GROUPS, 20),

@@ -48,6 +48,14 @@ export function planOutages(name: string, cluster: Cluster, runs: number): Plan 
   });
 }
 
+/** Plans runs in which a move is repeated and loses a stage, while its old messages arrive again. */
+export function planRepeatedMoves(name: string, cluster: Cluster, runs: number): Plan {
+  return planRuns(name, cluster, runs, (run) => {
+    run.repeatMove();
+    run.recover();
+  });
+}
+
 function planRuns(
   name: string,
   cluster: Cluster,
@@ -81,6 +89,7 @@ class Run extends SteeredNetwork {
   readonly #workload: Workload;
   /** Contents that have arrived. Copies of retries would crowd out the others. */
   readonly #seen = new Set<number>();
+  readonly #answeredIds = new Set<string>();
   /** Numbers of the groups' messages and entries that have come due, and met a blocked link. */
   #sentCount = 0;
   #blockedCount = 0;
@@ -93,6 +102,7 @@ class Run extends SteeredNetwork {
       copied: random.pick([0, 0.3, 1]),
       torn: random.pick([0, 0, 0.03, 0.1]),
     };
+    world.onReply = (id) => this.#answeredIds.add(id);
     const values = new ValueDraws(random, readProgramConstants(""));
     this.#workload = new Workload(cluster, random, values);
   }
@@ -120,6 +130,34 @@ class Run extends SteeredNetwork {
     this.#send([this.#workload.drawMove()]);
     this.#runFor(drawByMagnitude(random, 8, 400));
     if (random.chance(0.7)) this.restart(this.#pickGroup());
+  }
+
+  /** No leader changes here, since a new leader would start the move all over. */
+  repeatMove(): void {
+    const { random } = this;
+    const workload = this.#workload;
+    this.shares = { copied: 1 };
+    this.#ask(workload.writeAll());
+    const { order, groups: [from, to] } = workload.drawHandover();
+    this.#send([order]);
+    // After an odd number of further moves, the next one goes the same way as the first.
+    for (let left = random.pick([1, 1, 1, 3]); left > 0; left--) {
+      this.#runFor(random.pick([150, 500, 500]));
+      this.#send([...random.chance(0.3) ? workload.writeAll() : [], workload.moveBack()]);
+    }
+    this.#runFor(500);
+    this.shares = {};
+    this.#send([workload.moveBack()]);
+    const [sender, receiver] = random.pick([[from, to], [from, to], [to, from], [from, from], [
+      to,
+      to,
+    ]]);
+    this.blockAfter(sender, receiver, { count: random.pick([0, 0, 1, 2]), withinMs: 500 });
+    this.#runFor(random.pick([30, 250]));
+    this.deliverLate();
+    this.#runFor(random.pick([30, 250]));
+    if (random.chance(0.3)) this.#send([workload.drawMove()]);
+    this.unblock("lost");
   }
 
   /** Interrupts a handover for minutes. Clients and the controller may carry on meanwhile. */
@@ -158,6 +196,9 @@ class Run extends SteeredNetwork {
     const workload = this.#workload;
     this.#calmDown();
     this.#runFor(500);
+    const answerCount = this.#answeredIds.size;
+    this.#ask(workload.retryElsewhere(this.#answeredIds));
+    if (this.#answeredIds.size > answerCount) this.#ask(workload.readAll());
     this.#ask(workload.writeAll());
     this.deliverLate();
     this.#runFor(150);

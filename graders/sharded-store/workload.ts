@@ -76,6 +76,19 @@ export class Workload {
     return { order: this.#publish({ [shard]: to }), groups: [from, to] };
   }
 
+  /** Returns to the owners before the last move. A second call repeats that move. */
+  moveBack(): Order {
+    return this.#publish({ ...this.#configs.at(-2)!.owners });
+  }
+
+  /** Sends the last few unanswered writes again, to all groups but their owners. */
+  retryElsewhere(answeredIds: ReadonlySet<string>): Order[] {
+    const open = this.#sent.filter(({ op, id }) => op !== "get" && !answeredIds.has(id)).slice(-4);
+    return open.map((body) => this.#toOwner(body)).flatMap(({ node: owner, body }) =>
+      this.#cluster.groups.filter((node) => node !== owner).map((node) => ({ node, body }))
+    );
+  }
+
   /** Sends the first write and a few other commands again, to their owners. */
   retrySome(): Order[] {
     const writes = this.#sent.filter(({ op }) => op !== "get");

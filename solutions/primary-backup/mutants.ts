@@ -281,4 +281,18 @@ export default {
       'Object.fromEntries(this.values)[command.key] ?? ""',
     ]],
   },
+  replaced_primary_finishes_its_queue: {
+    fails: "nothing-lost",
+    why:
+      "A replaced primary confirms the retry of a write that it forwarded, as if that had arrived.",
+    edits: [[
+      "    if (this.view?.primary !== this.context.id) return;\n    // Even",
+      `    if (this.view?.primary !== this.context.id) {
+      const isForwarded = command.op !== "get" && this.queue[0]?.id === command.id;
+      if (isForwarded && this.next === 0) this.answerFirst();
+      return;
+    }
+    // Even`,
+    ]],
+  },
 } satisfies Mutants;

@@ -303,4 +303,17 @@ export default {
       ],
     ],
   },
+  receipt_names_only_its_sender: {
+    fails: "answers",
+    why:
+      "A receipt from a shard's earlier move to the same group stops the resending of a later one.",
+    edits: [
+      [
+        "  onMessage(_from: GroupId, message: Handover | Receipt): void {\n    this.context.append(message);",
+        `  onMessage(from: GroupId, message: Handover | Receipt): void {
+    if (message.op === "install") return this.context.append(message);
+    this.outbox = this.outbox.filter(({ shard, to }) => shard !== message.shard || to !== from);`,
+      ],
+    ],
+  },
 } satisfies Mutants;
