@@ -33,7 +33,7 @@ const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     spawn: createTwoPhaseCommitNode,
     monitor: new OneOutcomeMonitor(),
     keepsMessages: true,
-    ratioMax: 2,
+    ratioMax: 1.5,
   },
   elections: {
     file: "elections.pml",
