@@ -404,6 +404,24 @@ Deno.test("planSearch() rejects a monitor whose closure hides a violation", () =
   throws(() => checkWith((context) => new Overtaken(context), inOrder), /outside its fields/);
 });
 
+Deno.test("planSearch() rejects a monitor whose function changes the original, in every search", () => {
+  class Bound implements Monitor {
+    hasSeenDelivery = false;
+    observe = (_moment: Moment, { kind }: Observation): undefined => {
+      this.hasSeenDelivery ||= kind === "deliver";
+    };
+  }
+  const monitor = new Bound();
+
+  for (let round = 0; round < 2; round++) {
+    monitor.hasSeenDelivery = false;
+    throws(
+      () => checkWith((context) => new Overtaken(context), () => monitor),
+      /outside its fields/,
+    );
+  }
+});
+
 Deno.test("planSearch() rejects a monitor that reports a violation only because time stands still", () => {
   const notTooEarly = (): Monitor => ({
     observe: ({ timeMs, step }, { kind }) =>

@@ -3,6 +3,7 @@
  * Exhaustive search needs this for nodes. Messages are plain data, which `copyData` copies.
  */
 import { ForeignObject } from "../../world/foreign.ts";
+import { ObjectNumbers } from "./object_numbers.ts";
 
 /**
  * Returns true for values that are shared by every copy and compared by identity: a node's context,
@@ -26,94 +27,141 @@ export class NotCopyableError extends Error {
  * objects.
  */
 export function cloneGraph<Value>(root: Value, keep: Keep): Value {
-  return new Cloner(keep).clone(root) as Value;
+  return new Cloner(root, keep).clone();
 }
 
-class Cloner {
-  readonly #copies = new Map<object, object>();
+/**
+ * Makes copies of an object that never changes: see `cloneGraph`. Most of the work is inspecting
+ * the object's parts, which only the first copy needs.
+ */
+export class Cloner<Value> {
+  readonly original: Value;
   readonly #keep: Keep;
+  #isInspected = false;
+  #hasForeignParts = false;
+  /** The parts that need care in every copy: those with aliases, or with unusual fields. */
+  #specialParts: Set<object> | undefined;
+  /** While a copy is made: the parts that may have aliases, and their copies by number. */
+  #visited: { readonly numbers: ObjectNumbers; readonly copies: object[] } | undefined;
 
-  constructor(keep: Keep) {
+  constructor(original: Value, keep: Keep) {
+    this.original = original;
     this.#keep = keep;
   }
 
-  clone(value: unknown): unknown {
+  clone(): Value {
+    try {
+      const copy = this.#clonePart(this.original) as Value;
+      // A foreign object may pass other parts each time.
+      this.#isInspected = !this.#hasForeignParts;
+      return copy;
+    } finally {
+      this.#visited = undefined;
+    }
+  }
+
+  #clonePart(value: unknown): unknown {
     if (typeof value === "function") {
       if (this.#keep(value)) return value;
       throw new NotCopyableError("a function is kept in a field");
     }
     if (typeof value === "symbol") throw new NotCopyableError("a symbol is kept in a field");
     if (typeof value !== "object" || value === null || this.#keep(value)) return value;
-    return this.#copies.get(value) ?? this.#cloneObject(value);
+    if (!this.#isInspected || this.#specialParts?.has(value)) return this.#cloneWithCare(value);
+    const copy = createEmpty(value);
+    this.#fill(copy, value);
+    return copy;
   }
 
-  #cloneObject(value: object): object {
-    if (Array.isArray(value)) {
-      const copy: unknown[] = [];
-      this.#copies.set(value, copy);
-      for (let index = 0; index < value.length; index++) copy.push(this.clone(value[index]));
-      return keepFrozen(value, copy);
+  #cloneWithCare(value: object): object {
+    const { numbers, copies } = this.#visited ??= { numbers: new ObjectNumbers(), copies: [] };
+    const number = numbers.visit(value);
+    if (number >= 0) {
+      this.#markSpecial(value);
+      return copies[number];
     }
-    const prototype = Object.getPrototypeOf(value);
-    if (prototype === Object.prototype) return this.#cloneFields(value, prototype);
-    if (value instanceof Map) return this.#cloneMap(value, prototype);
-    if (value instanceof Set) return this.#cloneSet(value, prototype);
-    if (value instanceof ForeignObject) return this.#cloneForeign(value);
+    if (value instanceof ForeignObject) {
+      this.#hasForeignParts = true;
+      // Reserve the place, since the object's parts get later numbers.
+      const place = copies.push(value) - 1;
+      return copies[place] = value.copy((part) => this.#clonePart(part));
+    }
     assertCopyable(value);
-    return this.#cloneFields(value, prototype);
+    const copy = createEmpty(value);
+    copies.push(copy);
+    const isCollection = Array.isArray(value) || value instanceof Map || value instanceof Set;
+    if (isCollection) this.#fill(copy, value);
+    else this.#defineFields(copy as Fields, value);
+    if (!Object.isFrozen(value)) return copy;
+    this.#markSpecial(value);
+    return Object.freeze(copy);
   }
 
-  #cloneForeign(value: ForeignObject): object {
-    const copy = value.copy((part) => this.clone(part));
-    this.#copies.set(value, copy);
-    return copy;
+  #markSpecial(value: object): void {
+    (this.#specialParts ??= new Set()).add(value);
   }
 
-  #cloneMap(value: Map<unknown, unknown>, prototype: object): object {
-    if (prototype !== Map.prototype) throw new NotCopyableError("a subclass of Map");
-    const copy = new Map();
-    this.#copies.set(value, copy);
-    for (const [key, part] of value) copy.set(this.clone(key), this.clone(part));
-    return copy;
+  /** Copies the content of a collection, or of an object with only ordinary fields. */
+  #fill(copy: object, value: object): void {
+    if (Array.isArray(value)) {
+      for (let index = 0; index < value.length; index++) {
+        (copy as unknown[]).push(this.#clonePart(value[index]));
+      }
+    } else if (value instanceof Map) {
+      value.forEach((part, key) =>
+        (copy as typeof value).set(this.#clonePart(key), this.#clonePart(part))
+      );
+    } else if (value instanceof Set) {
+      value.forEach((part) => (copy as typeof value).add(this.#clonePart(part)));
+    } else {
+      const keys = Object.keys(value);
+      for (let index = 0; index < keys.length; index++) {
+        (copy as Fields)[keys[index]] = this.#clonePart((value as Fields)[keys[index]]);
+      }
+    }
   }
 
-  #cloneSet(value: Set<unknown>, prototype: object): object {
-    if (prototype !== Set.prototype) throw new NotCopyableError("a subclass of Set");
-    const copy = new Set();
-    this.#copies.set(value, copy);
-    for (const part of value) copy.add(this.clone(part));
-    return copy;
-  }
-
-  #cloneFields(value: object, prototype: object | null): object {
+  #defineFields(copy: Fields, value: object): void {
     if (Object.getOwnPropertySymbols(value).length > 0) {
       throw new NotCopyableError("a field is named by a symbol");
     }
-    const copy = prototype === Object.prototype ? {} : Object.create(prototype);
-    this.#copies.set(value, copy);
     for (const key of Object.getOwnPropertyNames(value)) {
       const descriptor = Object.getOwnPropertyDescriptor(value, key)!;
       if (!("value" in descriptor)) throw new NotCopyableError(`the field ${key} is an accessor`);
-      const part = this.clone(descriptor.value);
+      const part = this.#clonePart(descriptor.value);
       if (isPlainDescriptor(descriptor) && key !== "__proto__") copy[key] = part;
-      else Object.defineProperty(copy, key, { ...descriptor, value: part });
+      else {
+        Object.defineProperty(copy, key, { ...descriptor, value: part });
+        this.#markSpecial(value);
+      }
     }
-    return keepFrozen(value, copy);
   }
+}
+
+type Fields = Record<string, unknown>;
+
+/** Returns an object of the same class, without content. */
+function createEmpty(value: object): object {
+  if (Array.isArray(value)) return [];
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype === Object.prototype) return {};
+  if (prototype === Map.prototype) return new Map();
+  return prototype === Set.prototype ? new Set() : Object.create(prototype);
 }
 
 function isPlainDescriptor(descriptor: PropertyDescriptor): boolean {
   return descriptor.writable! && descriptor.enumerable! && descriptor.configurable!;
 }
 
-function keepFrozen<Value extends object>(original: object, copy: Value): Value {
-  return Object.isFrozen(original) ? Object.freeze(copy) : copy;
-}
-
 /** Objects with internal state that cannot be copied. */
 const UNSUPPORTED_CLASSES = [WeakMap, WeakSet, Promise, RegExp, Date, ArrayBuffer, Error];
 
 function assertCopyable(value: object): void {
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype === Object.prototype || Array.isArray(value)) return;
+  if (prototype === Map.prototype || prototype === Set.prototype) return;
+  if (value instanceof Map) throw new NotCopyableError("a subclass of Map");
+  if (value instanceof Set) throw new NotCopyableError("a subclass of Set");
   if (ArrayBuffer.isView(value) || UNSUPPORTED_CLASSES.some((type) => value instanceof type)) {
     throw new NotCopyableError(
       `a ${value.constructor?.name ?? "foreign"} object is kept in a field`,
@@ -135,9 +183,10 @@ export interface EncodeOptions {
   readonly knownText?: (value: object) => string | undefined;
   /**
    * If set, the order in which a Map or Set was filled does not count, as long as its keys are
-   * primitive. Called when the entries were not in ascending order.
+   * primitive. Called when the entries were not in ascending order, with a text that
+   * identifies the collection and its order.
    */
-  readonly onReorder?: () => void;
+  readonly onReorder?: (order: string) => void;
 }
 
 /**
@@ -149,92 +198,102 @@ export function encodeGraph(root: unknown, options: EncodeOptions): string {
 }
 
 class Encoder {
-  readonly #options: EncodeOptions;
-  readonly #objectNumbers = new Map<object, number>();
-  #depth = 0;
+  readonly #keep: Keep;
+  readonly #isOrdered: boolean;
+  readonly #rename: EncodeOptions["rename"];
+  readonly #knownText: EncodeOptions["knownText"];
+  readonly #onReorder: EncodeOptions["onReorder"];
+  readonly #numbers = new ObjectNumbers();
+  /** The objects that contain the current one, if the order does not count. */
+  readonly #ancestors: object[] = [];
 
   constructor(options: EncodeOptions) {
-    this.#options = options;
+    this.#keep = options.keep;
+    this.#isOrdered = options.isOrdered;
+    this.#rename = options.rename;
+    this.#knownText = options.knownText;
+    this.#onReorder = options.onReorder;
   }
 
+  /** Every text shows where it ends, so that lists need no separators. */
   encode(value: unknown): string {
     switch (typeof value) {
       case "string":
-        return quote(this.#options.rename?.get(value) ?? value);
+        return quote(this.#rename?.get(value) ?? value);
       case "number":
-        return Object.is(value, -0) ? "-0" : String(value);
+        return Object.is(value, -0) ? "-0," : `${value},`;
+      case "boolean":
+        return value ? "true," : "false,";
       case "bigint":
-        return `${value}n`;
+        return `${value}n,`;
       case "object":
-        return value === null ? "null" : this.#encodeObject(value);
+        return value === null ? "null," : this.#encodeObject(value);
       case "function":
-        return "kept";
+        return "kept,";
       default:
-        return String(value);
+        return `${String(value)},`;
     }
   }
 
   #encodeObject(value: object): string {
-    if (this.#options.keep(value)) return "kept";
-    const known = this.#options.knownText?.(value);
+    if (this.#keep(value)) return "kept,";
+    const known = this.#knownText?.(value);
     if (known !== undefined) return known;
-    const objectNumber = this.#objectNumbers.get(value);
-    if (objectNumber !== undefined) return `#${objectNumber}`;
+    if (this.#isOrdered) {
+      const number = this.#numbers.visit(value);
+      return number >= 0 ? `#${number},` : this.#encodeParts(value);
+    }
     // Unordered parts are sorted afterwards, so number an object by its depth, which sorting does
     // not change.
-    this.#objectNumbers.set(
-      value,
-      this.#options.isOrdered ? this.#objectNumbers.size : this.#depth,
-    );
-    this.#depth++;
+    const depth = this.#ancestors.indexOf(value);
+    if (depth >= 0) return `#${depth},`;
+    this.#ancestors.push(value);
     const text = this.#encodeParts(value);
-    this.#depth--;
-    if (!this.#options.isOrdered) this.#objectNumbers.delete(value);
+    this.#ancestors.pop();
     return text;
   }
 
   #encodeParts(value: object): string {
     if (Array.isArray(value)) {
       let text = "[";
-      for (let index = 0; index < value.length; index++) text += this.encode(value[index]) + ",";
+      for (let index = 0; index < value.length; index++) text += this.encode(value[index]);
       return text + "]";
     }
     const prototype = Object.getPrototypeOf(value);
-    if (prototype === Object.prototype) return this.#encodeEntries(Object.keys(value), value);
-    if (value instanceof Map) {
-      return "M" + this.#encodeEntries(this.#sorted([...value.keys()]), value);
-    }
-    if (value instanceof Set) return "S" + this.#encodeEntries(this.#sorted([...value.values()]));
+    if (prototype === Object.prototype) return this.#encodeEntries("{", Object.keys(value), value);
+    if (value instanceof Map) return this.#encodeEntries("M{", this.#listKeys(value), value);
+    if (value instanceof Set) return this.#encodeEntries("S{", this.#listKeys(value));
     if (value instanceof ForeignObject) return this.encode(value.readState());
     const name = prototype?.constructor?.name ?? "null";
-    return name + this.#encodeEntries(Object.keys(value), value);
+    return this.#encodeEntries(`(${name}){`, Object.keys(value), value);
   }
 
   /** Encodes keys, each with its value in a Map or another object, if there is one. */
-  #encodeEntries(keys: readonly unknown[], holder?: object): string {
+  #encodeEntries(opening: string, keys: readonly unknown[], holder?: object): string {
     const isMap = holder instanceof Map;
     // Appending to a text is faster than joining, which only unordered parts need.
-    const unordered: string[] | undefined = this.#options.isOrdered ? undefined : [];
-    let text = "{";
+    const unordered: string[] | undefined = this.#isOrdered ? undefined : [];
+    let text = opening;
     for (let index = 0; index < keys.length; index++) {
       const key = keys[index];
       let part = this.encode(key);
       if (holder !== undefined) {
-        const value = isMap ? holder.get(key) : (holder as Record<string, unknown>)[key as string];
-        part += ":" + this.encode(value);
+        part += this.encode(isMap ? holder.get(key) : (holder as Fields)[key as string]);
       }
-      if (unordered === undefined) text += part + ",";
+      if (unordered === undefined) text += part;
       else unordered.push(part);
     }
-    return text + (unordered?.sort().join() ?? "") + "}";
+    return text + (unordered?.sort().join("") ?? "") + "}";
   }
 
-  /** Sorts the keys of a Map or Set, if their order does not count. */
-  #sorted(keys: unknown[]): unknown[] {
-    const { onReorder } = this.#options;
-    if (onReorder === undefined || keys.length < 2 || isAscending(keys)) return keys;
+  /** Returns the keys of a Map or Set. Sorts them if their order does not count. */
+  #listKeys(collection: Map<unknown, unknown> | Set<unknown>): unknown[] {
+    const keys: unknown[] = [];
+    // With frozen prototypes, spreading is several times as slow.
+    collection.forEach((_: unknown, key: unknown) => keys.push(key));
+    if (this.#onReorder === undefined || keys.length < 2 || isAscending(keys)) return keys;
     if (keys.some((key) => typeof key === "object" && key !== null)) return keys;
-    onReorder();
+    this.#onReorder(this.#encodeEntries(`${this.#numbers.size}{`, keys));
     return keys.sort(compareKeys);
   }
 }

@@ -1,6 +1,7 @@
 import { deepEqual, equal, notEqual, throws } from "node:assert/strict";
 import fc from "fast-check";
-import { cloneGraph, encodeGraph, NotCopyableError } from "./graph.ts";
+import { cloneGraph, Cloner, encodeGraph, NotCopyableError } from "./graph.ts";
+import { isSameGraph } from "./is_same_graph.ts";
 
 const KEEP_NONE = () => false;
 const ordered = (value: unknown) => encodeGraph(value, { keep: KEEP_NONE, isOrdered: true });
@@ -54,6 +55,24 @@ Deno.test("encodeGraph() returns the same text only for equal states", () => {
   );
 });
 
+Deno.test("isSameGraph() is true for a copy, and only for equal states", () => {
+  fc.assert(
+    fc.property(state, state, (one, other) => {
+      equal(isSameGraph(one, other), isSame(one, other));
+      equal(isSameGraph(one, cloneGraph(one, KEEP_NONE)), true);
+    }),
+    { numRuns: 500 },
+  );
+  const similar = [
+    [new Entry(1, 0), new Other(1, 0)],
+    [{ a: 1 }, { b: 1 }],
+    [new Set([1, 2]), new Set([2, 1])],
+    [new Map([[1, 2]]), new Map([[1, 3]])],
+    [[0], [-0]],
+  ];
+  for (const [one, other] of similar) equal(isSameGraph(one, other), false);
+});
+
 /** Returns whether a program can see no difference in classes, order or values. */
 function isSame(one: unknown, other: unknown): boolean {
   if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) {
@@ -93,6 +112,36 @@ Deno.test("cloneGraph() and encodeGraph() preserve aliases and cycles", () => {
   equal(ordered(copied), ordered(cycle));
 });
 
+Deno.test("aliases count in small graphs and in large ones", () => {
+  for (const length of [1, 300]) {
+    const createList = () => Array.from({ length }, () => ({ a: 1 }));
+    const [aliased, apart] = [createList(), createList()];
+    aliased.push(aliased[length - 1]);
+    apart.push({ a: 1 });
+
+    const copy = cloneGraph(aliased, KEEP_NONE);
+
+    equal(copy[length], copy[length - 1]);
+    deepEqual([isSameGraph(aliased, copy), isSameGraph(aliased, apart)], [true, false]);
+    notEqual(ordered(aliased), ordered(apart));
+  }
+});
+
+Deno.test("Cloner keeps aliases, cycles and unusual fields in every copy", () => {
+  const shared = [new Entry(1, new Map([["n1", new Set([1])]]))];
+  const hidden = Object.defineProperty({}, "count", { value: 1, enumerable: false });
+  const original = { one: shared, other: shared, frozen: Object.freeze([1]), hidden, self: {} };
+  original.self = original;
+  const cloner = new Cloner(original, KEEP_NONE);
+
+  for (const copy of [cloner.clone(), cloner.clone(), cloner.clone()]) {
+    equal(ordered(copy), ordered(original));
+    notEqual(copy.one[0].command, shared[0].command);
+    equal(Object.isFrozen(copy.frozen), true);
+    equal(Object.getOwnPropertyDescriptor(copy.hidden, "count")?.value, 1);
+  }
+});
+
 Deno.test("encodeGraph() can ignore the order of keys and elements, but not their classes", () => {
   equal(unordered({ a: 1, b: 2 }), unordered({ b: 2, a: 1 }));
   equal(unordered(new Set([1, 2])), unordered(new Set([2, 1])));
@@ -123,6 +172,7 @@ Deno.test("encodeGraph() can ignore the order in which a Map or Set was filled, 
 Deno.test("encodeGraph() distinguishes texts that contain quotes and commas", () => {
   notEqual(ordered(["a", "b"]), ordered(['a,1"b']));
   notEqual(ordered(["1"]), ordered([1]));
+  notEqual(ordered([1, 2]), ordered([12]));
 });
 
 Deno.test("encodeGraph() renames nodes in values and keys", () => {

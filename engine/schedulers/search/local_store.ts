@@ -4,8 +4,9 @@ import { encode } from "../../world/encode.ts";
 import type { Exports, Guest } from "../../world/guest.ts";
 import type { Process } from "../../world/process.ts";
 import type { Random } from "../../world/random.ts";
-import { cloneGraph, encodeGraph, type EncodeOptions, NotCopyableError } from "./graph.ts";
+import { cloneGraph, Cloner, encodeGraph, type EncodeOptions, NotCopyableError } from "./graph.ts";
 import type { PastInput } from "./input_log.ts";
+import { isSameGraph } from "./is_same_graph.ts";
 import { type OrderedState, ReorderedStates } from "./reordered_states.ts";
 import type { Permutation } from "./symmetry.ts";
 
@@ -23,6 +24,7 @@ export interface LocalState extends OrderedState {
   readonly isRunning: boolean;
   /** The program's object; undefined while the node is down, or if it cannot be copied. */
   readonly object: Node | undefined;
+  readonly cloner: Cloner<Node> | undefined;
   readonly durable: ReadonlyMap<string, Data>;
   readonly unsynced: ReadonlyMap<string, Data>;
   /**
@@ -41,6 +43,11 @@ export interface LocalState extends OrderedState {
   /** Results of `LocalStore.rename`, by index of the permutation. */
   readonly renamed: number[];
 }
+
+/** The parts of a local state that distinguish it from others. */
+type LocalContent =
+  & Pick<LocalState, "node" | "durable" | "unsynced" | "timers" | "clockMs">
+  & { readonly object?: Node };
 
 /** The last step on the way to a local state. */
 interface PreviousStep {
@@ -128,12 +135,16 @@ export class LocalStore {
   readonly #inputIds = new Map<string, number>();
   readonly #canonicalIds = new Map<string, number>();
   readonly #keep: (value: object) => boolean;
+  /** Options for encoding objects so that those with the same text always behave the same. */
+  readonly #exactOptions: EncodeOptions;
+  /** The order of Map and Set entries in the object that is being interned. */
+  #order = "";
   readonly #constantRandom: Pick<Random, "unit">;
-  readonly #reordered = new ReorderedStates<LocalState, Node, number>({
+  readonly #reordered = new ReorderedStates<LocalState, Cloner<Node>, number>({
     reader: "node",
     ordersMax: ORDERS_MAX,
     inputsOf: (local) => local.transitions.keys(),
-    isSame: (local, object, inputId) => this.#hasSameResult(local, object, inputId),
+    isSame: (local, cloner, inputId) => this.#hasSameResult(local, cloner, inputId),
   });
   #transitionCount = 0;
   #hasReadClock = false;
@@ -150,6 +161,11 @@ export class LocalStore {
       }
     }
     this.#keep = (value) => kept.has(value);
+    this.#exactOptions = {
+      keep: this.#keep,
+      isOrdered: true,
+      onReorder: options.hasOrder ? undefined : (part) => this.#order += part,
+    };
     this.#constantRandom = { unit: () => options.dice };
   }
 
@@ -189,7 +205,7 @@ export class LocalStore {
   ): LocalState {
     const { durable, unsynced, node: live } = this.#options.processes[node];
     const disk = { durable: new Map(durable), unsynced: new Map(unsynced) };
-    const object = this.#options.canCopy ? this.#clone(live) : live;
+    const object = this.#options.canCopy ? cloneGraph(live, this.#keep) : live;
     return this.#intern({
       node,
       ...disk,
@@ -215,8 +231,7 @@ export class LocalStore {
       const before = input.kind === "boot"
         ? this.down(node, durable, unsynced)
         : this.#createIntermediateState(previousStep!, effects);
-      process.durable = new Map(before.durable);
-      process.unsynced = new Map(before.unsynced);
+      lendDisk(process, before);
       process.effects = [];
       const numbers: number[] = [];
       const unit = () => {
@@ -243,6 +258,7 @@ export class LocalStore {
       node: before.node,
       isRunning: true,
       object: undefined,
+      cloner: undefined,
       ...diskAfter(before, effects),
       timers: before.timers,
       clockMs: read!.clockMs,
@@ -285,11 +301,11 @@ export class LocalStore {
   }
 
   /** Returns whether a step has the same result with another object as with the state's own. */
-  #hasSameResult(local: LocalState, object: Node, inputId: number): boolean {
+  #hasSameResult(local: LocalState, cloner: Cloner<Node>, inputId: number): boolean {
     const expected = local.transitions.get(inputId)!;
-    const { to, effects, threw } = this.#applyInput({ ...local, object }, inputId);
+    const { to, effects, threw } = this.#applyInput(local, inputId, cloner);
     return to === expected.to && (threw !== undefined) === expected.isException &&
-      encode(effects) === encode(expected.effects);
+      isSameGraph(effects, expected.effects);
   }
 
   /**
@@ -299,7 +315,8 @@ export class LocalStore {
   rename(local: LocalState, permutation: Permutation): number {
     const known = local.renamed[permutation.index];
     if (known !== undefined) return known;
-    const key = this.#describe(local, { isOrdered: false, rename: permutation.names });
+    const how = { keep: this.#keep, isOrdered: false, rename: permutation.names };
+    const key = this.#describe(local, how);
     const renamed = this.#canonicalIds.get(key) ?? this.#canonicalIds.size;
     this.#canonicalIds.set(key, renamed);
     local.renamed[permutation.index] = renamed;
@@ -318,14 +335,15 @@ export class LocalStore {
     };
   }
 
-  /** Runs the handler for an input. */
+  /** Runs the handler for an input, on a copy of the state's own object or of another one. */
   #applyInput(
     local: LocalState,
     inputId: number,
+    cloner = local.cloner,
   ): { readonly to: LocalState; readonly effects: readonly Effect[]; readonly threw?: string } {
     const process = this.#options.processes[local.node];
     const input = this.#inputs[inputId];
-    this.#restore(local);
+    this.#restore(local, cloner);
     const clockMs = input.kind === "timer"
       ? Math.max(local.clockMs, local.timers.get(input.name) ?? 0)
       : local.clockMs;
@@ -334,10 +352,14 @@ export class LocalStore {
     process.effects = [];
     const timers = timersAfter(local, input, effects, clockMs);
     const { durable, unsynced } = diskAfter(local, effects);
+    const object = process.node;
     const history = { before: local, inputId };
-    const to = this.#intern(
-      { node: local.node, durable, unsynced, timers, clockMs, object: process.node, history },
-    );
+    // Nodes ignore many messages, and comparing is cheaper than interning.
+    const isUnchanged = this.#options.canCopy && timers === local.timers &&
+      durable === local.durable && isSameGraph(object, cloner?.original);
+    const to = isUnchanged
+      ? local
+      : this.#intern({ node: local.node, durable, unsynced, timers, clockMs, object, history });
     return { to, effects, threw: exceptionMessage };
   }
 
@@ -345,12 +367,12 @@ export class LocalStore {
    * Puts the process into a state: by copying the object, or by replaying all inputs since its last
    * start.
    */
-  #restore(local: LocalState): void {
+  #restore(local: LocalState, cloner = local.cloner): void {
     const process = this.#options.processes[local.node];
     process.effects = [];
     process.isRunning = local.isRunning;
     if (this.#options.canCopy || local.history === undefined) {
-      process.node = this.#clone(local.object);
+      process.node = cloner?.clone();
     } else {
       const { before, inputId, read } = local.history;
       const input = this.#inputs[inputId];
@@ -359,8 +381,7 @@ export class LocalStore {
       this.#rerunHandler(process, input, read ?? { clockMs });
       process.effects = [];
     }
-    process.durable = new Map(local.durable);
-    process.unsynced = new Map(local.unsynced);
+    lendDisk(process, local);
   }
 
   /** Runs a handler again with the values it read the first time. */
@@ -427,8 +448,7 @@ export class LocalStore {
     inputs.reverse();
     let exceptionMessage: string | undefined;
     for (const { before, inputId: id, read } of inputs) {
-      process.durable = new Map(before.durable);
-      process.unsynced = new Map(before.unsynced);
+      lendDisk(process, before);
       process.effects = [];
       const each = this.#inputs[id];
       const isTimer = each.kind === "timer";
@@ -437,91 +457,66 @@ export class LocalStore {
     }
     const isSame = (exceptionMessage !== undefined) === transition.isException &&
       encode(process.effects) === encode(transition.effects) &&
-      this.#encode(process.node, this.#exactOptions) ===
-        this.#encode(transition.to.object, this.#exactOptions);
+      encodeGraph(process.node, this.#exactOptions) ===
+        encodeGraph(transition.to.object, this.#exactOptions);
     process.effects = [];
     if (isSame) return;
     const { kind } = this.#inputs[inputId];
     throw new HiddenStateError(`A ${kind} did different things to equal states`);
   }
 
-  #clone(object: Node | undefined): Node | undefined {
-    return object === undefined ? undefined : cloneGraph(object, this.#keep);
-  }
-
-  #encode(object: unknown, how: Omit<EncodeOptions, "keep">): string {
-    return encodeGraph(object, { keep: this.#keep, ...how });
-  }
-
-  /** Options for encoding objects so that those with the same text always behave the same. */
-  get #exactOptions(): Omit<EncodeOptions, "keep"> {
-    const { hasOrder = false } = this.#options;
-    return { isOrdered: true, onReorder: hasOrder ? undefined : this.#onReorder };
-  }
-  readonly #onReorder = () => {
-    this.#isReordered = true;
-  };
-  /** True if the last encoded object had a Map or Set whose entries were not in ascending order. */
-  #isReordered = false;
-
-  #intern(
-    made: Pick<LocalState, "node" | "durable" | "unsynced" | "timers" | "clockMs"> & {
-      readonly object?: Node;
-      readonly history?: LocalState["history"];
-    },
-  ): LocalState {
-    const isRunning = made.object !== undefined;
+  #intern(made: LocalContent & { readonly history?: PreviousStep }): LocalState {
     const { node, durable, unsynced, timers, clockMs, object, history } = made;
-    const local: LocalState & { order: string } = {
+    this.#order = "";
+    // If the program cannot be copied, its fields may not contain its whole state. Then only equal
+    // inputs guarantee equal states.
+    const key = !this.#options.canCopy && history !== undefined
+      ? `${node} ${history.before.id} ${history.inputId}`
+      : `${node} ${this.#describe(made, this.#exactOptions)}`;
+    const order = this.#order;
+    const cloner = object === undefined ? undefined : new Cloner(object, this.#keep);
+    const known = this.#byKey.get(key);
+    if (known !== undefined) {
+      if (cloner !== undefined) this.#reordered.add(known, order, cloner);
+      return known;
+    }
+    const local: LocalState = {
+      id: this.#locals.length,
       node,
+      isRunning: object !== undefined,
+      object,
+      cloner,
       durable,
       unsynced,
       timers,
       clockMs,
-      object,
       history,
-      id: this.#locals.length,
-      isRunning,
       transitions: new Map(),
       renamed: [],
-      order: "",
+      order,
     };
-    this.#isReordered = false;
-    const key = this.#keyOf(local);
-    const order = this.#isReordered ? this.#encode(local.object, { isOrdered: true }) : "";
-    const known = this.#byKey.get(key);
-    if (known !== undefined) {
-      if (isRunning) this.#reordered.add(known, order, local.object!);
-      return known;
-    }
-    local.order = order;
     this.#byKey.set(key, local);
     this.#locals.push(local);
     return local;
   }
 
-  #keyOf(local: LocalState): string {
-    const { history } = local;
-    // If the program cannot be copied, its fields may not contain its whole state. Then only equal
-    // inputs guarantee equal states.
-    if (!this.#options.canCopy && history !== undefined) {
-      return `${local.node} ${history.before.id} ${history.inputId}`;
-    }
-    return `${local.node} ${this.#describe(local, this.#exactOptions)}`;
-  }
-
-  #describe(local: LocalState, how: Omit<EncodeOptions, "keep">): string {
+  #describe(local: LocalContent, how: EncodeOptions): string {
+    const { durable, unsynced, clockMs } = local;
     const { isOrdered, rename } = how;
-    const disk = encodeGraph([local.durable, local.unsynced], {
-      keep: () => false,
-      isOrdered,
-      rename,
-    });
-    const timers = [...local.timers].map(([name, dueMs]) => `${name}+${dueMs - local.clockMs}`);
-    const clock = this.#options.hasClock ? local.clockMs : "";
-    const object = this.#encode(local.object, how);
-    return `${local.isRunning} ${clock} ${timers.sort().join()} ${disk} ${object}`;
+    const disk = durable.size + unsynced.size === 0
+      ? ""
+      : encodeGraph([durable, unsynced], { keep: () => false, isOrdered, rename });
+    const timers: string[] = [];
+    local.timers.forEach((dueMs, name) => timers.push(`${name}+${dueMs - clockMs}`));
+    const clock = this.#options.hasClock ? clockMs : "";
+    return `${clock} ${timers.sort().join()} ${disk} ${encodeGraph(local.object, how)}`;
   }
+}
+
+/** A handler only reads its disk, and requests changes as effects, so it needs no copy. */
+function lendDisk(process: Process, { durable, unsynced }: LocalState): void {
+  process.durable = durable as Map<string, Data>;
+  process.unsynced = unsynced as Map<string, Data>;
 }
 
 function callHandler(node: Node, input: Input): void {
@@ -567,7 +562,9 @@ function timersAfter(
   input: Input,
   effects: readonly Effect[],
   clockMs: number,
-): Map<string, number> {
+): ReadonlyMap<string, number> {
+  const isChange = ({ kind }: Effect) => kind === "setTimer" || kind === "clearTimer";
+  if (input.kind !== "timer" && !effects.some(isChange)) return local.timers;
   const timers = new Map(local.timers);
   if (input.kind === "timer") timers.delete(input.name);
   for (const effect of effects) {

@@ -54,7 +54,8 @@ export class MonitorStates {
       violations.push({ monitor, violation: result });
       return FAILED;
     });
-    const step = { next: this.#intern(next), violations };
+    const isSame = next.every((state, monitor) => state === states[monitor]);
+    const step = { next: isSame ? id : this.#intern(next), violations };
     steps.set(batch.id, step);
     return step;
   }

@@ -1,6 +1,7 @@
 import type { Monitor, NodeId, Observation, Violation } from "../../types.ts";
 import { LimitExceededError } from "../../world/guest.ts";
-import { cloneGraph, encodeGraph } from "./graph.ts";
+import { cloneGraph, Cloner, encodeGraph } from "./graph.ts";
+import { isSameGraph } from "./is_same_graph.ts";
 import { type OrderedState, ReorderedStates } from "./reordered_states.ts";
 import type { Permutation } from "./symmetry.ts";
 
@@ -51,15 +52,31 @@ export function observeBatch(
 const SELF_TEST_STEPS_MAX = 64;
 const SELF_TEST_EARLIER_STEPS = 3;
 
+/**
+ * Functions that have passed the whole self-test. Many monitors share the same ones, such as
+ * Raft's adapter. A closure over a monitor's own variables is a new function each time.
+ */
+const testedFunctions = new WeakSet<object>();
+const isTested = (value: object) => testedFunctions.has(value);
+
+/** An instance of a monitor that never changes, since steps run on copies. */
+interface Original {
+  readonly monitor: Monitor;
+  readonly cloner: Cloner<Monitor>;
+  /** A copy that no step has changed. Most steps change nothing, and so need no new copy. */
+  spare: Monitor | undefined;
+}
+
 /** A state of one monitor. */
 interface MonitorState extends OrderedState {
   readonly id: number;
-  readonly monitor: Monitor;
+  readonly original: Original;
   /** How the search first reached this state. */
   readonly history: History | undefined;
   /** By id of a batch: the monitor's next state, or its violation. */
   readonly next: Map<number, number | Violation>;
-  readonly renamed: Map<number, number>;
+  /** Results of `MonitorStore.rename`, by index of the permutation. */
+  readonly renamed: number[];
 }
 
 /** Observations of one step of a node. Equal ids mean equal observations. */
@@ -76,17 +93,17 @@ export interface Batch {
 const isFunction = (value: object) => typeof value === "function";
 
 /**
- * All objects that monitors have observed, with their texts as soon as these are needed. All
+ * All objects that monitors have observed, with their texts, or null until a text is needed. All
  * monitors get the same objects and never change them, so the copies of a monitor share them.
  */
-const textsOfObserved = new WeakMap<object, string | undefined>();
+const textsOfObserved = new WeakMap<object, string | null>();
 
 const isFunctionOrObserved = (value: object) =>
   typeof value === "function" || textsOfObserved.has(value);
 
 function rememberObserved(value: unknown): void {
   if (typeof value !== "object" || value === null || textsOfObserved.has(value)) return;
-  textsOfObserved.set(value, undefined);
+  textsOfObserved.set(value, null);
   if (value instanceof Map) value.forEach((part, key) => [key, part].forEach(rememberObserved));
   else if (value instanceof Set) value.forEach(rememberObserved);
   else Object.values(value).forEach(rememberObserved);
@@ -94,7 +111,7 @@ function rememberObserved(value: unknown): void {
 
 function textOfObserved(value: object): string | undefined {
   const known = textsOfObserved.get(value);
-  if (known !== undefined || !textsOfObserved.has(value)) return known;
+  if (known !== null) return known;
   const text = encodeGraph(value, { keep: isFunction, isOrdered: true });
   textsOfObserved.set(value, text);
   return text;
@@ -110,15 +127,18 @@ export class MonitorStore {
   readonly #canonicalIds = new Map<string, number>();
   readonly #batches = new Map<number, Batch>();
   readonly #hasOrder: boolean;
-  /** The first steps of a monitor with functions in its fields. Undefined for other monitors. */
-  readonly #testedSteps: (readonly [MonitorState, Batch])[] | undefined;
-  readonly #reordered = new ReorderedStates<MonitorState, Monitor, number>({
+  /** The functions in the monitor's fields, and the steps that have tested them. */
+  readonly #functions: readonly object[];
+  readonly #testedSteps: (readonly [MonitorState, Batch])[] = [];
+  readonly #reordered = new ReorderedStates<MonitorState, Original, number>({
     reader: "monitor",
     // Monitors are the exercise's own code, and few of them depend on the order.
     ordersMax: 2,
     inputsOf: (state) => state.next.keys(),
-    isSame: (state, monitor, batchId) =>
-      this.#hasSameResult(state, monitor, this.#batches.get(batchId)!),
+    isSame: (state, original, batchId) => {
+      const next = this.#computeStep(state, original, this.#batches.get(batchId)!);
+      return isSameResult(next, state.next.get(batchId)!);
+    },
   });
 
   /**
@@ -126,7 +146,7 @@ export class MonitorStore {
    */
   constructor(monitor: Monitor, hasOrder: boolean) {
     this.#hasOrder = hasOrder;
-    this.#testedSteps = hasFunctions(monitor) ? [] : undefined;
+    this.#functions = listFunctions(monitor);
     this.#intern(monitor, undefined);
   }
 
@@ -138,7 +158,7 @@ export class MonitorStore {
     const state = this.#states[stateId];
     const known = state.next.get(batch.id);
     if (known !== undefined) return known;
-    const next = this.#observe(state.monitor, { batch, before: state.history });
+    const next = this.#computeStep(state, state.original, batch);
     state.next.set(batch.id, next);
     this.#selfTest(state, batch);
     if (!this.#hasOrder) {
@@ -150,16 +170,16 @@ export class MonitorStore {
 
   rename(id: number, permutation: Permutation): number {
     const state = this.#states[id];
-    const known = state.renamed.get(permutation.index);
+    const known = state.renamed[permutation.index];
     if (known !== undefined) return known;
-    const key = encodeGraph(state.monitor, {
+    const key = encodeGraph(state.original.monitor, {
       keep: isFunction,
       isOrdered: false,
       rename: permutation.names,
     });
     const renamed = this.#canonicalIds.get(key) ?? this.#canonicalIds.size;
     this.#canonicalIds.set(key, renamed);
-    state.renamed.set(permutation.index, renamed);
+    state.renamed[permutation.index] = renamed;
     return renamed;
   }
 
@@ -170,71 +190,83 @@ export class MonitorStore {
    */
   #selfTest(state: MonitorState, batch: Batch): void {
     const steps = this.#testedSteps;
-    if (steps === undefined || steps.length >= SELF_TEST_STEPS_MAX) return;
+    if (this.#functions.every(isTested)) return;
     steps.push([state, batch]);
     // At each power of two, repeat all steps.
     const isFull = (steps.length & (steps.length - 1)) === 0;
     for (const [state, batch] of steps.slice(isFull ? 0 : -1 - SELF_TEST_EARLIER_STEPS)) {
-      if (!this.#hasSameResult(state, state.monitor, batch)) throw createHiddenMonitorStateError();
+      // A closure may also change the original, so a spare copy or a comparison would not do.
+      const copy = cloneGraph(state.original.monitor, isFunctionOrObserved);
+      const history = { batch, before: state.history };
+      const next = observeInCopy(copy, history) ?? this.#intern(copy, history);
+      if (!isSameResult(next, state.next.get(batch.id)!)) throw createHiddenMonitorStateError();
     }
+    if (steps.length < SELF_TEST_STEPS_MAX) return;
+    for (const each of this.#functions) testedFunctions.add(each);
   }
 
-  /** Repeats a known step from a state with this monitor, and compares the results. */
-  #hasSameResult(state: MonitorState, monitor: Monitor, batch: Batch): boolean {
-    const expected = state.next.get(batch.id);
-    const next = this.#observe(monitor, { batch, before: state.history });
-    return next === expected || (typeof next === "object" && typeof expected === "object");
-  }
-
-  /** Passes the last batch of a history to a copy of the monitor. */
-  #observe(before: Monitor, history: History): number | Violation {
-    rememberObserved(history.batch.seen);
-    const monitor = cloneGraph(before, isFunctionOrObserved);
-    let violation: Violation | undefined;
-    try {
-      violation = observeBatch(monitor, history.batch);
-    } catch (error) {
-      if (error instanceof LimitExceededError) throw error;
-      const name = before.constructor.name;
-      throw new NotSearchableError(
-        `Cannot search with ${name}: it fails when it is copied. A monitor has ` +
-          "ordinary fields and methods, none with a # before its name",
-        { cause: error },
-      );
-    }
-    if (violation === undefined) return this.#intern(monitor, history);
-    // A monitor may return the same object for different histories.
-    const copy = { ...violation };
-    historiesOfViolations.set(copy, history);
-    return copy;
+  /** Passes a batch to a copy of the state's original, or of one with another order of entries. */
+  #computeStep(state: MonitorState, original: Original, batch: Batch): number | Violation {
+    const history = { batch, before: state.history };
+    const copy = original.spare ?? original.cloner.clone();
+    original.spare = undefined;
+    const violation = observeInCopy(copy, history);
+    if (violation !== undefined) return violation;
+    if (!isSameGraph(copy, original.monitor)) return this.#intern(copy, history);
+    original.spare = copy;
+    return state.id;
   }
 
   #intern(monitor: Monitor, history: History | undefined): number {
-    let isReordered = false;
-    const onReorder = () => {
-      isReordered = true;
-    };
-    const key = encodeMonitor(monitor, this.#hasOrder ? undefined : onReorder);
-    const order = isReordered ? encodeMonitor(monitor) : "";
+    let order = "";
+    const key = encodeGraph(monitor, {
+      keep: isFunction,
+      isOrdered: true,
+      knownText: textOfObserved,
+      onReorder: this.#hasOrder ? undefined : (part) => order += part,
+    });
+    const cloner = new Cloner(monitor, isFunctionOrObserved);
+    const original: Original = { monitor, cloner, spare: undefined };
     const known = this.#byKey.get(key);
     if (known !== undefined) {
-      this.#reordered.add(this.#states[known], order, monitor);
+      this.#reordered.add(this.#states[known], order, original);
       return known;
     }
     const id = this.#states.length;
-    this.#states.push({ id, monitor, history, next: new Map(), renamed: new Map(), order });
+    this.#states.push({ id, original, history, next: new Map(), renamed: [], order });
     this.#byKey.set(key, id);
     return id;
   }
 }
 
-function hasFunctions(monitor: Monitor): boolean {
-  let isFound = false;
-  cloneGraph(monitor, (value) => isFunction(value) && (isFound = true));
-  return isFound;
+/** Violations count as the same result, whatever their messages. */
+function isSameResult(one: number | Violation, other: number | Violation): boolean {
+  return one === other || (typeof one === "object" && typeof other === "object");
 }
 
-function encodeMonitor(monitor: Monitor, onReorder?: () => void): string {
-  const knownText = textOfObserved;
-  return encodeGraph(monitor, { keep: isFunction, isOrdered: true, knownText, onReorder });
+/** Passes the last batch of a history to a copy of a monitor. */
+function observeInCopy(copy: Monitor, history: History): Violation | undefined {
+  rememberObserved(history.batch.seen);
+  let violation: Violation | undefined;
+  try {
+    violation = observeBatch(copy, history.batch);
+  } catch (error) {
+    if (error instanceof LimitExceededError) throw error;
+    throw new NotSearchableError(
+      `Cannot search with ${copy.constructor.name}: it fails when it is copied. A monitor has ` +
+        "ordinary fields and methods, none with a # before its name",
+      { cause: error },
+    );
+  }
+  if (violation === undefined) return undefined;
+  // A monitor may return the same object for different histories.
+  const unique = { ...violation };
+  historiesOfViolations.set(unique, history);
+  return unique;
+}
+
+function listFunctions(monitor: Monitor): object[] {
+  const functions: object[] = [];
+  cloneGraph(monitor, (value) => isFunction(value) && functions.push(value) > 0);
+  return functions;
 }

@@ -146,13 +146,15 @@ export class MoveStore {
     const { kind, argument } = decodeAction(action);
     const { keepsMessages } = this.#options;
     const { node } = local;
-    const sent = this.internSent(node, seen).filter((id) => this.#messages.get(id).isWithin);
+    const sent = this.internSent(node, seen).filter((id, index, ids) =>
+      this.#messages.get(id).isWithin && !(keepsMessages && ids.indexOf(id) < index)
+    );
     const edit = createRowEdit({
       node,
       from: local.id,
       to: to.id,
       taken: kind === STEP_KIND.deliver && !keepsMessages ? argument : NONE,
-      sent: keepsMessages ? [...new Set(sent)] : sent,
+      sent,
       spent: this.#listSpentBounds(action),
     });
     const move: Move = {

@@ -33,7 +33,7 @@ export interface ReorderedStatesOptions<State, Value, Input> {
  */
 export class ReorderedStates<State extends OrderedState, Value, Input> {
   readonly #options: ReorderedStatesOptions<State, Value, Input>;
-  readonly #orders = new Map<State, Set<string>>();
+  readonly #orders = new Map<State, string[]>();
   readonly #values = new Map<State, Value[]>();
   readonly #untested: (readonly [State, Value])[] = [];
 
@@ -43,12 +43,11 @@ export class ReorderedStates<State extends OrderedState, Value, Input> {
 
   /** Adds an object whose state is known, except perhaps for the order in its Maps and Sets. */
   add(state: State, order: string, value: Value): void {
-    const known = this.#orders.get(state);
-    if (known === undefined && order === state.order) return;
-    const orders = known ?? new Set([state.order]);
-    if (known === undefined) this.#orders.set(state, orders);
-    if (orders.has(order) || orders.size >= this.#options.ordersMax) return;
-    orders.add(order);
+    if (order === state.order) return;
+    const orders = this.#orders.get(state) ?? [state.order];
+    if (orders.length >= this.#options.ordersMax || orders.includes(order)) return;
+    orders.push(order);
+    this.#orders.set(state, orders);
     this.#untested.push([state, value]);
   }
 

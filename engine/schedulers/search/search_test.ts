@@ -1,18 +1,18 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { createTwoPhaseCommitNode } from "@/tools/bench/spin/two_phase_commit.ts";
-import type { Context, Node, NodeId } from "../../types.ts";
+import type { Context, Moment, Monitor, Node, NodeId, Observation } from "../../types.ts";
 import { Process } from "../../world/process.ts";
 import { Random } from "../../world/random.ts";
 import { trustedGuest } from "../../world/trusted_guest.ts";
 import { search, type SearchLimits, type SearchResult } from "./search.ts";
 import { Space, type SpaceOptions } from "./space.ts";
 
-function explore(
+function createSpace(
   spawn: (context: Context) => Node,
   nodes: readonly NodeId[],
-  options: Partial<SpaceOptions & SearchLimits>,
-): SearchResult {
-  const space = new Space({
+  options: Partial<SpaceOptions>,
+): Space {
+  return new Space({
     nodes,
     guest: trustedGuest(() => ({})),
     spawn,
@@ -25,6 +25,14 @@ function explore(
     dice: 0.5,
     ...options,
   });
+}
+
+function explore(
+  spawn: (context: Context) => Node,
+  nodes: readonly NodeId[],
+  options: Partial<SpaceOptions & SearchLimits>,
+): SearchResult {
+  const space = createSpace(spawn, nodes, options);
   return search(space, space.start(), { statesMax: 1_000_000, ...options, monitors: 0 });
 }
 
@@ -163,4 +171,69 @@ Deno.test("search() tries a crash after each effect of a handler", () => {
   // Crashes inside handlers add states in which the vote was saved but not sent.
   ok(torn.distinctStates > whole.distinctStates);
   deepEqual([whole.isFinished, torn.isFinished], [true, true]);
+});
+
+// ---- Digests ------------------------------------------------------------------------------------
+
+/** Sends the same message again and again, so that many paths lead to the same state. */
+class Repeater implements Node {
+  hasHeard = false;
+  constructor(readonly context: Context) {}
+
+  onStart(): void {
+    this.context.setTimer("repeat", 1);
+  }
+
+  onTimer(): void {
+    this.onCommand();
+    this.onStart();
+  }
+
+  onCommand(): void {
+    for (let copy = 0; copy < 2; copy++) this.context.send(this.context.peers[0], "hello");
+  }
+
+  onMessage(): void {
+    this.hasHeard = true;
+  }
+}
+
+class LastReceiver implements Monitor {
+  node = "";
+
+  observe({ node }: Moment, { kind }: Observation): undefined {
+    if (kind === "deliver") this.node = node;
+  }
+}
+
+/** Counts the states of a space by comparing whole rows. */
+function countRows(space: Space): number {
+  const rows = new Map<string, Int32Array>();
+  const add = (row: Int32Array) => rows.set(row.join(), row);
+  add(space.start());
+  for (const row of rows.values()) {
+    space.expand(row, {
+      state: (_action, words, length) => add(words.slice(0, length)),
+      violation() {},
+      exception() {},
+    });
+  }
+  return rows.size;
+}
+
+Deno.test("search() finds as many states by their digests as there are different rows", () => {
+  const spawn = (context: Context) => new Repeater(context);
+  for (const keepsMessages of [false, true]) {
+    const options = {
+      bounds: { timeouts: 2, crashes: 1, duplicates: 1, isTorn: true },
+      commands: [{ atMs: 0, command: { id: "c1", client: "client", body: null as never } }],
+      monitors: [new LastReceiver()],
+      keepsMessages,
+    };
+
+    const { distinctStates } = explore(spawn, ["n1", "n2"], options);
+
+    ok(distinctStates > 100);
+    equal(distinctStates, countRows(createSpace(spawn, ["n1", "n2"], options)));
+  }
 });

@@ -388,8 +388,8 @@ export class Space {
     let { low, high } = edit;
     const before = this.#row[this.#monitorsOffset];
     if (monitors !== before) {
-      low = low + lowTerm(TERM.monitors, monitors) - lowTerm(TERM.monitors, before) | 0;
-      high = high + highTerm(TERM.monitors, monitors) - highTerm(TERM.monitors, before) | 0;
+      low = low + (lowTerm(TERM.monitors, monitors) - lowTerm(TERM.monitors, before) | 0) | 0;
+      high = high + (highTerm(TERM.monitors, monitors) - highTerm(TERM.monitors, before) | 0) | 0;
     }
     if (this.#successors.wants?.(action, low, high) === false) return;
     const length = this.#writer.write(this.#row, edit);
@@ -400,10 +400,14 @@ export class Space {
 
   /** Leaves out the messages that are already in flight. */
   #withoutResent(edit: RowEdit): RowEdit {
-    const isNew = (id: number) => !this.#row.includes(id, this.#messagesOffset);
-    return edit.sent.every(isNew)
-      ? edit
-      : createRowEdit({ ...edit, sent: edit.sent.filter(isNew) });
+    const row = this.#row;
+    for (let at = this.#messagesOffset; at < row.length; at++) {
+      for (let index = 0; index < edit.sent.length; index++) {
+        if (edit.sent[index] !== row[at]) continue;
+        edit = createRowEdit({ ...edit, sent: edit.sent.toSpliced(index, 1) });
+      }
+    }
+    return edit;
   }
 
   // ---- Symmetry -------------------------------------------------------------------------------
