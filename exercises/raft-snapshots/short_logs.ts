@@ -13,7 +13,7 @@ import {
   type Violation,
 } from "@/engine/mod.ts";
 import { DONE_WITHIN_MS } from "@/engine/raft/mod.ts";
-import type { Entry, Message } from "./api.ts";
+import type { Message } from "./api.ts";
 import type { Cluster } from "./state_machine.ts";
 
 /**
@@ -25,7 +25,7 @@ export const APPLIED_COMMANDS_MAX = 3;
 export const shortLogs: MonitorFactory = ({ guest }, scenario) => {
   const { lastSpawned, lags } = scenario as Cluster;
   return new ShortLogs(
-    (node) => callGuest(guest, () => findEntryCommands(guest, lastSpawned.get(node))),
+    (node) => callGuest(guest, () => findTexts(guest, lastSpawned.get(node))),
     (node) => lags.get(node)!.commandCount,
   );
 };
@@ -37,6 +37,8 @@ interface Life {
    * disk, outside the log.
    */
   readonly sent: Set<string>;
+  /** Commands that clients have sent to this node, which it may keep while it forwards them. */
+  readonly received: Set<string>;
   readonly applied: Set<string>;
   hasLed: boolean;
 }
@@ -49,7 +51,7 @@ class ShortLogs implements Monitor {
   fairUntilMs = -1;
 
   constructor(
-    readonly readFields: (node: NodeId) => Data,
+    readonly readTexts: (node: NodeId) => readonly string[],
     readonly countSinceSnapshot: (node: NodeId) => number,
   ) {}
 
@@ -62,9 +64,15 @@ class ShortLogs implements Monitor {
       case "command":
         this.lastCommandMs = timeMs;
         for (const { sent } of this.lives.values()) sent.add(String(observation.command.body));
+        this.lives.get(node)?.received.add(String(observation.command.body));
         return;
       case "start":
-        this.lives.set(node, { sent: new Set(), applied: new Set(), hasLed: false });
+        this.lives.set(node, {
+          sent: new Set(),
+          received: new Set(),
+          applied: new Set(),
+          hasLed: false,
+        });
         return;
       case "apply":
         for (const text of listCommands(observation.command)) {
@@ -88,12 +96,15 @@ class ShortLogs implements Monitor {
 
   finish(): Violation | undefined {
     if (this.fairUntilMs - this.lastCommandMs < DONE_WITHIN_MS) return;
-    for (const [node, { hasLed }] of this.lives) {
+    for (const [node, { hasLed, sent, received }] of this.lives) {
       const { durable, unsynced } = this.diskOf(node);
+      const isEntry = (text: string) => sent.has(text) && !received.has(text);
       // A leader has other reasons to remember entries, such as open messages and waiting clients.
       const violation =
         this.checkPlace(node, [...new Map([...durable, ...unsynced]).values()], "on its disk") ??
-          (hasLed ? undefined : this.checkPlace(node, this.readFields(node), "in memory"));
+          (hasLed
+            ? undefined
+            : this.checkPlace(node, this.readTexts(node).filter(isEntry), "in memory"));
       if (violation !== undefined) return violation;
     }
   }
@@ -135,20 +146,15 @@ function listCommands(data: Data): string[] {
 /** Maximum number of values that the search for entries looks at in one node. */
 const INSPECTED_VALUES_MAX = 10_000;
 
-/** Returns the commands of all log entries that an object holds, except for those in messages. */
-function findEntryCommands(guest: Guest, root: unknown): string[] {
-  const commands: string[] = [];
+/** Returns all strings that an object holds in any layout, except for those in messages. */
+function findTexts(guest: Guest, root: unknown): string[] {
   const seen = new Set([root]);
   for (const value of seen) {
     if (typeof value !== "object" || value === null || "prevLogIndex" in value) continue;
-    const { term, command } = value as Partial<Entry>;
-    const body = Object(command).body ?? command;
-    if (typeof term === "number" && typeof body === "string") commands.push(body);
     const parts = value instanceof Map ? value.values() : Object.values(value);
     for (const part of [...parts, ...guest.readPrivateFields?.(value) ?? []]) {
-      if (seen.size >= INSPECTED_VALUES_MAX) return commands;
-      seen.add(part);
+      if (seen.size < INSPECTED_VALUES_MAX) seen.add(part);
     }
   }
-  return commands;
+  return [...seen].filter((value) => typeof value === "string");
 }

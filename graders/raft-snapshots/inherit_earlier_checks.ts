@@ -6,7 +6,7 @@ import { WORLD } from "@/exercises/raft-snapshots/world.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";
 import { PERSISTENCE_CHECKS } from "@/graders/raft-persistence/grader.ts";
 import { REPLICATION_CHECKS } from "@/graders/raft-replication/grader.ts";
-import { SNAPSHOT_TERM_PLANS } from "./clusters.ts";
+import { RECOVERY_PLANS, SNAPSHOT_TERM_PLANS } from "./clusters.ts";
 import { TORN_CUT_PLANS, TORN_ELECTION_PLANS } from "./one_node.ts";
 import { UntilDeletedEntries, WithoutSnapshots } from "./without_snapshots.ts";
 
@@ -31,6 +31,7 @@ const CHECKS_OF_SWARM = ["term-monotone", "answered-stays", "answers-clients"];
 const ADDED_PLANS: Readonly<Record<string, readonly Plan[]>> = {
   "term-monotone": [...SNAPSHOT_TERM_PLANS, ...TORN_ELECTION_PLANS],
   "waits-for-leader": SNAPSHOT_TERM_PLANS,
+  "answers-clients": RECOVERY_PLANS.filter(({ kind }) => kind === "script"),
 };
 
 /** After a snapshot, a follower rightly accepts entries that follow one it never had. */

@@ -135,6 +135,13 @@ const MESSAGES_BY_CASE: Readonly<Record<string, readonly LeaderMessage[]>> = {
     createAppendEntries(5, 1, 6),
   ],
   "a snapshot, and one entry": [createInstallSnapshot(5), createAppendEntries(5, 1, 6)],
+  "snapshots of hundreds of entries": [
+    createInstallSnapshot(300),
+    createAppendEntries(300, 5),
+    createInstallSnapshot(99),
+    createInstallSnapshot(302),
+    createAppendEntries(305, 1, 306),
+  ],
 };
 
 const scriptLeaderMessage = (message: LeaderMessage, term = 1) =>
@@ -193,7 +200,8 @@ const REPLACED_LOG_PLAN = scriptedPlan(
   }settle 100ms`,
 );
 
-const LEADER_TERM = 4;
+/** The terms of its log have three digits or four. */
+const LEADER_TERM = 1_001;
 
 /** n2 sends random parts of a log with entries of several terms, in any order. */
 const RANDOM_MESSAGES_PLAN = planWalks("any parts of the leader's log", {
@@ -202,7 +210,9 @@ const RANDOM_MESSAGES_PLAN = planWalks("any parts of the leader's log", {
 }, 60);
 
 function drawLeaderScript(random: Random): string {
-  const terms = Array.from({ length: 16 }, () => random.between(1, LEADER_TERM)).sort();
+  const terms = Array.from({ length: 16 }, () => random.between(LEADER_TERM - 3, LEADER_TERM)).sort(
+    (one, other) => one - other,
+  );
   const crash = random.pick(["", CRASH_N1, POWER_CUT_N1]);
   let script = "";
   let lastIndex = 0;

@@ -645,4 +645,17 @@ export default {
 `,
     ]],
   },
+  keeps_deleted_entries_as_pairs: {
+    fails: "short-log",
+    why: "It shortens the log on the disk, but keeps each deleted entry in memory, as a pair.",
+    edits: [[
+      "  private commitIndex = 0;",
+      "  private readonly deleted: unknown[] = [];\n  private commitIndex = 0;",
+    ], [
+      "    this.log = this.entriesAfter(index);\n    this.snapshot = snapshot;",
+      `    const entries = this.log.splice(0, index - this.snapshot.index);
+    this.deleted.push(...entries.map(({ term, command }) => [term, command]));
+    this.snapshot = snapshot;`,
+    ]],
+  },
 } satisfies Mutants;
