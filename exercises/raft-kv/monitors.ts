@@ -334,7 +334,7 @@ const STEADY_AFTER_MS = 4 * ELECTION_TIMEOUT_MS;
 interface Request {
   readonly command: Command;
   readonly nodes: Set<NodeId>;
-  /** Time at which it reached the last of these nodes. */
+  /** Time at which it first reached the last of these nodes. A retry does not extend the deadline. */
   sentMs: number;
   answeredMs: number;
 }
@@ -385,6 +385,7 @@ class EveryCommandAnswered implements Monitor {
     const command = body as Command;
     const request = this.requests.get(command.id) ??
       { command, nodes: new Set(), sentMs: timeMs, answeredMs: Infinity };
+    if (request.nodes.has(node)) return;
     request.nodes.add(node);
     request.sentMs = timeMs;
     this.requests.set(command.id, request);

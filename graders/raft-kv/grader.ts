@@ -18,7 +18,7 @@ import {
 } from "@/exercises/raft-kv/monitors.ts";
 import { WORLD } from "@/exercises/raft-kv/world.ts";
 import { planChangingLeaders } from "./changing_leaders.ts";
-import { LONGEST_PLAN, READ_PLANS, RECOVERY_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
+import { BUSY_PLANS, LONGEST_PLAN, READ_PLANS, RECOVERY_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
 import { READERS_PLAN, SWARM_PLAN } from "./swarm.ts";
 
 const threeNodeScenario = cluster(3);
@@ -125,7 +125,7 @@ export const suite: Suite = {
       "answers",
       "Every command gets an answer after all faults have ended.",
       everyCommandAnswered,
-      [...RECOVERY_PLANS, ...RANDOM_RECOVERY_PLANS, SWARM_PLAN],
+      [...RECOVERY_PLANS, ...RANDOM_RECOVERY_PLANS, ...BUSY_PLANS, LONGEST_PLAN, SWARM_PLAN],
     ),
     createCheck(
       "once",

@@ -14,8 +14,11 @@ import {
   scriptRecovery,
 } from "@/exercises/raft-kv/cluster.ts";
 import { WORLD } from "@/exercises/raft-kv/world.ts";
+import { inLateTerms } from "./in_late_terms.ts";
 
 const threeNodeScenario = cluster(3);
+
+const lateTermScenario = inLateTerms(threeNodeScenario);
 
 const EXCHANGE_ALL = "exchange n1 n2 n3\n";
 const EXCHANGE_N2_N3 = "exchange n2 n3\n";
@@ -35,8 +38,8 @@ const scriptCommandsInTurn = (node: string, exchange: string, ...commands: reado
   commands.map((command) => scriptCommand(node, command) + exchange).join("");
 
 /** Creates a plan that goes on after its script, until the open commands have their answers. */
-const createScriptedPlan = (name: string, script: string): Plan =>
-  scriptedPlan(name, threeNodeScenario, `${script}\nsettle 500ms`);
+const createScriptedPlan = (name: string, script: string, scenario = threeNodeScenario): Plan =>
+  scriptedPlan(name, scenario, `${script}\nsettle 500ms`);
 
 const TWELVE_COMMANDS = "abcdefghijkl".split("").map((id) => createAdd(id));
 const MOST_COMMANDS = Array.from(
@@ -47,7 +50,8 @@ const MOST_COMMANDS = Array.from(
 export const LONGEST_PLAN: Plan = createScriptedPlan(
   "the first of all commands arrives again",
   ELECT_N1_SCRIPT +
-    scriptCommandsInTurn("n1", EXCHANGE_ALL, ...MOST_COMMANDS, MOST_COMMANDS[0], createGet("z")),
+    scriptCommandsInTurn("n1", EXCHANGE_ALL, ...MOST_COMMANDS, MOST_COMMANDS[0], createGet("z")) +
+    scriptRecovery(threeNodeScenario.nodes, MOST_COMMANDS.at(-1)!, createGet("z")),
 );
 
 export const SCRIPTED_PLANS: readonly Plan[] = [
@@ -187,12 +191,17 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
       scriptCommandsInTurn("n2", EXCHANGE_N2_N3, createAdd("a"))
     }skew n1 -2000ms\n${scriptCommand("n1", createGet("b"))}run 50ms`,
   ),
-  createScriptedPlan(
-    "an old leader asks a node that has a new one",
-    `${ELECT_N1_SCRIPT}${ELECT_N2_SCRIPT}${
-      scriptCommandsInTurn("n2", EXCHANGE_N2_N3, createAdd("a"))
-    }${scriptCommand("n1", createGet("b"))}
-    deliver n1>n3 all?\ndeliver n3>n1 all?`,
+  ...[threeNodeScenario, lateTermScenario].map((scenario) =>
+    createScriptedPlan(
+      `an old leader asks a node that has a new one${
+        scenario === lateTermScenario ? ", in term 1000" : ""
+      }`,
+      `${ELECT_N1_SCRIPT}${ELECT_N2_SCRIPT}${
+        scriptCommandsInTurn("n2", EXCHANGE_N2_N3, createAdd("a"))
+      }${scriptCommand("n1", createGet("b"))}
+      deliver n1>n3 all?\ndeliver n3>n1 all?`,
+      scenario,
+    )
   ),
   // n2 confirms the first read before it becomes the leader.
   createScriptedPlan(
@@ -211,6 +220,7 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
       deliver n1>n2 all?\ndeliver n2>n1 all?\ncrash n1\n${restart}
       timeout n2 raft:election\ndeliver n2>n3?\ndeliver n3>n2?\ndrop n2>n3 all?
       ${scriptCommand("n2", createGet("b"))}deliver n2>n3 all?\ndeliver n3>n2 all?`,
+      restart === "" ? threeNodeScenario : lateTermScenario,
     )
   ),
   createScriptedPlan(
@@ -306,13 +316,13 @@ export const RECOVERY_PLANS: readonly Plan[] = [
   ),
   scriptedPlan(
     "a command that was lost with its leader",
-    threeNodeScenario,
+    lateTermScenario,
     `${ELECT_N1_SCRIPT}${
       scriptCommand("n1", createAdd("a"))
     }drop n1>n2 all?\ndrop n1>n3 all?\n${ELECT_N2_SCRIPT}${
       scriptCommandsInTurn("n2", EXCHANGE_N2_N3, createAdd("b"))
     }${heartbeat("n2")}${EXCHANGE_ALL}${elect("n1", "n2", "n3")}${
-      scriptRecovery(threeNodeScenario.nodes, createAdd("a"), createAdd("b"))
+      scriptRecovery(threeNodeScenario.nodes, createAdd("a"), createAdd("b"), createGet("c"))
     }`,
   ),
   scriptedPlan(
@@ -324,5 +334,49 @@ export const RECOVERY_PLANS: readonly Plan[] = [
     "n1 and n4 never start",
     cluster(5, ["n1", "n4"]),
     scriptRecovery(["n2", "n3", "n5"], createAdd("a"), createGet("b")),
+  ),
+];
+
+/** Returns script lines in which clients send these commands to every node. */
+const scriptCommandsToAll = (...commands: readonly Command[]) =>
+  commands.flatMap((command) => threeNodeScenario.nodes.map((node) => scriptArrival(node, command)))
+    .join("");
+
+/** Returns reads and additions in turn. */
+const createMixedCommands = (length: number): Command[] =>
+  Array.from({ length }, (_, index) => (index % 2 === 0 ? createGet : createAdd)(`c${index + 1}`));
+
+const BUSY_GAP_MS = 20;
+const MANY_READS = Array.from({ length: 300 }, (_, index) => createGet(`c${index + 1}`));
+const OPEN_COMMANDS = createMixedCommands(WORLD.commands.backlogMax - 2);
+
+/** Plans in which a store must answer although it is busy, or has been for a long time. */
+export const BUSY_PLANS: readonly Plan[] = [
+  // Each read and each write arrives before the previous one can be confirmed.
+  scriptedPlan(
+    "commands keep arriving",
+    { ...threeNodeScenario, faults: { delayMs: [25, 25] } },
+    `${ELECT_N1_SCRIPT}settle ${RETRY_AFTER_FAULTS_MS}ms
+    ${scriptCommandsToAll(createAdd("a"), createGet("b"))}${
+      createMixedCommands(ANSWERED_WITHIN_MS / BUSY_GAP_MS)
+        .map((command) => `${scriptArrival("n1", command)}settle ${BUSY_GAP_MS}ms\n`).join("")
+    }`,
+  ),
+  // The leader stays in place, with whatever it has built up meanwhile.
+  scriptedPlan(
+    "a leader with open commands hears nothing for half a minute",
+    threeNodeScenario,
+    `${ELECT_N1_SCRIPT}${scriptCommand("n1", OPEN_COMMANDS[0])}deliver n1>n2 all?\ncut n2 n3 > n1
+    ${OPEN_COMMANDS.map((command) => `${scriptArrival("n1", command)}run 2500ms\n`).join("")}
+    ${
+      scriptRecovery(threeNodeScenario.nodes, OPEN_COMMANDS[0], createPut("a", 3), createGet("b"))
+    }`,
+  ),
+  // A store may number its rounds of confirmations.
+  scriptedPlan(
+    "three hundred reads",
+    threeNodeScenario,
+    ELECT_N1_SCRIPT + scriptCommandsInTurn("n1", EXCHANGE_ALL, ...MANY_READS) +
+      scriptRecovery(threeNodeScenario.nodes, createGet("a")),
   ),
 ];

@@ -23,6 +23,7 @@ import {
   readSentMessage,
 } from "@/exercises/raft-kv/raft.ts";
 import { WORLD } from "@/exercises/raft-kv/world.ts";
+import { inLateTerms } from "./in_late_terms.ts";
 
 type Op = Command["op"];
 
@@ -60,7 +61,8 @@ export const READERS_PLAN: Plan = planSwarm(
 
 function setUp(nodes: readonly NodeId[], random: Random): Cluster {
   const deadCount = random.chance(0.08) ? (nodes.length - 1) >> 1 : 0;
-  return clusterOf(nodes, random.shuffle(nodes).slice(0, deadCount));
+  const scenario = clusterOf(nodes, random.shuffle(nodes).slice(0, deadCount));
+  return random.chance(0.2) ? inLateTerms(scenario) : scenario;
 }
 
 /** Time for which clients wait for a new leader or for an answer, before they go on. */
@@ -140,10 +142,14 @@ class StoreClients implements Clients {
       commands.backlogMax - this.#open.size,
       commands.countMax - this.#sent.length,
     );
+    const keys = this.#keys.slice(0, 2);
+    const ops: Op[] = [...keys.map((): Op => "get"), ...random.shuffle(this.#ops).slice(0, 2)];
     const bodies = new Set([
       ...random.shuffle([...this.#open.values()]).slice(0, 3),
       ...this.#sent.length > 0 ? [this.#sent[0], random.pick(this.#sent)] : [],
-      ...this.#keys.slice(0, Math.min(2, room)).map((key) => this.#create("get", key)),
+      ...ops.slice(0, room).map((op, place) =>
+        this.#create(op, keys[place] ?? random.pick(this.#keys))
+      ),
     ]);
     return [...bodies].flatMap((body) => this.#aliveNodes.map((node) => ({ node, body })));
   }

@@ -647,4 +647,36 @@ const MAX_REMEMBERED_IDS = 512;`,
     why: "An addition never takes a value below zero.",
     edits: [["before + command.amount", "Math.max(0, before + command.amount)"]],
   },
+  reads_wait_for_all_writes: {
+    fails: "answers",
+    why: "A read waits until no write is open, so a stream of writes starves it.",
+    edits: [
+      [
+        "  private appliedTerm = 0;",
+        "  private appliedTerm = 0;\n  private readonly writing = new Set<string>();",
+      ],
+      [
+        "    else this.context.append(command);",
+        `    else {
+      this.writing.add(command.id);
+      this.context.append(command);
+    }`,
+      ],
+      [
+        "    this.appliedTerm = term;",
+        `    this.appliedTerm = term;
+    if (command === null) this.writing.clear();
+    else this.writing.delete(command.id);`,
+      ],
+      [
+        "    const nodes = this.context.peers.length + 1;",
+        "    if (this.writing.size > 0) return;\n    const nodes = this.context.peers.length + 1;",
+      ],
+    ],
+  },
+  confirms_small_terms_only: {
+    fails: "answers",
+    why: "The term in a confirmation is cut to one byte, so no read is answered after term 255.",
+    edits: [[`{ kind: "confirm", id, term }`, `{ kind: "confirm", id, term: term & 0xff }`]],
+  },
 } satisfies Mutants;
