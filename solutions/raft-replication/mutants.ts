@@ -1647,23 +1647,19 @@ export default {
   },
   window_leaks_with_lost_answers: {
     fails: "catches-up",
-    why: "The leader counts unanswered messages, and sends no entries after 500 of them were lost.",
+    why:
+      "The leader refuses commands while 400 messages are unanswered, and lost ones count forever.",
     edits: [
+      ["  private commitIndex = 0;", "  private unanswered = 0;\n  private commitIndex = 0;"],
+      [`if (this.role !== "leader") {`, `if (this.role !== "leader" || this.unanswered >= 400) {`],
+      [`    this.role = "leader";`, `    this.role = "leader";\n    this.unanswered = 0;`],
       [
-        "  private commitIndex = 0;",
-        "  private unanswered: Record<NodeId, number> = {};\n  private commitIndex = 0;",
-      ],
-      [
-        "      this.matchIndex[peer] = 0;",
-        "      this.matchIndex[peer] = 0;\n      this.unanswered[peer] = 0;",
-      ],
-      [
-        "this.log.slice(prevLogIndex),",
-        "++this.unanswered[peer] > 500 ? [] : this.log.slice(prevLogIndex),",
+        "    const prevLogIndex = this.nextIndex[peer] - 1;",
+        "    this.unanswered++;\n    const prevLogIndex = this.nextIndex[peer] - 1;",
       ],
       [
         "    const matchIndex = message.matchIndex as number;",
-        "    this.unanswered[from]--;\n    const matchIndex = message.matchIndex as number;",
+        "    this.unanswered--;\n    const matchIndex = message.matchIndex as number;",
       ],
     ],
   },
