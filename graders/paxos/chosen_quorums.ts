@@ -16,39 +16,25 @@ export function planChosenQuorums(size: number, runs: number): Plan {
 
 const TURNS = 14;
 
-/** The probabilities in one run. */
-interface Chances {
-  /** A node restarts after a turn. */
-  readonly crash: number;
-  readonly copy: number;
-  /** The answers of a turn wait for a later one. */
-  readonly hold: number;
-  /** Old messages arrive at the start of a turn. */
-  readonly late: number;
-  /** Another proposer takes over between `Prepare` and `Accept`. */
-  readonly switch: number;
-  /** An `Accept` reaches a majority. */
-  readonly quorum: number;
-}
-
 class ChosenQuorums extends Director {
-  readonly #chances: Chances;
+  /** The probabilities in this run. */
+  readonly #chances = {
+    /** A node restarts after a turn. */
+    crash: this.random.pick([0, 0, 0.1, 0.3]),
+    copy: this.random.pick([0, 0, 0.4]),
+    /** The answers of a turn wait for a later one. */
+    hold: this.random.pick([0, 0.15, 0.4]),
+    /** Old messages arrive at the start of a turn. */
+    late: this.random.pick([0, 0.15, 0.5]),
+    /** Another proposer takes over between `Prepare` and `Accept`. */
+    switch: this.random.pick([0, 0.4]),
+    /** An `Accept` reaches a majority. */
+    quorum: this.random.pick([0.15, 0.5]),
+  };
   /** Nodes that may have accepted a value. */
   readonly #holders = new Set<number>();
   /** By node: the step at which its last turn began. */
   readonly #turnSteps = new Map<number, number>();
-
-  constructor(world: World, random: Random) {
-    super(world, random);
-    this.#chances = {
-      crash: random.pick([0, 0, 0.1, 0.3]),
-      copy: random.pick([0, 0, 0.4]),
-      hold: random.pick([0, 0.15, 0.4]),
-      late: random.pick([0, 0.15, 0.5]),
-      switch: random.pick([0, 0.4]),
-      quorum: random.pick([0.15, 0.5]),
-    };
-  }
 
   takeTurns(): void {
     const { random } = this;

@@ -3,10 +3,8 @@ import {
   awaitReaction,
   type PendingEvent,
   performOnMessage,
-  type Random,
   runScript,
   SteeredNetwork,
-  type World,
 } from "@/engine/mod.ts";
 import { propose } from "@/exercises/paxos/cluster.ts";
 import { readMessage } from "@/exercises/paxos/messages.ts";
@@ -14,6 +12,7 @@ import { WORLD } from "@/exercises/paxos/world.ts";
 
 export type Phase = "Prepare" | "Accept";
 
+const VALUES = Array.from({ length: WORLD.commands.countMax }, (_, index) => `v${index + 1}`);
 /** Maximum number of timers that fire in one run. Some programs have one that never stops. */
 const TIMERS_MAX = 40;
 const TIMERS_PER_BALLOT_MAX = 8;
@@ -30,16 +29,10 @@ const REPLAYED_MAX = 8;
  * given by index. Messages that it does not deliver stay in flight.
  */
 export class Director extends SteeredNetwork {
-  readonly #values: string[];
+  readonly #values = VALUES.with(this.random.between(0, 5), "");
   /** Nodes that have had a client since they last started. */
   readonly #proposers = new Set<number>();
   #timersLeft = TIMERS_MAX;
-
-  constructor(world: World, random: Random) {
-    super(world, random);
-    const values = Array.from({ length: WORLD.commands.countMax }, (_, index) => `v${index + 1}`);
-    this.#values = values.with(random.between(0, 5), "");
-  }
 
   /** Lets a client propose a new value. */
   propose(node: number): void {

@@ -21,17 +21,10 @@ import {
 } from "@/exercises/primary-backup/view_service.ts";
 import { Workload } from "./workload.ts";
 
-interface AttackOptions {
-  readonly serverCount: number;
-  readonly runs: number;
-}
+export type Move = (adversary: Adversary) => void;
 
 /** Creates a plan whose runs are chosen by a function that controls an `Adversary`. */
-export function planAttack(
-  name: string,
-  { serverCount, runs }: AttackOptions,
-  attack: (adversary: Adversary) => void,
-): Plan {
+export function planAttack(name: string, serverCount: number, runs: number, attack: Move): Plan {
   const walk = (world: World, random: Random): void => attack(new Adversary(world, random));
   return planWalks(name, { ...cluster(serverCount), walk }, runs);
 }

@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import type { NodeId, Plan } from "@/engine/mod.ts";
 import { VIEW_SERVICE_ID } from "@/exercises/primary-backup/view_service.ts";
-import { type Adversary, planAttack } from "./adversary.ts";
+import { type Adversary, type Move, planAttack } from "./adversary.ts";
 import { holdReplies } from "./held_replies.ts";
 import {
   failAfterAnswer,
@@ -21,8 +21,6 @@ import {
   work,
 } from "./moves.ts";
 import { repeatExchange } from "./repeated_exchange.ts";
-
-type Move = (adversary: Adversary) => void;
 
 // ---- Mistakes that need a rare order of events --------------------------------------------------
 
@@ -220,62 +218,38 @@ function moveAtRandom(adversary: Adversary): void {
 }
 
 function planMoves(name: string, serverCount: number, runs: number, end: Move): Plan {
-  return planAttack(name, { serverCount, runs }, (adversary) => {
+  return planAttack(name, serverCount, runs, (adversary) => {
     moveAtRandom(adversary);
     end(adversary);
   });
 }
 
 export const SAFETY_PLANS: readonly Plan[] = [
-  planAttack("an old primary wakes up", { serverCount: 3, runs: 40 }, wakeOldPrimary),
-  planAttack("replies wait through a failover", { serverCount: 2, runs: 200 }, holdReplies),
-  planAttack(
-    "a server fails right after an answer",
-    { serverCount: 2, runs: 120 },
-    failAfterAnswer,
-  ),
-  planAttack(
-    "a small state is barely copied",
-    { serverCount: 2, runs: 100 },
-    (adversary) => failAfterTransfer(adversary, [1, 12]),
-  ),
-  planAttack("an old backup is asked", { serverCount: 3, runs: 40 }, askOldBackup),
-  planAttack("a server is the backup again", { serverCount: 2, runs: 250 }, reuseBackup),
-  planAttack("the primary is interrupted", { serverCount: 2, runs: 150 }, interruptPrimary),
-  planAttack("commands overtake the state", { serverCount: 3, runs: 60 }, overtakeState),
-  planAttack("the servers take turns", { serverCount: 2, runs: 60 }, takeTurns),
-  planAttack("many views", { serverCount: 3, runs: 8 }, changeViewsOften),
+  planAttack("an old primary wakes up", 3, 40, wakeOldPrimary),
+  planAttack("replies wait through a failover", 2, 200, holdReplies),
+  planAttack("a server fails right after an answer", 2, 120, failAfterAnswer),
+  planAttack("a small state is barely copied", 2, 100, (run) => failAfterTransfer(run, [1, 12])),
+  planAttack("an old backup is asked", 3, 40, askOldBackup),
+  planAttack("a server is the backup again", 2, 250, reuseBackup),
+  planAttack("the primary is interrupted", 2, 150, interruptPrimary),
+  planAttack("commands overtake the state", 3, 60, overtakeState),
+  planAttack("the servers take turns", 2, 60, takeTurns),
+  planAttack("many views", 3, 8, changeViewsOften),
   planMoves("two servers change roles", 2, 200, audit),
   planMoves("three servers change roles", 3, 120, audit),
-  planAttack(
-    "a larger state is barely copied",
-    { serverCount: 2, runs: 16 },
-    (adversary) => failAfterTransfer(adversary, [35, 75]),
-  ),
-  planAttack(
-    "a large state is barely copied",
-    { serverCount: 2, runs: 12 },
-    (adversary) => failAfterTransfer(adversary, [130, 270]),
-  ),
-  planAttack("old messages keep arriving", { serverCount: 2, runs: 1 }, repeatOldMessages),
+  planAttack("a larger state is barely copied", 2, 16, (run) => failAfterTransfer(run, [35, 75])),
+  planAttack("a large state is barely copied", 2, 12, (run) => failAfterTransfer(run, [130, 270])),
+  planAttack("old messages keep arriving", 2, 1, repeatOldMessages),
 ];
 
 export const RECOVERY_PLANS: readonly Plan[] = [
   planMoves("two servers change roles, and recover", 2, 110, recover),
-  planAttack("an exchange is repeated, and lost", { serverCount: 2, runs: 60 }, repeatExchange),
+  planAttack("an exchange is repeated, and lost", 2, 60, repeatExchange),
   planMoves("three servers change roles, and recover", 3, 40, recover),
-  planAttack("a large transfer is interrupted", { serverCount: 2, runs: 8 }, recoverFromTransfer),
-  planAttack(
-    "many writes in one view",
-    { serverCount: 2, runs: 1 },
-    (adversary) => serveLong(adversary, "append"),
-  ),
-  planAttack(
-    "many reads in one view",
-    { serverCount: 2, runs: 1 },
-    (adversary) => serveLong(adversary, "get"),
-  ),
-  planAttack("many views, and recovery", { serverCount: 3, runs: 2 }, (adversary) => {
+  planAttack("a large transfer is interrupted", 2, 8, recoverFromTransfer),
+  planAttack("many writes in one view", 2, 1, (run) => serveLong(run, "append")),
+  planAttack("many reads in one view", 2, 1, (run) => serveLong(run, "get")),
+  planAttack("many views, and recovery", 3, 2, (adversary) => {
     changeViewsOften(adversary);
     recover(adversary);
   }),

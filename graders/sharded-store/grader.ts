@@ -4,7 +4,7 @@ import { CHECKS, EXPORTS } from "@/exercises/sharded-store/checks.ts";
 import { createCluster, THREE_GROUPS, TWO_GROUPS } from "@/exercises/sharded-store/cluster.ts";
 import { SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { HEAVY_PLANS } from "./heavy_load.ts";
-import { planAudits, planOutages, planRecoveries, planRepeatedMoves } from "./moving_shards.ts";
+import { planMoves } from "./moving_shards.ts";
 import { LONG_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
 import { SWARM_PLAN } from "./swarm.ts";
 
@@ -17,21 +17,21 @@ const FIVE_GROUPS = createCluster(
 const CROWDED_GROUPS = createCluster(["n2", "n3"], ["n2", "n2", "n3", "n3"]);
 
 const AUDIT_PLANS: readonly Plan[] = [
-  planAudits("two groups", TWO_GROUPS, 200),
-  planAudits("two groups with four shards", CROWDED_GROUPS, 100),
-  planAudits("three groups", THREE_GROUPS, 150),
-  planAudits("five groups", FIVE_GROUPS, 20),
+  planMoves("two groups", TWO_GROUPS, "audit", 200),
+  planMoves("two groups with four shards", CROWDED_GROUPS, "audit", 100),
+  planMoves("three groups", THREE_GROUPS, "audit", 150),
+  planMoves("five groups", FIVE_GROUPS, "audit", 20),
 ];
 
 const RECOVERY_PLANS: readonly Plan[] = [
-  planRepeatedMoves("two groups repeat a move", TWO_GROUPS, 30),
-  planRepeatedMoves("three groups repeat a move", THREE_GROUPS, 10),
-  planRecoveries("two groups recover", TWO_GROUPS, 90),
-  planRecoveries("two groups with four shards recover", CROWDED_GROUPS, 60),
-  planRecoveries("three groups recover", THREE_GROUPS, 60),
-  planRecoveries("five groups recover", FIVE_GROUPS, 10),
-  planOutages("a long outage among two groups", TWO_GROUPS, 40),
-  planOutages("a long outage among three groups", THREE_GROUPS, 20),
+  planMoves("two groups repeat a move", TWO_GROUPS, "repeatMove", 30),
+  planMoves("three groups repeat a move", THREE_GROUPS, "repeatMove", 10),
+  planMoves("two groups recover", TWO_GROUPS, "recoverFromTrouble", 90),
+  planMoves("two groups with four shards recover", CROWDED_GROUPS, "recoverFromTrouble", 60),
+  planMoves("three groups recover", THREE_GROUPS, "recoverFromTrouble", 60),
+  planMoves("five groups recover", FIVE_GROUPS, "recoverFromTrouble", 10),
+  planMoves("a long outage among two groups", TWO_GROUPS, "stallMove", 40),
+  planMoves("a long outage among three groups", THREE_GROUPS, "stallMove", 20),
 ];
 
 // Audits come before recoveries: a wrong value is easier to explain without their long wait.

@@ -21,49 +21,11 @@ import {
 import { SHUT_DOWN } from "@/exercises/sharded-store/group_server.ts";
 import { type Order, Workload } from "./workload.ts";
 
-/** Plans runs with many moves and faults, which end with a search for wrong values. */
-export function planAudits(name: string, cluster: Cluster, runs: number): Plan {
-  return planRuns(name, cluster, runs, (run, random) => {
-    run.makeTrouble(random.between(6, ORDERS_MAX));
-    run.audit();
-  });
-}
+/** The public methods of `Run` that play a whole run. */
+type Story = "audit" | "recoverFromTrouble" | "stallMove" | "repeatMove";
 
-/** Plans runs with many moves and faults, after which the groups must recover in time. */
-export function planRecoveries(name: string, cluster: Cluster, runs: number): Plan {
-  return planRuns(name, cluster, runs, (run, random) => {
-    // Later faults and moves often wake up a group that is stuck, so many runs are short.
-    run.makeTrouble(drawByMagnitude(random, 2, ORDERS_MAX));
-    if (random.chance(0.6)) run.interruptMove();
-    run.recover();
-  });
-}
-
-/** Plans runs in which a move is stuck for minutes, at any of its stages. */
-export function planOutages(name: string, cluster: Cluster, runs: number): Plan {
-  return planRuns(name, cluster, runs, (run, random) => {
-    run.makeTrouble(random.pick([0, 0, 3]));
-    run.stallMove();
-    run.recover();
-  });
-}
-
-/** Plans runs in which a move is repeated and loses a stage, while its old messages arrive again. */
-export function planRepeatedMoves(name: string, cluster: Cluster, runs: number): Plan {
-  return planRuns(name, cluster, runs, (run) => {
-    run.repeatMove();
-    run.recover();
-  });
-}
-
-function planRuns(
-  name: string,
-  cluster: Cluster,
-  runs: number,
-  play: (run: Run, random: Random) => void,
-): Plan {
-  const walk = (world: World, random: Random): void =>
-    play(new Run(world, random, cluster), random);
+export function planMoves(name: string, cluster: Cluster, story: Story, runs: number): Plan {
+  const walk = (world: World, random: Random): void => new Run(world, random, cluster)[story]();
   return planWalks(name, { ...cluster, walk, meanWorkMax: MEAN_WORK_MAX }, runs);
 }
 
@@ -107,7 +69,7 @@ class Run extends SteeredNetwork {
     this.#workload = new Workload(cluster, random, values);
   }
 
-  makeTrouble(orderCount: number): void {
+  #makeTrouble(orderCount: number): void {
     const { world, random } = this;
     const moveShare = random.pick([0.1, 0.2, 0.4]);
     const crashShare = random.pick([0, 0.05, 0.2]);
@@ -123,16 +85,23 @@ class Run extends SteeredNetwork {
     }
   }
 
-  /** Begins a last move, and may change a leader in the middle of it. */
-  interruptMove(): void {
+  /** Has many moves and faults, and may change a leader in the middle of a last move. */
+  recoverFromTrouble(): void {
     const { random } = this;
-    if (!this.#workload.canMove) return;
-    this.#send([this.#workload.drawMove()]);
-    this.#runFor(drawByMagnitude(random, 8, 400));
-    if (random.chance(0.7)) this.restart(this.#pickGroup());
+    // Later faults and moves often wake up a group that is stuck, so many runs are short.
+    this.#makeTrouble(drawByMagnitude(random, 2, ORDERS_MAX));
+    if (random.chance(0.6) && this.#workload.canMove) {
+      this.#send([this.#workload.drawMove()]);
+      this.#runFor(drawByMagnitude(random, 8, 400));
+      if (random.chance(0.7)) this.restart(this.#pickGroup());
+    }
+    this.#recover();
   }
 
-  /** No leader changes here, since a new leader would start the move all over. */
+  /**
+   * Repeats a move, and loses one of its stages while the old messages arrive again. No leader
+   * changes, since a new one would start all over.
+   */
   repeatMove(): void {
     const { random } = this;
     const workload = this.#workload;
@@ -158,12 +127,14 @@ class Run extends SteeredNetwork {
     this.#runFor(random.pick([30, 250]));
     if (random.chance(0.3)) this.#send([workload.drawMove()]);
     this.unblock("lost");
+    this.#recover();
   }
 
   /** Interrupts a handover for minutes. Clients and the controller may carry on meanwhile. */
   stallMove(): void {
     const { random } = this;
     const workload = this.#workload;
+    this.#makeTrouble(random.pick([0, 0, 3]));
     this.#ask(workload.writeAll());
     const { order, groups } = workload.drawHandover();
     this.#send([order]);
@@ -189,11 +160,13 @@ class Run extends SteeredNetwork {
       this.#linger(PAUSE_MS);
     }
     if (random.chance(0.7)) this.unblock("lost");
+    this.#recover();
   }
 
   /** Reads all keys after each thing that may spoil them: late messages, retries and crashes. */
   audit(): void {
     const workload = this.#workload;
+    this.#makeTrouble(this.random.between(6, ORDERS_MAX));
     this.#calmDown();
     this.#runFor(500);
     const answerCount = this.#answeredIds.size;
@@ -210,7 +183,7 @@ class Run extends SteeredNetwork {
   }
 
   /** Lets all shards arrive. Then shuts a group down, which may leave further moves stuck. */
-  recover(): void {
+  #recover(): void {
     const { random } = this;
     const workload = this.#workload;
     this.#calmDown();
