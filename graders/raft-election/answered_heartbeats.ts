@@ -5,7 +5,8 @@ import { type ElectionProperty, readMessage } from "@/exercises/raft-election/cl
 
 /**
  * Checks that a node answers the leader of its term in time, in runs of one node among scripted
- * peers. One reply may answer several heartbeats.
+ * peers. One reply may answer several heartbeats. It may be a refusal only if the node has received
+ * one from an old term, or one that describes a log, which a complete Raft compares with its own.
  */
 export const ANSWERED_HEARTBEATS: ElectionProperty = {
   name: "answers-heartbeats",
@@ -25,6 +26,7 @@ class AnsweredHeartbeats implements Monitor {
   /** The highest term in any message. Infinity after a crash, since a restart may begin a term. */
   term = 0;
   unanswered: Heartbeat | undefined;
+  mayRefuse = false;
   readonly fairTime = new FairTime();
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
@@ -38,14 +40,27 @@ class AnsweredHeartbeats implements Monitor {
     if (message === undefined) return;
     if (message.term > this.term) this.enterTerm(message.term);
     if (observation.kind === "send") {
-      if (message.kind === "append reply") this.unanswered = undefined;
-    } else if (message.kind === "append" && message.term === this.term) {
-      this.unanswered ??= { from: observation.from, step, ms };
+      if (message.kind === "append reply") return this.checkReply(message.success, step);
+    } else if (message.kind === "append") {
+      this.mayRefuse ||= message.term < this.term || message.previousIndex > 0;
+      if (message.term === this.term) this.unanswered ??= { from: observation.from, step, ms };
     }
   }
 
   finish(): Violation | undefined {
     return this.findLateReply();
+  }
+
+  private checkReply(success: boolean, step: number): Violation | undefined {
+    const { unanswered } = this;
+    this.unanswered = undefined;
+    if (success || this.mayRefuse || unanswered === undefined) return;
+    return {
+      message: `At step ${step}, n1 answered ${unanswered.from}'s AppendEntries of term ` +
+        `${this.term} with success false, although it was in that term itself.`,
+      steps: [step],
+      nodes: ["n1", unanswered.from],
+    };
   }
 
   private enterTerm(term: number): void {

@@ -25,7 +25,7 @@ export const ELECTION_HINTS: CheckHints = {
   "heartbeats-go-on":
     "A timer fires once, so the leader has to set its heartbeat timer again each time, for at most 100 ms and under a name of its own. It sends to every peer, whether that peer answers or not.",
   "answers-heartbeats":
-    "Answer every `AppendEntries` of your own term with an `AppendEntriesReply`.",
+    "Answer every `AppendEntries` of your own term with an `AppendEntriesReply`. Being a candidate is no reason to refuse it.",
   "progress":
     "If nobody starts an election, look for a node without an election timer. A node must not rely on the clock, which may jump. If elections keep failing, check that each has a new term and a new timeout from `context.random`. If leaders keep changing, check that a leader stops its own election timer.",
   "tells-own-log":
@@ -37,7 +37,7 @@ export const ELECTION_HINTS: CheckHints = {
   "fresh-timeouts":
     "Call `context.random` each time you set the election timer. A timeout that is drawn once, or computed from the term, lets the same nodes collide again and again.",
   "keeps-leader":
-    "Look at the time between the leader's heartbeats: it must be at most 100 ms, whatever else the leader is doing. Each of them must restart the follower's election timer.",
+    "Look at the time between the leader's heartbeats: it must be at most 100 ms, whatever else the leader is doing. Each of them must restart the follower's election timer. A node without peers wins with its own vote.",
   "leader-completeness":
     "A node has won although its log lacks a committed entry. Look at the nodes that voted for it: did they compare the terms of the last entries first, and then the last indices?",
 };
@@ -87,7 +87,7 @@ export const REPLICATION_HINTS: CheckHints = {
   "sends-again":
     "Any `AppendEntries` or reply may get lost. Does each heartbeat carry the entries that the follower has not confirmed, and does the follower also answer a message that it has seen before?",
   "answers-clients":
-    "Follow the command: is it appended, committed and applied? After applying it, the leader must call `context.reply` with the command's id and `{ ok: true }`.",
+    "Follow the command: is it appended, committed and applied? After applying it, the leader must call `context.reply` with the command's id and `{ ok: true }`. A command that a follower has passed on needs that answer, too.",
   "ignores-no-command":
     "What does `onCommand` do on a node that is not the leader? It must reply `{ ok: false }`, or pass the command on.",
   "answers-every-client":

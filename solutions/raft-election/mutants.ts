@@ -1516,4 +1516,16 @@ const UNANSWERED_MAX = 2;`,
       ],
     ],
   },
+  candidate_refuses_first_heartbeat: {
+    fails: "answers-heartbeats",
+    why: "A candidate follows the leader of its term, but answers it with success false.",
+    edits: [
+      [
+        "    const success = append.term === this.term;",
+        `    const success = append.term === this.term;
+    const wasFollower = this.role === "follower";`,
+      ],
+      ["term: this.term, success }", "term: this.term, success: success && wasFollower }"],
+    ],
+  },
 } satisfies Mutants;
