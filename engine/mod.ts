@@ -22,6 +22,7 @@ export type {
   Observation,
   Violation,
 } from "./types.ts";
+export { selectKinds } from "./world/observed_kinds.ts";
 
 // Files of an exercise
 export {

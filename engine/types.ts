@@ -277,6 +277,11 @@ export interface NodeException {
  */
 export interface Monitor {
   /**
+   * The kinds of observations that can change the monitor or make it report: see `selectKinds`. It
+   * may still get others. Naming them only saves time. Default: all.
+   */
+  readonly observedKinds?: ObservedKinds;
+  /**
    * Called for each observation, in order. Returns a violation if the observation shows one.
    * `moment` is reused: copy the values you need.
    */
@@ -284,6 +289,9 @@ export interface Monitor {
   /** Called at the end of the run, for properties of whole runs. */
   finish?(): Violation | undefined;
 }
+
+/** A set of kinds of observations, with one bit for each. */
+export type ObservedKinds = number;
 
 // ---- The trace --------------------------------------------------------------------------------
 

@@ -1,4 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 
 export interface ApplyOptions {
   /**
@@ -17,6 +18,7 @@ export function applyInOrder(options: ApplyOptions = {}): Monitor {
 }
 
 class ApplyInOrder implements Monitor {
+  readonly observedKinds = selectKinds("start", "apply");
   /** By node: the steps at which it applied the entries, in order. */
   readonly appliedSteps = new Map<string, number[]>();
 

@@ -1,5 +1,6 @@
 import type { MonitorFactory } from "../suite.ts";
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 
 /** Combines several monitors into one, which reports their first violation. */
 export function combineMonitors(...factories: readonly MonitorFactory[]): MonitorFactory {
@@ -8,7 +9,11 @@ export function combineMonitors(...factories: readonly MonitorFactory[]): Monito
 }
 
 class CombinedMonitor implements Monitor {
-  constructor(readonly monitors: readonly Monitor[]) {}
+  readonly observedKinds: number;
+
+  constructor(readonly monitors: readonly Monitor[]) {
+    this.observedKinds = selectKinds(...monitors);
+  }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     return this.monitors.map((monitor) => monitor.observe(moment, observation)).find(Boolean);

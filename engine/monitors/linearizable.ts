@@ -6,6 +6,7 @@ import {
 import { describeOperation, listOperationSteps } from "../linearizability/client_operations.ts";
 import type { ClientOperation, Command, Data, Moment, Monitor, NodeId } from "../types.ts";
 import type { Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { canonicalText, formatValue } from "./canonical_text.ts";
 
 /** Outcome of an operation, according to the answer to its client. */
@@ -66,6 +67,7 @@ interface Call<Input, Output> {
 type Place = Pick<Moment, "node" | "step">;
 
 class Linearizable<State, Input, Output> implements Monitor {
+  readonly observedKinds = selectKinds("command", "reply");
   readonly calls = new Map<string, Call<Input, Output>>();
   /** Logical time: the number of events so far. Only their order matters. */
   logicalTime = 0;

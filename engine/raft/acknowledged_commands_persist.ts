@@ -1,4 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { isDone } from "./answer_after_apply.ts";
 import {
   formatSubmitted,
@@ -25,6 +26,7 @@ interface AnsweredCommand {
 }
 
 class AcknowledgedCommandsPersist implements Monitor {
+  readonly observedKinds = selectKinds("start", "command", "reply", "apply");
   readonly submitted: SubmittedCommands = new Map();
   /** Commands that were answered, in the order of their first answers. */
   readonly answered: AnsweredCommand[] = [];

@@ -1,5 +1,6 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { canonicalText, formatValue } from "../monitors/canonical_text.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import {
   formatSubmitted,
   recordCommand,
@@ -17,6 +18,7 @@ export function answerAfterApply(): Monitor {
 }
 
 class AnswerAfterApply implements Monitor {
+  readonly observedKinds = selectKinds("command", "apply", "reply");
   readonly submitted: SubmittedCommands = new Map();
   readonly appliedIds = new Set<string>();
   /**

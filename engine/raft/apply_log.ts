@@ -1,4 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { recordCommand, type SubmittedCommands, submittedId } from "./submitted_commands.ts";
 import { type RaftAdapter, readRaft } from "./raft_message.ts";
 
@@ -12,6 +13,7 @@ export function applyLog(adapter: RaftAdapter): Monitor {
 }
 
 class ApplyLog implements Monitor {
+  readonly observedKinds = selectKinds("start", "command", "send", "apply");
   readonly submitted: SubmittedCommands = new Map();
   /** Indices at which some leader has sent an entry without a command. */
   readonly emptyIndices = new Set<number>();

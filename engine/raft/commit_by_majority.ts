@@ -1,4 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { joinNames } from "./leader_authority.ts";
 import { type Append, majorityOf, type RaftAdapter, readRaft } from "./raft_message.ts";
 import { UnansweredAppends } from "./unanswered_appends.ts";
@@ -25,6 +26,7 @@ interface Leadership {
 }
 
 class CommitByMajority implements Monitor {
+  readonly observedKinds = selectKinds("apply", "crash", "send", "deliver");
   readonly leaderships = new Map<number, Leadership>();
   readonly unanswered = new UnansweredAppends();
   committedIndex = 0;

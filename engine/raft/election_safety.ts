@@ -1,4 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { type RaftAdapter, readRaft } from "./raft_message.ts";
 import { describeInTime } from "./describe_in_time.ts";
 
@@ -11,6 +12,7 @@ export function electionSafety(adapter: RaftAdapter): Monitor {
 }
 
 class ElectionSafety implements Monitor {
+  readonly observedKinds = selectKinds("send");
   readonly leaders = new Map<number, { node: string; step: number }>();
 
   constructor(readonly adapter: RaftAdapter) {}

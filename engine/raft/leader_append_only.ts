@@ -1,5 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { formatCommand, observedText } from "../monitors/canonical_text.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { LastCrashes } from "./last_crashes.ts";
 import { type Append, mapOfTerm, type RaftAdapter, readRaft } from "./raft_message.ts";
 import { type At, describeInTime } from "./describe_in_time.ts";
@@ -21,6 +22,7 @@ interface KnownEntry {
 }
 
 class LeaderAppendOnly implements Monitor {
+  readonly observedKinds = selectKinds("crash", "send");
   /** By term and leader: what its log holds at each index. */
   readonly logs = new Map<number, Map<string, Map<number, KnownEntry>>>();
 

@@ -1,4 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import {
   majorityOf,
   mapOfTerm,
@@ -29,6 +30,7 @@ interface VoteReply {
 }
 
 class LeaderAuthority implements Monitor {
+  readonly observedKinds = selectKinds("fire", "send", "deliver");
   /** Votes received, by term and candidate. */
   readonly supporters = new Map<number, Map<string, Set<string>>>();
   // The next fields are only used in the messages of violations. They stay empty in a search, which

@@ -1,6 +1,7 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
 import { formatCommand, observedText } from "../monitors/canonical_text.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { type Append, type RaftAdapter, type RaftMessage, readRaft } from "./raft_message.ts";
 import { describeInTime } from "./describe_in_time.ts";
 
@@ -30,6 +31,7 @@ interface CommittedEntry {
 }
 
 class LeaderCompleteness implements Monitor {
+  readonly observedKinds = selectKinds("command", "apply", "send", "deliver");
   readonly submitted: SubmittedCommands = new Map();
   readonly committed = new Map<number, CommittedEntry>();
   /** By node: the highest term that it has sent or received. */

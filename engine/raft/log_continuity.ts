@@ -1,4 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { type Append, placeOf, type RaftAdapter, readRaft } from "./raft_message.ts";
 import { type UnansweredAppend, UnansweredAppends } from "./unanswered_appends.ts";
 
@@ -15,6 +16,7 @@ export function logContinuity(adapter: RaftAdapter): Monitor {
 }
 
 class LogContinuity implements Monitor {
+  readonly observedKinds = selectKinds("crash", "send", "deliver");
   /** By node: log positions (index and term) that it may have. */
   readonly heldPositions = new Map<string, Set<number>>();
   readonly unanswered = new UnansweredAppends();

@@ -1,5 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { formatCommand, observedText } from "../monitors/canonical_text.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { type Append, placeOf, type RaftAdapter, readRaft } from "./raft_message.ts";
 import { type At, describeInTime } from "./describe_in_time.ts";
 
@@ -23,6 +24,7 @@ interface SentEntry {
 }
 
 class LogMatching implements Monitor {
+  readonly observedKinds = selectKinds("send");
   /** By index and term: see `placeOf`. */
   readonly entries = new Map<number, SentEntry>();
 

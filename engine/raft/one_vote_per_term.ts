@@ -1,4 +1,5 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { LastCrashes } from "./last_crashes.ts";
 import { mapOfTerm, type RaftAdapter, readRaft } from "./raft_message.ts";
 
@@ -12,6 +13,7 @@ export function oneVotePerTerm(adapter: RaftAdapter): Monitor {
 }
 
 class OneVotePerTerm implements Monitor {
+  readonly observedKinds = selectKinds("crash", "send", "deliver");
   /** By term and voter: the candidate that got the vote, and when. */
   readonly votes = new Map<number, Map<string, { candidate: string; step: number }>>();
   readonly crashes = new LastCrashes();

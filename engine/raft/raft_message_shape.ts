@@ -1,5 +1,6 @@
 import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { notation } from "../world/notation.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 
 /**
  * Checks that the program's messages have the fields that figure 2 of the Raft paper gives them:
@@ -11,6 +12,8 @@ export function raftMessageShape(): Monitor {
 }
 
 class RaftMessageShape implements Monitor {
+  readonly observedKinds = selectKinds("send");
+
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind !== "send") return;
     const shapeError = findShapeError(observation.message, node);

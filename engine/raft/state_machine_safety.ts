@@ -1,5 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { formatValue, observedText } from "../monitors/canonical_text.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { describeInTime } from "./describe_in_time.ts";
 
 /**
@@ -12,6 +13,7 @@ export function stateMachineSafety(): Monitor {
 }
 
 class StateMachineSafety implements Monitor {
+  readonly observedKinds = selectKinds("apply");
   readonly appliedCommands = new Map<number, { command: string; node: string; step: number }>();
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {

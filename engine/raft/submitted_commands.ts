@@ -1,5 +1,6 @@
 import type { Command, Data, Moment, Monitor, Observation, Violation } from "../types.ts";
 import { formatValue, observedText } from "../monitors/canonical_text.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 
 /**
  * The commands that clients have sent, to recognize them in a log or state machine. Each command
@@ -57,6 +58,7 @@ export function applyOnlySubmittedCommands(): Monitor {
 }
 
 class ApplyOnlySubmittedCommands implements Monitor {
+  readonly observedKinds = selectKinds("command", "apply");
   readonly submitted: SubmittedCommands = new Map();
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {

@@ -1,4 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { LastCrashes } from "./last_crashes.ts";
 import { type RaftAdapter, type RaftMessage, readRaft } from "./raft_message.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
@@ -52,6 +53,7 @@ interface OpenRequest {
 }
 
 class TermMonotone implements Monitor {
+  readonly observedKinds = selectKinds("start", "crash", "send", "deliver");
   /** The highest term that each node has sent. */
   readonly sent = new Map<NodeId, SentTerm>();
   /** The highest term that each node has received since it started. */

@@ -139,21 +139,20 @@ function copyFields(value: object, depth: number): Data {
   const keys = Object.keys(value);
   for (let index = 0; index < keys.length; index++) {
     const key = keys[index];
-    setField(copy, key, copyPart((value as Record<string, Data>)[key], depth, key));
+    const part = copyPart((value as Record<string, Data>)[key], depth, key);
+    if (key !== "__proto__") copy[key] = part;
+    else defineField(copy, key, part);
   }
   return copy;
 }
 
-function setField(target: Record<string, Data>, key: string, part: Data): void {
-  if (key !== "__proto__") target[key] = part;
-  else {
-    Object.defineProperty(target, key, {
-      value: part,
-      enumerable: true,
-      writable: true,
-      configurable: true,
-    });
-  }
+function defineField(target: object, key: string, value: Data): void {
+  Object.defineProperty(target, key, {
+    value,
+    enumerable: true,
+    writable: true,
+    configurable: true,
+  });
 }
 
 /**

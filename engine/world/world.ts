@@ -10,6 +10,7 @@ import type {
   Node,
   NodeId,
   Observation,
+  ObservedKinds,
   ProvidedCode,
   Violation,
 } from "../types.ts";
@@ -18,7 +19,9 @@ import { digest } from "./encode.ts";
 import { EventQueue } from "./event_queue.ts";
 import { type FaultProfile, faultsOfLink, type LinkFaults, NO_FAULTS } from "./fault_profile.ts";
 import { type Exports, type Guest, GuestExceptionError, LimitExceededError } from "./guest.ts";
+import { MessagesInFlight } from "./messages_in_flight.ts";
 import { setNotation } from "./notation.ts";
+import { kindOfObservation, kindsOfMonitor } from "./observed_kinds.ts";
 import { Process } from "./process.ts";
 import { findProvidedCode } from "./provided_code.ts";
 import { Random } from "./random.ts";
@@ -116,6 +119,14 @@ export interface NodeState {
   provided?: ProvidedCode;
 }
 
+/** A monitor with its members looked up, which is slow since monitors have many classes. */
+interface Listener {
+  readonly monitor: Monitor;
+  readonly observe: Monitor["observe"];
+  /** Empty once the monitor has reported a violation. */
+  kinds: ObservedKinds;
+}
+
 /**
  * A simulated cluster: its nodes, network, disks and clocks, in virtual time. A world never chooses
  * what happens. It performs one action at a time and reports the results to its monitors and its
@@ -155,18 +166,19 @@ export class World {
   onReply: ((id: string) => void) | undefined;
 
   readonly #options: WorldOptions;
-  readonly #links: readonly LinkFaults[];
+  /** By link: its faults. Undefined if all links have the same. */
+  readonly #links: readonly LinkFaults[] | undefined;
   /** By link: 1 if it is cut. */
   readonly #cuts: Uint8Array;
   /** By link: number of messages sent so far. */
   readonly #ordinals: Int32Array;
-  /** By link: the messages in flight, by ordinal. */
-  readonly #inFlight: readonly Map<number, PendingEvent>[];
-  readonly #monitors: readonly Monitor[];
+  readonly #inFlight: MessagesInFlight;
+  readonly #listeners: readonly Listener[];
+  /** By node: a time before which none of its timers is due. */
+  readonly #earliestDueMs: number[];
   readonly #moment = { node: "", step: 0, timeMs: 0, overdueMs: -Infinity };
   #violationCount = 0;
   #nextOrder = 0;
-  #inFlightCount = 0;
   #startCount = 0;
   /** Number of parts in all data that handlers have sent, saved or loaded. */
   #copiedParts = 0;
@@ -183,14 +195,13 @@ export class World {
     this.nodes = options.nodes;
     this.faults = { ...NO_FAULTS, ...options.faults };
     this.random = new Random(options.seed, "world");
-    this.#links = options.nodes.flatMap((from) =>
-      options.nodes.map((to) => faultsOfLink(this.faults, from, to))
-    );
+    this.#links = listLinkFaults(this.faults, options.nodes);
     this.#cuts = new Uint8Array(count * count);
     this.#ordinals = new Int32Array(count * count);
-    this.#inFlight = this.#links.map(() => new Map());
-    this.#monitors = options.monitors ?? [];
-    this.violations = this.#monitors.map(() => undefined);
+    this.#inFlight = new MessagesInFlight(count);
+    this.#listeners = (options.monitors ?? []).map(createListener);
+    this.violations = this.#listeners.map(() => undefined);
+    this.#earliestDueMs = options.nodes.map(() => Infinity);
     this.states = options.nodes.map((id) => this.#createState(id));
     for (let node = 0; node < count; node++) this.#startNode(node, false);
   }
@@ -211,12 +222,12 @@ export class World {
 
   /** Returns delays and faults of the one-way link. */
   faultsOn(from: number, to: number): LinkFaults {
-    return this.#links[from * this.nodes.length + to];
+    return this.#links?.[from * this.nodes.length + to] ?? this.faults;
   }
 
   /** Returns the messages in flight on the one-way link, by ordinal, oldest first. */
   messagesOn(from: number, to: number): ReadonlyMap<number, PendingEvent> {
-    return this.#inFlight[from * this.nodes.length + to];
+    return this.#inFlight.listOn(from, to);
   }
 
   /** True if nothing more can be learned from this run. */
@@ -254,19 +265,18 @@ export class World {
   /** Delivers a message, which must be in the queue or have just been taken from it. */
   deliver(message: PendingEvent, torn?: number): void {
     this.#beginStep(message.node);
-    this.#removeMessage(message);
-    const state = this.states[message.node];
+    this.#inFlight.remove(message);
     const from = this.nodes[message.from];
     this.#options.recorder?.deliver(this, message, torn);
     this.#observe(message.node, { kind: "deliver", from, message: message.payload });
     // Pass a copy: monitors and traces keep the original, which the program must not change.
-    this.#run(state, "onMessage", torn, from, copyData(message.payload));
+    this.#run(message.node, "onMessage", torn, from, copyData(message.payload));
   }
 
   /** Loses a message. */
   drop(message: PendingEvent): void {
     this.#beginStep(-1);
-    this.#removeMessage(message);
+    this.#inFlight.remove(message);
     this.#options.recorder?.drop(this, message);
   }
 
@@ -287,7 +297,7 @@ export class World {
     this.#options.recorder?.fire(this, timer, torn);
     this.#observe(timer.node, { kind: "fire", timer: timer.name });
     this.#isIdle = true;
-    this.#run(state, "onTimer", torn, timer.name);
+    this.#run(timer.node, "onTimer", torn, timer.name);
     if (this.#isIdle) this.idleSteps++;
   }
 
@@ -296,7 +306,7 @@ export class World {
     this.#beginStep(node);
     this.#options.recorder?.command(this, node, command, torn);
     this.#observe(node, { kind: "command", command });
-    this.#run(this.states[node], "onCommand", torn, copyData(command));
+    this.#run(node, "onCommand", torn, copyData(command));
   }
 
   /** Crashes a node, which keeps only the data on its disk. */
@@ -411,7 +421,7 @@ export class World {
   /** Notifies the monitors that the run is over, unless it ended too early to judge. */
   finish(): void {
     if (this.exception !== undefined || this.cutOff !== undefined) return;
-    this.#monitors.forEach((monitor, index) => {
+    this.#listeners.forEach(({ monitor }, index) => {
       if (this.violations[index] === undefined) this.#report(index, this.#finishMonitor(monitor));
     });
   }
@@ -483,7 +493,7 @@ export class World {
     }
     state.provided = findProvidedCode(state.process.node);
     if (hasThrown) this.#recordException(node, "constructor", thrown);
-    else this.#run(state, "onStart", torn);
+    else this.#run(node, "onStart", torn);
   }
 
   #setClock(state: NodeState, node: number): void {
@@ -495,17 +505,17 @@ export class World {
    * one.
    */
   #run(
-    state: NodeState,
+    index: number,
     handler: "onStart" | "onMessage" | "onTimer" | "onCommand",
     crashPoint: number | CrashChooser | undefined,
     firstArgument?: unknown,
     secondArgument?: unknown,
   ): void {
+    const state = this.states[index];
     const { process } = state;
     const { guest, recorder } = this.#options;
     // deno-lint-ignore no-explicit-any -- the handler's parameters are narrower than `unknown`
     const node = process.node as any;
-    const index = this.indexOf(process.id);
     let thrown: unknown;
     let hasThrown = false;
     this.#setClock(state, index);
@@ -566,15 +576,15 @@ export class World {
     const { recorder } = this.#options;
     for (let index = 0; index < count; index++) {
       const effect = effects[index];
-      if (effect.kind !== "setTimer" && effect.kind !== "clearTimer") this.#isIdle = false;
+      const { kind } = effect;
+      if (kind !== "setTimer" && kind !== "clearTimer") this.#isIdle = false;
       let sent: PendingEvent | undefined;
-      if (effect.kind === "send") {
+      if (kind === "send") {
         sent = this.#enqueueMessage(node, this.indexOf(effect.to), effect.message, this.step);
-      } else if (effect.kind === "setTimer") {
-        this.#setTimer(node, state, effect.name, effect.delayMs);
-      } else if (effect.kind === "clearTimer") this.#clearTimer(state, effect.name);
+      } else if (kind === "setTimer") this.#setTimer(node, state, effect.name, effect.delayMs);
+      else if (kind === "clearTimer") this.#clearTimer(state, effect.name);
+      else if (kind === "reply") this.onReply?.(effect.id);
       else process.applyToDisk(effect);
-      if (effect.kind === "reply") this.onReply?.(effect.id);
       recorder?.effect(this, effect, sent);
       this.#observe(node, effect);
     }
@@ -583,30 +593,30 @@ export class World {
   }
 
   #enqueueMessage(from: number, to: number, payload: Data, causeStep: number): PendingEvent {
-    const linkIndex = from * this.nodes.length + to;
-    const link = this.#links[linkIndex];
+    const link = this.faultsOn(from, to);
     const { random } = this;
     let delayMs = random.between(link.delayMs[0], link.delayMs[1]);
     if (!this.isSettling && random.chance(link.slow)) {
       delayMs += random.between(link.slowMs[0], link.slowMs[1]);
     }
-    if (++this.#inFlightCount > IN_FLIGHT_MAX) {
+    if (this.#inFlight.count >= IN_FLIGHT_MAX) {
       throw new LimitExceededError("output", TOO_MANY_MESSAGES_REASON);
     }
-    const ordinal = ++this.#ordinals[linkIndex];
+    const ordinal = ++this.#ordinals[from * this.nodes.length + to];
     const message = this.#enqueue("message", to, this.nowMs + delayMs, {
       from,
       ordinal,
       payload,
       causeStep,
     });
-    this.#inFlight[linkIndex].set(ordinal, message);
+    this.#inFlight.add(message);
     return message;
   }
 
   #setTimer(node: number, state: NodeState, name: string, delayMs: number): void {
     this.#clearTimer(state, name);
     const atMs = this.nowMs + Math.ceil(delayMs / state.clockRate);
+    this.#earliestDueMs[node] = Math.min(this.#earliestDueMs[node], atMs);
     state.timers.set(name, this.#enqueue("timer", node, atMs, { name, causeStep: this.step }));
   }
 
@@ -638,12 +648,6 @@ export class World {
     };
     this.queue.push(pending);
     return pending;
-  }
-
-  #removeMessage(message: PendingEvent): void {
-    message.isGone = true;
-    this.#inFlightCount--;
-    this.#inFlight[message.from * this.nodes.length + message.node].delete(message.ordinal);
   }
 
   #crash(node: number, losesUnsynced: boolean, isTorn = false): void {
@@ -682,24 +686,27 @@ export class World {
     const state = this.states[node];
     this.#options.recorder?.beginStep(this, state.lastStep);
     state.lastStep = this.step;
-    for (const { dueMs } of state.timers.values()) {
-      if (dueMs < this.nowMs) state.overdueMs = this.nowMs;
-    }
+    if (this.#earliestDueMs[node] >= this.nowMs) return;
+    let earliestMs = Infinity;
+    for (const { dueMs } of state.timers.values()) earliestMs = Math.min(earliestMs, dueMs);
+    this.#earliestDueMs[node] = earliestMs;
+    if (earliestMs < this.nowMs) state.overdueMs = this.nowMs;
   }
 
   #observe(node: number, observation: Observation): void {
-    const monitors = this.#monitors;
+    const listeners = this.#listeners;
     const { observer } = this.#options;
-    if (monitors.length === 0 && observer === undefined) return;
+    if (listeners.length === 0 && observer === undefined) return;
     const moment = this.#moment;
     moment.node = node < 0 ? "" : this.nodes[node];
     moment.step = this.step;
     moment.timeMs = this.nowMs;
     moment.overdueMs = node < 0 ? -Infinity : this.states[node].overdueMs;
     observer?.observe(moment, observation);
-    for (let index = 0; index < monitors.length; index++) {
-      if (this.violations[index] !== undefined) continue;
-      this.#report(index, monitors[index].observe(moment as Moment, observation));
+    const kind = kindOfObservation(observation);
+    for (let index = 0; index < listeners.length; index++) {
+      const { monitor, observe, kinds } = listeners[index];
+      if ((kinds & kind) !== 0) this.#report(index, observe.call(monitor, moment, observation));
     }
   }
 
@@ -707,7 +714,17 @@ export class World {
     if (violation === undefined) return;
     this.violations[index] = violation;
     this.#violationCount++;
+    this.#listeners[index].kinds = 0;
   }
+}
+
+function createListener(monitor: Monitor): Listener {
+  return { monitor, observe: monitor.observe, kinds: kindsOfMonitor(monitor) };
+}
+
+function listLinkFaults(faults: FaultProfile, nodes: readonly NodeId[]): LinkFaults[] | undefined {
+  if (Object.keys(faults.links).length === 0) return undefined;
+  return nodes.flatMap((from) => nodes.map((to) => faultsOfLink(faults, from, to)));
 }
 
 /** An action by its kind, for code that builds schedules. */

@@ -1,15 +1,16 @@
-import type {
-  Check,
-  Context,
-  Data,
-  Moment,
-  Monitor,
-  Node,
-  NodeId,
-  Observation,
-  Plan,
-  Scenario,
-  Violation,
+import {
+  type Check,
+  type Context,
+  type Data,
+  type Moment,
+  type Monitor,
+  type Node,
+  type NodeId,
+  type Observation,
+  type Plan,
+  type Scenario,
+  selectKinds,
+  type Violation,
 } from "@/engine/mod.ts";
 import { RAFT_ADAPTER, type RaftMessage, type RaftProperty, readRaft } from "@/engine/raft/mod.ts";
 import type { Entry } from "./api.ts";
@@ -100,7 +101,11 @@ function ignoreScriptedPeers(monitor: Monitor, scriptedPeers: readonly NodeId[])
 }
 
 class ProgramOnlyMonitor implements Monitor {
-  constructor(readonly monitor: Monitor, readonly scriptedPeers: readonly NodeId[]) {}
+  readonly observedKinds: number;
+
+  constructor(readonly monitor: Monitor, readonly scriptedPeers: readonly NodeId[]) {
+    this.observedKinds = selectKinds(monitor);
+  }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     if (this.scriptedPeers.includes(moment.node)) return;

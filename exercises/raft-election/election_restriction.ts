@@ -1,4 +1,11 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import {
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  selectKinds,
+  type Violation,
+} from "@/engine/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 import { describeComparison, findLogEnd, isUpToDate, type LogEnd } from "./compare_logs.ts";
 
@@ -22,6 +29,7 @@ interface CandidateRequest {
 }
 
 class ElectionRestriction implements Monitor {
+  readonly observedKinds = selectKinds("send", "deliver");
   /** By voter and candidate: the last vote request. */
   readonly requests = new Map<NodeId, Map<NodeId, CandidateRequest>>();
   /**

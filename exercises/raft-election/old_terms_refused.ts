@@ -1,4 +1,11 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import {
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  selectKinds,
+  type Violation,
+} from "@/engine/mod.ts";
 import { type ElectionProperty, readMessage } from "./cluster.ts";
 
 /**
@@ -23,6 +30,7 @@ interface OpenRequest {
 const HANDLER_STARTS: readonly Observation["kind"][] = ["deliver", "fire", "start", "crash"];
 
 class OldTermsRefused implements Monitor {
+  readonly observedKinds = selectKinds("send", ...HANDLER_STARTS);
   /** By node: the highest term that it has sent, or must have adopted. */
   readonly terms = new Map<NodeId, number>();
   /** By node: the message that it is currently answering. */

@@ -8,6 +8,7 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import {
@@ -462,6 +463,7 @@ export function messageShape(): Monitor {
 }
 
 class MessageShape implements Monitor {
+  readonly observedKinds = selectKinds("send");
   readonly otherMessages = raftMessageShape();
 
   observe(moment: Moment, observation: Observation): Violation | undefined {

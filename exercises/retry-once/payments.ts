@@ -11,6 +11,7 @@ import {
   type Observation,
   type OpenTask,
   type Scenario,
+  selectKinds,
   type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
@@ -60,6 +61,7 @@ export function correctBooks(): Monitor {
 }
 
 class CorrectBooks implements Monitor {
+  readonly observedKinds = selectKinds("command", "apply");
   readonly centsByNumber = new Map<string, number>();
   readonly lines = new Map<number, { readonly number: string; readonly step: number }>();
 
@@ -111,6 +113,7 @@ export function chargedOnce(): Monitor {
 }
 
 class ChargedOnce implements Monitor {
+  readonly observedKinds = selectKinds("apply");
   readonly linesByOrder = new Map<string, { readonly line: number; readonly step: number }>();
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
@@ -136,6 +139,7 @@ export function confirmedAfterCharge(): Monitor {
 }
 
 class ConfirmedAfterCharge implements Monitor {
+  readonly observedKinds = selectKinds("command", "apply", "reply");
   /** By id of the command. */
   readonly placedOrders = new Map<string, PlacedOrder>();
   readonly chargedNumbers = new Set<string>();

@@ -8,6 +8,7 @@ import {
   type Monitor,
   type NodeId,
   type Observation,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import type { Command, Put } from "./api.ts";
@@ -31,6 +32,7 @@ interface Read extends Call {
 type ReadChecker = (read: Read, writes: readonly Call[]) => Violation | undefined;
 
 class ReadMonitor implements Monitor {
+  readonly observedKinds = selectKinds("command", "reply");
   readonly calls = new Map<string, Call>();
   readonly writesByKey = new Map<string, Call[]>();
 
@@ -184,6 +186,7 @@ export function linearizableStore(): Monitor {
 }
 
 class LinearizableStore implements Monitor {
+  readonly observedKinds = selectKinds("command", "reply");
   readonly linearizability = linearizable<number, Command, Data>({
     model: STORE_MODEL,
     stepsPerOperationMax: 500,

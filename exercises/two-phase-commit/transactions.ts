@@ -12,6 +12,7 @@ import {
   type Observation,
   type OpenTask,
   type Scenario,
+  selectKinds,
   type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
@@ -87,6 +88,7 @@ export function agreement(): Monitor {
 }
 
 class Agreement implements Monitor {
+  readonly observedKinds = selectKinds("reply");
   readonly firstOutcomes = new Map<string, NodeOutcome>();
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {

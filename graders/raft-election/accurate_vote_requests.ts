@@ -1,5 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import {
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  selectKinds,
+  type Violation,
+} from "@/engine/mod.ts";
 import {
   type ElectionProperty,
   type ElectionScenario,
@@ -15,6 +22,7 @@ export const ACCURATE_VOTE_REQUESTS: ElectionProperty = {
 };
 
 class AccurateVoteRequests implements Monitor {
+  readonly observedKinds = selectKinds("send", "deliver");
   /**
    * Nodes that have received entries or votes. A program that implements more than the exercise may
    * have changed their logs.

@@ -7,6 +7,7 @@ import {
   type Observation,
   type Scenario,
   scriptPeerMessage,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
@@ -89,9 +90,12 @@ function scriptInitialLog(leaderId: NodeId, terms: readonly number[]): string {
  * log for granted. Reports nothing unless n1 has accepted the log first: shrinking may remove it.
  */
 class AfterInitialLog implements Monitor {
+  readonly observedKinds: number;
   phase: "empty" | "received" | "accepted" | "missed" = "empty";
 
-  constructor(readonly monitor: Monitor) {}
+  constructor(readonly monitor: Monitor) {
+    this.observedKinds = selectKinds("send", "deliver", monitor);
+  }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const isMessage = observation.kind === "send" || observation.kind === "deliver";

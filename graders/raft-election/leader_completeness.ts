@@ -1,5 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import {
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  selectKinds,
+  type Violation,
+} from "@/engine/mod.ts";
 import { joinNames, majorityOf, RAFT_PROPERTIES } from "@/engine/raft/mod.ts";
 import {
   type ElectionProperty,
@@ -19,6 +26,7 @@ export const LEADER_COMPLETENESS: ElectionProperty = {
 };
 
 class LeaderCompletenessMonitor implements Monitor {
+  readonly observedKinds = selectKinds("send");
   /**
    * True after a message with entries. The program then implements more than this exercise asks
    * for, and its logs are unknown.

@@ -1,5 +1,13 @@
 // hidden: truthlab-hidden-7f3a
-import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import {
+  type Data,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  selectKinds,
+  type Violation,
+} from "@/engine/mod.ts";
 import type { Message } from "@/exercises/raft-snapshots/api.ts";
 import { readRestoredIndex } from "@/exercises/raft-snapshots/state_machine.ts";
 
@@ -8,6 +16,7 @@ import { readRestoredIndex } from "@/exercises/raft-snapshots/state_machine.ts";
  * becomes a heartbeat, and a node that restores a snapshot applies the entries in it.
  */
 export class WithoutSnapshots implements Monitor {
+  readonly observedKinds: number;
   /** By index: the command that was first applied there. */
   readonly commands = new Map<number, Data>();
   /** By node: the last index in its state machine. */
@@ -15,7 +24,9 @@ export class WithoutSnapshots implements Monitor {
   /** By node: the term of the last snapshot that it has received. */
   readonly snapshotTerms = new Map<NodeId, number>();
 
-  constructor(readonly monitor: Monitor) {}
+  constructor(readonly monitor: Monitor) {
+    this.observedKinds = selectKinds("start", "apply", "send", "deliver", "note", monitor);
+  }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node } = moment;
@@ -66,11 +77,14 @@ export class WithoutSnapshots implements Monitor {
  * without comparing, or refuse them.
  */
 export class UntilDeletedEntries implements Monitor {
+  readonly observedKinds: number;
   /** By node: the last index that it has ever applied. */
   readonly appliedIndices = new Map<NodeId, number>();
   isOver = false;
 
-  constructor(readonly monitor: Monitor) {}
+  constructor(readonly monitor: Monitor) {
+    this.observedKinds = selectKinds("apply", "deliver", monitor);
+  }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const appliedIndex = this.appliedIndices.get(moment.node) ?? 0;
