@@ -334,7 +334,7 @@ const STEADY_AFTER_MS = 4 * ELECTION_TIMEOUT_MS;
 interface Request {
   readonly command: Command;
   readonly nodes: Set<NodeId>;
-  /** Time at which it first reached the last of these nodes. A retry does not extend the deadline. */
+  /** Time at which it first reached the last of these nodes. Retries do not change it. */
   sentMs: number;
   answeredMs: number;
 }

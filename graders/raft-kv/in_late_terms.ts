@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import type { Cluster } from "@/exercises/raft-kv/cluster.ts";
 
-/** What Raft has on its disk after 998 elections without a winner. */
+/** Raft's saved state after 998 elections without a winner. */
 const FIRST_STATE = { term: 998, votedFor: null, log: [] };
 
 /** Returns the cluster with a past: its first leader has term 999, and its second one term 1000. */

@@ -103,8 +103,9 @@ export const LONG_FAULT_PLANS: readonly Plan[] = [
 ];
 
 /**
- * A recovered cluster gets every odd body and two equal ones, and then a new command before the previous one can be
- * confirmed. The run ends with the deadline of the first commands, so a slow leader may fall behind.
+ * A recovered cluster gets every odd body and two equal ones. From then on, each command arrives
+ * before the previous one can be confirmed. The run ends with the deadline of the first commands,
+ * so a slow leader may fall behind.
  */
 export const BUSY_LEADER_PLAN: Plan = scriptedPlan(
   "commands keep arriving",
