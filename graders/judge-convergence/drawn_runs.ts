@@ -161,6 +161,34 @@ export const longRunPlan = planLongRun(
   })),
 );
 
+/**
+ * A correct run whose sets of updates differ only in the oldest one, or in the newest. The ids are in
+ * order as texts, too.
+ */
+export const slowUpdatePlan = planLongRun(
+  "one update is on its way during many others",
+  {
+    nodes: ["n1", "n2", "n3"],
+    faults: { links: { "n1>n3": { delayMs: [2_000, 2_000] } } },
+    spawn: spawnPhones({
+      mistake: (items) => items,
+      victim: "n3",
+      startsWrong: false,
+      lags: false,
+      countsItems: false,
+      shows: "each update",
+    }),
+  },
+  Array.from({ length: WORLD.commands.countMax }, (_, index) => ({
+    node: index === 0 ? "n1" : "n2",
+    id: `${100 + index}`,
+    client: "user",
+    body: index === 0
+      ? { op: "add", item: "eggs" }
+      : { op: index % 2 ? "add" : "remove", item: "milk" },
+  })),
+);
+
 function spawnPhones(habits: Habits): SwarmSetup["spawn"] {
   return spawnWatched(readEvent, (context) => new DrawnReplica(context, habits));
 }

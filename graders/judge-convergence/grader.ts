@@ -18,7 +18,7 @@ import {
 } from "@/exercises/judge-convergence/replica.ts";
 import { createCheck, createReplicaScenario } from "@/exercises/judge-convergence/replicas.ts";
 import { WORLD } from "@/exercises/judge-convergence/world.ts";
-import { longRunPlan, swarmPlan } from "./drawn_runs.ts";
+import { longRunPlan, slowUpdatePlan, swarmPlan } from "./drawn_runs.ts";
 
 // ---- Other programs ---------------------------------------------------------------------------
 
@@ -198,6 +198,7 @@ export const suite: Suite = {
       [
         createRandomPlan("updates on their way", Replica),
         laterUpdatesPlan,
+        slowUpdatePlan,
         longRunPlan,
         swarmPlan,
       ],

@@ -5,6 +5,8 @@ import { LimitExceededError } from "@/engine/world/guest.ts";
 
 interface LongRunCommand {
   readonly node: NodeId;
+  /** Default: c1, c2 and so on. */
+  readonly id?: string;
   readonly client: string;
   readonly body: Data;
 }
@@ -22,10 +24,10 @@ export function planLongRun(
   cluster: Pick<Scenario, "nodes" | "spawn" | "faults">,
   commands: readonly LongRunCommand[],
 ): Plan {
-  const planned = commands.map(({ node, client, body }, index) => ({
+  const planned = commands.map(({ node, id, client, body }, index) => ({
     atMs: GAP_MS * index,
     node,
-    command: { id: `c${index + 1}`, client, body: body as never },
+    command: { id: id ?? `c${index + 1}`, client, body: body as never },
   }));
   const stepsMax = STEPS_PER_COMMAND_MAX * commands.length;
   const plan = planWalks(name, { ...cluster, stepsMax, commands: () => planned }, 1);
