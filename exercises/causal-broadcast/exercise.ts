@@ -10,7 +10,7 @@ export default {
   needs: ["vector-clock"],
   checkHints: {
     "everybody-delivers":
-      "Find out whether the missing post was never sent, was dropped as a duplicate, or is still held back. If it is held back, compare what it waits for with what the node has delivered: having delivered more is fine. Each delivery can make other posts ready, so check all held posts again.",
+      "Find out whether the missing post was never sent, was dropped as a duplicate, or is still held back. If it is held back, compare what it waits for with what the node has delivered: having delivered more is fine. Each delivery can make other posts ready, so check all held posts again. If you send posts in batches, each batch must leave in time, even while new posts arrive.",
     "once":
       "A copy of a post may arrive much later, or while the first copy is still held back. How does your node recognize it in both cases? Check that an author does not deliver its own post a second time.",
     "order-of-writing":

@@ -78,18 +78,64 @@ interface WrittenPost {
 }
 
 /**
- * Checks that at the deadline, every node has delivered every post, including its own. A
+ * Checks that every node delivers every post in time, including its own. A
  * broadcast over reliable links can promise this (validity and agreement; Hadzilacos and Toueg, "A
  * modular approach to fault-tolerant broadcasts", 1994, section 3).
  */
 export function everyPostDelivered(_trial: RunContext, { nodes }: Scenario): Monitor {
-  return allDoneWithin(new DeliveryLog(nodes), DELIVERED_WITHIN_MS, "the network had no faults");
+  return new EveryPostDelivered(new DeliveryLog(nodes));
+}
+
+const CONDITION = "the network had no faults";
+
+/** Applies the deadline for a small backlog, or the longest wait between deliveries for a large one. */
+class EveryPostDelivered implements Monitor {
+  readonly deadlines: Monitor;
+  fairUntilMs = -1;
+  /** The end of the faults, the last delivery, or the first open post: whichever came last. */
+  idleSince = { step: 0, timeMs: 0 };
+
+  constructor(readonly log: DeliveryLog) {
+    this.deadlines = allDoneWithin(log, DELIVERED_WITHIN_MS, CONDITION);
+  }
+
+  observe(moment: Moment, observation: Observation): Violation | undefined {
+    const { step, timeMs } = moment;
+    const { deliveryCount, lackingNodes: { size: openCount } } = this.log;
+    const violation = this.findStall(timeMs) ?? this.deadlines.observe(moment, observation);
+    const endsFaults = observation.kind === "settle" && timeMs !== this.fairUntilMs;
+    if (observation.kind === "settle") this.fairUntilMs = timeMs + observation.forMs;
+    if (endsFaults || openCount === 0 || this.log.deliveryCount > deliveryCount) {
+      this.idleSince = { step, timeMs };
+    }
+    return violation;
+  }
+
+  finish(): Violation | undefined {
+    return this.findStall(this.fairUntilMs) ?? this.deadlines.finish?.();
+  }
+
+  findStall(nowMs: number): Violation | undefined {
+    const { step, timeMs } = this.idleSince;
+    const { ms } = WORLD.deadlines.progress;
+    if (Math.min(nowMs, this.fairUntilMs) - timeMs <= ms || !this.log.isLarge) return;
+    const task = this.log.findOpenPost();
+    return task && {
+      message: `${task.words}. No node delivered a post for over ${ms} ms after step ${step}, ` +
+        `although ${CONDITION}.`,
+      steps: [...new Set([task.step, step])],
+      nodes: task.nodes,
+      label: task.label,
+      idleNodes: [task.node!],
+    };
+  }
 }
 
 class DeliveryLog implements TaskLog {
+  readonly keepsDeadlines = true;
   readonly writtenPosts: WrittenPost[] = [];
   /**
-   * True after a delivery without an id. It could have been any post, so `findOpenTask` no longer
+   * True after a delivery without an id. It could have been any post, so `findOpenPost` no longer
    * reports missing ones. Another check reports the delivery itself.
    */
   hasDeliveryWithoutId = false;
@@ -97,13 +143,15 @@ class DeliveryLog implements TaskLog {
   readonly lackingNodes = new Map<string, Set<NodeId>>();
   /** The largest number of posts that were open at once. */
   backlog = 0;
-  recoveryMs = 0;
-  lastDeliveryMs = 0;
+  deliveryCount = 0;
 
   constructor(readonly nodes: readonly NodeId[]) {}
 
-  observe({ node, step, timeMs }: Moment, observation: Observation): void {
-    if (observation.kind === "settle") this.recoveryMs = timeMs;
+  get isLarge(): boolean {
+    return this.backlog > WORLD.values.backlog.max;
+  }
+
+  observe({ node, step }: Moment, observation: Observation): void {
     if (observation.kind === "command") {
       const post = observation.command.body as Post;
       this.writtenPosts.push({ post, node, step });
@@ -113,15 +161,16 @@ class DeliveryLog implements TaskLog {
     const id = readDeliveredPostId(observation);
     if (observation.kind === "apply" && id === undefined) this.hasDeliveryWithoutId = true;
     if (id === undefined || !this.lackingNodes.get(id)?.delete(node)) return;
-    this.lastDeliveryMs = timeMs;
+    this.deliveryCount++;
     if (this.lackingNodes.get(id)!.size === 0) this.lackingNodes.delete(id);
   }
 
   findOpenTask(): OpenTask | undefined {
-    const idleMs = this.recoveryMs + DELIVERED_WITHIN_MS - this.lastDeliveryMs;
-    const isCatchingUp = this.backlog > WORLD.values.backlog.max &&
-      idleMs <= WORLD.deadlines.progress.ms;
-    if (this.hasDeliveryWithoutId || isCatchingUp) return;
+    return this.isLarge ? undefined : this.findOpenPost();
+  }
+
+  findOpenPost(): OpenTask | undefined {
+    if (this.hasDeliveryWithoutId || this.lackingNodes.size === 0) return;
     for (const { post, node, step } of this.writtenPosts) {
       const [lackingNode] = this.lackingNodes.get(post.id) ?? [];
       if (lackingNode === undefined) continue;

@@ -181,6 +181,7 @@ export function everyLineAdded(): Monitor {
 }
 
 class JobLog implements TaskLog {
+  readonly keepsDeadlines = true;
   readonly openJobs = new Map<string, Job>();
   /** By worker: the last message from the learner's program that the worker could not read. */
   readonly unreadableMessages = new Map<NodeId, string>();

@@ -10,7 +10,7 @@ export default {
   needs: [],
   checkHints: {
     "answers":
-      "Find the round that never ends. Does your node keep asking at short intervals until enough nodes have answered, however long the outage lasts? Check also that a new command does not replace an open one, and that no useful answer is ignored.",
+      "Find the round that never ends. Does your node keep asking at short intervals until enough nodes have answered, however long the outage lasts? Check also that a new command does not replace an open one or postpone its retry, and that no useful answer is ignored.",
     "any-majority":
       "Some nodes never answer, so wait only for more than half of all nodes. The node itself is one of them: does it count its own copy?",
     "latest-write":

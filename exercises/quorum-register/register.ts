@@ -255,6 +255,7 @@ export function everyCommandAnswered(): Monitor {
 }
 
 class CommandLog implements TaskLog {
+  readonly keepsDeadlines = true;
   readonly openCommands = new Map<string, { node: NodeId; request: Request; step: number }>();
 
   observe({ node, step }: Moment, observation: Observation): void {

@@ -10,7 +10,7 @@ export default {
   needs: [],
   checkHints: {
     "finishes":
-      "Look at the node that never calls `context.reply`. If the outcome has not reached it, does the coordinator decide after a no, and keep sending until this node confirms the outcome itself? It must go on after a restart, too. If a node has saved the outcome, it may have crashed just before it carried it out.",
+      "Look at the node that never calls `context.reply`. If the outcome has not reached it, does the coordinator decide after a no, and keep sending until this node confirms the outcome itself? New transactions must not postpone that. The coordinator must go on after a restart, too. If a node has saved the outcome, it may have crashed just before it carried it out.",
     "agree":
       "Only the coordinator decides, once, and it saves the outcome before it tells anybody. A participant that has said yes must wait, even after a long silence. A crash does not change that. Check also that no saved no, and no finished transaction, is later mistaken for a missing one.",
     "everybody-can":

@@ -406,6 +406,30 @@ const LARGE_BACKLOG_PLAN = ignoreLimits(createPostPlan(
   `,
 ));
 
+/** Number of posts that are more than fit into a batch of 32 or 64. */
+const BURST_POSTS = 70;
+
+/**
+ * n3 hears from n2 before any of n1's burst arrives. The run is long enough to show a program that
+ * stops halfway through its backlog.
+ */
+const BURST_PLAN = ignoreLimits(createPostPlan(
+  "many posts at once, and an answer",
+  THREE_NODES,
+  `
+  pause n3
+  ${Array.from({ length: BURST_POSTS }, (_, index) => `post n1 m${index + 1} yes`).join("\n")}
+  run 300ms
+  post n1 m${BURST_POSTS + 1} where?
+  run 300ms
+  post n2 m0 here
+  run 300ms
+  resume n3
+  deliver n2>n3 all
+  settle ${DELIVERED_WITHIN_MS}ms
+  `,
+));
+
 /** Wraps a plan whose run may be too large for a correct but wasteful program. */
 function ignoreLimits({ kind, name, scenario, run }: Plan): Plan {
   return {
@@ -438,7 +462,7 @@ const SWARM_PLAN = planSwarm(WORLD, {
       }),
     };
   },
-  recovery: { forMs: DELIVERED_WITHIN_MS },
+  recovery: { forMs: DELIVERED_WITHIN_MS, steadyCommandsMax: 12 },
 });
 
 const PLANS: readonly Plan[] = [
@@ -453,6 +477,7 @@ const PLANS: readonly Plan[] = [
     5,
   ),
   planPct("by priority", createScenario(FOUR_NODES, 5, NO_FAULTS), { runs: 30, depth: 3 }),
+  BURST_PLAN,
   LARGE_BACKLOG_PLAN,
   SWARM_PLAN,
 ];

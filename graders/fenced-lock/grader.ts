@@ -1,6 +1,8 @@
 // hidden: truthlab-hidden-7f3a
 import {
   type Check,
+  type ClientContext,
+  type Clients,
   type FaultProfile,
   NO_FAULTS,
   type NodeId,
@@ -14,6 +16,7 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
+  type SwarmSetup,
 } from "@/engine/mod.ts";
 import { EXPORTS } from "@/exercises/fenced-lock/examples.ts";
 import {
@@ -267,6 +270,33 @@ const SCRIPTED_PLANS: readonly Plan[] = [
   ),
 ];
 
+const LEASE_COUNT = 1_010;
+
+/** Returns lines in which a copy of n3's first request gets a lease, and n3 releases it. */
+function scriptLease(index: number): string {
+  return `
+    ${index === 0 ? `command n3 "tea"` : ""}
+    duplicate n3>n1#1?
+    deliver n3>n1#${2 * index + 2}?
+    deliver n1>n3?
+    exchange n2 n3?
+    deliver n3>n1#${2 * index + 3}?`;
+}
+
+/**
+ * Each copy of an old request gets a lease, which the idle worker releases at once. So tokens get far
+ * larger than the number of lines.
+ */
+const MANY_LEASES_PLAN = planLongHistory(
+  "the lock service crashes after a thousand leases",
+  { nodes: ["n1", "n2", ...TWO_WORKERS], spawn, stepsMax: 400, settleMs: ADDED_WITHIN_MS },
+  {
+    commands: Array.from({ length: LEASE_COUNT }, (_, index) => scriptLease(index)),
+    waitMsMax: ADDED_WITHIN_MS,
+    ending: `command n3 "rice"\nrun 1500ms\ncrash n1\ncrash n2\ncommand n4 "milk"`,
+  },
+);
+
 const LONG_HISTORY_PLAN = planLongHistory(
   "the lock service and the storage crash after many lines",
   { nodes: ["n1", "n2", ...TWO_WORKERS], spawn, stepsMax: 400, settleMs: ADDED_WITHIN_MS },
@@ -279,6 +309,29 @@ const LONG_HISTORY_PLAN = planLongHistory(
     ending: `crash n1\ncrash n2\ncommand n4 "milk"`,
   },
 );
+
+function createClients(context: ClientContext<SwarmSetup>): Clients {
+  const { scenario, values, pickNode, commandCount } = context;
+  const next = () => ({
+    node: pickNode(scenario.nodes.slice(2)),
+    body: values.text(WORLD.values.line),
+  });
+  const openIds = new Set<string>();
+  let hasRecovered = false;
+  return {
+    next,
+    // A lock need not be fair, so a worker may wait for all lines that come after the faults. These
+    // stay in the backlog, which keeps them to the number that the deadline allows for.
+    observe(_, observation) {
+      if (observation.kind === "settle") hasRecovered = true;
+      else if (observation.kind === "command") openIds.add(observation.command.id);
+      else if (observation.kind === "reply" && !hasRecovered) openIds.delete(observation.id);
+    },
+    countOpen: () => openIds.size,
+    // The last worker reads the file, which shows what the faults have done to it.
+    afterRecovery: () => commandCount < WORLD.commands.countMax ? [next()] : [],
+  };
+}
 
 const PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
@@ -350,18 +403,12 @@ const PLANS: readonly Plan[] = [
     80,
   ),
   LONG_HISTORY_PLAN,
+  MANY_LEASES_PLAN,
   planSwarm(WORLD, {
-    work: 130_000,
+    work: 125_000,
     setUp: (nodes) => ({ nodes, spawn }),
-    createClients: ({ scenario, values, pickNode }) => {
-      const next = () => ({
-        node: pickNode(scenario.nodes.slice(2)),
-        body: values.text(WORLD.values.line),
-      });
-      // The last worker reads the file, which shows what the faults have done to it.
-      return { next, afterRecovery: () => [next()] };
-    },
-    recovery: { forMs: ADDED_WITHIN_MS },
+    createClients,
+    recovery: { forMs: ADDED_WITHIN_MS, steadyCommandsMax: 8 },
   }),
 ];
 

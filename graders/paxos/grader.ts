@@ -163,7 +163,8 @@ const SWARM = planSwarm(WORLD, {
   createClients: ({ values }) => ({
     next: () => ({ body: { value: values.text(WORLD.values.value) } }),
   }),
-  recovery: { forMs: ANSWER_MS },
+  // Each proposal may interrupt a ballot, so they leave time for several retries in between.
+  recovery: { forMs: ANSWER_MS, steadyCommandsMax: 4 },
 });
 
 const RECOVERING_PLANS: readonly Plan[] = [

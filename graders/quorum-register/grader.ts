@@ -333,6 +333,29 @@ const MOST_VERSIONS_SCENARIO: Scenario = {
     })),
 };
 
+/** Python's `is` tells equal numbers apart from here on. */
+const LARGE_VERSION = 257;
+
+/** After many writes, both nodes pick the same version three times, and each reads the result. */
+const LARGE_TIES_SCENARIO: Scenario = {
+  ...MANY_VERSIONS_SCENARIO,
+  nodes: ["n1", "n2"],
+  stepsMax: 4_000,
+  commands() {
+    const tie = ["write n1 n2", "read n1", "read n2"];
+    const turns = [...new Array<string>(LARGE_VERSION).fill("write n1"), ...tie, ...tie, ...tie];
+    let number = 0;
+    return turns.flatMap((turn, index) => {
+      const [op, ...nodes] = turn.split(" ");
+      return nodes.map((node) => {
+        number++;
+        const request: Request = op === "read" ? { op } : { op: "write", value: `v${number}` };
+        return { atMs: 300 * index, node, command: createCommand(number, request) };
+      });
+    });
+  },
+};
+
 /** Plans with short runs come first, since these give the simplest counterexamples. */
 const PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
@@ -392,6 +415,7 @@ const PLANS: readonly Plan[] = [
     5,
   ),
   planWalks("as many writes as there can be", MOST_VERSIONS_SCENARIO, 1),
+  planWalks("two writes at once after many others", LARGE_TIES_SCENARIO, 1),
   ...QUORUM_PLANS,
   SWARM_PLAN,
 ];

@@ -1,5 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 import {
+  type ClientCommand,
   type ClientContext,
   type Clients,
   type NodeId,
@@ -24,7 +25,7 @@ export const SWARM_PLAN: Plan = planSwarm(WORLD, {
     return { nodes, silentNodes, spawn: spawnWithSilentNodes(...silentNodes) };
   },
   createClients,
-  recovery: { forMs: ANSWERED_WITHIN_MS },
+  recovery: { forMs: ANSWERED_WITHIN_MS, steadyCommandsMax: 40 },
 });
 
 const UNIQUE_VALUES = { ...WORLD.values.value, isUnique: true };
@@ -41,6 +42,10 @@ function createClients(context: ClientContext<Cluster>): Clients {
   const waitsMax = random.pick([0, 0, 2, 10]);
   let waitsLeft = 0;
   const read: Request = { op: "read" };
+  const drawCommand = (): ClientCommand =>
+    writesAtStart-- > 0 || random.chance(writeShare)
+      ? { node: pickNode(writers), body: { op: "write", value: values.text(texts) } }
+      : { node: pickNode(workingNodes), body: read };
   return {
     observe(_, { kind }) {
       if (kind === "reply") waitsLeft = 0;
@@ -48,12 +53,12 @@ function createClients(context: ClientContext<Cluster>): Clients {
     next() {
       if (waitsLeft-- > 0) return undefined;
       waitsLeft = random.chance(0.2) ? 0 : waitsMax;
-      return writesAtStart-- > 0 || random.chance(writeShare)
-        ? { node: pickNode(writers), body: { op: "write", value: values.text(texts) } }
-        : { node: pickNode(workingNodes), body: read };
+      return drawCommand();
     },
     afterRecovery: () =>
-      workingNodes.slice(0, WORLD.commands.countMax - commandCount)
-        .map((node) => ({ node, body: read })),
+      [
+        ...workingNodes.map((node) => ({ node, body: read })),
+        ...Array.from({ length: random.between(0, 2) }, drawCommand),
+      ].slice(0, WORLD.commands.countMax - commandCount),
   };
 }

@@ -256,7 +256,7 @@ const PLANS: readonly Plan[] = [
         },
       }),
     }),
-    recovery: { forMs: CONFIRMED_WITHIN_MS },
+    recovery: { forMs: CONFIRMED_WITHIN_MS, steadyCommandsMax: 40 },
   }),
 ];
 

@@ -185,6 +185,27 @@ const ASKED_AGAIN_PLAN = scriptedPlan(
   `,
 );
 
+/** The same, but n2 crashes inside its handler, perhaps between its yes and saving it. */
+const ASKED_AGAIN_TORN_PLANS: readonly Plan[] = [2, 3].map((effectCount) =>
+  scriptedPlan(
+    `a participant crashes after call ${effectCount} for its vote, and is asked again`,
+    { nodes: THREE_NODES, spawn: spawnWithRefusals({}, 300), stepsMax: 400 },
+    `
+    command n1 null
+    duplicate n1>n2?
+    deliver n1>n2, crash after ${effectCount}?
+    restart n2?
+    deliver n2>n1?
+    deliver n1>n3?
+    deliver n2>n3?
+    wait 500ms
+    deliver n1>n2?
+    drop n2>n1 all?
+    settle ${DECIDED_WITHIN_MS}ms
+    `,
+  )
+);
+
 const LONGEST_WAIT_SCRIPT = `linger ${OUTAGE_MS_MAX - 100}ms\nrun 100ms`;
 
 const SLOW_VOTE_PLAN = createScriptedPlan(
@@ -300,7 +321,7 @@ function createSwarm(name: string, faults: readonly Fault[], work: number): Plan
         countOpen: () => log.open.size,
       };
     },
-    recovery: { forMs: DECIDED_WITHIN_MS },
+    recovery: { forMs: DECIDED_WITHIN_MS, steadyCommandsMax: 40 },
   });
 }
 
@@ -313,6 +334,7 @@ const LOSSLESS_SWARM = createSwarm(
 const PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
   ASKED_AGAIN_PLAN,
+  ...ASKED_AGAIN_TORN_PLANS,
   LARGEST_BACKLOG_PLAN,
   ...LONG_OUTAGE_PLANS,
   TORN_VOTE_PLAN,

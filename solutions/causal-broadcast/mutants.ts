@@ -392,6 +392,21 @@ const MAX_ENTRIES = 64;`,
       ],
     ],
   },
+  large_batches_wait_too_long: {
+    fails: "everybody-delivers",
+    why: "A batch waits for 2.5 seconds, but with a large backlog, a post is due every 2 seconds.",
+    of: "variants/sends_in_batches",
+    edits: [['this.context.setTimer("flush", 10);', 'this.context.setTimer("flush", 2_500);']],
+  },
+  new_posts_postpone_the_batch: {
+    fails: "everybody-delivers",
+    why: "Each post sets the timer of its batch again, so the posts of a busy author never leave.",
+    of: "variants/sends_in_batches",
+    edits: [[
+      'if (this.outbox.length === 0) this.context.setTimer("flush", 10);',
+      'this.context.setTimer("flush", 600);',
+    ]],
+  },
   remembers_256_ids: {
     fails: "once",
     why: "Only the last 256 ids are remembered, so a very late relay is delivered again.",

@@ -572,6 +572,12 @@ export default {
       "",
     ]],
   },
+  thousand_tokens_for_each_start: {
+    fails: "larger-tokens",
+    why: "Each start has room for a thousand tokens, so after more leases, a restart reuses some.",
+    of: "variants/restarts_are_in_the_token",
+    edits: [["restarts * 1_000_000", "restarts * 1_000"]],
+  },
   token_changes_on_release_only: {
     fails: "larger-tokens",
     why: "If a lease ends by itself, the next worker gets the same token.",

@@ -212,6 +212,14 @@ export default {
       "if (version.value === chosen.value) holders.add(node);",
     ]],
   },
+  large_ties_are_not_broken: {
+    fails: "one-copy",
+    why: "Versions above 256 never count as equal, as with `is` in Python, so their ties remain.",
+    edits: [[
+      "one.number === other.number ?",
+      "one.number === other.number && one.number <= 256 ?",
+    ]],
+  },
   last_answer_is_the_newest: {
     fails: "latest-write",
     why: "It takes the last answer instead of the newest one.",
@@ -224,6 +232,14 @@ export default {
     fails: "latest-write",
     why: "A node stores every value that arrives, even if it already has a newer one.",
     edits: [["store !== undefined && isNewer(store, this.copy)", "store !== undefined"]],
+  },
+  new_rounds_postpone_retries: {
+    fails: "answers",
+    why: "Each new round sets the retry timer again, so a busy node never repeats a lost question.",
+    edits: [[
+      'if (this.rounds.size === 0) this.context.setTimer("retry", RETRY_MS);',
+      'this.context.setTimer("retry", 5 * RETRY_MS);',
+    ]],
   },
   one_round_for_both_steps: {
     fails: "latest-write",

@@ -331,6 +331,15 @@ const MAX_NODES = 9;`,
       ],
     ],
   },
+  new_orders_postpone_retries: {
+    fails: "charged",
+    why: "Each new order sets the retry timer again, so a busy shop never repeats a lost request.",
+    edits: [[
+      'this.context.save("open", this.open);\n    this.sendAll();',
+      'this.context.save("open", this.open);\n    this.context.send(BANK, command.body);\n' +
+      '    this.context.setTimer("retry", 5 * RETRY_MS);',
+    ]],
+  },
   next_customer_replaces_the_last: {
     fails: "charged",
     why: "The shop remembers only one open order.",

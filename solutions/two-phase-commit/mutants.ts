@@ -315,6 +315,27 @@ const MAX_ROUNDS = 30;`,
       this.context.reply(id, stage);`,
     ]],
   },
+  new_transactions_postpone_retries: {
+    fails: "finishes",
+    why:
+      "Each new transaction sets the retry timer again, so a busy coordinator never repeats a message.",
+    edits: [
+      [
+        "done: [] });\n    this.sendAll();",
+        "done: [] });\n    this.sendAll(id);",
+      ],
+      [
+        "this.context.reply(id, outcome);\n      this.sendAll();",
+        "this.context.reply(id, outcome);\n      this.sendAll(id);",
+      ],
+      ["private sendAll(): void {", "private sendAll(onlyId?: string): void {"],
+      [
+        "if (answered.includes(peer)) continue;",
+        "if (answered.includes(peer) || id !== (onlyId ?? id)) continue;",
+      ],
+      ["const RETRY_MS = 100;", "const RETRY_MS = 500;"],
+    ],
+  },
   no_answer_means_yes: {
     fails: "everybody-can",
     why: "A participant that does not answer within half a second counts as a yes.",
