@@ -7,19 +7,27 @@ import { WORLD } from "./world.ts";
 export const RECOVERED_WITHIN_MS = WORLD.deadlines.recovered.ms;
 export const ANSWERED_WITHIN_MS = WORLD.deadlines.answered.ms;
 
+interface ClusterOptions {
+  /** Number of views that come and go unseen after the first. Default: 0. */
+  readonly skippedViews?: number;
+}
+
 /** Returns a scenario with the view service and this many servers: n2, n3 and so on. */
-export function cluster(serverCount: number): Scenario {
-  return clusterOf(Array.from({ length: serverCount + 1 }, (_, index) => `n${index + 1}`));
+export function cluster(serverCount: number, options?: ClusterOptions): Scenario {
+  return clusterOf(Array.from({ length: serverCount + 1 }, (_, index) => `n${index + 1}`), options);
 }
 
 /** Returns a scenario with these nodes. The first one is the view service. */
-export function clusterOf(nodes: readonly NodeId[]): Scenario {
+export function clusterOf(
+  nodes: readonly NodeId[],
+  { skippedViews }: ClusterOptions = {},
+): Scenario {
   const { view } = createFirstRecord(nodes.slice(1));
   return {
     nodes,
     spawn: (context, { Server }) =>
       context.id === VIEW_SERVICE_ID
-        ? new ViewService(context)
+        ? new ViewService(context, skippedViews)
         : new ServerHost(context, Server as ServerClass, view),
     stepsMax: 600,
   };

@@ -10,9 +10,9 @@ export default {
   needs: [],
   checkHints: {
     "acknowledges":
-      "The state or the backup's reply can be lost, and the state can arrive before the backup knows the view. Does the primary keep sending it, however long that takes? Does the backup reply to a second copy, too?",
+      "The state or the backup's reply can be lost, and the state can arrive before the backup knows the view. Does the primary keep sending it, however long that takes, and however many commands arrive? Does the backup reply to a second copy, too?",
     "answers":
-      "Look at what the primary is waiting for. It must resend on a timer, the backup must reply to duplicates, and a new view must leave nothing stuck, even if it has no backup. A retry of a finished command needs an answer, too.",
+      "Look at what the primary is waiting for. It must resend on a timer, the backup must reply to duplicates, and a new view must leave nothing stuck, even if it has no backup. A retry of a finished command needs an answer, too. If newer commands were answered, check that they can't keep overtaking this one.",
     "once":
       "A retry has the same `id` as the first attempt. Keep each write's id and answer for good, and give a retry that answer without applying the write again. If the run has a failover, check that the new primary got this record too, and the same writes in the same order.",
     "nothing-lost":

@@ -52,9 +52,11 @@ export class ViewService implements Node {
   /** By server: the latest incarnation that has pinged. */
   readonly incarnations: Record<NodeId, number>;
   readonly silent = new Set<NodeId>();
+  readonly #skippedViews: number;
 
-  constructor(private readonly context: Context) {
+  constructor(private readonly context: Context, skippedViews = 0) {
     markProvided(this);
+    this.#skippedViews = skippedViews;
     this.record = context.load("view") as ViewRecord ?? createFirstRecord(context.peers);
     this.incarnations = { ...this.record.incarnations };
   }
@@ -104,7 +106,8 @@ export class ViewService implements Node {
   }
 
   private beginView(primary: NodeId): void {
-    const view = { number: this.record.view.number + 1, primary, backup: this.findBackup(primary) };
+    const number = Math.max(this.record.view.number, 1 + this.#skippedViews) + 1;
+    const view = { number, primary, backup: this.findBackup(primary) };
     this.save({ view, isAcknowledged: false, incarnations: { ...this.incarnations } });
     for (const server of this.context.peers) if (!this.silent.has(server)) this.announce(server);
   }

@@ -4,11 +4,13 @@ import { CHECKS, EXPORTS } from "@/exercises/primary-backup/checks.ts";
 import { FAILOVER_PLAN, HEALTHY_PLAN, PUBLIC_PLANS } from "@/exercises/primary-backup/examples.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
 import { RECOVERY_PLANS, SAFETY_PLANS } from "./attacks.ts";
+import { OUTAGE_PLANS } from "./long_outages.ts";
 import { HISTORY_PLAN, SCRIPTED_PLANS } from "./scripts.ts";
+import { STEADY_LOAD_PLANS } from "./steady_load.ts";
 import { SWARM_PLAN } from "./swarm.ts";
 
 const commonPlans = [...PUBLIC_PLANS, ...SCRIPTED_PLANS, SWARM_PLAN];
-const progressPlans = [...commonPlans, ...RECOVERY_PLANS];
+const progressPlans = [...commonPlans, ...RECOVERY_PLANS, ...STEADY_LOAD_PLANS, ...OUTAGE_PLANS];
 const safetyPlans = [...commonPlans, ...SAFETY_PLANS, HISTORY_PLAN];
 
 export const suite: Suite = {

@@ -68,8 +68,7 @@ export function recover(adversary: Adversary): void {
   const { primary } = adversary.view;
   const retries = random.chance(0.7) ? workload.listRetries() : [];
   for (const command of retries) adversary.send(primary, command);
-  const write = workload.isFull ? [] : [workload.create("append")];
-  const fresh = [...workload.createReads(), ...write];
+  const fresh = workload.createLastCommands();
   for (const command of fresh) adversary.send(primary, command);
   adversary.settle(200);
   const isWaiting = [...retries, ...fresh].some(({ id }) => workload.open.has(id));

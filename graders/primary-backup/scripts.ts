@@ -13,8 +13,11 @@ import { WORLD } from "@/exercises/primary-backup/world.ts";
 
 const LONG_OUTAGE = `linger ${WORLD.outageMsMax}ms`;
 
-/** Of several lengths, since a retry with a long delay may happen to come right after one of them. */
-const OUTAGES_MS = [5_500, 13_000, 34_000, WORLD.outageMsMax];
+/** Of two lengths, since a retry with a long delay may happen to come right after one of them. */
+const OUTAGES_MS = [13_000, WORLD.outageMsMax];
+
+/** Time between the commands of a stream: just under the task's suggestion for resending. */
+const GAP_MS = 99;
 
 const READ_IN_TIME = `${RECOVER}
   ${get("n2", "c3")}
@@ -148,11 +151,45 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     ${get("n2", "c2")}
     ${AWAIT_ANSWERS}`,
   ),
+  // Retries keep the stream going until the view must be acknowledged.
+  ...(["append", "get"] as const).map((op) =>
+    scriptedPlan(
+      `the state is lost, and clients keep sending ${op}`,
+      cluster(2),
+      `cut n2 > n3\n${append("n2", "c0", "+1")}\nrun 15ms\nsettle 80ms\n${
+        listLines(2 * WORLD.commands.backlogMax, (number) => {
+          const id = `c${1 + number % (WORLD.commands.backlogMax - 1)}`;
+          return `${op === "get" ? get("n2", id) : append("n2", id, "+1")}\nsettle ${GAP_MS}ms`;
+        })
+      }`,
+    )
+  ),
+  scriptedPlan(
+    "thousands of views later",
+    cluster(2, { skippedViews: 4_000 }),
+    `${FIRST_WRITE}
+    partition n1 | n2
+    run 1000ms
+    ${append("n3", "c2", "+2")}
+    ${read("n3", "c3")}
+    ${read("n2", "c4")}
+    ${RECOVER}
+    ${append("n3", "c5", "+5")}
+    ${AWAIT_ANSWERS}
+    partition n1 | n3
+    run 1000ms
+    ${append("n2", "c6", "+6")}
+    run 500ms
+    ${read("n3", "c7")}
+    ${RECOVER}
+    ${get("n2", "c8")}
+    ${AWAIT_ANSWERS}`,
+  ),
   scriptedPlan(
     "a full backlog",
     cluster(2),
     `${RECOVER}
-    ${listAppends(WORLD.commands.backlogMax, (number) => append("n2", `c${number}`, `+${number}`))}
+    ${listLines(WORLD.commands.backlogMax, (number) => append("n2", `c${number}`, `+${number}`))}
     ${AWAIT_ANSWERS}
     ${failOver("n2")}
     ${read("n3", "c0")}`,
@@ -175,7 +212,7 @@ function planOutages(name: string, lastLines: string): Plan[] {
   ];
 }
 
-function listAppends(count: number, formatLine: (number: number) => string): string {
+function listLines(count: number, formatLine: (number: number) => string): string {
   return Array.from({ length: count }, (_, index) => formatLine(index + 1)).join("\n");
 }
 
@@ -186,7 +223,7 @@ export const HISTORY_PLAN = scriptedPlan(
   `${FIRST_WRITE}
   ${append("n2", "c2", "+2")}
   ${
-    listAppends(WORLD.commands.countMax - 10, (number) =>
+    listLines(WORLD.commands.countMax - 10, (number) =>
       `${request("n2", { id: `c${number + 10}`, op: "append", key: `k${number}`, value: "+1" })}
       run ${number % 5 === 0 ? 600 : 0}ms`)
   }

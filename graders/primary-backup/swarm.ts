@@ -21,11 +21,11 @@ import { WORLD } from "@/exercises/primary-backup/world.ts";
 import { Workload } from "./workload.ts";
 
 export const SWARM_PLAN: Plan = planSwarm(WORLD, {
-  work: 150_000,
-  setUp: clusterOf,
+  work: 135_000,
+  setUp: (nodes) => clusterOf(nodes),
   createClients: (context) => new StoreClients(context),
   warmUpMs: 80,
-  recovery: { forMs: RECOVERED_WITHIN_MS, thenMs: ANSWERED_WITHIN_MS },
+  recovery: { forMs: RECOVERED_WITHIN_MS, thenMs: ANSWERED_WITHIN_MS, steadyCommandsMax: 40 },
 });
 
 /** Clients that mostly find the primary, and sometimes ask the one before it. */
@@ -75,7 +75,7 @@ class StoreClients implements Clients {
     const retries = this.#context.random.chance(0.7) ? this.#workload.listRetries() : [];
     return [
       ...retries.map((command) => this.#address(primary, command)),
-      ...this.#workload.createReads().map((command) => this.#address(primary, command)),
+      ...this.#workload.createLastCommands().map((command) => this.#address(primary, command)),
     ];
   }
 

@@ -82,6 +82,15 @@ export class Workload {
     return [...new Set(this.keys)].slice(0, count).map((key) => this.create("get", key));
   }
 
+  /** Returns the commands for a recovered store. One kind may be stuck while the others work. */
+  createLastCommands(): Command[] {
+    const random = this.#random;
+    if (random.chance(0.25)) return this.createReads();
+    const ops: Op[] = [random.pick(["put", "append"]), "get", random.pick(this.#ops)];
+    const count = Math.min(this.room, random.between(1, ops.length));
+    return random.shuffle(ops.slice(0, count)).map((op) => this.create(op));
+  }
+
   /** Returns the open commands and a few answered ones, as far as the backlog has room. */
   listRetries(): Command[] {
     const first = this.sent.find(({ op }) => op !== "get");

@@ -295,4 +295,49 @@ export default {
     // Even`,
     ]],
   },
+  commands_postpone_the_resend: {
+    fails: "acknowledges",
+    why:
+      "Each command sets the resend timer again, so a steady stream keeps a lost state from being resent.",
+    edits: [[
+      "    if (this.queue.length === 1) this.advance();",
+      `    if (this.queue.length === 1) this.advance();
+    this.context.setTimer("resend", RESEND_MS);`,
+    ]],
+  },
+  writes_overtake_reads: {
+    fails: "answers",
+    why: "A write goes before the reads in the queue, so a read starves while writes keep coming.",
+    edits: [[
+      "    this.queue.push(command);",
+      `    const place = this.queue.findIndex(({ op }, index) => index > 0 && op === "get");
+    if (command.op === "get" || place < 0) this.queue.push(command);
+    else this.queue.splice(place, 0, command);`,
+    ]],
+  },
+  ignores_many_duplicates: {
+    fails: "acknowledges",
+    why:
+      "The backup stops replying after 400 duplicates in a row, so it stays silent once its replies get through again.",
+    edits: [[
+      "  private next = 0;\n",
+      `  private next = 0;
+  private duplicates = 0;
+`,
+    ], [
+      "    if (index === this.next) {",
+      `    this.duplicates = index === this.next ? 0 : this.duplicates + 1;
+    if (this.duplicates > 400) return;
+    if (index === this.next) {`,
+    ]],
+  },
+  large_views_never_match: {
+    fails: "acknowledges",
+    why:
+      "Equal view numbers above 256 count as different, as with `is` in Python, so every message is ignored there.",
+    edits: [[
+      "if (view !== this.view?.number) return;",
+      "if (view !== this.view?.number || view > 256) return;",
+    ]],
+  },
 } satisfies Mutants;
