@@ -10,7 +10,7 @@ export default {
   needs: ["raft-kv"],
   checkHints: {
     "answers":
-      "If the groups were still working through earlier moves, they are too slow: do they start the next one at once, or wait for a timer? If a move stopped, ask who should have retried it, since every entry and every message can get lost. A group must hand over its shards without waiting for its own, and answer a repeated request even in a later configuration. Retries must stay frequent after minutes of outage. After a crash, a group knows only its log.",
+      "If the groups were still working through earlier moves, they are too slow: do they start the next one at once, or wait for a timer? If a move stopped, ask who should have retried it, and whether new commands postpone that retry: every entry and every message can get lost. A group must hand over its shards without waiting for its own, and answer a repeated request even in a later configuration. Retries must stay frequent after minutes of outage. After a crash, a group knows only its log.",
     "fresh-reads":
       "Follow the missing write: did it reach the log after the shard's data was packed, or did an older copy of the shard replace it? Check in `onApply` that the group still has the shard, and that a handover is the one it is waiting for. If the write vanishes in a crash, some state changed outside `onApply`.",
     "once":

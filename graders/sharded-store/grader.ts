@@ -6,6 +6,7 @@ import { SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { HEAVY_PLANS } from "./heavy_load.ts";
 import { planMoves } from "./moving_shards.ts";
 import { LONG_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
+import { STALL_PLANS } from "./stalled_moves.ts";
 import { SWARM_PLAN } from "./swarm.ts";
 
 const GROUPS = ["n2", "n11", "n10", "n21", "n100"];
@@ -30,7 +31,7 @@ const RECOVERY_PLANS: readonly Plan[] = [
   planMoves("two groups with four shards recover", CROWDED_GROUPS, "recoverFromTrouble", 60),
   planMoves("three groups recover", THREE_GROUPS, "recoverFromTrouble", 60),
   planMoves("five groups recover", FIVE_GROUPS, "recoverFromTrouble", 10),
-  planMoves("a long outage among two groups", TWO_GROUPS, "stallMove", 40),
+  planMoves("a long outage among two groups", TWO_GROUPS, "stallMove", 30),
   planMoves("a long outage among three groups", THREE_GROUPS, "stallMove", 20),
 ];
 
@@ -46,11 +47,11 @@ export const suite: Suite = {
     safetyRules: ["fresh-reads", "once", "only-owner", "one-copy"],
   },
   checks: [
-    { ...CHECKS.answers, plans: [...PLANS, ...HEAVY_PLANS] },
+    { ...CHECKS.answers, plans: [...PLANS, ...STALL_PLANS, ...HEAVY_PLANS] },
     { ...CHECKS.freshReads, plans: [...PLANS, ...LONG_PLANS, ...HEAVY_PLANS] },
     { ...CHECKS.once, plans: [...PLANS, ...LONG_PLANS, ...HEAVY_PLANS] },
     { ...CHECKS.onlyOwner, plans: PLANS },
-    { ...CHECKS.keepsServing, plans: [...PLANS, ...HEAVY_PLANS] },
+    { ...CHECKS.keepsServing, plans: [...PLANS, ...STALL_PLANS, ...HEAVY_PLANS] },
     // `fresh-reads` and `once` decide the reads of the long and heavy runs, which take long to shrink.
     { ...CHECKS.oneCopy, plans: PLANS },
   ],

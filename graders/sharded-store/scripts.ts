@@ -28,6 +28,11 @@ export const repeat = (length: number, write: (index: number) => string): string
 /** Gives shard 0 to n3, back to n2, and so on. */
 export const alternate = (index: number) => ({ 0: index % 2 === 0 ? "n3" : "n2" });
 
+/** Follows a long outage after which n3 has shard 0. The groups must be as quick as before it. */
+const MORE_MOVES = `partition n2 | n3\n${
+  repeat(CONFIGS_MAX - 1, (index) => publish(alternate(index + 1)))
+}run 600ms\n${AWAIT_SHARDS}${demand("n2", createAdd("d", 2))}`;
+
 export const MANY_SHARDS = createCluster(["n2", "n3"], Array(SHARDS_MAX).fill("n2"));
 export const EVERY_SHARD = [...MANY_SHARDS.firstConfig.owners.keys()];
 export const giveAllTo = (group: string) => ({ ...EVERY_SHARD.map(() => group) });
@@ -92,7 +97,7 @@ const TWO_GROUP_SCRIPTS: Readonly<Record<string, string>> = {
       `${group} is down for minutes during a move`,
       `${ask("n2", SELL)}cut n2 > n3\n${move({ 0: "n3" })}crash ${group}\n${LINGER}` +
       send(group === "n2" ? "n3" : "n2", createGet("b")) + AWAIT_SHARDS +
-      demand("n3", createGet("c")),
+      demand("n3", createGet("c")) + MORE_MOVES,
     ],
   ])),
 

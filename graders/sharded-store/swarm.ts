@@ -8,13 +8,16 @@ import {
 import { CONFIGS_MAX, SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { Workload } from "./workload.ts";
 
-/** Number of commands that a run leaves for the reads after its recovery. */
-const LAST_READS_MAX = 5;
+/** Number of commands that a run leaves for the reads and writes after its recovery. */
+const LAST_COMMANDS_MAX = 10;
 
 export const SWARM_PLAN: Plan = planSwarm(
-  { ...WORLD, commands: { ...WORLD.commands, countMax: WORLD.commands.countMax - LAST_READS_MAX } },
   {
-    work: 120_000,
+    ...WORLD,
+    commands: { ...WORLD.commands, countMax: WORLD.commands.countMax - LAST_COMMANDS_MAX },
+  },
+  {
+    work: 110_000,
     setUp([, ...groups], random) {
       const length = random.pick([1, 2, 2, 3, 4, SHARDS_MAX]);
       return createCluster(groups, Array.from({ length }, () => random.pick(groups)));
@@ -24,9 +27,13 @@ export const SWARM_PLAN: Plan = planSwarm(
       const moveShare = Math.min(random.pick([0.25, 0.5]), CONFIGS_MAX / commandCount);
       return {
         next: () => workload.next(moveShare),
-        afterRecovery: () => [...workload.retrySome(), ...workload.readAll()],
+        afterRecovery: () => [
+          ...workload.retrySome(),
+          ...workload.readAll(),
+          ...random.chance(0.5) ? workload.writeAll() : [],
+        ],
       };
     },
-    recovery: { forMs: ARRIVED_WITHIN_MS, thenMs: ANSWERED_WITHIN_MS },
+    recovery: { forMs: ARRIVED_WITHIN_MS, thenMs: ANSWERED_WITHIN_MS, steadyCommandsMax: 24 },
   },
 );

@@ -103,7 +103,7 @@ export class Workload {
 
   /** Writes every key at its owner. */
   writeAll(): Order[] {
-    return this.#keys.map((key) => this.#toOwner(this.#create(key.ops[0], key)));
+    return this.#keys.map((key) => this.#toOwner(this.#create(this.#random.pick(key.ops), key)));
   }
 
   /** Reads one key at every group. */

@@ -316,4 +316,32 @@ export default {
       ],
     ],
   },
+  commands_postpone_the_handover: {
+    fails: "answers",
+    why:
+      "While a handover is open, each command sets the retry timer again, so a steady stream keeps it from being resent.",
+    edits: [[
+      "    if (this.shards.has(command.shard)) this.context.append(command);",
+      `    if (!this.shards.has(command.shard)) return;
+    this.context.append(command);
+    if (this.outbox.length > 0) this.context.setTimer("retry", RETRY_MS);`,
+    ]],
+  },
+  backoff_is_never_reset: {
+    fails: "answers",
+    why:
+      "The timer slows down while a handover is open, and stays slow, so the moves after a long outage are late.",
+    edits: [[
+      "  private outbox: Handover[] = [];\n",
+      `  private outbox: Handover[] = [];
+  private waitMs = RETRY_MS;
+`,
+    ], [
+      `this.context.send(handover.to, handover);
+    this.context.setTimer("retry", RETRY_MS);`,
+      `this.context.send(handover.to, handover);
+    if (this.outbox.length > 0) this.waitMs = Math.min(3_000, this.waitMs + 20);
+    this.context.setTimer("retry", this.waitMs);`,
+    ]],
+  },
 } satisfies Mutants;

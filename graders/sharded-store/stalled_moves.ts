@@ -1,0 +1,164 @@
+// hidden: truthlab-hidden-7f3a
+import {
+  type PendingEvent,
+  type Plan,
+  planWalks,
+  type Random,
+  SteeredNetwork,
+  type World,
+} from "@/engine/mod.ts";
+import type { GroupId } from "@/exercises/sharded-store/api.ts";
+import {
+  ANSWERED_WITHIN_MS,
+  ARRIVED_WITHIN_MS,
+  createAdd,
+  createCluster,
+  createGet,
+  createPut,
+} from "@/exercises/sharded-store/cluster.ts";
+import { applyMove, CONTROLLER, type Move } from "@/exercises/sharded-store/controller.ts";
+import { CONFIGS_MAX } from "@/exercises/sharded-store/world.ts";
+
+/** Shard 0 moves first, while each group has another one to serve. */
+const CLUSTER = createCluster(["n2", "n3"], ["n2", "n2", "n3"]);
+const SHARDS = [...CLUSTER.firstConfig.owners.keys()];
+
+/** The moment at which a move stalls: a link fails after `arrived` of its messages. */
+interface Stall {
+  readonly from: GroupId;
+  readonly to: GroupId;
+  readonly arrived: number;
+}
+
+/** The first two steps on each link, which fit pushing and pulling. A log is a link, too. */
+const STALLS: readonly Stall[] = [["n2", "n3"], ["n3", "n2"], ["n2", "n2"], ["n3", "n3"]]
+  .flatMap(([from, to]) => [0, 1].map((arrived) => ({ from, to, arrived })));
+
+/** Duration of each half of an outage. `moving_shards.ts` has longer ones, but skips most timers. */
+const HALF_MS = 30_000;
+/** Work after which a half ends early. Only programs with very short timers reach it. */
+const HALF_WORK_MAX = 2_500;
+/** Time in which most programs finish a move, or get as far as they can. */
+const MOVE_MS = 600;
+/** Time between the commands of a stream: less than the task's suggestion for retries. */
+const GAP_MS = 90;
+
+/** Two runs for each stall, so that no step of a move is left to the seed. */
+export const STALL_PLANS: readonly Plan[] = STALLS.flatMap((stall) => [
+  // A long wait, a used-up count or a flag may show only in the moves after the outage.
+  planRun(stall, " for a minute, and more moves follow", (run) => {
+    run.stallMove();
+    run.outlast();
+    run.recover();
+    run.moveAgain();
+    run.recover();
+  }),
+  planRun(stall, ", and a steady stream follows", (run) => {
+    run.stallMove();
+    run.recover(GAP_MS);
+  }),
+]);
+
+function planRun(stall: Stall, ending: string, play: (run: Run) => void): Plan {
+  const { from, to, arrived } = stall;
+  const place = from === to ? `entry in the log of ${to}` : `message from ${from} to ${to}`;
+  const name = `a move stalls at the ${arrived === 0 ? "first" : "second"} ${place}${ending}`;
+  const walk = (world: World, random: Random): void => play(new Run(world, random, stall));
+  return planWalks(name, { ...CLUSTER, walk }, 1);
+}
+
+class Run extends SteeredNetwork {
+  readonly #stall: Stall;
+  /** Indexes of the groups at the ends of the link that fails. */
+  readonly #from: number;
+  readonly #to: number;
+  #config = CLUSTER.firstConfig;
+  #commandCount = 0;
+  /** Number of messages that may still arrive on the link. Lost ones make it negative. */
+  #arrivalsLeft = Infinity;
+
+  constructor(world: World, random: Random, stall: Stall) {
+    super(world, random);
+    this.#stall = stall;
+    this.#from = world.indexOf(stall.from);
+    this.#to = world.indexOf(stall.to);
+  }
+
+  /** Moves shard 0 to n3, as far as the stall allows. */
+  stallMove(): void {
+    this.#writeEverywhere();
+    this.run(MOVE_MS);
+    this.#arrivalsLeft = this.#stall.arrived;
+    this.#publish({ 0: "n3" });
+    this.run(MOVE_MS);
+  }
+
+  /** Lets all timers run, while clients and the controller carry on. */
+  outlast(): void {
+    const { world, random } = this;
+    for (const to of [{ 1: "n3" }, random.pick<Move["to"]>([{}, { 0: "n2" }, { 2: "n2" }])]) {
+      const workMax = world.work + HALF_WORK_MAX;
+      this.run(HALF_MS, () => world.work >= workMax);
+      this.#writeEverywhere();
+      if (random.chance(0.5)) this.#publish(to);
+    }
+    this.run(MOVE_MS);
+    // The outage ends just after a retry, when a group that backs off has the longest wait ahead.
+    const [arrivalsLeft, workMax] = [this.#arrivalsLeft, world.work + HALF_WORK_MAX / 10];
+    this.run(HALF_MS, () => this.#arrivalsLeft < arrivalsLeft || world.work >= workMax);
+  }
+
+  /** Ends the outage, and expects every shard at its owner. `gapMs` adds a stream of commands. */
+  recover(gapMs?: number): void {
+    this.#arrivalsLeft = Infinity;
+    for (const message of this.listMessages([this.#from], [this.#to])) {
+      if (!this.world.isOver) this.world.drop(message);
+    }
+    this.#settleAmongWrites(ARRIVED_WITHIN_MS, gapMs);
+    for (const [shard, owner] of this.#config.owners.entries()) {
+      this.command(owner, createGet(this.#nextId(), shard));
+      this.command(owner, createPut(this.#nextId(), shard, shard));
+    }
+    this.#settleAmongWrites(ANSWERED_WITHIN_MS, gapMs);
+  }
+
+  /** Moves all shards back and forth as often as the task allows, and loses the first attempts. */
+  moveAgain(): void {
+    this.#arrivalsLeft = 0;
+    for (let { number } = this.#config; number < CONFIGS_MAX; number++) {
+      this.#publish({ ...SHARDS.map(() => number % 2 === 0 ? "n2" : "n3") });
+    }
+    this.run(MOVE_MS);
+  }
+
+  protected override handle(event: PendingEvent): void {
+    const isOnLink = event.from === this.#from && event.node === this.#to;
+    if (isOnLink && --this.#arrivalsLeft < 0) this.world.drop(event);
+    else super.handle(event);
+  }
+
+  #settleAmongWrites(forMs: number, gapMs: number | undefined): void {
+    if (gapMs === undefined) return this.settle(forMs);
+    for (let leftMs = forMs; leftMs > 0; leftMs -= gapMs) {
+      this.#writeEverywhere();
+      this.settle(Math.min(gapMs, leftMs));
+    }
+  }
+
+  /** Sends each group a write for shard 0, and one for its other shard. */
+  #writeEverywhere(): void {
+    for (const [group, shard] of [["n2", 0], ["n2", 1], ["n3", 0], ["n3", 2]] as const) {
+      this.command(group, createAdd(this.#nextId(), 1, shard));
+    }
+  }
+
+  #publish(to: Move["to"]): void {
+    const move: Move = { op: "move", to };
+    this.#config = applyMove(this.#config, move);
+    this.command(CONTROLLER, move);
+  }
+
+  #nextId(): string {
+    return `c${++this.#commandCount}`;
+  }
+}
