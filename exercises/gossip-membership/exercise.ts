@@ -12,7 +12,7 @@ export default {
     "probes-everyone":
       "Go through all peers in a fixed or shuffled order, and don't skip the dead: pings are how they find out that they have to refute. Is the timer set again on every path, and does an incoming message ever postpone it?",
     "answers":
-      "A helper handles two numbers: the `seq` of its own ping, and that of the request, which its ack must repeat. Remember each request under the first of these, since several nodes may ask about the same target at once. Answer everyone, whatever you think of them, but pass on an ack only if it comes from the target.",
+      "A helper handles two numbers: the `seq` of its own ping, and that of the request, which its ack must repeat. Remember each request under the first of these, since several nodes may ask about the same target at once. Answer everyone, whatever you think of them, but pass on an ack only if it comes from the target. Requests that never get an ack must not crowd out new ones.",
     "fresh-seq":
       "Use one counter for all your pings. If a ping for another node borrows that node's `seq`, its ack can be mistaken for the answer to one of your own probes.",
     "suspects-with-reason":

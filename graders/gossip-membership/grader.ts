@@ -146,6 +146,12 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
       .join("\n") + "\nrun 50ms",
   ),
   scriptedPlan(
+    "many requests for a silent target, and then for another",
+    HELPER_CLUSTER,
+    Array.from({ length: 260 }, (_, seq) => `${scriptRequest("n3", seq, "n4")}\nrun 10ms\n`)
+      .join("") + `${scriptRequest("n3", 260)}\nrun 50ms`,
+  ),
+  scriptedPlan(
     "requests with large numbers",
     HELPER_CLUSTER,
     [5_000, 2 ** 41].map((seq) => `${scriptRequest("n3", seq)}\nrun 50ms`).join("\n"),
