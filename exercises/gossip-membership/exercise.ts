@@ -20,7 +20,7 @@ export default {
     "time-to-refute":
       "Look at the timer that declared the node dead. Does it belong to an earlier suspicion, which was refuted or replaced by one at a higher incarnation? Don't measure the time with `context.now()`, because the clock jumps.",
     "detects":
-      "If the peer was never suspected, check that only an ack with the probe's `seq` ends the probe. If it stayed a suspect, check that each suspect has a timer of its own, even one that you only heard about, and that hearing the same news again doesn't restart it.",
+      "If the peer was never suspected, check that only an ack with the probe's `seq` ends the probe, and that one failed probe is enough, even without helpers. If it stayed a suspect, check that each suspect has a timer of its own, even one that you only heard about, and that hearing the same news again doesn't restart it.",
     "newer-wins":
       "Compare incarnations first, as numbers, and statuses only if those are equal. Send every change through one function that compares, stores and reports it, even if only the incarnation changes. Acks and ping requests carry news too, including acks that come too late for their probe.",
     "refutes":

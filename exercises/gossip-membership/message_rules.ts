@@ -19,20 +19,20 @@ import {
   type Rule,
   type Turn,
 } from "./watch_members.ts";
+import { WORLD } from "./world.ts";
 
 /**
  * Longest gap between two probes of a peer, for each peer that the node has. A node that shuffles
  * its m peers after each round needs up to 2m - 1 periods (SWIM, section 4.3), so this allows
  * periods of up to 250 ms.
  */
-const GAP_MS_PER_PEER = 500;
+export const GAP_MS_PER_PEER = WORLD.deadlines.gap.ms;
 
-/** Time for which a helper must remember a request. */
-const RELAY_MS = 100;
+const RELAY_MS = WORLD.deadlines.relay.ms;
 
 /** Fewer than the peers in the largest cluster, so a node cannot ping them all at once. */
 const PINGS_PER_WINDOW_MAX = 7;
-const WINDOW_MS = 500;
+const WINDOW_MS = WORLD.deadlines.pings.ms;
 const REQUESTS_PER_PROBE_MAX = 3;
 
 /** Each peer gets its turn. */

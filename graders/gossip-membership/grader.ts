@@ -19,7 +19,9 @@ import {
   SETTLE,
   SETTLE_MS,
 } from "@/exercises/gossip-membership/scripts.ts";
+import { watchMembers } from "@/exercises/gossip-membership/watch_members.ts";
 import { WORLD } from "@/exercises/gossip-membership/world.ts";
+import { DetectsInTime } from "./detects_in_time.ts";
 import { planRandomGossip } from "./plan_random_gossip.ts";
 
 /** Times by which a suspicion must be over, and a silent peer dead, with a margin. */
@@ -255,7 +257,8 @@ export const suite: Suite = {
     safetyRules: ["suspects-with-reason", "time-to-refute", "newer-wins"],
   },
   // Scripted peers never refute, so a cluster with them does not recover.
-  checks: CHECK_NAMES.map((name) =>
-    createCheck(name, name === "recovers" ? CLUSTER_PLANS : ALL_PLANS)
-  ),
+  checks: CHECK_NAMES.map((name) => ({
+    ...createCheck(name, name === "recovers" ? CLUSTER_PLANS : ALL_PLANS),
+    ...name === "detects" && { monitor: watchMembers(DetectsInTime) },
+  })),
 };

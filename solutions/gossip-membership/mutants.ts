@@ -306,4 +306,22 @@ export default {
     if (request?.target === from) this.requests.delete(seq);`,
     ]],
   },
+  hesitates_without_helpers: {
+    fails: "detects",
+    why: "With nobody to ask, the node lets five probes in a row fail before it suspects anyone.",
+    edits: [[
+      "  private nextSeq = 0;",
+      `  private nextSeq = 0;
+  private chancesLeft = 0;`,
+    ], [
+      "    for (const helper of this.shuffle(helpers)",
+      `    if (helpers.length === 0) this.chancesLeft = (this.chancesLeft + 5) % 6;
+    else this.chancesLeft = 0;
+    for (const helper of this.shuffle(helpers)`,
+    ], [
+      `    if (this.probe !== undefined) this.accuse(this.probe.target, "suspect");`,
+      `    if (this.probe === undefined) this.chancesLeft = 0;
+    else if (this.chancesLeft === 0) this.accuse(this.probe.target, "suspect");`,
+    ]],
+  },
 } satisfies Mutants;

@@ -1,0 +1,46 @@
+// hidden: truthlab-hidden-7f3a
+import type { Violation } from "@/engine/mod.ts";
+import type { NodeId } from "@/exercises/gossip-membership/api.ts";
+import { GAP_MS_PER_PEER } from "@/exercises/gossip-membership/message_rules.ts";
+import { listOwnPings, PROBE_MS_MAX } from "@/exercises/gossip-membership/probe_log.ts";
+import { Detects } from "@/exercises/gossip-membership/suspicion_rules.ts";
+import {
+  countOnTimeMs,
+  type Now,
+  reportDeadline,
+  type Turn,
+} from "@/exercises/gossip-membership/watch_members.ts";
+
+/**
+ * Also holds a probe without ping requests to its deadline. Any single ping may only carry news, but
+ * within the longest gap one of them must be a probe. The public check leaves this out, since it
+ * begins at a stage in which probes don't fail yet.
+ */
+export class DetectsInTime extends Detects {
+  /** By peer: the step of the last ping. `probes-everyone` reports a peer that gets none. */
+  readonly pingSteps = new Map<NodeId, number>();
+
+  override judge(turn: Turn): undefined {
+    super.judge(turn);
+    for (const { to } of listOwnPings(turn)) this.pingSteps.set(to, turn.step);
+  }
+
+  override checkDeadlines(now: Now): Violation | undefined {
+    return super.checkDeadlines(now) ?? this.checkSilentPeers(now);
+  }
+
+  private checkSilentPeers(now: Now): Violation | undefined {
+    const { view } = this;
+    const limitMs = GAP_MS_PER_PEER * view.opinions.size + PROBE_MS_MAX;
+    for (const [peer, pingStep] of this.pingSteps) {
+      const since = this.lastSigns.get(peer) ?? view.start;
+      if (countOnTimeMs(since, now) <= limitMs || pingStep <= since.step) continue;
+      if (view.opinions.get(peer)!.status !== "alive") continue;
+      const did = since === view.start
+        ? `started, and never heard from ${peer}`
+        : `had the last sign of life from ${peer}`;
+      const missing = "suspected it, although its pings got no ack";
+      return reportDeadline(view, now, { peer, since, limitMs, did, missing });
+    }
+  }
+}
