@@ -69,27 +69,21 @@ function planRun(stall: Stall, ending: string, play: (run: Run) => void): Plan {
 
 class Run extends SteeredNetwork {
   readonly #stall: Stall;
-  /** Indexes of the groups at the ends of the link that fails. */
-  readonly #from: number;
-  readonly #to: number;
   #config = CLUSTER.firstConfig;
   #commandCount = 0;
-  /** Number of messages that may still arrive on the link. Lost ones make it negative. */
-  #arrivalsLeft = Infinity;
 
   constructor(world: World, random: Random, stall: Stall) {
     super(world, random);
     this.#stall = stall;
-    this.#from = world.indexOf(stall.from);
-    this.#to = world.indexOf(stall.to);
   }
 
   /** Moves shard 0 to n3, as far as the stall allows. */
   stallMove(): void {
     this.#writeEverywhere();
     this.run(MOVE_MS);
-    this.#arrivalsLeft = this.#stall.arrived;
     this.#publish({ 0: "n3" });
+    const { from, to, arrived } = this.#stall;
+    this.blockAfter(from, to, { count: arrived, withinMs: MOVE_MS });
     this.run(MOVE_MS);
   }
 
@@ -104,16 +98,14 @@ class Run extends SteeredNetwork {
     }
     this.run(MOVE_MS);
     // The outage ends just after a retry, when a group that backs off has the longest wait ahead.
-    const [arrivalsLeft, workMax] = [this.#arrivalsLeft, world.work + HALF_WORK_MAX / 10];
-    this.run(HALF_MS, () => this.#arrivalsLeft < arrivalsLeft || world.work >= workMax);
+    this.#loseMessages();
+    const workMax = world.work + HALF_WORK_MAX / 10;
+    this.run(HALF_MS, () => this.#listStalled().length > 0 || world.work >= workMax);
   }
 
   /** Ends the outage, and expects every shard at its owner. `gapMs` adds a stream of commands. */
   recover(gapMs?: number): void {
-    this.#arrivalsLeft = Infinity;
-    for (const message of this.listMessages([this.#from], [this.#to])) {
-      if (!this.world.isOver) this.world.drop(message);
-    }
+    this.#loseMessages();
     this.#settleAmongWrites(ARRIVED_WITHIN_MS, gapMs);
     for (const [shard, owner] of this.#config.owners.entries()) {
       this.command(owner, createGet(this.#nextId(), shard));
@@ -124,17 +116,20 @@ class Run extends SteeredNetwork {
 
   /** Moves all shards back and forth as often as the task allows, and loses the first attempts. */
   moveAgain(): void {
-    this.#arrivalsLeft = 0;
+    this.block(this.#stall.from, this.#stall.to);
     for (let { number } = this.#config; number < CONFIGS_MAX; number++) {
       this.#publish({ ...SHARDS.map(() => number % 2 === 0 ? "n2" : "n3") });
     }
     this.run(MOVE_MS);
   }
 
-  protected override handle(event: PendingEvent): void {
-    const isOnLink = event.from === this.#from && event.node === this.#to;
-    if (isOnLink && --this.#arrivalsLeft < 0) this.world.drop(event);
-    else super.handle(event);
+  #listStalled(): PendingEvent[] {
+    const { from, to } = this.#stall;
+    return this.listMessages([this.world.indexOf(from)], [this.world.indexOf(to)]);
+  }
+
+  #loseMessages(): void {
+    for (const message of this.#listStalled()) if (!this.world.isOver) this.world.drop(message);
   }
 
   #settleAmongWrites(forMs: number, gapMs: number | undefined): void {
