@@ -1,5 +1,7 @@
-import type { Monitor, Violation } from "../../types.ts";
-import { type Batch, MonitorStore } from "./monitor_store.ts";
+import type { Monitor, ObservedKinds, Violation } from "../../types.ts";
+import { kindsOfMonitor, selectKinds } from "../../world/observed_kinds.ts";
+import { type Batch, BatchStore } from "./batch_store.ts";
+import { MonitorStore } from "./monitor_store.ts";
 import type { Permutation } from "./symmetry.ts";
 
 /** Result of passing a batch of observations to all monitors. */
@@ -26,7 +28,9 @@ interface CombinedState {
  * one lookup in a step.
  */
 export class MonitorStates {
+  readonly batches: BatchStore;
   readonly #monitors: readonly MonitorStore[];
+  readonly #observedKinds: readonly ObservedKinds[];
   readonly #combinedStates: CombinedState[] = [];
   readonly #byKey = new Map<string, number>();
   readonly #canonicalIds = new Map<string, number>();
@@ -36,10 +40,12 @@ export class MonitorStates {
    */
   constructor(monitors: readonly Monitor[], hasOrder: boolean) {
     this.#monitors = monitors.map((monitor) => new MonitorStore(monitor, hasOrder));
+    this.#observedKinds = monitors.map(kindsOfMonitor);
+    this.batches = new BatchStore(selectKinds(...monitors));
     this.#intern(monitors.map(() => 0));
   }
 
-  /** Passes observations to all monitors that have not failed. */
+  /** Passes one of the `batches` to all monitors that have not failed. */
   observe(id: number, batch: Batch): MonitorStep {
     return this.#combinedStates[id].steps.get(batch.id) ?? this.#addStep(id, batch);
   }
@@ -49,7 +55,9 @@ export class MonitorStates {
     const violations: { monitor: number; violation: Violation }[] = [];
     const next = states.map((state, monitor) => {
       if (state === FAILED) return FAILED;
-      const result = this.#monitors[monitor].observe(state, batch);
+      const selection = this.batches.select(batch, this.#observedKinds[monitor]);
+      if (selection.seen.length === 0) return state;
+      const result = this.#monitors[monitor].observe(state, selection);
       if (typeof result === "number") return result;
       violations.push({ monitor, violation: result });
       return FAILED;

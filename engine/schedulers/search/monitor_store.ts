@@ -1,9 +1,12 @@
 import type { Monitor, NodeId, Observation, Violation } from "../../types.ts";
 import { LimitExceededError } from "../../world/guest.ts";
+import type { Batch } from "./batch_store.ts";
 import { cloneGraph, Cloner, encodeGraph } from "./graph.ts";
 import { isSameGraph } from "./is_same_graph.ts";
 import { type OrderedState, ReorderedStates } from "./reordered_states.ts";
 import type { Permutation } from "./symmetry.ts";
+
+export type { Batch };
 
 /** Thrown if a search cannot use a monitor, since the monitor's state cannot be copied. */
 export class NotSearchableError extends Error {
@@ -77,13 +80,6 @@ interface MonitorState extends OrderedState {
   readonly next: Map<number, number | Violation>;
   /** Results of `MonitorStore.rename`, by index of the permutation. */
   readonly renamed: number[];
-}
-
-/** Observations of one step of a node. Equal ids mean equal observations. */
-export interface Batch {
-  readonly id: number;
-  readonly node: NodeId;
-  readonly seen: readonly Observation[];
 }
 
 /**

@@ -1,11 +1,10 @@
 import type { NodeId, Observation } from "../../types.ts";
-import { encode } from "../../world/encode.ts";
 import type { PlannedCommand } from "../walk.ts";
 import { decodeAction, encodeAction, ENCODED_EFFECTS_MAX, STEP_KIND } from "./action_code.ts";
+import type { Batch, BatchStore } from "./batch_store.ts";
 import type { Input, LocalState, LocalStore } from "./local_store.ts";
 import type { MessageStore } from "./message_store.ts";
 import type { MonitorStep } from "./monitor_states.ts";
-import type { Batch } from "./monitor_store.ts";
 import { BOUND_OFFSET, createRowEdit, NONE, type RowEdit } from "./row_edit.ts";
 
 /** Result of an action in a local state. It is the same in all global states. */
@@ -31,6 +30,12 @@ export interface LocalMoves {
   readonly byAction: Map<number, Move>;
 }
 
+interface Stores {
+  readonly locals: LocalStore;
+  readonly messages: MessageStore;
+  readonly batches: BatchStore;
+}
+
 /** See `SpaceOptions`. */
 interface MoveStoreOptions {
   readonly nodes: readonly NodeId[];
@@ -51,6 +56,7 @@ interface Outcome {
 export class MoveStore {
   readonly #locals: LocalStore;
   readonly #messages: MessageStore;
+  readonly #batches: BatchStore;
   readonly #options: MoveStoreOptions;
   /** By id of a local state. */
   readonly #moves: LocalMoves[] = [];
@@ -60,11 +66,11 @@ export class MoveStore {
   readonly #inputIds = new Map<number, number>();
   readonly #timerIds = new Map<string, number>();
   readonly #timerNames: string[] = [];
-  readonly #batchByKey = new Map<string, Batch>();
 
-  constructor(locals: LocalStore, messages: MessageStore, options: MoveStoreOptions) {
+  constructor({ locals, messages, batches }: Stores, options: MoveStoreOptions) {
     this.#locals = locals;
     this.#messages = messages;
+    this.#batches = batches;
     this.#options = options;
   }
 
@@ -110,18 +116,6 @@ export class MoveStore {
     return ids;
   }
 
-  /**
-   * Gives each different list of observations a number, since many steps look the same to monitors.
-   */
-  internBatch(node: number, seen: readonly Observation[]): Batch {
-    const key = `${node} ${encode(seen)}`;
-    const known = this.#batchByKey.get(key);
-    if (known !== undefined) return known;
-    const batch = { id: this.#batchByKey.size, node: this.#options.nodes[node], seen };
-    this.#batchByKey.set(key, batch);
-    return batch;
-  }
-
   #addLocal(local: LocalState): LocalMoves {
     // All timers of a node use the same clock, so a later one cannot fire before an earlier one.
     const firstMs = Math.min(...local.timers.values());
@@ -144,7 +138,7 @@ export class MoveStore {
   #addMove({ local, byAction }: LocalMoves, action: number): Move {
     const { to, seen, isException = false, tornCount = 0 } = this.#computeOutcome(local, action);
     const { kind, argument } = decodeAction(action);
-    const { keepsMessages } = this.#options;
+    const { nodes, keepsMessages } = this.#options;
     const { node } = local;
     const sent = this.internSent(node, seen).filter((id, index, ids) =>
       this.#messages.get(id).isWithin && !(keepsMessages && ids.indexOf(id) < index)
@@ -160,7 +154,7 @@ export class MoveStore {
     const move: Move = {
       action,
       edit,
-      batch: this.internBatch(node, seen),
+      batch: this.#batches.intern(nodes[node], seen),
       isCommand: kind === STEP_KIND.command,
       isException,
       tornCount,

@@ -142,8 +142,9 @@ export class Space {
     const { nodes, monitors, bounds } = options;
     this.locals = new LocalStore(options);
     this.messages = new MessageStore(bounds.isWithin ?? (() => true));
-    this.#moves = new MoveStore(this.locals, this.messages, options);
     this.#monitors = new MonitorStates(monitors, options.hasMonitorOrder ?? false);
+    const { batches } = this.#monitors;
+    this.#moves = new MoveStore({ locals: this.locals, messages: this.messages, batches }, options);
     this.#hasMonitors = monitors.length > 0;
     this.#renamedLocals = new Int32Array(nodes.length);
     const { symmetricNodes = [], symmetry } = options;
@@ -174,12 +175,12 @@ export class Space {
     const startInput = this.locals.internInput({ kind: "boot", restarted: false });
     const sent: number[] = [];
     let monitors = 0;
-    const locals = this.#options.nodes.map((_, node) => {
+    const locals = this.#options.nodes.map((id, node) => {
       const transition = this.locals.run(this.locals.down(node, new Map(), new Map()), startInput);
       sent.push(...this.#moves.internSent(node, transition.effects));
       const { next, violations } = this.#monitors.observe(
         monitors,
-        this.#moves.internBatch(node, transition.observations),
+        this.#monitors.batches.intern(id, transition.observations),
       );
       monitors = next;
       this.failuresAtStart.push(...violations, ...transition.isException ? [{}] : []);
