@@ -13,6 +13,8 @@ import { VerdictIcon } from "./VerdictLabel.tsx";
 export interface CheckListProps {
   readonly checks: readonly CheckResult[];
   readonly checkHints?: CheckHints;
+  /** Start of each check's id, for a page with two lists. Default: "check". */
+  readonly anchorPrefix?: string;
   /** Returns a link or button for replaying a check's counterexample. */
   readonly renderReplayLink?: (check: CheckResult) => ComponentChildren;
 }
@@ -21,11 +23,13 @@ export interface CheckListProps {
  * All checks of a verdict, failed ones first. The first failed one is open and shows its
  * counterexample.
  */
-export function CheckList({ checks, checkHints, renderReplayLink }: CheckListProps) {
+export function CheckList(
+  { checks, checkHints, anchorPrefix = "check", renderReplayLink }: CheckListProps,
+) {
   return (
     <ul class="divide-y divide-line rounded-xl border border-line bg-panel">
       {sortChecks(checks).map((check, index) => (
-        <li key={check.name} id={`check-${check.name}`}>
+        <li key={check.name} id={`${anchorPrefix}-${check.name}`}>
           <details open={index === 0 && check.verdict !== "passed"} class="group">
             <summary class="flex items-start gap-3 px-4 py-3.5 hover:bg-sunken sm:px-5">
               <VerdictIcon verdict={check.verdict} class="mt-px h-6 w-6" />

@@ -3,8 +3,13 @@ import type { CheckResult, Stats } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
+import {
+  type DeepCheckState,
+  describeDeepCheck,
+  describeFindingEffect,
+} from "@/lib/deep_check_state.ts";
 import { ButtonLink } from "./Button.tsx";
-import { CheckList } from "./CheckList.tsx";
+import { CheckList, type CheckListProps } from "./CheckList.tsx";
 import { DataLanguage } from "./DataText.tsx";
 import { describeResults } from "./describe_results.ts";
 import { type PastVerdict, PastVerdicts } from "./PastVerdicts.tsx";
@@ -24,6 +29,7 @@ interface ReportedSubmission {
     readonly reason: string;
     readonly score: number;
     readonly scoreReason?: string;
+    readonly isFromDeepCheck?: true;
     readonly checks: readonly CheckResult[];
     readonly warnings?: readonly ProgramWarning[];
     readonly hashes: { submission: string; grader: string; engine: string };
@@ -31,6 +37,7 @@ interface ReportedSubmission {
     readonly stats: Stats & { milliseconds: number };
   } | null;
   readonly firstFailure?: CheckResult;
+  readonly deepCheck?: DeepCheckState & { readonly failures: readonly CheckResult[] };
 }
 
 interface ReportProps {
@@ -53,6 +60,8 @@ interface SubmissionReportProps extends ReportProps {
   /** Content below the program. */
   readonly commentForm?: ComponentChildren;
   readonly commentFormState?: CommentFormState;
+  /** For staff: the score that the submission would get if its finding counted. */
+  readonly findingScore?: number;
   /** Earlier verdicts, newest first. */
   readonly past?: readonly PastVerdict[];
 }
@@ -63,7 +72,7 @@ interface SubmissionReportProps extends ReportProps {
 export function SubmissionReport(props: SubmissionReportProps) {
   const { submission, isForStaff = false, children, past = [] } = props;
   const { comments, commentForm, commentFormState, showsPoints } = props;
-  const { id, verdict, slug, source } = submission;
+  const { verdict, slug, source } = submission;
   const language = getLanguage(submission.language);
   return (
     <>
@@ -83,24 +92,15 @@ export function SubmissionReport(props: SubmissionReportProps) {
         : (
           <DataLanguage.Provider value={language.name}>
             <VerdictNotes verdict={verdict} />
+            <DeepCheckReport {...props} />
             {props.mistakeHint}
             {verdict.checks.length > 0 && (
               <section class="mt-6">
                 <h2 class="mb-2 text-lg font-semibold tracking-tight">
                   {summarizeChecks(verdict.checks)}
+                  {submission.deepCheck?.state === "failed" && " in the graded runs"}
                 </h2>
-                <CheckList
-                  checks={verdict.checks}
-                  checkHints={props.checkHints}
-                  renderReplayLink={({ name }) => (
-                    <ButtonLink
-                      href={`${isForStaff ? "/teach" : ""}/submissions/${id}/${name}`}
-                      kind="secondary"
-                    >
-                      Watch it step by step
-                    </ButtonLink>
-                  )}
-                />
+                <PlayableChecks {...props} checks={verdict.checks} />
               </section>
             )}
           </DataLanguage.Provider>
@@ -124,6 +124,46 @@ export function SubmissionReport(props: SubmissionReportProps) {
         <ReproductionData verdict={verdict} slug={slug} file={`FILE${language.extension}`} />
       )}
     </>
+  );
+}
+
+function PlayableChecks(
+  props: SubmissionReportProps & Pick<CheckListProps, "checks" | "anchorPrefix">,
+) {
+  const { checks, anchorPrefix, checkHints, isForStaff, submission: { id } } = props;
+  return (
+    <CheckList
+      checks={checks}
+      anchorPrefix={anchorPrefix}
+      checkHints={checkHints}
+      renderReplayLink={({ name }) => (
+        <ButtonLink
+          href={`${isForStaff ? "/teach" : ""}/submissions/${id}/${name}`}
+          kind="secondary"
+        >
+          Watch it step by step
+        </ButtonLink>
+      )}
+    />
+  );
+}
+
+function DeepCheckReport(props: SubmissionReportProps) {
+  const { submission: { deepCheck }, isForStaff, showsPoints, findingScore } = props;
+  if (deepCheck === undefined) return null;
+  if (deepCheck.state !== "failed") {
+    return <p id="deep-check" class="mt-6 text-[0.9375rem]">{describeDeepCheck(deepCheck)}</p>;
+  }
+  return (
+    <section id="deep-check" class="mt-8">
+      <h2 class="text-lg font-semibold tracking-tight">Finding of the deep check</h2>
+      <p class="mb-3 mt-1 max-w-[70ch] text-[0.9375rem]">
+        {describeDeepCheck(deepCheck)} {isForStaff
+          ? `If an instructor makes it count in a regrade, this submission fails with ${findingScore} of 100 points.`
+          : describeFindingEffect(showsPoints)}
+      </p>
+      <PlayableChecks {...props} checks={deepCheck.failures} anchorPrefix="finding" />
+    </section>
   );
 }
 
@@ -171,6 +211,11 @@ function ReportHeader({ submission, title, shownVerdict, isForStaff, showsPoints
 function VerdictNotes({ verdict }: { verdict: NonNullable<ReportedSubmission["verdict"]> }) {
   return (
     <>
+      {verdict.isFromDeepCheck && (
+        <p class="mt-6 text-[0.9375rem]">
+          This verdict comes from the deep check, which tries more runs.
+        </p>
+      )}
       {verdict.reason !== "" && (
         <p class="mt-8 whitespace-pre-line break-words rounded-xl border border-warn/50 bg-warn/10 px-5 py-4 font-mono text-[0.9375rem] leading-relaxed">
           {verdict.reason}
@@ -208,7 +253,9 @@ function ReproductionData(
       <h2 class="text-2xl font-semibold tracking-tight">Reproduce the verdict</h2>
       <p class="mt-3 max-w-[60ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
         With the repository,{" "}
-        <code class="text-[0.85em] text-ink">deno task grade {slug} {file}</code>{" "}
+        <code class="text-[0.85em] text-ink">
+          {`deno task grade ${slug} ${file}${verdict.isFromDeepCheck ? " --deep" : ""}`}
+        </code>{" "}
         gives the same verdict. This one took {stats.schedules.toLocaleString("en")} runs with{" "}
         {stats.events.toLocaleString("en")} events, in{" "}
         {`${(stats.milliseconds / 1000).toFixed(1)}\u00a0s`}. Why you can trust it:{" "}

@@ -1,16 +1,18 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { ButtonLink } from "@/components/Button.tsx";
+import { type DeepCheckState, describeDeepCheck } from "@/lib/deep_check_state.ts";
 import { isInCore, type Stop } from "@/lib/path.ts";
 import Continue from "../Continue.tsx";
 import { usePath } from "../path/use_path.ts";
 import type { ExerciseWork } from "./use_workspace.ts";
 
 /** Says that the learner has passed the exercise, and leads on. */
-export function PassNote({ exercise: { slug, title, nextStop, hasQuestions }, isNew }: {
+export function PassNote({ exercise: { slug, title, nextStop, hasQuestions }, isNew, deepCheck }: {
   exercise: ExerciseWork;
   /** True if the verdict has just arrived. */
   isNew: boolean;
+  deepCheck: DeepCheckState | undefined;
 }) {
   const { stops } = usePath();
   const isRaft = slug === "raft-election";
@@ -37,19 +39,7 @@ export function PassNote({ exercise: { slug, title, nextStop, hasQuestions }, is
         </svg>
         <div class="min-w-0">
           <p class="text-xl font-semibold leading-tight tracking-tight">You solved “{title}”</p>
-          <p class="mt-1 text-[0.9375rem]">The grader tried to break your program, and couldn't.</p>
-          {warmUp !== undefined && (
-            <p class="mt-1 text-[0.9375rem]">
-              Can you?{" "}
-              <a
-                href={`${warmUp.href}-exercise`}
-                aria-current={false}
-                class="underline underline-offset-4"
-              >
-                Run it in the figure
-              </a>, if you like.
-            </p>
-          )}
+          {deepCheck?.state !== "failed" && <UnbrokenNote warmUp={warmUp} deepCheck={deepCheck} />}
         </div>
       </div>
       <div class="mt-4 flex flex-wrap items-center gap-3">
@@ -68,6 +58,29 @@ export function PassNote({ exercise: { slug, title, nextStop, hasQuestions }, is
         </p>
       )}
     </div>
+  );
+}
+
+function UnbrokenNote({ warmUp, deepCheck }: { warmUp?: Stop; deepCheck?: DeepCheckState }) {
+  return (
+    <>
+      <p class="mt-1 text-[0.9375rem]">The grader tried to break your program, and couldn't.</p>
+      {warmUp !== undefined && (
+        <p class="mt-1 text-[0.9375rem]">
+          Can you?{" "}
+          <a
+            href={`${warmUp.href}-exercise`}
+            aria-current={false}
+            class="underline underline-offset-4"
+          >
+            Run it in the figure
+          </a>, if you like.
+        </p>
+      )}
+      {deepCheck !== undefined && (
+        <p aria-live="polite" class="mt-1 text-[0.9375rem]">{describeDeepCheck(deepCheck)}</p>
+      )}
+    </>
   );
 }
 

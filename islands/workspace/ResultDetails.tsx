@@ -4,14 +4,17 @@ import { ProgramWarnings } from "@/components/ProgramWarnings.tsx";
 import { sortChecks } from "@/components/sort_checks.ts";
 import type { Output, SourcePosition } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
+import { describeDeepCheck, describeFindingEffect } from "@/lib/deep_check_state.ts";
 import { CheckProgressBar } from "../live/CheckProgressBar.tsx";
 import MistakeHint from "../MistakeHint.tsx";
 import { Demos } from "../trace_viewer/Demos.tsx";
+import type { Submission } from "./api_client.ts";
 import { CheckRuns } from "./CheckRuns.tsx";
 import { JumpButton } from "./JumpButton.tsx";
 import { listChecks } from "./list_checks.ts";
 import { NextStage } from "./NextStage.tsx";
 import { PassNote } from "./PassNote.tsx";
+import { useDeepCheck } from "./use_deep_check.ts";
 import type { RunStatus } from "./use_run_result.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -24,8 +27,10 @@ export interface ResultDetailsProps {
 export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
   const { slug } = workspace.exercise;
   const { status, language, checkHints, jump, markLines, program: { read } } = workspace;
-  const checks = listChecks(status);
   const graded = status.kind === "graded" ? status : undefined;
+  const deepCheck = useDeepCheck(graded?.submission);
+  const checks = listChecks(status)
+    .filter(({ name }) => !deepCheck?.failures.some((failure) => failure.name === name));
   const stages = status.kind === "ran" && status.outcome.kind === "done"
     ? status.outcome.stages
     : undefined;
@@ -40,8 +45,9 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
           <CheckProgressBar checks={status.gradingStatus.progress.checks} />
         </div>
       )}
+      {graded && <Finding workspace={workspace} submission={{ ...graded.submission, deepCheck }} />}
       {hasPassed && graded !== undefined && (
-        <PassNote exercise={workspace.exercise} isNew={!graded.isEarlier} />
+        <PassNote exercise={workspace.exercise} isNew={!graded.isEarlier} deepCheck={deepCheck} />
       )}
       <p class="pb-3 pl-[3.125rem] empty:hidden">
         <JumpButton place={findErrorPosition(status)} jump={jump} />
@@ -76,6 +82,34 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
         />
       )}
     </>
+  );
+}
+
+/** The runs with which the deep check has broken a program that passed. */
+function Finding(
+  { workspace, submission: { id, deepCheck } }: { workspace: Workspace; submission: Submission },
+) {
+  const { exercise, language, checkHints, jump, markLines, program: { read } } = workspace;
+  if (deepCheck?.state !== "failed") return null;
+  return (
+    <div class="mb-3 border-b border-line">
+      <p role="alert" class="border-t border-line bg-warn/10 px-4 py-2 text-[0.9375rem]">
+        <strong class="font-semibold">{describeDeepCheck(deepCheck)}</strong>{" "}
+        {describeFindingEffect(exercise.showsPoints)}
+      </p>
+      <CheckRuns
+        key={id}
+        language={language}
+        checks={deepCheck.failures}
+        submission={id}
+        // It may arrive at any time, and an open run would move the pane and mark lines.
+        startsClosed
+        readProgram={read}
+        checkHints={checkHints}
+        jump={jump}
+        markLines={markLines}
+      />
+    </div>
   );
 }
 

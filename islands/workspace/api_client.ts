@@ -1,6 +1,7 @@
 import type { CheckResult, SourcePosition, TraceEvent } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
+import type { DeepCheckState } from "@/lib/deep_check_state.ts";
 import type { MistakeHintState } from "@/lib/mistake_hint.ts";
 import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
@@ -26,6 +27,7 @@ export interface Submission {
   readonly state: "queued" | "running" | "done";
   readonly verdict: SubmissionVerdict | null;
   readonly firstFailure?: CheckResult;
+  readonly deepCheck?: DeepCheckState & { readonly failures: readonly CheckResult[] };
 }
 
 /** A submission in the list of attempts, which contains only part of its verdict. */
@@ -204,6 +206,15 @@ export async function findPassedAttempt(
 export async function readAttempt(id: string, options: ApiOptions = {}): Promise<string> {
   const { source } = await request(`/api/submissions/${id}`, options) as { source: string };
   return source;
+}
+
+/**
+ * Returns the deep check of a submission, if it has one.
+ *
+ * @throws ApiError
+ */
+export async function readDeepCheck(id: string): Promise<Submission["deepCheck"]> {
+  return (await request(`/api/submissions/${id}`, {}) as Submission).deepCheck;
 }
 
 /**

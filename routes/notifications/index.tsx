@@ -71,8 +71,8 @@ export default define.page<typeof handler>(({ data }) => {
       </div>
       {notifications.length === 0 && (
         <p class="mt-6 max-w-[52ch] font-serif text-xl leading-relaxed text-muted">
-          Nothing yet. Comments on your programs, changed grades, new due times and announcements of
-          your class appear here.
+          Nothing yet. Comments on your programs, findings of the deep check, changed grades, new
+          due times and announcements of your class appear here.
         </p>
       )}
       <ul class="mt-8 border-t-2 border-ink empty:hidden">

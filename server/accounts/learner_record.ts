@@ -53,7 +53,8 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   },
   // A class's rules may hide the name of a mistake.
   mistakes: { ...ROWS_OF_LEARNER, exportedColumns: ["submission_id", "slug", "shown_at"] },
-  // The export of submissions contains failures and verdicts, as far as learners may see them.
+  // The export of submissions contains these three, as far as learners may see them.
+  deep_checks: { ...ROWS_OF_LEARNER, exportedColumns: [] },
   failures: { ...ROWS_OF_LEARNER, exportedColumns: [] },
   verdicts: { ...ROWS_OF_SUBMISSION, exportedColumns: [] },
   gradings: { ...ROWS_OF_LEARNER, exportedColumns: [] },

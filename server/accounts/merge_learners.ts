@@ -7,6 +7,7 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import { listTaskRuns, storeTaskRun } from "@/server/practice/task_runs.ts";
+import { refreshDeepChecks } from "@/server/submissions/deep_checks/refresh_deep_checks.ts";
 
 /**
  * Tables whose rows move from the anonymous learner to the account. They cannot conflict with the
@@ -16,6 +17,7 @@ const MOVED_TABLES = [
   "submissions",
   "failures",
   "mistakes",
+  "deep_checks",
   "overrides",
   "checkoffs",
   "extensions",
@@ -115,6 +117,7 @@ export async function dissolveLearner(
   }
   await refreshVerdictCounts(transaction, { learnerId: intoId });
   await refreshMistakes(transaction, { learnerId: intoId });
+  await refreshDeepChecks(transaction, { learnerId: intoId });
   await refreshStandings(transaction, { learnerId: intoId });
 }
 

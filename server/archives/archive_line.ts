@@ -343,6 +343,7 @@ const VERDICT_JSON_SCHEMA: JsonSchema = {
     language: LANGUAGE_SCHEMA,
     reason: { type: "string" },
     scoreReason: { type: "string" },
+    isFromDeepCheck: { type: "boolean" },
     warnings: {
       type: "array",
       items: {

@@ -16,6 +16,7 @@ import {
 } from "./imported_cohorts.ts";
 import { letOthersRun } from "./let_others_run.ts";
 import { readCohortArchive } from "./read_cohort_archive.ts";
+import { refreshDeepChecks } from "@/server/submissions/deep_checks/refresh_deep_checks.ts";
 
 /** Progress when the whole file is stored. The rest is for computing counts and standings. */
 const STORED_PERCENT = 90;
@@ -91,6 +92,7 @@ async function* listSteps(
         for (const learnerId of learnerIds) {
           await refreshVerdictCounts(transaction, { learnerId });
           await refreshMistakes(transaction, { learnerId });
+          await refreshDeepChecks(transaction, { learnerId });
         }
         await refreshStandingsOfMembers(transaction, cohortId, learnerIds);
       },

@@ -48,10 +48,18 @@ import { listNewestSubmissions } from "@/server/submissions/submissions.ts";
 import { listStandingsOfLearner, listSubmissionTimeline } from "./grades/timeline.ts";
 import { isPostgres } from "@/server/db/in_transaction.ts";
 import { findPeople } from "@/server/people/find_people.ts";
+import {
+  countClassFindings,
+  listClassFindings,
+} from "@/server/submissions/deep_checks/class_findings.ts";
+import { refreshDeepChecks } from "@/server/submissions/deep_checks/refresh_deep_checks.ts";
+import { countCountableFindings } from "@/server/submissions/regrades/count_findings.ts";
+import { previewFindings } from "@/server/submissions/regrades/preview_findings.ts";
+import { hasRegradeJobs } from "@/server/submissions/regrades/regrade_queue.ts";
 
 /** Tables that grow with every submission, dry run or cohort. */
 const LARGE_TABLES = ["submissions", "verdicts", "failures", "standings", "memberships", "learners"]
-  .concat("gradings", "regrade_jobs", "verdict_history", "mistakes");
+  .concat("gradings", "regrade_jobs", "verdict_history", "mistakes", "deep_checks");
 
 /** Runs some queries, and returns their SQL statements. */
 async function recordStatements(
@@ -133,6 +141,12 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "its members": (db) => listMembers(db, cohort),
   "its mistakes": (db) => listClassMistakes(db, cohort, { slugs: Object.keys(POINTS), limit: 3 }),
   "a verdict's mistake": (db) => refreshMistakes(db, { learnerId: learner, slug }),
+  "a verdict's deep check": (db) => refreshDeepChecks(db, { learnerId: learner, slug }),
+  "its findings": (db) => countClassFindings(db, cohort, Object.keys(POINTS)),
+  "an exercise's findings": (db) => listClassFindings(db, cohort, slug),
+  "findings that may count": (db) => countCountableFindings(db, NOW, COHORT),
+  "what they would change": (db) => previewFindings(db, { id: regrade, slug }, COHORT),
+  "whether a dry run waits": (db) => hasRegradeJobs(db, [slug]),
   "failures by day": (db) => countFailuresByDay(db, cohort, slug),
   "an exercise's standings": (db) => listExerciseStandings(db, cohort, slug),
   "who needs help": (db) =>

@@ -41,6 +41,7 @@ import * as decimalScores from "./migrations/0038_decimal_scores.ts";
 import * as deletedLearners from "./migrations/0039_deleted_learners.ts";
 import * as rulesSince from "./migrations/0040_rules_since.ts";
 import * as comparedGradebooks from "./migrations/0041_compared_gradebooks.ts";
+import * as deepChecks from "./migrations/0042_deep_checks.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -90,6 +91,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0039_deleted_learners": deletedLearners,
   "0040_rules_since": rulesSince,
   "0041_compared_gradebooks": comparedGradebooks,
+  "0042_deep_checks": deepChecks,
 };
 
 /**

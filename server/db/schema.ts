@@ -42,6 +42,7 @@ export interface Schema extends PlatformTables {
   checkoffs: CheckoffTable;
   failures: FailedCheckTable;
   mistakes: MistakeTable;
+  deep_checks: DeepCheckTable;
   /** Comments on lines of submissions. */
   remarks: CommentTable;
   limits: RateLimitTable;
@@ -387,7 +388,7 @@ export interface TestStudentTable {
 export interface NotificationTable {
   id: string;
   learner_id: string;
-  kind: "comment" | "grade" | "checkoff" | "due" | "announcement";
+  kind: "comment" | "grade" | "checkoff" | "due" | "announcement" | "finding";
   /** Slug of the exercise; null for announcements. */
   slug: string | null;
   /** Path of the page that shows what is new. Opening it marks the notification as read. */
@@ -557,6 +558,36 @@ export interface MistakeTable {
   shown_at: string | null;
 }
 
+/**
+ * The deep check of a submission that has passed: see `refreshDeepChecks`. This table is also its
+ * queue. No grade is computed from it.
+ */
+export interface DeepCheckTable {
+  submission_id: string;
+  learner_id: string;
+  slug: string;
+  /** 1 for the learner's latest passing program in the exercise. */
+  is_latest: number;
+  state: "queued" | "running" | "done";
+  lease_owner: string | null;
+  lease_until_ms: number | null;
+  /** Number of attempts at the next slice that ended in a crash. */
+  deaths: Generated<number>;
+  /** Number of slices that have ended, and of their runs. */
+  slices: Generated<number>;
+  runs: Generated<number>;
+  /** SHA-256 of exercise, language and source. Null before the first slice, like the next three. */
+  program_hash: string | null;
+  /** Versions that ran the slices. */
+  grader_hash: string | null;
+  engine_hash: string | null;
+  /** Time of the last slice. */
+  checked_at: string | null;
+  /** The score and the JSON of the verdict with the run that breaks the program, if there is one. */
+  finding_score: number | null;
+  finding: string | null;
+}
+
 /** An instructor's comment on a line of a submission. */
 export interface CommentTable {
   id: string;
@@ -591,8 +622,8 @@ export interface RegradeTable {
   slug: string;
   /** Limits the regrade to members of this cohort; null for all learners. */
   cohort_id: string | null;
-  /** Submissions of each learner to regrade. */
-  scope: "all" | "latest" | "best";
+  /** Submissions of each learner to regrade. "findings": those that the deep check has broken. */
+  scope: "all" | "latest" | "best" | "findings";
   state: "running" | "cancelled" | "applying" | "applied";
   created_at: string;
   created_by: string;

@@ -14,7 +14,12 @@ export interface NewNotification
 }
 
 /** Kinds of notifications that replace earlier unread ones of the same kind and exercise. */
-const REPLACING_KINDS: readonly NotificationTable["kind"][] = ["due", "grade", "checkoff"];
+const REPLACING_KINDS: readonly NotificationTable["kind"][] = [
+  "due",
+  "grade",
+  "checkoff",
+  "finding",
+];
 /** Time to wait before sending an e-mail, so that it can contain several notifications. */
 const MAIL_DELAY_MS = 2 * 60_000;
 
@@ -56,7 +61,8 @@ export async function storeNotifications(
       announcement_id: notification.announcementId ?? null,
       created_at: createdAt,
       read_at: null,
-      mail_after: mailAfter,
+      // A finding changes no grade, and may be about a program from a term that has long ended.
+      mail_after: notification.kind === "finding" ? null : mailAfter,
     }));
     await deleteReplacedNotifications(db, rows);
     await db.insertInto("notifications").values(rows).execute();
@@ -80,6 +86,16 @@ async function deleteReplacedNotifications(
     .execute();
   const ids = unread.filter((row) => topics.has(topicOf(row))).map(({ id }) => id);
   if (ids.length > 0) await db.deleteFrom("notifications").where("id", "in", ids).execute();
+}
+
+/** Deletes a learner's notifications about something that is no longer true. */
+export async function withdrawNotifications(
+  db: Database,
+  learnerId: string,
+  topic: Pick<NotificationTable, "kind" | "path">,
+): Promise<void> {
+  await db.deleteFrom("notifications").where("learner_id", "=", learnerId)
+    .where((each) => each.and(topic)).execute();
 }
 
 export async function countUnreadNotifications(db: Database, learnerId: string): Promise<number> {

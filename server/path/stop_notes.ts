@@ -9,6 +9,7 @@ import {
   formatDuration,
   listExerciseProgress,
 } from "@/server/submissions/exercise_progress.ts";
+import { listExercisesWithFinding } from "@/server/submissions/deep_checks/read_deep_check.ts";
 import { formatCount } from "@/lib/format_count.ts";
 
 const STATE_TEXTS: Readonly<Record<ExerciseProgress["state"], string>> = {
@@ -25,8 +26,11 @@ export async function readStopNotes(
   learnerId: string,
   showsPoints: boolean,
 ): Promise<Partial<Record<StopId, string>>> {
-  const exercises = [...await listExerciseProgress(db, learnerId)]
-    .map(([slug, progress]) => [`exercise/${slug}`, describeExercise(progress, showsPoints)]);
+  const broken = await listExercisesWithFinding(db, learnerId);
+  const exercises = [...await listExerciseProgress(db, learnerId)].map(([slug, progress]) => {
+    const finding = broken.includes(slug) ? ". The deep check found a run that breaks it" : "";
+    return [`exercise/${slug}`, describeExercise(progress, showsPoints) + finding];
+  });
   const runs = (await listTaskRuns(db, learnerId))
     .map(({ task, steps }) => [`break/${task}`, describeBreak(steps)]);
   return Object.fromEntries([...exercises, ...runs]);

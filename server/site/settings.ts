@@ -23,6 +23,8 @@ export interface Settings {
    * `defaultWorkerCount` in `server/submissions/grading_service.ts`.
    */
   readonly graderCount?: number;
+  /** True if passing programs get the deep check while the site is idle. */
+  readonly hasDeepCheck: boolean;
   /** URL of the PostgreSQL database. Default: a SQLite file in the data folder. */
   readonly databaseUrl?: string;
   /** True if a trusted proxy sends the client's address and scheme in headers. */
@@ -59,6 +61,7 @@ export function readSettings(env: Environment = Deno.env): Settings {
     requiresOsSandbox: readBooleanSetting("GRADER_REQUIRE_OS_SANDBOX", env),
     trustsProxy: readBooleanSetting("TRUST_PROXY", env),
     graderCount: readGraders(env.get("GRADERS")),
+    hasDeepCheck: !env.get("DEEP_CHECK") || readBooleanSetting("DEEP_CHECK", env),
     databaseUrl: readDatabaseUrl(env.get("DATABASE_URL")),
     provider: readProvider(env),
     platformHosts: readHosts("LTI_HOSTS", env)
@@ -155,6 +158,7 @@ export function createGradingOptions(
     requiresOsSandbox,
     rates,
     workers,
+    hasDeepCheck: settings.hasDeepCheck,
     connectPeers: url === undefined
       ? undefined
       : async (onMessage) =>

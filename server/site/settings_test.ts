@@ -16,6 +16,12 @@ Deno.test("readSettings() has defaults for all settings, and treats empty ones a
   }
 });
 
+Deno.test("readSettings() has the deep check on, unless DEEP_CHECK is 0", () => {
+  const results = ["", "1", "0"].map((DEEP_CHECK) => settingsOf({ DEEP_CHECK }).hasDeepCheck);
+
+  assert.deepEqual(results, [true, true, false]);
+});
+
 Deno.test("readSettings() explains an invalid setting without repeating secrets", () => {
   const client = { OIDC_CLIENT_ID: "truthlab", OIDC_CLIENT_SECRET: "a secret" };
   const issuer = { OIDC_ISSUER: "https://id.example.org" };

@@ -4,6 +4,7 @@ import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { type CheckHints, selectCheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { GradingService, Submission } from "./grading_service.ts";
+import type { PublicSubmission } from "./public_submission.ts";
 import { readExerciseIn } from "./read_exercise_in.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
 
@@ -23,10 +24,11 @@ export interface SubmissionFailure {
  */
 export async function findFailedCheck(
   grading: GradingService,
-  submission: Pick<Submission, "id" | "slug" | "language" | "verdict">,
+  submission: Pick<PublicSubmission, "id" | "slug" | "language" | "verdict" | "deepCheck">,
   name: string,
 ): Promise<SubmissionFailure> {
-  const check = submission.verdict?.checks.find((each) => each.name === name);
+  const checks = [...submission.deepCheck?.failures ?? [], ...submission.verdict?.checks ?? []];
+  const check = checks.find((each) => each.name === name);
   if (check === undefined || check.counterexample === null) {
     throw new HttpError(404, "This submission has no counterexample for this check.");
   }

@@ -29,7 +29,10 @@ import { type Grader, openGrader } from "./grader/grader.ts";
 import { type ProgressFollower, SubmissionProgressHub } from "./queue/submission_progress_hub.ts";
 import { createReplayService, type ReplayService } from "./grader/replays.ts";
 import { readFamilies } from "./mistakes/families.ts";
-import { startNaming } from "./mistakes/naming_worker.ts";
+import { NamingWorker } from "./mistakes/naming_worker.ts";
+import { DeepCheckWorker } from "./deep_checks/deep_check_worker.ts";
+import { type DeepCheck, readDeepCheck } from "./deep_checks/read_deep_check.ts";
+import { type BackgroundWork, startBackgroundWork } from "./queue/background_jobs.ts";
 import { openQuestionMaker } from "./questions/question_maker.ts";
 import {
   createLearnerLimiter,
@@ -59,10 +62,13 @@ export interface Submission {
   readonly verdict: SubmissionVerdict | null;
   /** Only until there is a verdict. */
   readonly firstFailure?: FirstFailure;
+  /** Only if the verdict is "passed". */
+  readonly deepCheck?: DeepCheck;
 }
 
 /** A submission in a list, with only the outcome of its verdict. */
-export interface Attempt extends Omit<Submission, "source" | "verdict" | "firstFailure"> {
+export interface Attempt
+  extends Omit<Submission, "source" | "verdict" | "firstFailure" | "deepCheck"> {
   readonly verdict: Pick<SubmissionVerdict, "verdict" | "score"> | null;
   /** The first check that failed, if any. */
   readonly failed?: string;
@@ -157,6 +163,8 @@ export interface GradingServiceOptions {
   readonly requiresOsSandbox?: boolean;
   /** Number of submissions graded at the same time in this process; 0: other processes grade. */
   readonly workers?: number;
+  /** True if passing programs get the deep check. Default: false. */
+  readonly hasDeepCheck?: boolean;
   /** Rate limits for learners. Default: `DEFAULT_LEARNER_RATES`. */
   readonly rates?: LearnerRates;
   /** Connects to other processes that share the database. Undefined if there can be none. */
@@ -194,9 +202,6 @@ export async function startGradingService(options: GradingServiceOptions): Promi
   const gradingWorkers = startGradingWorkers({ db, grader, hub: sharedHub, workerCount, log });
   wakeWorkers = gradingWorkers.wake;
   const heartbeat = startGraderHeartbeat(db, () => workerCount > 0 && grader.fault() === undefined);
-  const naming = workerCount > 0
-    ? startNaming({ db, grader, readFamilies: (slug) => readFamilies(slug, root), log })
-    : undefined;
   const regradeApplier = startRegradeApplier({
     db,
     onProgress: () => regradeFeed.reportChange(),
@@ -207,13 +212,14 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     gradingWorkers.wake();
     sharedHub.reportChange();
   };
-  const countReplay = (learnerId: string) =>
-    ignoreFullDisk(() => limits.countAction("plays", learnerId));
-  const makeQuestions = openQuestionMaker({ root, niceness: CHILD_NICENESS, requiresOsSandbox });
+  const { isReplaying, ...replays } = openReplays(options, grader, limits);
+  const background = workerCount > 0
+    ? startBackgroundWork(listBackgroundWork(options, grader, isReplaying), log)
+    : undefined;
   return {
-    ...createReadMethods(db, root),
+    ...createReadMethods(db, root, options.hasDeepCheck),
     ...createWriteMethods({ db, grader, limits, log, onStored }),
-    ...createReplayService({ root, run: grader.replay, makeQuestions, log, countReplay }),
+    ...replays,
     sandboxLayers: grader.sandboxLayers,
     sandboxAdvice: grader.sandboxAdvice,
     currentGraders: () => listGraderVersions(grader),
@@ -230,11 +236,44 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     stats: () => readGradingStats({ db, hub, grader, dataDir }),
     async close() {
       [hub, cohortFeed, regradeFeed].forEach((each) => each.close());
-      const loops = [naming, gradingWorkers, regradeApplier, heartbeat];
+      const loops = [background, gradingWorkers, regradeApplier, heartbeat];
       await Promise.all(loops.map((loop) => loop?.stop()));
       await peers?.close();
     },
   };
+}
+
+function openReplays(
+  { root = ROOT, requiresOsSandbox, log }: GradingServiceOptions,
+  grader: Grader,
+  limits: LearnerLimiter,
+): ReturnType<typeof createReplayService> {
+  return createReplayService({
+    root,
+    log,
+    run: grader.replay,
+    makeQuestions: openQuestionMaker({ root, niceness: CHILD_NICENESS, requiresOsSandbox }),
+    countReplay: (learnerId) => ignoreFullDisk(() => limits.countAction("plays", learnerId)),
+  });
+}
+
+/** Lists the work for idle times. Naming comes first, since a learner may be waiting for the hint. */
+function listBackgroundWork(
+  { db, root = ROOT, hasDeepCheck, log = () => {} }: GradingServiceOptions,
+  grader: Grader,
+  isReplaying: () => boolean,
+): BackgroundWork[] {
+  const namer = new NamingWorker({
+    db,
+    grader,
+    readFamilies: (slug) => readFamilies(slug, root),
+    log,
+  });
+  const naming = { errorEvent: "naming-failed", runNext: namer.nameNext.bind(namer) };
+  if (!hasDeepCheck) return [naming];
+  const versions = listGraderVersions(grader);
+  const checker = new DeepCheckWorker({ db, grader, versions, isReplaying, log });
+  return [naming, { errorEvent: "deep-check-failed", runNext: checker.checkNext.bind(checker) }];
 }
 
 function listGraderVersions(grader: Grader): GraderVersion[] {
@@ -367,6 +406,7 @@ async function ignoreFullDisk(count: () => Promise<void>): Promise<void> {
 export function createReadMethods(
   db: Database,
   root: string,
+  hasDeepCheck = false,
 ): Pick<
   GradingService,
   "submission" | "attempts" | "draft" | "newest" | "exercises" | "exercise"
@@ -375,7 +415,10 @@ export function createReadMethods(
   return {
     async submission(id) {
       const row = await findSubmission(db, id);
-      return row === undefined ? undefined : toSubmission(row);
+      const submission = row && toSubmission(row);
+      if (submission?.verdict?.verdict !== "passed") return submission;
+      const deepCheck = await readDeepCheck(db, id, hasDeepCheck);
+      return { ...submission, ...deepCheck && { deepCheck } };
     },
     attempts: async (learnerId, slug) => toAttempts(await listAttempts(db, learnerId, slug)),
     draft: (learnerId, slug, language) => readDraft(db, { learnerId, slug, language }),

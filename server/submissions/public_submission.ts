@@ -2,12 +2,20 @@ import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import type { HiddenNamesRule } from "@/server/db/schema.ts";
 import type { Submission } from "./grading_service.ts";
 import type { SubmissionVerdict } from "./grader/verdict.ts";
+import type { DeepCheckState } from "@/lib/deep_check_state.ts";
+import type { DeepCheck } from "./deep_checks/read_deep_check.ts";
 
 /** The fields of a submission that its learner may see. */
-export type PublicSubmission = Omit<Submission, "learnerId" | "firstFailure"> & {
+export type PublicSubmission = Omit<Submission, "learnerId" | "firstFailure" | "deepCheck"> & {
   /** The first check that has failed. Only until there is a verdict. */
   readonly firstFailure?: CheckResult;
+  readonly deepCheck?: PublicDeepCheck;
 };
+
+interface PublicDeepCheck extends DeepCheckState {
+  /** The checks that it has broken, each with its run. */
+  readonly failures: readonly CheckResult[];
+}
 
 /**
  * Returns the fields of a submission that a learner may see. An allowlist: new fields stay private
@@ -33,7 +41,19 @@ export function toPublicSubmission(
     state,
     verdict: verdict === null ? null : toPublicVerdict(verdict, names),
     ...firstFailure && { firstFailure: showCheck(firstFailure.check, firstFailure.place, names) },
+    ...submission.deepCheck && { deepCheck: toPublicDeepCheck(submission.deepCheck, names) },
   };
+}
+
+/** Leaves out the score of a finding, which does not count. */
+function toPublicDeepCheck(
+  { state, runs, finding }: DeepCheck,
+  names: HiddenNamesRule,
+): PublicDeepCheck {
+  const failures = (finding?.checks ?? []).flatMap((check, place) =>
+    check.verdict === "failed" ? [showCheck(check, place, names)] : []
+  );
+  return { state, runs, failures };
 }
 
 function toPublicVerdict(verdict: SubmissionVerdict, names: HiddenNamesRule): SubmissionVerdict {
@@ -50,6 +70,7 @@ function toPublicVerdict(verdict: SubmissionVerdict, names: HiddenNamesRule): Su
     ...position && { position },
     score,
     ...scoreReason !== undefined && { scoreReason },
+    ...verdict.isFromDeepCheck && { isFromDeepCheck: true },
     checks: checks.map((check, place) => showCheck(check, place, names)),
     ...verdict.warnings && { warnings: verdict.warnings.map(({ line, text }) => ({ line, text })) },
     hashes: { submission, grader, engine },
@@ -83,11 +104,12 @@ function hideCheckName(check: CheckResult, place: number): CheckResult {
 
 /** Returns the real name of a check, given the name that the learner sees. */
 export function resolveCheckName(
-  { verdict, firstFailure }: Pick<Submission, "verdict" | "firstFailure">,
+  { verdict, firstFailure, deepCheck }: Pick<Submission, "verdict" | "firstFailure" | "deepCheck">,
   shownName: string,
 ): string {
   const place = Number(shownName.match(/^hidden-(\d{1,4})$/)?.[1]) - 1;
-  const check = firstFailure?.place === place ? firstFailure.check : verdict?.checks[place];
+  const checks = (deepCheck?.finding ?? verdict)?.checks;
+  const check = firstFailure?.place === place ? firstFailure.check : checks?.[place];
   return check?.name ?? shownName;
 }
 

@@ -14,7 +14,7 @@ export interface GraderProcess extends Pick<TestSite, "printed" | "hasEnded" | "
 export async function startGrader(
   settings: Readonly<Record<string, string>>,
 ): Promise<GraderProcess> {
-  const env = { NO_COLOR: "1", ...settings };
+  const env = { NO_COLOR: "1", DEEP_CHECK: "0", ...settings };
   const process = new Deno.Command(Deno.execPath(), {
     args: ["run", "--no-prompt", ...await computeTaskPermissions("grader", env), "tools/grader.ts"],
     env,

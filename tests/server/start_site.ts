@@ -20,6 +20,9 @@ export interface TestSite {
   kill(): Promise<void>;
 }
 
+/** The deep check would take a core from other tests, and change pages while a test reads them. */
+const DEFAULT_SETTINGS = { PORT: "0", HOST: "127.0.0.1", NO_COLOR: "1", DEEP_CHECK: "0" };
+
 /** A command with its own arguments, to which the command that it runs is appended. */
 export type CommandWrapper = readonly [string, ...string[]];
 
@@ -35,7 +38,7 @@ export async function startSite(
 ): Promise<TestSite> {
   const folder = dataDir ?? await Deno.makeTempDir({ prefix: "site-" });
   const deno = Deno.execPath();
-  const env = { PORT: "0", HOST: "127.0.0.1", DATA_DIR: folder, NO_COLOR: "1", ...settings };
+  const env = { ...DEFAULT_SETTINGS, DATA_DIR: folder, ...settings };
   const permissions = (await listPermissions(settings)).map((flag) =>
     flag.replaceAll(ANY_FOLDER, folder)
   );

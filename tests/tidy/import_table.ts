@@ -89,6 +89,8 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "grading_service.ts",
     "load_exercise_work.ts",
     "public_submission.ts",
+    "deep_checks/read_deep_check.ts",
+    "deep_checks/refresh_deep_checks.ts",
     "grader/validate_counterexample.ts",
     "queue/queue.ts",
     "regrades/verdict_counts.ts",

@@ -19,7 +19,12 @@ import {
 } from "@/server/submissions/regrades/find_visible_regrade.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import LiveRegrade from "@/islands/LiveRegrade.tsx";
-import { REGRADE_POLICIES, VERDICT_CHANGES, type VerdictChange } from "@/lib/verdict_change.ts";
+import {
+  REGRADE_POLICIES,
+  type RegradePolicy,
+  VERDICT_CHANGES,
+  type VerdictChange,
+} from "@/lib/verdict_change.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
@@ -34,6 +39,12 @@ import { createListUrl } from "@/server/http/list_url.ts";
 import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
 import { findRosterScope } from "@/server/classes/cohort_staff.ts";
+import { hasOutdatedFindings } from "@/server/submissions/regrades/count_findings.ts";
+import { FindingsSummary, GradeEffect } from "@/server/submissions/regrades/FindingsEffect.tsx";
+import {
+  type FindingsPreview,
+  previewFindings,
+} from "@/server/submissions/regrades/preview_findings.ts";
 
 const PAGE_SIZE = 25;
 
@@ -52,9 +63,12 @@ export const handler = define.handlers({
     const resultsAndNext = change === undefined
       ? []
       : await listRegradeResults(db, regrade.id, { ...query, change, limit: PAGE_SIZE + 1 });
+    const learners = await findAllowedLearners(ctx, regrade);
+    const hasPreview = regrade.scope === "findings" && regrade.state === "running";
     return page({
       regrade,
-      mayDecide: await findAllowedLearners(ctx, regrade) !== undefined,
+      mayDecide: learners !== undefined,
+      preview: hasPreview && learners ? await previewFindings(db, regrade, learners) : undefined,
       title: exercise?.title ?? regrade.slug,
       counts: presentChanges.map((each) => ({ change: each, count: counts.get(each)! })),
       change,
@@ -90,6 +104,7 @@ export const handler = define.handlers({
         const requestedPolicy = decodeUtf8(form.get("policy"));
         const policy = REGRADE_POLICIES.find((each) => each === requestedPolicy);
         if (policy === undefined) throw new HttpError(400, "Choose which changes to apply.");
+        if (regrade.scope === "findings") await assertFindingsCanCount(ctx, regrade, policy);
         const reason = decodeUtf8(form.get("reason")).trim().slice(0, REASON_LENGTH_MAX);
         const { instructorId } = learners;
         await approveRegrade(db, id, { policy, reason, actorId, instructorId });
@@ -104,6 +119,27 @@ export const handler = define.handlers({
 });
 
 const REASON_LENGTH_MAX = 1_000;
+
+async function assertFindingsCanCount(
+  { state: { services: { db, grading } } }: Context<State>,
+  { id, slug, state }: StoredRegrade,
+  policy: RegradePolicy,
+): Promise<void> {
+  if (policy !== "take passes") {
+    throw new HttpError(
+      400,
+      "A finding that counts fails its submission. Apply all, or discard them.",
+    );
+  }
+  if (state !== "running") return;
+  const grader = grading.currentGraders().find((each) => each.slug === slug);
+  if (grader === undefined || await hasOutdatedFindings(db, id, grader)) {
+    throw new HttpError(
+      409,
+      "These findings are out of date. Discard the dry run, and start a new one.",
+    );
+  }
+}
 
 function findAllowedLearners({ state }: Context<State>, { cohort_id }: StoredRegrade) {
   return findRegradableLearners(state.services.db, state.learner!, cohort_id);
@@ -139,7 +175,7 @@ function parseVerdicts({ json, oldJson, ...result }: RegradedSubmission): Result
 }
 
 export default define.page<typeof handler>(({ data }) => {
-  const { regrade, mayDecide, title, counts, change, search, results, next } = data;
+  const { regrade, mayDecide, title, counts, change, search, results, next, preview } = data;
   const { id, state, all, tried, decided } = regrade;
   const isInDryRun = state === "running" && tried < all;
   const isInProgress = isInDryRun || state === "applying";
@@ -173,7 +209,7 @@ export default define.page<typeof handler>(({ data }) => {
           {!isInProgress && <PersonSearchForm value={search} kept={{ change }} />}
           {results.length === 0 && search !== ""
             ? <p class="mt-6 text-muted">Nobody with this kind of change matches.</p>
-            : <ResultTable results={results} />}
+            : <ResultTable results={results} preview={preview} />}
           {next !== undefined && (
             <nav aria-label="Pages" class="mt-6 text-right font-medium text-accent">
               <a
@@ -186,7 +222,9 @@ export default define.page<typeof handler>(({ data }) => {
           )}
         </>
       )}
-      {state === "running" && !isInDryRun && mayDecide && <ApprovalForm counts={counts} />}
+      {state === "running" && !isInDryRun && mayDecide && (
+        <ApprovalForm counts={counts} preview={preview} />
+      )}
     </Page>
   );
 });
@@ -230,10 +268,11 @@ function ActionForm({ action, children }: { action: "cancel" | "resume"; childre
   );
 }
 
-function RegradeOutcome({ regrade: { policy, reason, applied_at } }: { regrade: StoredRegrade }) {
+function RegradeOutcome({ regrade }: { regrade: StoredRegrade }) {
+  const { scope, policy, reason, applied_at } = regrade;
   return (
     <p class="mt-2 max-w-[64ch] text-[0.9375rem] text-muted">
-      {policy && `${REGRADE_POLICY_TEXTS[policy].name}, `}
+      {policy && scope !== "findings" && `${REGRADE_POLICY_TEXTS[policy].name}, `}
       {applied_at && <Timestamp iso={applied_at} />}.
       {reason !== "" && (
         <span class="mt-1 block whitespace-pre-line font-serif italic text-ink">“{reason}”</span>
@@ -270,7 +309,9 @@ function ChangeTabs({ id, counts, current }: {
   );
 }
 
-function ResultTable({ results }: { results: readonly ResultWithChecks[] }) {
+function ResultTable(
+  { results, preview }: { results: readonly ResultWithChecks[]; preview?: FindingsPreview },
+) {
   return (
     <table class="mt-4 w-full text-left text-[0.9375rem]">
       <thead class="hidden border-b border-line text-sm md:table-header-group">
@@ -283,13 +324,13 @@ function ResultTable({ results }: { results: readonly ResultWithChecks[] }) {
         </tr>
       </thead>
       <tbody class="block md:table-row-group">
-        {results.map((result) => <ResultRow key={result.id} result={result} />)}
+        {results.map((result) => <ResultRow key={result.id} result={result} preview={preview} />)}
       </tbody>
     </table>
   );
 }
 
-function ResultRow({ result }: { result: ResultWithChecks }) {
+function ResultRow({ result, preview }: { result: ResultWithChecks; preview?: FindingsPreview }) {
   const { submissionId, learnerName, createdAt, decision, checks } = result;
   return (
     <tr class="grid grid-cols-2 gap-x-4 gap-y-1.5 border-b border-line py-3.5 align-top md:table-row md:py-0">
@@ -325,7 +366,11 @@ function ResultRow({ result }: { result: ResultWithChecks }) {
           </span>
         )}
       </td>
-      <td class="col-span-2 text-sm text-muted md:py-3">{DECISION_TEXTS[decision ?? "none"]}</td>
+      <td class="col-span-2 text-sm text-muted md:py-3">
+        {preview === undefined
+          ? DECISION_TEXTS[decision ?? "none"]
+          : <GradeEffect preview={preview} learnerId={result.learnerId} />}
+      </td>
     </tr>
   );
 }
@@ -346,47 +391,36 @@ function VerdictAndScore({ verdict, score }: { verdict: string; score: number })
   );
 }
 
-function ApprovalForm({ counts }: { counts: readonly ChangeCount[] }) {
+function ApprovalForm(
+  { counts, preview }: { counts: readonly ChangeCount[]; preview?: FindingsPreview },
+) {
   const countOf = (change: VerdictChange) =>
     counts.find((each) => each.change === change)?.count ?? 0;
   return (
     <section class="mt-14 max-w-3xl rounded-xl border border-line bg-panel p-5 sm:p-8">
       <h2 class="text-2xl font-semibold tracking-tight">Apply</h2>
       <p class="mt-2 text-[0.9375rem] text-muted">
-        {`${countOf("loses pass")} would lose a pass, and ${
-          countOf("lower")
-        } more would lose points. `}
+        {preview !== undefined
+          ? <FindingsSummary {...preview} />
+          : `${countOf("loses pass")} would lose a pass, and ${
+            countOf("lower")
+          } more would lose points. `}
         Every verdict that is replaced is kept, and its learner sees it.
       </p>
       <form method="post" class="mt-6 space-y-6">
         <input type="hidden" name="action" value="apply" />
-        <fieldset class="space-y-3">
-          <legend class="text-sm font-semibold">Which changes should be applied?</legend>
-          {REGRADE_POLICIES.map((policy) => (
-            <label key={policy} class="flex gap-3 text-[0.9375rem]">
-              <input
-                type="radio"
-                name="policy"
-                value={policy}
-                required
-                checked={policy === "never lower"}
-                class="mt-1 h-4 w-4 shrink-0 accent-current"
-              />
-              <span>
-                <span class="block font-medium">{REGRADE_POLICY_TEXTS[policy].name}</span>
-                <span class="text-muted">{REGRADE_POLICY_TEXTS[policy].description}</span>
-              </span>
-            </label>
-          ))}
-        </fieldset>
+        {preview === undefined
+          ? <PolicyChoice />
+          : <input type="hidden" name="policy" value="take passes" />}
         <label class="block text-sm font-semibold">
           Reason, shown to learners
           <span class="block font-normal text-muted">
-            Required if points or passes may be lost.
+            {preview === undefined ? "Required if points or passes may be lost." : "Required."}
           </span>
           <textarea
             name="reason"
             rows={3}
+            required={preview !== undefined}
             maxLength={REASON_LENGTH_MAX}
             class="mt-1.5 block w-full rounded-md border border-muted bg-panel px-3 py-2 text-[0.9375rem] font-normal"
           />
@@ -399,5 +433,29 @@ function ApprovalForm({ counts }: { counts: readonly ChangeCount[] }) {
         </div>
       </form>
     </section>
+  );
+}
+
+function PolicyChoice() {
+  return (
+    <fieldset class="space-y-3">
+      <legend class="text-sm font-semibold">Which changes should be applied?</legend>
+      {REGRADE_POLICIES.map((policy) => (
+        <label key={policy} class="flex gap-3 text-[0.9375rem]">
+          <input
+            type="radio"
+            name="policy"
+            value={policy}
+            required
+            checked={policy === "never lower"}
+            class="mt-1 h-4 w-4 shrink-0 accent-current"
+          />
+          <span>
+            <span class="block font-medium">{REGRADE_POLICY_TEXTS[policy].name}</span>
+            <span class="text-muted">{REGRADE_POLICY_TEXTS[policy].description}</span>
+          </span>
+        </label>
+      ))}
+    </fieldset>
   );
 }

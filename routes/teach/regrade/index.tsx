@@ -29,6 +29,8 @@ import {
   describeRegradeProgress,
   REGRADE_SCOPE_TEXTS,
 } from "@/server/submissions/regrades/regrade_texts.ts";
+import { countCountableFindings } from "@/server/submissions/regrades/count_findings.ts";
+import { formatCount } from "@/lib/format_count.ts";
 
 /** An exercise, with the number of verdicts that an earlier version of its grader has given. */
 interface ExerciseRow extends StaleVerdictCounts {
@@ -39,11 +41,14 @@ interface ExerciseRow extends StaleVerdictCounts {
    * cohort of another instructor.
    */
   readonly forbiddenCount: number;
+  /** Number of findings of the deep check that a new regrade could count. */
+  readonly findingCount: number;
   /** Unfinished regrades of this exercise. They may already include some of these verdicts. */
   readonly openRegrades: readonly OpenRegrade[];
 }
 
 const REGRADES_SHOWN_MAX = 50;
+const OUTDATED_SCOPES = ["best", "latest", "all"] as const;
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -133,11 +138,16 @@ async function listRows(
   const openRegrades = (await listOpenRegrades(db)).filter(({ cohort_id }) =>
     learners.cohortId === null || cohort_id === null || cohort_id === learners.cohortId
   );
+  const findingCounts = new Map<string, number>();
+  for (const grader of graders) {
+    findingCounts.set(grader.slug, await countCountableFindings(db, grader, learners));
+  }
   return [...titles].filter(([slug]) => counts.has(slug)).map(([slug, title]) => ({
     slug,
     title,
     ...counts.get(slug)!,
     forbiddenCount: countsOfEverybody.get(slug)!.submissions - counts.get(slug)!.submissions,
+    findingCount: findingCounts.get(slug)!,
     openRegrades: openRegrades.filter((regrade) => regrade.slug === slug),
   }));
 }
@@ -169,6 +179,7 @@ export default define.page<typeof handler>(({ data, state }) => {
             </>
           )}
       </section>
+      {learners !== undefined && <Findings rows={rows} cohortId={learners.cohortId} />}
       <section class="mt-14">
         <h2 class="text-2xl font-semibold tracking-tight">Dry runs and regrades</h2>
         {regrades.length === 0
@@ -275,14 +286,53 @@ function OutdatedExercise({ row, cohortId }: { row: ExerciseRow; cohortId: strin
           <input type="hidden" name="slug" value={slug} />
           <input type="hidden" name="cohort" value={cohortId ?? ""} />
           <SelectField label="Submissions" name="scope">
-            {Object.entries(REGRADE_SCOPE_TEXTS).map(([scope, words]) => (
-              <option key={scope} value={scope} selected={scope === "best"}>{words}</option>
+            {OUTDATED_SCOPES.map((scope) => (
+              <option key={scope} value={scope} selected={scope === "best"}>
+                {REGRADE_SCOPE_TEXTS[scope]}
+              </option>
             ))}
           </SelectField>
           <Button kind="secondary" aria-label={`Start dry run: ${title}`}>Start dry run</Button>
         </form>
       )}
     </li>
+  );
+}
+
+function Findings({ rows, cohortId }: { rows: readonly ExerciseRow[]; cohortId: string | null }) {
+  const rowsWithFindings = rows.filter(({ findingCount }) => findingCount > 0);
+  if (rowsWithFindings.length === 0) return null;
+  return (
+    <section id="findings" class="mt-14">
+      <h2 class="text-2xl font-semibold tracking-tight">{REGRADE_SCOPE_TEXTS.findings}</h2>
+      <p class="mt-2 max-w-[64ch] text-[0.9375rem] text-muted">
+        These programs passed, but the deep check found a run that breaks them. A dry run shows who
+        would lose points if the findings counted.
+      </p>
+      <ul class="mt-5 border-t-2 border-ink">
+        {rowsWithFindings.map(({ slug, title, findingCount }) => (
+          <li
+            key={slug}
+            class="flex flex-wrap items-end justify-between gap-x-8 gap-y-4 border-b border-line py-5"
+          >
+            <div>
+              <h3 class="text-lg font-semibold">{title}</h3>
+              <p class="mt-1 text-[0.9375rem] tabular-nums">
+                {formatCount(findingCount, "submission")}
+              </p>
+            </div>
+            <form method="post">
+              <input type="hidden" name="slug" value={slug} />
+              <input type="hidden" name="cohort" value={cohortId ?? ""} />
+              <input type="hidden" name="scope" value="findings" />
+              <Button kind="secondary" aria-label={`Start dry run of findings: ${title}`}>
+                Start dry run
+              </Button>
+            </form>
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 

@@ -29,6 +29,7 @@ import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import type { State } from "@/server/site/state.ts";
 import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
 import { UncountedNotes } from "@/server/classes/grades/UncountedNotes.tsx";
+import { toPublicSubmission } from "@/server/submissions/public_submission.ts";
 
 export const handler = define.handlers({
   GET: async (ctx) => page(await loadSubmissionPage(ctx)),
@@ -92,7 +93,8 @@ export default define.page<typeof handler>(({ data }) => {
       <UncountedNotes notes={data.uncounted} />
       <SubmissionReport
         showsPoints
-        submission={{ ...submission, firstFailure: submission.firstFailure?.check }}
+        submission={toPublicSubmission(submission, "all")}
+        findingScore={submission.deepCheck?.finding?.score}
         title={title}
         shownVerdict={chooseDisplayedVerdict(submission)}
         isForStaff

@@ -1,3 +1,4 @@
+import type { Outcome } from "@/lib/verdict_change.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { learnerDueTime, type TimedExercise } from "../due_times/learner_due_time.ts";
@@ -86,6 +87,39 @@ export async function refreshAfterRuleChange(
   }
 }
 
+/** A member's grade in an exercise, before and after a change. */
+export interface StandingChange {
+  readonly learnerId: string;
+  readonly before: Pick<StandingTable, "state" | "score" | "override_id">;
+  readonly after: StandingChange["before"];
+}
+
+/**
+ * Computes the grades that members would have with other verdicts. Stores nothing.
+ *
+ * @param outcomes the other verdicts, by the id of their submission.
+ */
+export async function previewStandings(
+  db: Database,
+  scope: {
+    readonly cohortId: string;
+    readonly learnerIds: readonly string[];
+    readonly slug: string;
+  },
+  outcomes: ReadonlyMap<string, Outcome>,
+): Promise<StandingChange[]> {
+  const [cohort] = await listCohortTerms(db, { cohortId: scope.cohortId });
+  const changes: StandingChange[] = [];
+  for await (const batch of listBatches(db, cohort, scope.learnerIds, scope.slug)) {
+    const current = await computeStandings(db, batch);
+    for (const after of await computeStandings(db, batch, outcomes)) {
+      const before = current.find(({ learner_id }) => learner_id === after.learner_id) ?? after;
+      changes.push({ learnerId: after.learner_id, before, after });
+    }
+  }
+  return changes;
+}
+
 type CohortTerms = Awaited<ReturnType<typeof listCohortTerms>>[number];
 
 async function listCohortTerms(db: Database, { cohortId, learnerId }: StandingScope) {
@@ -115,14 +149,26 @@ interface MemberBatch {
   readonly learnerIds: readonly string[];
   /** Undefined: all exercises, including those that do not belong to the cohort. */
   readonly slug: string | undefined;
+  readonly lateTermsOf: (key: StandingKey) => LateWorkTerms;
 }
 
 async function refreshMembers(
   db: Database,
   cohort: CohortTerms,
-  allLearnerIds: readonly string[],
+  learnerIds: readonly string[],
   slug: string | undefined,
 ): Promise<void> {
+  for await (const batch of listBatches(db, cohort, learnerIds, slug)) {
+    await storeStandings(db, batch, await computeStandings(db, batch));
+  }
+}
+
+async function* listBatches(
+  db: Database,
+  cohort: CohortTerms,
+  allLearnerIds: readonly string[],
+  slug: string | undefined,
+): AsyncGenerator<MemberBatch> {
   const exercises = await db.selectFrom("cohort_exercises")
     .where("cohort_id", "=", cohort.id)
     .select(["slug", "opens_at", "due_at"])
@@ -130,9 +176,8 @@ async function refreshMembers(
   const { late_refused_since: until, late_percent_before: percent, time_zone: timeZone } = cohort;
   const batchSize = MEMBERS_PER_BATCH[slug === undefined ? "allExercises" : "oneExercise"];
   for (const learnerIds of splitIntoBatches(allLearnerIds, batchSize)) {
-    const batch = { cohortId: cohort.id, learnerIds, slug };
     const extensions = await sumExtensionsOfMembers(db, cohort.id, learnerIds);
-    const standings = await computeStandings(db, batch, (key) => {
+    const lateTermsOf: MemberBatch["lateTermsOf"] = (key) => {
       const exercise = exercises.find((each) => each.slug === key.slug);
       return {
         dueAt: exercise === undefined
@@ -143,8 +188,8 @@ async function refreshMembers(
         percent: cohort.late_percent,
         acceptedBefore: until === null ? undefined : { until, percent: percent ?? 0 },
       };
-    });
-    await storeStandings(db, batch, standings);
+    };
+    yield { cohortId: cohort.id, learnerIds, slug, lateTermsOf };
   }
 }
 
@@ -158,9 +203,14 @@ function formatKey({ learner_id, slug }: StandingKey): string {
 async function computeStandings(
   db: Database,
   batch: MemberBatch,
-  lateTermsOf: (key: StandingKey) => LateWorkTerms,
+  outcomes?: ReadonlyMap<string, Outcome>,
 ): Promise<Standing[]> {
-  const attemptsByKey = Map.groupBy(await listAttempts(db, batch), formatKey);
+  const { lateTermsOf } = batch;
+  const stored = await listAttempts(db, batch);
+  const attemptsByKey = Map.groupBy(
+    outcomes ? stored.map((attempt) => ({ ...attempt, ...outcomes.get(attempt.id) })) : stored,
+    formatKey,
+  );
   const gradesByKey = Map.groupBy(await listCurrentManualGrades(db, batch), formatKey);
   return [...new Set([...attemptsByKey.keys(), ...gradesByKey.keys()])].map((key) => {
     const attempts = attemptsByKey.get(key) ?? [];
@@ -174,7 +224,7 @@ async function computeStandings(
 async function listAttempts(
   db: Database,
   { cohortId, learnerIds, slug }: MemberBatch,
-): Promise<(StandingKey & GradedAttempt)[]> {
+): Promise<(StandingKey & GradedAttempt & { readonly id: string })[]> {
   return await db.selectFrom("submissions")
     .leftJoin("verdicts", "verdicts.submission_id", "submissions.id")
     .leftJoin(
@@ -189,6 +239,7 @@ async function listAttempts(
     .orderBy("submissions.slug")
     .orderBy("submissions.id")
     .select([
+      "submissions.id",
       "submissions.learner_id",
       "submissions.slug",
       "submissions.created_at as createdAt",

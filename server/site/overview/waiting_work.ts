@@ -5,6 +5,7 @@ import type { Database } from "@/server/db/schema.ts";
 import { countGradebookDifferences } from "@/server/lti/differences.ts";
 import { countFailedScores } from "@/server/lti/failed_scores.ts";
 import { describeFailedScores } from "@/server/lti/Gradebook.tsx";
+import { countClassFindings } from "@/server/submissions/deep_checks/class_findings.ts";
 import { findRegrade, listOpenRegrades } from "@/server/submissions/regrades/regrades.ts";
 
 /** Something that waits for a cohort's staff, and the page on which they can deal with it. */
@@ -27,6 +28,7 @@ export async function listWaitingWork(
   return [
     ...await listGradebookWork(db, cohortId),
     ...await listFinishedDryRuns(db, cohortId, exercises),
+    ...await listFindings(db, cohortId, exercises),
     ...checkoffs,
     ...await listMissingPeople(db, cohortId),
   ];
@@ -55,6 +57,23 @@ async function listFinishedDryRuns(
     const title = exercises.find(({ slug }) => slug === regrade.slug)?.title ?? regrade.slug;
     return { text: `A regrade to apply or cancel: ${title}`, href: `/teach/regrade/${regrade.id}` };
   });
+}
+
+/** Lists one entry for all members whose latest passing program the deep check has broken. */
+async function listFindings(
+  db: Database,
+  cohortId: string,
+  exercises: readonly CohortExerciseEntry[],
+): Promise<WaitingWork[]> {
+  const counts = await countClassFindings(db, cohortId, exercises.map(({ slug }) => slug));
+  const last = exercises.findLast(({ slug }) => counts.has(slug));
+  if (last === undefined) return [];
+  const total = formatCount([...counts.values()].reduce((sum, count) => sum + count), "finding");
+  const others = counts.size > 1 ? ` and ${formatCount(counts.size - 1, "other exercise")}` : "";
+  return [{
+    text: `${total} of the deep check: ${last.title}${others}`,
+    href: `/teach/cohorts/${cohortId}/exercises/${last.slug}#findings`,
+  }];
 }
 
 /**

@@ -67,6 +67,8 @@ export async function runSlice(grading: GradingJob, slice: number): Promise<Veri
 export function toDeepSlice(verdict: SubmissionVerdict): DeepSlice {
   const { times: _, ...stats } = verdict.stats;
   const runs = stats.schedules;
-  if (verdict.verdict === "failed") return { runs, finding: { ...verdict, stats } };
+  if (verdict.verdict === "failed") {
+    return { runs, finding: { ...verdict, isFromDeepCheck: true, stats } };
+  }
   return verdict.verdict === "passed" ? { runs } : { runs: 0, isIncomplete: true };
 }

@@ -71,7 +71,7 @@ export interface ReplayService {
 
 type ReplayedSubmission = Pick<
   Submission,
-  "slug" | "language" | "source" | "verdict" | "firstFailure"
+  "slug" | "language" | "source" | "verdict" | "firstFailure" | "deepCheck"
 >;
 
 export interface ReplayServiceOptions {
@@ -88,22 +88,15 @@ export interface ReplayServiceOptions {
 
 export function createReplayService(
   { root, run, makeQuestions, log, countReplay }: ReplayServiceOptions,
-): ReplayService {
-  const runInQueue = createReplayQueue();
-  const findCounterexampleRef = ({ verdict, firstFailure }: ReplayedSubmission, name: string) => {
-    const checks = firstFailure === undefined ? verdict?.checks : [firstFailure.check];
-    const counterexample = checks?.find((check) => check.name === name)?.counterexample;
-    if (counterexample === null || counterexample === undefined) {
-      throw new RequestError(
-        404,
-        "no-case",
-        "This submission has no counterexample for this check.",
-      );
-    }
-    const { check, plan, seed, schedule } = counterexample;
-    return { check, plan, seed, schedule };
+): ReplayService & { isReplaying(): boolean } {
+  const queue = createReplayQueue();
+  let requestCount = 0;
+  const runInQueue: typeof queue = (asker, work) => {
+    requestCount++;
+    return queue(asker, work).finally(() => requestCount--);
   };
   return {
+    isReplaying: () => requestCount > 0,
     async replay(asker, submission, request) {
       const { check, source, language, schedule, ...rest } = readReplayRequest(request);
       const storedRef = findCounterexampleRef(submission, check);
@@ -148,6 +141,17 @@ export function createReplayService(
       );
     },
   };
+}
+
+function findCounterexampleRef(submission: ReplayedSubmission, name: string) {
+  const { verdict, firstFailure, deepCheck } = submission;
+  const checks = firstFailure ? [firstFailure.check] : (deepCheck?.finding ?? verdict)?.checks;
+  const counterexample = checks?.find((check) => check.name === name)?.counterexample;
+  if (counterexample === null || counterexample === undefined) {
+    throw new RequestError(404, "no-case", "This submission has no counterexample for this check.");
+  }
+  const { check, plan, seed, schedule } = counterexample;
+  return { check, plan, seed, schedule };
 }
 
 // ---- Request ----------------------------------------------------------------------------------

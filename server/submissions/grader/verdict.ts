@@ -24,6 +24,8 @@ export interface SubmissionVerdict {
    * check has a result, and for suites without `scoring`.
    */
   readonly scoreReason?: string;
+  /** Set if the verdict is a finding of the deep check. */
+  readonly isFromDeepCheck?: true;
   readonly checks: readonly CheckResult[];
   /** Likely mistakes, also in a program that passes. Missing if there are none. */
   readonly warnings?: readonly ProgramWarning[];

@@ -1,21 +1,19 @@
 import { sha256 } from "@/lib/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { type Grader, GradingAbortedError } from "../grader/grader.ts";
-import { DebouncedPoller } from "../queue/debounced_poller.ts";
+import type { Grader } from "../grader/grader.ts";
+import { isCrash, releaseBackgroundJob } from "../queue/background_jobs.ts";
 import { countUngradedSubmissions } from "../queue/queue.ts";
 import type { ExerciseFamilies } from "./families.ts";
 import {
   findNaming,
   leaseNamingJob,
   type NamingJob,
-  releaseNamingJob,
   requeueOutdated,
   storeNaming,
 } from "./naming_queue.ts";
 
 /** Longer than the sandbox lets a job run, so the lease needs no renewal. */
 const LEASE_MS = 6 * 60_000;
-const POLL_MS = 1_000;
 /** Number of crashes after which a program stays without a name. */
 const CRASHES_MAX = 2;
 
@@ -28,39 +26,7 @@ export interface NamingOptions {
   readonly log: (line: Record<string, unknown>) => void;
 }
 
-/**
- * Names the mistakes of failed programs, one at a time, until it is stopped. It is not one of the
- * grading workers, so a new submission never waits for it. Close the grader to end a running job.
- */
-export function startNaming(options: NamingOptions): { stop(): Promise<void> } {
-  const worker = new NamingWorker(options);
-  let step = Promise.resolve(false);
-  // The last error, to log a repeated one only once.
-  let lastError = "";
-  const poller = new DebouncedPoller({
-    async poll() {
-      step = worker.nameNext(Date.now());
-      if (await step) poller.reportChange();
-      lastError = "";
-    },
-    hasSubscribers: () => true,
-    onError(error) {
-      if (String(error) === lastError) return;
-      lastError = String(error);
-      options.log({ level: "error", event: "naming-failed", error: lastError });
-    },
-    pollMs: POLL_MS,
-    debounceMs: 0,
-  });
-  poller.start();
-  return {
-    async stop() {
-      poller.close();
-      await step.catch(() => {});
-    },
-  };
-}
-
+/** Names the mistakes of failed programs. */
 export class NamingWorker {
   readonly #options: NamingOptions;
   readonly #workerId = crypto.randomUUID();
@@ -113,12 +79,11 @@ export class NamingWorker {
     try {
       family = await grader.nameMistake(slug, source, language);
     } catch (error) {
-      // A grader that is busy, closing or cannot start a process says nothing about the program.
-      const hasCrashed = !(error instanceof GradingAbortedError) || error.kind === "died";
+      const hasCrashed = isCrash(error);
       if (hasCrashed) {
         log({ level: "error", event: "not-named", submission, reason: String(error) });
       }
-      await releaseNamingJob(db, job, { workerId: this.#workerId, hasCrashed });
+      await releaseBackgroundJob(db, "mistakes", job, { workerId: this.#workerId, hasCrashed });
       return false;
     }
     const { version, families } = this.#catalogs.get(slug)!;

@@ -7,6 +7,7 @@ import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, SubmissionTable } from "@/server/db/schema.ts";
 import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
+import { refreshDeepChecks } from "../deep_checks/refresh_deep_checks.ts";
 import { refreshVerdictCounts } from "../regrades/verdict_counts.ts";
 import { rankPostponed } from "./first_failures.ts";
 import { recordCrash, releaseLease, renewLease } from "./leases.ts";
@@ -75,10 +76,15 @@ export async function enqueueSubmission(db: Database, submission: NewSubmission)
 }
 
 /** A submission leased to a grader. */
-export type LeasedSubmission = Pick<
-  Selectable<SubmissionTable>,
-  "id" | "slug" | "language" | "source" | "deaths"
->;
+export type LeasedSubmission =
+  & Pick<
+    Selectable<SubmissionTable>,
+    "id" | "slug" | "language" | "source" | "deaths"
+  >
+  & {
+    /** True in a regrade if the submission's verdict is a finding of the deep check. */
+    readonly countsDeepCheck?: boolean;
+  };
 
 export interface Lease {
   readonly workerId: string;
@@ -230,6 +236,7 @@ export async function storeFailures(
   if (rows.length > 0) await transaction.insertInto("failures").values(rows).execute();
   await refreshVerdictCounts(transaction, { learnerId: learner_id, slug });
   await refreshMistakes(transaction, { learnerId: learner_id, slug });
+  await refreshDeepChecks(transaction, { learnerId: learner_id, slug });
   await refreshStandings(transaction, { learnerId: learner_id, slug });
 }
 

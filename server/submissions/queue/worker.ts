@@ -13,6 +13,7 @@ import { type JobQueue, REGRADE_QUEUE, SUBMISSION_QUEUE } from "./queues.ts";
 import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
 import type { GradingCpuMs } from "../grader/verify_verdict.ts";
+import { repeatDeepCheck } from "../regrades/count_findings.ts";
 
 /** Lease time: after this, another worker takes over the submission. */
 const LEASE_MS = 6_000;
@@ -157,7 +158,10 @@ class Worker {
           ...await this.#planFirstFailure(claimed),
         });
         span.setAttributes(createSpanAttributes(verdict));
-        await this.#store(claimed, verdict, cpuMs);
+        const finding = claimed.countsDeepCheck && verdict.verdict === "passed"
+          ? await repeatDeepCheck(grader, claimed)
+          : undefined;
+        await this.#store(claimed, finding ?? verdict, cpuMs);
       });
     } catch (error) {
       if (!(error instanceof GradingAbortedError)) throw error;

@@ -16,7 +16,7 @@ type Line = Record<string, unknown>;
 interface WorkerTest {
   readonly db: Database;
   submit(id: string): Promise<void>;
-  start(grade: Grader["grade"], count?: number): GradingWorkers;
+  start(grade: Grader["grade"], count?: number, checkSlice?: Grader["checkSlice"]): GradingWorkers;
   /** Resolves with the first log line about an event, or the given number of them. */
   logged(event: string, count?: number): Promise<Line>;
 }
@@ -40,7 +40,11 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
     lines.push(line);
     checkLines();
   };
-  const start = (grade: Grader["grade"], count = 1) => {
+  const start: WorkerTest["start"] = (
+    grade,
+    count = 1,
+    checkSlice = () => Promise.resolve({ runs: 0 }),
+  ) => {
     const grader: Grader = {
       sandboxLayers: "",
       slugs: ["x"],
@@ -48,7 +52,7 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
       hashesOf: () => grader.hashes,
       grade,
       replay: () => Promise.reject(new Error("Nothing is played here")),
-      checkSlice: () => Promise.resolve({ runs: 0 }),
+      checkSlice,
       nameMistake: () => Promise.resolve(undefined),
       createUngradedVerdict: (slug, _, reason) =>
         Promise.resolve(verdictOf(slug, "not gradable", reason)),
@@ -190,6 +194,25 @@ Deno.test("startGradingWorkers() runs dry runs only if no learner is waiting", (
 
     await context.logged("tried", 2);
     assert.deepEqual(order, ["s1", "t1", "t2"]);
+  }));
+
+Deno.test("a dry run keeps a finding that counts, and asks for no others", () =>
+  withWorkers(async (context) => {
+    const { db, start, logged } = context;
+    await beginDryRun(context);
+    const finding = { ...verdictOf("x", "failed"), isFromDeepCheck: true } as const;
+    await db.updateTable("verdicts").set({ verdict: "failed", json: JSON.stringify(finding) })
+      .where("submission_id", "=", "t1").execute();
+
+    start(
+      (slug) => Promise.resolve(verdictOf(slug, "passed")),
+      1,
+      (_, __, { slice }) => Promise.resolve({ runs: 1, ...slice === 2 && { finding } }),
+    );
+
+    await logged("tried", 2);
+    const jobs = await db.selectFrom("regrade_jobs").orderBy("id").select("verdict").execute();
+    assert.deepEqual(jobs.map(({ verdict }) => verdict), ["failed", "passed"]);
   }));
 
 Deno.test("startGradingWorkers() keeps one worker free for learners during dry runs", () =>

@@ -26,8 +26,8 @@ import { RequestError } from "@/server/http/request_error.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
 
 /**
- * Starts a dry run of the current grader on submissions graded by an older one. Verdicts do not
- * change.
+ * Starts a dry run of the current grader on submissions graded by an older one, or of the deep
+ * check's findings. Verdicts do not change.
  *
  * @returns the regrade's id.
  * @throws RequestError if there is nothing to regrade, or other dry runs cover all of it.
@@ -54,7 +54,8 @@ export async function beginRegrade(
     createdAt,
   });
   if (submissionCount === 0) {
-    throw new RequestError(409, "nothing-to-regrade", NOTHING_TO_REGRADE_MESSAGE);
+    const message = scope === "findings" ? NO_FINDINGS_MESSAGE : NOTHING_TO_REGRADE_MESSAGE;
+    throw new RequestError(409, "nothing-to-regrade", message);
   }
   return id;
 }
@@ -62,6 +63,9 @@ export async function beginRegrade(
 const NOTHING_TO_REGRADE_MESSAGE =
   "There is nothing to regrade: all verdicts are up to date, or in an earlier dry run that waits to be " +
   "applied or cancelled.";
+const NO_FINDINGS_MESSAGE =
+  "There are no findings to count. They may be in an earlier dry run that waits to be applied or " +
+  "cancelled, or the deep check may be repeating them after an upgrade.";
 
 /**
  * Approves a dry run. `choice.policy` decides which of its new verdicts are applied.

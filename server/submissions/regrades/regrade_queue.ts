@@ -8,6 +8,7 @@ import type { Lease, LeasedSubmission, LeaseOptions, NewVerdict } from "../queue
 import { recordCrash, releaseLease, renewLease } from "../queue/leases.ts";
 import type { Database, RegradeTable } from "@/server/db/schema.ts";
 import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
+import type { SubmissionVerdict } from "../grader/verdict.ts";
 
 /**
  * The state "done" as a literal in the SQL text. With a parameter, the database would not use the
@@ -54,11 +55,28 @@ export async function leaseRegradeJob(
     .returning(["id", "submission_id", "deaths"])
     .executeTakeFirst();
   if (job === undefined) return undefined;
-  const program = await db.selectFrom("submissions")
+  const { json, ...program } = await db.selectFrom("submissions")
+    .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
     .where("id", "=", job.submission_id)
-    .select(["slug", "language", "source"])
+    .select(["slug", "language", "source", "json"])
     .executeTakeFirstOrThrow();
-  return { id: job.id, deaths: job.deaths, ...program };
+  const { isFromDeepCheck } = JSON.parse(json) as SubmissionVerdict;
+  const counts = isFromDeepCheck && { countsDeepCheck: true };
+  return { id: job.id, deaths: job.deaths, ...program, ...counts };
+}
+
+/** Returns whether a dry run of one of these exercises still has submissions to grade. */
+export async function hasRegradeJobs(db: Database, slugs: readonly string[]): Promise<boolean> {
+  const running = await db.selectFrom("regrades").where("state", "=", "running")
+    .where("slug", "in", slugs).select("id").execute();
+  if (running.length === 0) return false;
+  const job = await db.selectFrom("regrade_jobs").where(
+    "regrade_id",
+    "in",
+    running.map(({ id }) => id),
+  )
+    .where("state", "<>", DONE_STATE).select("id").limit(1).executeTakeFirst();
+  return job !== undefined;
 }
 
 /** Extends the lease of a running job. Returns false if another grader has taken over. */

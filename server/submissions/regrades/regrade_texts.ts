@@ -6,6 +6,7 @@ export const REGRADE_SCOPE_TEXTS: Readonly<Record<StoredRegrade["scope"], string
   best: "Each learner's best",
   latest: "Each learner's latest",
   all: "All of them",
+  findings: "Findings of the deep check",
 };
 
 /** Descriptions of the changes between two verdicts. */

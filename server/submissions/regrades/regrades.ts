@@ -22,6 +22,8 @@ import {
 import { isAmong } from "@/server/db/is_among.ts";
 import { findPeople } from "@/server/people/find_people.ts";
 import { rosterName, type RosterScope } from "@/server/people/roster_names.ts";
+import { forgetOutdatedSurvival } from "../deep_checks/refresh_deep_checks.ts";
+import { countCountableFindings, storeFindingsAsJobs } from "./count_findings.ts";
 
 export interface NewRegrade extends GraderVersion {
   readonly id: string;
@@ -40,10 +42,9 @@ export interface NewRegrade extends GraderVersion {
 export async function createRegrade(db: Database, regrade: NewRegrade): Promise<number> {
   const { id, slug, scope, learners, actorId, createdAt, graderHash, engineHash } = regrade;
   return await inTransaction(db, async (transaction) => {
-    const staleSubmissions = selectStaleSubmissions(transaction, regrade, { scope, learners });
-    const { count } = await staleSubmissions.select((each) => each.fn.countAll().as("count"))
-      .executeTakeFirstOrThrow();
-    const submissionCount = Number(count);
+    const submissionCount = scope === "findings"
+      ? await countCountableFindings(transaction, regrade, learners)
+      : await countStaleSubmissions(transaction, regrade);
     if (submissionCount === 0) return 0;
     await transaction.insertInto("regrades")
       .values({
@@ -64,25 +65,40 @@ export async function createRegrade(db: Database, regrade: NewRegrade): Promise<
         lease_until_ms: null,
       })
       .execute();
-    await transaction.insertInto("regrade_jobs")
-      .columns(["id", "regrade_id", "submission_id", "state", "deaths", "old_verdict", "old_score"])
-      .expression(
-        staleSubmissions.select([
-          sql<string>`${sql.lit(`${id}-`)} || submissions.id`.as("id"),
-          sql.lit(id).as("regrade_id"),
-          "submissions.id as submission_id",
-          sql.lit("queued").as("state"),
-          sql.lit(0).as("deaths"),
-          "verdicts.verdict as old_verdict",
-          "verdicts.score as old_score",
-        ]),
-      )
-      .execute();
+    await (scope === "findings" ? storeFindingsAsJobs : queueStaleSubmissions)(
+      transaction,
+      regrade,
+    );
     const cohort = learners.cohortId ?? undefined;
     const detail = { exercise: slug, scope, submissions: submissionCount, cohort };
     await recordAudit(transaction, { actorId, action: "regrade.try", subject: id, detail });
     return submissionCount;
   });
+}
+
+async function countStaleSubmissions(db: Database, regrade: NewRegrade): Promise<number> {
+  const { count } = await selectStaleSubmissions(db, regrade, regrade)
+    .select((each) => each.fn.countAll().as("count")).executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+async function queueStaleSubmissions(transaction: Database, regrade: NewRegrade): Promise<void> {
+  const { id } = regrade;
+  const staleSubmissions = selectStaleSubmissions(transaction, regrade, regrade);
+  await transaction.insertInto("regrade_jobs")
+    .columns(["id", "regrade_id", "submission_id", "state", "deaths", "old_verdict", "old_score"])
+    .expression(
+      staleSubmissions.select([
+        sql<string>`${sql.lit(`${id}-`)} || submissions.id`.as("id"),
+        sql.lit(id).as("regrade_id"),
+        "submissions.id as submission_id",
+        sql.lit("queued").as("state"),
+        sql.lit(0).as("deaths"),
+        "verdicts.verdict as old_verdict",
+        "verdicts.score as old_score",
+      ]),
+    )
+    .execute();
 }
 
 /** Cancels a dry run. Its results can still be viewed. Returns false if it was not running. */
@@ -105,7 +121,7 @@ export async function cancelRegrade(db: Database, id: string, actorId: string): 
  */
 export async function resumeRegrade(db: Database, id: string, actorId: string): Promise<boolean> {
   return await inTransaction(db, async (transaction) => {
-    if (await overlapsOpenRegrade(transaction, id)) return false;
+    if (await overlapsOtherRegrade(transaction, id)) return false;
     const { numUpdatedRows } = await transaction.updateTable("regrades")
       .set({ state: "running" })
       .where("id", "=", id)
@@ -117,13 +133,23 @@ export async function resumeRegrade(db: Database, id: string, actorId: string): 
   });
 }
 
-async function overlapsOpenRegrade(db: Database, id: string): Promise<boolean> {
+async function overlapsOtherRegrade(db: Database, id: string): Promise<boolean> {
   const sharedJob = await db.selectFrom("regrade_jobs as own")
     .innerJoin("regrade_jobs as other", "other.submission_id", "own.submission_id")
     .innerJoin("regrades", "regrades.id", "other.regrade_id")
     .where("own.regrade_id", "=", id)
     .where("regrades.id", "<>", id)
-    .where("regrades.state", "in", OPEN_REGRADE_STATES)
+    .where((each) =>
+      each.or([
+        each("regrades.state", "in", OPEN_REGRADE_STATES),
+        // The dry run would undo a finding that counts, and its preview would not say so.
+        each.and([
+          each("regrades.scope", "=", "findings"),
+          each("regrades.id", ">", id),
+          each("other.decision", "=", "applied"),
+        ]),
+      ])
+    )
     .select("own.id")
     .limit(1)
     .executeTakeFirst();
@@ -301,6 +327,7 @@ export async function replaceVerdict(
     .execute();
   await transaction.updateTable("submissions").set({ passed_checks: listPassedChecks(json) })
     .where("id", "=", submissionId).execute();
+  await forgetOutdatedSurvival(transaction, submissionId, replacement);
   await storeFailures(transaction, submissionId, replacement.failures);
 }
 
@@ -448,6 +475,7 @@ export async function countVerdictChanges(
 export interface RegradedSubmission {
   readonly id: string;
   readonly submissionId: string;
+  readonly learnerId: string;
   readonly learnerName: string;
   readonly createdAt: string;
   readonly oldVerdict: VerdictKind;
@@ -499,6 +527,7 @@ export async function listRegradeResults(
     .select((each) => [
       "job.id",
       "job.submission_id as submissionId",
+      "learners.id as learnerId",
       rosterName(rosters).as("learnerName"),
       "submissions.created_at as createdAt",
       "job.old_verdict as oldVerdict",

@@ -105,8 +105,8 @@ export function listVersions(grader: GraderVersion): VersionHashes[] {
 }
 
 /** Returns an SQL condition: the row's hashes are those of a current grader, in any language. */
-function hasCurrentHashes(
-  table: "verdicts" | "regrade_jobs",
+export function hasCurrentHashes(
+  table: "verdicts" | "regrade_jobs" | "deep_checks",
   graders: readonly GraderVersion[],
 ): RawBuilder<SqlBool> {
   const [grader, engine] = [sql.ref(`${table}.grader_hash`), sql.ref(`${table}.engine_hash`)];
@@ -256,7 +256,7 @@ export function selectStaleSubmissions(
 /** Returns an SQL condition: a regrade may change this learner's verdicts for this exercise. */
 export function isRegradable(
   { cohortId, instructorId }: RegradableLearners,
-  table: "submissions" | "gradings",
+  table: "submissions" | "gradings" | "deep_checks",
 ): RawBuilder<SqlBool> {
   const [learner, slug] = [sql.ref(`${table}.learner_id`), sql.ref(`${table}.slug`)];
   const isMember = cohortId === null ? sql`1 = 1` : sql`${learner} in (

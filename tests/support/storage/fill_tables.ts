@@ -88,6 +88,12 @@ async function fillSubmissions(db: Database): Promise<void> {
   );
   await insert(
     db,
+    "deep_checks (submission_id, learner_id, slug, is_latest, state, finding_score)",
+    count,
+    sql`${SUBMISSION}, ${LEARNER}, ${SLUG}, 1, 'done', case when i % 21 = 0 then 40 end`,
+  );
+  await insert(
+    db,
     `standings (cohort_id, learner_id, slug, state, score, is_late, attempts, first_at, last_at,
       failing_check, failing_run, updated_at)`,
     LEARNERS,

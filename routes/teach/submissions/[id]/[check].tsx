@@ -2,6 +2,7 @@ import { page } from "fresh";
 import { loadSubmissionForStaff } from "@/server/submissions/load_submission.ts";
 import { define } from "@/server/site/define.ts";
 import { findFailedCheck, TraceViewerPage } from "@/server/submissions/TraceViewerPage.tsx";
+import { toPublicSubmission } from "@/server/submissions/public_submission.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -9,7 +10,11 @@ export const handler = define.handlers({
     const submission = await loadSubmissionForStaff(ctx);
     return page({
       submission,
-      failure: await findFailedCheck(grading, submission, ctx.params.check),
+      failure: await findFailedCheck(
+        grading,
+        toPublicSubmission(submission, "all"),
+        ctx.params.check,
+      ),
     });
   },
 });

@@ -20,6 +20,8 @@ import { HELP_RULE_TEXT } from "@/server/classes/needs_help/help_rule.ts";
 import { listLearnersNeedingHelp } from "@/server/classes/needs_help/list_learners_needing_help.ts";
 import { NeedsHelpList } from "@/server/classes/needs_help/NeedsHelpList.tsx";
 import { define } from "@/server/site/define.ts";
+import { listClassFindings } from "@/server/submissions/deep_checks/class_findings.ts";
+import { ClassFindingList } from "@/server/submissions/deep_checks/ClassFindingList.tsx";
 
 const HELP_SHOWN_MAX = 30;
 
@@ -34,18 +36,19 @@ export const handler = define.handlers({
     if (exercise === undefined) {
       throw new HttpError(404, "This class does not include that exercise.");
     }
-    const [standings, mistakes, help, failures] = await Promise.all([
+    const [standings, mistakes, help, failures, findings] = await Promise.all([
       listExerciseStandings(db, cohort.id, slug),
       listClassMistakes(db, cohort.id, { slugs: [slug] }),
       listLearnersNeedingHelp(db, cohort.id, { exercises: [exercise], limit: HELP_SHOWN_MAX }),
       countFailuresByDay(db, cohort.id, slug),
+      listClassFindings(db, cohort.id, slug),
     ]);
-    return page({ cohort, exercise, standings, mistakes, help, failures });
+    return page({ cohort, exercise, standings, mistakes, help, failures, findings });
   },
 });
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, exercise, standings, mistakes, help, failures } = data;
+  const { cohort, exercise, standings, mistakes, help, failures, findings } = data;
   const passedCount = standings.filter(({ state }) => state === "passed").length;
   const listProps = { cohortId: cohort.id, mayWrite: state.isInstructor };
   return (
@@ -78,6 +81,18 @@ export default define.page<typeof handler>(({ data, state }) => {
           <p class="mt-3 max-w-[70ch] text-sm text-muted">{HELP_RULE_TEXT}</p>
         </Section>
       </div>
+      {findings.length > 0 && (
+        <div id="findings" class="mt-12">
+          <Section title="Findings of the deep check">
+            <ClassFindingList
+              findings={findings}
+              regradeUrl={state.isInstructor
+                ? `/teach/regrade?cohort=${cohort.id}#findings`
+                : undefined}
+            />
+          </Section>
+        </div>
+      )}
       <Charts standings={standings} failures={failures} />
     </Page>
   );
