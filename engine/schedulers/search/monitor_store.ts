@@ -1,4 +1,4 @@
-import type { Monitor, NodeId, Observation, Violation } from "../../types.ts";
+import type { Monitor, Violation } from "../../types.ts";
 import { LimitExceededError } from "../../world/guest.ts";
 import type { Batch } from "./batch_store.ts";
 import { cloneGraph, Cloner, encodeGraph } from "./graph.ts";
