@@ -465,7 +465,7 @@ export class Space {
   }
 }
 
-/** Value of an unlimited bound. No step uses it up. */
+/** Value of an unlimited bound. */
 const UNLIMITED = 0x7fffffff;
 
 function boundToWord(bound: number): number {
