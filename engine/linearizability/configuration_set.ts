@@ -1,4 +1,4 @@
-const CAPACITY_MIN = 1 << 8;
+const CAPACITY_MIN = 1 << 4;
 const ALL_BITS = 0xffff_ffff;
 
 /**

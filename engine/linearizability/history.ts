@@ -40,7 +40,7 @@ export class History<State, Input, Output> {
   readonly #responsePositions: Int32Array;
   readonly #tried: ConfigurationSet;
   /** For each pending operation, the previous one with the same input, or -1. */
-  readonly #earlierEqualOperations: Int32Array;
+  readonly #earlierEqualOperations: readonly number[];
 
   constructor(
     model: Model<State, Input, Output>,
@@ -56,18 +56,19 @@ export class History<State, Input, Output> {
       model.matters(operation.input, operations.filter((other) => other !== operation))
     ).sort((one, other) => one.calledAt - other.calledAt);
     const count = this.#completed.length;
-    const events = Array.from({ length: 2 * count }, (_, number) => number)
-      .sort((one, other) => this.#timeOf(one) - this.#timeOf(other));
-    this.#events = Int32Array.of(-1, ...events);
-    this.#nextPositions = Int32Array.from(
-      this.#events,
-      (_, place) => place === 2 * count ? -1 : place + 1,
-    );
-    this.#previousPositions = Int32Array.from(this.#events, (_, place) => place - 1);
+    const events: number[] = [];
+    for (let event = 0; event < 2 * count; event++) events.push(event);
+    events.sort((one, other) => this.#timeOf(one) - this.#timeOf(other));
+    this.#events = new Int32Array(2 * count + 1);
+    this.#nextPositions = new Int32Array(2 * count + 1);
+    this.#previousPositions = new Int32Array(2 * count + 1);
     this.#responsePositions = new Int32Array(count);
-    events.forEach((number, index) => {
-      if (number & 1) this.#responsePositions[number >> 1] = index + 1;
-    });
+    for (let place = 0; place <= 2 * count; place++) {
+      const event = this.#events[place] = place === 0 ? -1 : events[place - 1];
+      this.#nextPositions[place] = place === 2 * count ? -1 : place + 1;
+      this.#previousPositions[place] = place - 1;
+      if (place > 0 && event & 1) this.#responsePositions[event >> 1] = place;
+    }
     this.#tried = new ConfigurationSet(count, this.#pending.length);
     this.#earlierEqualOperations = findEarlierEqualOperations(this.#pending);
   }
@@ -265,9 +266,9 @@ export class History<State, Input, Output> {
  * Pending operations with the same input are interchangeable, so it is enough to try the one that
  * was called first.
  */
-function findEarlierEqualOperations(pending: readonly Operation<unknown, unknown>[]): Int32Array {
+function findEarlierEqualOperations(pending: readonly Operation<unknown, unknown>[]): number[] {
   const lastIndexByInput = new Map<string, number>();
-  return Int32Array.from(pending, ({ input }, index) => {
+  return pending.map(({ input }, index) => {
     const text = canonicalText(input);
     const earlierEqual = lastIndexByInput.get(text) ?? -1;
     lastIndexByInput.set(text, index);

@@ -76,6 +76,7 @@ function returnIfValid(message: RaftMessage | undefined): RaftMessage | undefine
 /** Removes the last index and term if they are not valid counts. */
 function sanitizeVoteRequest(request: VoteRequest): VoteRequest {
   const { kind, term, lastIndex, lastTerm } = request;
+  if (isCount(lastIndex) && isCount(lastTerm)) return request;
   return {
     kind,
     term,

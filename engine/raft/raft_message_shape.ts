@@ -64,7 +64,9 @@ const FIELDS_BY_MESSAGE_TYPE: Readonly<Record<string, Fields>> = {
  * checking the message.
  */
 const FIELD_LISTS = new Map(
-  Object.entries(FIELDS_BY_MESSAGE_TYPE).map(([type, fields]) => [type, Object.entries(fields)]),
+  Object.entries(FIELDS_BY_MESSAGE_TYPE).map((
+    [type, fields],
+  ) => [type, Object.entries(fields).map(([name, field]) => ({ name, ...field }))]),
 );
 
 /**
@@ -77,9 +79,9 @@ function findShapeError(data: Data, sender: NodeId): string | undefined {
   const { type } = message;
   const fields = typeof type === "string" ? FIELD_LISTS.get(type) : undefined;
   if (typeof type !== "string" || fields === undefined) return undefined;
-  const article = type.startsWith("A") ? "an" : "a";
-  for (const [name, { isValid, words }] of fields) {
+  for (const { name, isValid, words } of fields) {
     if (isValid(message[name], sender)) continue;
+    const article = type.startsWith("A") ? "an" : "a";
     return `${article} ${type} whose ${name} is ${formatField(message[name])}. It must be ${words}`;
   }
   if (type !== "AppendEntries") return undefined;

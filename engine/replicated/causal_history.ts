@@ -28,6 +28,9 @@ export interface ObservedRead {
   readonly refusal: string | undefined;
 }
 
+/** The kinds of observations that `CausalHistory.follow` needs. */
+export const FOLLOWED_KINDS = ["start", "command", "deliver", "save", "note"] as const;
+
 /**
  * Tracks which replica performed which update, and which updates have reached which replica. Reads
  * only the lists of updates that are sent with the states, never the states themselves.

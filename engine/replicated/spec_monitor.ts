@@ -1,6 +1,7 @@
 import type { RunContext } from "../suite.ts";
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
-import { CausalHistory, type ObservedRead, type Update } from "./causal_history.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
+import { CausalHistory, FOLLOWED_KINDS, type ObservedRead, type Update } from "./causal_history.ts";
 
 /**
  * Checks a value against the updates that its replica had seen. Returns undefined if it is right.
@@ -20,6 +21,7 @@ export function specMonitor<Body>(spec: Spec<Body>): (runContext: RunContext) =>
 }
 
 class SpecMonitor<Body> implements Monitor {
+  readonly observedKinds = selectKinds(...FOLLOWED_KINDS);
   readonly history = new CausalHistory<Body>();
 
   constructor(readonly spec: Spec<Body>) {}

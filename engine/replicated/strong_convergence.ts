@@ -1,7 +1,8 @@
 import { canonicalText } from "../monitors/canonical_text.ts";
 import type { RunContext } from "../suite.ts";
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
-import { CausalHistory, type ObservedRead } from "./causal_history.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
+import { CausalHistory, FOLLOWED_KINDS, type ObservedRead } from "./causal_history.ts";
 import type { DataType } from "./data_type.ts";
 
 /**
@@ -14,6 +15,7 @@ export function strongConvergence<Body>(type: DataType<Body>): (runContext: RunC
 }
 
 class ConvergenceMonitor<Body> implements Monitor {
+  readonly observedKinds = selectKinds(...FOLLOWED_KINDS);
   readonly history = new CausalHistory<Body>();
   readonly readsByUpdates = new Map<string, ObservedRead>();
 

@@ -16,9 +16,15 @@ export class HoldingNetwork {
 
   /** Returns the messages in flight from any of these nodes to any of those, held or not. */
   listMessages(from: readonly number[], to: readonly number[]): PendingEvent[] {
-    return from.flatMap((at) =>
-      to.flatMap((node) => [...this.world.messagesOn(at, node).values()])
-    );
+    const messages: PendingEvent[] = [];
+    for (const sender of from) {
+      for (const receiver of to) {
+        const onLink = this.world.messagesOn(sender, receiver);
+        if (onLink.size === 0) continue;
+        for (const message of onLink.values()) messages.push(message);
+      }
+    }
+    return messages;
   }
 
   /** Draws a node and just enough others for a majority, as far as possible among `preferred`. */

@@ -86,9 +86,19 @@ export function replayScenario(
 
 /** Creates the world of a scenario, in its initial state. */
 export function createWorld(options: RunOptions): World {
-  const { runContext: { guest }, scenario, ...others } = options;
-  const { nodes, spawn, faults } = scenario;
-  return new World({ ...others, nodes, spawn, faults, guest });
+  const { runContext: { guest }, scenario: { nodes, spawn, faults }, seed, monitors } = options;
+  const { recorder, observer, settleStepsMax } = options;
+  return new World({
+    nodes,
+    spawn,
+    faults,
+    guest,
+    seed,
+    monitors,
+    recorder,
+    observer,
+    settleStepsMax,
+  });
 }
 
 function addRunToStats(options: Pick<RunOptions, "runContext">, world: World): World {

@@ -18,11 +18,10 @@ export function formatData(value: Data): string {
     const entries = [...value].map(([key, part]) => `${formatData(key)}: ${formatData(part)}`);
     return `Map {${entries.join(", ")}}`;
   }
-  const labeled = readTypeLabel(Object.entries(value));
+  const entries = Object.entries(value);
+  const labeled = readTypeLabel(entries);
   if (labeled !== undefined) return formatData(labeled.content as Data);
-  const fields = Object.entries(value).map(([key, part]) =>
-    `${formatKey(key)}: ${formatData(part)}`
-  );
+  const fields = entries.map(([key, part]) => `${formatKey(key)}: ${formatData(part)}`);
   return `{${fields.join(", ")}}`;
 }
 

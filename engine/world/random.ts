@@ -11,12 +11,9 @@ export class Random {
 
   /** The same seed and stream name give the same numbers on every platform. */
   constructor(seed: number, stream = "") {
-    let state = (seed ^ hashText(stream)) >>> 0;
-    const words: number[] = [0, 0, 0, 0];
-    for (let index = 0; index < words.length; index++) {
-      state = (state + 0x9e3779b9) >>> 0;
-      words[index] = splitmix(state) | 0;
-    }
+    const start = (seed ^ hashText(stream)) >>> 0;
+    const drawWord = (number: number): number => splitmix((start + number * 0x9e3779b9) >>> 0) | 0;
+    const words = [drawWord(1), drawWord(2), drawWord(3), drawWord(4)];
     // An all-zero state would never change.
     if (words.every((word): boolean => word === 0)) words[0] = 1;
     this.#generator = xoroshiro128plusFromState(words);

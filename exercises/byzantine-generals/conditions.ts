@@ -6,6 +6,7 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import { COMMANDER_ID } from "./commander.ts";
@@ -55,19 +56,21 @@ class LatenessDetector {
   readonly inFlight: { from: NodeId; to: NodeId; message: unknown; sentMs: number }[] = [];
   /** True once a message or timer was late. */
   hasLateEvent = false;
-  /** By node and name: when the timers of loyal generals are due. */
-  readonly dueTimes = new Map<string, number>();
+  /** The timers of loyal generals. */
+  timers: { node: NodeId; name: string; dueMs: number }[] = [];
 
   constructor(readonly traitor: NodeId | undefined) {}
 
   observe({ node, timeMs, overdueMs = -Infinity }: Moment, observation: Observation): void {
-    const { inFlight, dueTimes } = this;
+    const { inFlight } = this;
     // `overdueMs` misses the timer of a lieutenant that never runs again.
-    for (const dueMs of dueTimes.values()) if (dueMs < timeMs) this.hasLateEvent = true;
+    if (this.timers.some(({ dueMs }) => dueMs < timeMs)) this.hasLateEvent = true;
     if (observation.kind === "setTimer" && node !== this.traitor) {
-      dueTimes.set(`${node} ${observation.name}`, timeMs + observation.delayMs);
-    } else if (observation.kind === "clearTimer") dueTimes.delete(`${node} ${observation.name}`);
-    else if (observation.kind === "fire") dueTimes.delete(`${node} ${observation.timer}`);
+      const { name, delayMs } = observation;
+      this.clearTimer(node, name);
+      this.timers.push({ node, name, dueMs: timeMs + delayMs });
+    } else if (observation.kind === "clearTimer") this.clearTimer(node, observation.name);
+    else if (observation.kind === "fire") this.clearTimer(node, observation.timer);
     const isLate = inFlight.length > 0 && inFlight[0].sentMs + MESSAGE_DELAY_MS_MAX <= timeMs;
     if (isLate || overdueMs > -Infinity) this.hasLateEvent = true;
     if (observation.kind === "send") {
@@ -81,6 +84,10 @@ class LatenessDetector {
       if (index >= 0) inFlight.splice(index, 1);
     }
   }
+
+  private clearTimer(node: NodeId, name: string): void {
+    this.timers = this.timers.filter((timer) => timer.node !== node || timer.name !== name);
+  }
 }
 
 function createLatenessDetector(scenario: unknown): LatenessDetector {
@@ -93,8 +100,10 @@ export function validOrders(): Monitor {
 }
 
 class ValidOrders implements Monitor {
+  readonly observedKinds = selectKinds("send", "note");
+
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
-    if (observation.kind === "send") {
+    if (observation.kind === "send" && !isOrder(observation.message)) {
       return this.checkOrder(
         observation.message,
         `At step ${step}, ${node} told ${observation.to}`,

@@ -14,6 +14,7 @@ import {
   reportEarlyDelivery,
   type RunContext,
   type Scenario,
+  selectKinds,
   type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
@@ -197,6 +198,7 @@ export function fifoOrder(): Monitor {
 }
 
 class FifoOrder implements Monitor {
+  readonly observedKinds = selectKinds("command", "deliver", "apply");
   readonly writtenPosts: WrittenPost[] = [];
   /** By node: ids of the posts that it has delivered. */
   readonly deliveredIds = new Map<NodeId, Set<string>>();

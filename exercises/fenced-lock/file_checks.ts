@@ -7,6 +7,7 @@ import {
   type NodeId,
   type Observation,
   type OpenTask,
+  selectKinds,
   type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
@@ -73,6 +74,7 @@ export function oldTokensRefused(): Monitor {
 }
 
 class OldTokensRefused implements Monitor {
+  readonly observedKinds = selectKinds("send", "deliver");
   readonly requestLog = new RequestLog();
   /** The answered request with the largest token. */
   largestTokenArrival: Arrival | undefined;
@@ -115,6 +117,7 @@ export function noLinesLost(): Monitor {
 }
 
 class NoLinesLost implements Monitor {
+  readonly observedKinds = selectKinds("send", "deliver");
   readonly requestLog = new RequestLog();
   /** All lines that workers have sent. */
   readonly sentLines = new Set<string>();
@@ -161,9 +164,11 @@ class NoLinesLost implements Monitor {
 
   /** Returns a line that was confirmed before a request arrived, and is not among these lines. */
   findLostLine(lines: readonly string[], arrival: Arrival): string | undefined {
-    const keptLines = new Set(lines);
+    let index = 0;
     for (const [line, step] of this.confirmedSteps) {
-      if (step < arrival.step && !keptLines.has(line)) return line;
+      // A file usually has its lines in the order in which they were confirmed.
+      if (lines[index] === line) index++;
+      else if (step < arrival.step && !lines.includes(line)) return line;
     }
   }
 }

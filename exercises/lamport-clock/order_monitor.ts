@@ -10,6 +10,7 @@ import {
   type Observation,
   type RunContext,
   type Scenario,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import { violationAbout } from "@/engine/replicated/mod.ts";
@@ -77,6 +78,7 @@ function reportException(
 }
 
 class OrderMonitor implements Monitor {
+  readonly observedKinds = selectKinds("note");
   readonly events: ClockEvent[] = [];
 
   constructor(
@@ -86,10 +88,9 @@ class OrderMonitor implements Monitor {
     ) => Violation | undefined,
   ) {}
 
-  observe({ node, step }: Moment, observation: Observation): Violation | undefined {
+  observe(moment: Moment, observation: Observation): Violation | undefined {
     if (observation.kind !== "note" || observation.label !== "event") return;
-    const recorded = observation.data as RecordedEvent;
-    const event = { ...recorded, ...locateInHistory(recorded, node, this.events), node, step };
+    const event = locateInHistory(observation.data as RecordedEvent, moment, this.events);
     const violation = this.checkEvent(event, this.events);
     this.events.push(event);
     return violation;
@@ -97,16 +98,18 @@ class OrderMonitor implements Monitor {
 }
 
 function locateInHistory(
-  { stamp, received }: RecordedEvent,
-  node: NodeId,
+  { event, what, stamp, received, times }: RecordedEvent,
+  { node, step }: Moment,
   earlier: readonly ClockEvent[],
-): Pick<ClockEvent, "stamp" | "index" | "past"> {
+): ClockEvent {
   const index = earlier.length;
-  const previousEvent = earlier.findLast((event) => event.node === node);
-  const sendEvent = earlier.find(({ event }) => event === received);
+  const previousEvent = earlier.findLast((each) => each.node === node);
+  const sendEvent = received === undefined
+    ? undefined
+    : earlier.find((each) => each.event === received);
   const past = (previousEvent?.past ?? 0n) | (sendEvent?.past ?? 0n) | (1n << BigInt(index));
   // Copy the timestamp, so that other checks still work if the program modifies it.
-  return { stamp: copyData(stamp), index, past };
+  return { event, what, stamp: copyData(stamp), received, times, index, past, node, step };
 }
 
 /** Returns whether the first event happened before the second. */

@@ -69,8 +69,9 @@ export class BallotHistory {
   }
 
   ballot(ballot: Ballot): BallotRecord {
-    if (!this.ballots.has(ballot)) this.ballots.set(ballot, new BallotRecord());
-    return this.ballots.get(ballot)!;
+    let record = this.ballots.get(ballot);
+    if (record === undefined) this.ballots.set(ballot, record = new BallotRecord());
+    return record;
   }
 
   acceptor(node: NodeId): AcceptorRecord {
@@ -79,7 +80,11 @@ export class BallotHistory {
 
   /** Returns the nodes whose promises a proposer may count: those that arrived, and its own. */
   listPromisers(ballot: Ballot, proposer: NodeId): NodeId[] {
-    return [...new Set([proposer, ...this.ballot(ballot).promises.keys()])];
+    const promisers = [proposer];
+    for (const node of this.ballot(ballot).promises.keys()) {
+      if (node !== proposer) promisers.push(node);
+    }
+    return promisers;
   }
 
   mayHaveAccepted(ballot: Ballot, node: NodeId): boolean {
@@ -139,9 +144,8 @@ export class BallotHistory {
     if (owner?.node !== node) return;
     if (!promises.has(from)) promises.set(from, { accepted: message.accepted, step });
     // From here on, the proposer can accept its own ballot without a message.
-    if (this.listPromisers(ballot, node).length >= this.majority) {
-      this.recordChance(node, ballot, "mayHaveAccepted");
-    }
+    const promiserCount = promises.size + (promises.has(node) ? 0 : 1);
+    if (promiserCount >= this.majority) this.recordChance(node, ballot, "mayHaveAccepted");
   }
 
   private recordChance(

@@ -1,11 +1,12 @@
 /** The rules of the two phases. Each judges a message or an answer by the history before it. */
-import type {
-  Moment,
-  Monitor,
-  MonitorFactory,
-  NodeId,
-  Observation,
-  Violation,
+import {
+  type Moment,
+  type Monitor,
+  type MonitorFactory,
+  type NodeId,
+  type Observation,
+  selectKinds,
+  type Violation,
 } from "@/engine/mod.ts";
 import type { Ballot, Proposal } from "./api.ts";
 import { BallotHistory, LOWEST_BALLOT } from "./ballot_history.ts";
@@ -22,6 +23,8 @@ export function watchRule(rule: Rule): MonitorFactory {
 }
 
 class RuleMonitor implements Monitor {
+  readonly observedKinds = selectKinds("send", "deliver", "reply");
+
   constructor(readonly history: BallotHistory, readonly rule: Rule) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {

@@ -5,14 +5,13 @@ import {
   type Moment,
   type Monitor,
   type Observation,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import type { Message, RejectMessage } from "./api.ts";
 
 /** The messages that checks look at. */
 export type CheckedMessage = Exclude<Message, RejectMessage>;
-
-const CHECKED_TYPES: readonly Data[] = ["Prepare", "Promise", "Accept", "Accepted"];
 
 /** Returns the message if it has one of the checked types, and all its fields are valid. */
 export function readMessage(data: Data): CheckedMessage | undefined {
@@ -26,6 +25,8 @@ export function quote(data: Data): string {
 
 /** Explains why a message is invalid. The other monitors skip such messages. */
 export class MessageShape implements Monitor {
+  readonly observedKinds = selectKinds("send");
+
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind !== "send" || !hasCheckedType(observation.message)) return;
     const { to, message } = observation;
@@ -47,7 +48,8 @@ const EXPECTED_BY_FIELD = {
 } as const;
 
 function hasCheckedType(data: Data): data is CheckedMessage {
-  return CHECKED_TYPES.includes(Object(data).type);
+  const type = (data as Partial<Message> | null | undefined)?.type;
+  return type === "Prepare" || type === "Promise" || type === "Accept" || type === "Accepted";
 }
 
 function findInvalidField(message: CheckedMessage): keyof typeof EXPECTED_BY_FIELD | undefined {

@@ -35,6 +35,8 @@ class ContinuedHeartbeats implements Monitor {
     NodeId,
     Map<NodeId, { readonly term: number; readonly ms: number }>
   >();
+  /** No heartbeat in `leaderships` is older, so most observations need not look at them. */
+  oldestHeartbeatMs = Infinity;
   readonly fairTime = new FairTime();
 
   constructor(readonly scenario: ElectionScenario) {}
@@ -65,6 +67,7 @@ class ContinuedHeartbeats implements Monitor {
       this.leaderships.set(node, leadership = { term, lastHeartbeats: new Map() });
     }
     leadership.lastHeartbeats.set(to, { step, ms });
+    this.oldestHeartbeatMs = Math.min(this.oldestHeartbeatMs, ms);
   }
 
   private recordReceipt({ node, timeMs: ms }: Moment, from: NodeId, data: unknown): void {
@@ -89,8 +92,11 @@ class ContinuedHeartbeats implements Monitor {
   }
 
   private findMissingHeartbeat(timeMs?: number): Violation | undefined {
+    if (this.fairTime.countFairMs(this.oldestHeartbeatMs, timeMs) <= heartbeatMsMax) return;
+    this.oldestHeartbeatMs = Infinity;
     for (const [node, { term, lastHeartbeats }] of this.leaderships) {
       for (const [peer, { step, ms }] of lastHeartbeats) {
+        this.oldestHeartbeatMs = Math.min(this.oldestHeartbeatMs, ms);
         if (
           this.fairTime.countFairMs(ms, timeMs) <= heartbeatMsMax ||
           this.lastMajorityMs(node, term) < ms

@@ -9,6 +9,7 @@ import {
   type Observation,
   type RunContext,
   type Scenario,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import { violationAbout } from "@/engine/replicated/mod.ts";
@@ -44,6 +45,7 @@ export function historyMonitor(checkHistory: HistoryChecker): (runContext: RunCo
 }
 
 class HistoryMonitor implements Monitor {
+  readonly observedKinds = selectKinds("note");
   readonly #runContext: RunContext;
   readonly #checkHistory: HistoryChecker;
   #events: readonly HistoryEvent[] = [];
@@ -78,7 +80,9 @@ function readEvent(
   const recorded = observation.data as RecordedEvent;
   const index = history.length;
   const previousEvent = history.findLast((event) => event.node === node);
-  const sendEvent = history.find(({ event }) => event === recorded.received);
+  const sendEvent = recorded.received === undefined
+    ? undefined
+    : history.find(({ event }) => event === recorded.received);
   const bit = 1n << BigInt(index);
   const past = (previousEvent?.past ?? 0n) | (sendEvent?.past ?? 0n) | bit;
   // Copy the clock, so that other checks still work if the program modifies it.
@@ -116,6 +120,7 @@ type EventChecker = (
 ) => Violation | undefined;
 
 class PairMonitor implements Monitor {
+  readonly observedKinds = selectKinds("note");
   events: readonly HistoryEvent[] = [];
 
   constructor(readonly checkEvent: EventChecker) {}

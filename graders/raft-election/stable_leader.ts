@@ -30,6 +30,8 @@ class StableLeader implements Monitor {
   hadAgreement = false;
   /** By node: when it last received AppendEntries. */
   readonly lastHeartbeatsMs = new Map<NodeId, number>();
+  /** No follower last heard from the leader earlier, so most observations need not look at them. */
+  oldestHeardMs = -Infinity;
 
   constructor(scenario: ElectionScenario) {
     this.leaderAgreement = new LeaderAgreement(scenario);
@@ -53,11 +55,13 @@ class StableLeader implements Monitor {
   }
 
   private findSilence({ timeMs }: Moment): Violation | undefined {
+    if (this.fairTime.countFairMs(this.oldestHeardMs, timeMs) <= electionMsMin) return;
+    this.oldestHeardMs = timeMs;
     const { leader, lastHeardSteps, term } = this.leaderAgreement;
     for (const [node, step] of lastHeardSteps) {
-      if (this.fairTime.countFairMs(this.lastHeartbeatsMs.get(node)!, timeMs) <= electionMsMin) {
-        continue;
-      }
+      const heardMs = this.lastHeartbeatsMs.get(node)!;
+      this.oldestHeardMs = Math.min(this.oldestHeardMs, heardMs);
+      if (this.fairTime.countFairMs(heardMs, timeMs) <= electionMsMin) continue;
       return {
         message:
           `${
