@@ -132,7 +132,13 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     run 500ms
     ${failOver("n2")}
     ${append("n3", "c1", "+1")}
-    ${read("n3", "c3")}`,
+    ${read("n3", "c3")}
+    cut n3 > n2
+    restart n2
+    run 500ms
+    ${RECOVER}
+    ${append("n3", "c4", "+4")}
+    ${AWAIT_ANSWERS}`,
   ),
   ...OUTAGES_MS.flatMap((ms) => planOutages(`for ${ms} ms`, `linger ${ms}ms\n${READ_IN_TIME}`)),
   ...planOutages("before a failover", `${LONG_OUTAGE}\n${failOver("n2")}\n${read("n3", "c3")}`),

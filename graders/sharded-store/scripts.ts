@@ -28,7 +28,7 @@ export const repeat = (length: number, write: (index: number) => string): string
 /** Gives shard 0 to n3, back to n2, and so on. */
 export const alternate = (index: number) => ({ 0: index % 2 === 0 ? "n3" : "n2" });
 
-/** Follows a long outage after which n3 has shard 0. The groups must be as quick as before it. */
+/** Follows a long wait after which n3 has shard 0. The groups must be as quick as before it. */
 const MORE_MOVES = `partition n2 | n3\n${
   repeat(CONFIGS_MAX - 1, (index) => publish(alternate(index + 1)))
 }run 600ms\n${AWAIT_SHARDS}${demand("n2", createAdd("d", 2))}`;
@@ -106,7 +106,7 @@ const TWO_GROUP_SCRIPTS: Readonly<Record<string, string>> = {
     ask("n2", createGet("c")) + AWAIT_SHARDS + demand("n2", createGet("d")),
 
   "a retry comes minutes after the move": ask("n2", SELL) + move({ 0: "n3" }) + LINGER +
-    ask("n3", SELL) + ask("n3", createGet("b")),
+    ask("n3", SELL) + ask("n3", createGet("b")) + MORE_MOVES,
 };
 
 const THREE_GROUP_SCRIPTS: Readonly<Record<string, string>> = {
