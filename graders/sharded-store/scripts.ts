@@ -17,6 +17,7 @@ import {
   THREE_GROUPS,
   TWO_GROUPS,
 } from "@/exercises/sharded-store/cluster.ts";
+import type { Move } from "@/exercises/sharded-store/controller.ts";
 import { CONFIGS_MAX, SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 
 const SELL = createAdd("a", 1);
@@ -28,10 +29,17 @@ export const repeat = (length: number, write: (index: number) => string): string
 /** Gives shard 0 to n3, back to n2, and so on. */
 export const alternate = (index: number) => ({ 0: index % 2 === 0 ? "n3" : "n2" });
 
+/**
+ * Like `alternate`, but the last configuration also gives shard 1 to n2. Otherwise a group that is
+ * far behind could happen to hold all that it should.
+ */
+const alternateToEnd = (index: number): Move["to"] =>
+  index === CONFIGS_MAX - 1 ? { 0: "n2", 1: "n2" } : alternate(index);
+
 /** Follows a long wait after which n3 has shard 0. The groups must be as quick as before it. */
 const MORE_MOVES = `partition n2 | n3\n${
-  repeat(CONFIGS_MAX - 1, (index) => publish(alternate(index + 1)))
-}run 600ms\n${AWAIT_SHARDS}${demand("n2", createAdd("d", 2))}`;
+  repeat(CONFIGS_MAX - 1, (index) => publish(alternateToEnd(index + 1)))
+}run 600ms\n${AWAIT_SHARDS}${demand("n2", createAdd("d", 2), createGet("e", 1))}`;
 
 export const MANY_SHARDS = createCluster(["n2", "n3"], Array(SHARDS_MAX).fill("n2"));
 export const EVERY_SHARD = [...MANY_SHARDS.firstConfig.owners.keys()];
@@ -90,8 +98,9 @@ const TWO_GROUP_SCRIPTS: Readonly<Record<string, string>> = {
     [
       `${group} misses all configurations`,
       `${ask("n2", SELL)}crash ${group}\n` +
-      repeat(CONFIGS_MAX, (index) => `${publish(alternate(index))}run 250ms\n`) + AWAIT_SHARDS +
-      demand("n2", createGet("b")),
+      repeat(CONFIGS_MAX, (index) => `${publish(alternateToEnd(index))}run 250ms\n`) +
+      AWAIT_SHARDS +
+      demand("n2", createGet("b"), createGet("c", 1)),
     ],
     [
       `${group} is down for minutes during a move`,

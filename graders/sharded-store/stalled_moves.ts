@@ -21,7 +21,6 @@ import { CONFIGS_MAX } from "@/exercises/sharded-store/world.ts";
 
 /** Shard 0 moves first, while each group has another one to serve. */
 const CLUSTER = createCluster(["n2", "n3"], ["n2", "n2", "n3"]);
-const SHARDS = [...CLUSTER.firstConfig.owners.keys()];
 
 /** The moment at which a move stalls: a link fails after `arrived` of its messages. */
 interface Stall {
@@ -114,12 +113,15 @@ class Run extends SteeredNetwork {
     this.#settleAmongWrites(ANSWERED_WITHIN_MS, gapMs);
   }
 
-  /** Moves all shards back and forth as often as the task allows, and loses the first attempts. */
+  /** Moves shards back and forth as often as the task allows, and loses the first attempts. */
   moveAgain(): void {
     this.block(this.#stall.from, this.#stall.to);
-    for (let { number } = this.#config; number < CONFIGS_MAX; number++) {
-      this.#publish({ ...SHARDS.map(() => number % 2 === 0 ? "n2" : "n3") });
+    for (let { number } = this.#config; number < CONFIGS_MAX - 1; number++) {
+      const group = number % 2 === 0 ? "n2" : "n3";
+      this.#publish({ 0: group, 1: group });
     }
+    // Only this move shows a group that is far behind, but happens to hold the other two shards.
+    this.#publish({ 2: this.#config.owners[2] === "n2" ? "n3" : "n2" });
     this.run(MOVE_MS);
   }
 
