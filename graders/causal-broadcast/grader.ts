@@ -418,7 +418,7 @@ const BURST_PLAN = ignoreLimits(createPostPlan(
   THREE_NODES,
   `
   pause n3
-  ${Array.from({ length: BURST_POSTS }, (_, index) => `post n1 m${index + 1} yes`).join("\n")}
+  ${Array.from({ length: BURST_POSTS }, (_, index) => `post n1 m${index + 1} ${index}`).join("\n")}
   run 300ms
   post n1 m${BURST_POSTS + 1} where?
   run 300ms

@@ -308,4 +308,7 @@ export class SwarmRun implements Monitor {
   }
 }
 
-export { MANY_COMMANDS_MIN };
+export {
+  /** @deprecated Import it from `pace.ts`. */
+  MANY_COMMANDS_MIN,
+};
