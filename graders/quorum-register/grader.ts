@@ -176,6 +176,22 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     command n3 {"op":"read"}
     `,
   ),
+  // n1's answer to the first read is too old for the second one.
+  createScriptedPlan(
+    "a second read begins while an old answer is on its way",
+    THREE_NODES,
+    `
+    command n2 {"op":"read"}
+    await n2 > n1?
+    deliver n2>n1?
+    await n1 > n2?
+    command n1 {"op":"write","value":"Ana"}
+    ${"await n1 > n3?\nexchange n1 n3?\n".repeat(2)}
+    command n2 {"op":"read"}
+    deliver n1>n2?
+    drop n1>n2 all?
+    `,
+  ),
   // Values that a program might treat as missing.
   ...["", "null", "undefined", "0", " "].map((value) =>
     createScriptedPlan(
