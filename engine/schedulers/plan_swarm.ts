@@ -108,6 +108,8 @@ const SHAPES_MAX = 24;
 
 /** Maximum share of the work for recoveries, in which nodes mostly send heartbeats. */
 const RECOVERY_SHARE_MAX = 0.4;
+/** Maximum share of the work for steady commands, which can cost more than the rest of a run. */
+const STEADY_WORK_SHARE_MAX = 0.06;
 
 /** Work for finding a smaller run with the same failure, before its schedule is shrunk. */
 const REDUCING_WORK_MAX = 20_000;
@@ -133,6 +135,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
   #shapes: readonly number[] = [];
   #work = 0;
   #recoveryWork = 0;
+  #steadyWork = 0;
   #constants;
 
   constructor(options: SwarmRunsOptions<Setup>) {
@@ -182,7 +185,8 @@ class SwarmRuns<Setup extends SwarmSetup> {
     const size = drawRunSize(kind, world, random, constants);
     const recovers = kind !== "small" || this.#recoveryWork <= RECOVERY_SHARE_MAX * this.#work;
     const room = (world.commands?.countMax ?? 0) - size.commandCount;
-    const steadyMax = recovers ? Math.min(recovery?.steadyCommandsMax ?? 0, room) : 0;
+    const isAffordable = recovers && this.#steadyWork <= STEADY_WORK_SHARE_MAX * this.#work;
+    const steadyMax = isAffordable ? Math.min(recovery?.steadyCommandsMax ?? 0, room) : 0;
     const steadyCount = drawSteadyCount(steadyMax, random);
     const workMax = RUN_WORK_MAX[kind];
     const messageFaults = kind === "fault pair"
@@ -208,6 +212,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
     this.#workByKind.set(kind, (this.#workByKind.get(kind) ?? 0) + work);
     if (run === undefined) return;
     if (kind === "small") this.#recoveryWork += work - run.workWithFaults;
+    this.#steadyWork += run.steadyWork;
     this.#constants = addTimerDelays(this.#constants, run.timerDelaysMs);
     this.#shapes = [...new Set([...this.#shapes, ...run.messageShapes])].slice(0, SHAPES_MAX);
   }

@@ -58,7 +58,7 @@ function createClients(context: ClientContext<Cluster>): Clients {
     afterRecovery: () =>
       [
         ...workingNodes.map((node) => ({ node, body: read })),
-        ...Array.from({ length: random.between(0, 2) }, drawCommand),
+        ...Array.from({ length: random.pick([0, 0, 0, 2]) }, drawCommand),
       ].slice(0, WORLD.commands.countMax - commandCount),
   };
 }

@@ -75,6 +75,11 @@ export class CommandSource {
     this.#clients = createClients((among) => this.#pickNode(among));
   }
 
+  /** True if a command has no answer yet, or the clients count it as open. */
+  get hasOpen(): boolean {
+    return this.#openIds.size > 0 || (this.#clients.countOpen?.() ?? 0) > 0;
+  }
+
   observe(moment: Moment, observation: Observation): void {
     this.#clients.observe?.(moment, observation);
     if (observation.kind === "reply") this.#openIds.delete(observation.id);

@@ -66,7 +66,7 @@ export function drawRunSize(
   return size;
 }
 
-/** Share of the recoveries that begin with steady commands. */
+/** Share of the recoveries that may begin with steady commands. */
 const STEADY_SHARE = 0.3;
 
 /** Draws the number of steady commands in a recovery. It is 0 in most runs. */

@@ -23,7 +23,7 @@ export interface SwarmRunSpec {
   readonly messageFaults?: readonly MessageFault[];
   /** True if the run ends with a recovery. */
   readonly recovers: boolean;
-  /** Number of commands that arrive at equal intervals when the faults have ended. Default: 0. */
+  /** Number of commands that arrive at equal intervals after the faults, if any are open then. */
   readonly steadyCount?: number;
   /** Amount of work after which the faults end early: see `World.work`. */
   readonly workMax: number;
@@ -71,6 +71,8 @@ export class SwarmRun implements Monitor {
   readonly messageShapes = new Set<number>();
   /** Work that was done when the faults ended. */
   workWithFaults = 0;
+  /** Work during the steady commands of the recovery. */
+  steadyWork = 0;
   readonly #options: SwarmRunOptions;
   readonly #random: Random;
   readonly #network: HostileNetwork;
@@ -283,7 +285,7 @@ export class SwarmRun implements Monitor {
   #recover({ forMs, thenMs = forMs }: Recovery): void {
     const { world } = this;
     const { declared, spec: { commandCount, steadyCount = 0, longOutageMs } } = this.#options;
-    if (steadyCount > 0) this.#sendSteadily(steadyCount, forMs);
+    if (steadyCount > 0 && this.#commands!.hasOpen) this.#sendSteadily(steadyCount, forMs);
     if (!world.isOver) world.settle(forMs);
     if (world.isOver) return;
     const countMax = (declared.commands?.countMax ?? 0) - commandCount - steadyCount;
@@ -305,6 +307,7 @@ export class SwarmRun implements Monitor {
       const next = world.isOver ? undefined : this.#commands!.take();
       if (next !== undefined) world.command(next.node, next.command);
     }
+    this.steadyWork = world.work - this.workWithFaults;
   }
 }
 
