@@ -192,6 +192,13 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     drop n1>n2 all?
     `,
   ),
+  // A script cannot wait for answers, so all its commands must fit into the backlog.
+  createScriptedPlan(
+    "a question gets lost, and reads keep coming",
+    ["n1", "n2"],
+    `command n1 {"op":"read"}\nawait n1 > n2?\ndrop n1>n2?\n` +
+      `settle 240ms\ncommand n1 {"op":"read"}\n`.repeat(WORLD.commands.backlogMax - 1),
+  ),
   // Values that a program might treat as missing.
   ...["", "null", "undefined", "0", " "].map((value) =>
     createScriptedPlan(

@@ -178,6 +178,18 @@ const LARGEST_BACKLOG_PLAN = scriptedPlan(
   ].join("\n"),
 );
 
+/** Orders follow each other faster than the usual retries, until the first one's time is up. */
+const STEADY_ORDERS_PLAN = createScriptedPlan(
+  "the request gets lost, and orders keep coming",
+  [
+    `${PAY_ORDER_A1}\nawait n2 > n1?\ndrop n2>n1?`,
+    ...Array.from(
+      { length: backlogMax - 1 },
+      (_, index) => `settle 80ms\ncommand n2 {"number":"A${index + 2}","cents":350}`,
+    ),
+  ].join("\n"),
+);
+
 const LONG_HISTORY_PLAN = planLongHistory(
   "the first request arrives again after many orders",
   { nodes: ["n1", "n2"], spawn, stepsMax: 400, settleMs: CONFIRMED_WITHIN_MS },
@@ -194,6 +206,7 @@ const LONG_HISTORY_PLAN = planLongHistory(
 const PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
   LARGEST_BACKLOG_PLAN,
+  STEADY_ORDERS_PLAN,
   planCrashPoints(
     "a crash at any point of three payments",
     createScenario({ shops: ["n2"], faults: NO_FAULTS, orderCount: 3, commandsUntilMs: 0 }),

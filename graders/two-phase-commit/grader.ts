@@ -281,6 +281,13 @@ const LARGEST_BACKLOG_PLAN = scriptedPlan(
     `settle ${DECIDED_WITHIN_MS + extraMsFor(backlogMax)}ms`,
 );
 
+/** Transactions follow each other faster than the usual retries, until the first one's time is up. */
+const STEADY_TRANSACTIONS_PLAN = createScriptedPlan(
+  "the question gets lost, and transactions keep coming",
+  `await n1 > n2?\ndrop n1>n2?\n${"settle 80ms\ncommand n1 null\n".repeat(backlogMax - 1)}`,
+  { nodes: ["n1", "n2"] },
+);
+
 /** Both nodes crash after the participant has voted on the last transaction. */
 const LONG_HISTORY_PLAN = planLongHistory(
   "both nodes crash after many transactions",
@@ -336,6 +343,7 @@ const PLANS: readonly Plan[] = [
   ASKED_AGAIN_PLAN,
   ...ASKED_AGAIN_TORN_PLANS,
   LARGEST_BACKLOG_PLAN,
+  STEADY_TRANSACTIONS_PLAN,
   ...LONG_OUTAGE_PLANS,
   TORN_VOTE_PLAN,
   createCrashPointPlan("a crash at any point of a commit", []),

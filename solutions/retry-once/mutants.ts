@@ -337,7 +337,7 @@ const MAX_NODES = 9;`,
     edits: [[
       'this.context.save("open", this.open);\n    this.sendAll();',
       'this.context.save("open", this.open);\n    this.context.send(BANK, command.body);\n' +
-      '    this.context.setTimer("retry", 5 * RETRY_MS);',
+      '    this.context.setTimer("retry", RETRY_MS);',
     ]],
   },
   next_customer_replaces_the_last: {

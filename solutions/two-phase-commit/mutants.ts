@@ -333,7 +333,6 @@ const MAX_ROUNDS = 30;`,
         "if (answered.includes(peer)) continue;",
         "if (answered.includes(peer) || id !== (onlyId ?? id)) continue;",
       ],
-      ["const RETRY_MS = 100;", "const RETRY_MS = 500;"],
     ],
   },
   no_answer_means_yes: {
