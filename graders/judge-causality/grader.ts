@@ -54,6 +54,13 @@ class RepeatingForum extends Forum {
   }
 }
 
+/** The same with a mistake: a post waits for nothing. */
+class HastyRepeatingForum extends RepeatingForum {
+  protected override chooseCauses(): readonly string[] {
+    return [];
+  }
+}
+
 /** A correct forum that also delivers a user's own posts to her. */
 class SelfDeliveringForum extends Forum {
   protected override write(post: Post): void {
@@ -135,6 +142,16 @@ const ANSWER_FIRST_SCRIPT = `
   deliver n1>n3
 `;
 
+/** The author of the answer gets the question again, which stays a cause. */
+const QUESTION_AGAIN_SCRIPT = `
+  command n2 "Q1"
+  duplicate n2>n1
+  deliver n2>n1
+  command n1 "A1"
+  deliver n2>n1
+  deliver n1>n3
+`;
+
 const SECOND_FIRST_SCRIPT = `
   command n2 "p1"
   command n2 "p2"
@@ -206,6 +223,7 @@ export const suite: Suite = {
       [
         createRandomPlan("a correct forum", Forum),
         createRandomPlan("own posts delivered", SelfDeliveringForum),
+        createScriptedPlan("a question comes again", HastyRepeatingForum, QUESTION_AGAIN_SCRIPT),
         concurrentPostsPlan,
         ...longRunPlans,
         swarmPlan,
