@@ -17,8 +17,9 @@ import {
   noStaleReads,
 } from "@/exercises/raft-kv/monitors.ts";
 import { WORLD } from "@/exercises/raft-kv/world.ts";
+import { BUSY_PLANS, LONGEST_PLAN } from "./busy_clients.ts";
 import { planChangingLeaders } from "./changing_leaders.ts";
-import { BUSY_PLANS, LONGEST_PLAN, READ_PLANS, RECOVERY_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
+import { LONG_FAULT_PLAN, READ_PLANS, RECOVERY_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
 import { READERS_PLAN, SWARM_PLAN } from "./swarm.ts";
 
 const threeNodeScenario = cluster(3);
@@ -97,6 +98,7 @@ const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
 const ALL_PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
   ...RECOVERY_PLANS,
+  LONGEST_PLAN,
   ...RANDOM_PLANS,
   SWARM_PLAN,
 ];
@@ -125,7 +127,14 @@ export const suite: Suite = {
       "answers",
       "Every command gets an answer after all faults have ended.",
       everyCommandAnswered,
-      [...RECOVERY_PLANS, ...RANDOM_RECOVERY_PLANS, ...BUSY_PLANS, LONGEST_PLAN, SWARM_PLAN],
+      [
+        ...RECOVERY_PLANS,
+        LONG_FAULT_PLAN,
+        ...RANDOM_RECOVERY_PLANS,
+        ...BUSY_PLANS,
+        LONGEST_PLAN,
+        SWARM_PLAN,
+      ],
     ),
     createCheck(
       "once",

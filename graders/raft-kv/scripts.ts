@@ -42,17 +42,6 @@ const createScriptedPlan = (name: string, script: string, scenario = threeNodeSc
   scriptedPlan(name, scenario, `${script}\nsettle 500ms`);
 
 const TWELVE_COMMANDS = "abcdefghijkl".split("").map((id) => createAdd(id));
-const MOST_COMMANDS = Array.from(
-  { length: WORLD.commands.countMax - 1 },
-  (_, index) => createAdd(`c${index + 1}`),
-);
-
-export const LONGEST_PLAN: Plan = createScriptedPlan(
-  "the first of all commands arrives again",
-  ELECT_N1_SCRIPT +
-    scriptCommandsInTurn("n1", EXCHANGE_ALL, ...MOST_COMMANDS, MOST_COMMANDS[0], createGet("z")) +
-    scriptRecovery(threeNodeScenario.nodes, MOST_COMMANDS.at(-1)!, createGet("z")),
-);
 
 export const SCRIPTED_PLANS: readonly Plan[] = [
   createScriptedPlan(
@@ -131,7 +120,6 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
       scriptCommandsInTurn("n1", EXCHANGE_ALL, ...TWELVE_COMMANDS, createAdd("a"), createGet("z"))
     }`,
   ),
-  LONGEST_PLAN,
   createScriptedPlan(
     "a retry at the next leader",
     `${ELECT_N1_SCRIPT}${
@@ -337,46 +325,17 @@ export const RECOVERY_PLANS: readonly Plan[] = [
   ),
 ];
 
-/** Returns script lines in which clients send these commands to every node. */
-const scriptCommandsToAll = (...commands: readonly Command[]) =>
-  commands.flatMap((command) => threeNodeScenario.nodes.map((node) => scriptArrival(node, command)))
-    .join("");
+/** Reads and additions in turn. */
+const OPEN_COMMANDS = Array.from(
+  { length: WORLD.commands.backlogMax - 2 },
+  (_, index) => (index % 2 === 0 ? createGet : createAdd)(`c${index + 1}`),
+);
 
-/** Returns reads and additions in turn. */
-const createMixedCommands = (length: number): Command[] =>
-  Array.from({ length }, (_, index) => (index % 2 === 0 ? createGet : createAdd)(`c${index + 1}`));
-
-const BUSY_GAP_MS = 20;
-const MANY_READS = Array.from({ length: 300 }, (_, index) => createGet(`c${index + 1}`));
-const OPEN_COMMANDS = createMixedCommands(WORLD.commands.backlogMax - 2);
-
-/** Plans in which a store must answer although it is busy, or has been for a long time. */
-export const BUSY_PLANS: readonly Plan[] = [
-  // Each read and each write arrives before the previous one can be confirmed.
-  scriptedPlan(
-    "commands keep arriving",
-    { ...threeNodeScenario, faults: { delayMs: [25, 25] } },
-    `${ELECT_N1_SCRIPT}settle ${RETRY_AFTER_FAULTS_MS}ms
-    ${scriptCommandsToAll(createAdd("a"), createGet("b"))}${
-      createMixedCommands(ANSWERED_WITHIN_MS / BUSY_GAP_MS)
-        .map((command) => `${scriptArrival("n1", command)}settle ${BUSY_GAP_MS}ms\n`).join("")
-    }`,
-  ),
-  // The leader stays in place, with whatever it has built up meanwhile.
-  scriptedPlan(
-    "a leader with open commands hears nothing for half a minute",
-    threeNodeScenario,
-    `${ELECT_N1_SCRIPT}${scriptCommand("n1", OPEN_COMMANDS[0])}deliver n1>n2 all?\ncut n2 n3 > n1
-    ${OPEN_COMMANDS.map((command) => `${scriptArrival("n1", command)}run 2500ms\n`).join("")}
-    ${
-      scriptRecovery(threeNodeScenario.nodes, OPEN_COMMANDS[0], createPut("a", 3), createGet("b"))
-    }`,
-  ),
-  // A store may number its rounds of confirmations.
-  scriptedPlan(
-    "three hundred reads",
-    threeNodeScenario,
-    ELECT_N1_SCRIPT + scriptCommandsInTurn("n1", EXCHANGE_ALL, ...MANY_READS) +
-      scriptRecovery(threeNodeScenario.nodes, createGet("a")),
-  ),
-];
+/** The leader stays in place, with whatever it has built up meanwhile. */
+export const LONG_FAULT_PLAN: Plan = scriptedPlan(
+  "a leader with open commands hears nothing for half a minute",
+  threeNodeScenario,
+  `${ELECT_N1_SCRIPT}${scriptCommand("n1", OPEN_COMMANDS[0])}deliver n1>n2 all?\ncut n2 n3 > n1
+  ${OPEN_COMMANDS.map((command) => `${scriptArrival("n1", command)}run 2500ms\n`).join("")}
+  ${scriptRecovery(threeNodeScenario.nodes, OPEN_COMMANDS[0], createPut("a", 3), createGet("b"))}`,
+);

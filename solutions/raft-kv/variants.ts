@@ -271,4 +271,47 @@ so one of these two would know its term.`,
       ],
     ],
   },
+  one_command_per_tick: {
+    why: "Takes one command from a queue every 40 ms, which is enough for the largest backlog.",
+    edits: [[
+      `  onCommand(command: Command): void {
+`,
+      `  private readonly queue = new Map<string, Command>();
+  private isTicking = false;
+
+  onCommand(command: Command): void {
+    if (!this.isTicking) this.context.setTimer("tick", 40);
+    this.isTicking = true;
+    this.queue.set(command.id, command);
+  }
+
+  onTimer(): void {
+    this.context.setTimer("tick", 40);
+    const [command] = this.queue.values();
+    if (command === undefined) return;
+    this.queue.delete(command.id);
+`,
+    ]],
+  },
+  newest_read_confirms_all: {
+    why:
+      "Each new read replaces the open round of confirmations. The limited backlog keeps reads from starving.",
+    edits: [
+      ["  private appliedTerm = 0;", '  private appliedTerm = 0;\n  private round = "";'],
+      [
+        `    const read = this.reads.get(id);
+    if (read?.term === term) read.confirmedBy.add(from);`,
+        `    if (id !== this.round) return;
+    for (const read of this.reads.values()) if (read.term === term) read.confirmedBy.add(from);`,
+      ],
+      [
+        "    this.reads.set(id, { key, term, confirmedBy: new Set([this.context.id]) });",
+        `    if (this.reads.get(id)?.term !== term) {
+      this.round = String(this.context.random());
+      this.reads.set(id, { key, term, confirmedBy: new Set([this.context.id]) });
+    }`,
+      ],
+      [`{ kind: "ask", id, term }`, `{ kind: "ask", id: this.round, term }`],
+    ],
+  },
 } satisfies Variants;
