@@ -5,8 +5,8 @@ import { type ElectionProperty, readMessage } from "@/exercises/raft-election/cl
 
 /**
  * Checks that a node answers the leader of its term in time, in runs of one node among scripted
- * peers. One reply may answer several heartbeats. It may be a refusal only if the node has received
- * one from an old term, or one that describes a log, which a complete Raft compares with its own.
+ * peers. One reply may answer several heartbeats. The node may refuse only after a heartbeat from
+ * an old term, or after one that describes a log, which a complete Raft compares with its own.
  */
 export const ANSWERED_HEARTBEATS: ElectionProperty = {
   name: "answers-heartbeats",

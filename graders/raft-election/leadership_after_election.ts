@@ -18,7 +18,7 @@ export const LEADERSHIP_AFTER_ELECTION: ElectionProperty = {
   watch: (scenario) => new LeadershipAfterElection(scenario),
 };
 
-const { heartbeatMsMax } = RAFT_TIMING;
+const { answerMsMax, heartbeatMsMax } = RAFT_TIMING;
 
 class LeadershipAfterElection implements Monitor {
   /** Term of the node's current election; 0 if there is none. */
@@ -28,6 +28,8 @@ class LeadershipAfterElection implements Monitor {
   /** Peers that voted for the node in this election. */
   readonly voters = new Set<NodeId>();
   elected: { readonly step: number; readonly ms: number; readonly silent: Set<NodeId> } | undefined;
+  /** Step at which the node last handled a timer, or a message from itself. */
+  wakeStep = 0;
   readonly fairTime = new FairTime();
 
   constructor(readonly scenario: ElectionScenario) {}
@@ -37,6 +39,8 @@ class LeadershipAfterElection implements Monitor {
     this.fairTime.observe(moment, observation);
     if (this.isLate(timeMs)) return this.createViolation();
     if (observation.kind === "crash") this.endElection();
+    const isFromItself = observation.kind === "deliver" && observation.from === moment.node;
+    if (observation.kind === "fire" || isFromItself) this.wakeStep = step;
     if (observation.kind !== "send" && observation.kind !== "deliver") return;
     const message = readMessage(observation.message);
     if (message === undefined) {
@@ -78,10 +82,15 @@ class LeadershipAfterElection implements Monitor {
     this.elected = undefined;
   }
 
+  /** A node that works in batches may count the decisive vote up to `answerMsMax` late. */
+  private get waitMsMax(): number {
+    return heartbeatMsMax + (this.wakeStep > this.elected!.step ? answerMsMax : 0);
+  }
+
   private isLate(timeMs?: number): boolean {
     const { elected } = this;
     return elected !== undefined && elected.silent.size > 0 &&
-      this.fairTime.countFairMs(elected.ms, timeMs) > heartbeatMsMax;
+      this.fairTime.countFairMs(elected.ms, timeMs) > this.waitMsMax;
   }
 
   /**
@@ -99,7 +108,7 @@ class LeadershipAfterElection implements Monitor {
     const nodes = ["n1", ...this.voters, ...silent];
     const missingText = `no AppendEntries to ${joinNames([...silent])}`;
     if (nextElection === undefined) {
-      const message = `${electedText}. In the next ${heartbeatMsMax} ms, it sent ${missingText}.`;
+      const message = `${electedText}. In the next ${this.waitMsMax} ms, it sent ${missingText}.`;
       return { message, steps: [step], nodes, label: "no heartbeat follows", idleNodes: ["n1"] };
     }
     return {

@@ -592,4 +592,46 @@ const ELECTION_MS = 300;`,
   }`,
     ]],
   },
+  first_heartbeat_after_inbox: {
+    why:
+      "Handles its messages in batches, up to 20 ms late. Its first heartbeat waits for a timer of 100 ms, like all others.",
+    edits: [
+      ["HEARTBEAT_MS = 50", "HEARTBEAT_MS = 100"],
+      ["const ELECTION_MS = 150", "const ELECTION_MS = 250"],
+      [
+        "  private voters: NodeId[] = [];",
+        `  private voters: NodeId[] = [];
+  private readonly inbox: [NodeId, Message][] = [];
+  private hasTimedOut = false;`,
+      ],
+      [
+        "    else this.sendHeartbeats();",
+        `    else if (name === "heartbeat" && this.role === "leader") this.sendHeartbeats();`,
+      ],
+      [
+        `    if (name === "election") this.stand();`,
+        `    this.hasTimedOut = name === "election";
+    for (const [from, message] of this.inbox.splice(0)) this.handle(from, message);
+    if (this.hasTimedOut && this.role !== "leader") this.stand();`,
+      ],
+      [
+        "  private waitForLeader(): void {",
+        "  private waitForLeader(): void {\n    this.hasTimedOut = false;",
+      ],
+      [
+        "    if (message.term > this.term) this.followTerm(message.term);",
+        `    if (this.inbox.push([from, message]) === 1) this.context.setTimer("inbox", 20);
+  }
+
+  private handle(from: NodeId, message: Message): void {
+    if (message.term > this.term) this.followTerm(message.term);`,
+      ],
+      [
+        `    this.context.clearTimer("election");
+    this.sendHeartbeats();`,
+        `    this.context.clearTimer("election");
+    this.context.setTimer("heartbeat", HEARTBEAT_MS);`,
+      ],
+    ],
+  },
 } satisfies Variants;
