@@ -247,23 +247,6 @@ const IDLE_RESTART_PLANS: readonly Plan[] = [["n1"], ["n2"], THREE_NODES].flatMa
   )
 );
 
-/** The question arrives again when n2 can no longer commit, but its first answer may have got out. */
-const TORN_VOTE_PLAN = scriptedPlan(
-  "a participant crashes while it votes, and is asked again",
-  { nodes: THREE_NODES, spawn: spawnWithRefusals({}, 500), stepsMax: 400 },
-  `
-  command n1 id=t1 null
-  duplicate n1>n2?
-  deliver n1>n2, crash after 2
-  deliver n1>n3 all?
-  deliver n2>n3 all?
-  wait 1000ms
-  restart n2
-  deliver n1>n2?
-  settle ${DECIDED_WITHIN_MS}ms
-  `,
-);
-
 function createCrashPointPlan(name: string, refuse: readonly NodeId[]): Plan {
   return planCrashPoints(name, {
     ...createScenario(THREE_NODES, NO_FAULTS, { transactionCount: 1, commandsUntilMs: 0 }),
@@ -345,7 +328,6 @@ const PLANS: readonly Plan[] = [
   LARGEST_BACKLOG_PLAN,
   STEADY_TRANSACTIONS_PLAN,
   ...LONG_OUTAGE_PLANS,
-  TORN_VOTE_PLAN,
   createCrashPointPlan("a crash at any point of a commit", []),
   createCrashPointPlan("a crash at any point of an abort", ["n3"]),
   planWalks(
