@@ -79,9 +79,9 @@ interface WrittenPost {
 }
 
 /**
- * Checks that every node delivers every post in time, including its own. A
- * broadcast over reliable links can promise this (validity and agreement; Hadzilacos and Toueg, "A
- * modular approach to fault-tolerant broadcasts", 1994, section 3).
+ * Checks that every node delivers every post in time, including its own. A broadcast over reliable
+ * links can promise this (validity and agreement; Hadzilacos and Toueg, "A modular approach to
+ * fault-tolerant broadcasts", 1994, section 3).
  */
 export function everyPostDelivered(_trial: RunContext, { nodes }: Scenario): Monitor {
   return new EveryPostDelivered(new DeliveryLog(nodes));

@@ -6,8 +6,8 @@ export const WORLD = {
   deadlines: {
     ack: { what: "each wait for an ack lasts at least", ms: 50 },
     probe: { what: "a probe lasts at most", ms: 500 },
-    gap: { what: "a node probes each peer within its number of peers times", ms: 500 },
-    pings: { what: "a node sends at most 7 pings of its own in any", ms: 500 },
+    gap: { what: "longest gap between probes of a peer, per peer you have", ms: 500 },
+    pings: { what: "window for the limit of 7 pings", ms: 500 },
     relay: { what: "a helper remembers a request for at least", ms: 100 },
     suspicionMin: { what: "a suspicion that ends in death lasts at least", ms: 1_000 },
     suspicionMax: { what: "a suspicion lasts at most", ms: 3_000 },

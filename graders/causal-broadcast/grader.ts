@@ -406,7 +406,7 @@ const LARGE_BACKLOG_PLAN = ignoreLimits(createPostPlan(
   `,
 ));
 
-/** Number of posts that are more than fit into a batch of 32 or 64. */
+/** More posts than fit into a batch of 32 or 64. */
 const BURST_POSTS = 70;
 
 /**

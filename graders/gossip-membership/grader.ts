@@ -174,7 +174,7 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
 
 // ---- Whole clusters ---------------------------------------------------------------------------
 
-/** Gives three nodes work that shows what they have built up: a bad link, and then a crash. */
+/** A bad link, and then a crash. These show whether three nodes have become slower. */
 const NEW_FAULTS =
   `partition n1 | n3\nrun 1500ms\nheal\ncrash n3\nrun ${DETECTION_MS}ms\n${SETTLE}`;
 

@@ -106,7 +106,7 @@ function loseMessages(adversary: Adversary): void {
   adversary.run(ROUND_MS);
 }
 
-/** The servers ping first. Otherwise the view would change, which gives most a fresh start. */
+/** The servers ping first. Otherwise the view would change, which resets most programs. */
 function endOutage(adversary: Adversary): void {
   for (const server of adversary.servers) adversary.ping(server);
   adversary.run(25);

@@ -356,7 +356,7 @@ const MOST_VERSIONS_SCENARIO: Scenario = {
     })),
 };
 
-/** Python's `is` tells equal numbers apart from here on. */
+/** From this number on, Python's `is` can be false for equal numbers. */
 const LARGE_VERSION = 257;
 
 /** After many writes, both nodes pick the same version three times, and each reads the result. */
