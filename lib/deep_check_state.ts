@@ -2,7 +2,7 @@ import { formatCount } from "./format_count.ts";
 
 /** Progress of the deep check for a submission that has passed. */
 export interface DeepCheckState {
-  /** "inconclusive": it ended without a finding or a run that counts, as after running out. */
+  /** "inconclusive": no slice could finish, or the exercise has no random runs. */
   readonly state: "under way" | "survived" | "failed" | "inconclusive";
   /** Number of runs so far, beyond those of the verdict. */
   readonly runs: number;
@@ -18,7 +18,7 @@ export function describeDeepCheck({ state, runs }: DeepCheckState): string {
     case "failed":
       return "The deep check tried more runs, and one of them breaks this program.";
     case "inconclusive":
-      return "The deep check couldn't finish. That doesn't count against this program.";
+      return "The deep check has no result for this program. That doesn't count against you.";
   }
 }
 

@@ -96,7 +96,7 @@ export const handler = define.handlers({
         if (!await resumeRegrade(db, id, actorId)) {
           throw new HttpError(
             409,
-            "This dry run was not cancelled, or another one now includes its submissions.",
+            "This dry run was not cancelled, or another regrade has taken over some of its submissions.",
           );
         }
         break;

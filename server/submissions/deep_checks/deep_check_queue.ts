@@ -4,6 +4,7 @@ import type { LanguageName } from "@/languages/languages.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database, DeepCheckTable } from "@/server/db/schema.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
+import { DEEP_SLICE_COUNT } from "../grader/deep_check.ts";
 import { leaseBackgroundJob } from "../queue/background_jobs.ts";
 import type { Lease } from "../queue/queue.ts";
 import { type GraderVersion, hasCurrentHashes } from "../regrades/stale_verdicts.ts";
@@ -54,6 +55,8 @@ export async function findEqualDeepCheck(
   const row = await db.selectFrom("deep_checks")
     .where((each) => each.and(key))
     .where("state", "=", "done")
+    // A check that ended early after crashes says more about the machine than the program.
+    .where((each) => each("finding_score", "is not", null).or("slices", ">=", DEEP_SLICE_COUNT))
     .select(["slices", "runs", "finding", "finding_score"])
     .limit(1)
     .executeTakeFirst();
@@ -100,7 +103,8 @@ export async function storeDeepCheck(
 /** Queues the findings of other versions of a grader. Each stays visible until its new result. */
 export async function requeueOutdatedFindings(db: Database, grader: GraderVersion): Promise<void> {
   await db.updateTable("deep_checks")
-    .set({ state: "queued" })
+    // A process of the earlier version may get the job, and must not skip the slice that failed.
+    .set({ state: "queued", slices: 0, runs: 0 })
     .where("slug", "=", grader.slug)
     .where("finding_score", "is not", null)
     .where("state", "=", sql.lit("done" as const))

@@ -12,7 +12,7 @@ import { DEEP_SLICE_COUNT } from "../grader/deep_check.ts";
 import { enqueueSubmission } from "../queue/queue.ts";
 import { beginRegrade } from "../regrades/regrade.ts";
 import { cancelRegrade } from "../regrades/regrades.ts";
-import { leaseDeepCheck } from "./deep_check_queue.ts";
+import { leaseDeepCheck, requeueOutdatedFindings } from "./deep_check_queue.ts";
 import { listExercisesWithFinding, readDeepCheck } from "./read_deep_check.ts";
 
 const slug = "gcounter";
@@ -102,6 +102,29 @@ Deno.test("an upgrade repeats only findings, and withdraws those that do not rec
     await createDeepChecker(db, { slug, graderHash: "grader 4", isLenient: true }).work();
     assert.deepEqual(await describe(db, id), [SURVIVED]);
     assert.deepEqual(await listUnreadNotifications(db, "ada"), []);
+  }));
+
+Deno.test("a finding stays if an upgrade queues it and the earlier version gets the job", () =>
+  withDatabase(async (db) => {
+    const id = await pass(db, "ada", "wrong");
+    const { work, version } = createDeepChecker(db, { slug });
+    await work();
+
+    await requeueOutdatedFindings(db, { ...version, graderHash: "grader 3" });
+    await work();
+
+    assert.deepEqual(await describe(db, id), [FAILED]);
+  }));
+
+Deno.test("a deep check that ended after crashes does not stand for equal programs", () =>
+  withDatabase(async (db) => {
+    const { calls, work } = createDeepChecker(db, { slug });
+    await pass(db, "ada", "died");
+    await pass(db, "bob", "died");
+
+    await work();
+
+    assert.equal(calls.length, 4);
   }));
 
 Deno.test("running out and crashing are not findings, and do not hold up other programs", () =>

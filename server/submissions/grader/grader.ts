@@ -22,6 +22,7 @@ import {
   type VerifiedOutcome,
 } from "./verify_verdict.ts";
 import { listExercises, listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { BackgroundRuns } from "./background_runs.ts";
 import type { GradingJob } from "./confirm_failures.ts";
 import { type DeepSlice, runSlice, toDeepSlice } from "./deep_check.ts";
 import { type GraderHashes, hashGraders } from "./hash_graders.ts";
@@ -92,7 +93,7 @@ export interface GradeOptions {
 export interface SliceOptions extends Pick<GradeOptions, "language" | "seed"> {
   /** From 0 to `DEEP_SLICE_COUNT - 1`. */
   readonly slice: number;
-  /** If true, the slice is abandoned as soon as all workers grade. */
+  /** If true, the slice is abandoned as soon as all workers grade, or a program has failed. */
   readonly givesWay?: boolean;
 }
 
@@ -174,15 +175,11 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
   // processes keep using the old bundle.
   if (warmCount > 0) await Promise.all(slugs.map(summaryOf));
   const find = (name = DEFAULT_LANGUAGE.name) => languages.find((each) => each.name === name)!;
-  let gradingCount = 0;
-  const runInBackground = (language: LanguageGrader): GradingJob["run"] => async (job, hooks) =>
-    gradingCount < workerCount
-      ? await language.run("background", job, hooks)
-      : { kind: "abandoned" };
+  const background = new BackgroundRuns(languages, workerCount);
   const namer = new MistakeNamer({
     root,
     log,
-    readSignature: (job) => readSignature(job, runInBackground(find(job.language)), log),
+    readSignature: (job) => readSignature(job, background.createRun(find(job.language)), log),
   });
   return {
     sandboxLayers: describeOsSandbox(osSandbox),
@@ -193,16 +190,15 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     grade(slug, source, options = {}) {
       const length = units.get(slug) === "Raft" ? "long" : "short";
       const language = find(options.language);
-      // A low priority frees no memory, and Linux ignores it while autogroups are on.
-      if (++gradingCount >= workerCount) {
-        for (const { pools } of languages) pools.background.abandonJobs();
-      }
-      return gradeProgram({ slug, source, language, length, summaryOf, log }, options)
-        .finally(() => gradingCount--);
+      return background.makeWayFor(() =>
+        gradeProgram({ slug, source, language, length, summaryOf, log }, options)
+      );
     },
     checkSlice(slug, source, options) {
       const language = find(options.language);
-      const run = options.givesWay ? runInBackground(language) : language.run.bind(null, "long");
+      const run = options.givesWay
+        ? background.createSliceRun(language)
+        : language.run.bind(null, "long");
       return checkSlice({ slug, source, language, summaryOf, log }, run, options);
     },
     replay: (slug, source, play, language) =>

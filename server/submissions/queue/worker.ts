@@ -117,9 +117,9 @@ class Worker {
     }
   }
 
-  async #claim(): Promise<CurrentJob | undefined> {
+  async #claim(queues = this.#queues): Promise<CurrentJob | undefined> {
     const { db, grader: { slugs } } = this.#options;
-    for (const queue of this.#queues) {
+    for (const queue of queues) {
       const nowMs = Date.now();
       const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
       const leasedSubmission = await queue.claim(db, { ...lease, slugs });
@@ -159,7 +159,7 @@ class Worker {
         });
         span.setAttributes(createSpanAttributes(verdict));
         const finding = claimed.countsDeepCheck && verdict.verdict === "passed"
-          ? await repeatDeepCheck(grader, claimed)
+          ? await repeatDeepCheck(grader, claimed, () => this.#gradeWaitingSubmissions())
           : undefined;
         await this.#store(claimed, finding ?? verdict, cpuMs);
       });
@@ -169,6 +169,14 @@ class Worker {
     } finally {
       clearInterval(heartbeat);
       hub.forget(claimed.id);
+    }
+  }
+
+  async #gradeWaitingSubmissions(): Promise<void> {
+    while (!this.#isStopping) {
+      const job = await this.#claim([SUBMISSION_QUEUE]);
+      if (job === undefined) return;
+      await this.#grade(job);
     }
   }
 

@@ -196,13 +196,41 @@ Deno.test("startGradingWorkers() runs dry runs only if no learner is waiting", (
     assert.deepEqual(order, ["s1", "t1", "t2"]);
   }));
 
+/** Like `beginDryRun`, but the verdict of "t1" is a finding, which this returns. */
+async function beginDryRunWithFinding(context: WorkerTest): Promise<SubmissionVerdict> {
+  await beginDryRun(context);
+  const finding = { ...verdictOf("x", "failed"), isFromDeepCheck: true } as const;
+  await context.db.updateTable("verdicts").set({ verdict: "failed", json: JSON.stringify(finding) })
+    .where("submission_id", "=", "t1").execute();
+  return finding;
+}
+
+Deno.test("a dry run that repeats the deep check lets submissions go between its slices", () =>
+  withWorkers(async (context) => {
+    const finding = await beginDryRunWithFinding(context);
+    const order: string[] = [];
+
+    context.start(
+      (slug, source) => {
+        order.push(source);
+        return Promise.resolve(verdictOf(slug, "passed"));
+      },
+      1,
+      async (_, __, { slice }) => {
+        order.push(`slice ${slice}`);
+        if (slice === 0) await context.submit("s1");
+        return { runs: 1, ...slice === 1 && { finding } };
+      },
+    );
+
+    await context.logged("tried", 2);
+    assert.deepEqual(order, ["t1", "slice 0", "s1", "slice 1", "t2"]);
+  }));
+
 Deno.test("a dry run keeps a finding that counts, and asks for no others", () =>
   withWorkers(async (context) => {
     const { db, start, logged } = context;
-    await beginDryRun(context);
-    const finding = { ...verdictOf("x", "failed"), isFromDeepCheck: true } as const;
-    await db.updateTable("verdicts").set({ verdict: "failed", json: JSON.stringify(finding) })
-      .where("submission_id", "=", "t1").execute();
+    const finding = await beginDryRunWithFinding(context);
 
     start(
       (slug) => Promise.resolve(verdictOf(slug, "passed")),

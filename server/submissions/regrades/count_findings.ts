@@ -105,12 +105,16 @@ export async function hasOutdatedFindings(
 /**
  * Runs the whole deep check, for a later regrade of a program whose finding counts. The ordinary
  * checks alone would return its pass although nothing has changed.
+ *
+ * @param beforeSlice does more urgent work, since all slices together can take minutes.
  */
 export async function repeatDeepCheck(
   grader: Pick<Grader, "checkSlice">,
   { slug, source, language }: { slug: string; source: string; language: LanguageName },
+  beforeSlice: () => Promise<void>,
 ): Promise<SubmissionVerdict | undefined> {
   for (let slice = 0; slice < DEEP_SLICE_COUNT; slice++) {
+    await beforeSlice();
     const { finding } = await grader.checkSlice(slug, source, { slice, language });
     if (finding !== undefined) return finding;
   }

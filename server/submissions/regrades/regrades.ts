@@ -117,7 +117,7 @@ export async function cancelRegrade(db: Database, id: string, actorId: string): 
 
 /**
  * Resumes a cancelled dry run. Returns false if another regrade now includes some of its
- * submissions.
+ * submissions, or has made their findings count since it began.
  */
 export async function resumeRegrade(db: Database, id: string, actorId: string): Promise<boolean> {
   return await inTransaction(db, async (transaction) => {
@@ -134,6 +134,7 @@ export async function resumeRegrade(db: Database, id: string, actorId: string): 
 }
 
 async function overlapsOtherRegrade(db: Database, id: string): Promise<boolean> {
+  const createdAt = db.selectFrom("regrades").where("id", "=", id).select("created_at");
   const sharedJob = await db.selectFrom("regrade_jobs as own")
     .innerJoin("regrade_jobs as other", "other.submission_id", "own.submission_id")
     .innerJoin("regrades", "regrades.id", "other.regrade_id")
@@ -145,7 +146,7 @@ async function overlapsOtherRegrade(db: Database, id: string): Promise<boolean> 
         // The dry run would undo a finding that counts, and its preview would not say so.
         each.and([
           each("regrades.scope", "=", "findings"),
-          each("regrades.id", ">", id),
+          each("regrades.applied_at", ">=", createdAt),
           each("other.decision", "=", "applied"),
         ]),
       ])

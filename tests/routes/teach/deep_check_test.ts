@@ -184,6 +184,22 @@ Deno.test("an ordinary regrade repeats the deep check only where a finding count
     ]);
   }));
 
+Deno.test("a dry run cannot resume if an older one has made a finding count meanwhile", () =>
+  inClass(async (site) => {
+    const { teacher, pass, check } = site;
+    await pass("Bob", "wrong");
+    await check();
+    const findings = await site.startDryRun("findings");
+    await teacher.send(findings, { action: "cancel" });
+    const ordinary = await site.startDryRun("all");
+    await teacher.send(ordinary, { action: "cancel" });
+
+    await teacher.send(findings, { action: "resume" });
+    await countFindings(site, findings);
+
+    assert.equal((await teacher.send(ordinary, { action: "resume" })).status, 409);
+  }));
+
 Deno.test("findings of an earlier grader cannot count", () =>
   inClass(async (site) => {
     const { teacher, grading, pass, check } = site;

@@ -1,0 +1,47 @@
+import type { GradingJob } from "./confirm_failures.ts";
+import type { LanguageGrader } from "./language_grader.ts";
+import type { SubmissionVerdict } from "./verdict.ts";
+
+/** Runs background jobs in child processes, and abandons them when more urgent work arrives. */
+export class BackgroundRuns {
+  readonly #languages: readonly LanguageGrader[];
+  readonly #workerCount: number;
+  #gradingCount = 0;
+  #sliceCount = 0;
+
+  constructor(languages: readonly LanguageGrader[], workerCount: number) {
+    this.#languages = languages;
+    this.#workerCount = workerCount;
+  }
+
+  /** Grades a program, and ends the background jobs that are in its way. */
+  async makeWayFor(grade: () => Promise<SubmissionVerdict>): Promise<SubmissionVerdict> {
+    // A low priority frees no memory, and Linux ignores it while autogroups are on.
+    if (++this.#gradingCount >= this.#workerCount) this.#abandonJobs();
+    const verdict = await grade().finally(() => this.#gradingCount--);
+    // Its learner waits for the mistake's name next, and a slice can take over a minute.
+    if (verdict.verdict === "failed" && this.#sliceCount > 0) this.#abandonJobs();
+    return verdict;
+  }
+
+  /** Returns a function that runs jobs unless all workers grade. */
+  createRun(language: LanguageGrader): GradingJob["run"] {
+    return async (job, hooks) =>
+      this.#gradingCount < this.#workerCount
+        ? await language.run("background", job, hooks)
+        : { kind: "abandoned" };
+  }
+
+  /** Like `createRun`, for the deep check, whose jobs also give way to naming. */
+  createSliceRun(language: LanguageGrader): GradingJob["run"] {
+    const run = this.createRun(language);
+    return (job, hooks) => {
+      this.#sliceCount++;
+      return run(job, hooks).finally(() => this.#sliceCount--);
+    };
+  }
+
+  #abandonJobs(): void {
+    for (const { pools } of this.#languages) pools.background.abandonJobs();
+  }
+}

@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import type { JobOutcome } from "@/sandbox/child.ts";
+import { BackgroundRuns } from "./background_runs.ts";
+import type { LanguageGrader } from "./language_grader.ts";
+import type { SubmissionVerdict } from "./verdict.ts";
+
+const JOB = { slug: "x", source: "", nonce: "", seed: 1 };
+
+/** Returns whether a background job that is running gets abandoned for a program's grading. */
+async function isAbandoned(
+  createRun: "createRun" | "createSliceRun",
+  { workerCount, verdict }: Pick<SubmissionVerdict, "verdict"> & { workerCount: number },
+): Promise<boolean> {
+  const { promise, resolve } = Promise.withResolvers<JobOutcome>();
+  const background = { abandonJobs: () => resolve({ kind: "abandoned" }) };
+  const language = { run: () => promise, pools: { background } } as unknown as LanguageGrader;
+  const runs = new BackgroundRuns([language], workerCount);
+  const job = runs[createRun](language)(JOB);
+  await runs.makeWayFor(() => Promise.resolve({ verdict } as SubmissionVerdict));
+  resolve({ kind: "ran out", reason: "" });
+  return (await job).kind === "abandoned";
+}
+
+Deno.test("all background jobs give way to the last free worker", async () => {
+  for (const createRun of ["createRun", "createSliceRun"] as const) {
+    assert.equal(await isAbandoned(createRun, { workerCount: 1, verdict: "passed" }), true);
+    assert.equal(await isAbandoned(createRun, { workerCount: 2, verdict: "passed" }), false);
+  }
+});
+
+Deno.test("only a slice gives way to the naming of a program that has just failed", async () => {
+  const grading = { workerCount: 2, verdict: "failed" } as const;
+
+  assert.equal(await isAbandoned("createSliceRun", grading), true);
+  assert.equal(await isAbandoned("createRun", grading), false);
+});
