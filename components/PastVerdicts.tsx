@@ -23,7 +23,7 @@ export function PastVerdicts(
     >
       <h2 class="text-lg font-semibold">Graded again</h2>
       <p class="mt-1 text-[0.9375rem] text-muted">
-        The grader has changed, and an instructor had this program graded again. Earlier verdicts:
+        An instructor had this program graded again. Earlier verdicts:
       </p>
       <ol class="mt-3 space-y-3">
         {past.map(({ id, verdict, score, createdAt, replacedAt, reason }) => (

@@ -615,7 +615,7 @@ export interface VerdictHistoryTable {
 }
 
 /**
- * A regrade: an exercise's submissions are graded again with a changed grader, first in a dry run.
+ * A regrade: an exercise's submissions are graded again, first in a dry run.
  */
 export interface RegradeTable {
   id: string;

@@ -44,7 +44,7 @@ export class DeepCheckWorker {
   /** Runs one slice, unless other work waits. Returns whether to go on at once. */
   async checkNext(nowMs: number): Promise<boolean> {
     const { db, grader, isReplaying } = this.#options;
-    if (isReplaying() || await countUngradedSubmissions(db) > 0) return false;
+    if (isReplaying() || await countUngradedSubmissions(db, grader.slugs) > 0) return false;
     if (await hasRegradeJobs(db, grader.slugs)) return false;
     await this.#requeueOnce();
     const workerId = this.#workerId;

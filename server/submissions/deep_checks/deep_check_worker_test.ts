@@ -154,9 +154,11 @@ Deno.test("the deep check starts nothing while a replay, a dry run or a submissi
     assert.deepEqual([...replaying.calls, ...calls], []);
 
     await cancelRegrade(db, id, "ada");
+    const program = { learnerId: "bob", learnerName: "bob", source: "", createdAt: "2026" };
+    // Nobody will ever grade this one, so it must not hold up the deep check.
+    await enqueueSubmission(db, { id: "r", ...program, slug: "removed-exercise" });
     await work(1);
-    const learner = { learnerId: "bob", learnerName: "bob" };
-    await enqueueSubmission(db, { id: "s", ...learner, slug, source: "", createdAt: "2026" });
+    await enqueueSubmission(db, { id: "s", ...program, slug });
     await work(1);
     assert.deepEqual(calls, ["right 0"]);
   }));

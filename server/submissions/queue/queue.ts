@@ -283,10 +283,14 @@ export async function measureQueue(db: Database): Promise<QueueStats> {
   return { queued: queuedCount, running: Number(all) - queuedCount, oldestQueued: oldest };
 }
 
-/** Counts submissions that wait or are being graded. */
-export async function countUngradedSubmissions(db: Database): Promise<number> {
-  const { count } = await db.selectFrom("submissions")
-    .where("state", "<>", DONE_STATE)
+/** Counts submissions that wait or are being graded, in all exercises or the given ones. */
+export async function countUngradedSubmissions(
+  db: Database,
+  slugs?: readonly string[],
+): Promise<number> {
+  const { count } = await db.selectFrom("submissions as waiting")
+    .where("waiting.state", "<>", DONE_STATE)
+    .$if(slugs !== undefined, (rows) => rows.where(UNINDEXED_SLUG, "in", slugs!))
     .select((each) => each.fn.countAll().as("count"))
     .executeTakeFirstOrThrow();
   return Number(count);

@@ -8,9 +8,10 @@ export function FindingsSummary({ changes, uncheckedIds }: FindingsPreview) {
   const lowered = countLearners(changes.filter(({ before, after }) => after.score < before.score));
   return (
     <>
+      {"These submissions would fail, but each learner's best score counts. "}
       {`In classes, ${formatCount(lowered, "learner")} would lose points, and ${
         countLearners(changes.filter(losesPass))
-      } would lose a pass. `}
+      } would be left without a pass. `}
       {uncheckedIds.length > 0 &&
         `For ${formatCount(uncheckedIds.length, "learner")}, the deep check has not finished ` +
           "another pass, which still counts. Later findings need another regrade. "}

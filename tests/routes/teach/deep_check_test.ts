@@ -146,7 +146,7 @@ Deno.test("a dry run of findings shows the grades that applying it gives", () =>
     const text = (await teacher.read(path)).replace(/<[^>]+>/g, "");
     assert.match(text, /Ada.*Grade falls from 100 to 40, no longer passedBob.*stays at 100Cyd/);
     assert.match(text, /Cyd.*stays at 100Another pass has yet to be checked/);
-    assert.match(text, /1 learner would lose points, and 1 would lose a pass/);
+    assert.match(text, /1 learner would lose points, and 1 would be left without a pass/);
     assert.equal((await teacher.send(path, { ...APPLY, policy: "never lower" })).status, 400);
     assert.equal((await teacher.send(path, { ...APPLY, reason: "" })).status, 422);
     assert.deepEqual(await listGrades(site), [
@@ -158,7 +158,10 @@ Deno.test("a dry run of findings shows the grades that applying it gives", () =>
     assert.deepEqual(await listGrades(site), ["Ada failed 40", "Bob passed 100", "Cyd passed 100"]);
     const news = await ada.read("/notifications");
     assert.match(news, /Graded again: failed, 40 points/);
-    assert.doesNotMatch(news + await ada.read(`/submissions/${id}`), /still passed/);
+    assert.doesNotMatch(
+      news + await ada.read(`/submissions/${id}`),
+      /still passed|grader has changed/,
+    );
   }));
 
 Deno.test("an ordinary regrade repeats the deep check only where a finding counts", () =>
