@@ -95,7 +95,7 @@ function gradeJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
     if (hasRun && firstLookMs !== undefined) stop();
   };
   const endCpuMs = readCpuMs() + (firstLookMs ?? Infinity);
-  const onPlan = () => readCpuMs() > endCpuMs && stop();
+  const onPlan = () => endCpuMs < Infinity && readCpuMs() > endCpuMs && stop();
   const options = confirm === undefined
     ? { seed, only, moreRuns, onCheck, onPlan, timeShrinking }
     : { seed, only: confirm.passed, sample: confirm.sample };

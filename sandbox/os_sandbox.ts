@@ -154,6 +154,8 @@ export function createChildCommand(
     // Child processes live briefly and create many small objects. With more memory for new objects,
     // V8 collects garbage less often.
     "--min-semi-space-size=16",
+    // Most programs then end before the first full garbage collection.
+    "--initial-old-space-size=64",
     // Compile the whole bundle at once, with its source positions, and cache it: see `buildChildBundle`.
     // Otherwise V8 compiles each function when it is first called, and the whole file again for the
     // first stack trace.

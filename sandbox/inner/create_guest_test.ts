@@ -29,6 +29,17 @@ const MEANINGS: readonly [name: string, body: string, result: unknown][] = [
     "return String(Object.entries(structuredClone(Object.fromEntries(a)))) === String(a);",
     true,
   ],
+  [
+    "spreads keep nested arrays, holes and parentheses",
+    "const a = [1, [2]]; const [b, ...c] = [(0, [3]), ...(a), ...'xy', [...a, (4)],]; " +
+    "return JSON.stringify([b, c, Object.keys([...a, , 5]), Object.keys([...Array(1), 6])]);",
+    '[[3],[1,[2],"x","y",[1,[2],4]],["0","1","3"],["0","1"]]',
+  ],
+  [
+    "the items beside a spread are evaluated in order",
+    "const a = [1]; return[a.push(2), ...a, a.push(3), ...a.map(f), Math.abs(-7)].join();",
+    "2,1,2,3,1,2,3,7",
+  ],
   ["empty functions", "class A { toString() {} } return typeof new A().toString;", "function"],
   ["a loop without braces", "let i = 3, x = 2; while (i--) x = x ** 2\n return x;", 256],
   [

@@ -25,6 +25,9 @@ export interface InstrumentOptions {
 const USE_FUEL_CODE = `if(--${METER}.fuel<0)${METER}.throwOutOfFuel();`;
 const COUNT_DEPTH_CODE = `if(++${METER}.depth>${METER}.depthMax)${METER}.throwTooDeep();`;
 
+/** Maximum length of an array literal that becomes a call. Calls have a limit on their arguments. */
+const CONCAT_ARGUMENTS_MAX = 100;
+
 /** Built-ins whose work grows with the size of the object on which they are called. */
 const CHARGED_BY_RECEIVER = new Set(
   ("concat copyWithin entries every fill filter find findIndex findLast findLastIndex flat " +
@@ -66,6 +69,7 @@ export function instrument(
     else if (node.type === "ClassBody") registerPrivateFields(node, edits);
     else if (node.type === "CallExpression") instrumentCall(node, edits);
     else if (node.type === "NewExpression") chargeFirstArgument(node, edits);
+    else if (node.type === "ArrayExpression") replaceSpreadsByConcat(node, edits);
     else if (node.type === "SpreadElement") instrumentSpread(node, ancestors, edits);
     else if (node.type === "BinaryExpression" || node.type === "AssignmentExpression") {
       instrumentPower(node, edits);
@@ -175,6 +179,24 @@ function instrumentSpread(node: AstNode, ancestors: readonly AstNode[], edits: E
   // Object spread is free: counting an object's fields would take as long as copying them.
   if (ancestors.at(-1)?.type === "ObjectExpression") return;
   wrapInMeterCall(node.argument as AstNode, "charge", edits);
+}
+
+/**
+ * Rewrites `[...list, item]` as `[].concat([...list], [item])`, which does the same. With frozen
+ * prototypes, V8 compiles a function with the first form again and again.
+ */
+function replaceSpreadsByConcat(node: AstNode, edits: Edits): void {
+  const elements = (node.elements as (AstNode | null)[]).filter((element) => element !== null);
+  const hasHoles = elements.length < (node.elements as unknown[]).length;
+  if (hasHoles || elements.length < 2 || elements.length > CONCAT_ARGUMENTS_MAX) return;
+  if (!elements.some(({ type }) => type === "SpreadElement")) return;
+  edits.replace(node.start, node.start + 1, "[].concat(");
+  edits.replace(node.end - 1, node.end, ")");
+  for (const { type, start, end } of elements) {
+    // The range of `(a, b)` leaves out the parentheses.
+    const [before, after] = type === "SpreadElement" ? ["[", "]"] : ["[(", ")]"];
+    edits.wrap(start, end, before, after);
+  }
 }
 
 /** Adds a charge for powers and shifts, since a single one can create a huge bigint. */
