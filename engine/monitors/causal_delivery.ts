@@ -69,7 +69,7 @@ class CausalDelivery implements Monitor {
     known: ReadonlySet<string>,
   ): Violation | undefined {
     const broadcast = this.broadcasts.get(id);
-    const missing = [...broadcast?.causalPast ?? []].find((earlier) => !known.has(earlier));
+    const missing = broadcast && findMissing(broadcast.causalPast, known);
     if (broadcast === undefined || missing === undefined) return;
     const cause = this.broadcasts.get(missing);
     const verb = cause?.node === broadcast.node ? "broadcast" : "delivered";
@@ -84,6 +84,10 @@ class CausalDelivery implements Monitor {
       ],
     );
   }
+}
+
+function findMissing(ids: ReadonlySet<string>, known: ReadonlySet<string>): string | undefined {
+  for (const id of ids) if (!known.has(id)) return id;
 }
 
 /** The delivery of a message before another one that had to come first. */

@@ -113,7 +113,7 @@ class RaftClients<Setup extends SwarmSetup> implements Clients {
 
   afterRecovery(): ClientCommand[] {
     // The second command of a leader arrives while its first one is open.
-    const nodes = [...this.#context.scenario.nodes, ...this.#leaders.nodes];
+    const nodes = this.#context.scenario.nodes.concat([...this.#leaders.nodes]);
     return nodes.map((node) => ({ node, body: this.#createBody() }));
   }
 

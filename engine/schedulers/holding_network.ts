@@ -29,10 +29,8 @@ export class HoldingNetwork {
 
   /** Draws a node and just enough others for a majority, as far as possible among `preferred`. */
   drawQuorum(node: number, preferred: readonly number[] = []): number[] {
-    const drawn = new Set([
-      node,
-      ...[preferred, this.nodes].flatMap((at) => this.random.shuffle(at)),
-    ]);
+    const { random } = this;
+    const drawn = new Set([node].concat(random.shuffle(preferred), random.shuffle(this.nodes)));
     return [...drawn].slice(0, (this.nodes.length >> 1) + 1);
   }
 

@@ -369,12 +369,9 @@ function performMessageAction(
     chosen.every((message) => performOnMessage(world, { kind, atMs: world.nowMs, torn }, message));
 }
 
+/** Returns the messages on a link that no scheduler holds back, oldest first. */
 function messagesOnLink(world: World, from: number, to: number): PendingEvent[] {
-  return world.queue.items
-    .filter((item) =>
-      item.kind === "message" && !item.isGone && item.from === from && item.node === to
-    )
-    .sort((one, other) => one.ordinal - other.ordinal);
+  return [...world.messagesOn(from, to).values()].filter(({ isQueued }) => isQueued);
 }
 
 function deliverAll(world: World): boolean {

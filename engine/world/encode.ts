@@ -29,8 +29,8 @@ function encodeObject(value: object): string {
   }
   if (value instanceof Set) return `S{${[...value].map(encode).join()}}`;
   let text = "{";
-  for (const [key, part] of Object.entries(value)) {
-    text += `${JSON.stringify(key)}:${encode(part)},`;
+  for (const key of Object.keys(value)) {
+    text += `${JSON.stringify(key)}:${encode((value as Record<string, Data>)[key])},`;
   }
   return text + "}";
 }

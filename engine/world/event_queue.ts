@@ -5,6 +5,8 @@
 export interface ScheduledItem {
   atMs: number;
   order: number;
+  /** Set by the queue: true while the item is in it. */
+  isQueued?: boolean;
 }
 
 /**
@@ -31,6 +33,7 @@ export class EventQueue<Item extends ScheduledItem> {
     const heap = this.#heap;
     let index = heap.length;
     heap.push(item);
+    item.isQueued = true;
     while (index > 0) {
       const parent = (index - 1) >> 1;
       if (!isBefore(item, heap[parent])) break;
@@ -44,7 +47,9 @@ export class EventQueue<Item extends ScheduledItem> {
     const heap = this.#heap;
     const first = heap[0];
     const last = heap.pop();
-    if (last !== undefined && heap.length > 0) this.#sink(last);
+    if (last === undefined) return undefined;
+    if (heap.length > 0) this.#sink(last);
+    first.isQueued = false;
     return first;
   }
 
@@ -60,6 +65,7 @@ export class EventQueue<Item extends ScheduledItem> {
   remove(item: Item): boolean {
     const index = this.#heap.indexOf(item);
     if (index < 0) return false;
+    item.isQueued = false;
     const rest = this.#heap.splice(0).filter((other) => other !== item);
     for (const other of rest) this.push(other);
     return true;

@@ -16,6 +16,8 @@ function drain(queue: EventQueue<ScheduledItem>): ScheduledItem[] {
   return items;
 }
 
+const asTaken = (atMs: number, order: number): ScheduledItem => ({ atMs, order, isQueued: false });
+
 const sorted = (items: readonly ScheduledItem[]) =>
   items.toSorted((one, other) => one.atMs - other.atMs || one.order - other.order);
 
@@ -25,7 +27,7 @@ Deno.test("EventQueue returns the earliest event first, and the older one of two
 
     equal(queue.size, atMs.length);
     equal(queue.peek(), sorted(queue.items)[0]);
-    deepEqual(drain(queue), sorted(atMs.map((time, order) => ({ atMs: time, order }))));
+    deepEqual(drain(queue), sorted(atMs.map(asTaken)));
     equal(queue.peek(), undefined);
   }));
 });
@@ -37,7 +39,9 @@ Deno.test("EventQueue.remove() removes an event and keeps the order of the other
     const item = queue.items[which % atMs.length];
     const rest = sorted(queue.items.filter((other) => other !== item));
 
+    equal(item.isQueued, true);
     equal(queue.remove(item), true);
+    equal(item.isQueued, false);
     equal(queue.remove(item), false);
     deepEqual(drain(queue), rest);
   }));
@@ -51,7 +55,7 @@ Deno.test("EventQueue.rebuild() sorts the events again after their times have ch
 
     deepEqual(
       drain(queue),
-      sorted(atMs.map((time, order) => ({ atMs: 20 - time, order }))),
+      sorted(atMs.map((time, order) => asTaken(20 - time, order))),
     );
   }));
 });

@@ -97,6 +97,8 @@ export interface PendingEvent {
   readonly causeStep: number;
   /** True if the event has happened, or was canceled, replaced or lost. */
   isGone: boolean;
+  /** False once a scheduler has taken the event from the queue, for example to hold it back. */
+  isQueued?: boolean;
 }
 
 /** Sees the effects of a restart, and returns how many happen before a crash, if there is one. */
@@ -645,6 +647,7 @@ export class World {
       payload: details.payload,
       causeStep: details.causeStep ?? this.step,
       isGone: false,
+      isQueued: false,
     };
     this.queue.push(pending);
     return pending;

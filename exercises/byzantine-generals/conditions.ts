@@ -63,20 +63,21 @@ class LatenessDetector {
 
   observe({ node, timeMs, overdueMs = -Infinity }: Moment, observation: Observation): void {
     const { inFlight } = this;
+    const { kind } = observation;
     // `overdueMs` misses the timer of a lieutenant that never runs again.
-    if (this.timers.some(({ dueMs }) => dueMs < timeMs)) this.hasLateEvent = true;
-    if (observation.kind === "setTimer" && node !== this.traitor) {
+    for (const { dueMs } of this.timers) if (dueMs < timeMs) this.hasLateEvent = true;
+    if (kind === "setTimer" && node !== this.traitor) {
       const { name, delayMs } = observation;
       this.clearTimer(node, name);
       this.timers.push({ node, name, dueMs: timeMs + delayMs });
-    } else if (observation.kind === "clearTimer") this.clearTimer(node, observation.name);
-    else if (observation.kind === "fire") this.clearTimer(node, observation.timer);
+    } else if (kind === "clearTimer") this.clearTimer(node, observation.name);
+    else if (kind === "fire") this.clearTimer(node, observation.timer);
     const isLate = inFlight.length > 0 && inFlight[0].sentMs + MESSAGE_DELAY_MS_MAX <= timeMs;
     if (isLate || overdueMs > -Infinity) this.hasLateEvent = true;
-    if (observation.kind === "send") {
+    if (kind === "send") {
       const { to, message } = observation;
       inFlight.push({ from: node, to, message, sentMs: timeMs });
-    } else if (observation.kind === "deliver") {
+    } else if (kind === "deliver") {
       const index = inFlight.findIndex(({ from, to, message }) =>
         from === observation.from && to === node &&
         (message === observation.message || !isOrder(message))

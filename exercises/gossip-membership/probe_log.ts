@@ -24,6 +24,7 @@ export function listPingsToTarget({ received, sends }: Turn): Turn["sends"] {
 
 /** Returns the pings of a turn that a node may have sent for itself. */
 export function listOwnPings(turn: Turn): Turn["sends"] {
+  if (turn.sends.length === 0) return turn.sends;
   const toTarget = listPingsToTarget(turn);
   const relayed = toTarget.length === 1 ? toTarget[0] : undefined;
   return turn.sends.filter((sent) => sent.message.type === "ping" && sent !== relayed);

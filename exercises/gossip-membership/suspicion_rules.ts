@@ -21,6 +21,7 @@ const HELPERS_MIN = 2;
 
 /** Returns the changes to a status that a node decided itself, instead of hearing them. */
 function listOwnDecisions({ changes, received }: Turn, status: Status): Turn["changes"] {
+  if (changes.length === 0) return changes;
   return changes.filter(({ after }) =>
     after.status === status && !includesNews(received?.message.news ?? [], after)
   );

@@ -7,6 +7,7 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import type { Command, Write } from "./api.ts";
@@ -97,6 +98,15 @@ interface Logs {
 
 /** Judges each answer, given all writes of its key so far. */
 class AnswerMonitor implements Monitor {
+  readonly observedKinds = selectKinds(
+    "start",
+    "crash",
+    "save",
+    "send",
+    "deliver",
+    "command",
+    "reply",
+  );
   readonly calls = new Map<string, Call>();
   readonly writesByKey = new Map<string, Call<Write>[]>();
   readonly arrivals = new ArrivalLog();
@@ -139,9 +149,20 @@ function isConfirmedBefore({ firstAnswer }: Call, { askedStep }: Call): boolean 
   return firstAnswer !== undefined && firstAnswer.step < askedStep;
 }
 
-/** Splits a key's value into those of its writes. Each of them is empty, or has one "+" in front. */
-function splitValue(value: string): string[] {
-  return value.split("+").slice(1).map((part) => `+${part}`);
+let lastSplit: { readonly value: string; readonly parts: readonly string[] } = {
+  value: "",
+  parts: [],
+};
+
+/**
+ * Splits a key's value into those of its writes. Each of them is empty, or has one "+" in front.
+ * Caches the last result, since several monitors split the same answer in a row.
+ */
+function splitValue(value: string): readonly string[] {
+  if (value !== lastSplit.value) {
+    lastSplit = { value, parts: value.split("+").slice(1).map((part) => `+${part}`) };
+  }
+  return lastSplit.parts;
 }
 
 function describeAnswer({ step, node, call, value }: Answer): string {
@@ -204,7 +225,7 @@ function findRepeatedPut(answer: Answer, writes: Writes): Violation | undefined 
 /** Finds a write that the answer must show, since no `put` can have come after it, and does not. */
 function findMissedWrite({ call, value }: Answer, writes: Writes): Call<Write> | undefined {
   if (typeof value !== "string") return;
-  const parts = new Set(["", ...splitValue(value)]);
+  const parts = new Set(splitValue(value)).add("");
   const puts = writes.filter(({ command }) => command.op === "put");
   return writes.findLast((write) =>
     !parts.has(write.command.value) && isConfirmedBefore(write, call) &&

@@ -54,21 +54,22 @@ class ProgressMonitor implements Monitor {
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs } = moment;
+    const { kind } = observation;
     // Commands and crashes come after a `settle`, when even its last millisecond is over.
-    const isAfterSettle = observation.kind === "command" || observation.kind === "crash";
+    const isAfterSettle = kind === "command" || kind === "crash";
     const violation = this.passTime(isAfterSettle ? Infinity : timeMs);
     // Monitors see no faults of the network, but these leave a gap in the steps.
-    const isFault = observation.kind === "crash" || step > this.lastStep + 1;
+    const isFault = kind === "crash" || step > this.lastStep + 1;
     this.lastStep = step;
     if (isFault || timeMs > this.calm.untilMs) {
       this.calm = { fromMs: timeMs, untilMs: Math.max(timeMs, this.calm.untilMs) };
       this.requests = [];
     }
-    if (observation.kind === "settle") this.calm.untilMs = timeMs + observation.forMs;
-    else if (observation.kind === "command") this.recordCommand(moment, observation);
-    else if (observation.kind === "reply") {
+    if (kind === "settle") this.calm.untilMs = timeMs + observation.forMs;
+    else if (kind === "command") this.recordCommand(moment, observation);
+    else if (kind === "reply") {
       this.dismiss(({ command }) => command.id === observation.id);
-    } else if (observation.kind === "save" && observation.key === SHUT_DOWN.op) {
+    } else if (kind === "save" && observation.key === SHUT_DOWN.op) {
       this.shutDownSteps.set(node, step);
       this.dismiss(({ group }) => group === node);
     }
@@ -92,7 +93,7 @@ class ProgressMonitor implements Monitor {
     if (restedMs >= ARRIVED_WITHIN_MS && this.shutDownSteps.size === 0) {
       this.arrivedNumber = this.configs.length - 1;
     }
-    const [oldest] = this.requests;
+    const oldest = this.requests.at(0);
     if (oldest === undefined) return;
     const dueMs = oldest.sentMs + ANSWERED_WITHIN_MS;
     if (dueMs >= nowMs || dueMs > untilMs) return;

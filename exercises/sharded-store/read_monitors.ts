@@ -55,8 +55,13 @@ class ReadMonitor implements Monitor {
   private recordCall(command: Command, step: number): void {
     const known = this.calls.get(command.id);
     if (known !== undefined) return void (known.lastSentStep = step);
-    const sent = { firstSentStep: step, lastSentStep: step };
-    const call = { command, ...sent, answeredStep: Infinity, answeredBy: "" };
+    const call = {
+      command,
+      firstSentStep: step,
+      lastSentStep: step,
+      answeredStep: Infinity,
+      answeredBy: "",
+    };
     this.calls.set(command.id, call);
     if (command.op === "get") return;
     if (!this.writesByKey.has(command.key)) this.writesByKey.set(command.key, []);

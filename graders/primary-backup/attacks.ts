@@ -175,7 +175,7 @@ function changeViewsOften(adversary: Adversary): void {
 // ---- Random moves -------------------------------------------------------------------------------
 
 function pickServer({ random, servers, view }: Adversary): NodeId {
-  return random.pick([...servers, view.primary, view.backup ?? view.primary]);
+  return random.pick(servers.concat(view.primary, view.backup ?? view.primary));
 }
 
 const MOVES: readonly Move[] = [
@@ -209,10 +209,11 @@ const MOVES: readonly Move[] = [
 function moveAtRandom(adversary: Adversary): void {
   const { random } = adversary;
   const moves = MOVES.flatMap((move) => Array<Move>(random.pick([0, 1, 1, 3])).fill(move));
+  moves.unshift(request);
   adversary.copyShare = random.pick([0, 0.3, 1]);
   if (random.chance(0.7)) adversary.awaitAcknowledgment();
   for (let left = random.between(4, 30); left > 0; left--) {
-    random.pick([request, ...moves])(adversary);
+    random.pick(moves)(adversary);
     adversary.runSteps(random.pick([0, 1, 2, 4, 8]));
   }
 }

@@ -71,7 +71,7 @@ export function recover(adversary: Adversary): void {
   const fresh = workload.createLastCommands();
   for (const command of fresh) adversary.send(primary, command);
   adversary.settle(200);
-  const isWaiting = [...retries, ...fresh].some(({ id }) => workload.open.has(id));
+  const isWaiting = retries.concat(fresh).some(({ id }) => workload.open.has(id));
   if (isWaiting) adversary.settle(ANSWERED_WITHIN_MS - 200);
 }
 

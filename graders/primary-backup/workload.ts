@@ -101,7 +101,7 @@ export class Workload {
 
   recordAttempt(server: NodeId, command: Command): void {
     this.open.set(command.id, command);
-    this.#attempts.set(command.id, [...this.#attempts.get(command.id) ?? [], server]);
+    this.#attempts.set(command.id, (this.#attempts.get(command.id) ?? []).concat(server));
   }
 
   recordAnswer(id: string): void {

@@ -12,6 +12,7 @@ interface Links {
 
 /** The faults that stop a node or cut it off for a while. */
 export const OUTAGES: readonly Fault[] = ["crash", "partition", "pause"];
+const OUTAGES_AND_JUMPS = [...OUTAGES, "clock jump" as const];
 
 const CLOCK_JUMP_MS_MAX = 3_600_000;
 /** Number of steps after a fault in which the victim of the run is likely to get another one. */
@@ -36,7 +37,7 @@ export class Outages {
     this.#mix = mix;
     this.#random = random;
     this.#constants = constants;
-    this.#kinds = [...OUTAGES, "clock jump" as const].filter((kind) => mix.faults.has(kind));
+    this.#kinds = OUTAGES_AND_JUMPS.filter((kind) => mix.faults.has(kind));
   }
 
   /**

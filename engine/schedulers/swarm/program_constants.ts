@@ -36,8 +36,9 @@ export function addTimerDelays(
   { literals, timerDelaysMs }: ProgramConstants,
   delaysMs: Iterable<number>,
 ): ProgramConstants {
-  const allDelaysMs = [...new Set([...timerDelaysMs, ...delaysMs])];
-  return { literals, timerDelaysMs: allDelaysMs.slice(0, CONSTANTS_MAX) };
+  const allDelaysMs = new Set(timerDelaysMs);
+  for (const delayMs of delaysMs) if (allDelaysMs.size < CONSTANTS_MAX) allDelaysMs.add(delayMs);
+  return { literals, timerDelaysMs: [...allDelaysMs] };
 }
 
 /**

@@ -2,7 +2,7 @@ import type { DeclaredWorld } from "../../declared_world.ts";
 import type { Data } from "../../types.ts";
 import { hashText } from "../../world/random.ts";
 
-const DIGIT = /\d/;
+const CODE_OF_0 = 48;
 /** The hash of every value that says nothing about a message's purpose. */
 const DATA = 6;
 
@@ -39,14 +39,14 @@ export class Shapes {
 
   /** Returns a number that timers share if their names differ only in an id at the end. */
   ofTimer(name: string): number {
-    const digitIndex = name.search(DIGIT);
+    const digitIndex = findDigit(name);
     return this.#hashValue(digitIndex < 0 ? name : name.slice(0, digitIndex));
   }
 
   #hashValue(value: Data): number {
     if (typeof value === "string") {
       const known = this.#hashes.get(value);
-      if (known !== undefined || DIGIT.test(value)) return known ?? DATA;
+      if (known !== undefined || findDigit(value) >= 0) return known ?? DATA;
       const hash = hashText(value) | 0;
       this.#hashes.set(value, hash);
       return hash;
@@ -55,4 +55,13 @@ export class Shapes {
     if (typeof value === "boolean") return value ? 3 : 4;
     return value === undefined || value === null ? 5 : DATA;
   }
+}
+
+/** Returns the index of the first digit, or -1. A regular expression is slow in the sandbox. */
+function findDigit(text: string): number {
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code >= CODE_OF_0 && code <= CODE_OF_0 + 9) return index;
+  }
+  return -1;
 }
