@@ -36,7 +36,8 @@ Deno.test({
     "a container grades many submissions and leaves no process behind, killed children included",
   ignore: !hasNamespaces,
   fn: async () => {
-    const site = await startContainer({ SUBMISSIONS_PER_MINUTE: "1000" });
+    // With the deep check, `killChild` could pick its process instead of one that grades.
+    const site = await startContainer({ SUBMISSIONS_PER_MINUTE: "1000", DEEP_CHECK: "0" });
     const solution = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
     try {
       for (let round = 0; round < 8; round++) {
