@@ -10,6 +10,8 @@ export interface Update<Body> {
   readonly body: Body;
   /** Ids of the updates that the replica had seen before this one. */
   readonly past: readonly string[];
+  /** The length of `past`, if that list is slow to get. */
+  readonly seenCount?: number;
 }
 
 /** A value that a replica returned, with the updates that the replica had seen. */
@@ -110,7 +112,7 @@ export function listLastUpdates<Body>(updates: readonly Update<Body>[]): Update<
   // Steps cannot give the order, since they are all 0 in a search.
   const lastUpdates = new Map<NodeId, { update: Update<Body>; seenCount: number }>();
   for (const update of updates) {
-    const seenCount = update.past.length;
+    const seenCount = update.seenCount ?? update.past.length;
     if (seenCount > (lastUpdates.get(update.node)?.seenCount ?? -1)) {
       lastUpdates.set(update.node, { update, seenCount });
     }

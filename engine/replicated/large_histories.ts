@@ -255,6 +255,7 @@ class History<Body> {
       node,
       step,
       body,
+      seenCount,
       // Computed on demand, since all lists together would have millions of entries.
       get past() {
         return ids.slice(0, seenCount);

@@ -42,6 +42,7 @@ export {
   withLargeTest,
 } from "./large_tests.ts";
 export { rejectedOperations } from "./rejected_operations.ts";
+export { shareResult } from "./share_result.ts";
 export { type Spec, specMonitor } from "./spec_monitor.ts";
 export { strongConvergence } from "./strong_convergence.ts";
 export { sumSpec } from "./sum_spec.ts";

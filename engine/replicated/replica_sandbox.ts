@@ -3,8 +3,9 @@ import type { MonitorFactory } from "../suite.ts";
 import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { copyData } from "../world/copy_data.ts";
 import { callGuest, type Exports, type Guest, GuestExceptionError } from "../world/guest.ts";
+import { selectKinds } from "../world/observed_kinds.ts";
 import { Random } from "../world/random.ts";
-import { CausalHistory, type ObservedRead } from "./causal_history.ts";
+import { CausalHistory, FOLLOWED_KINDS, type ObservedRead } from "./causal_history.ts";
 import type { DataType, Replicated } from "./data_type.ts";
 import { violationAbout } from "./violation_at.ts";
 
@@ -28,11 +29,14 @@ export function lawMonitor<Body>(type: DataType<Body>, check: LawCheck<Body>): M
 }
 
 class LawMonitor<Body> implements Monitor {
+  readonly observedKinds = selectKinds(...FOLLOWED_KINDS);
   readonly #guest: Guest;
   readonly #check: LawCheck<Body>;
   readonly #openSandbox: (program: Exports) => ReplicaSandbox<Body>;
   readonly #history = new CausalHistory<Body>();
   readonly #states: ObservedRead[] = [];
+  /** For each of `#states`: the ids of its updates. */
+  readonly #keys = new Set<string>();
 
   constructor(
     guest: Guest,
@@ -47,8 +51,9 @@ class LawMonitor<Body> implements Monitor {
   observe(moment: Moment, observation: Observation): undefined {
     const read = this.#history.follow(moment, observation);
     if (read === undefined || read.knows.length === 0) return;
-    const isKnown = this.#states.some(({ knows }) => knows.join() === read.knows.join());
-    if (!isKnown) this.#states.push(read);
+    const key = read.knows.join();
+    if (!this.#keys.has(key)) this.#states.push(read);
+    this.#keys.add(key);
   }
 
   finish(): Violation | undefined {

@@ -17,9 +17,10 @@ let copiedParts = 0;
 let rootName = "";
 /**
  * Path from the root to the value that is being copied: object keys, array indices, and markers for
- * entries of a Map or Set. The first `depth` elements belong to the container at that depth.
+ * entries of a Map or Set. The first `depth` elements belong to the container at that depth. It has
+ * no prototype, since a frozen one makes every assignment slow.
  */
-const currentPath: Place[] = [];
+const currentPath: Record<number, Place> = Object.setPrototypeOf([], null);
 
 type Place = string | number | PathMarker;
 /** A fixed text, or the key of a Map's value, which is only formatted for an error. */
@@ -86,7 +87,8 @@ const PATH_PARTS_SHOWN_MAX = 6;
 
 /** Formats the path at which copying stopped: `message.votes[2].from`. */
 function formatPath(depth: number): string {
-  const shown = currentPath.slice(0, Math.min(depth, PATH_PARTS_SHOWN_MAX)).map((place) => {
+  const shown = Array.from({ length: Math.min(depth, PATH_PARTS_SHOWN_MAX) }, (_, index) => {
+    const place = currentPath[index];
     if (typeof place === "object") return "text" in place ? place.text : formatLookup(place.key);
     if (typeof place === "number") return `[${place}]`;
     return /^[\p{L}_$][\p{L}\p{N}_$]{0,39}$/u.test(place)

@@ -6,6 +6,7 @@ import {
   type ObservedRead,
   replicasOf,
   type Replicated,
+  shareResult,
   type Spec,
   type Update,
   violationAbout,
@@ -128,11 +129,11 @@ export const correctWinner: Spec<Write> = (shown: ObservedRead, known) =>
 type Writes = readonly Update<Write>[];
 
 /** Returns the writes that no other known write had seen. */
-function findNewestWrites(known: Writes): Writes {
+const findNewestWrites = shareResult((known: Writes): Writes => {
   const lastWrites = listLastUpdates(known);
   const pasts = lastWrites.map(({ past }) => past);
   return lastWrites.filter(({ id }) => !pasts.some((past) => past.includes(id)));
-}
+});
 
 function isValueOfWrite(value: Data, writes: Writes): boolean {
   return writes.length === 0 ? value === null : writes.some(({ body }) => body.set === value);
@@ -147,12 +148,13 @@ const TIMESTAMP_AHEAD_MS_MAX = 20;
 /**
  * Returns the largest timestamp that a correct program could give to each write, by the write's id.
  */
-function findLatestTimestamps(known: Writes): ReadonlyMap<string, number> {
+const findLatestTimestamps = shareResult((known: Writes): ReadonlyMap<string, number> => {
   const latestTimestamps = new Map<string, number>();
   const steps = new Map(known.map(({ id, step }) => [id, step]));
   // Handle a write after all writes that it has seen. These have seen fewer writes, so sort by that
   // number.
-  const sortedWrites = [...known].sort((one, other) => one.past.length - other.past.length);
+  const sortedWrites = known.map(({ id, step, past, body }) => ({ id, step, past, body }))
+    .sort((one, other) => one.past.length - other.past.length);
   for (const { id, step, past, body } of sortedWrites) {
     // A logical clock may also tick at each merge, so at every step.
     const timesAfterSeen = past.map((each) =>
@@ -166,7 +168,7 @@ function findLatestTimestamps(known: Writes): ReadonlyMap<string, number> {
     );
   }
   return latestTimestamps;
-}
+});
 
 function formatValue(value: Data): string {
   if (value === null) return "nothing";

@@ -9,6 +9,7 @@ import {
   type ObservedRead,
   replicasOf,
   type Replicated,
+  shareResult,
   type Spec,
   type Update,
   violationAbout,
@@ -159,13 +160,13 @@ function findValidAdds(known: Changes): ReadonlyMap<string, Update<Change>> {
 }
 
 /** Returns the correct quantity of each article in the cart. */
-function computeQuantities(known: Changes): ReadonlyMap<Sku, number> {
+const computeQuantities = shareResult((known: Changes): ReadonlyMap<Sku, number> => {
   const quantities = new Map<Sku, number>();
   for (const { body } of findValidAdds(known).values()) {
     quantities.set(skuOf(body), (quantities.get(skuOf(body)) ?? 0) + addedQuantity(body));
   }
   return quantities;
-}
+});
 
 /** Returns the adds and removes that determine the quantity of an article. */
 function analyzeArticle(sku: Sku, known: Changes) {
