@@ -105,7 +105,7 @@ const CAUSES: readonly (readonly [slug: string, program: string, check: string, 
     "primary-backup",
     "late_state_overwrites",
     "nothing-lost",
-    / replaced n2 at step \d+, .* from before that write had reached n3 at step \d+, after a newer /,
+    /^At step \d+, (n\d) answered .* But (?!\1)(n\d) had confirmed .* replaced \2 at step \d+, .* from before that write had reached \1 at step \d+, after a newer /,
   ],
   // The workers ignore a grant without a token.
   ["fenced-lock", "grant_has_no_token", "added", / did not understand n1's \{type:"granted"\}\. /],
