@@ -10,6 +10,7 @@ import {
   type NodeId,
   type Observation,
   type Plan,
+  planLongHistory,
   type PlannedCommand,
   planPct,
   planSearch,
@@ -430,6 +431,35 @@ const BURST_PLAN = ignoreLimits(createPostPlan(
   `,
 ));
 
+/** Knows which posts a node has not delivered yet. */
+class UndeliveredPosts {
+  readonly open = new Set<string>();
+
+  constructor(readonly reader: NodeId) {}
+
+  observe({ node }: Moment, observation: Observation): void {
+    if (observation.kind === "command") this.open.add((observation.command.body as Post).id);
+    if (observation.kind === "apply" && node === this.reader) {
+      this.open.delete(readDeliveredPostId(observation) ?? "");
+    }
+  }
+}
+
+/** Unlike in the large backlog, the node that gets the old copy has received all later posts. */
+const LONG_HISTORY_PLAN = planLongHistory(
+  "the first post arrives again after many others",
+  { nodes: ["n1", "n2"], spawn, stepsMax: 400, settleMs: DELIVERED_WITHIN_MS },
+  {
+    commands: Array.from(
+      { length: WORLD.commands.countMax },
+      (_, index) => `command n1 {"id":"m${index + 1}","text":"yes"}`,
+    ),
+    waitMsMax: DELIVERED_WITHIN_MS,
+    ending: "",
+    createLog: () => new UndeliveredPosts("n2"),
+  },
+);
+
 /** Wraps a plan whose run may be too large for a correct but wasteful program. */
 function ignoreLimits({ kind, name, scenario, run }: Plan): Plan {
   return {
@@ -479,6 +509,7 @@ const PLANS: readonly Plan[] = [
   planPct("by priority", createScenario(FOUR_NODES, 5, NO_FAULTS), { runs: 30, depth: 3 }),
   BURST_PLAN,
   LARGE_BACKLOG_PLAN,
+  LONG_HISTORY_PLAN,
   SWARM_PLAN,
 ];
 

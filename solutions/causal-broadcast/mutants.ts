@@ -1478,4 +1478,22 @@ export class CausalBroadcast {`,
       "for (const peer of peers.slice(0, 1)) this.context.send(peer, message);",
     ]],
   },
+  remembers_last_128_arrivals: {
+    fails: "once",
+    why: "Only the last 128 arrivals are remembered, so a very late duplicate is delivered again.",
+    of: "variants/names_newest_posts",
+    edits: [
+      ["      if (this.delivered.has(message.post.id)) continue;\n", ""],
+      [
+        "  onMessage(_from: string, message: Message): void {",
+        `  private arrivals: string[] = [];
+  private place = 0;
+
+  onMessage(_from: string, message: Message): void {
+    if (this.arrivals.includes(message.post.id)) return;
+    this.arrivals = [...this.arrivals, message.post.id].slice(-128);`,
+      ],
+      ["apply(this.delivered.size, post)", "apply(++this.place, post)"],
+    ],
+  },
 } satisfies Mutants;
