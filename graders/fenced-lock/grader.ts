@@ -258,6 +258,13 @@ const SCRIPTED_PLANS: readonly Plan[] = [
       `run 3000ms\ncrash n2\nrestart n2\ncommand n4 "milk"`,
     ].join("\n"),
   ),
+  // A home-made file format may fail only for a line that comes first, last or alone.
+  ...WORLD.values.line.unusual.map((line, index) =>
+    createScriptedPlan(
+      `the storage restarts with only unusual line ${index + 1} in its file`,
+      `command n3 ${JSON.stringify(line)}\nrun 2500ms\ncrash n2\nrestart n2\ncommand n4 "milk"`,
+    )
+  ),
   // Workers release the lock early. Waiting for the end of every lease would take too long.
   createScriptedPlan(
     "five workers, fifteen lines",

@@ -691,4 +691,16 @@ export default {
       "this.file = { lines: lines.filter(Boolean), token };",
     ]],
   },
+  one_empty_line_loads_as_no_lines: {
+    fails: "nothing-lost",
+    why: "The storage saves its lines as one text, so a single empty line loads as an empty file.",
+    edits: [
+      [
+        `    this.file = (this.context.load("file") ?? this.file) as typeof this.file;`,
+        `    const [token, text] = (this.context.load("file") ?? [0, ""]) as [number, string];
+    this.file = { lines: text === "" ? [] : text.split("\\n"), token };`,
+      ],
+      [`save("file", this.file);`, `save("file", [token, lines.join("\\n")]);`],
+    ],
+  },
 } satisfies Mutants;
