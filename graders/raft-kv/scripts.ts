@@ -313,6 +313,16 @@ export const RECOVERY_PLANS: readonly Plan[] = [
       scriptRecovery(threeNodeScenario.nodes, createAdd("a"), createAdd("b"), createGet("c"))
     }`,
   ),
+  // A store that collects commands in batches still has its timer running when the term changes.
+  scriptedPlan(
+    "a new term right after two commands",
+    threeNodeScenario,
+    `${ELECT_N1_SCRIPT}urge n3 > n1
+    ${scriptArrival("n1", createAdd("a"))}${scriptArrival("n1", createGet("b"))}deliver n3>n1 all?
+    ${scriptArrival("n1", createAdd("a"))}${EXCHANGE_ALL}${ELECT_N1_SCRIPT}${
+      scriptRecovery(threeNodeScenario.nodes, createAdd("a"), createGet("b"))
+    }`,
+  ),
   scriptedPlan(
     "n3 never starts",
     cluster(3, ["n3"]),

@@ -353,6 +353,19 @@ export const REAPPLY_PLANS: readonly Plan[] = [
       scriptMessageToN1(createAppendEntries("n3", 2, [1, 1], [x, y], 1)) + crash +
       scriptMessageToN1(createAppendEntries("n3", 2, [3, 2], [], 3)),
   ),
+  // The commit index of n3 covers x and y, not b and c. The vote makes n1 sync what it has written.
+  ...Object.entries<LogPosition>({ accepted: [1, 1], refused: [4, 2] }).flatMap((
+    [answer, position],
+  ) =>
+    createCrashPlans(
+      `old entries, a commit index in a heartbeat that is ${answer}, and a crash`,
+      (crash) =>
+        scriptMessageToN1(createAppendEntries("n2", 1, START_OF_LOG, [a, b, c])) +
+        scriptMessageToN1(createAppendEntries("n3", 2, position, [], 3)) +
+        scriptMessageToN1(createVoteRequest("n2", 3, [4, 2])) + crash +
+        scriptMessageToN1(createAppendEntries("n2", 3, [1, 1], [x, y], 3)),
+    )
+  ),
   ...createCrashPlans(
     "two crashes in a row",
     (crash) =>

@@ -43,7 +43,12 @@ import {
   SEVERAL_CLIENTS_PLAN,
 } from "./cluster_scripts.ts";
 import { planLogSwarm, planSafetySwarm } from "./log_swarm.ts";
-import { BUSY_LEADER_PLAN, LARGE_NUMBERS_PLAN, LONG_FAULT_PLANS } from "./progress_scripts.ts";
+import {
+  BUSY_LEADER_PLAN,
+  INTERRUPTED_TERMS_PLAN,
+  LARGE_NUMBERS_PLAN,
+  LONG_FAULT_PLANS,
+} from "./progress_scripts.ts";
 import { SEARCH_PLANS } from "./searches.ts";
 import {
   CONFLICTING_ENTRY_PLANS,
@@ -90,7 +95,12 @@ const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
 
 const SWARM = planLogSwarm(WORLD);
 
-const HARD_PROGRESS_PLANS = [BUSY_LEADER_PLAN, LONG_WAIT_PLAN, ...LONG_FAULT_PLANS];
+const HARD_PROGRESS_PLANS = [
+  BUSY_LEADER_PLAN,
+  INTERRUPTED_TERMS_PLAN,
+  LONG_WAIT_PLAN,
+  ...LONG_FAULT_PLANS,
+];
 
 const ALL_CLUSTER_PLANS = [
   ...CLUSTER_PLANS,

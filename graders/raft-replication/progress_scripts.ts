@@ -13,6 +13,7 @@ import {
   DONE_WITHIN_MS,
   dropInFlight,
   elect,
+  heartbeat,
   RECOVERY_MS,
   recoveryScript,
   replicate,
@@ -115,6 +116,31 @@ export const BUSY_LEADER_PLAN: Plan = scriptedPlan(
   ${COMMANDS_TO_ALL}
   ${[...ODD_BODIES, "twice", "twice"].map((body) => scriptCommand("n1", body)).join("")}
   ${scriptLoad("settle", { to: ["n1"], everyMs: 40, forMs: DONE_WITHIN_MS })}`,
+);
+
+/**
+ * Returns script lines in which a leader that has just got a command, and a follower that has just
+ * got an entry, hear of a later term.
+ */
+const scriptInterruptedTerm = (leader: NodeId, follower: NodeId, rival: NodeId) =>
+  `${elect(leader, follower, rival)}${heartbeat(leader, `${follower} ${rival}`)}
+  urge ${rival} > ${leader}
+  ${scriptCommand(leader, `first for ${leader}`)}urge ${leader} > ${follower}
+  deliver ${leader}>${follower} all?
+  deliver ${rival}>${follower} all?
+  ${scriptCommand(leader, `second for ${leader}`)}deliver ${rival}>${leader} all?
+  exchange n1 n2 n3
+  `;
+
+/**
+ * A program may put off sending, syncing or answering with a short timer. The term changes while
+ * that timer runs, once for each node in each role, since one stuck node does not stop a cluster.
+ */
+export const INTERRUPTED_TERMS_PLAN: Plan = scriptedPlan(
+  "new terms right after commands and entries",
+  threeNodeScenario,
+  scriptInterruptedTerm("n1", "n2", "n3") + scriptInterruptedTerm("n2", "n3", "n1") +
+    scriptInterruptedTerm("n3", "n1", "n2") + recoveryScript(nodes),
 );
 
 const OLD_TERM = 999;

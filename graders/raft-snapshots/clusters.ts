@@ -191,6 +191,34 @@ export const IDLE_LEADER_PLAN: Plan = scriptedPlan(
   ${elect("n2", "n3")}settle ${RECOVERY_MS}ms`,
 );
 
+/** Returns script lines in which a node wins an election, and repairs the others' logs. */
+const scriptTakeOver = (leader: string, followers: string) =>
+  elect(leader, ...followers.split(" ")) + heartbeat(leader, followers).repeat(2);
+
+/** Unlike `exchange`, these lines leave the nodes' short timers running. */
+const ROUND_TRIP_SCRIPT = "deliver n1>n2 all?\nawait n2 > n1\ndeliver n2>n1 all?\n";
+
+/**
+ * Returns script lines in which n1 leads, and gets a command. After some heartbeats, n1 and n2 hear
+ * of a later term.
+ */
+const scriptInterruptedTerm = (heartbeatCount: number) =>
+  `${scriptTakeOver("n1", "n2 n3")}urge n3 > n1\n${heartbeat("n1", "n2")}
+  ${scriptCommands("n1", heartbeatCount + 1, 1)}await n1\n${ROUND_TRIP_SCRIPT}
+  ${`urge n1 > n2\n${ROUND_TRIP_SCRIPT}`.repeat(heartbeatCount)}
+  deliver n3>n1 all?\ndeliver n3>n2 all?\nexchange n1 n2 n3\n`;
+
+/**
+ * The term changes right after a node has applied an entry, so a timer for its next snapshot may be
+ * running. Programs need up to two heartbeats to get there. Later commands must still be compacted.
+ */
+export const INTERRUPTED_TERMS_PLAN: Plan = scriptedPlan(
+  "new terms right after commands, and five more commands",
+  threeNodeScenario,
+  `${[0, 1, 2].map(scriptInterruptedTerm).join("")}${scriptTakeOver("n2", "n1 n3")}
+  ${scriptManyCommands("n2", "n1 n3", 4)}settle ${RECOVERY_MS}ms`,
+);
+
 /** n3 misses five commands. Then it hears only from n1, and nobody hears from it for a while. */
 const HEAR_SNAPSHOTS_SCRIPT = `${ISOLATE_N3_SCRIPT}drop n1>n3 all?\nheal n1 > n3\n`;
 

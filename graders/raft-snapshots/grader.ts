@@ -12,7 +12,13 @@ import {
 import { oneNodeScenario } from "@/exercises/raft-snapshots/state_machine.ts";
 import { APPLIED_COMMANDS_MAX, shortLogs } from "@/exercises/raft-snapshots/short_logs.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
-import { CLUSTER_PLANS, IDLE_LEADER_PLAN, RECOVERY_PLANS, SWARM_PLAN } from "./clusters.ts";
+import {
+  CLUSTER_PLANS,
+  IDLE_LEADER_PLAN,
+  INTERRUPTED_TERMS_PLAN,
+  RECOVERY_PLANS,
+  SWARM_PLAN,
+} from "./clusters.ts";
 import { inheritEarlierChecks } from "./inherit_earlier_checks.ts";
 import {
   OLD_LEADER_PLAN,
@@ -48,7 +54,7 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
     "short-log",
     `An idle node has at most ${APPLIED_COMMANDS_MAX} applied commands in its log.`,
     shortLogs,
-    [...RECOVERY_PLANS, IDLE_LEADER_PLAN],
+    [...RECOVERY_PLANS, IDLE_LEADER_PLAN, INTERRUPTED_TERMS_PLAN],
   ),
   createCheck(
     "apply-in-order",

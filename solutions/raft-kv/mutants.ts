@@ -679,4 +679,14 @@ const MAX_REMEMBERED_IDS = 512;`,
     why: "The term in a confirmation is cut to one byte, so no read is answered after term 255.",
     edits: [[`{ kind: "confirm", id, term }`, `{ kind: "confirm", id, term: term & 0xff }`]],
   },
+  flush_stays_planned_in_a_new_term: {
+    fails: "answers",
+    why: "A new term clears the timer of the batch, but not the flag that says the timer is set.",
+    of: "variants/batched_writes_and_read_rounds",
+    edits: [[
+      "      this.batch = [];",
+      `      this.batch = [];
+      this.context.clearTimer("flush");`,
+    ]],
+  },
 } satisfies Mutants;

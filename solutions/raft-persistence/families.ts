@@ -112,6 +112,7 @@ export default {
       "commits_log_on_load",
       "journals_leaders_commit_index",
       "saves_commit_index_of_refused_message",
+      "writes_leaders_commit_index",
     ],
   },
   counts_old_confirmations: {

@@ -1156,4 +1156,41 @@ export default {
       ],
     ],
   },
+  writes_leaders_commit_index: {
+    fails: "rebuilds-what-is-committed",
+    why:
+      "It writes down the leader's commit index, so after a restart it applies old entries that the leader never had.",
+    edits: [
+      [
+        "  onStart(): void {",
+        `  onStart(): void {
+    this.commit(Math.min((this.context.load("commit") ?? 0) as number, this.log.length));`,
+      ],
+      [
+        "        this.commit(Math.min(leaderCommit, matchIndex));",
+        `        this.commit(Math.min(leaderCommit, matchIndex));
+        this.context.write("commit", leaderCommit);`,
+      ],
+    ],
+  },
+  sync_stays_planned_in_a_new_term: {
+    fails: "goes-on",
+    why:
+      "A new term clears the timer for the next sync, but not the flag that says the timer is set.",
+    of: "variants/group_commit",
+    edits: [
+      ["  private commitIndex = 0;", "  private isPlanned = false;\n  private commitIndex = 0;"],
+      [
+        "      this.term = message.term;",
+        `      this.context.clearTimer("disk");
+      this.term = message.term;`,
+      ],
+      [
+        `    this.context.setTimer("disk", 3);`,
+        `    if (!this.isPlanned) this.context.setTimer("disk", 3);
+    this.isPlanned = true;`,
+      ],
+      ["  private flush(): void {", "  private flush(): void {\n    this.isPlanned = false;"],
+    ],
+  },
 } satisfies Mutants;

@@ -38,6 +38,7 @@ export default {
   log_grows: {
     does: "does not replace its applied entries with a snapshot, or does it too late",
     mutants: [
+      "compaction_stays_planned_after_stepping_down",
       "compacts_before_it_applies",
       "compacts_in_memory_only",
       "compacts_once",

@@ -658,4 +658,24 @@ export default {
     this.snapshot = snapshot;`,
     ]],
   },
+  compaction_stays_planned_after_stepping_down: {
+    fails: "short-log",
+    why:
+      "A leader that steps down clears its compaction timer, but not the flag that says the timer is set.",
+    of: "variants/compacts_on_a_timer",
+    edits: [
+      ["  private lastTicket = 0;", "  private isPlanned = false;\n  private lastTicket = 0;"],
+      [
+        "  private follow(): void {",
+        `  private follow(): void {
+    if (this.role === "leader") this.context.clearTimer("compaction");`,
+      ],
+      ["  private compact(): void {", "  private compact(): void {\n    this.isPlanned = false;"],
+      [
+        "    if (this.applied === this.snapshot.index && index > this.applied) {",
+        "    if (!this.isPlanned && index > this.applied) {\n      this.isPlanned = true;",
+      ],
+      ["COMPACTION_DELAY_MS = 40", "COMPACTION_DELAY_MS = 5"],
+    ],
+  },
 } satisfies Mutants;
