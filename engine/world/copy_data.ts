@@ -39,6 +39,7 @@ const ITEM_OF_SET: PathMarker = { text: " (one of its items)" };
  * RangeError if it has more than `DATA_PARTS_MAX` parts.
  */
 export function copyData(value: Data, name = "the value"): Data {
+  if (typeof value === "string" || typeof value === "number") return value;
   const mirror = typeof value === "object" && value !== null ? mirrors.get(value) : undefined;
   if (mirror !== undefined) value = mirror.read();
   rootName = name;
@@ -129,8 +130,9 @@ function copyArray(value: readonly Data[], depth: number): Data[] {
   if (partsLeftToCopy < 0) throw createTooManyPartsError();
   const copy: Data[] = [];
   for (let index = 0; index < length; index++) {
+    const part = value[index];
     // With frozen prototypes, assigning to a new index takes several times as long as `push`.
-    copy.push(copyPart(value[index], depth, index));
+    copy.push(typeof part === "string" ? part : copyPart(part, depth, index));
   }
   return copy;
 }
@@ -141,7 +143,9 @@ function copyFields(value: object, depth: number): Data {
   const keys = Object.keys(value);
   for (let index = 0; index < keys.length; index++) {
     const key = keys[index];
-    const part = copyPart((value as Record<string, Data>)[key], depth, key);
+    let part = (value as Record<string, Data>)[key];
+    // Most fields have one of these types, and a call for each would take longer than the rest.
+    if (typeof part !== "string" && typeof part !== "number") part = copyPart(part, depth, key);
     if (key !== "__proto__") copy[key] = part;
     else defineField(copy, key, part);
   }

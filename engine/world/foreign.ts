@@ -41,13 +41,17 @@ class Host {
 class Mirrored extends Host {
   /** For frozen copies, to which a future JavaScript may not add private fields. */
   static #ofFrozen: WeakMap<object, Mirror | undefined> | undefined;
+  /** False as long as only TypeScript has run, which then pays for no lookup. */
+  static #isUsed = false;
   #mirror: Mirror | undefined;
 
   static get(copy: object): Mirror | undefined {
+    if (!Mirrored.#isUsed) return undefined;
     return #mirror in copy ? copy.#mirror : Mirrored.#ofFrozen?.get(copy);
   }
 
   static set(copy: object, mirror: Mirror | undefined): void {
+    Mirrored.#isUsed = true;
     if (#mirror in copy) copy.#mirror = mirror;
     else if (Object.isExtensible(copy)) new Mirrored(copy).#mirror = mirror;
     else (Mirrored.#ofFrozen ??= new WeakMap()).set(copy, mirror);

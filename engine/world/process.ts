@@ -61,11 +61,12 @@ export class Process {
 
   /** Applies a disk effect. */
   applyToDisk(effect: Effect): void {
-    if (effect.kind === "write") this.unsynced.set(effect.key, effect.value);
-    else if (effect.kind === "save") {
+    const { kind } = effect;
+    if (kind === "write") this.unsynced.set(effect.key, effect.value);
+    else if (kind === "save") {
       this.flush();
       this.durable.set(effect.key, effect.value);
-    } else if (effect.kind === "sync") this.flush();
+    } else if (kind === "sync") this.flush();
   }
 
   /** Stops the program. Its memory is lost; synced data stays on disk. */

@@ -616,7 +616,10 @@ export class World {
   }
 
   #setTimer(node: number, state: NodeState, name: string, delayMs: number): void {
-    this.#clearTimer(state, name);
+    const earlier = state.timers.get(name);
+    if (earlier !== undefined) earlier.isGone = true;
+    // The timer must come last. Emptying a Map is slow, and an only timer is last anyway.
+    if (state.timers.size > 1) state.timers.delete(name);
     const atMs = this.nowMs + Math.ceil(delayMs / state.clockRate);
     this.#earliestDueMs[node] = Math.min(this.#earliestDueMs[node], atMs);
     state.timers.set(name, this.#enqueue("timer", node, atMs, { name, causeStep: this.step }));
@@ -709,7 +712,9 @@ export class World {
     const kind = kindOfObservation(observation);
     for (let index = 0; index < listeners.length; index++) {
       const { monitor, observe, kinds } = listeners[index];
-      if ((kinds & kind) !== 0) this.#report(index, observe.call(monitor, moment, observation));
+      if ((kinds & kind) === 0) continue;
+      const violation = observe.call(monitor, moment, observation);
+      if (violation !== undefined) this.#report(index, violation);
     }
   }
 

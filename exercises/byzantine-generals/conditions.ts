@@ -62,6 +62,7 @@ class LatenessDetector {
   constructor(readonly traitor: NodeId | undefined) {}
 
   observe({ node, timeMs, overdueMs = -Infinity }: Moment, observation: Observation): void {
+    if (this.hasLateEvent) return;
     const { inFlight } = this;
     const { kind } = observation;
     // `overdueMs` misses the timer of a lieutenant that never runs again.

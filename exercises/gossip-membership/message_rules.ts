@@ -38,6 +38,8 @@ const REQUESTS_PER_PROBE_MAX = 3;
 /** Each peer gets its turn. */
 export class ProbesEveryone implements Rule {
   readonly lastPings = new Map<NodeId, Instant>();
+  /** No peer was last pinged earlier, so most turns need not look at them. */
+  oldestPingMs = -Infinity;
 
   constructor(readonly view: MemberView) {}
 
@@ -48,8 +50,11 @@ export class ProbesEveryone implements Rule {
   checkDeadlines(now: Now): Violation | undefined {
     const { view } = this;
     const limitMs = GAP_MS_PER_PEER * view.opinions.size;
+    if (now.timeMs - this.oldestPingMs <= limitMs) return;
+    this.oldestPingMs = now.timeMs;
     for (const peer of view.opinions.keys()) {
       const since = this.lastPings.get(peer) ?? view.start;
+      this.oldestPingMs = Math.min(this.oldestPingMs, since.timeMs);
       if (countOnTimeMs(since, now) <= limitMs) continue;
       const [did, missing] = since === view.start
         ? ["started", `probed ${peer}`]

@@ -39,13 +39,12 @@ export function wasInterrupted(probe: Probe, now: Now): boolean {
 export class ProbeLog {
   /** By `seq`, oldest first. */
   readonly probes = new Map<number, Probe>();
+  /** No probe is older, so most turns need not look at them. */
+  private oldestMs = -Infinity;
 
   record(turn: Turn): void {
     const { step, timeMs, received, sends } = turn;
-    for (const probe of this.probes.values()) {
-      if (countOnTimeMs(probe, turn) <= PROBE_MS_MAX) break;
-      this.probes.delete(probe.seq);
-    }
+    if (turn.timeMs - this.oldestMs > PROBE_MS_MAX) this.forgetEndedProbes(turn);
     if (received?.message.type === "ack") {
       this.probes.get(received.message.seq)?.acks.push({ from: received.from, step, timeMs });
     }
@@ -63,5 +62,13 @@ export class ProbeLog {
   find(target: NodeId, seq: number): Probe | undefined {
     const probe = this.probes.get(seq);
     return probe?.target === target ? probe : undefined;
+  }
+
+  private forgetEndedProbes(now: Now): void {
+    for (const probe of this.probes.values()) {
+      this.oldestMs = probe.timeMs;
+      if (countOnTimeMs(probe, now) <= PROBE_MS_MAX) return;
+      this.probes.delete(probe.seq);
+    }
   }
 }

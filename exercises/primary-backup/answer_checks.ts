@@ -149,20 +149,23 @@ function isConfirmedBefore({ firstAnswer }: Call, { askedStep }: Call): boolean 
   return firstAnswer !== undefined && firstAnswer.step < askedStep;
 }
 
-let lastSplit: { readonly value: string; readonly parts: readonly string[] } = {
-  value: "",
-  parts: [],
-};
+interface SplitValue {
+  readonly value: string;
+  readonly parts: readonly string[];
+  /** Includes the empty value, which leaves no trace. */
+  readonly distinctParts: ReadonlySet<string>;
+}
+
+let lastSplit: SplitValue | undefined;
 
 /**
  * Splits a key's value into those of its writes. Each of them is empty, or has one "+" in front.
  * Caches the last result, since several monitors split the same answer in a row.
  */
-function splitValue(value: string): readonly string[] {
-  if (value !== lastSplit.value) {
-    lastSplit = { value, parts: value.split("+").slice(1).map((part) => `+${part}`) };
-  }
-  return lastSplit.parts;
+function splitValue(value: string): SplitValue {
+  if (value === lastSplit?.value) return lastSplit;
+  const parts = value.split("+").slice(1).map((part) => `+${part}`);
+  return lastSplit = { value, parts, distinctParts: new Set(parts).add("") };
 }
 
 function describeAnswer({ step, node, call, value }: Answer): string {
@@ -188,7 +191,7 @@ function findChangedAnswer(answer: Answer): Violation | undefined {
 function findRepeatedAppend(answer: Answer, writes: Writes): Violation | undefined {
   if (typeof answer.value !== "string") return;
   const counts = new Map<string, number>();
-  for (const part of splitValue(answer.value)) counts.set(part, (counts.get(part) ?? 0) + 1);
+  for (const part of splitValue(answer.value).parts) counts.set(part, (counts.get(part) ?? 0) + 1);
   for (const { command: { value } } of writes) counts.set(value, (counts.get(value) ?? 0) - 1);
   const repeated = writes.findLast(({ command }) => counts.get(command.value)! > 0);
   if (repeated === undefined) return;
@@ -225,10 +228,10 @@ function findRepeatedPut(answer: Answer, writes: Writes): Violation | undefined 
 /** Finds a write that the answer must show, since no `put` can have come after it, and does not. */
 function findMissedWrite({ call, value }: Answer, writes: Writes): Call<Write> | undefined {
   if (typeof value !== "string") return;
-  const parts = new Set(splitValue(value)).add("");
+  const { distinctParts } = splitValue(value);
   const puts = writes.filter(({ command }) => command.op === "put");
   return writes.findLast((write) =>
-    !parts.has(write.command.value) && isConfirmedBefore(write, call) &&
+    !distinctParts.has(write.command.value) && isConfirmedBefore(write, call) &&
     puts.findLast((put) => put !== write && !isConfirmedBefore(put, write)) === undefined
   );
 }

@@ -33,9 +33,11 @@ function findNumbers(source: string): number[] {
 }
 
 export function addTimerDelays(
-  { literals, timerDelaysMs }: ProgramConstants,
+  constants: ProgramConstants,
   delaysMs: Iterable<number>,
 ): ProgramConstants {
+  const { literals, timerDelaysMs } = constants;
+  if (timerDelaysMs.length >= CONSTANTS_MAX) return constants;
   const allDelaysMs = new Set(timerDelaysMs);
   for (const delayMs of delaysMs) if (allDelaysMs.size < CONSTANTS_MAX) allDelaysMs.add(delayMs);
   return { literals, timerDelaysMs: [...allDelaysMs] };
