@@ -20,7 +20,7 @@ const WARMING_RUNS_MIN = 3;
  */
 const WARMING_RUNS_MAX = 12;
 
-/** Argument that makes a child process load every grader, so that Deno caches them all. */
+/** Argument that makes a child process load all parts, so that Deno caches them. */
 const LOAD_ALL_ARGUMENT = "--load-all";
 
 /** Source folders bundled into every child process, in addition to its graders. */
@@ -196,11 +196,9 @@ function createEntryPoint(slugs: readonly string[], folder: string): string {
   );
   return [
     ...CHILD_MODULES.map((path) => `await import("@/${path}");`),
-    `const { serveOneJob } = await import("@/sandbox/child_main.ts");`,
+    `const { loadEverything, serveOneJob } = await import("@/sandbox/child_main.ts");`,
     `const graders = {${graders.join()}};`,
-    `if (Deno.args[0] === "${LOAD_ALL_ARGUMENT}") {`,
-    `  await Promise.allSettled(Object.values(graders).map((load) => load()));`,
-    `}`,
+    `if (Deno.args[0] === "${LOAD_ALL_ARGUMENT}") await loadEverything(graders);`,
     `await serveOneJob(graders);`,
   ].join("\n");
 }

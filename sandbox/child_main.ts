@@ -7,10 +7,10 @@ import { doesBasicWork } from "@/engine/scoring/does_basic_work.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
-import type { CreateGuest, Program } from "@/languages/language.ts";
+import type { CreateGuest, OpenRuntime, Program } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
 import { computeSignature } from "./compute_signature.ts";
-import { RUNTIMES } from "./runtimes.ts";
+import { RUNTIME_LOADERS } from "./runtime_loaders.ts";
 import type { ChildJob, ChildMessage } from "./protocol.ts";
 
 // References to Deno's functions, taken before any program runs. Programs cannot reach them, so
@@ -33,6 +33,12 @@ type AnswerFields<Kind extends ChildMessage["kind"]> = Omit<
   "nonce" | "kind"
 >;
 
+/** Loads all graders and languages, so that Deno caches their compiled code. */
+export async function loadEverything(graders: Graders): Promise<void> {
+  const loaders = [...Object.values(graders), ...Object.values(RUNTIME_LOADERS)];
+  await Promise.allSettled(loaders.map((load) => load()));
+}
+
 /**
  * Main function of a child process: reads one job, grades it, and writes one result per line. Exits
  * at the end, before any promise of the program can run.
@@ -47,9 +53,11 @@ export async function serveOneJob(graders: Graders): Promise<void> {
     const loadGrader = graders[job.slug];
     if (loadGrader === undefined) throw new Error(`No grader for ${job.slug}`);
     const { suite } = await loadGrader();
-    if (job.wantsSignature) signatureJob(suite, job, send);
-    else if (job.play !== undefined) replayJob(suite, job, send);
-    else gradeJob(suite, job, send);
+    const openRuntime = await RUNTIME_LOADERS[job.language ?? DEFAULT_LANGUAGE.name]();
+    const loadedJob = { ...job, openRuntime };
+    if (job.wantsSignature) signatureJob(suite, loadedJob, send);
+    else if (job.play !== undefined) replayJob(suite, loadedJob, send);
+    else gradeJob(suite, loadedJob, send);
   } catch (error) {
     if (error instanceof GuestError || error instanceof LimitExceededError) {
       send("not gradable", { reason: describeLoadFailure(error), ...readPositionField(error) });
@@ -67,12 +75,17 @@ type SendAnswer = <Kind extends ChildMessage["kind"]>(
   fields: AnswerFields<Kind>,
 ) => void;
 
-function openProgram(suite: Suite, job: ChildJob): [CreateGuest, Program] {
-  const { language = DEFAULT_LANGUAGE.name, image, source, api } = job;
-  return [RUNTIMES[language](image), { source, api, exports: suite.exports }];
+/** A job with the code that runs its language. */
+interface LoadedJob extends ChildJob {
+  readonly openRuntime: OpenRuntime;
 }
 
-function gradeJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
+function openProgram(suite: Suite, job: LoadedJob): [CreateGuest, Program] {
+  const { openRuntime, image, source, api } = job;
+  return [openRuntime(image), { source, api, exports: suite.exports }];
+}
+
+function gradeJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
   const startMs = readTimeMs();
   const [createGuest, program] = openProgram(suite, job);
   const guest = createGuest(program);
@@ -114,7 +127,7 @@ function gradeJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
   });
 }
 
-function replayJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
+function replayJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
   const { seed, play } = job;
   const [createGuest, program] = openProgram(suite, job);
   const guest = createGuest(program);
@@ -133,7 +146,7 @@ function replayJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
   }
 }
 
-function signatureJob(suite: Suite, job: ChildJob, send: SendAnswer): void {
+function signatureJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
   const [createGuest, program] = openProgram(suite, job);
   const guest = createGuest(program);
   guest.instantiate();
