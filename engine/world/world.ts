@@ -5,7 +5,6 @@ import type {
   Data,
   Effect,
   MessageName,
-  Moment,
   Monitor,
   Node,
   NodeId,
