@@ -17,6 +17,7 @@ import {
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import { listVersions } from "@/server/submissions/regrades/stale_verdicts.ts";
 import {
+  LATEST_UNSEEN_ROUND,
   UNSEEN_ROUNDS,
   UNSEEN_ROUNDS_OF_LATER_EXERCISES,
   type UnseenRound,
@@ -120,7 +121,7 @@ function ScoreSummary({ total }: { total: ScoreFigures }) {
   const figures: readonly [string, PartOfTotal, string][] = [
     [
       "Unseen mistakes caught",
-      UNSEEN_ROUNDS.at(-1)!.caught,
+      LATEST_UNSEEN_ROUND.caught,
       "in the latest round, at the first try",
     ],
     ["Known mistakes caught", total.wrongByName, "each by the expected check"],
@@ -149,17 +150,29 @@ function ScoreSummary({ total }: { total: ScoreFigures }) {
 }
 
 function UnseenRounds() {
+  const { caught, caughtWithDeepCheck, accepted, note } = LATEST_UNSEEN_ROUND;
   return (
     <section class="mt-16 max-w-[64ch]">
       <h2 class="text-2xl font-semibold tracking-tight">Programs that the grader had never seen</h2>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         A grader is improved until it catches all known mistakes, so that figure says little about
         yours. These rounds say more. In each, a language model that had seen no grader, solution or
-        earlier program wrote subtle wrong programs and unusual correct ones for 22 exercises, in
-        TypeScript. It had the tasks, the public checks and public bug reports. The programs are
-        model-labelled. Each was graded once, with this site's seed. Then the graders were improved
-        for the next round, and nearly all of the programs were added to the known ones. The same
-        model wrote all rounds, so some mistakes recur, and yours may be harder to catch.
+        earlier program wrote subtle wrong programs and unusual correct ones, in TypeScript. It had
+        the tasks and the public checks. The programs are model-labelled. Each was graded once, with
+        this site's seed, and then the graders were improved. The same model wrote all rounds, so
+        some mistakes recur, and yours may be harder to catch.
+      </p>
+      <h3 class="mt-10 text-lg font-semibold">The latest round</h3>
+      <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
+        {`It covered all exercises. The graders caught ${caught.count} of ${caught.of} wrong ` +
+          `programs at once, and ${caughtWithDeepCheck.count} with the deep check, which gives a ` +
+          "passing program about 20 times the random runs. They accepted " +
+          `${accepted.count} of ${accepted.of} correct ones. ${note}`}
+      </p>
+      <h3 class="mt-10 text-lg font-semibold">Earlier rounds</h3>
+      <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
+        These had no deep check, and covered 22 exercises. The model also read public bug reports.
+        Nearly all of its programs were added to the known ones.
       </p>
       <RoundTable rounds={UNSEEN_ROUNDS} />
       <p class="mt-10 font-serif text-[1.0625rem] leading-relaxed text-muted">

@@ -1,7 +1,7 @@
 /** The figures in the README are those of the last full score. */
 import assert from "node:assert/strict";
 import { readGraderScores, sumGraderScores } from "@/server/submissions/grader_score/score.ts";
-import { UNSEEN_ROUNDS } from "@/server/submissions/grader_score/unseen_programs.ts";
+import { LATEST_UNSEEN_ROUND } from "@/server/submissions/grader_score/unseen_programs.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { ROOT } from "@/lib/root.ts";
 import { hasOnlyRightVerdicts } from "./find_stale_scores.ts";
@@ -35,10 +35,10 @@ Deno.test("the README counts the programs in Python", () => {
 });
 
 Deno.test("the README has the latest rate on unseen programs", () => {
-  const { caught, accepted } = UNSEEN_ROUNDS.at(-1)!;
+  const { caught, caughtWithDeepCheck, accepted } = LATEST_UNSEEN_ROUND;
 
   assertInReadme(
-    `caught ${caught.count} of ${caught.of} wrong programs and accepted ` +
-      `${accepted.count} of ${accepted.of} correct ones`,
+    `caught ${caught.count} of ${caught.of} wrong programs at once, and ` +
+      `${caughtWithDeepCheck.count} with the deep check. They accepted ${accepted.count} of ${accepted.of} correct ones`,
   );
 });

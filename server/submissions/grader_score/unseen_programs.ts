@@ -8,9 +8,19 @@ export interface UnseenRound {
 }
 
 /**
- * All rounds, oldest first. A round cannot be repeated: after its first grading, the graders were
- * improved, and nearly all its programs became part of `solutions/`. `/about/grader` describes the method.
+ * The latest round, which covered all exercises. A round cannot be repeated, since the graders are
+ * improved after its first grading. `/about/grader` describes the method.
  */
+export const LATEST_UNSEEN_ROUND = {
+  caught: { count: 96, of: 100 },
+  caughtWithDeepCheck: { count: 99, of: 100 },
+  accepted: { count: 29, of: 30 },
+  note: "The run of the rejected program shows a real mistake, and the program passes once that " +
+    "is corrected. Four wrong programs shared the mistake, and also fail without it. The deep " +
+    "check rejected none of the other 29.",
+} as const;
+
+/** The earlier rounds of 22 exercises, oldest first. */
 export const UNSEEN_ROUNDS: readonly UnseenRound[] = [
   {
     caught: { count: 84, of: 100 },
