@@ -40,6 +40,12 @@ const MEANINGS: readonly [name: string, body: string, result: unknown][] = [
     "const a = [1]; return[a.push(2), ...a, a.push(3), ...a.map(f), Math.abs(-7)].join();",
     "2,1,2,3,1,2,3,7",
   ],
+  ["`new` on an item beside a spread", "return new [...[Set], Map][1]([[1, 2]]).get(1);", 2],
+  [
+    "a comma operator where the meter charges",
+    "const a = [1, 2]; return [...(0, a), (0, a).slice(1), Object.keys((0, a)), 2 ** (0, 3)].join();",
+    "1,2,2,0,1,8",
+  ],
   ["empty functions", "class A { toString() {} } return typeof new A().toString;", "function"],
   ["a loop without braces", "let i = 3, x = 2; while (i--) x = x ** 2\n return x;", 256],
   [

@@ -81,6 +81,8 @@ export function instrument(
 function wrapInMeterCall(node: AstNode, method: string, edits: Edits): void {
   // The space separates the call from a keyword, as in `return[1].map(f)`.
   edits.wrap(node.start, node.end, ` ${METER}.${method}(`, ")");
+  // The range of `(a, b)` leaves out the parentheses, so it would become two arguments.
+  if (node.type === "SequenceExpression") edits.wrap(node.start, node.end, "(", ")");
 }
 
 // ---- Fuel and depth ---------------------------------------------------------------------------
@@ -190,8 +192,9 @@ function replaceSpreadsByConcat(node: AstNode, edits: Edits): void {
   const hasHoles = elements.length < (node.elements as unknown[]).length;
   if (hasHoles || elements.length < 2 || elements.length > CONCAT_ARGUMENTS_MAX) return;
   if (!elements.some(({ type }) => type === "SpreadElement")) return;
-  edits.replace(node.start, node.start + 1, "[].concat(");
-  edits.replace(node.end - 1, node.end, ")");
+  // Without the outer parentheses, a `new` in front would apply to `concat`.
+  edits.replace(node.start, node.start + 1, "([].concat(");
+  edits.replace(node.end - 1, node.end, "))");
   for (const { type, start, end } of elements) {
     // The range of `(a, b)` leaves out the parentheses.
     const [before, after] = type === "SpreadElement" ? ["[", "]"] : ["[(", ")]"];
