@@ -76,6 +76,18 @@ Deno.test("NamingWorker starts nothing while a learner waits for a verdict", () 
     assert.deepEqual(sources, []);
   }));
 
+Deno.test("NamingWorker does not wait for a submission to a removed exercise", () =>
+  withDatabase(async (db) => {
+    const { sources, work } = createWorker(db);
+    await submit(db, "ada", "forgets");
+    const program = { learnerId: "bob", learnerName: "bob", source: "", createdAt: "2026" };
+    await enqueueSubmission(db, { id: "s", ...program, slug: "removed-exercise" });
+
+    await work();
+
+    assert.deepEqual(sources, ["forgets"]);
+  }));
+
 Deno.test("NamingWorker names programs again only for new families or new words", () =>
   withDatabase(async (db) => {
     await submit(db, "ada", "forgets");
