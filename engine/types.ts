@@ -278,7 +278,8 @@ export interface NodeException {
 export interface Monitor {
   /**
    * The kinds of observations that can change the monitor or make it report: see `selectKinds`. It
-   * may still get others. Naming them only saves time. Default: all.
+   * may still get others. Naming them only saves time, and only in a class without `extends`.
+   * Default: all.
    */
   readonly observedKinds?: ObservedKinds;
   /**

@@ -35,8 +35,17 @@ export function selectKinds(...parts: readonly (Kind | Monitor)[]): ObservedKind
   return kinds;
 }
 
+/**
+ * Returns the kinds that a monitor needs. A subclass, a copy such as `{ ...inner, observe }` or a
+ * monitor with a replaced `observe` gets all kinds, since its field may describe other code.
+ */
 export function kindsOfMonitor(monitor: Monitor): ObservedKinds {
-  return monitor.observedKinds ?? ALL_KINDS;
+  const { observedKinds } = monitor;
+  if (observedKinds === undefined) return ALL_KINDS;
+  const prototype = Object.getPrototypeOf(monitor);
+  const isOriginal = monitor.observe === prototype?.observe &&
+    Object.getPrototypeOf(prototype) === Object.prototype;
+  return isOriginal ? observedKinds : ALL_KINDS;
 }
 
 /** Returns the set that has only the kind of this observation. */

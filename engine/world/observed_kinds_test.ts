@@ -1,14 +1,19 @@
 import assert from "node:assert/strict";
 import { combineMonitors } from "../monitors/combine_monitors.ts";
 import type { RunContext, Scenario } from "../suite.ts";
-import type { Context, Monitor, ObservedKinds } from "../types.ts";
+import type { Context, Moment, Monitor, Observation, ObservedKinds } from "../types.ts";
 import { selectKinds } from "./observed_kinds.ts";
 import { trustedGuest } from "./trusted_guest.ts";
 import { World } from "./world.ts";
 
-function createListingMonitor(observedKinds?: ObservedKinds): Monitor & { seen: string[] } {
-  const seen: string[] = [];
-  return { observedKinds, seen, observe: (_, { kind }) => void seen.push(kind) };
+class ListingMonitor implements Monitor {
+  readonly seen: string[] = [];
+
+  constructor(readonly observedKinds?: ObservedKinds) {}
+
+  observe(_: Moment, { kind }: Observation): undefined {
+    this.seen.push(kind);
+  }
 }
 
 function runWith(monitors: readonly Monitor[]): void {
@@ -20,7 +25,7 @@ function runWith(monitors: readonly Monitor[]): void {
 }
 
 Deno.test("a monitor gets the kinds that it names, and all if it names none", () => {
-  const monitors = [createListingMonitor(selectKinds("start", "crash")), createListingMonitor()];
+  const monitors = [new ListingMonitor(selectKinds("start", "crash")), new ListingMonitor()];
 
   runWith(monitors);
 
@@ -32,10 +37,32 @@ Deno.test("a monitor gets the kinds that it names, and all if it names none", ()
 });
 
 Deno.test("combined monitors get the kinds that any of them names", () => {
-  const monitors = [selectKinds("save"), selectKinds("crash")].map(createListingMonitor);
+  const monitors = [
+    new ListingMonitor(selectKinds("save")),
+    new ListingMonitor(selectKinds("crash")),
+  ];
   const create = combineMonitors(...monitors.map((monitor) => () => monitor));
 
   runWith([create({} as RunContext, {} as Scenario)]);
 
   assert.deepEqual(monitors[0].seen, ["save", "crash"]);
+});
+
+Deno.test("a monitor that is built from another one does not inherit its kinds", () => {
+  const create = (): ListingMonitor => new ListingMonitor(selectKinds("crash"));
+  const { observe } = ListingMonitor.prototype;
+  function observeMore(this: ListingMonitor, moment: Moment, observation: Observation): undefined {
+    observe.call(this, moment, observation);
+  }
+  class Subclass extends ListingMonitor {}
+  const monitors: ListingMonitor[] = [
+    new Subclass(selectKinds("crash")),
+    { ...create(), observe },
+    Object.create(create()),
+    Object.assign(create(), { observe: observeMore }),
+  ];
+
+  runWith(monitors);
+
+  for (const { seen } of monitors) assert.deepEqual(seen, ["start", "save", "crash"]);
 });
