@@ -50,7 +50,7 @@ class Comparison {
   }
 }
 
-/** Returns keys and values by turns. In a Set, both are the same. */
+/** Returns keys and values alternately. In a Set, both are the same. */
 function listEntries(collection: Map<unknown, unknown> | Set<unknown>): unknown[] {
   const parts: unknown[] = [];
   collection.forEach((value: unknown, key: unknown) => parts.push(key, value));

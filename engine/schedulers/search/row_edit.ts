@@ -102,7 +102,7 @@ export class RowWriter {
     }
     if (node !== NONE) words[node] = to;
     for (let index = 0; index < spent.length; index++) {
-      // A row holds the index of the next command, and the rest of every other bound.
+      // A row holds the index of the next command, and what is left of every other bound.
       words[this.#boundsOffset + spent[index]] += spent[index] === BOUND_OFFSET.commands ? 1 : -1;
     }
     return length;
