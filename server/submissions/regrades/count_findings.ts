@@ -14,7 +14,7 @@ import {
 } from "./stale_verdicts.ts";
 
 /** Selects the findings for a new regrade: those of the current grader, in no active regrade. */
-export function selectCountableFindings(
+function selectCountableFindings(
   db: Database,
   grader: GraderVersion,
   learners: RegradableLearners,
