@@ -1,4 +1,5 @@
 import type { Data, Moment, NodeId, Observation } from "../types.ts";
+import { hideFromSearch } from "./hide_from_search.ts";
 
 /** Returns whether a message of the network contains the broadcast message with this id. */
 export type ContainsBroadcast = (message: Data, id: string) => boolean;
@@ -23,7 +24,7 @@ export class ReceiptLog {
   observe({ node, step }: Moment, observation: Observation): void {
     if (observation.kind !== "deliver") return;
     const receipt = { node, step, message: observation.message, previous: this.getLatest() };
-    this.getLatest = () => receipt;
+    this.getLatest = hideFromSearch(receipt);
   }
 
   /** Returns the step at which a node first received a broadcast message, if it did. */

@@ -171,6 +171,19 @@ function tryConcurrentUpdates<Body>(
   }
 }
 
+type Past = Pick<Update<unknown>, "past">;
+
+/**
+ * Computes an update's past on demand, since all lists together would have millions of entries. All
+ * updates share this getter: with one getter each, V8 would store them as slow dictionaries.
+ */
+const LAZY_PAST = {
+  enumerable: true,
+  get(this: { allIds: readonly string[]; seenCount: number }): string[] {
+    return this.allIds.slice(0, this.seenCount);
+  },
+};
+
 /** Replicas outside the simulator, and their updates. */
 class History<Body> {
   readonly #guest: Guest;
@@ -250,17 +263,8 @@ class History<Body> {
     this.#options.type.perform(this.#replicaOf(node), body);
     const ids = this.#ids;
     const step = ids.push(`c${ids.length + 1}`);
-    this.#updates.push({
-      id: ids[step - 1],
-      node,
-      step,
-      body,
-      seenCount,
-      // Computed on demand, since all lists together would have millions of entries.
-      get past() {
-        return ids.slice(0, seenCount);
-      },
-    });
+    const update = { id: ids[step - 1], node, step, body, seenCount, allIds: ids };
+    this.#updates.push(Object.defineProperty(update, "past", LAZY_PAST) as typeof update & Past);
   }
 
   #replicaOf(node: NodeId): Replicated {

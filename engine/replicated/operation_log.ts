@@ -1,3 +1,4 @@
+import { hideFromSearch } from "../monitors/hide_from_search.ts";
 import type { Data, Moment, NodeId, Observation } from "../types.ts";
 import { copyData } from "../world/copy_data.ts";
 import { encode } from "../world/encode.ts";
@@ -115,8 +116,7 @@ export class OperationLog<Body> {
   }
 
   private add(operation: Operation<Body>): void {
-    const entry = { operation, before: this.latest() };
-    this.latest = () => entry;
+    this.latest = hideFromSearch({ operation, before: this.latest() });
   }
 
   private operations(): readonly Operation<Body>[] {

@@ -163,8 +163,6 @@ export class World {
   cutOff: string | undefined;
   /** True while a `settle` runs. */
   isSettling = false;
-  /** Called with the id of each answered command. For walks, which have no observer. */
-  onReply: ((id: string) => void) | undefined;
 
   readonly #options: WorldOptions;
   /** By link: its faults. Undefined if all links have the same. */
@@ -178,6 +176,7 @@ export class World {
   /** By node: a time before which none of its timers is due. */
   readonly #earliestDueMs: number[];
   readonly #moment = { node: "", step: 0, timeMs: 0, overdueMs: -Infinity };
+  #onReply: ((id: string) => void) | undefined;
   #violationCount = 0;
   #nextOrder = 0;
   #startCount = 0;
@@ -254,6 +253,11 @@ export class World {
   localNowMs(node: number): number {
     const state = this.states[node];
     return Math.floor(state.clockOffsetMs + state.clockRate * this.nowMs);
+  }
+
+  /** Sets the function that gets the id of each answered command. For walks, which have no observer. */
+  watchReplies(onReply: (id: string) => void): void {
+    this.#onReply = onReply;
   }
 
   /** Adds an event to the queue that happens `inMs` from now. */
@@ -584,7 +588,7 @@ export class World {
         sent = this.#enqueueMessage(node, this.indexOf(effect.to), effect.message, this.step);
       } else if (kind === "setTimer") this.#setTimer(node, state, effect.name, effect.delayMs);
       else if (kind === "clearTimer") this.#clearTimer(state, effect.name);
-      else if (kind === "reply") this.onReply?.(effect.id);
+      else if (kind === "reply") this.#onReply?.(effect.id);
       else process.applyToDisk(effect);
       recorder?.effect(this, effect, sent);
       this.#observe(node, effect);

@@ -62,7 +62,7 @@ class Interruptions extends Director {
     super(world, random);
     this.#lost = lost.map((id) => world.indexOf(id));
     this.#survivors = this.nodes.filter((node) => !this.#lost.includes(node));
-    world.onReply = (id) => this.#open.delete(id);
+    world.watchReplies((id) => this.#open.delete(id));
   }
 
   override propose(node: number): void {

@@ -49,7 +49,7 @@ export class Adversary extends SteeredNetwork {
     this.servers = world.nodes.slice(1);
     const values = new ValueDraws(random, readProgramConstants(""));
     this.workload = new Workload(random, values, random.pick([1, 2, 3]));
-    world.onReply = (id) => this.workload.recordAnswer(id);
+    world.watchReplies((id) => this.workload.recordAnswer(id));
   }
 
   /** The view service's current view. */

@@ -56,7 +56,7 @@ class Clients {
 
   constructor(world: World) {
     this.#world = world;
-    world.onReply = (id) => this.#open.delete(id);
+    world.watchReplies((id) => this.#open.delete(id));
     runScript(world, elect("n1", "n2", "n3"));
   }
 

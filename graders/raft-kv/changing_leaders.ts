@@ -45,7 +45,7 @@ class ChangingLeaders extends SteeredNetwork {
       () => this.#replicate(this.random.pick(this.#listLeaders())),
       ...this.random.chance(0.5) ? [() => this.restart(this.random.pick(this.#listLeaders()))] : [],
     ];
-    world.onReply = (id) => this.#answeredIds.add(id);
+    world.watchReplies((id) => this.#answeredIds.add(id));
     this.#elect();
     for (let count = 0; count < MOVES_MAX && !world.isOver; count++) {
       if (this.#commands.length === WORLD.commands.backlogMax) break;

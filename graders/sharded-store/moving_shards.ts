@@ -64,7 +64,7 @@ class Run extends SteeredNetwork {
       copied: random.pick([0, 0.3, 1]),
       torn: random.pick([0, 0, 0.03, 0.1]),
     };
-    world.onReply = (id) => this.#answeredIds.add(id);
+    world.watchReplies((id) => this.#answeredIds.add(id));
     const values = new ValueDraws(random, readProgramConstants(""));
     this.#workload = new Workload(cluster, random, values);
   }
