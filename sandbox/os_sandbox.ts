@@ -156,11 +156,16 @@ export function createChildCommand(
     "--min-semi-space-size=16",
     // Most programs then end before the first full garbage collection.
     "--initial-old-space-size=64",
+    // Objects die with their run, even if many of them outlive a collection.
+    "--no-allocation-site-pretenuring",
     // Compile the whole bundle at once, with its source positions, and cache it: see `buildChildBundle`.
     // Otherwise V8 compiles each function when it is first called, and the whole file again for the
     // first stack trace.
     "--no-lazy",
     "--no-enable-lazy-source-positions",
+    // V8's first compiler, Sparkplug, is so fast that batches and a second thread only add work.
+    "--no-concurrent-sparkplug",
+    "--no-baseline-batch-compilation",
     // Leave almost everything to V8's faster compiler, Maglev. TurboFan's code repays the time for
     // compiling it only after several seconds.
     "--invocation-count-for-turbofan=1000000",
