@@ -56,8 +56,10 @@ class LatenessDetector {
   readonly inFlight: { from: NodeId; to: NodeId; message: unknown; sentMs: number }[] = [];
   /** True once a message or timer was late. */
   hasLateEvent = false;
-  /** The timers of loyal generals. */
-  timers: { node: NodeId; name: string; dueMs: number }[] = [];
+  /** The timers of loyal generals, in any order. */
+  readonly timers: { node: NodeId; name: string; dueMs: number }[] = [];
+  /** Time of the last observation. No timer was overdue then. */
+  lastMs = 0;
 
   constructor(readonly traitor: NodeId | undefined) {}
 
@@ -65,8 +67,7 @@ class LatenessDetector {
     if (this.hasLateEvent) return;
     const { inFlight } = this;
     const { kind } = observation;
-    // `overdueMs` misses the timer of a lieutenant that never runs again.
-    for (const { dueMs } of this.timers) if (dueMs < timeMs) this.hasLateEvent = true;
+    if (timeMs !== this.lastMs) this.advanceTo(timeMs);
     if (kind === "setTimer" && node !== this.traitor) {
       const { name, delayMs } = observation;
       this.clearTimer(node, name);
@@ -78,17 +79,28 @@ class LatenessDetector {
     if (kind === "send") {
       const { to, message } = observation;
       inFlight.push({ from: node, to, message, sentMs: timeMs });
-    } else if (kind === "deliver") {
-      const index = inFlight.findIndex(({ from, to, message }) =>
-        from === observation.from && to === node &&
-        (message === observation.message || !isOrder(message))
-      );
-      if (index >= 0) inFlight.splice(index, 1);
-    }
+    } else if (kind === "deliver") this.removeMessage(observation.from, node, observation.message);
+  }
+
+  private advanceTo(timeMs: number): void {
+    this.lastMs = timeMs;
+    // `overdueMs` misses the timer of a lieutenant that never runs again.
+    if (this.timers.some(({ dueMs }) => dueMs < timeMs)) this.hasLateEvent = true;
+  }
+
+  private removeMessage(sender: NodeId, receiver: NodeId, delivered: unknown): void {
+    const index = this.inFlight.findIndex(({ from, to, message }) =>
+      from === sender && to === receiver && (message === delivered || !isOrder(message))
+    );
+    if (index >= 0) this.inFlight.splice(index, 1);
   }
 
   private clearTimer(node: NodeId, name: string): void {
-    this.timers = this.timers.filter((timer) => timer.node !== node || timer.name !== name);
+    const { timers } = this;
+    const index = timers.findIndex((timer) => timer.node === node && timer.name === name);
+    if (index < 0) return;
+    timers[index] = timers[timers.length - 1];
+    timers.pop();
   }
 }
 

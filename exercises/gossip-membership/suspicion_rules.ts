@@ -46,6 +46,8 @@ export class SuspectsWithReason implements Rule {
 
   judge(turn: Turn): Violation | undefined {
     this.log.record(turn);
+    // Only a ping starts a probe, and only a change needs the helpers of those that are left.
+    if (turn.sends.length === 0 && turn.changes.length === 0) return;
     this.updateHelp(turn);
     for (const { after: { node: peer } } of listOwnDecisions(turn, "suspect")) {
       const probes = [...this.helpByProbe]
@@ -136,6 +138,8 @@ export class Detects implements Rule {
   readonly log = new ProbeLog();
   /** By peer: its last sign of life. */
   readonly lastSigns = new Map<NodeId, Instant>();
+  /** No opinion has to change before this time, so most turns need not look at them. */
+  private opinionsDueMs = -Infinity;
 
   constructor(readonly view: MemberView) {}
 
@@ -146,6 +150,7 @@ export class Detects implements Rule {
     const probe = received?.message.type === "ack" && this.log.probes.get(received.message.seq);
     if (probe) this.lastSigns.set(probe.target, turn);
     for (const { before, after } of changes) {
+      this.opinionsDueMs = -Infinity;
       if (after.incarnation !== before.incarnation) this.lastSigns.set(after.node, turn);
     }
   }
@@ -169,7 +174,9 @@ export class Detects implements Rule {
   }
 
   private checkOpinions(now: Now): Violation | undefined {
+    if (now.timeMs <= this.opinionsDueMs) return;
     const { view } = this;
+    let dueMs = Infinity;
     for (const [peer, opinion] of view.opinions) {
       if (opinion.status === "dead") continue;
       const isSuspect = opinion.status === "suspect";
@@ -179,6 +186,8 @@ export class Detects implements Rule {
         return reportDeadline(view, now, missed);
       }
       const since = this.lastSigns.get(peer) ?? view.start;
+      if (isSuspect) dueMs = Math.min(dueMs, opinion.timeMs + suspicionMax.ms);
+      dueMs = Math.min(dueMs, since.timeMs + detection.ms);
       if (countOnTimeMs(since, now) <= detection.ms) continue;
       const did = since === view.start
         ? `started, and never heard from ${peer}`
@@ -186,6 +195,7 @@ export class Detects implements Rule {
       const missed = { peer, since, limitMs: detection.ms, did, missing: "declared it dead" };
       return reportDeadline(view, now, missed);
     }
+    this.opinionsDueMs = dueMs;
   }
 }
 

@@ -230,9 +230,13 @@ function findMissedWrite({ call, value }: Answer, writes: Writes): Call<Write> |
   if (typeof value !== "string") return;
   const { distinctParts } = splitValue(value);
   const puts = writes.filter(({ command }) => command.op === "put");
+  // The cheapest test comes first: the last put excuses most writes.
+  const lastPut = puts.at(-1);
+  const mayOverwrite = (put: Call, write: Call) => put !== write && !isConfirmedBefore(put, write);
   return writes.findLast((write) =>
+    (lastPut === undefined || !mayOverwrite(lastPut, write)) &&
     !distinctParts.has(write.command.value) && isConfirmedBefore(write, call) &&
-    puts.findLast((put) => put !== write && !isConfirmedBefore(put, write)) === undefined
+    !puts.some((put) => mayOverwrite(put, write))
   );
 }
 

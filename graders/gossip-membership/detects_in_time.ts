@@ -19,9 +19,12 @@ import {
 export class DetectsInTime extends Detects {
   /** By peer: the step of the last ping. `probes-everyone` reports a peer that gets none. */
   readonly pingSteps = new Map<NodeId, number>();
+  /** No peer that is alive has been silent for longer, so most turns need not look at them. */
+  private oldestSignMs = -Infinity;
 
   override judge(turn: Turn): undefined {
     super.judge(turn);
+    if (turn.changes.length > 0) this.oldestSignMs = -Infinity;
     for (const { to } of listOwnPings(turn)) this.pingSteps.set(to, turn.step);
   }
 
@@ -32,6 +35,8 @@ export class DetectsInTime extends Detects {
   private checkSilentPeers(now: Now): Violation | undefined {
     const { view } = this;
     const limitMs = GAP_MS_PER_PEER * view.opinions.size + PROBE_MS_MAX;
+    if (now.timeMs - this.oldestSignMs <= limitMs) return;
+    this.oldestSignMs = this.findOldestSignMs();
     for (const [peer, pingStep] of this.pingSteps) {
       const since = this.lastSigns.get(peer) ?? view.start;
       if (countOnTimeMs(since, now) <= limitMs || pingStep <= since.step) continue;
@@ -42,5 +47,15 @@ export class DetectsInTime extends Detects {
       const missing = "suspected it, although its pings got no ack";
       return reportDeadline(view, now, { peer, since, limitMs, did, missing });
     }
+  }
+
+  private findOldestSignMs(): number {
+    const { opinions, start } = this.view;
+    let oldestMs = Infinity;
+    for (const { node, status } of opinions.values()) {
+      if (status !== "alive") continue;
+      oldestMs = Math.min(oldestMs, (this.lastSigns.get(node) ?? start).timeMs);
+    }
+    return oldestMs;
   }
 }

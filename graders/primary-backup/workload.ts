@@ -101,7 +101,9 @@ export class Workload {
 
   recordAttempt(server: NodeId, command: Command): void {
     this.open.set(command.id, command);
-    this.#attempts.set(command.id, (this.#attempts.get(command.id) ?? []).concat(server));
+    const servers = this.#attempts.get(command.id);
+    if (servers === undefined) this.#attempts.set(command.id, [server]);
+    else servers.push(server);
   }
 
   recordAnswer(id: string): void {

@@ -38,9 +38,10 @@ export function addTimerDelays(
 ): ProgramConstants {
   const { literals, timerDelaysMs } = constants;
   if (timerDelaysMs.length >= CONSTANTS_MAX) return constants;
-  const allDelaysMs = new Set(timerDelaysMs);
-  for (const delayMs of delaysMs) if (allDelaysMs.size < CONSTANTS_MAX) allDelaysMs.add(delayMs);
-  return { literals, timerDelaysMs: [...allDelaysMs] };
+  const newDelaysMs = [...delaysMs].filter((delayMs) => !timerDelaysMs.includes(delayMs));
+  if (newDelaysMs.length === 0) return constants;
+  const allDelaysMs = [...new Set(timerDelaysMs.concat(newDelaysMs))];
+  return { literals, timerDelaysMs: allDelaysMs.slice(0, CONSTANTS_MAX) };
 }
 
 /**
