@@ -28,8 +28,8 @@ export const LEADER_COMPLETENESS: ElectionProperty = {
 class LeaderCompletenessMonitor implements Monitor {
   readonly observedKinds = selectKinds("send");
   /**
-   * True after a message with entries. The program then implements more than this exercise asks
-   * for, and its logs are unknown.
+   * True after a message that has new entries, or refers to one. The program then implements more
+   * than this exercise asks for, and its logs are unknown.
    */
   hasSeenEntries = false;
   readonly logOf: (node: NodeId) => readonly number[];
@@ -47,10 +47,12 @@ class LeaderCompletenessMonitor implements Monitor {
     if (observation.kind !== "send") return;
     const message = readMessage(observation.message);
     if (message?.kind !== "append") return;
-    if (message.entries.length > 0) this.hasSeenEntries = true;
+    const log = this.logOf(node);
+    if (message.entries.length > 0 || message.previousIndex > log.length) {
+      this.hasSeenEntries = true;
+    }
     if (this.hasSeenEntries) return;
     const { index, term, holders } = committedEntry;
-    const log = this.logOf(node);
     if (log[index - 1] === term) return;
     return {
       message:

@@ -20,7 +20,13 @@ export const STABLE_LEADER: ElectionProperty = {
   watch: (scenario) => scenario.nodes.length === 1 ? new LoneLeader() : new StableLeader(scenario),
 };
 
-const { electionMsMin } = RAFT_TIMING;
+const { answerMsMax, electionMsMin, heartbeatMsMax } = RAFT_TIMING;
+
+/**
+ * A leader may resign if it has had no answers. So one that led during the faults is judged only
+ * after this time, which is enough for two heartbeats and their answers.
+ */
+const RESIGNING_MS = 2 * (heartbeatMsMax + answerMsMax);
 
 class StableLeader implements Monitor {
   readonly leaderAgreement: LeaderAgreement;
@@ -58,10 +64,13 @@ class StableLeader implements Monitor {
     if (this.fairTime.countFairMs(this.oldestHeardMs, timeMs) <= electionMsMin) return;
     this.oldestHeardMs = timeMs;
     const { leader, lastHeardSteps, term } = this.leaderAgreement;
+    const { startStep, startMs } = this.fairTime;
+    const judgedFromMs = leader!.step < startStep ? startMs + RESIGNING_MS : startMs;
     for (const [node, step] of lastHeardSteps) {
       const heardMs = this.lastHeartbeatsMs.get(node)!;
       this.oldestHeardMs = Math.min(this.oldestHeardMs, heardMs);
-      if (this.fairTime.countFairMs(heardMs, timeMs) <= electionMsMin) continue;
+      const silentMs = this.fairTime.countFairMs(heardMs, timeMs);
+      if (heardMs < judgedFromMs || silentMs <= electionMsMin) continue;
       return {
         message:
           `${

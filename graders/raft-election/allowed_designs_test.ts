@@ -1,0 +1,47 @@
+// hidden: truthlab-hidden-7f3a
+import assert from "node:assert/strict";
+import type { Monitor, Observation } from "@/engine/mod.ts";
+import { cluster } from "@/exercises/raft-election/cluster.ts";
+import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
+import { STABLE_LEADER } from "./stable_leader.ts";
+
+type Event = readonly [timeMs: number, node: string, observation: Observation];
+
+function isViolated(monitor: Monitor, events: readonly Event[]): boolean {
+  return events.some(([timeMs, node, observation], step) =>
+    monitor.observe({ node, step, timeMs, overdueMs: -Infinity }, observation) !== undefined
+  );
+}
+
+function createHeartbeat(timeMs: number, leaderId: string, prevLogIndex = 0): Event[] {
+  const fields = { term: 1, leaderId, prevLogIndex, prevLogTerm: 1, entries: [], leaderCommit: 0 };
+  const message = { type: "AppendEntries", ...fields };
+  return [
+    [timeMs, leaderId, { kind: "send", to: "n2", message }],
+    [timeMs, "n2", { kind: "deliver", from: leaderId, message }],
+  ];
+}
+
+Deno.test("only a leader from the time of the faults may resign, and only soon after them", () => {
+  const settle: Event = [0, "", { kind: "settle", forMs: 1_000 }];
+  const endsInSilence = (...events: Event[]) =>
+    isViolated(STABLE_LEADER.watch(cluster(2)), [
+      ...events,
+      [events.at(-1)![0] + 200, "n2", { kind: "fire", timer: "election" }],
+    ]);
+  const heartbeatsAt = (...timesMs: number[]) => timesMs.flatMap((ms) => createHeartbeat(ms, "n1"));
+
+  assert.equal(endsInSilence(...heartbeatsAt(0), settle, ...heartbeatsAt(5)), false);
+  assert.equal(endsInSilence(...heartbeatsAt(0), settle, ...heartbeatsAt(100, 200, 300)), true);
+  assert.equal(endsInSilence(settle, ...heartbeatsAt(5)), true);
+});
+
+Deno.test("the first logs prove nothing once a leader refers to an entry that it has added", () => {
+  const rejectsN1 = (lastIndexOfN3: number) =>
+    isViolated(LEADER_COMPLETENESS.watch(cluster(3, { logs: [[3], [3, 3], [3, 3]] })), [
+      ...createHeartbeat(0, "n3", lastIndexOfN3),
+      ...createHeartbeat(500, "n1", 1),
+    ]);
+
+  assert.deepEqual([rejectsN1(2), rejectsN1(3)], [true, false]);
+});
