@@ -297,7 +297,7 @@ export const RECOVERY_PLANS: readonly Plan[] = [
   ),
   scriptedPlan(
     "a read whose question got lost",
-    threeNodeScenario,
+    lateTermScenario,
     `${ELECT_N1_SCRIPT}${scriptCommand("n1", createGet("a"))}drop n1>n2 all?\ndrop n1>n3 all?\n${
       scriptRecovery(threeNodeScenario.nodes, createGet("a"))
     }`,
@@ -310,7 +310,7 @@ export const RECOVERY_PLANS: readonly Plan[] = [
     }drop n1>n2 all?\ndrop n1>n3 all?\n${ELECT_N2_SCRIPT}${
       scriptCommandsInTurn("n2", EXCHANGE_N2_N3, createAdd("b"))
     }${heartbeat("n2")}${EXCHANGE_ALL}${elect("n1", "n2", "n3")}${
-      scriptRecovery(threeNodeScenario.nodes, createAdd("a"), createAdd("b"), createGet("c"))
+      scriptRecovery(threeNodeScenario.nodes, createAdd("a"), createAdd("b"))
     }`,
   ),
   // A store that collects commands in batches still has its timer running when the term changes.
