@@ -12,7 +12,7 @@ export function PassNote({ exercise: { slug, title, nextStop, hasQuestions }, is
   exercise: ExerciseWork;
   /** True if the verdict has just arrived. */
   isNew: boolean;
-  deepCheck: DeepCheckState | undefined;
+  deepCheck?: DeepCheckState;
 }) {
   const { stops } = usePath();
   const isRaft = slug === "raft-election";

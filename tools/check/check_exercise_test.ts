@@ -45,7 +45,7 @@ Deno.test("checkExerciseFiles() reports the position and the fix", () => {
 Deno.test("checkExerciseFiles() requires enough variants and wrong programs", () => {
   const files = new Map([...real.files].filter(([path]) => !path.includes("/variants/")));
 
-  const complaints = checkExerciseFiles({ ...real, files });
+  const complaints = checkExerciseFiles({ ...real, files, variants: {} });
 
   assert.match(complaints.join(), /has 0 variants: write at least 4/);
 });
