@@ -646,13 +646,29 @@ lacks the last few entries.`,
     ]],
   },
   refuses_old_entries: {
-    why: "Refuses entries that its snapshot includes, instead of skipping them.",
+    why: `Refuses entries that its snapshot includes, instead of skipping them. It says where the
+snapshot ends, or a leader that has gone back too far would be refused forever.`,
     edits: [[
       `      // What the snapshot includes is committed, so it cannot differ.
       success = prevLogIndex < this.snapshot.index ||
         (prevLogIndex <= this.lastIndex() && this.termAt(prevLogIndex) === prevLogTerm);`,
       `      success = prevLogIndex >= this.snapshot.index && prevLogIndex <= this.lastIndex() &&
         this.termAt(prevLogIndex) === prevLogTerm;`,
+    ], [
+      `{ type: "AppendEntriesReply", term: this.term, success, matchIndex }`,
+      `{
+      type: "AppendEntriesReply",
+      term: this.term,
+      success,
+      matchIndex,
+      snapshotIndex: this.snapshot.index,
+    }`,
+    ], [
+      "Math.max(1, Math.min(this.nextIndex[from] - 1, matchIndex + 1));",
+      `Math.max(
+        (message.snapshotIndex as number ?? 0) + 1,
+        Math.min(this.nextIndex[from] - 1, matchIndex + 1),
+      );`,
     ]],
   },
   remembers_what_it_sent: {
