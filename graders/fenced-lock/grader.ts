@@ -300,7 +300,8 @@ const MANY_LEASES_PLAN = planLongHistory(
   {
     commands: Array.from({ length: LEASE_COUNT }, (_, index) => scriptLease(index)),
     waitMsMax: ADDED_WITHIN_MS,
-    ending: `command n3 "rice"\nrun 1500ms\ncrash n1\ncrash n2\ncommand n4 "milk"`,
+    ending:
+      `command n3 "rice"\nrun 1500ms\ncrash n1\ncrash n2\ncommand n4 "milk"\ncommand n3 "salt"`,
   },
 );
 
