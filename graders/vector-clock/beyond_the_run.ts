@@ -113,7 +113,7 @@ function compareTiedClocks(
   { clock, count }: Sample,
 ): Violation | undefined {
   const program = withCopiedArguments(guest.instantiate() as unknown as Program);
-  const receive = (node: string) => program.increment(program.merge(program.create(), clock), node);
+  const receive = (node: string) => program.increment(program.merge(clock, program.create()), node);
   const claims: readonly (readonly [names: string, expected: Order, ask: () => unknown])[] = [
     ["and its copy b", "equal", () => program.compare(clock, clock)],
     ["and b = merge(a, a)", "equal", () => program.compare(clock, program.merge(clock, clock))],
