@@ -47,6 +47,7 @@ const INHERITANCES: readonly Inheritance[] = [
         "loads_term_only",
         "loses_vote_in_second_crash",
         "own_vote_not_saved",
+        "recovery_saves_the_term_first",
         "repeated_vote_is_not_synced",
         "restart_drops_own_vote",
         "restart_withdraws_own_vote",
