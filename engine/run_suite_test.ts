@@ -319,7 +319,7 @@ Deno.test("summarizeResults() takes a share of all points for each penalty", () 
   equal(scoreOf("safe", "old"), 0, "a program that only breaks no rule");
 });
 
-Deno.test("runSuite() with more runs draws only random plans anew, and monitors keep the seed", () => {
+Deno.test("runSuite() with `moreRuns` changes the seed of random plans, but not of monitors", () => {
   const run = (moreRuns?: MoreRuns) => {
     const draws = { walks: [] as number[], script: [] as number[] };
     const seeds = new Set<number>();

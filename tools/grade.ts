@@ -23,7 +23,7 @@ const HELP = `Grades a file with an exercise's hidden checks, in the same sandbo
 
   SLUG      the exercise, such as vector-clock
   FILE      the program: one file, in Python if it ends with .py, and otherwise in TypeScript
-  --deep    if the program passes, go on with the deep check: about 20 times the random runs
+  --deep    if the program passes, go on with the deep check: up to 20 times the random runs
   --json    print the verdict as JSON
   --unfold  print every step of a failing run, and all of its data
   --seed N  use other schedules than the site: a whole number from 0 to 4294967295

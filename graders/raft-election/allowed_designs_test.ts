@@ -22,7 +22,7 @@ function createHeartbeat(timeMs: number, leaderId: string, prevLogIndex = 0): Ev
   ];
 }
 
-Deno.test("only a leader from the time of the faults may resign, and only soon after them", () => {
+Deno.test("only a leader elected during the faults may resign, and only soon after they end", () => {
   const settle: Event = [0, "", { kind: "settle", forMs: 1_000 }];
   const endsInSilence = (...events: Event[]) =>
     isViolated(STABLE_LEADER.watch(cluster(2)), [
@@ -36,7 +36,7 @@ Deno.test("only a leader from the time of the faults may resign, and only soon a
   assert.equal(endsInSilence(settle, ...heartbeatsAt(5)), true);
 });
 
-Deno.test("the first logs prove nothing once a leader refers to an entry that it has added", () => {
+Deno.test("the initial logs prove nothing once a leader refers to an entry that it has added", () => {
   const rejectsN1 = (lastIndexOfN3: number) =>
     isViolated(LEADER_COMPLETENESS.watch(cluster(3, { logs: [[3], [3, 3], [3, 3]] })), [
       ...createHeartbeat(0, "n3", lastIndexOfN3),

@@ -166,7 +166,7 @@ function UnseenRounds() {
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         {`It covered all exercises. The graders caught ${caught.count} of ${caught.of} wrong ` +
           `programs at once, and ${caughtWithDeepCheck.count} with the deep check, which gives a ` +
-          "passing program about 20 times the random runs. They accepted " +
+          "passing program up to 20 times the random runs. They accepted " +
           `${accepted.count} of ${accepted.of} correct ones. ${note}`}
       </p>
       <h3 class="mt-10 text-lg font-semibold">Earlier rounds</h3>

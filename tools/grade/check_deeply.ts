@@ -1,3 +1,4 @@
+import { formatCount } from "@/lib/format_count.ts";
 import { DEEP_SLICE_COUNT, type DeepSlice } from "@/server/submissions/grader/deep_check.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 
@@ -21,7 +22,7 @@ export async function checkDeeply(
   for (let slice = 0; slice < DEEP_SLICE_COUNT; slice++) {
     const soFar = slice === 0
       ? "the ordinary checks passed"
-      : `${formatRuns(deepCheck.runs)} so far`;
+      : `${formatCount(deepCheck.runs, "more run")} so far`;
     printProgress(`Deep check, part ${slice + 1} of ${DEEP_SLICE_COUNT}: ${soFar}`);
     const { runs, finding, isIncomplete } = await checkSlice(slice);
     deepCheck.runs += runs;
@@ -37,15 +38,13 @@ export function describeDeepCheck({ verdict, deepCheck }: DeepVerdict): string {
   if (verdict === "failed") {
     return "The program passes the ordinary checks. The deep check found the failure above.";
   }
-  const survived = runs === 0 ? [] : [`The program also survived ${formatRuns(runs)}.`];
+  const survived = runs === 0
+    ? []
+    : [`The program also survived ${formatCount(runs, "more run")}.`];
   const incomplete = incompleteSlices === 0 ? [] : [
     `${incompleteSlices} of the deep check's ${DEEP_SLICE_COUNT} parts could not finish, ` +
     "which does not count against the program.",
   ];
   return [...survived, ...incomplete].join(" ") ||
     "This exercise has no random runs, so the deep check adds nothing.";
-}
-
-function formatRuns(count: number): string {
-  return `${count.toLocaleString("en")} more ${count === 1 ? "run" : "runs"}`;
 }
