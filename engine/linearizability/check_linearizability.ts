@@ -34,12 +34,16 @@ export type LinearizabilityResult<Input, Output> =
  * Lowe's memoization ("Testing for linearizability", CCPE 29(4), 2017), split into independent
  * parts where the model allows it (Horn and Kroening, "Faster linearizability checking via
  * P-compositionality", FORTE 2015). The checker Porcupine combines the same three.
+ *
+ * @throws TypeError if a ready-made model does not know one of the operations.
  */
 export function checkLinearizability<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
   stepsMax = LINEARIZABILITY_STEPS_MAX,
 ): LinearizabilityResult<Input, Output> {
+  // The search skips many operations, but the model must get the chance to reject each one.
+  for (const { input } of operations) model.apply(model.initial, input);
   const budget = { steps: stepsMax };
   let hasUnknownPart = false;
   for (const part of splitIntoIndependentParts(model, operations)) {

@@ -398,3 +398,28 @@ Deno.test("checkLinearizability() needs few steps to reject a history with many 
 
   assert.equal(checkLinearizability(registerModel(), history, 2_000).verdict, "illegal");
 });
+
+Deno.test("a model throws on an operation that it does not know, even without a response", () => {
+  const cellInputs = [
+    null,
+    "read",
+    { op: "write", value: 1 },
+    { kind: "delete" },
+    { kind: "write", val: 1 },
+    { kind: "append" },
+    { kind: "cas", expected: 1, to: 2 },
+    { kind: "cas", from: 1 },
+  ];
+  const cases: [Model<Data, never, Data>, Data[]][] = [
+    [registerModel(), cellInputs],
+    [keyValueModel(), [...cellInputs, { kind: "read", key: ["x"] }]],
+    [counterModel(), [null, { kind: "write", value: 1 }, { kind: "add", amount: 1 }]],
+  ];
+
+  for (const [model, inputs] of cases) {
+    for (const input of inputs as never[]) {
+      const pending = { id: "c1", client: "a", input, calledAt: 0, returnedAt: Infinity };
+      assert.throws(() => checkLinearizability(model, [pending]), /does not know the operation/);
+    }
+  }
+});

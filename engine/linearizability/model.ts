@@ -19,7 +19,7 @@ export interface Operation<Input = Data, Output = Data> {
 /** Sequential specification of a data type, as pure functions. */
 export interface Model<State, Input, Output> {
   readonly initial: State;
-  /** Returns the state after the operation. */
+  /** Returns the state after the operation. Throws if the model does not know the operation. */
   apply(state: State, input: Input): State;
   /** Returns whether the operation may have this result in this state. */
   allows(state: State, input: Input, output: Output): boolean;
@@ -69,7 +69,7 @@ export function registerModel(initial: Data = null): Model<Data, CellInput, Cell
 
 /** A key-value store: one register per key. A key without a value reads as `absent`. */
 export function keyValueModel(absent: Data = null): Model<Data, CellInput, CellOutput> {
-  return { ...registerModel(absent), partOf: (input) => input.key ?? "" };
+  return { ...registerModel(absent), partOf: readKey };
 }
 
 export type CounterInput = { readonly kind: "read" } | {
@@ -81,7 +81,7 @@ export type CounterInput = { readonly kind: "read" } | {
 export function counterModel(): Model<number, CounterInput, Data> {
   return {
     initial: 0,
-    apply: (state, input) => input.kind === "add" ? state + input.by : state,
+    apply: applyToCounter,
     allows: (state, input, output) => input.kind !== "read" || state === output,
     keyOf: String,
     isRead: (input) => input.kind === "read",
@@ -91,16 +91,43 @@ export function counterModel(): Model<number, CounterInput, Data> {
 }
 
 function applyToCell(state: Data, input: CellInput): Data {
-  switch (input.kind) {
+  switch (input?.kind) {
     case "read":
       return state;
     case "write":
+      if (!("value" in input)) break;
       return input.value;
     case "append":
+      if (!("value" in input)) break;
       return typeof state === "string" ? state + input.value : input.value;
     case "cas":
+      if (!("from" in input && "to" in input)) break;
       return isSame(state, input.from) ? input.to : state;
   }
+  throw createOperationError(
+    input,
+    '{kind: "read"}, {kind: "write", value}, {kind: "append", value} or {kind: "cas", from, to}',
+  );
+}
+
+function readKey(input: CellInput): string {
+  const key = input.key ?? "";
+  // Objects never equal each other, so each operation would have a register of its own.
+  if (typeof key === "object") throw createOperationError(input, "a string as its key");
+  return key;
+}
+
+function applyToCounter(state: number, input: CounterInput): number {
+  if (input?.kind === "read") return state;
+  if (input?.kind === "add" && typeof input.by === "number") return state + input.by;
+  throw createOperationError(input, '{kind: "read"} or {kind: "add", by} with a number');
+}
+
+function createOperationError(input: Data, expected: string): TypeError {
+  return new TypeError(
+    `The model does not know the operation ${canonicalText(input)}: expected ${expected}. ` +
+      "Fix the code that passes operations to the model, such as the suite's readCommand",
+  );
 }
 
 /**
