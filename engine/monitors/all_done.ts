@@ -1,4 +1,7 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { assertCallbacks, assertDuration } from "./assert_options.ts";
+import { nameAwaitedNodes } from "./name_awaited_nodes.ts";
+import type { SettleMonitor } from "./needs_settle.ts";
 
 /** Something that the nodes had to do and have not done. */
 export interface OpenTask {
@@ -36,7 +39,8 @@ export function allDone(log: TaskLog, condition = "there were no faults"): Monit
   return new AllDone(log, condition);
 }
 
-class AllDone implements Monitor {
+class AllDone implements SettleMonitor {
+  readonly needsSettle = true;
   /** The step at which the last fair part of the run began; -1 if there was none. */
   settledStep = -1;
   fairFromMs = 0;
@@ -82,6 +86,8 @@ export function allDoneWithin(
   withinMs: number,
   condition = "there were no faults",
 ): Monitor {
+  assertCallbacks("allDoneWithin", log, ["observe", "findOpenTask"]);
+  assertDuration("allDoneWithin", "withinMs", withinMs);
   return new AllDoneWithin(log, withinMs, condition);
 }
 
@@ -93,7 +99,9 @@ interface Countdown {
   extraMs: number;
 }
 
-class AllDoneWithin implements Monitor {
+class AllDoneWithin implements SettleMonitor {
+  readonly needsSettle = true;
+  readonly cluster = new Set<NodeId>();
   countdowns: Countdown[] = [];
   /** The earliest deadline of the countdowns. */
   deadlineMs = Infinity;
@@ -111,6 +119,7 @@ class AllDoneWithin implements Monitor {
       if (violation !== undefined) return violation;
     }
     if (kind === "settle") this.settle(moment, observation.forMs);
+    else if (kind === "start") this.cluster.add(moment.node);
     else if (kind === "command" && this.log.keepsDeadlines) this.hasNewCommand = true;
     else if (interrupts) {
       this.setCountdowns([]);
@@ -133,6 +142,7 @@ class AllDoneWithin implements Monitor {
     if (continues && !this.hasNewCommand) return;
     this.hasNewCommand = false;
     const extraMs = this.log.countExtraMs?.() ?? 0;
+    assertDuration("allDoneWithin", "the result of countExtraMs", extraMs);
     const running = continues ? this.countdowns : [];
     for (const countdown of running) countdown.extraMs = Math.max(countdown.extraMs, extraMs);
     this.setCountdowns([...running, { step, fromMs: timeMs, extraMs }]);
@@ -145,12 +155,13 @@ class AllDoneWithin implements Monitor {
     this.setCountdowns(countdowns.filter((countdown) => countdown !== ended));
     const openTask = this.fairUntilMs < deadlineMs ? undefined : this.log.findOpenTask();
     if (openTask === undefined || (this.log.keepsDeadlines && openTask.step > ended.step)) return;
-    return {
+    const violation = {
       message: `${openTask.words}, although ${this.condition} for ` +
         `${this.withinMs + ended.extraMs} ms after step ${ended.step}.`,
       steps: [openTask.step, ended.step],
       ...readDetails(openTask),
     };
+    return nameAwaitedNodes(violation, this.cluster, openTask.node);
   }
 
   private setCountdowns(countdowns: Countdown[]): void {

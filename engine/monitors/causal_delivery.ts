@@ -1,5 +1,7 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { assertCallbacks } from "./assert_options.ts";
 import { type ContainsBroadcast, ReceiptLog } from "./receipt_log.ts";
+import { reportUnreadable } from "./report_unreadable.ts";
 
 /** A broadcast or delivery by the program. Ids are unique within a run. */
 export type BroadcastEvent =
@@ -28,6 +30,7 @@ export interface CausalDeliveryOptions {
  * node's own messages count as delivered to it, since not every program delivers them to itself.
  */
 export function causalDelivery(options: CausalDeliveryOptions): Monitor {
+  assertCallbacks("causalDelivery", options, ["read"]);
   return new CausalDelivery(options);
 }
 
@@ -51,6 +54,10 @@ class CausalDelivery implements Monitor {
     this.receipts.observe(moment, observation);
     const event = this.options.read(observation);
     if (event === undefined) return;
+    if (!isBroadcastEvent(event)) {
+      const expected = '{kind: "broadcast", id}, {kind: "deliver", id} or undefined';
+      return reportUnreadable(moment, { callback: "read", value: event, expected });
+    }
     const { node, step } = moment;
     let known = this.seenIds.get(node);
     if (known === undefined) this.seenIds.set(node, known = new Set());
@@ -84,6 +91,12 @@ class CausalDelivery implements Monitor {
       ],
     );
   }
+}
+
+/** An id that is an object would never equal another one. */
+function isBroadcastEvent(event: BroadcastEvent | null): boolean {
+  return (event?.kind === "broadcast" || event?.kind === "deliver") && event.id !== undefined &&
+    typeof event.id !== "object";
 }
 
 function findMissing(ids: ReadonlySet<string>, known: ReadonlySet<string>): string | undefined {

@@ -1,5 +1,7 @@
 import type { Data, Moment, Monitor, Observation, Violation } from "../types.ts";
+import { assertCallbacks } from "./assert_options.ts";
 import { canonicalText, formatValue } from "./canonical_text.ts";
+import type { SettleMonitor } from "./needs_settle.ts";
 
 export interface ConvergenceOptions {
   /** Returns the node's value if the observation shows it, and undefined otherwise. */
@@ -15,10 +17,13 @@ export interface ConvergenceOptions {
  * Kept for exercises by other authors. The project's own exercises use `strongConvergence`.
  */
 export function convergence(options: ConvergenceOptions): Monitor {
+  assertCallbacks("convergence", options, ["read"]);
   return new Convergence(options);
 }
 
-class Convergence implements Monitor {
+class Convergence implements SettleMonitor {
+  readonly needsSettle = true;
+  /** By node: its last value, and the step at which it first showed that value. */
   readonly values = new Map<string, { value: string; step: number }>();
   hasSettled = false;
 
@@ -27,7 +32,9 @@ class Convergence implements Monitor {
   observe({ node, step }: Moment, observation: Observation): undefined {
     if (observation.kind === "settle") this.hasSettled = true;
     const value = this.options.read(observation);
-    if (value !== undefined) this.values.set(node, { value: canonicalText(value), step });
+    if (value === undefined) return;
+    const text = canonicalText(value);
+    if (text !== this.values.get(node)?.value) this.values.set(node, { value: text, step });
   }
 
   finish(): Violation | undefined {

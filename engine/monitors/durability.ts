@@ -1,4 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { assertCallbacks } from "./assert_options.ts";
+import type { SettleMonitor } from "./needs_settle.ts";
 
 export interface DurabilityOptions {
   /** Returns the operation's id if the observation is a reply that confirms the operation. */
@@ -15,10 +17,12 @@ export interface DurabilityOptions {
  * checked by State Machine Safety or convergence.
  */
 export function durability(options: DurabilityOptions): Monitor {
+  assertCallbacks("durability", options, ["readPromise", "readEffect"]);
   return new Durability(options);
 }
 
-class Durability implements Monitor {
+class Durability implements SettleMonitor {
+  readonly needsSettle = true;
   /** By operation: the node that confirmed it, and the step. */
   readonly acknowledgments = new Map<string, { node: string; step: number }>();
   /** By node: the operations that have taken effect since it started. */

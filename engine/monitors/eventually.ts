@@ -1,5 +1,8 @@
-import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { assertCallbacks, assertDuration } from "./assert_options.ts";
 import { formatMs } from "./format_ms.ts";
+import { nameAwaitedNodes } from "./name_awaited_nodes.ts";
+import type { SettleMonitor } from "./needs_settle.ts";
 
 export interface EventuallyOptions {
   /** The expected event, as the end of a sentence: "a command is applied". */
@@ -24,15 +27,21 @@ export interface EventuallyOptions {
  * so runs that never settle are not checked.
  */
 export function eventually(options: EventuallyOptions): Monitor {
+  assertCallbacks("eventually", options, ["isGood"]);
+  assertDuration("eventually", "withinMs", options.withinMs);
   return new Eventually(options);
 }
 
-class Eventually implements Monitor {
+class Eventually implements SettleMonitor {
+  readonly needsSettle = true;
+  readonly cluster = new Set<NodeId>();
   /** The step at which the fair part of the run began; -1 before. */
   settledStep = -1;
   /** Virtual time at which the fair part of the run ends. */
   fairUntilMs = -1;
   waitingSinceMs = -1;
+  /** The node at which the waiting began; "" if it began with the end of the faults. */
+  askedNode: NodeId = "";
   /** Virtual time that passed until the expected event; -1 before it. */
   tookMs = -1;
 
@@ -40,10 +49,12 @@ class Eventually implements Monitor {
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "settle") this.settle(moment, observation.forMs);
+    else if (observation.kind === "start") this.cluster.add(moment.node);
     if (this.settledStep < 0 || this.tookMs >= 0) return;
     const { isAsked, isGood, withinMs } = this.options;
     if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
       this.waitingSinceMs = moment.timeMs;
+      this.askedNode = moment.node;
     }
     if (this.waitingSinceMs < 0) return;
     if (moment.timeMs - this.waitingSinceMs > withinMs) return this.reportMissingEvent();
@@ -65,11 +76,12 @@ class Eventually implements Monitor {
 
   private reportMissingEvent(): Violation {
     const { what, withinMs, withinWords } = this.options;
-    return {
+    const violation = {
       message:
         `All faults ended at step ${this.settledStep}, but in the next ${formatMs(withinMs)} ` +
         `(${withinWords}) it never happened that ${what}.`,
       steps: [this.settledStep],
     };
+    return nameAwaitedNodes(violation, this.cluster, this.askedNode);
   }
 }

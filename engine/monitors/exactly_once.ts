@@ -1,4 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { assertCallbacks } from "./assert_options.ts";
+import { reportUnreadable } from "./report_unreadable.ts";
 
 export interface ExactlyOnceOptions {
   /** Returns the operation's id if the observation is its effect on a node. */
@@ -15,6 +17,7 @@ export interface ExactlyOnceOptions {
  * all.
  */
 export function exactlyOnce(options: ExactlyOnceOptions): Monitor {
+  assertCallbacks("exactlyOnce", options, ["read"]);
   return new ExactlyOnce(options);
 }
 
@@ -28,6 +31,11 @@ class ExactlyOnce implements Monitor {
     if (observation.kind === "start" && !this.options.isDurable) this.effectSteps.delete(node);
     const id = this.options.read(observation);
     if (id === undefined) return;
+    // An object would never equal an earlier id.
+    if (typeof id === "object" && id !== null) {
+      const expected = "a string or undefined";
+      return reportUnreadable({ node, step }, { callback: "read", value: id, expected });
+    }
     let steps = this.effectSteps.get(node);
     if (steps === undefined) this.effectSteps.set(node, steps = new Map());
     const earlierStep = steps.get(id);

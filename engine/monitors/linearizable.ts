@@ -7,7 +7,9 @@ import { describeOperation, listOperationSteps } from "../linearizability/client
 import type { ClientOperation, Command, Data, Moment, Monitor, NodeId } from "../types.ts";
 import type { Observation, Violation } from "../types.ts";
 import { selectKinds } from "../world/observed_kinds.ts";
+import { assertCallbacks, createOptionError } from "./assert_options.ts";
 import { canonicalText, formatValue } from "./canonical_text.ts";
+import { reportUnreadable } from "./report_unreadable.ts";
 
 /** Outcome of an operation, according to the answer to its client. */
 export type Answer<Output> =
@@ -42,6 +44,17 @@ export interface LinearizableOptions<State, Input, Output> {
 export function linearizable<State, Input, Output>(
   options: LinearizableOptions<State, Input, Output>,
 ): Monitor {
+  assertCallbacks("linearizable", options, ["readCommand", "readAnswer"]);
+  const { model, stepsPerOperationMax: stepsMax } = options;
+  if (typeof model?.apply !== "function" || typeof model.allows !== "function") {
+    throw new TypeError(
+      "The suite cannot use linearizable: model is not a model, such as registerModel() returns",
+    );
+  }
+  if (stepsMax !== undefined && !(stepsMax > 0)) {
+    const option = { name: "stepsPerOperationMax", value: stepsMax, expected: "a positive number" };
+    throw createOptionError("linearizable", option);
+  }
   return new Linearizable(options);
 }
 
@@ -74,11 +87,12 @@ class Linearizable<State, Input, Output> implements Monitor {
 
   constructor(readonly options: LinearizableOptions<State, Input, Output>) {}
 
-  observe({ node, step }: Moment, observation: Observation): undefined {
+  observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "command") this.recordCall(observation.command, node, step);
-    else if (observation.kind === "reply") {
-      this.recordAnswer(observation.id, observation.result, { node, step });
-    }
+    if (observation.kind !== "reply") return;
+    const unreadable = this.recordAnswer(observation.id, observation.result, { node, step });
+    // A search has only step 0 and never calls `finish`, so it needs a verdict after each reply.
+    return unreadable ?? (step === 0 ? this.finish() : undefined);
   }
 
   finish(): Violation | undefined {
@@ -168,20 +182,26 @@ class Linearizable<State, Input, Output> implements Monitor {
     });
   }
 
-  private recordAnswer(id: string, result: Data, { node, step }: Place): void {
+  /** Returns a violation if `readAnswer` returns something that is not an answer. */
+  private recordAnswer(id: string, result: Data, { node, step }: Place): Violation | undefined {
     const call = this.calls.get(id);
     if (call === undefined) return;
     const answer = this.options.readAnswer(result, call.input);
+    if (answer === undefined || answer === null) return;
+    if (answer.kind !== "done" && answer.kind !== "refused") {
+      const expected = '{kind: "done", output}, {kind: "refused"} or undefined';
+      return reportUnreadable({ node, step }, { callback: "readAnswer", value: answer, expected });
+    }
     if (call.returnedAt !== Infinity) {
-      if (answer?.kind === "done") this.recordFurtherAnswer(id, answer.output, { node, step });
-    } else if (answer?.kind === "done") {
+      if (answer.kind === "done") this.recordFurtherAnswer(id, answer.output, { node, step });
+    } else if (answer.kind === "done") {
       call.node = node;
       call.output = answer.output;
       call.returnedAt = this.logicalTime++;
       call.returnedStep = step;
-    } else if (answer?.kind === "refused") {
-      // Another attempt may still be in flight, and take effect.
-      if (call.retryStep < 0) this.calls.delete(id);
+    } else if (call.retryStep < 0) {
+      // After a retry, another attempt may still be in flight, and take effect.
+      this.calls.delete(id);
     }
   }
 
@@ -214,8 +234,8 @@ class Linearizable<State, Input, Output> implements Monitor {
     const { client, input, output } = operation;
     const asked = `${client} asked ${formatData(input)} at step ${shown.calledStep}`;
     return shown.answeredStep === undefined
-      ? `${asked} without an answer`
-      : `${asked} and got ${formatData(output)} at step ${shown.answeredStep}`;
+      ? `${asked} and got no answer from ${shown.node}`
+      : `${asked} and got ${formatData(output)} from ${shown.node} at step ${shown.answeredStep}`;
   }
 }
 

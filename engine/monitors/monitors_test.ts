@@ -249,8 +249,8 @@ Deno.test("linearizable() explains a stale read with the conflicting operations"
   assert.equal(
     violation?.message,
     `No order of the operations explains these answers: client-w asked {kind:"write",value:1} ` +
-      `at step 1 and got "ok" at step 2; client-r asked {kind:"read"} at step 3 and got null ` +
-      `at step 4.`,
+      `at step 1 and got "ok" from n1 at step 2; client-r asked {kind:"read"} at step 3 and got ` +
+      `null from n1 at step 4.`,
   );
   assert.deepEqual(violation?.steps, [1, 2, 3, 4]);
 });

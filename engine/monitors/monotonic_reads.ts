@@ -1,4 +1,6 @@
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import { assertCallbacks } from "./assert_options.ts";
+import { reportUnreadable } from "./report_unreadable.ts";
 
 /** A read, and the version of the data that it returned. */
 export interface SeenVersion {
@@ -17,6 +19,7 @@ export interface MonotonicReadsOptions {
  * (Terry et al., "Session guarantees for weakly consistent replicated data", PDIS 1994, section 2).
  */
 export function monotonicReads(options: MonotonicReadsOptions): Monitor {
+  assertCallbacks("monotonicReads", options, ["read"]);
   return new MonotonicReads(options);
 }
 
@@ -29,6 +32,10 @@ class MonotonicReads implements Monitor {
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     const currentRead = this.options.read(observation);
     if (currentRead === undefined) return;
+    if (!isComparable(currentRead?.version)) {
+      const expected = "{session, key, version} with a number as the version, or undefined";
+      return reportUnreadable({ node, step }, { callback: "read", value: currentRead, expected });
+    }
     const key = JSON.stringify([currentRead.session, currentRead.key]);
     const earlierRead = this.seen.get(key);
     if (earlierRead !== undefined && currentRead.version < earlierRead.version) {
@@ -42,4 +49,10 @@ class MonotonicReads implements Monitor {
     }
     this.seen.set(key, { version: currentRead.version, node, step });
   }
+}
+
+/** Returns false for a version that is never less than another one, such as undefined or NaN. */
+function isComparable(version: unknown): boolean {
+  return version === null ||
+    (version !== undefined && typeof version !== "object" && !Number.isNaN(version));
 }

@@ -1,0 +1,26 @@
+import { listNamedNodes, splitViolation } from "../counterexamples/split_sentence.ts";
+import type { NodeId, Violation } from "../types.ts";
+
+/**
+ * Adds a sentence to a failure of progress whose author's words name no node of the cluster, since
+ * an explanation needs one. `awaited` is the node that should have acted. Default: any of them.
+ */
+export function nameAwaitedNodes(
+  violation: Violation,
+  cluster: ReadonlySet<NodeId>,
+  awaited?: NodeId,
+): Violation {
+  const nodes = [...cluster];
+  if (nodes.length === 0 || listNamedNodes(splitViolation(violation, nodes)).length > 0) {
+    return violation;
+  }
+  const named = awaited ? [awaited] : nodes;
+  const list = named.length === 1
+    ? named[0]
+    : `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
+  return {
+    ...violation,
+    message: `${violation.message} The check was waiting for ${list}.`,
+    ...violation.nodes && { nodes: named },
+  };
+}
