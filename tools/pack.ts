@@ -1,26 +1,32 @@
 import { ROOT } from "@/lib/root.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { stopBundler } from "./build/bundle.ts";
+import commands from "./commands.json" with { type: "json" };
 import { bundleCommands } from "./pack/bundle_commands.ts";
 import { bundleEngine } from "./pack/bundle_engine.ts";
+import { describeMissingEntry } from "./pack/changelog.ts";
 import { copyProgram } from "./pack/copy_program.ts";
-import { formatReleaseNotes } from "./pack/release_notes.ts";
-import releases from "./pack/releases.json" with { type: "json" };
+import { runNpmPack } from "./pack/run_npm_pack.ts";
+import { writeEnginePackage } from "./pack/write_engine_package.ts";
 import { describeStaleScores } from "./score/find_stale_scores.ts";
 import { runCommand } from "./terminal/run_command.ts";
+import { UsageError } from "./terminal/usage_error.ts";
 
-const HELP = `Makes truthlab-VERSION.tgz, a package that npm installs.
+const HELP = `Makes the packages that npm installs, and prints their file names.
 
-  deno task pack [--to FOLDER]
+  deno task pack [--engine | --to FOLDER]
 
-The package contains release notes, from the subjects of the commits since the last version in
-tools/pack/releases.json. A release needs a current score of the graders. A version with a
-suffix, such as -dev, is no release, and needs none.
+truthlab-engine-VERSION.tgz contains only the engine, and truthlab-VERSION.tgz contains
+everything. Both get the engine from dist/, which this command updates first.
 
+A release needs an entry in CHANGELOG.md and a current score of the graders. A version with a
+suffix, such as -dev, is not a release.
+
+  --engine     only update dist/ and make the engine's package
   --to FOLDER  write the built program to a new folder instead, without its source. The
                score may be out of date, or lack exercises
 
-Exit code: 0 done, 1 the score of a release is out of date, 64 wrong usage.`;
+Exit code: 0 done, 1 a release lacks its entry or a current score, 64 wrong usage.`;
 
 /** The commands, and the files of a package that are not part of the program. */
 const PACKAGE_FILES = [
@@ -36,7 +42,6 @@ const PACKAGE_FILES = [
 const SOURCE_FILES = [
   "components",
   "content",
-  "docs/engine.md",
   "fresh",
   "islands",
   "main.ts",
@@ -45,63 +50,55 @@ const SOURCE_FILES = [
   "tools",
 ];
 
-async function pack(folder: string | undefined): Promise<number> {
-  // Hosts build the site with their own exercises into a folder. Those need no score.
-  const isRelease = folder === undefined && !VERSION.includes("-");
-  const staleScores = isRelease ? await describeStaleScores(ROOT) : undefined;
-  if (staleScores !== undefined) {
-    console.error(staleScores);
+/** The manuals, and the files that they link to. */
+const DOC_FILES = ["CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "docs"];
+
+async function pack({ engine, to }: { engine?: boolean; to?: string }): Promise<number> {
+  if (engine && to !== undefined) throw new UsageError("Use either --engine or --to, not both");
+  if (to !== undefined) {
+    // Hosts build the site with their own exercises into a folder. Those need no score.
+    await writeProgram(to);
+    return 0;
+  }
+  const problems = engine || VERSION.includes("-") ? [] : await findReleaseProblems();
+  if (problems.length > 0) {
+    console.error(problems.join("\n"));
     return 1;
   }
-  await createPackage(folder);
+  await bundleEngine(ROOT, ROOT);
+  await createPackage(`truthlab-engine-${VERSION}.tgz`, writeEnginePackage);
+  if (engine) return 0;
+  // Scripts read this package's name from the last line.
+  await createPackage(
+    `truthlab-${VERSION}.tgz`,
+    (folder) => writeProgram(folder, [...SOURCE_FILES, ...DOC_FILES, "dist"]),
+  );
   return 0;
 }
 
-async function createPackage(folder: string | undefined): Promise<void> {
-  const commands = JSON.parse(await Deno.readTextFile(`${ROOT}/tools/commands.json`));
-  const commandPaths = Object.values<[string]>(commands).map(([path]) => path)
+async function findReleaseProblems(): Promise<string[]> {
+  const changelog = await Deno.readTextFile(`${ROOT}/CHANGELOG.md`);
+  return [describeMissingEntry(changelog, VERSION), await describeStaleScores(ROOT)]
+    .filter((problem) => problem !== undefined);
+}
+
+async function createPackage(name: string, fill: (folder: string) => Promise<void>): Promise<void> {
+  await runNpmPack(`${ROOT}/${name}`, fill);
+  console.log(name);
+}
+
+/** Writes the built program, and some more paths of the project, to a folder. */
+async function writeProgram(folder: string, morePaths: readonly string[] = []): Promise<void> {
+  const commandPaths = Object.values(commands).map(([path]) => path)
     // Leave out the command that only runs in a checkout of the source.
     .filter((path) => path !== "tools/check.ts");
   await bundleCommands(ROOT, [...commandPaths, "tools/permissions.ts"]);
-  // Copy the files to a new folder, since _fresh also contains files of earlier builds.
-  const packageFolder = folder ?? await Deno.makeTempDir({ prefix: "truthlab-" });
-  if (folder === undefined) await bundleEngine(ROOT, packageFolder);
   await stopBundler();
-  await copyProgram(packageFolder, [...PACKAGE_FILES, ...folder === undefined ? SOURCE_FILES : []]);
-  if (folder !== undefined) return;
-  const notes = formatReleaseNotes(VERSION, await listCommitSubjects());
-  await Deno.writeTextFile(`${packageFolder}/RELEASE_NOTES.md`, notes);
-  const { success, stdout } = await new Deno.Command("npm", {
-    args: ["pack", "--ignore-scripts", "--silent", "--pack-destination", ROOT],
-    cwd: packageFolder,
-    stderr: "inherit",
-  }).output();
-  await Deno.remove(packageFolder, { recursive: true });
-  if (!success) throw new Error("npm did not create a package");
-  console.log(new TextDecoder().decode(stdout).trim());
-}
-
-/** Returns the subjects of all commits since the last release, oldest first. */
-async function listCommitSubjects(): Promise<string[]> {
-  const previousCommit =
-    Object.entries(releases).filter(([version]) => version !== VERSION).at(-1)![1];
-  const { success, stdout } = await new Deno.Command("git", {
-    args: ["log", "--reverse", "--no-merges", "--format=%s", `${previousCommit}..HEAD`],
-    cwd: ROOT,
-    stderr: "null",
-  }).output();
-  if (!success) {
-    // A clone may have only the newest commits.
-    console.error(
-      `The release notes are empty: git does not know the commits since ${previousCommit}`,
-    );
-    return [];
-  }
-  return new TextDecoder().decode(stdout).trim().split("\n");
+  await copyProgram(folder, [...PACKAGE_FILES, ...morePaths]);
 }
 
 await runCommand({
   help: HELP,
-  options: { to: { type: "string" } },
-  run: ({ to }) => pack(to),
+  options: { engine: { type: "boolean" }, to: { type: "string" } },
+  run: pack,
 });

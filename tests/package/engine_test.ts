@@ -124,8 +124,8 @@ async function run(program: string, args: string[]): Promise<string> {
 }
 
 function assertOutputs(text: string): void {
-  const outputs = JSON.parse(/OUTPUTS (.*)/.exec(text)![1]);
-  assert.match(outputs.pop(), /^At step 80, "below 40" is false\./);
+  const outputs: string[] = JSON.parse(/OUTPUTS (.*)/.exec(text)![1]);
+  assert.match(outputs.pop()!, /^At step 80, "below 40" is false\./);
   assert.equal(EXAMPLES.length, GUIDE.split("```ts").length - 1);
   assert.deepEqual(outputs.map((output) => output.trimEnd()), EXAMPLES.map(({ output }) => output));
 }
@@ -139,9 +139,11 @@ test("tsc accepts the guide's examples, and rejects wrong messages, fields and n
 
 test("every export has a doc comment", () => {
   const checker = program.getTypeChecker();
-  const file = program.getSourceFiles().find(({ fileName }) => fileName.endsWith("/mod.d.ts"))!;
+  const file = program.getSourceFiles().find(({ fileName }) => fileName.endsWith("/engine.d.ts"))!;
+  const resolve = (name: ts.Symbol) =>
+    name.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(name) : name;
   const undocumented = checker.getExportsOfModule(checker.getSymbolAtLocation(file)!)
-    .filter((name) => checker.getAliasedSymbol(name).getDocumentationComment(checker).length === 0);
+    .filter((name) => resolve(name).getDocumentationComment(checker).length === 0);
   assert.deepEqual(undocumented.map(({ name }) => name), []);
 });
 

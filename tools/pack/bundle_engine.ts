@@ -1,8 +1,19 @@
+/**
+ * Builds `truthlab/engine`: one JavaScript file and its types, since neither Node nor Deno runs
+ * TypeScript in node_modules.
+ *
+ * Both files are committed, because an installation from git cannot build them: npm 12 runs a
+ * dependency's `prepare` script only if the user approves it, and any such script breaks a global
+ * installation. They are not minified, so stack traces and diffs stay readable.
+ */
+import { generateDtsBundle } from "dts-bundle-generator";
 import * as esbuild from "esbuild";
-import ts from "typescript";
 
-/** The folder of `truthlab/engine` in the package: see `exports` in package.json. */
-const FOLDER = "_fresh/library";
+/** The folder of the two files: see `exports` in package.json. */
+const FOLDER = "dist";
+
+const ENTRY_POINT = "engine/mod.ts";
+const HEADER = `// Generated from ${ENTRY_POINT} by \`deno task pack --engine\`. Do not edit.\n`;
 
 /** Replaces `Map.groupBy`, which Node 20 lacks, without changing the user's globals. */
 const GROUP_BY = `function groupBy_(items, keyOf) {
@@ -16,43 +27,49 @@ const GROUP_BY = `function groupBy_(items, keyOf) {
   return groups;
 }`;
 
-/**
- * Writes `engine/mod.ts` into a package as one JavaScript file with type declarations. Neither Node
- * nor Deno runs TypeScript in node_modules.
- */
+/** Writes the engine of the project in `root` into a package. */
 export async function bundleEngine(root: string, packageFolder: string): Promise<void> {
-  const outDir = `${packageFolder}/${FOLDER}`;
-  await esbuild.build({
+  const folder = `${packageFolder}/${FOLDER}`;
+  await Deno.mkdir(folder, { recursive: true });
+  await Deno.writeTextFile(`${folder}/engine.js`, HEADER + await bundleCode(root));
+  await Deno.writeTextFile(`${folder}/engine.d.ts`, HEADER + bundleTypes(root));
+}
+
+async function bundleCode(root: string): Promise<string> {
+  const { outputFiles, metafile } = await esbuild.build({
     absWorkingDir: root,
-    entryPoints: ["engine/mod.ts"],
-    outdir: `${outDir}/engine`,
+    entryPoints: [ENTRY_POINT],
     bundle: true,
     format: "esm",
     target: "node20",
     define: { "Map.groupBy": "groupBy_" },
     footer: { js: GROUP_BY },
+    metafile: true,
+    write: false,
+    // Keeps the layout of node_modules out of the comments that name each file.
+    preserveSymlinks: true,
     logLevel: "silent",
   });
-  const program = ts.createProgram([`${root}/engine/mod.ts`], {
-    declaration: true,
-    emitDeclarationOnly: true,
-    // Deno has checked the types.
-    noCheck: true,
-    strict: true,
-    target: ts.ScriptTarget.ESNext,
-    module: ts.ModuleKind.Preserve,
-    lib: ["lib.esnext.d.ts"],
-    types: [],
-    rootDir: root,
-    outDir,
+  return await formatNotices(root, Object.keys(metafile.inputs)) + outputFiles[0].text;
+}
+
+/** Returns a comment with the license of each package that has a file in the bundle. */
+async function formatNotices(root: string, paths: readonly string[]): Promise<string> {
+  const names = paths.flatMap((path) =>
+    path.match(/^node_modules\/((?:@[^/]+\/)?[^/]+)/)?.[1] ?? []
+  );
+  let notices = "";
+  for (const name of new Set(names)) {
+    const license = await Deno.readTextFile(`${root}/node_modules/${name}/LICENSE`);
+    notices += `/*! Contains code from ${name}, under this license:\n\n${license}*/\n`;
+  }
+  return notices;
+}
+
+function bundleTypes(root: string): string {
+  const output = { noBanner: true, exportReferencedTypes: false };
+  const [types] = generateDtsBundle([{ filePath: `${root}/${ENTRY_POINT}`, output }], {
+    preferredConfigPath: `${root}/tools/pack/engine_types.json`,
   });
-  const { emitSkipped, diagnostics } = program.emit(
-    undefined,
-    (path, text) => ts.sys.writeFile(path, text.replaceAll(/("\.[^"\n]*)\.ts"/g, '$1.js"')),
-  );
-  if (!emitSkipped) return;
-  const reasons = diagnostics.map(({ messageText }) =>
-    ts.flattenDiagnosticMessageText(messageText, "\n")
-  );
-  throw new Error(`Cannot write the types of engine/mod.ts: ${reasons.join("\n")}`);
+  return types;
 }

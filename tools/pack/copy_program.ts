@@ -49,11 +49,14 @@ async function listGraderFiles(): Promise<string[]> {
   return paths.map((path) => path.slice(ROOT.length + 1));
 }
 
-async function copyPath(path: string, target: string): Promise<void> {
+/** Copies a file or folder of the project to the same path in `target`, without tests and caches. */
+export async function copyPath(path: string, target: string): Promise<void> {
   const source = `${ROOT}/${path}`;
   await Deno.mkdir(`${target}/${path}`.replace(/\/[^/]+$/, ""), { recursive: true });
   if ((await Deno.stat(source)).isFile) return await Deno.copyFile(source, `${target}/${path}`);
   for await (const { name } of Deno.readDir(source)) {
-    if (!/_test\.tsx?$|\.cache$/.test(name)) await copyPath(`${path}/${name}`, target);
+    if (!/_test\.tsx?$|\.cache$|^node_modules$/.test(name)) {
+      await copyPath(`${path}/${name}`, target);
+    }
   }
 }

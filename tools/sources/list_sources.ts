@@ -1,5 +1,5 @@
-/** Folders whose files are not part of the project. */
-const EXCLUDED_FOLDERS = ["node_modules", "_fresh", "data", ".git"];
+/** Folders whose files are generated, or not part of the project. */
+const EXCLUDED_FOLDERS = ["node_modules", "_fresh", "data", "dist", ".git"];
 
 /** Lists all files of the project below a folder, sorted, relative to the project's root. */
 export async function listProject(folder = "."): Promise<string[]> {

@@ -1,0 +1,10933 @@
+// Generated from engine/mod.ts by `deno task pack --engine`. Do not edit.
+/*! Contains code from pure-rand, under this license:
+
+MIT License
+
+Copyright (c) 2018 Nicolas DUBIEN
+
+Permission is hereby granted, free of charge, to any person obtaining a copy
+of this software and associated documentation files (the "Software"), to deal
+in the Software without restriction, including without limitation the rights
+to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+copies of the Software, and to permit persons to whom the Software is
+furnished to do so, subject to the following conditions:
+
+The above copyright notice and this permission notice shall be included in all
+copies or substantial portions of the Software.
+
+THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+SOFTWARE.
+*/
+// engine/counterexamples/events_shown.ts
+var EVENTS_SHOWN = 30;
+var EVENTS_MAX = 5e3;
+
+// engine/world/data_types.ts
+function selectTypes(types, ...path) {
+  return types && path.reduce(
+    ({ items = {}, parts = {} }, key) => Object.hasOwn(parts, key) ? parts[key] : items,
+    types
+  );
+}
+
+// engine/world/provided_code.ts
+var codeByNode = /* @__PURE__ */ new WeakMap();
+function markProvided(node, code = {}) {
+  codeByNode.set(node, code);
+  return node;
+}
+function findProvidedCode(node) {
+  return node && codeByNode.get(node);
+}
+function runsProgram(code) {
+  return code === void 0 || code.field !== void 0 || code.staysDown === true;
+}
+function isWrapperMessage(code, peer, message) {
+  return code?.peer === peer || (code?.types?.includes(Object(message).type) ?? false);
+}
+function isProvidedMessage(code, to, message) {
+  return !isProgramActive(code) || isWrapperMessage(code, to, message);
+}
+function isProvidedKey(code, key) {
+  return !isProgramActive(code) || (code?.keys?.some((start) => key.startsWith(start)) ?? false);
+}
+function isProgramActive(code) {
+  return runsProgram(code) && !code?.isShared;
+}
+function isWrapperTimer(code, name) {
+  return code?.timers?.includes(name) ?? false;
+}
+function selectProgramFields(code, fields) {
+  if (code?.field === void 0) return fields;
+  const value = Object(fields)[code.field];
+  if (code.isData) return value === void 0 ? {} : { [code.field]: value };
+  return typeof value === "object" && value !== null ? value : {};
+}
+function selectProgramTypes(code, types) {
+  return code?.field === void 0 || code.isData ? types : selectTypes(types, code.field);
+}
+
+// engine/counterexamples/message_type.ts
+var TYPE_FIELDS = ["type", "kind", "op"];
+function splitMessage(message) {
+  const typeField = findTypeField(message);
+  if (typeField === void 0) return { content: message };
+  const { [typeField]: type, ...content } = Object(message);
+  return { type, content };
+}
+function findType(data) {
+  const typeField = findTypeField(data);
+  return typeField === void 0 ? typeof data : Object(data)[typeField];
+}
+function findTypeField(data) {
+  return TYPE_FIELDS.find((name) => typeof Object(data)[name] === "string");
+}
+
+// engine/counterexamples/split_sentence.ts
+var PHRASE = /(\(?\b(?:step \d+|steps \d+(?:(?:, | and | to )\d+)*)\b[).,:;]*|[\w-]+)/i;
+var STEP = /(\(?)((?:steps? )?(\d+))([).,:;]*)/gi;
+function splitViolation(violation, cluster) {
+  const { message, steps, otherSteps = [], nodes } = violation;
+  if (nodes === void 0) return splitPlainSentence(message, cluster);
+  return splitText(message, nodes, (step) => steps.includes(step) || otherSteps.includes(step));
+}
+function splitPlainSentence(text, cluster = []) {
+  return splitText(text, cluster, () => true);
+}
+function listNamedSteps(sentence) {
+  return [...new Set(sentence.flatMap((part) => isStepPart(part) ? part.step : []))];
+}
+function listNamedNodes(sentence) {
+  return [
+    ...new Set(
+      sentence.flatMap((part) => typeof part === "string" || isStepPart(part) ? [] : part.node)
+    )
+  ];
+}
+function isStepPart(part) {
+  return typeof part !== "string" && "step" in part;
+}
+function splitText(text, nodes, isListed) {
+  const sentence = [];
+  let isQuoted = false;
+  for (const [index, phrase] of text.split(PHRASE).entries()) {
+    if (index % 2 === 0) {
+      if (phrase.split('"').length % 2 === 0) isQuoted = !isQuoted;
+      appendText(sentence, phrase);
+    } else if (phrase.includes(" ")) appendSteps(sentence, phrase, isListed);
+    else if (nodes.includes(phrase)) sentence.push({ node: phrase, ...isQuoted && { isQuoted } });
+    else appendText(sentence, phrase);
+  }
+  return sentence;
+}
+function appendSteps(sentence, phrase, isListed) {
+  let end = 0;
+  for (const match of phrase.matchAll(STEP)) {
+    const [whole, before, text, digits, after] = match;
+    const step = Number(digits);
+    if (!Number.isSafeInteger(step) || !isListed(step)) continue;
+    appendText(sentence, phrase.slice(end, match.index));
+    sentence.push({ step, text, ...before && { before }, ...after && { after } });
+    end = match.index + whole.length;
+  }
+  appendText(sentence, phrase.slice(end));
+}
+function appendText(sentence, text) {
+  const last = sentence.at(-1);
+  if (typeof last === "string") sentence[sentence.length - 1] = last + text;
+  else if (text !== "") sentence.push(text);
+}
+
+// engine/counterexamples/kept_steps.ts
+var LONG_MS_MIN = 1e3;
+var LATE_STEPS_MIN = 30;
+var SIMILAR_FAULTS_MAX = 3;
+function listExplainedSteps(run, message = "") {
+  const { culprit, stall, firstNaN } = run;
+  const { namedSteps = listNamedSteps(splitPlainSentence(message)) } = run;
+  const lossSteps = stall?.losses?.flatMap(({ sentStep, lostStep }) => [sentStep, lostStep]) ?? [];
+  return [.../* @__PURE__ */ new Set([culprit, ...namedSteps, ...lossSteps, firstNaN?.step ?? culprit])];
+}
+function listKeptSteps(run, message = "") {
+  const { culprit, doomedFrom = culprit } = run;
+  return /* @__PURE__ */ new Set([...listExplainedSteps(run, message), doomedFrom, ...listUnusualSteps(run)]);
+}
+function listUnusualSteps(run) {
+  const { events } = run.trace;
+  const lateSteps = findLateMessages(events);
+  const faults = events.filter(
+    ({ kind, step }) => kind === "drop" || kind === "duplicate" || lateSteps.has(step)
+  );
+  return [
+    ...[...groupBy_(faults, describeSort).values()].flatMap((group) => group.length > SIMILAR_FAULTS_MAX ? [group[0], group.at(-1)] : group),
+    ...listLastChange(run)
+  ].map(({ step }) => step);
+}
+function listLastChange({ trace: { events, provided = {} }, culprit }) {
+  const isOwn = (node) => runsProgram(provided[node ?? ""]);
+  const command = events.slice(0, culprit).findLast(({ kind, node }) => kind === "command" && !isOwn(node));
+  if (command === void 0) return [];
+  const deliveries = events.slice(command.step, culprit).filter(
+    ({ kind, node, from }) => kind === "deliver" && node !== from && isOwn(node) && isOwn(from)
+  );
+  const groups = [...groupBy_(deliveries, describeSort).values()];
+  return [command, ...new Set(groups.flatMap((group) => [group[0], group.at(-1)]))];
+}
+function describeSort({ kind, payload }) {
+  return `${kind} ${findType(payload)}`;
+}
+function findLateMessages(events) {
+  const sends = /* @__PURE__ */ new Map();
+  const newestStepByLink = /* @__PURE__ */ new Map();
+  const lateSteps = /* @__PURE__ */ new Map();
+  for (const event of events) {
+    const { kind, step, timeMs, message, causes, effects } = event;
+    for (const effect of effects) if (effect.kind === "send") sends.set(effect.message, event);
+    if (kind !== "deliver") continue;
+    const send = sends.get(message) ?? causes.map((cause) => events[cause - 1]).findLast((cause) => cause?.node === event.from);
+    if (send === void 0) continue;
+    const newestStep = newestStepByLink.get(readLink(event)) ?? 0;
+    newestStepByLink.set(readLink(event), Math.max(newestStep, send.step));
+    const isOvertaken = newestStep > send.step && step - send.step >= LATE_STEPS_MIN;
+    if (isOvertaken || timeMs - send.timeMs >= LONG_MS_MIN) lateSteps.set(step, send.step);
+  }
+  return lateSteps;
+}
+function formatDuration(ms) {
+  return ms < 1e3 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
+}
+function readLink({ message }) {
+  return String(message).replace(/#.*/, "");
+}
+
+// engine/counterexamples/fold_events.ts
+var FOLD_LENGTH_MIN = 4;
+var ROUND_LENGTH_MAX = 24;
+var LEFTOVERS_MAX = 2;
+var LEAD_UP_LENGTH = 3;
+var FOLDABLE_KINDS = [
+  "deliver",
+  "fire",
+  "command",
+  "settle",
+  "drop",
+  "duplicate"
+];
+function foldEvents(run, message = "") {
+  const { trace: { events }, culprit, stall } = run;
+  const keptSteps = listKeptSteps(run, message);
+  const ending = stall && foldEnding(events, keptSteps, stall);
+  if (ending === void 0) return foldLongRun(events, keptSteps, culprit);
+  return [...foldLongRun(events.slice(0, -ending.events.length), keptSteps, culprit), ending];
+}
+function countRows(run, message) {
+  const addedCount = 2 * listUnusualSteps(run).length;
+  const { length } = foldEvents(run, message);
+  return length <= EVENTS_SHOWN ? length : Math.max(EVENTS_SHOWN, length - addedCount);
+}
+function foldLongRun(events, keptSteps, culprit) {
+  if (events.length <= EVENTS_SHOWN) return [...events];
+  const rows = foldRepeats(events, keptSteps);
+  const leadUp = Array.from({ length: LEAD_UP_LENGTH }, (_, index) => culprit - 1 - index);
+  const keySteps = /* @__PURE__ */ new Set([...keptSteps, ...leadUp]);
+  const isKey = (event) => keySteps.has(event.step) || !isFoldable(event);
+  return foldStretches(events, rows, isKey);
+}
+function foldEnding(events, keptSteps, { lastStep }) {
+  const keys = events.map(createEventKey);
+  const start = 1 + events.findLastIndex(
+    (event, index) => keptSteps.has(event.step) || !isFoldable(event) || event.kind in FAULT_NAMES || keys.indexOf(keys[index]) === index
+  );
+  if (events.length - start < 2) return void 0;
+  const fold = createFold(events, { start, end: events.length });
+  return lastStep > events.length ? { ...fold, summary: `more like those above. The run goes on until step ${lastStep}` } : fold;
+}
+function foldRepeats(events, keptSteps) {
+  const keys = events.map(createEventKey);
+  const seenKeys = /* @__PURE__ */ new Set();
+  const rows = [];
+  let nextIndex = 0;
+  let start = 0;
+  for (let end = 0; end <= events.length; end++) {
+    const event = events[end];
+    if (event && seenKeys.has(keys[end]) && isFoldable(event) && !keptSteps.has(event.step)) {
+      continue;
+    }
+    const span = findRounds(keys, { start, end }, nextIndex) ?? findWait(keys, { start, end });
+    if (span !== void 0) {
+      rows.push(...events.slice(nextIndex, span.start), createFold(events, span));
+      nextIndex = span.end;
+    }
+    seenKeys.add(keys[end]);
+    start = end + 1;
+  }
+  return rows.concat(events.slice(nextIndex));
+}
+function foldStretches(events, rows, shouldKeep) {
+  const seenSorts = /* @__PURE__ */ new Set();
+  const stretches = [[]];
+  for (const row of rows) {
+    const isFamiliar = row.kind === "fold" || seenSorts.has(findSort(row)) && !shouldKeep(row);
+    if (isFamiliar) stretches.at(-1).push(row);
+    else stretches.push([row], []);
+    if (row.kind !== "fold") seenSorts.add(findSort(row));
+  }
+  let rowCount = rows.length;
+  for (const stretch of stretches.toSorted((one, other) => other.length - one.length)) {
+    if (rowCount <= EVENTS_SHOWN || stretch.length < 2) break;
+    rowCount -= stretch.length - 1;
+    const folded = stretch.splice(0).flatMap((row) => row.kind === "fold" ? row.events : [row]);
+    stretch.push(createFold(events, { start: folded[0].step - 1, end: folded.at(-1).step }));
+  }
+  return stretches.flat();
+}
+function isFoldable({ kind, torn, threw }) {
+  return FOLDABLE_KINDS.includes(kind) && !torn && threw === void 0;
+}
+function findRounds(keys, span, shownFrom) {
+  for (let roundLength = 1; roundLength <= ROUND_LENGTH_MAX; roundLength++) {
+    const firstStart = Math.max(span.start, shownFrom + roundLength);
+    for (let start = firstStart; start <= span.start + LEFTOVERS_MAX; start++) {
+      let end = start;
+      while (end < span.end && keys[end] === keys[end - roundLength]) end++;
+      end -= (end - start) % roundLength;
+      const isLongEnough = end - start >= Math.max(FOLD_LENGTH_MIN, 2 * roundLength);
+      if (isLongEnough && span.end - span.start - (end - start) <= LEFTOVERS_MAX) {
+        return { start, end, roundLength };
+      }
+    }
+  }
+}
+function findWait(keys, span) {
+  const keyCount = new Set(keys.slice(span.start, span.end)).size;
+  return span.end - span.start >= Math.max(FOLD_LENGTH_MIN, 2 * keyCount) ? span : void 0;
+}
+function createEventKey(event) {
+  const link = String(event.message).replace(/#.*/, "");
+  const effectKinds = [...new Set(event.effects.map((effect) => effect.kind))];
+  return [event.kind, event.node, link, findEventType(event), ...effectKinds].join(" ");
+}
+function findSort(event) {
+  return event.kind in FAULT_NAMES ? event.kind : `${event.kind} ${findEventType(event)}`;
+}
+function findEventType({ kind, payload }) {
+  const type = kind === "fire" ? String(payload) : findType(kind === "command" ? Object(payload).body : payload);
+  return type.replace(/\d+/g, "0");
+}
+function createFold(allEvents, { start, end, roundLength }) {
+  const events = allEvents.slice(start, end);
+  const [previous, last] = [allEvents[start - 1], allEvents[end - 1]];
+  const parts = roundLength === void 0 ? ["more like those above", ...countEvents(events, NOTABLE_KINDS)] : [
+    `like ${nameSteps(previous.step, roundLength)}`,
+    `${events.length / roundLength} more times`,
+    ...countEvents(events, FAULT_NAMES)
+  ];
+  const forMs = last.timeMs - previous.timeMs;
+  if (forMs > 0) parts.push(`for ${formatDuration(forMs)}`);
+  const title = `Steps ${events[0].step} to ${last.step}`;
+  return { kind: "fold", events, title, summary: parts.join(", ") };
+}
+function nameSteps(lastStep, count) {
+  if (count === 1) return `step ${lastStep}`;
+  return `steps ${lastStep - count + 1} ${count === 2 ? "and" : "to"} ${lastStep}`;
+}
+var FAULT_NAMES = {
+  drop: ["message lost", "messages lost"],
+  duplicate: ["duplicate", "duplicates"]
+};
+var NOTABLE_KINDS = { command: ["command", "commands"], ...FAULT_NAMES };
+function countEvents(events, namesByKind) {
+  return Object.entries(namesByKind).flatMap(([kind, [singular, plural]]) => {
+    const count = events.filter((event) => event.kind === kind).length;
+    return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
+  });
+}
+
+// engine/counterexamples/name_node.ts
+function nameNode(trace, id) {
+  const role = findRole(trace, id);
+  return role === void 0 ? id : `${role} ${id}`;
+}
+function findRole({ roles }, id) {
+  return roles && (Object.hasOwn(roles, id) ? roles[id] : roles.others);
+}
+
+// engine/counterexamples/format_trace.ts
+var WIDTH_MAX = 100;
+var STEP_WIDTH_MIN = 14;
+var COLUMN_WIDTH_MIN = 12;
+function formatTrace(trace, options = {}) {
+  const { describeNote, formatTyped } = options;
+  const { nodes, events } = trace;
+  const names = nodes.map((id) => nameNode(trace, id));
+  const digits = Math.max(3, String(events.at(-1)?.step ?? 0).length);
+  const formatHead = ({ step, timeMs }) => `${step === options.culprit ? ">" : " "}${String(step).padStart(digits)}  ${timeMs} ms`;
+  const stepWidth = Math.max(
+    STEP_WIDTH_MIN,
+    ...events.slice(-1).map((last) => formatHead(last).length + 1)
+  );
+  const width = Math.max(
+    COLUMN_WIDTH_MIN,
+    ...names.map(({ length }) => length + 1),
+    Math.floor((WIDTH_MAX - stepWidth) / (nodes.length || 1))
+  );
+  const lines = [
+    `${"step".padStart(digits + 1)}  time`.padEnd(stepWidth) + names.map((name) => name.padEnd(width)).join("")
+  ];
+  for (const event of options.rows ?? events) {
+    if (event.kind === "fold") {
+      lines.push(`${" ...".padEnd(stepWidth)}${event.title}: ${event.summary}`);
+      continue;
+    }
+    const head = formatHead(event).padEnd(stepWidth);
+    if (event.node === null) lines.push(`${head}${describeEvent(event, formatTyped)}`);
+    else {
+      lines.push(
+        ...formatEvent(event, event.node, { head, nodes, width, describeNote, formatTyped })
+      );
+    }
+  }
+  return lines.map((line) => line.trimEnd()).join("\n");
+}
+function formatEvent(event, node, frame) {
+  const { head, nodes, width, describeNote, formatTyped } = frame;
+  const column = Math.max(0, nodes.indexOf(node));
+  const formatEffect = (effect) => (effect.kind === "note" ? describeNote?.(effect.name, effect.payload, effect.types) : void 0) ?? describeEffect(effect, formatTyped);
+  const texts = [describeEvent(event, formatTyped), ...event.effects.map(formatEffect)];
+  if (event.threw !== void 0) texts.push(`threw ${event.threw}`);
+  if (event.torn) texts.push(...describeCrash(event, formatEffect, formatTyped));
+  const isLast = column === nodes.length - 1;
+  const textWidth = Math.max(width - 1, isLast ? WIDTH_MAX - head.length - column * width : 0);
+  return texts.flatMap((text) => wrapText(text, textWidth)).map((text, index) => {
+    const before = "|".padEnd(width).repeat(column);
+    const after = "|".padEnd(width).repeat(nodes.length - 1 - column);
+    const start = index === 0 ? head : " ".repeat(head.length);
+    return start + before + text.padEnd(width) + after;
+  });
+}
+function describeEvent(event, format) {
+  const { kind, payload, types, message, node } = event;
+  switch (kind) {
+    case "deliver":
+      return `-> ${message} ${formatJsonValue(payload, types, format)}`;
+    case "drop":
+      return `x ${message} is lost`;
+    case "duplicate":
+      return `= ${message} is duplicated`;
+    case "fire":
+      return `! ${payload}`;
+    case "command": {
+      const body = Object(payload).body ?? payload;
+      return `? ${formatJsonValue(body, body === payload ? types : selectTypes(types, "body"), format)}`;
+    }
+    case "cut":
+    case "heal": {
+      const { from, to } = payload;
+      return `--- ${kind} ${from.join(" ")} > ${to.join(" ")}`;
+    }
+    case "skew":
+      return `clock jumps by ${payload} ms`;
+    case "settle":
+      return `--- all heals, and runs fairly for ${payload} ms`;
+    default:
+      return node === null ? kind : kind.toUpperCase();
+  }
+}
+function describeCrash({ prevented = [] }, formatEffect, format) {
+  const texts = prevented.map(
+    (effect) => effect.kind === "send" ? `send to ${effect.to} ${formatJsonValue(effect.payload, effect.types, format)}` : formatEffect(effect)
+  );
+  return ["CRASH in the middle", ...texts.map((text) => `not done: ${text}`)];
+}
+function describeEffect(effect, format) {
+  const { kind, name, payload, types, message, to } = effect;
+  switch (kind) {
+    case "send":
+      return `${message ?? `to ${to}`} ->`;
+    case "setTimer":
+      return `timer ${name} in ${payload} ms`;
+    case "clearTimer":
+      return `no timer ${name}`;
+    case "sync":
+      return "sync";
+    default:
+      return `${kind} ${name} ${formatJsonValue(payload, types, format)}`;
+  }
+}
+function formatJsonValue(value, types, format) {
+  if (types !== void 0 && format !== void 0) return format(value, types);
+  return JSON.stringify(value)?.replaceAll('"', "") ?? "";
+}
+function wrapText(text, width) {
+  const lines = [];
+  let remainingText = text;
+  while (remainingText.length > width) {
+    const space = remainingText.lastIndexOf(" ", width);
+    const end = space > width / 2 ? space : width;
+    lines.push(remainingText.slice(0, end));
+    remainingText = `  ${remainingText.slice(end).trimStart()}`;
+  }
+  return [...lines, remainingText];
+}
+
+// node_modules/pure-rand/lib/esm/generator/xoroshiro128plus.js
+var jumps = [
+  3639956645,
+  3750757012,
+  1261568508,
+  386426335
+];
+var XoroShiro128Plus = class XoroShiro128Plus2 {
+  constructor(s01, s00, s11, s10) {
+    this.s01 = s01;
+    this.s00 = s00;
+    this.s11 = s11;
+    this.s10 = s10;
+  }
+  clone() {
+    return new XoroShiro128Plus2(this.s01, this.s00, this.s11, this.s10);
+  }
+  next() {
+    const out = this.s00 + this.s10 | 0;
+    const a0 = this.s10 ^ this.s00;
+    const a1 = this.s11 ^ this.s01;
+    const s00 = this.s00;
+    const s01 = this.s01;
+    this.s00 = s00 << 24 ^ s01 >>> 8 ^ a0 ^ a0 << 16;
+    this.s01 = s01 << 24 ^ s00 >>> 8 ^ a1 ^ (a1 << 16 | a0 >>> 16);
+    this.s10 = a1 << 5 ^ a0 >>> 27;
+    this.s11 = a0 << 5 ^ a1 >>> 27;
+    return out;
+  }
+  jump() {
+    let ns01 = 0;
+    let ns00 = 0;
+    let ns11 = 0;
+    let ns10 = 0;
+    let s01 = this.s01;
+    let s00 = this.s00;
+    let s11 = this.s11;
+    let s10 = this.s10;
+    for (let i = 0; i !== 4; ++i) {
+      const ji = jumps[i];
+      for (let mask = 1; mask; mask <<= 1) {
+        if (ji & mask) {
+          ns01 ^= s01;
+          ns00 ^= s00;
+          ns11 ^= s11;
+          ns10 ^= s10;
+        }
+        const a0 = s10 ^ s00;
+        const a1 = s11 ^ s01;
+        const s00_ = s00;
+        const s01_ = s01;
+        s00 = s00_ << 24 ^ s01_ >>> 8 ^ a0 ^ a0 << 16;
+        s01 = s01_ << 24 ^ s00_ >>> 8 ^ a1 ^ (a1 << 16 | a0 >>> 16);
+        s10 = a1 << 5 ^ a0 >>> 27;
+        s11 = a0 << 5 ^ a1 >>> 27;
+      }
+    }
+    this.s01 = ns01;
+    this.s00 = ns00;
+    this.s11 = ns11;
+    this.s10 = ns10;
+  }
+  getState() {
+    return [
+      this.s01,
+      this.s00,
+      this.s11,
+      this.s10
+    ];
+  }
+};
+function xoroshiro128plusFromState(state) {
+  if (!(state.length === 4)) throw new Error("The state must have been produced by a xoroshiro128plus RandomGenerator");
+  return new XoroShiro128Plus(state[0], state[1], state[2], state[3]);
+}
+
+// engine/world/random.ts
+var UINT32_RANGE = 4294967296;
+var Random = class {
+  #generator;
+  /** The same seed and stream name give the same numbers on every platform. */
+  constructor(seed, stream = "") {
+    const start = (seed ^ hashText(stream)) >>> 0;
+    const drawWord = (number) => splitmix(start + number * 2654435769 >>> 0) | 0;
+    const words = [drawWord(1), drawWord(2), drawWord(3), drawWord(4)];
+    if (words.every((word) => word === 0)) words[0] = 1;
+    this.#generator = xoroshiro128plusFromState(words);
+  }
+  /** Returns an integer from 0 to 2^32 - 1. */
+  uint32() {
+    return this.#generator.next() >>> 0;
+  }
+  /**
+   * Returns a number in [0, 1) with 32 random bits. That is enough for delays and probabilities, at
+   * half the cost of 53 bits.
+   */
+  unit() {
+    return this.uint32() / UINT32_RANGE;
+  }
+  /** Returns an integer from `min` to `max`, both included. */
+  between(min, max) {
+    return min + Math.floor(this.unit() * (max - min + 1));
+  }
+  /** Returns true with the given probability. Draws no number if the result is certain. */
+  chance(probability) {
+    return probability > 0 && (probability >= 1 || this.unit() < probability);
+  }
+  /** Returns a random item. */
+  pick(items) {
+    if (items.length === 0) throw new RangeError("Cannot pick from an empty list");
+    return items[this.between(0, items.length - 1)];
+  }
+  /** Returns a copy in random order (Fisher and Yates). */
+  shuffle(items) {
+    const shuffled = [...items];
+    for (let last = shuffled.length - 1; last > 0; last--) {
+      const other = this.between(0, last);
+      [shuffled[last], shuffled[other]] = [shuffled[other], shuffled[last]];
+    }
+    return shuffled;
+  }
+};
+function hashText(text) {
+  let hash = 2166136261;
+  for (let index = 0; index < text.length; index++) {
+    hash = Math.imul(hash ^ text.charCodeAt(index), 16777619);
+  }
+  return hash >>> 0;
+}
+function deriveSeed(seed, name, index) {
+  return splitmix(splitmix((seed ^ hashText(name)) >>> 0) + index >>> 0);
+}
+function splitmix(state) {
+  let mixed = Math.imul(state ^ state >>> 16, 569420461);
+  mixed = Math.imul(mixed ^ mixed >>> 15, 1935289751);
+  return (mixed ^ mixed >>> 15) >>> 0;
+}
+
+// engine/world/encode.ts
+function encode(value) {
+  switch (typeof value) {
+    case "string":
+      return JSON.stringify(value);
+    case "number":
+      return Object.is(value, -0) ? "-0" : String(value);
+    case "bigint":
+      return `${value}n`;
+    case "object":
+      return value === null ? "null" : encodeObject(value);
+    default:
+      return String(value);
+  }
+}
+function encodeObject(value) {
+  if (Array.isArray(value)) return `[${value.map(encode).join()}]`;
+  if (value instanceof Map) {
+    return `M{${[...value].map(([key, part]) => `${encode(key)}:${encode(part)}`).join()}}`;
+  }
+  if (value instanceof Set) return `S{${[...value].map(encode).join()}}`;
+  let text = "{";
+  for (const key of Object.keys(value)) {
+    text += `${JSON.stringify(key)}:${encode(value[key])},`;
+  }
+  return text + "}";
+}
+function digest(value) {
+  return hashText(encode(value));
+}
+
+// engine/counterexamples/replay.ts
+function replay(world, schedule) {
+  for (const action of schedule) {
+    if (world.isOver) break;
+    perform(world, action);
+  }
+  world.finish();
+}
+function perform(world, action) {
+  switch (action.kind) {
+    case "deliver":
+    case "drop":
+    case "duplicate": {
+      const message = findMessage(world, action.message);
+      return message !== void 0 && performOnMessage(world, action, message);
+    }
+    case "fire":
+    case "command":
+      return performOnRunningNode(world, action);
+    case "crash":
+    case "restart":
+    case "pause":
+    case "resume":
+    case "skew":
+      return performOnNode(world, action);
+    case "cut":
+    case "heal":
+      world.advanceTo(action.atMs);
+      world[action.kind](nodeIndexes(world, action.from), nodeIndexes(world, action.to));
+      return true;
+    case "settle":
+      world.advanceTo(action.atMs);
+      world.settle(action.forMs);
+      return true;
+  }
+}
+function performOnMessage(world, action, message) {
+  if (action.kind === "deliver" && !canReceive(world, message)) return false;
+  world.advanceTo(action.atMs);
+  if (action.kind === "deliver") world.deliver(message, action.torn);
+  else world[action.kind](message);
+  return true;
+}
+function canReceive(world, message) {
+  return world.isRunning(message.node) && !world.states[message.node].isPaused && !world.isCut(message.from, message.node);
+}
+function performOnRunningNode(world, action) {
+  const node = world.indexOf(action.node);
+  if (node < 0 || !world.isRunning(node) || world.states[node].isPaused) return false;
+  if (action.kind === "command") {
+    world.advanceTo(action.atMs);
+    world.command(node, action.command, action.torn);
+    return true;
+  }
+  const timer = world.states[node].timers.get(action.timer);
+  if (timer === void 0) return false;
+  world.advanceTo(Math.max(action.atMs, timer.atMs));
+  world.fire(timer, action.torn);
+  return true;
+}
+function performOnNode(world, action) {
+  const node = world.indexOf(action.node);
+  if (node < 0) return false;
+  const isRunning = world.isRunning(node);
+  if (action.kind === "restart" ? isRunning : !isRunning) return false;
+  const { isPaused } = world.states[node];
+  if (action.kind === "pause" && isPaused || action.kind === "resume" && !isPaused) {
+    return false;
+  }
+  world.advanceTo(action.atMs);
+  if (action.kind === "crash") world.crash(node, action.losesUnsynced ?? false);
+  else if (action.kind === "skew") world.skew(node, action.byMs);
+  else if (action.kind === "restart") world.restart(node, action.torn);
+  else world[action.kind](node);
+  return true;
+}
+function findMessage(world, name) {
+  const from = world.indexOf(name.from);
+  const to = world.indexOf(name.to);
+  if (from < 0 || to < 0) return void 0;
+  const messages = world.messagesOn(from, to);
+  const messageWithOrdinal = messages.get(name.ordinal);
+  if (messageWithOrdinal !== void 0 && digestOf(messageWithOrdinal) === name.digest) {
+    return messageWithOrdinal;
+  }
+  for (const message of messages.values()) if (digestOf(message) === name.digest) return message;
+  return messageWithOrdinal;
+}
+var digests = /* @__PURE__ */ new WeakMap();
+function digestOf(message) {
+  if (!digests.has(message)) digests.set(message, digest(message.payload));
+  return digests.get(message);
+}
+function nodeIndexes(world, ids) {
+  return ids.map((id) => world.indexOf(id)).filter((index) => index >= 0);
+}
+
+// engine/types.ts
+var TRACE_VERSION = 1;
+
+// engine/world/guest.ts
+var GuestError = class extends Error {
+  name = "GuestError";
+};
+var LimitExceededError = class extends Error {
+  constructor(limit, message, position) {
+    super(message);
+    this.limit = limit;
+    this.position = position;
+  }
+  limit;
+  position;
+  name = "RanOut";
+};
+var GuestExceptionError = class extends Error {
+  constructor(message, position) {
+    super(message);
+    this.position = position;
+  }
+  position;
+  name = "GuestThrew";
+};
+function callGuest(guest, body) {
+  let result;
+  let thrown;
+  let hasThrown = false;
+  guest.enter();
+  try {
+    result = body();
+  } catch (error) {
+    thrown = error;
+    hasThrown = true;
+  } finally {
+    guest.leave();
+  }
+  if (hasThrown) throw new GuestExceptionError(guest.explain(thrown), guest.locate?.(thrown));
+  return result;
+}
+
+// engine/world/foreign.ts
+var ForeignObject = class {
+  /** Returns the same copy with type labels, which only a trace needs. */
+  readLabeledFields() {
+    return this.readFields();
+  }
+  /** Returns everything that its behavior depends on, which a search compares. */
+  readState() {
+    return this.readFields();
+  }
+};
+var Host = class {
+  constructor(object) {
+    return object;
+  }
+};
+var Mirrored = class _Mirrored extends Host {
+  /** For frozen copies, to which a future JavaScript may not add private fields. */
+  static #ofFrozen;
+  /** False as long as only TypeScript has run, which then pays for no lookup. */
+  static #isUsed = false;
+  #mirror;
+  static get(copy) {
+    if (!_Mirrored.#isUsed) return void 0;
+    return #mirror in copy ? copy.#mirror : _Mirrored.#ofFrozen?.get(copy);
+  }
+  static set(copy, mirror) {
+    _Mirrored.#isUsed = true;
+    if (#mirror in copy) copy.#mirror = mirror;
+    else if (Object.isExtensible(copy)) new _Mirrored(copy).#mirror = mirror;
+    else (_Mirrored.#ofFrozen ??= /* @__PURE__ */ new WeakMap()).set(copy, mirror);
+  }
+};
+var mirrors = Mirrored;
+function readTypeLabel(fields) {
+  if (fields.length !== 1) return void 0;
+  const [[key, content]] = fields;
+  return key.startsWith("(") && key.endsWith(")") ? { type: key.slice(1, -1), content } : void 0;
+}
+
+// engine/world/to_json.ts
+var DEPTH_MAX = 8;
+var PARTS_MAX = 64;
+var TEXT_LENGTH_MAX = 400;
+var UNDEFINED_TEXT = "undefined";
+function toJson(value, isHidden = () => false) {
+  return convert(value, isHidden, 0);
+}
+function convert(value, isHidden, depth) {
+  switch (typeof value) {
+    case "string":
+      return shortenText(value);
+    case "number":
+      return Number.isFinite(value) && !Object.is(value, -0) ? value : describeNumber(value);
+    case "boolean":
+      return value;
+    case "bigint":
+      return shortenText(`${value}n`);
+    case "undefined":
+      return UNDEFINED_TEXT;
+    case "object":
+      if (value === null) return null;
+      if (value instanceof ForeignObject) return convert(value.readFields(), isHidden, depth);
+      return depth >= DEPTH_MAX ? "\u2026" : convertObject(value, isHidden, depth + 1);
+    default:
+      return `(${typeof value})`;
+  }
+}
+function convertObject(value, isHidden, depth) {
+  const convertPart = (part) => convert(part, isHidden, depth);
+  if (Array.isArray(value)) return convertList(value, convertPart);
+  if (value instanceof Set) return convertList([...value], convertPart);
+  if (value instanceof Map) {
+    const entries = [...value];
+    return entries.every(([key]) => typeof key === "string") ? convertFields(entries, convertPart) : convertList(entries, convertPart);
+  }
+  const fields = Object.entries(value).filter(
+    ([, part]) => !(typeof part === "object" && part !== null && isHidden(part)) && typeof part !== "function"
+  );
+  const labeled = readTypeLabel(fields);
+  return labeled === void 0 ? convertFields(fields, convertPart) : convertPart(labeled.content);
+}
+function convertList(list, convertPart) {
+  const shown = list.slice(0, PARTS_MAX).map(convertPart);
+  return list.length > PARTS_MAX ? [...shown, `\u2026 ${list.length - PARTS_MAX} more`] : shown;
+}
+function convertFields(fields, convertPart) {
+  const entries = fields.slice(0, PARTS_MAX).map(
+    ([key, part]) => [shortenText(key), convertPart(part)]
+  );
+  if (fields.length > PARTS_MAX) entries.push(["\u2026", `${fields.length - PARTS_MAX} more`]);
+  return Object.fromEntries(entries);
+}
+function shortenText(text) {
+  const wellFormed = text.toWellFormed();
+  return wellFormed.length > TEXT_LENGTH_MAX ? `${wellFormed.slice(0, TEXT_LENGTH_MAX).toWellFormed()}\u2026` : wellFormed;
+}
+function describeNumber(value) {
+  return Object.is(value, -0) ? "-0" : String(value);
+}
+function changesBetween(before, after) {
+  const changes = [];
+  collectChanges(before, after, "", changes);
+  return changes;
+}
+function collectChanges(before, after, path, changes) {
+  if (before === after || changes.length >= PARTS_MAX) return;
+  if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== Array.isArray(after)) {
+    changes.push({ path, before: before ?? null, after: after ?? null });
+    return;
+  }
+  const keys = /* @__PURE__ */ new Set([...Object.keys(before), ...Object.keys(after)]);
+  for (const key of keys) {
+    const innerPath = path === "" ? key : `${path}.${key}`;
+    const [old, current] = [fieldOf(before, key), fieldOf(after, key)];
+    if (Object.hasOwn(before, key) && Object.hasOwn(after, key)) {
+      collectChanges(old, current, innerPath, changes);
+    } else if (changes.length < PARTS_MAX) {
+      const isRemoved = !Object.hasOwn(after, key);
+      changes.push({ path: innerPath, before: old, after: current, ...isRemoved && { isRemoved } });
+    }
+  }
+}
+function isContainer(value) {
+  return typeof value === "object" && value !== null;
+}
+function fieldOf(container, key) {
+  return Object.hasOwn(container, key) ? container[key] : null;
+}
+
+// engine/world/notation.ts
+var notation;
+function setNotation(ofProgram) {
+  notation = ofProgram;
+}
+function describePayload(value, isProvided = false) {
+  const payload = toJson(value);
+  return { payload, ...notation && { types: notation.findTypes(value, payload, isProvided) } };
+}
+
+// engine/world/recorder.ts
+var Recorder = class {
+  schedule = [];
+  /** Step number of each action of the schedule. */
+  steps = [];
+  events = [];
+  #guest;
+  #eventsMax;
+  #states = /* @__PURE__ */ new Map();
+  /** By node: the last `fieldTypes` in the trace, as JSON. */
+  #fieldTypes = /* @__PURE__ */ new Map();
+  #draft;
+  #previousStep = 0;
+  constructor(guest, { eventsMax = Infinity } = {}) {
+    this.#guest = guest;
+    this.#eventsMax = eventsMax;
+  }
+  /** Returns the run so far as a trace. */
+  trace(slug, seed, world) {
+    return { version: TRACE_VERSION, slug, seed, nodes: world.nodes, events: this.events };
+  }
+  /**
+   * Called at the start of a node's step. `previousStep`, the node's last step, becomes a cause of
+   * the new one.
+   */
+  beginStep(_world, previousStep) {
+    this.#previousStep = previousStep;
+  }
+  deliver(world, message, torn) {
+    this.#recordAction(
+      world,
+      () => ({ kind: "deliver", message: world.nameOf(message), ...createTiming(world, torn) })
+    );
+    const draft = this.#beginEvent(world, "deliver", world.nodes[message.node]);
+    if (draft === void 0) return;
+    addCause(draft, message.causeStep);
+    Object.assign(draft, describeMessage(world, message));
+  }
+  drop(world, message) {
+    this.#recordNetworkFault(world, "drop", message);
+  }
+  duplicate(world, message) {
+    this.#recordNetworkFault(world, "duplicate", message);
+  }
+  fire(world, timer, torn) {
+    const node = world.nodes[timer.node];
+    this.#recordAction(
+      world,
+      () => ({ kind: "fire", node, timer: timer.name, ...createTiming(world, torn) })
+    );
+    const draft = this.#beginEvent(world, "fire", node);
+    if (draft === void 0) return;
+    draft.payload = timer.name;
+    addCause(draft, timer.causeStep);
+  }
+  command(world, index, command, torn) {
+    const node = world.nodes[index];
+    this.#recordAction(
+      world,
+      () => ({ kind: "command", node, command, ...createTiming(world, torn) })
+    );
+    const draft = this.#beginEvent(world, "command", node);
+    if (draft !== void 0) Object.assign(draft, describePayload(command));
+  }
+  crash(world, index, losesUnsynced) {
+    const node = world.nodes[index];
+    this.#recordAction(world, () => ({ kind: "crash", node, losesUnsynced, atMs: world.nowMs }));
+    this.#beginEvent(world, "crash", node);
+    this.#states.delete(node);
+  }
+  changeNode(world, kind, index) {
+    const node = world.nodes[index];
+    this.#recordAction(world, () => ({ kind, node, atMs: world.nowMs }));
+    this.#beginEvent(world, kind, node);
+  }
+  changeLinks(world, kind, from, to) {
+    const names = {
+      from: from.map((index) => world.nodes[index]),
+      to: to.map((index) => world.nodes[index])
+    };
+    this.#recordAction(world, () => ({ kind, ...names, atMs: world.nowMs }));
+    const draft = this.#beginEvent(world, kind, null);
+    if (draft !== void 0) draft.payload = names;
+  }
+  skew(world, index, byMs) {
+    const node = world.nodes[index];
+    this.#recordAction(world, () => ({ kind: "skew", node, byMs, atMs: world.nowMs }));
+    const draft = this.#beginEvent(world, "skew", node);
+    if (draft !== void 0) draft.payload = byMs;
+  }
+  settle(world, forMs) {
+    this.#recordAction(world, () => ({ kind: "settle", forMs, atMs: world.nowMs }));
+    const draft = this.#beginEvent(world, "settle", null);
+    if (draft !== void 0) draft.payload = forMs;
+  }
+  effect(world, effect, sent) {
+    this.#draft?.effects.push(describeEffect2(world, effect, { code: this.#findCode(world), sent }));
+  }
+  /** Called when a node crashes inside a handler, with the effects that do not happen. */
+  tear(world, effects, torn) {
+    const action = this.schedule.at(-1);
+    if (action?.kind === "restart") this.schedule[this.schedule.length - 1] = { ...action, torn };
+    if (this.#draft === void 0) return;
+    this.#draft.torn = true;
+    this.#draft.prevented = effects.map(
+      (effect) => "key" in effect ? { kind: effect.kind, name: effect.key } : describeEffect2(world, effect, { code: this.#findCode(world) })
+    );
+    if (world.faults.tornKeepsCache) this.#draft.keepsCache = true;
+  }
+  threw(message) {
+    if (this.#draft !== void 0) this.#draft.threw = message;
+  }
+  /** Called after a handler. Records which of the node's fields changed. */
+  afterHandler(world, index) {
+    if (this.#draft === void 0 && this.#isFull) return;
+    const id = world.nodes[index];
+    const state = describeNode(this.#guest, world, index);
+    const before = this.#states.get(id) ?? {};
+    this.#states.set(id, state);
+    if (this.#draft?.node !== id) return;
+    this.#draft.changes = changesBetween(before, state);
+    const fieldTypes = findFieldTypes(this.#guest, world.states[index].process.node, state);
+    const text = JSON.stringify(fieldTypes);
+    if (text !== this.#fieldTypes.get(id)) this.#draft.fieldTypes = fieldTypes;
+    this.#fieldTypes.set(id, text);
+  }
+  /** Returns the exercise's code at the node of the current event, if it has any. */
+  #findCode(world) {
+    return world.states[world.indexOf(this.#draft?.node ?? "")]?.provided;
+  }
+  get #isFull() {
+    return this.events.length >= this.#eventsMax;
+  }
+  #recordAction(world, describe) {
+    if (world.isSettling) return;
+    this.schedule.push(describe());
+    this.steps.push(world.step);
+  }
+  #recordNetworkFault(world, kind, message) {
+    this.#recordAction(world, () => ({ kind, message: world.nameOf(message), atMs: world.nowMs }));
+    const draft = this.#beginEvent(world, kind, null);
+    if (draft === void 0) return;
+    addCause(draft, message.causeStep);
+    Object.assign(draft, describeMessage(world, message));
+  }
+  /** Adds an event to the trace, unless the trace is full. */
+  #beginEvent(world, kind, node) {
+    if (this.#isFull) return this.#draft = void 0;
+    const draft = {
+      step: world.step,
+      timeMs: world.nowMs,
+      node,
+      kind,
+      causes: [],
+      effects: [],
+      changes: []
+    };
+    if (node !== null) addCause(draft, this.#previousStep);
+    if (node !== null && this.#guest.notation) draft.types = {};
+    this.#draft = draft;
+    this.events.push(draft);
+    return draft;
+  }
+};
+function listProvidedNodes({ nodes, states }) {
+  const entries = states.flatMap(
+    ({ provided }, index) => provided ? [[nodes[index], provided]] : []
+  );
+  return entries.length === 0 ? {} : { provided: Object.fromEntries(entries) };
+}
+function describeNode(guest, world, index) {
+  const { node, context } = world.states[index].process;
+  const isContext = (value) => Object.getOwnPropertyDescriptor(value, "random")?.value === context.random && "peers" in value;
+  try {
+    return callGuest(guest, () => toJson(node ?? {}, isContext));
+  } catch (error) {
+    if (error instanceof GuestExceptionError) return {};
+    throw error;
+  }
+}
+function findFieldTypes(guest, node, fields) {
+  const { notation: notation2 } = guest;
+  try {
+    return notation2 && callGuest(guest, () => notation2.findTypes(node, fields));
+  } catch (error) {
+    if (error instanceof GuestExceptionError) return {};
+    throw error;
+  }
+}
+function addCause(draft, step) {
+  if (step > 0 && !draft.causes.includes(step)) draft.causes.push(step);
+}
+function createTiming(world, torn) {
+  return torn === void 0 ? { atMs: world.nowMs } : { atMs: world.nowMs, torn };
+}
+function describeMessage(world, message) {
+  const from = world.nodes[message.from];
+  const name = `${from}>${world.nodes[message.node]}#${message.ordinal}`;
+  const code = world.states[message.from].provided;
+  const isProvided = isProvidedMessage(code, world.nodes[message.node], message.payload);
+  return { from, message: name, ...describePayload(message.payload, isProvided) };
+}
+function describeEffect2(world, effect, { code, sent }) {
+  switch (effect.kind) {
+    case "send": {
+      const message = sent === void 0 ? null : `${world.nodes[sent.from]}>${effect.to}#${sent.ordinal}`;
+      return {
+        kind: "send",
+        message,
+        to: effect.to,
+        ...describePayload(effect.message, isProvidedMessage(code, effect.to, effect.message))
+      };
+    }
+    case "setTimer":
+      return { kind: "setTimer", name: effect.name, payload: effect.delayMs };
+    case "clearTimer":
+      return { kind: "clearTimer", name: effect.name };
+    case "save":
+    case "write":
+      return {
+        kind: effect.kind,
+        name: effect.key,
+        ...describePayload(effect.value, isProvidedKey(code, effect.key))
+      };
+    case "sync":
+      return { kind: "sync" };
+    case "apply":
+      return { kind: "apply", name: String(effect.index), ...describePayload(effect.command) };
+    case "reply":
+      return { kind: "reply", name: effect.id, ...describePayload(effect.result) };
+    case "note":
+      return { kind: "note", name: effect.label, ...describePayload(effect.data) };
+  }
+}
+
+// engine/world/copy_data.ts
+var DATA_DEPTH_MAX = 100;
+var DATA_PARTS_MAX = 1e5;
+var forEachOfMap = Map.prototype.forEach;
+var forEachOfSet = Set.prototype.forEach;
+var partsLeftToCopy = DATA_PARTS_MAX;
+var copiedParts = 0;
+var rootName = "";
+var currentPath = Object.setPrototypeOf([], null);
+var KEY_OF_MAP = { text: " (one of its keys)" };
+var RESULT_OF_TO_JSON = { text: ".toJSON()" };
+var ITEM_OF_SET = { text: " (one of its items)" };
+function copyData(value, name = "the value") {
+  if (typeof value === "string" || typeof value === "number") return value;
+  const mirror = typeof value === "object" && value !== null ? mirrors.get(value) : void 0;
+  if (mirror !== void 0) value = mirror.read();
+  rootName = name;
+  partsLeftToCopy = DATA_PARTS_MAX;
+  try {
+    if (typeof value !== "object" || value === null) return copyPrimitive(value, 0);
+    const copy = copyObject(value, 0);
+    copiedParts += DATA_PARTS_MAX - partsLeftToCopy;
+    return copy;
+  } catch (error) {
+    throw error instanceof NotData ? new error.type(error.message) : error;
+  }
+}
+function countCopiedParts() {
+  return copiedParts;
+}
+var NotData = class {
+  constructor(message, type = TypeError) {
+    this.message = message;
+    this.type = type;
+  }
+  message;
+  type;
+};
+function copyPrimitive(value, depth) {
+  if (typeof value === "function" || typeof value === "symbol") {
+    throw new NotData(`${formatPath(depth)} is a ${typeof value}. ${ALLOWED_DATA_MESSAGE}`);
+  }
+  return value;
+}
+var ALLOWED_DATA_MESSAGE = "Only data can be sent, saved or applied: numbers, strings, booleans, bigint, null, undefined, and arrays, objects, Maps and Sets of these";
+var PATH_PARTS_SHOWN_MAX = 6;
+function formatPath(depth) {
+  const shown = Array.from({ length: Math.min(depth, PATH_PARTS_SHOWN_MAX) }, (_, index) => {
+    const place = currentPath[index];
+    if (typeof place === "object") return "text" in place ? place.text : formatLookup(place.key);
+    if (typeof place === "number") return `[${place}]`;
+    return /^[\p{L}_$][\p{L}\p{N}_$]{0,39}$/u.test(place) ? `.${place}` : `[${JSON.stringify(place.slice(0, 40))}]`;
+  });
+  return rootName + shown.join("") + (depth > PATH_PARTS_SHOWN_MAX ? "\u2026" : "");
+}
+function formatLookup(key) {
+  if (typeof key === "string") return `.get(${JSON.stringify(key.slice(0, 40))})`;
+  return `.get(${typeof key === "number" ? key : "\u2026"})`;
+}
+function copyObject(value, depth) {
+  if (depth > DATA_DEPTH_MAX) {
+    throw new NotData(
+      `${formatPath(depth)} is nested deeper than ${DATA_DEPTH_MAX} levels, or refers to itself`
+    );
+  }
+  if (--partsLeftToCopy < 0) throw createTooManyPartsError();
+  if (Array.isArray(value)) return copyArray(value, depth);
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype !== Object.prototype && prototype !== null) {
+    return copyInstance(value, depth);
+  }
+  return copyFields(value, depth);
+}
+function createTooManyPartsError() {
+  const message = `${rootName} has more than ${DATA_PARTS_MAX} parts: send or save less at once`;
+  return new NotData(message, RangeError);
+}
+function copyArray(value, depth) {
+  const length = value.length;
+  partsLeftToCopy -= length;
+  if (partsLeftToCopy < 0) throw createTooManyPartsError();
+  const copy = [];
+  for (let index = 0; index < length; index++) {
+    const part = value[index];
+    copy.push(typeof part === "string" ? part : copyPart(part, depth, index));
+  }
+  return copy;
+}
+function copyFields(value, depth) {
+  const copy = {};
+  const keys = Object.keys(value);
+  for (let index = 0; index < keys.length; index++) {
+    const key = keys[index];
+    let part = value[key];
+    if (typeof part !== "string" && typeof part !== "number") part = copyPart(part, depth, key);
+    if (key !== "__proto__") copy[key] = part;
+    else defineField(copy, key, part);
+  }
+  return copy;
+}
+function defineField(target, key, value) {
+  Object.defineProperty(target, key, {
+    value,
+    enumerable: true,
+    writable: true,
+    configurable: true
+  });
+}
+var UNCOPYABLE_TYPES = [
+  [ArrayBuffer, "an ArrayBuffer", "make it an array first"],
+  [RegExp, "a regular expression", "send its source as a string"],
+  [Error, "an Error", "send its message as a string"],
+  [WeakMap, "a WeakMap", "take a Map"],
+  [WeakSet, "a WeakSet", "take a Set"]
+];
+function rejectUncopyable(value, depth) {
+  if (ArrayBuffer.isView(value)) {
+    throw new NotData(
+      `${formatPath(depth)} is a typed array, which cannot be sent, saved or applied: make it an array first, with Array.from`
+    );
+  }
+  const found = UNCOPYABLE_TYPES.find(([type]) => value instanceof type);
+  if (found === void 0) return;
+  const [, what, instead] = found;
+  throw new NotData(
+    `${formatPath(depth)} is ${what}, which cannot be sent, saved or applied: ${instead}`
+  );
+}
+function copyInstance(value, depth) {
+  if (value instanceof Map) {
+    const copy = /* @__PURE__ */ new Map();
+    forEachOfMap.call(value, (part, key) => {
+      copy.set(copyPart(key, depth, KEY_OF_MAP), copyPart(part, depth, { key }));
+    });
+    return copy;
+  }
+  if (value instanceof Set) {
+    const copy = /* @__PURE__ */ new Set();
+    forEachOfSet.call(value, (part) => copy.add(copyPart(part, depth, ITEM_OF_SET)));
+    return copy;
+  }
+  rejectUncopyable(value, depth);
+  const asJson = value.toJSON;
+  if (typeof asJson === "function") return copyPart(asJson.call(value), depth, RESULT_OF_TO_JSON);
+  return copyFields(value, depth);
+}
+function copyPart(part, depth, place) {
+  const isObject = typeof part === "object" && part !== null;
+  if (!isObject && typeof part !== "function" && typeof part !== "symbol") return part;
+  currentPath[depth] = place;
+  return isObject ? copyObject(part, depth + 1) : copyPrimitive(part, depth + 1);
+}
+
+// engine/world/event_queue.ts
+var EventQueue = class {
+  #heap = [];
+  get size() {
+    return this.#heap.length;
+  }
+  /** All items, in no particular order. */
+  get items() {
+    return this.#heap;
+  }
+  peek() {
+    return this.#heap[0];
+  }
+  push(item) {
+    const heap = this.#heap;
+    let index = heap.length;
+    heap.push(item);
+    item.isQueued = true;
+    while (index > 0) {
+      const parent = index - 1 >> 1;
+      if (!isBefore(item, heap[parent])) break;
+      heap[index] = heap[parent];
+      index = parent;
+    }
+    heap[index] = item;
+  }
+  pop() {
+    const heap = this.#heap;
+    const first = heap[0];
+    const last = heap.pop();
+    if (last === void 0) return void 0;
+    if (heap.length > 0) this.#sink(last);
+    first.isQueued = false;
+    return first;
+  }
+  /** Changes items in place, then restores the order. */
+  rebuild(change) {
+    for (const item of this.#heap.splice(0)) {
+      change(item);
+      this.push(item);
+    }
+  }
+  /** Removes an item. Takes linear time, so use it only in replays. */
+  remove(item) {
+    const index = this.#heap.indexOf(item);
+    if (index < 0) return false;
+    item.isQueued = false;
+    const rest = this.#heap.splice(0).filter((other) => other !== item);
+    for (const other of rest) this.push(other);
+    return true;
+  }
+  #sink(item) {
+    const heap = this.#heap;
+    const size = heap.length;
+    let index = 0;
+    for (; ; ) {
+      let child = 2 * index + 1;
+      if (child >= size) break;
+      if (child + 1 < size && isBefore(heap[child + 1], heap[child])) child++;
+      if (!isBefore(heap[child], item)) break;
+      heap[index] = heap[child];
+      index = child;
+    }
+    heap[index] = item;
+  }
+};
+function isBefore(one, other) {
+  return one.atMs < other.atMs || one.atMs === other.atMs && one.order < other.order;
+}
+
+// engine/world/fault_profile.ts
+var NO_FAULTS = {
+  delayMs: [1, 10],
+  slow: 0,
+  slowMs: [20, 200],
+  loss: 0,
+  duplication: 0,
+  links: {},
+  crashRate: 0,
+  torn: 0,
+  powerFailure: 0,
+  downMs: [50, 1e3],
+  downMax: 1,
+  partitionRate: 0,
+  oneWay: 0,
+  partial: 0,
+  partitionMs: [100, 1500],
+  held: 0,
+  pauseRate: 0,
+  pauseMs: [50, 800],
+  clockStartMs: 0,
+  clockDrift: 0,
+  clockJumpRate: 0,
+  clockJumpMs: [-500, 500]
+};
+var PROFILES = {
+  calm: NO_FAULTS,
+  /** Messages are delayed, lost, duplicated and reordered. */
+  lossy: { ...NO_FAULTS, delayMs: [1, 30], slow: 0.1, loss: 0.05, duplication: 0.05 },
+  /**
+   * Like `lossy`, and the network also partitions: completely, in one direction, or between two
+   * nodes.
+   */
+  split: {
+    ...NO_FAULTS,
+    delayMs: [1, 20],
+    slow: 0.05,
+    loss: 0.01,
+    duplication: 0.02,
+    partitionRate: 8,
+    oneWay: 0.3,
+    partial: 0.3,
+    held: 0.3
+  },
+  /** Nodes crash, even inside handlers, and lose writes that were not synced. */
+  crashes: {
+    ...NO_FAULTS,
+    delayMs: [1, 20],
+    slow: 0.1,
+    duplication: 0.02,
+    crashRate: 12,
+    torn: 0.5,
+    powerFailure: 0.5
+  },
+  /** All faults together. */
+  chaos: {
+    ...NO_FAULTS,
+    delayMs: [1, 30],
+    slow: 0.1,
+    loss: 0.03,
+    duplication: 0.05,
+    crashRate: 8,
+    torn: 0.5,
+    powerFailure: 0.5,
+    partitionRate: 6,
+    oneWay: 0.3,
+    partial: 0.3,
+    held: 0.3,
+    pauseRate: 3,
+    clockStartMs: 1e5,
+    clockDrift: 0.05,
+    clockJumpRate: 2
+  }
+};
+function faultsOfLink(faults, from, to) {
+  const overrides = faults.links[`${from}>${to}`];
+  return overrides === void 0 ? faults : { ...faults, ...overrides };
+}
+
+// engine/world/messages_in_flight.ts
+var GONE_MESSAGES_MIN = 32;
+var MessagesInFlight = class {
+  count = 0;
+  #nodeCount;
+  /** Until `#byLink` exists: the messages in flight, among some that are gone. */
+  #unsorted = [];
+  #byLink;
+  constructor(nodeCount) {
+    this.#nodeCount = nodeCount;
+  }
+  add(message) {
+    this.count++;
+    if (this.#byLink !== void 0) return this.#sortIn(message);
+    if (this.#unsorted.length > 2 * this.count + GONE_MESSAGES_MIN) {
+      this.#unsorted = this.#unsorted.filter(isInFlight);
+    }
+    this.#unsorted.push(message);
+  }
+  remove(message) {
+    message.isGone = true;
+    this.count--;
+    this.#byLink?.[message.from * this.#nodeCount + message.node].delete(message.ordinal);
+  }
+  /** Returns the messages on a one-way link, by ordinal, oldest first. */
+  listOn(from, to) {
+    if (this.#byLink === void 0) {
+      this.#byLink = Array.from({ length: this.#nodeCount ** 2 }, () => /* @__PURE__ */ new Map());
+      for (const message of this.#unsorted.splice(0).filter(isInFlight)) this.#sortIn(message);
+    }
+    return this.#byLink[from * this.#nodeCount + to];
+  }
+  #sortIn(message) {
+    this.#byLink[message.from * this.#nodeCount + message.node].set(message.ordinal, message);
+  }
+};
+function isInFlight(message) {
+  return !message.isGone;
+}
+
+// engine/world/observed_kinds.ts
+var BITS = {
+  send: 1 << 0,
+  setTimer: 1 << 1,
+  clearTimer: 1 << 2,
+  save: 1 << 3,
+  write: 1 << 4,
+  sync: 1 << 5,
+  apply: 1 << 6,
+  reply: 1 << 7,
+  note: 1 << 8,
+  start: 1 << 9,
+  crash: 1 << 10,
+  deliver: 1 << 11,
+  fire: 1 << 12,
+  command: 1 << 13,
+  settle: 1 << 14,
+  skew: 1 << 15,
+  threw: 1 << 16
+};
+var ALL_KINDS = -1;
+function selectKinds(...parts) {
+  let kinds = 0;
+  for (const part of parts) kinds |= typeof part === "string" ? BITS[part] : kindsOfMonitor(part);
+  return kinds;
+}
+function kindsOfMonitor(monitor) {
+  const { observedKinds } = monitor;
+  if (observedKinds === void 0) return ALL_KINDS;
+  const prototype = Object.getPrototypeOf(monitor);
+  const isOriginal = monitor.observe === prototype?.observe && Object.getPrototypeOf(prototype) === Object.prototype;
+  return isOriginal ? observedKinds : ALL_KINDS;
+}
+function kindOfObservation(observation) {
+  return BITS[observation.kind];
+}
+
+// engine/world/process.ts
+var EFFECTS_PER_HANDLER_MAX = 2e3;
+var TIMER_DELAY_MS_MAX = 1e9;
+var Process = class {
+  constructor(id, nodes, random) {
+    this.id = id;
+    this.nodes = nodes;
+    this.environment = { localNowMs: 0, random };
+    const peers = Object.freeze(nodes.filter((other) => other !== id));
+    this.context = createContext(this, id, peers);
+  }
+  id;
+  nodes;
+  node;
+  isRunning = false;
+  context;
+  /** Clock and random numbers for the running handler. */
+  environment;
+  /**
+   * Effects requested by the running handler, in order. The world clears the list after each
+   * handler.
+   */
+  effects = [];
+  /** Data that survives a power failure. */
+  durable = /* @__PURE__ */ new Map();
+  /** Data written since the last sync. It survives a crash, but not a power failure. */
+  unsynced = /* @__PURE__ */ new Map();
+  /**
+   * Returns the value that the program reads for a key, including values written by the current
+   * handler.
+   */
+  read(key) {
+    for (let index = this.effects.length - 1; index >= 0; index--) {
+      const effect = this.effects[index];
+      if ((effect.kind === "save" || effect.kind === "write") && effect.key === key) {
+        return effect.value;
+      }
+    }
+    return this.unsynced.has(key) ? this.unsynced.get(key) : this.durable.get(key);
+  }
+  /** Applies a disk effect. */
+  applyToDisk(effect) {
+    const { kind } = effect;
+    if (kind === "write") this.unsynced.set(effect.key, effect.value);
+    else if (kind === "save") {
+      this.flush();
+      this.durable.set(effect.key, effect.value);
+    } else if (kind === "sync") this.flush();
+  }
+  /** Stops the program. Its memory is lost; synced data stays on disk. */
+  crash(losesUnsynced) {
+    this.node = void 0;
+    this.isRunning = false;
+    this.effects = [];
+    if (losesUnsynced) this.unsynced.clear();
+  }
+  /** Makes all earlier writes durable. */
+  flush() {
+    if (this.unsynced.size === 0) return;
+    for (const [key, value] of this.unsynced) this.durable.set(key, value);
+    this.unsynced.clear();
+  }
+};
+function createContext(process, id, peers) {
+  const request = (effect) => addEffect(process.effects, effect);
+  return freezeWithMethods({
+    id,
+    peers,
+    now: () => process.environment.localNowMs,
+    random: () => process.environment.random.unit(),
+    send(to, message) {
+      if (!process.nodes.includes(to)) {
+        const nodes = process.nodes.join(", ");
+        throw new TypeError(`Cannot send to ${describeArgument(to)}: the nodes are ${nodes}`);
+      }
+      request({ kind: "send", to, message: copyData(message, "message") });
+    },
+    setTimer(name, delayMs) {
+      requireName("A timer's name", name);
+      requireDelay(name, delayMs);
+      request({ kind: "setTimer", name, delayMs: Math.ceil(delayMs) });
+    },
+    clearTimer(name) {
+      requireName("A timer's name", name);
+      request({ kind: "clearTimer", name });
+    },
+    save(key, value) {
+      requireName("A key", key);
+      request({ kind: "save", key, value: copyData(value, "value") });
+    },
+    write(key, value) {
+      requireName("A key", key);
+      request({ kind: "write", key, value: copyData(value, "value") });
+    },
+    sync: () => request({ kind: "sync" }),
+    load(key) {
+      requireName("A key", key);
+      return copyData(process.read(key));
+    },
+    apply(index, command) {
+      requireIndex(index);
+      request({ kind: "apply", index, command: copyData(command, "command") });
+    },
+    reply(id2, result) {
+      requireName("A command's id", id2);
+      request({ kind: "reply", id: id2, result: copyData(result, "result") });
+    },
+    note(label, data) {
+      requireName("A note's label", label);
+      request({ kind: "note", label, data: copyData(data, "data") });
+    }
+  });
+}
+function freezeWithMethods(context) {
+  for (const part of Object.values(context)) if (typeof part === "function") Object.freeze(part);
+  return Object.freeze(context);
+}
+function addEffect(effects, effect) {
+  if (effects.length >= EFFECTS_PER_HANDLER_MAX) {
+    throw new RangeError(
+      `One handler may send, save and set at most ${EFFECTS_PER_HANDLER_MAX} things`
+    );
+  }
+  effects.push(effect);
+}
+function requireDelay(name, delayMs) {
+  if (typeof delayMs === "number" && delayMs >= 0 && delayMs <= TIMER_DELAY_MS_MAX) return;
+  throw new RangeError(
+    `Cannot set timer "${name}" to ${describeArgument(delayMs)} ms: expected a number from 0 to ${TIMER_DELAY_MS_MAX}`
+  );
+}
+function requireIndex(index) {
+  if (Number.isSafeInteger(index) && index >= 1) return;
+  throw new RangeError(
+    `Cannot apply at ${describeArgument(index)}: the first argument must be a whole number from 1`
+  );
+}
+function requireName(what, name) {
+  if (typeof name !== "string") {
+    throw new TypeError(`${what} is a string, not ${describeArgument(name)}`);
+  }
+}
+function describeArgument(value) {
+  if (typeof value === "string") return JSON.stringify(value.slice(0, 40));
+  if (Array.isArray(value)) return "an array";
+  if (typeof value === "object" && value !== null) return "an object";
+  return typeof value === "function" ? "a function" : String(value);
+}
+
+// engine/world/world.ts
+var NODES_MAX = 9;
+var IN_FLIGHT_MAX = 2e4;
+var TOO_MANY_MESSAGES_REASON = `Your nodes send more than they receive: over ${IN_FLIGHT_MAX / 1e3} thousand messages were under way at once. Most often each message is answered with several, and these with more.`;
+var SETTLE_STEPS_MAX = 15e4;
+var BUSY_STEPS_MAX = 75e3;
+var STEPS_PER_START = 4;
+var PARTS_PER_STEP = 32;
+var TOO_MUCH_DATA = /One handler may send|parts: send or save less|is nested deeper than/;
+var World = class {
+  nodes;
+  states;
+  queue = new EventQueue();
+  faults;
+  /** Determines message delays and clocks. */
+  random;
+  nowMs = 0;
+  /** Number of actions performed so far. */
+  step = 0;
+  /**
+   * First violation of each monitor, in the monitors' order. A run continues until all have failed.
+   */
+  violations;
+  /** The exception that the program threw, which ended the run. */
+  exception;
+  /**
+   * Number of steps in which a timer did nothing but set timers. They hardly count towards limits,
+   * so that programs can poll their clocks.
+   */
+  idleSteps = 0;
+  /**
+   * Reason why the run was stopped early, if it was. In such a run, a missing event proves nothing.
+   */
+  cutOff;
+  /** True while a `settle` runs. */
+  isSettling = false;
+  #options;
+  /** By link: its faults. Undefined if all links have the same. */
+  #links;
+  /** By link: 1 if it is cut. */
+  #cuts;
+  /** By link: number of messages sent so far. */
+  #ordinals;
+  #inFlight;
+  #listeners;
+  /** By node: a time before which none of its timers is due. */
+  #earliestDueMs;
+  #moment = { node: "", step: 0, timeMs: 0, overdueMs: -Infinity };
+  #onReply;
+  #violationCount = 0;
+  #nextOrder = 0;
+  #startCount = 0;
+  /** Number of parts in all data that handlers have sent, saved or loaded. */
+  #copiedParts = 0;
+  /** True while the running handler has only set timers. */
+  #isIdle = false;
+  constructor(options) {
+    const count = options.nodes.length;
+    if (count < 1 || count > NODES_MAX) {
+      throw new RangeError(`Cannot start a world with ${count} nodes: expected 1 to ${NODES_MAX}`);
+    }
+    setNotation(options.guest.notation);
+    this.#options = options;
+    this.nodes = options.nodes;
+    this.faults = { ...NO_FAULTS, ...options.faults };
+    this.random = new Random(options.seed, "world");
+    this.#links = listLinkFaults(this.faults, options.nodes);
+    this.#cuts = new Uint8Array(count * count);
+    this.#ordinals = new Int32Array(count * count);
+    this.#inFlight = new MessagesInFlight(count);
+    this.#listeners = (options.monitors ?? []).map(createListener);
+    this.violations = this.#listeners.map(() => void 0);
+    this.#earliestDueMs = options.nodes.map(() => Infinity);
+    this.states = options.nodes.map((id) => this.#createState(id));
+    for (let node = 0; node < count; node++) this.#startNode(node, false);
+  }
+  /** Returns the index of a node, or -1. */
+  indexOf(id) {
+    return this.nodes.indexOf(id);
+  }
+  isRunning(node) {
+    return this.states[node].process.isRunning;
+  }
+  /** Returns whether the one-way link is cut. */
+  isCut(from, to) {
+    return this.#cuts[from * this.nodes.length + to] > 0;
+  }
+  /** Returns delays and faults of the one-way link. */
+  faultsOn(from, to) {
+    return this.#links?.[from * this.nodes.length + to] ?? this.faults;
+  }
+  /** Returns the messages in flight on the one-way link, by ordinal, oldest first. */
+  messagesOn(from, to) {
+    return this.#inFlight.listOn(from, to);
+  }
+  /** True if nothing more can be learned from this run. */
+  get isOver() {
+    return this.#violationCount === this.violations.length && this.#violationCount > 0 || this.exception !== void 0 || this.cutOff !== void 0;
+  }
+  /** True if the run ended because it had too many steps, or a handler too much data. */
+  get isTooLarge() {
+    return this.cutOff !== void 0 || TOO_MUCH_DATA.test(this.exception?.message ?? "");
+  }
+  /**
+   * Work done so far, in steps. Starting a node and copying data count, too. It grows like the CPU
+   * time, but is the same on every machine.
+   */
+  get work() {
+    return this.step + STEPS_PER_START * this.#startCount + this.#copiedParts / PARTS_PER_STEP;
+  }
+  /** Returns the time of a node's own clock. */
+  localNowMs(node) {
+    const state = this.states[node];
+    return Math.floor(state.clockOffsetMs + state.clockRate * this.nowMs);
+  }
+  /** Sets the function that gets the id of each answered command. For walks, which have no observer. */
+  watchReplies(onReply) {
+    this.#onReply = onReply;
+  }
+  /** Adds an event to the queue that happens `inMs` from now. */
+  plan(kind, node, inMs, payload) {
+    return this.#enqueue(kind, node, this.nowMs + inMs, { payload });
+  }
+  // ---- Actions: each is one step ------------------------------------------------------------
+  /** Delivers a message, which must be in the queue or have just been taken from it. */
+  deliver(message, torn) {
+    this.#beginStep(message.node);
+    this.#inFlight.remove(message);
+    const from = this.nodes[message.from];
+    this.#options.recorder?.deliver(this, message, torn);
+    this.#observe(message.node, { kind: "deliver", from, message: message.payload });
+    this.#run(message.node, "onMessage", torn, from, copyData(message.payload));
+  }
+  /** Loses a message. */
+  drop(message) {
+    this.#beginStep(-1);
+    this.#inFlight.remove(message);
+    this.#options.recorder?.drop(this, message);
+  }
+  /** Duplicates a message in the network, and returns the copy. */
+  duplicate(message) {
+    this.#beginStep(-1);
+    this.#options.recorder?.duplicate(this, message);
+    const { from, node, payload, causeStep } = message;
+    return this.#enqueueMessage(from, node, copyData(payload), causeStep);
+  }
+  /** Fires a timer. */
+  fire(timer, torn) {
+    this.#beginStep(timer.node);
+    const state = this.states[timer.node];
+    timer.isGone = true;
+    state.timers.delete(timer.name);
+    this.#options.recorder?.fire(this, timer, torn);
+    this.#observe(timer.node, { kind: "fire", timer: timer.name });
+    this.#isIdle = true;
+    this.#run(timer.node, "onTimer", torn, timer.name);
+    if (this.#isIdle) this.idleSteps++;
+  }
+  /** Delivers a client's command to a node. */
+  command(node, command, torn) {
+    this.#beginStep(node);
+    this.#options.recorder?.command(this, node, command, torn);
+    this.#observe(node, { kind: "command", command });
+    this.#run(node, "onCommand", torn, copyData(command));
+  }
+  /** Crashes a node, which keeps only the data on its disk. */
+  crash(node, losesUnsynced) {
+    this.#beginStep(node);
+    this.#options.recorder?.crash(this, node, losesUnsynced);
+    this.#crash(node, losesUnsynced);
+  }
+  /**
+   * Restarts a crashed node with the data on its disk. With `torn`, it crashes again after that
+   * many effects of its constructor and `onStart`.
+   */
+  restart(node, torn) {
+    this.#beginStep(node);
+    this.#options.recorder?.changeNode(this, "restart", node);
+    this.#startNode(node, true, torn);
+  }
+  /** Pauses a node: its messages and timers wait. */
+  pause(node) {
+    this.#beginStep(node);
+    this.#options.recorder?.changeNode(this, "pause", node);
+    this.states[node].isPaused = true;
+  }
+  resume(node) {
+    this.#beginStep(node);
+    this.#options.recorder?.changeNode(this, "resume", node);
+    this.states[node].isPaused = false;
+  }
+  /** Cuts the one-way links from each node of `from` to each node of `to`. */
+  cut(from, to) {
+    this.#beginStep(-1);
+    this.#options.recorder?.changeLinks(this, "cut", from, to);
+    this.#setLinks(from, to, 1);
+  }
+  heal(from, to) {
+    this.#beginStep(-1);
+    this.#options.recorder?.changeLinks(this, "heal", from, to);
+    this.#setLinks(from, to, 0);
+  }
+  /** Makes a node's clock jump. Its timers are not affected: they use a monotonic clock. */
+  skew(node, byMs) {
+    this.#beginStep(node);
+    this.#options.recorder?.skew(this, node, byMs);
+    this.#observe(node, { kind: "skew", byMs });
+    this.states[node].clockOffsetMs += byMs;
+  }
+  /**
+   * Ends all faults: heals every link and restarts every node. Then handles everything that is due
+   * in order of time, without losing or reordering messages, for `forMs` of virtual time.
+   */
+  settle(forMs) {
+    this.#beginStep(-1);
+    this.#options.recorder?.settle(this, forMs);
+    this.#observe(-1, { kind: "settle", forMs });
+    this.queue.rebuild((pending) => pending.atMs = pending.dueMs);
+    const untilMs = this.nowMs + forMs;
+    const mayContinue = this.limitSteps();
+    this.isSettling = true;
+    this.#cuts.fill(0);
+    for (let node = 0; node < this.nodes.length; node++) {
+      if (this.states[node].isPaused) this.resume(node);
+      if (!this.isRunning(node)) this.restart(node);
+    }
+    while (!this.isOver) {
+      const next = this.queue.peek();
+      if (next === void 0 || next.atMs > untilMs || !mayContinue()) break;
+      this.queue.pop();
+      if (next.isGone) continue;
+      this.advanceTo(next.atMs);
+      this.#performEvent(next);
+    }
+    this.isSettling = false;
+    if (!this.isOver) this.advanceTo(untilMs);
+  }
+  /**
+   * Limits the next part of the run to `SETTLE_STEPS_MAX` steps. Call the returned function before
+   * each step: when the limit is reached, it stops the run and returns false.
+   */
+  limitSteps() {
+    const firstStep = this.step;
+    const busyStepsBefore = this.step - this.idleSteps;
+    const { settleStepsMax = Infinity } = this.#options;
+    return () => {
+      const busySteps = this.step - this.idleSteps - busyStepsBefore;
+      if (busySteps >= settleStepsMax) return false;
+      if (busySteps < BUSY_STEPS_MAX && this.step - firstStep < SETTLE_STEPS_MAX) return true;
+      this.cutOff = `Your nodes ran out of steps: they took ${Math.round((this.step - firstStep) / 1e3)} thousand in one run, which was stopped after ${this.nowMs} ms of virtual time. Most often a timer sets several others, or a message is answered with several.`;
+      return false;
+    };
+  }
+  /** Advances virtual time. Never moves it back. */
+  advanceTo(timeMs) {
+    if (timeMs > this.nowMs) this.nowMs = timeMs;
+  }
+  /** Notifies the monitors that the run is over, unless it ended too early to judge. */
+  finish() {
+    if (this.exception !== void 0 || this.cutOff !== void 0) return;
+    this.#listeners.forEach(({ monitor }, index) => {
+      if (this.violations[index] === void 0) this.#report(index, this.#finishMonitor(monitor));
+    });
+  }
+  /** Returns a name that identifies a message in flight, even after the schedule has changed. */
+  nameOf(message) {
+    return {
+      from: this.nodes[message.from],
+      to: this.nodes[message.node],
+      ordinal: message.ordinal,
+      digest: digest(message.payload)
+    };
+  }
+  // ---- Internals ------------------------------------------------------------------------------
+  /**
+   * Calls a monitor's `finish`. An exception of the program counts as a violation of this monitor:
+   * it is not part of the schedule, and would not happen without the monitor.
+   */
+  #finishMonitor(monitor) {
+    try {
+      return monitor.finish?.();
+    } catch (error) {
+      if (!(error instanceof GuestExceptionError)) throw error;
+      const message = `The program threw when it was asked about what ${this.nodes.join(", ")} had done up to step ${this.step}: ${error.message}.`;
+      return { message, steps: [this.step], nodes: this.nodes, position: error.position };
+    }
+  }
+  #createState(id) {
+    const random = new Random(this.#options.seed, `node ${id}`);
+    const { clockStartMs, clockDrift } = this.faults;
+    return {
+      process: new Process(id, this.nodes, random),
+      isPaused: false,
+      lastStep: 0,
+      restarts: 0,
+      clockOffsetMs: clockStartMs > 0 ? this.random.between(0, clockStartMs) : 0,
+      clockRate: clockDrift > 0 ? 1 + clockDrift * (2 * this.random.unit() - 1) : 1,
+      timers: /* @__PURE__ */ new Map(),
+      overdueMs: -Infinity,
+      random,
+      provided: void 0
+    };
+  }
+  #startNode(node, restarted, torn) {
+    const state = this.states[node];
+    const { guest, spawn } = this.#options;
+    const program = guest.instantiate(state.process.context.random);
+    state.process.isRunning = true;
+    this.#startCount++;
+    if (restarted) state.restarts++;
+    this.#observe(node, { kind: "start", restarted });
+    let thrown;
+    let hasThrown = false;
+    this.#setClock(state, node);
+    guest.enter();
+    try {
+      state.process.node = spawn(state.process.context, program);
+    } catch (error) {
+      thrown = error;
+      hasThrown = true;
+    } finally {
+      guest.leave();
+    }
+    state.provided = findProvidedCode(state.process.node);
+    if (hasThrown) this.#recordException(node, "constructor", thrown);
+    else this.#run(node, "onStart", torn);
+  }
+  #setClock(state, node) {
+    state.process.environment.localNowMs = this.localNowMs(node);
+  }
+  /**
+   * Runs a handler with the fuel meter on, and applies its effects, up to the crash if there is
+   * one.
+   */
+  #run(index, handler, crashPoint, firstArgument, secondArgument) {
+    const state = this.states[index];
+    const { process } = state;
+    const { guest, recorder } = this.#options;
+    const node = process.node;
+    let thrown;
+    let hasThrown = false;
+    this.#setClock(state, index);
+    const partsBefore = countCopiedParts();
+    guest.enter();
+    try {
+      if (handler === "onMessage") node.onMessage?.(firstArgument, secondArgument);
+      else if (handler === "onTimer") node.onTimer?.(firstArgument);
+      else if (handler === "onCommand") node.onCommand?.(firstArgument);
+      else node.onStart?.();
+    } catch (error) {
+      thrown = error;
+      hasThrown = true;
+    } finally {
+      guest.leave(thrown);
+    }
+    this.#copiedParts += countCopiedParts() - partsBefore;
+    const torn = typeof crashPoint === "function" ? crashPoint(process.effects) : crashPoint;
+    this.#applyEffects(index, state, torn);
+    recorder?.afterHandler(this, index);
+    if (hasThrown) this.#recordException(index, handler, thrown);
+    else if (torn !== void 0) this.#crash(index, !this.faults.tornKeepsCache, true);
+  }
+  #recordException(node, handler, thrown) {
+    const message = this.#options.guest.explain(thrown);
+    const position = this.#options.guest.locate?.(thrown);
+    this.#options.recorder?.threw(message);
+    this.#observe(node, { kind: "threw", handler, message });
+    const stepText = `step ${this.step}${this.step === 0 ? ", before anything else happened" : ""}`;
+    this.exception ??= {
+      message: `${this.#describeException(node, handler)} at ${stepText}: ${message}.`,
+      steps: [this.step],
+      nodes: [this.nodes[node]],
+      position,
+      exception: { node: this.nodes[node], text: message }
+    };
+  }
+  /**
+   * Describes an exception. Names the handler only if it is part of the learner's program: in some
+   * exercises the engine calls other functions.
+   */
+  #describeException(node, handler) {
+    const nodeName = this.nodes[node];
+    if (handler === "constructor") return `${nodeName} could not start: the program threw`;
+    const handlerPattern = new RegExp(handler.replace(/[A-Z]/, "_?$&"), "i");
+    return handlerPattern.test(this.#options.guest.source) ? `${nodeName}'s ${handler} threw` : `${nodeName} threw`;
+  }
+  #applyEffects(node, state, torn) {
+    const { process } = state;
+    const effects = process.effects;
+    const count = torn === void 0 ? effects.length : Math.min(torn, effects.length);
+    const { recorder } = this.#options;
+    for (let index = 0; index < count; index++) {
+      const effect = effects[index];
+      const { kind } = effect;
+      if (kind !== "setTimer" && kind !== "clearTimer") this.#isIdle = false;
+      let sent;
+      if (kind === "send") {
+        sent = this.#enqueueMessage(node, this.indexOf(effect.to), effect.message, this.step);
+      } else if (kind === "setTimer") this.#setTimer(node, state, effect.name, effect.delayMs);
+      else if (kind === "clearTimer") this.#clearTimer(state, effect.name);
+      else if (kind === "reply") this.#onReply?.(effect.id);
+      else process.applyToDisk(effect);
+      recorder?.effect(this, effect, sent);
+      this.#observe(node, effect);
+    }
+    if (torn !== void 0) recorder?.tear(this, effects.slice(count), torn);
+    if (effects.length > 0) process.effects = [];
+  }
+  #enqueueMessage(from, to, payload, causeStep) {
+    const link = this.faultsOn(from, to);
+    const { random } = this;
+    let delayMs = random.between(link.delayMs[0], link.delayMs[1]);
+    if (!this.isSettling && random.chance(link.slow)) {
+      delayMs += random.between(link.slowMs[0], link.slowMs[1]);
+    }
+    if (this.#inFlight.count >= IN_FLIGHT_MAX) {
+      throw new LimitExceededError("output", TOO_MANY_MESSAGES_REASON);
+    }
+    const ordinal = ++this.#ordinals[from * this.nodes.length + to];
+    const message = this.#enqueue("message", to, this.nowMs + delayMs, {
+      from,
+      ordinal,
+      payload,
+      causeStep
+    });
+    this.#inFlight.add(message);
+    return message;
+  }
+  #setTimer(node, state, name, delayMs) {
+    const earlier = state.timers.get(name);
+    if (earlier !== void 0) earlier.isGone = true;
+    if (state.timers.size > 1) state.timers.delete(name);
+    const atMs = this.nowMs + Math.ceil(delayMs / state.clockRate);
+    this.#earliestDueMs[node] = Math.min(this.#earliestDueMs[node], atMs);
+    state.timers.set(name, this.#enqueue("timer", node, atMs, { name, causeStep: this.step }));
+  }
+  #clearTimer(state, name) {
+    const timer = state.timers.get(name);
+    if (timer === void 0) return;
+    timer.isGone = true;
+    state.timers.delete(name);
+  }
+  #enqueue(kind, node, atMs, details) {
+    const pending = {
+      atMs,
+      dueMs: atMs,
+      order: this.#nextOrder++,
+      kind,
+      node,
+      from: details.from ?? -1,
+      ordinal: details.ordinal ?? 0,
+      name: details.name ?? "",
+      payload: details.payload,
+      causeStep: details.causeStep ?? this.step,
+      isGone: false,
+      isQueued: false
+    };
+    this.queue.push(pending);
+    return pending;
+  }
+  #crash(node, losesUnsynced, isTorn = false) {
+    const state = this.states[node];
+    for (const timer of state.timers.values()) timer.isGone = true;
+    state.timers.clear();
+    state.isPaused = false;
+    state.process.crash(losesUnsynced);
+    this.#observe(node, { kind: "crash", losesUnsynced, isTorn });
+  }
+  #setLinks(from, to, value) {
+    for (const source of from) {
+      for (const target of to) {
+        if (source !== target) this.#cuts[source * this.nodes.length + target] = value;
+      }
+    }
+  }
+  /** Performs a pending event as a network without faults would. */
+  #performEvent(pending) {
+    switch (pending.kind) {
+      case "message":
+        return this.deliver(pending);
+      case "timer":
+        return this.fire(pending);
+      default:
+    }
+  }
+  #beginStep(node) {
+    this.step++;
+    if (node < 0) return;
+    const state = this.states[node];
+    this.#options.recorder?.beginStep(this, state.lastStep);
+    state.lastStep = this.step;
+    if (this.#earliestDueMs[node] >= this.nowMs) return;
+    let earliestMs = Infinity;
+    for (const { dueMs } of state.timers.values()) earliestMs = Math.min(earliestMs, dueMs);
+    this.#earliestDueMs[node] = earliestMs;
+    if (earliestMs < this.nowMs) state.overdueMs = this.nowMs;
+  }
+  #observe(node, observation) {
+    const listeners = this.#listeners;
+    const { observer } = this.#options;
+    if (listeners.length === 0 && observer === void 0) return;
+    const moment = this.#moment;
+    moment.node = node < 0 ? "" : this.nodes[node];
+    moment.step = this.step;
+    moment.timeMs = this.nowMs;
+    moment.overdueMs = node < 0 ? -Infinity : this.states[node].overdueMs;
+    observer?.observe(moment, observation);
+    const kind = kindOfObservation(observation);
+    for (let index = 0; index < listeners.length; index++) {
+      const { monitor, observe, kinds } = listeners[index];
+      if ((kinds & kind) === 0) continue;
+      const violation = observe.call(monitor, moment, observation);
+      if (violation !== void 0) this.#report(index, violation);
+    }
+  }
+  #report(index, violation) {
+    if (violation === void 0) return;
+    this.violations[index] = violation;
+    this.#violationCount++;
+    this.#listeners[index].kinds = 0;
+  }
+};
+function createListener(monitor) {
+  return { monitor, observe: monitor.observe, kinds: kindsOfMonitor(monitor) };
+}
+function listLinkFaults(faults, nodes) {
+  if (Object.keys(faults.links).length === 0) return void 0;
+  return nodes.flatMap((from) => nodes.map((to) => faultsOfLink(faults, from, to)));
+}
+
+// engine/schedulers/recovery_crashes.ts
+var CRASH_CHANCE = 0.4;
+var DISK_KINDS = ["save", "write", "sync"];
+var LASTING_KINDS = [...DISK_KINDS, "send", "apply", "reply"];
+function createRecoveryCrashes(seed) {
+  let random;
+  return (effects) => {
+    const points = listRecoveryCrashPoints(effects);
+    if (points.length === 0) return void 0;
+    random ??= new Random(seed, "recovery");
+    return random.chance(CRASH_CHANCE) ? random.pick(points) : void 0;
+  };
+}
+function listRecoveryCrashPoints(effects) {
+  if (!effects.some(({ kind }) => DISK_KINDS.includes(kind))) return [];
+  return effects.flatMap(({ kind }, index) => LASTING_KINDS.includes(kind) ? [index] : []).slice(1);
+}
+
+// engine/schedulers/walk.ts
+var IDLE_STEPS_PER_STEP = 4;
+var EFFECTS_BEFORE_CRASH_MAX = 3;
+function walk(world, options) {
+  new Walk(world, options).run();
+  world.finish();
+}
+var Walk = class {
+  #world;
+  #options;
+  #random;
+  #faults;
+  /**
+   * Probability of any fault in one step. A single draw for all of them keeps steps without faults
+   * cheap.
+   */
+  #faultChance;
+  #recoveryCrashes;
+  constructor(world, options) {
+    this.#world = world;
+    this.#options = options;
+    this.#random = new Random(options.seed, "walk");
+    this.#faults = world.faults;
+    const { crashRate, partitionRate, pauseRate, clockJumpRate } = world.faults;
+    this.#faultChance = (crashRate + partitionRate + pauseRate + clockJumpRate) / 1e3;
+    if (world.faults.torn > 0) this.#recoveryCrashes = createRecoveryCrashes(options.seed);
+    for (const planned of options.commands ?? []) {
+      if (!planned.isAfterHealing) this.#planCommand(planned);
+    }
+  }
+  run() {
+    const world = this.#world;
+    const { stepsMax, forMs = Infinity, settleMs = 0 } = this.#options;
+    const idleMax = IDLE_STEPS_PER_STEP * stepsMax;
+    let { idleSteps } = world;
+    while (!world.isOver && world.step - Math.min(world.idleSteps, idleMax) < stepsMax) {
+      const wasIdle = world.idleSteps > idleSteps;
+      idleSteps = world.idleSteps;
+      if (!wasIdle && this.#random.chance(this.#faultChance)) this.#causeFault();
+      const next = world.queue.peek();
+      if (next === void 0 || next.atMs > forMs) break;
+      world.queue.pop();
+      if (next.isGone) continue;
+      world.advanceTo(next.atMs);
+      this.#processEvent(next);
+    }
+    if (settleMs > 0 && !world.isOver) this.#settle(settleMs);
+  }
+  /**
+   * Ends all faults. For `settleMs` afterwards, everything that is due happens in order of time.
+   * Clients' remaining commands arrive in between, as actions of their own.
+   */
+  #settle(settleMs) {
+    const world = this.#world;
+    const untilMs = world.nowMs + settleMs;
+    for (const planned of this.#options.commands ?? []) {
+      if (planned.isAfterHealing) this.#planCommand(planned);
+    }
+    const commands = world.queue.items.filter((item) => item.kind === "command" && !item.isGone && item.atMs <= untilMs).sort((one, other) => one.atMs - other.atMs || one.order - other.order);
+    for (const pending of commands) {
+      if (world.isOver) return;
+      pending.isGone = true;
+      world.settle(Math.max(0, pending.atMs - world.nowMs));
+      const node = pending.node < 0 ? this.#random.between(0, world.nodes.length - 1) : pending.node;
+      if (!world.isOver) world.command(node, pending.payload);
+    }
+    if (!world.isOver) world.settle(untilMs - world.nowMs);
+  }
+  #planCommand(planned) {
+    const node = planned.node === void 0 ? -1 : this.#world.indexOf(planned.node);
+    this.#world.plan("command", node, planned.atMs, planned.command);
+  }
+  #processEvent(pending) {
+    switch (pending.kind) {
+      case "message":
+        return this.#processMessage(pending);
+      case "timer":
+        if (this.#world.states[pending.node].isPaused) this.#postpone(pending);
+        else this.#runHandler(pending.node, (torn) => this.#world.fire(pending, torn));
+        return;
+      case "command":
+        return this.#processCommand(pending);
+      case "restart":
+        if (!this.#world.isRunning(pending.node)) this.#restart(pending.node);
+        return;
+      case "resume":
+        if (this.#world.states[pending.node].isPaused) this.#world.resume(pending.node);
+        return;
+      case "heal": {
+        const { from, to } = pending.payload;
+        return this.#world.heal(from, to);
+      }
+    }
+  }
+  #processMessage(message) {
+    const world = this.#world;
+    const link = world.faultsOn(message.from, message.node);
+    if (world.isCut(message.from, message.node)) {
+      if (this.#random.chance(this.#faults.held)) this.#postpone(message);
+      else world.drop(message);
+    } else if (!world.isRunning(message.node) || this.#random.chance(link.loss)) {
+      world.drop(message);
+    } else if (world.states[message.node].isPaused) this.#postpone(message);
+    else {
+      if (this.#random.chance(link.duplication)) world.duplicate(message);
+      this.#runHandler(message.node, (torn) => world.deliver(message, torn));
+    }
+  }
+  #processCommand(pending) {
+    const world = this.#world;
+    let node = pending.node;
+    if (node < 0) {
+      const running = world.nodes.map((_, index) => index).filter((index) => this.#canAct(index));
+      if (running.length === 0) return this.#postpone(pending);
+      node = this.#random.pick(running);
+    }
+    if (!this.#canAct(node)) return this.#postpone(pending);
+    this.#runHandler(node, (torn) => world.command(node, pending.payload, torn));
+  }
+  #canAct(node) {
+    return this.#world.isRunning(node) && !this.#world.states[node].isPaused;
+  }
+  /** Puts an item back into the queue, to try again a little later. */
+  #postpone(pending) {
+    pending.atMs = this.#world.nowMs + this.#random.between(5, 50);
+    this.#world.queue.push(pending);
+  }
+  /** Runs a handler, sometimes with a crash between two of its effects. */
+  #runHandler(node, handle) {
+    const { crashRate, torn } = this.#faults;
+    if (!this.#random.chance(crashRate * torn / 1e3) || this.#isDownMaxReached()) {
+      return handle();
+    }
+    handle(this.#random.between(0, EFFECTS_BEFORE_CRASH_MAX));
+    this.#planRestart(node);
+  }
+  #restart(node) {
+    this.#world.restart(node, this.#recoveryCrashes);
+    if (!this.#world.isRunning(node)) this.#planRestart(node);
+  }
+  #planRestart(node) {
+    this.#world.plan("restart", node, this.#random.between(...this.#faults.downMs));
+  }
+  #causeFault() {
+    const { crashRate, partitionRate, pauseRate, clockJumpRate } = this.#faults;
+    const total = crashRate + partitionRate + pauseRate + clockJumpRate;
+    let point = this.#random.unit() * total;
+    if ((point -= crashRate) < 0) this.#crash();
+    else if ((point -= partitionRate) < 0) this.#partition();
+    else if ((point -= pauseRate) < 0) this.#pause();
+    else this.#jumpClock();
+  }
+  #crash() {
+    const node = this.#pickRunning();
+    if (node === void 0 || this.#isDownMaxReached()) return;
+    this.#world.crash(node, this.#random.chance(this.#faults.powerFailure));
+    this.#planRestart(node);
+  }
+  #pause() {
+    const node = this.#pickRunning();
+    if (node === void 0) return;
+    this.#world.pause(node);
+    this.#world.plan("resume", node, this.#random.between(...this.#faults.pauseMs));
+  }
+  #jumpClock() {
+    const node = this.#pickRunning();
+    if (node === void 0) return;
+    this.#world.skew(node, this.#random.between(...this.#faults.clockJumpMs));
+  }
+  #partition() {
+    const world = this.#world;
+    const random = this.#random;
+    const shuffled = random.shuffle(world.nodes.map((_, index) => index));
+    if (shuffled.length < 2) return;
+    const isPartial = random.chance(this.#faults.partial);
+    const size = isPartial ? 1 : random.between(1, shuffled.length - 1);
+    const side = shuffled.slice(0, size);
+    const otherSide = isPartial ? [shuffled[1]] : shuffled.slice(size);
+    const healAfterMs = random.between(...this.#faults.partitionMs);
+    world.cut(side, otherSide);
+    world.plan("heal", 0, healAfterMs, { from: side, to: otherSide });
+    if (random.chance(this.#faults.oneWay)) return;
+    world.cut(otherSide, side);
+    world.plan("heal", 0, healAfterMs, { from: otherSide, to: side });
+  }
+  #pickRunning() {
+    const running = this.#world.nodes.map((_, index) => index).filter(
+      (index) => this.#canAct(index)
+    );
+    return running.length === 0 ? void 0 : this.#random.pick(running);
+  }
+  #isDownMaxReached() {
+    const down = this.#world.states.filter((state) => !state.process.isRunning).length;
+    return down >= this.#faults.downMax;
+  }
+};
+
+// engine/schedulers/run_scenario.ts
+function walkScenario(options) {
+  const { scenario, seed } = options;
+  const world = createWorld(options);
+  if (scenario.walk !== void 0) {
+    scenario.walk(world, new Random(seed, "walk"));
+    world.finish();
+    return addRunToStats(options, world);
+  }
+  walk(world, {
+    seed,
+    stepsMax: scenario.stepsMax,
+    forMs: scenario.forMs,
+    settleMs: scenario.settleMs,
+    commands: scenario.commands?.(new Random(seed, "commands"))
+  });
+  return addRunToStats(options, world);
+}
+function recordWalk(options) {
+  const recorder = new Recorder(options.runContext.guest, options);
+  const world = walkScenario({ ...options, recorder });
+  const { slug } = options.runContext;
+  return { schedule: recorder.schedule, trace: recorder.trace(slug, options.seed, world) };
+}
+function replayScenario(options) {
+  const recorder = new Recorder(options.runContext.guest, options);
+  const monitors = options.monitor === void 0 ? [] : [options.monitor];
+  const world = createWorld({ ...options, monitors, recorder });
+  replay(world, options.schedule);
+  addRunToStats(options, world);
+  return {
+    schedule: recorder.schedule,
+    steps: recorder.steps,
+    events: recorder.events,
+    violation: world.violations[0],
+    exception: world.exception,
+    world
+  };
+}
+function createWorld(options) {
+  const { runContext: { guest }, scenario: { nodes, spawn, faults }, seed, monitors } = options;
+  const { recorder, observer, settleStepsMax } = options;
+  return new World({
+    nodes,
+    spawn,
+    faults,
+    guest,
+    seed,
+    monitors,
+    recorder,
+    observer,
+    settleStepsMax
+  });
+}
+function addRunToStats(options, world) {
+  options.runContext.stats.schedules++;
+  options.runContext.stats.events += world.step;
+  return world;
+}
+
+// engine/counterexamples/backlog_meter.ts
+var BacklogMeter = class {
+  peak = 0;
+  #openIds = /* @__PURE__ */ new Set();
+  observe(_, observation) {
+    if (observation.kind === "reply") this.#openIds.delete(observation.id);
+    if (observation.kind !== "command") return;
+    this.#openIds.add(observation.command.id);
+    this.peak = Math.max(this.peak, this.#openIds.size);
+  }
+};
+
+// engine/counterexamples/shrink_replay.ts
+var START_ACTION_NUMBER = -1;
+var SourceRecorder = class extends Recorder {
+  currentActionNumber = START_ACTION_NUMBER;
+  #isBrief;
+  #sources = /* @__PURE__ */ new Map();
+  #sentMessages = /* @__PURE__ */ new Map();
+  constructor(guest, isBrief) {
+    super(guest, { eventsMax: 0 });
+    this.#isBrief = isBrief;
+  }
+  findBySource({ actionNumber, link, rank }) {
+    return this.#sentMessages.get(`${actionNumber} ${link}`)?.[rank];
+  }
+  sourceOf(message) {
+    return this.#sources.get(message);
+  }
+  recordSource(world, message) {
+    const link = `${world.nodes[message.from]}>${world.nodes[message.node]}`;
+    const key = `${this.currentActionNumber} ${link}`;
+    const sent = this.#sentMessages.get(key);
+    this.#sources.set(message, {
+      actionNumber: this.currentActionNumber,
+      link,
+      rank: sent?.length ?? 0
+    });
+    if (sent === void 0) this.#sentMessages.set(key, [message]);
+    else sent.push(message);
+  }
+  effect(world, effect, sent) {
+    if (sent !== void 0) this.recordSource(world, sent);
+    if (!this.#isBrief) super.effect(world, effect, sent);
+  }
+  beginStep(world, step) {
+    if (!this.#isBrief) super.beginStep(world, step);
+  }
+  deliver(world, message, torn) {
+    if (!this.#isBrief) super.deliver(world, message, torn);
+  }
+  drop(world, message) {
+    if (!this.#isBrief) super.drop(world, message);
+  }
+  duplicate(world, message) {
+    if (!this.#isBrief) super.duplicate(world, message);
+  }
+  fire(world, timer, torn) {
+    if (!this.#isBrief) super.fire(world, timer, torn);
+  }
+  command(world, node, command, torn) {
+    if (!this.#isBrief) super.command(world, node, command, torn);
+  }
+  crash(world, node, losesUnsynced) {
+    if (!this.#isBrief) super.crash(world, node, losesUnsynced);
+  }
+  changeNode(world, kind, node) {
+    if (!this.#isBrief) super.changeNode(world, kind, node);
+  }
+  changeLinks(world, kind, from, to) {
+    if (!this.#isBrief) super.changeLinks(world, kind, from, to);
+  }
+  skew(world, node, byMs) {
+    if (!this.#isBrief) super.skew(world, node, byMs);
+  }
+  settle(world, forMs) {
+    if (!this.#isBrief) super.settle(world, forMs);
+  }
+  threw(message) {
+    if (!this.#isBrief) super.threw(message);
+  }
+  afterHandler(world, node) {
+    if (!this.#isBrief) super.afterHandler(world, node);
+  }
+};
+function createShrinkReplay(guest, isBrief) {
+  const recorder = new SourceRecorder(guest, isBrief);
+  let hasSkippedEvents = false;
+  return {
+    recorder,
+    get hasSkippedEvents() {
+      return hasSkippedEvents;
+    },
+    perform(world, entries) {
+      const performed = [];
+      for (const entry of entries) {
+        if (world.isOver) break;
+        recorder.currentActionNumber = entry.number;
+        const performedEntry = performEntry(world, recorder, entry);
+        if (performedEntry !== void 0) performed.push(performedEntry);
+        if (entry.action.kind !== "settle" || world.isOver) continue;
+        hasSkippedEvents ||= (world.queue.peek()?.atMs ?? Infinity) <= world.nowMs;
+      }
+      world.finish();
+      return performed;
+    }
+  };
+}
+function performEntry(world, recorder, entry) {
+  const { action } = entry;
+  if (!("message" in action)) return perform(world, action) ? entry : void 0;
+  const message = entry.source === void 0 ? findMessage(world, action.message) : recorder.findBySource(entry.source);
+  if (message === void 0 || message.isGone) return void 0;
+  if (action.kind === "deliver" && !canReceive(world, message)) return void 0;
+  world.advanceTo(action.atMs);
+  if (action.kind === "deliver") world.deliver(message, action.torn);
+  else if (action.kind === "drop") world.drop(message);
+  else recorder.recordSource(world, world.duplicate(message));
+  return entry.source === void 0 ? { ...entry, source: recorder.sourceOf(message) } : entry;
+}
+function involvesNode(action, node) {
+  if ("message" in action) return action.message.from === node || action.message.to === node;
+  if ("node" in action) return action.node === node;
+  return "from" in action && (action.from.includes(node) || action.to.includes(node));
+}
+
+// engine/counterexamples/failing_schedule.ts
+var ACTIONS_PER_WORK = 8;
+var FailingSchedule = class _FailingSchedule {
+  options;
+  budget;
+  #settleStepsMax;
+  #entries = [];
+  /**
+   * False once the schedule has failed with complete `settle` actions. A candidate that skips events
+   * then does not count, since it may only fail for lack of them.
+   */
+  #maySkipEvents = true;
+  /** Undefined until the original schedule has been replayed. */
+  #backlogMax;
+  constructor(options, budget, settleStepsMax) {
+    this.options = options;
+    this.budget = budget;
+    this.#settleStepsMax = settleStepsMax;
+  }
+  /** Replays the schedule, even if the budget is spent. Returns undefined if it does not fail. */
+  static start(options, budget, settleStepsMax) {
+    const failing = new _FailingSchedule(options, budget, settleStepsMax);
+    const performed = failing.#replay(numberActions(options.schedule));
+    if (performed === void 0) return void 0;
+    failing.#entries = performed;
+    return failing;
+  }
+  get entries() {
+    return this.#entries;
+  }
+  get length() {
+    return this.#entries.length;
+  }
+  /** Tries the schedule without some actions, and those that depend on them. */
+  tryRemoving(isRemoved) {
+    if (this.budget.isSpent) return false;
+    const candidate = this.#entries.filter((entry, place) => !isRemoved(entry, place));
+    return candidate.length < this.length && this.tryEntries(candidate);
+  }
+  /** Tries the schedule with changed actions. `change` returns the same object to keep one. */
+  tryChanging(change) {
+    if (this.budget.isSpent) return false;
+    const candidate = this.#entries.map((entry, place) => ({
+      ...entry,
+      action: change(entry.action, place)
+    }));
+    return candidate.some(({ action }, place) => action !== this.#entries[place].action) && this.tryEntries(candidate);
+  }
+  /** Replays a candidate. If it still fails and is no longer, keeps it and returns true. */
+  tryEntries(candidate) {
+    const performed = this.budget.isSpent ? void 0 : this.#replay(candidate);
+    if (performed === void 0 || performed.length > this.length) return false;
+    this.#entries = performed;
+    return true;
+  }
+  /**
+   * Returns the schedule as it will be stored, with current names of messages, and the step that
+   * breaks the property. Returns undefined if it does not fail without the limit on a `settle`.
+   */
+  record() {
+    const { runContext, scenario } = this.options;
+    const createMonitor = () => this.options.monitor?.(runContext, scenario);
+    const { recorder, perform: perform2 } = createShrinkReplay(runContext.guest, false);
+    const monitors = [createMonitor() ?? []].flat();
+    perform2(createWorld({ ...this.options, monitors, recorder }), this.#entries);
+    const monitor = createMonitor();
+    const run = replayScenario({
+      ...this.options,
+      schedule: recorder.schedule,
+      monitor,
+      eventsMax: 0
+    });
+    const violation = monitor === void 0 ? run.exception : run.violation;
+    return violation && { schedule: run.schedule, culprit: violation.steps.at(-1) ?? run.world.step };
+  }
+  /** Replays a candidate. Returns the actions that took place if it still fails. */
+  #replay(candidate) {
+    const { runContext, scenario, monitor } = this.options;
+    const replay2 = createShrinkReplay(runContext.guest, true);
+    const { recorder, perform: perform2 } = replay2;
+    const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
+    let world;
+    try {
+      const settleStepsMax = this.#settleStepsMax;
+      const observer = new BacklogMeter();
+      world = createWorld({ ...this.options, monitors, recorder, observer, settleStepsMax });
+      const performed = perform2(world, candidate);
+      this.#backlogMax ??= Math.max(this.options.backlogMax ?? Infinity, observer.peak);
+      if (observer.peak > this.#backlogMax) return;
+      const violation = monitor === void 0 ? world.exception : world.violations[0];
+      if (violation === void 0 || replay2.hasSkippedEvents && !this.#maySkipEvents) return;
+      this.#maySkipEvents = replay2.hasSkippedEvents;
+      return performed;
+    } catch (error) {
+      if (error instanceof LimitExceededError) return void 0;
+      throw error;
+    } finally {
+      this.budget.spend((world?.work ?? 1) + candidate.length / ACTIONS_PER_WORK);
+      runContext.stats.schedules++;
+      runContext.stats.events += world?.step ?? 0;
+    }
+  }
+};
+function numberActions(schedule) {
+  return schedule.map((action, number) => ({ number, action }));
+}
+
+// engine/counterexamples/find_loops.ts
+var ROUND_LENGTH_MAX2 = 6;
+var LOOPS_MAX = 10;
+function findLoops(actions) {
+  const actionKeys = actions.map(createActionKey);
+  const found = [];
+  for (let length = 1; length <= ROUND_LENGTH_MAX2; length++) {
+    let matchCount = 0;
+    for (let place = length; place <= actionKeys.length; place++) {
+      if (place < actionKeys.length && actionKeys[place] === actionKeys[place - length]) {
+        matchCount++;
+      } else {
+        if (matchCount >= length) {
+          found.push(
+            alignLoopStart(actions, { start: place - length - matchCount, end: place, length })
+          );
+        }
+        matchCount = 0;
+      }
+    }
+  }
+  const loops = found.filter(
+    ({ end, length }) => !found.some(
+      (other) => other.length < length && length % other.length === 0 && other.end === end
+    )
+  );
+  return loops.sort((one, other) => other.rounds * other.length - one.rounds * one.length).slice(0, LOOPS_MAX);
+}
+function alignLoopStart(actions, { start, end, length }) {
+  let shift = 0;
+  while (shift < length && "message" in actions[end - length - shift]) shift++;
+  if (shift === length || end - shift - length < start) shift = 0;
+  return { end: end - shift, length, rounds: Math.floor((end - shift - start) / length) };
+}
+function createActionKey(action) {
+  if ("message" in action) return `${action.kind} ${action.message.from}>${action.message.to}`;
+  if ("timer" in action) return `${action.kind} ${action.node} ${action.timer}`;
+  return "node" in action ? `${action.kind} ${action.node}` : action.kind;
+}
+
+// engine/counterexamples/replay_failure.ts
+function countEventsToShow({ steps }, { step }) {
+  return Math.max(steps.at(-1) ?? step, EVENTS_SHOWN);
+}
+function replayFailure(options) {
+  const run = replayWithEvents(options, EVENTS_SHOWN);
+  if (run.violation === void 0) return run;
+  const eventsMax = countEventsToShow(run.violation, run.world);
+  return eventsMax === EVENTS_SHOWN || eventsMax > EVENTS_MAX ? run : replayWithEvents(options, eventsMax);
+}
+function replayWithEvents(options, eventsMax) {
+  const { runContext, scenario } = options;
+  const monitor = options.monitor?.(runContext, scenario);
+  const run = replayScenario({ ...options, monitor, eventsMax });
+  return monitor === void 0 ? { ...run, violation: run.exception } : run;
+}
+
+// engine/counterexamples/untangle_rounds.ts
+var KEPT_COUNTS = [1, 8];
+function untangleRounds(failing) {
+  const { entries } = failing;
+  const [lastCause] = listRounds(entries).find((round) => round.at(-1) === entries.at(-1)) ?? [];
+  const causePlace = entries.indexOf(lastCause);
+  const isEarlyTimer = lastCause?.action.kind === "fire" && causePlace < entries.length / 2;
+  const start = isEarlyTimer ? causePlace + 1 : 0;
+  const firstFreeNumber = 1 + entries.reduce((max, { number }) => Math.max(max, number), 0);
+  for (const makesAlike of [true, false]) {
+    for (const keptCount of KEPT_COUNTS) {
+      const rounds = listRounds(entries.slice(start, -keptCount));
+      const middle = makesAlike ? repeatUsualRounds(rounds, lastCause, firstFreeNumber) : rounds.flat();
+      const candidate = [...entries.slice(0, start), ...middle, ...entries.slice(-keptCount)];
+      const isSame2 = candidate.length === entries.length && candidate.every((entry, place) => entry === entries[place]);
+      if (isSame2 || failing.tryEntries(candidate)) return;
+    }
+  }
+}
+function listRounds(entries) {
+  const causes = /* @__PURE__ */ new Map();
+  const rounds = groupBy_(entries, ({ number, source }) => {
+    const cause = (source && causes.get(source.actionNumber)) ?? number;
+    causes.set(number, cause);
+    return cause;
+  });
+  return [...rounds.values()];
+}
+function repeatUsualRounds(rounds, keptCause, firstFreeNumber) {
+  const shapeOf = (round) => round.map(({ action }) => createActionKey(action)).join();
+  const groups = [...groupBy_(rounds, shapeOf).values()].sort((one, other) => one.length * one[0].length - other.length * other[0].length);
+  const usualGroups = new Map(groups.map((group) => [shapeOf(group[0].slice(0, 1)), group]));
+  const usualRounds = new Set([...usualGroups.values()].flat());
+  let freeNumber = firstFreeNumber;
+  return rounds.flatMap((round) => {
+    if (usualRounds.has(round) || round[0] === keptCause) return round;
+    const [[usualFirst, ...usualRest]] = usualGroups.get(shapeOf(round.slice(0, 1)));
+    const numbers = /* @__PURE__ */ new Map([[usualFirst.number, round[0].number]]);
+    const rest = usualRest.map(({ number, action, source }) => {
+      numbers.set(number, freeNumber);
+      return {
+        number: freeNumber++,
+        action: { ...action, atMs: 0 },
+        source: { ...source, actionNumber: numbers.get(source.actionNumber) }
+      };
+    });
+    return [round[0], ...rest];
+  });
+}
+
+// engine/counterexamples/shrink_sizes.ts
+var SHORT_LENGTH_MAX = 200;
+var MISSES_MAX = 2;
+var WAIT_MS_MIN = 1e3;
+var WAITS_MAX = 8;
+var FAULT_KINDS = ["crash", "pause", "cut", "skew", "duplicate"];
+var LONG_WAIT_SHARE = 0.1;
+function bisectSizes(failing, shareMin = 0) {
+  const partsByName = /* @__PURE__ */ new Map();
+  while (failing.length > SHORT_LENGTH_MAX && !failing.budget.isSpent) {
+    const lengths = new Map(listRounds(failing.entries).map((round) => [round[0], round.length]));
+    const [next] = groupIntoLists(failing.entries).map((list2) => {
+      const parts2 = partsByName.get(list2.name) ?? 2;
+      const actionCount = list2.members.reduce((sum, each) => sum + (lengths.get(each) ?? 1), 0);
+      const listShare = Math.max(actionCount / failing.length, list2.name === "command" ? 0.5 : 0);
+      return { list: list2, parts: parts2, share: listShare / parts2 };
+    }).filter(({ list: list2, parts: parts2 }) => parts2 <= 2 * list2.members.length).sort((one, other) => other.share - one.share);
+    if (next === void 0 || next.share < shareMin) return;
+    const { list, parts } = next;
+    if (!removeOnePart(failing, list, parts)) partsByName.set(list.name, 2 * parts);
+  }
+}
+function groupIntoLists(entries) {
+  let waitName = "wait";
+  const waits = groupBy_(entries, ({ number, action }) => {
+    if (action.kind !== "fire" && !("message" in action)) waitName = `wait after ${number}`;
+    return waitName;
+  });
+  const lists = {};
+  for (const [name, wait] of waits) {
+    const timersName = wait.length >= LONG_WAIT_SHARE * entries.length ? name : "fire";
+    for (const entry of wait) {
+      const { kind } = entry.action;
+      if (kind === "fire") (lists[timersName] ??= []).push(entry);
+      else if (kind === "command" || kind === "settle") (lists[kind] ??= []).push(entry);
+      else if (FAULT_KINDS.includes(kind)) (lists.fault ??= []).push(entry);
+    }
+  }
+  return Object.entries(lists).map(([name, members]) => ({
+    name,
+    members,
+    isWait: waits.has(name)
+  }));
+}
+function removeOnePart(failing, { members, isWait }, parts) {
+  const size = Math.ceil(members.length / parts);
+  const count = Math.ceil(members.length / size);
+  const ends = isWait ? [members.length, members.length + size >> 1] : Array.from({ length: count }, (_, part) => members.length - part * size).filter((_, part) => part < MISSES_MAX || part >= count - MISSES_MAX);
+  return ends.some((end) => {
+    const removed = new Set(members.slice(Math.max(0, end - size), end));
+    return failing.tryRemoving((entry) => removed.has(entry));
+  });
+}
+function removeFaults(failing) {
+  if (failing.tryRemoving(({ action }) => FAULT_KINDS.includes(action.kind))) return;
+  for (const kind of FAULT_KINDS) failing.tryRemoving(({ action }) => action.kind === kind);
+}
+function removeSimilarActions(failing) {
+  const groups = groupBy_(failing.entries, ({ action }) => createActionKey(action));
+  for (const [key] of [...groups].sort(([, one], [, other]) => other.length - one.length)) {
+    if (failing.length <= SHORT_LENGTH_MAX) return;
+    failing.tryRemoving(({ action }) => createActionKey(action) === key);
+  }
+}
+function shortenWaits(failing) {
+  const measureWait = (place) => (failing.entries[place]?.action.atMs ?? 0) - (failing.entries[place - 1]?.action.atMs ?? 0);
+  const places = [...failing.entries.keys()].filter((place) => measureWait(place) > WAIT_MS_MIN).sort((one, other) => measureWait(other) - measureWait(one));
+  for (const start of places.slice(0, WAITS_MAX)) {
+    for (let byMs = measureWait(start); byMs >= WAIT_MS_MIN / 2; byMs = Math.floor(byMs / 2)) {
+      if (byMs > measureWait(start)) continue;
+      failing.tryChanging(
+        (action, place) => place < start ? action : { ...action, atMs: action.atMs - byMs }
+      );
+    }
+  }
+}
+
+// engine/counterexamples/split_schedule.ts
+function unfoldSettle({ schedule, steps, events, world }) {
+  const settle = schedule.at(-1);
+  const settleEvents = events.filter((event) => event.step > steps.at(-1));
+  return [...schedule.slice(0, -1), ...listSettleActions(world.nodes, settle, settleEvents)];
+}
+function listSettleActions(nodes, settle, events) {
+  return [healAll(nodes, settle.atMs), ...events.map(toAction)];
+}
+function healAll(nodes, atMs) {
+  return { kind: "heal", from: nodes, to: nodes, atMs };
+}
+var ANY_DIGEST = 0.5;
+function toAction(event) {
+  const { kind, timeMs: atMs } = event;
+  const node = event.node;
+  switch (kind) {
+    case "deliver":
+      return { kind, message: toMessageName(event), atMs };
+    case "fire":
+      return { kind, node, timer: String(event.payload), atMs };
+    case "restart":
+    case "resume":
+      return { kind, node, atMs };
+    default:
+      throw new Error(`A settling does not ${kind}`);
+  }
+}
+function toMessageName({ from = "", node, message = "" }) {
+  const ordinal = Number(message.slice(message.lastIndexOf("#") + 1));
+  return { from, to: node, ordinal, digest: ANY_DIGEST };
+}
+
+// engine/counterexamples/work_budget.ts
+var WorkBudget = class {
+  #workLeft;
+  constructor(work) {
+    this.#workLeft = work;
+  }
+  get isSpent() {
+    return this.#workLeft <= 0;
+  }
+  add(work) {
+    this.#workLeft += work;
+  }
+  spend(work) {
+    this.#workLeft -= work;
+  }
+};
+
+// engine/counterexamples/shrink.ts
+var WORK_BY_STAGE = { first: 16e4, second: 6e4, last: 6e4 };
+var SHRINK_WORK_MAX = WORK_BY_STAGE.first + WORK_BY_STAGE.second + WORK_BY_STAGE.last;
+var BRIEF_SETTLE_STEPS_MAX = 4e3;
+function shrink(options) {
+  const budget = new WorkBudget(WORK_BY_STAGE.first);
+  const briefResult = shrinkSchedule(options, budget, BRIEF_SETTLE_STEPS_MAX);
+  budget.add(WORK_BY_STAGE.second);
+  let shrunk = briefResult ?? shrinkSchedule(options, budget);
+  if (shrunk === void 0) return void 0;
+  shrunk = shrinkSettle(shrunk, options, budget) ?? reproduceWithoutFaults(shrunk, options, budget) ?? shrunk;
+  budget.add(WORK_BY_STAGE.last);
+  shrunk = finishShrinking(shrunk, options, budget) ?? shrunk;
+  const { schedule, seed, isMinimal } = shrinkByActionsAlone(shrunk, options, budget) ?? shrunk;
+  const run = replayFailure({ ...options, schedule, seed });
+  return run.violation && { ...run, violation: run.violation, seed, isMinimal };
+}
+function shrinkSchedule(options, budget, settleStepsMax) {
+  const failing = FailingSchedule.start(options, budget, settleStepsMax);
+  return failing && new Shrinker(failing).run();
+}
+var UNFOLDED_STEPS_MAX = 1e4;
+function shrinkSettle(shrunk, options, budget) {
+  const { culprit } = shrunk;
+  const isInSettle = shrunk.schedule.at(-1)?.kind === "settle" && culprit > shrunk.schedule.length;
+  if (culprit <= EVENTS_SHOWN || culprit > UNFOLDED_STEPS_MAX || !isInSettle) return;
+  const { runContext, scenario, seed } = options;
+  const monitor = options.monitor?.(runContext, scenario);
+  const schedule = unfoldSettle(
+    replayScenario({
+      runContext,
+      scenario,
+      seed,
+      schedule: shrunk.schedule,
+      monitor,
+      eventsMax: culprit
+    })
+  );
+  const newRun = shrinkSchedule({ ...options, schedule }, budget, BRIEF_SETTLE_STEPS_MAX);
+  return newRun && newRun.culprit < culprit ? newRun : void 0;
+}
+var NEARLY_SHORT_LENGTH_MAX = 2 * EVENTS_SHOWN;
+function finishShrinking({ schedule, seed, isMinimal }, options, budget) {
+  const { length } = schedule;
+  if (isMinimal || length <= EVENTS_SHOWN || length > NEARLY_SHORT_LENGTH_MAX) return;
+  return shrinkSchedule({ ...options, schedule, seed }, budget, BRIEF_SETTLE_STEPS_MAX);
+}
+var SECOND_ATTEMPT_EVENTS_MIN = 20;
+var SECOND_ATTEMPT_LENGTH_MAX = 1e3;
+function shrinkByActionsAlone({ culprit }, options, budget) {
+  const { length } = options.schedule;
+  if (length <= SHORT_LENGTH_MAX || length > SECOND_ATTEMPT_LENGTH_MAX || budget.isSpent) return;
+  if (culprit < SECOND_ATTEMPT_EVENTS_MIN || culprit > NEARLY_SHORT_LENGTH_MAX) return;
+  const failing = FailingSchedule.start(options, budget, BRIEF_SETTLE_STEPS_MAX);
+  const newRun = failing && new Shrinker(failing).run({ bisectsSizes: false });
+  return newRun && newRun.culprit < culprit ? newRun : void 0;
+}
+var FAULTLESS_SEEDS = 40;
+function reproduceWithoutFaults(shrunk, options, budget) {
+  const settleIndex = shrunk.schedule.findIndex(({ kind }) => kind === "settle");
+  if (shrunk.culprit <= EVENTS_SHOWN || settleIndex <= 0 || options.keepsSeed) return;
+  const startMs = shrunk.schedule[settleIndex].atMs;
+  const schedule = shrunk.schedule.slice(settleIndex).map((action) => ({ ...action, atMs: Math.max(0, action.atMs - startMs) }));
+  for (let number = 0; number < FAULTLESS_SEEDS && !budget.isSpent; number++) {
+    const seed = deriveSeed(options.seed, "faultless", number);
+    const newRun = shrinkSchedule({ ...options, seed, schedule }, budget, BRIEF_SETTLE_STEPS_MAX);
+    if (newRun && newRun.culprit < shrunk.culprit) return newRun;
+  }
+}
+var RARELY_NEEDED_KINDS = ["drop", "cut", "heal", "pause", "resume"];
+var PAIRS_LENGTH_MAX = 64;
+var ROUNDS_LENGTH_MIN = 16;
+var ROUNDS_TOGETHER_MAX = 4;
+var LARGE_SHARE = 0.1;
+var Shrinker = class {
+  #failing;
+  constructor(failing) {
+    this.#failing = failing;
+  }
+  run({ bisectsSizes = true } = {}) {
+    const failing = this.#failing;
+    const isWithoutWaits = this.#removeWaits();
+    if (bisectsSizes) bisectSizes(failing, LARGE_SHARE);
+    this.#removeKinds();
+    if (bisectsSizes && failing.length > SHORT_LENGTH_MAX) this.#tidyLongRun();
+    this.#removeNodes();
+    if (bisectsSizes) {
+      removeSimilarActions(failing);
+      bisectSizes(failing);
+    }
+    if (!isWithoutWaits && !this.#removeWaits()) shortenWaits(failing);
+    this.#removeChunks();
+    if (failing.length > NEARLY_SHORT_LENGTH_MAX) untangleRounds(failing);
+    let isMinimal = this.#removeSingles();
+    const hasChanged = this.#simplify();
+    if (this.#removePairs() || hasChanged) isMinimal = this.#removeSingles();
+    if (this.#removeRounds()) isMinimal = this.#removeSingles();
+    let run = failing.record();
+    while (run !== void 0 && this.#removeByName(run.schedule)) run = failing.record();
+    const { seed } = failing.options;
+    return run && { ...run, seed, isMinimal: isMinimal && !failing.budget.isSpent };
+  }
+  /** Tries to perform each action as early as possible. Timers still wait until they are due. */
+  #removeWaits() {
+    return this.#failing.entries.every(({ action }) => action.atMs === 0) || this.#failing.tryChanging((action) => ({ ...action, atMs: 0 }));
+  }
+  /** Removes what would keep a long run from folding, before the budget is spent on its length. */
+  #tidyLongRun() {
+    this.#failing.tryChanging((action) => simplifyAction(action) ?? action);
+    removeFaults(this.#failing);
+    untangleRounds(this.#failing);
+  }
+  #removeKinds() {
+    if (this.#failing.tryRemoving(({ action }) => RARELY_NEEDED_KINDS.includes(action.kind))) {
+      return;
+    }
+    for (const kind of RARELY_NEEDED_KINDS) {
+      this.#failing.tryRemoving(({ action }) => action.kind === kind);
+    }
+  }
+  #removeNodes() {
+    for (const node of this.#failing.options.scenario.nodes) {
+      this.#failing.tryRemoving(({ action }) => involvesNode(action, node));
+    }
+  }
+  /**
+   * Delta debugging over complements: removes chunks, and halves them when no chunk can be removed.
+   */
+  #removeChunks() {
+    for (let size = this.#failing.length >> 1; size > 1; size >>= 1) {
+      for (let end = this.#failing.length; end > 0; end = Math.min(end - size, this.#failing.length)) {
+        this.#failing.tryRemoving((_, place) => place >= end - size && place < end);
+      }
+    }
+  }
+  /**
+   * Tries to remove every single action until nothing changes. Returns false if it ran out of
+   * attempts.
+   */
+  #removeSingles() {
+    let failures = 0;
+    for (let place = this.#failing.length - 1; failures < this.#failing.length; place--) {
+      if (place < 0) place = this.#failing.length - 1;
+      if (this.#failing.budget.isSpent) return false;
+      const target = Math.min(place, this.#failing.length - 1);
+      if (this.#failing.tryRemoving((_, other) => other === target)) failures = 0;
+      else failures++;
+      place = target;
+    }
+    return true;
+  }
+  /** Tries to remove two actions at once: often one undoes the other. */
+  #removePairs() {
+    if (this.#failing.length > PAIRS_LENGTH_MAX) return false;
+    const length = this.#failing.length;
+    for (let one = this.#failing.length - 1; one > 0; one--) {
+      for (let other = Math.min(one, this.#failing.length) - 1; other >= 0; other--) {
+        this.#failing.tryRemoving((_, place) => place === one || place === other);
+      }
+    }
+    return this.#failing.length < length;
+  }
+  /**
+   * Removes rounds of two or three loops together, as often as possible. Some actions happen n
+   * times in one place and are undone n times in another (entries that a leader sends, and its
+   * search for the point where the logs agree), so they can only be removed together.
+   */
+  #removeRounds() {
+    const before = this.#failing.length;
+    while (this.#failing.length > ROUNDS_LENGTH_MIN && this.#removeSomeRounds()) ;
+    return this.#failing.length < before;
+  }
+  #removeSomeRounds() {
+    const loops = findLoops(this.#failing.entries.map(({ action }) => action));
+    return loops.some(
+      (one, index) => loops.slice(index + 1).some(
+        (other, place) => this.#removeTogether([one, 1], [other, 1]) || loops.slice(index + place + 2).some(
+          (third) => this.#removeTogether([one, 1], [other, 1], [third, 1])
+        ) || this.#removeUnevenly(one, other)
+      )
+    );
+  }
+  /** Removes one round of a loop together with several of the other, which may undo it. */
+  #removeUnevenly(one, other) {
+    for (let rounds = 2; rounds <= ROUNDS_TOGETHER_MAX; rounds++) {
+      if (rounds < other.rounds && this.#removeTogether([one, 1], [other, rounds])) return true;
+      if (rounds < one.rounds && this.#removeTogether([one, rounds], [other, 1])) return true;
+    }
+    return false;
+  }
+  /** Removes the last rounds of several loops at once. */
+  #removeTogether(...chosen) {
+    return this.#failing.tryRemoving(
+      (_, place) => chosen.some(([{ end, length }, rounds]) => place < end && place >= end - rounds * length)
+    );
+  }
+  /**
+   * Simplifies parameters: no crashes inside handlers, no power failures. Returns whether any
+   * changed.
+   */
+  #simplify() {
+    let hasChanged = false;
+    for (let place = 0; place < this.#failing.length; place++) {
+      const simpler = simplifyAction(this.#failing.entries[place].action);
+      if (simpler === void 0) continue;
+      if (this.#failing.tryChanging((action, other) => other === place ? simpler : action)) {
+        hasChanged = true;
+      }
+    }
+    return hasChanged;
+  }
+  /**
+   * Tries to remove single actions again, replaying the schedule as it will be stored, with
+   * messages found by name. Returns true if an action was removed: the remaining names are then out
+   * of date.
+   */
+  #removeByName(schedule) {
+    const entries = numberActions(schedule);
+    return entries.some(
+      (_, place) => !this.#failing.budget.isSpent && this.#failing.tryEntries(entries.toSpliced(place, 1))
+    );
+  }
+};
+function simplifyAction(action) {
+  if ("torn" in action && action.torn !== void 0) {
+    const { torn: _, ...whole } = action;
+    return whole;
+  }
+  if (action.kind === "crash" && action.losesUnsynced) return { ...action, losesUnsynced: false };
+  return void 0;
+}
+
+// engine/check/options.ts
+var DEFAULTS = {
+  nodes: {},
+  always: {},
+  eventually: {},
+  faults: { crashes: 0, losses: 0, duplicates: 0, timeouts: Infinity },
+  settleMs: 1e4,
+  statesMax: 2e5,
+  random: { runs: 0, steps: 200, seed: 1 }
+};
+var NUMBER_MAX = 2147483646;
+function readOptions(options) {
+  const given = withDefaults("the options", options, DEFAULTS);
+  const faults = withDefaults("`faults`", given.faults, DEFAULTS.faults);
+  const random = withDefaults("`random`", given.random, DEFAULTS.random);
+  const { nodes, always, eventually: eventually2, settleMs, statesMax } = given;
+  const { timeouts, ...others } = faults;
+  requireNumbers(timeouts === Infinity ? others : faults, 0);
+  requireNumbers({ settleMs, statesMax }, 1);
+  if (options.random !== void 0) requireNumbers({ runs: random.runs, steps: random.steps }, 1);
+  if (!Number.isInteger(random.seed)) throw new TypeError("Expected `seed` to be a whole number");
+  requireFunctions("nodes", nodes, "{ n1: MyClass }");
+  requireFunctions("always", always, '{ "name of the property": (nodes) => true }');
+  requireFunctions("eventually", eventually2, '{ "name of the property": (nodes) => true }');
+  if (Object.keys({ ...always, ...eventually2 }).length === 0) {
+    throw new TypeError("There is nothing to check: add a property to `always` or `eventually`");
+  }
+  return { ...given, faults, random };
+}
+function withDefaults(what, given, defaults) {
+  const names = Object.keys(defaults).join(", ");
+  if (!isRecord(given)) throw new TypeError(`Expected ${what} to be an object with ${names}`);
+  const unknown = Object.keys(given).find((name) => !Object.hasOwn(defaults, name));
+  if (unknown !== void 0) {
+    throw new TypeError(`Unknown name "${unknown}" in ${what}: expected ${names}`);
+  }
+  const entries = Object.entries(given).filter(([, value]) => value !== void 0);
+  return { ...defaults, ...Object.fromEntries(entries) };
+}
+function requireNumbers(numbers, min) {
+  for (const [name, value] of Object.entries(numbers)) {
+    if (Number.isInteger(value) && value >= min && value <= NUMBER_MAX) continue;
+    throw new RangeError(`Expected \`${name}\` to be a whole number from ${min} to ${NUMBER_MAX}`);
+  }
+}
+function requireFunctions(name, value, example) {
+  if (isRecord(value) && Object.values(value).every((part) => typeof part === "function")) return;
+  throw new TypeError(`Expected \`${name}\` to be an object such as ${example}`);
+}
+function isRecord(value) {
+  return typeof value === "object" && value !== null && !(Symbol.iterator in value);
+}
+
+// engine/check/property_monitor.ts
+var SETTLE_STEPS_MAX2 = 5e4;
+var SETTLE_PARTS = 100;
+var PropertyMonitor = class {
+  #protocol;
+  /** Names of the `eventually` properties that have not been true since the faults ended. */
+  #awaited;
+  #step = 0;
+  /** The step at which the faults ended. */
+  #settleStep;
+  #settledMs = 0;
+  constructor(protocol) {
+    this.#protocol = protocol;
+    this.#awaited = new Set(Object.keys(protocol.settings.eventually));
+    protocol.running.fill(void 0);
+  }
+  observe({ node, step }, observation) {
+    const violation = step > this.#step ? this.#checkState() : void 0;
+    if (violation !== void 0) return violation;
+    this.#step = step;
+    const { running, ids } = this.#protocol;
+    if (observation.kind === "crash") running[ids.indexOf(node)] = void 0;
+    if (observation.kind === "threw") return this.#report(`${node} threw ${observation.message}`);
+    if (observation.kind === "settle") {
+      this.#settleStep ??= step;
+      this.#settledMs += observation.forMs;
+    }
+    const isEndless = step - (this.#settleStep ?? step) > SETTLE_STEPS_MAX2;
+    return isEndless ? this.#reportAwaited(`${SETTLE_STEPS_MAX2} steps`) : void 0;
+  }
+  finish() {
+    const { settleMs } = this.#protocol.settings;
+    return this.#checkState() ?? (this.#settledMs < settleMs ? void 0 : this.#reportAwaited(`${settleMs} ms`));
+  }
+  /**
+   * Ends the faults in the monitor's world, and waits for the `eventually` properties. If the run
+   * fails, returns the actions that complete its schedule.
+   */
+  finishRun(world) {
+    if (world.isOver) return [];
+    const { settleMs } = this.#protocol.settings;
+    const settle = { kind: "settle", forMs: settleMs, atMs: world.nowMs };
+    while (this.#awaited.size > 0 && this.#settledMs < settleMs && !world.isOver) {
+      world.settle(Math.min(Math.ceil(settleMs / SETTLE_PARTS), settleMs - this.#settledMs));
+    }
+    world.finish();
+    if (!world.isOver) return void 0;
+    return this.#settleStep === void 0 ? [] : [settle];
+  }
+  #checkState() {
+    const protocol = this.#protocol;
+    const broken = protocol.findBroken(protocol.running);
+    if (broken !== void 0) return this.#report(broken);
+    if (this.#settleStep === void 0 || protocol.running.includes(void 0)) return;
+    for (const name of this.#awaited) {
+      const result = protocol.evaluate("eventually", name, protocol.running);
+      if (result === true) this.#awaited.delete(name);
+      else if (result !== false) return this.#report(`"${name}" ${result}`);
+    }
+  }
+  #report(what) {
+    const when = this.#step === 0 ? "At the start" : `At step ${this.#step}`;
+    return this.#createViolation(`${when}, ${what.replace(/\.$/, "")}.`, this.#step);
+  }
+  #reportAwaited(duration) {
+    const [name] = this.#awaited;
+    if (name === void 0) return;
+    const step = this.#settleStep;
+    const message = `The faults end at step ${step}, but "${name}" stays false for ${duration}.`;
+    return this.#createViolation(message, step);
+  }
+  #createViolation(message, step) {
+    return { message, steps: [step], fields: this.#protocol.describe(this.#protocol.running) };
+  }
+};
+
+// engine/world/trusted_guest.ts
+function trustedGuest(evaluate, source = "") {
+  return {
+    source,
+    instantiate: () => evaluate(),
+    enter() {
+    },
+    leave() {
+    },
+    explain: (thrown) => thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
+  };
+}
+
+// engine/check/protocol.ts
+var Protocol = class {
+  constructor(settings) {
+    this.settings = settings;
+    const ids = this.ids = Object.keys(settings.nodes);
+    this.#classes = ids.map((id) => guardHandlers(settings.nodes[id]));
+    this.#unknownNodes = new Proxy({}, {
+      get(target, name) {
+        if (typeof name === "symbol" || name === "toJSON" || name in target) {
+          return Reflect.get(target, name);
+        }
+        throw new TypeError(`There is no node "${name}": the nodes are ${ids.join(", ")}`);
+      }
+    });
+    const spawn = (context) => this.running[ids.indexOf(context.id)] = this.createNode(this.guardContext(context));
+    this.scenario = { nodes: ids, spawn, stepsMax: settings.random.steps };
+    const trusted = trustedGuest(() => ({}));
+    const guest = {
+      ...trusted,
+      enter: () => this.#isInHandler = true,
+      leave: () => this.#isInHandler = false,
+      explain: (thrown) => trusted.explain(this.thrown = thrown)
+    };
+    const stats = { schedules: 0, events: 0, states: 0 };
+    this.runContext = { guest, seed: settings.random.seed, slug: "", stats };
+  }
+  settings;
+  ids;
+  scenario;
+  runContext;
+  /** The nodes of the simulator's current run. `PropertyMonitor` removes those that crash. */
+  running = [];
+  /** The last exception of a handler or property. */
+  thrown;
+  #classes;
+  #contexts = /* @__PURE__ */ new WeakSet();
+  /** The prototype of the object that properties get. It rejects unknown names. */
+  #unknownNodes;
+  #isInHandler = false;
+  createNode(context) {
+    return new this.#classes[this.ids.indexOf(context.id)](context);
+  }
+  /** Returns a context that throws outside of handlers, where its effects would be lost. */
+  guardContext(context) {
+    const guard = (name, method) => {
+      return (...values) => {
+        if (this.#isInHandler) return method(...values);
+        throw new Error(`${context.id} called ${name}() outside of a handler: ${BE_SYNCHRONOUS}`);
+      };
+    };
+    const guarded = Object.fromEntries(
+      Object.entries(context).map(([name, part]) => [
+        name,
+        typeof part === "function" ? guard(name, part) : part
+      ])
+    );
+    this.#contexts.add(guarded);
+    return Object.freeze(guarded);
+  }
+  /** Returns the first `always` property that does not hold, as the beginning of a sentence. */
+  findBroken(objects) {
+    for (const name in this.settings.always) {
+      const result = this.evaluate("always", name, objects);
+      if (result !== true) return `"${name}" ${result || "is false"}`;
+    }
+  }
+  /** Returns whether a property holds, or else words for why it has no answer. */
+  evaluate(kind, name, objects) {
+    const nodes = Object.create(this.#unknownNodes);
+    this.ids.forEach((id, index) => nodes[id] = objects[index]);
+    try {
+      const result = this.settings[kind][name](nodes);
+      return typeof result === "boolean" ? result : `returned ${result} instead of true or false`;
+    } catch (error) {
+      return `threw ${this.runContext.guest.explain(error)}`;
+    }
+  }
+  /** Returns a line with the fields of each node. */
+  describe(objects) {
+    return this.ids.map((id, index) => {
+      const node = objects[index];
+      if (node === void 0) return `${id} is down, so properties see it as undefined`;
+      const fields = JSON.stringify(toJson(node, (value) => this.#contexts.has(value)));
+      return `${id}: ${fields.replaceAll(':"undefined"', ":undefined")}`;
+    }).join("\n");
+  }
+};
+var BE_SYNCHRONOUS = "handlers must be synchronous, so wait with a message or with setTimer()";
+function guardHandlers(Class) {
+  class Guarded extends Class {
+  }
+  for (const name of ["onStart", "onMessage", "onTimer"]) {
+    const handler = Class.prototype[name];
+    if (handler === void 0 && name === "onStart") continue;
+    Reflect.set(Guarded.prototype, name, function(...values) {
+      if (handler === void 0) throw new TypeError(`Add a method ${name} to ${Class.name}`);
+      const result = handler.apply(this, values);
+      if (!(result instanceof Promise)) return;
+      result.catch(() => {
+      });
+      throw new TypeError(`${name} returned a promise: ${BE_SYNCHRONOUS}`);
+    });
+  }
+  return Guarded;
+}
+function createHiddenStateError(cause) {
+  return new Error(
+    "Cannot check these nodes, since the same steps do not always have the same result. Keep a node's state in its own fields, not in variables outside the class. Use the context instead of Math.random() and Date.now(), and change no node in a property. A search also needs fields without a # and without functions; `random` runs do not.",
+    { cause }
+  );
+}
+
+// engine/world/enabled_actions.ts
+function enabledActions(world) {
+  const atMs = world.nowMs;
+  const messages = world.queue.items.filter((item) => item.kind === "message" && !item.isGone).sort((one, other) => one.order - other.order);
+  const deliverable = messages.filter((message) => canReceive(world, message));
+  const createMessageAction = (kind) => (message) => ({
+    kind,
+    message: world.nameOf(message),
+    atMs
+  });
+  const nodes = world.nodes.map((_, index) => index);
+  const allNodes = [...world.nodes];
+  const isAnyLinkCut = nodes.some((from) => nodes.some((to) => world.isCut(from, to)));
+  return [
+    ...deliverable.map(createMessageAction("deliver")),
+    ...nodes.flatMap((node) => listTimerActions(world, node)),
+    ...messages.map(createMessageAction("drop")),
+    ...messages.map(createMessageAction("duplicate")),
+    ...nodes.flatMap((node) => listNodeActions(world, node)),
+    ...isAnyLinkCut ? [{ kind: "heal", from: allNodes, to: allNodes, atMs }] : []
+  ];
+}
+function listTimerActions(world, index) {
+  const { timers, isPaused } = world.states[index];
+  if (!world.isRunning(index) || isPaused) return [];
+  const node = world.nodes[index];
+  return [...timers.values()].map(({ name, atMs }) => ({
+    kind: "fire",
+    node,
+    timer: name,
+    // A timer never fires early.
+    atMs: Math.max(atMs, world.nowMs)
+  }));
+}
+function listNodeActions(world, index) {
+  const nodeAndTime = { node: world.nodes[index], atMs: world.nowMs };
+  if (!world.isRunning(index)) return [{ kind: "restart", ...nodeAndTime }];
+  return [
+    { kind: "crash", ...nodeAndTime, losesUnsynced: false },
+    { kind: "crash", ...nodeAndTime, losesUnsynced: true },
+    { kind: world.states[index].isPaused ? "resume" : "pause", ...nodeAndTime }
+  ];
+}
+
+// engine/check/run_at_random.ts
+var FAULT_CHANCES = [0.01, 0.05, 0.3];
+var SAMPLE = { runs: 8, steps: 50 };
+var LIMIT_BY_KIND = {
+  crash: "crashes",
+  drop: "losses",
+  duplicate: "duplicates",
+  fire: "timeouts"
+};
+function runAtRandom(protocol) {
+  const { runContext, scenario, settings: { faults, random } } = protocol;
+  for (let run = 0; run < random.runs; run++) {
+    const seed = deriveSeed(random.seed, "check", run);
+    const monitor = new PropertyMonitor(protocol);
+    const world = createWorld({ runContext, scenario, seed, monitors: [monitor] });
+    const actions = walk2(world, new Random(seed, "walk"), { faults, steps: random.steps });
+    const end = monitor.finishRun(world);
+    if (end !== void 0) return { seed, schedule: [...actions, ...end] };
+  }
+}
+function sampleRuns(protocol, evaluates) {
+  const { runContext, scenario, settings: { faults } } = protocol;
+  const events = [];
+  const results = [];
+  for (let seed = 0; seed < SAMPLE.runs; seed++) {
+    const monitor = new PropertyMonitor(protocol);
+    const observe = (moment, observation) => void results.push(monitor.observe(moment, observation)?.message);
+    const observer = evaluates ? { observe } : void 0;
+    const recorder = new Recorder(runContext.guest);
+    const world = createWorld({ runContext, scenario, seed, monitors: [], observer, recorder });
+    walk2(world, new Random(seed, "walk"), { faults, steps: SAMPLE.steps });
+    events.push(recorder.events);
+  }
+  return { events: JSON.stringify(events), results: JSON.stringify(results) };
+}
+function walk2(world, random, { faults, steps }) {
+  const left = { ...faults };
+  const faultChance = random.pick(FAULT_CHANCES);
+  const actions = [];
+  while (actions.length < steps && !world.isOver) {
+    const allowed = enabledActions(world).filter(({ kind }) => {
+      const limit2 = LIMIT_BY_KIND[kind];
+      return limit2 === void 0 ? kind !== "pause" : left[limit2] > 0;
+    });
+    const ordinary = allowed.filter(({ kind }) => ["deliver", "fire", "restart"].includes(kind));
+    const isFault = random.chance(ordinary.length === 0 ? 0.5 : faultChance);
+    const choices = isFault ? allowed : ordinary;
+    if (choices.length === 0) break;
+    let action = random.pick(choices);
+    if (isFault && left.crashes > 0 && ordinary.includes(action)) {
+      const torn = random.between(0, random.between(1, world.nodes.length + 2));
+      action = { ...action, torn };
+      left.crashes--;
+    }
+    const limit = LIMIT_BY_KIND[action.kind];
+    if (limit !== void 0) left[limit]--;
+    perform(world, action);
+    actions.push(action);
+  }
+  return actions;
+}
+
+// engine/schedulers/search/object_numbers.ts
+var SCANNED_MAX = 100;
+var ObjectNumbers = class {
+  #first = [];
+  #others;
+  get size() {
+    return this.#first.length + (this.#others?.size ?? 0);
+  }
+  /** Returns the number of a known object. For a new one, gives it the next number and returns -1. */
+  visit(object) {
+    const index = this.#first.indexOf(object);
+    if (index >= 0) return index;
+    if (this.#first.length < SCANNED_MAX) {
+      this.#first.push(object);
+      return -1;
+    }
+    const number = (this.#others ??= /* @__PURE__ */ new Map()).get(object) ?? -1;
+    if (number < 0) this.#others.set(object, this.size);
+    return number;
+  }
+};
+
+// engine/schedulers/search/graph.ts
+var NotCopyableError = class extends Error {
+  name = "NotCopyable";
+};
+function cloneGraph(root, keep) {
+  return new Cloner(root, keep).clone();
+}
+var Cloner = class {
+  original;
+  #keep;
+  #isInspected = false;
+  #hasForeignParts = false;
+  /** The parts that need care in every copy: those with aliases, or with unusual fields. */
+  #specialParts;
+  /** While a copy is made: the parts that may have aliases, and their copies by number. */
+  #visited;
+  constructor(original, keep) {
+    this.original = original;
+    this.#keep = keep;
+  }
+  clone() {
+    try {
+      const copy = this.#clonePart(this.original);
+      this.#isInspected = !this.#hasForeignParts;
+      return copy;
+    } finally {
+      this.#visited = void 0;
+    }
+  }
+  #clonePart(value) {
+    if (typeof value === "function") {
+      if (this.#keep(value)) return value;
+      throw new NotCopyableError("a function is kept in a field");
+    }
+    if (typeof value === "symbol") throw new NotCopyableError("a symbol is kept in a field");
+    if (typeof value !== "object" || value === null || this.#keep(value)) return value;
+    if (!this.#isInspected || this.#specialParts?.has(value)) return this.#cloneWithCare(value);
+    const copy = createEmpty(value);
+    this.#fill(copy, value);
+    return copy;
+  }
+  #cloneWithCare(value) {
+    const { numbers, copies } = this.#visited ??= { numbers: new ObjectNumbers(), copies: [] };
+    const number = numbers.visit(value);
+    if (number >= 0) {
+      this.#markSpecial(value);
+      return copies[number];
+    }
+    if (value instanceof ForeignObject) {
+      this.#hasForeignParts = true;
+      const place = copies.push(value) - 1;
+      return copies[place] = value.copy((part) => this.#clonePart(part));
+    }
+    assertCopyable(value);
+    const copy = createEmpty(value);
+    copies.push(copy);
+    const isCollection = Array.isArray(value) || value instanceof Map || value instanceof Set;
+    if (isCollection) this.#fill(copy, value);
+    else this.#defineFields(copy, value);
+    if (!Object.isFrozen(value)) return copy;
+    this.#markSpecial(value);
+    return Object.freeze(copy);
+  }
+  #markSpecial(value) {
+    (this.#specialParts ??= /* @__PURE__ */ new Set()).add(value);
+  }
+  /** Copies the content of a collection, or of an object with only ordinary fields. */
+  #fill(copy, value) {
+    if (Array.isArray(value)) {
+      for (let index = 0; index < value.length; index++) {
+        copy.push(this.#clonePart(value[index]));
+      }
+    } else if (value instanceof Map) {
+      value.forEach(
+        (part, key) => copy.set(this.#clonePart(key), this.#clonePart(part))
+      );
+    } else if (value instanceof Set) {
+      value.forEach((part) => copy.add(this.#clonePart(part)));
+    } else {
+      const keys = Object.keys(value);
+      for (let index = 0; index < keys.length; index++) {
+        copy[keys[index]] = this.#clonePart(value[keys[index]]);
+      }
+    }
+  }
+  #defineFields(copy, value) {
+    if (Object.getOwnPropertySymbols(value).length > 0) {
+      throw new NotCopyableError("a field is named by a symbol");
+    }
+    for (const key of Object.getOwnPropertyNames(value)) {
+      const descriptor = Object.getOwnPropertyDescriptor(value, key);
+      if (!("value" in descriptor)) throw new NotCopyableError(`the field ${key} is an accessor`);
+      const part = this.#clonePart(descriptor.value);
+      if (isPlainDescriptor(descriptor) && key !== "__proto__") copy[key] = part;
+      else {
+        Object.defineProperty(copy, key, { ...descriptor, value: part });
+        this.#markSpecial(value);
+      }
+    }
+  }
+};
+function createEmpty(value) {
+  if (Array.isArray(value)) return [];
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype === Object.prototype) return {};
+  if (prototype === Map.prototype) return /* @__PURE__ */ new Map();
+  return prototype === Set.prototype ? /* @__PURE__ */ new Set() : Object.create(prototype);
+}
+function isPlainDescriptor(descriptor) {
+  return descriptor.writable && descriptor.enumerable && descriptor.configurable;
+}
+var UNSUPPORTED_CLASSES = [WeakMap, WeakSet, Promise, RegExp, Date, ArrayBuffer, Error];
+function assertCopyable(value) {
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype === Object.prototype || Array.isArray(value)) return;
+  if (prototype === Map.prototype || prototype === Set.prototype) return;
+  if (value instanceof Map) throw new NotCopyableError("a subclass of Map");
+  if (value instanceof Set) throw new NotCopyableError("a subclass of Set");
+  if (ArrayBuffer.isView(value) || UNSUPPORTED_CLASSES.some((type) => value instanceof type)) {
+    throw new NotCopyableError(
+      `a ${value.constructor?.name ?? "foreign"} object is kept in a field`
+    );
+  }
+}
+function encodeGraph(root, options) {
+  return new Encoder(options).encode(root);
+}
+var Encoder = class {
+  #keep;
+  #isOrdered;
+  #rename;
+  #knownText;
+  #onReorder;
+  #numbers = new ObjectNumbers();
+  /** The objects that contain the current one, if the order does not count. */
+  #ancestors = [];
+  constructor(options) {
+    this.#keep = options.keep;
+    this.#isOrdered = options.isOrdered;
+    this.#rename = options.rename;
+    this.#knownText = options.knownText;
+    this.#onReorder = options.onReorder;
+  }
+  /** Every text shows where it ends, so that lists need no separators. */
+  encode(value) {
+    switch (typeof value) {
+      case "string":
+        return quote(this.#rename?.get(value) ?? value);
+      case "number":
+        return Object.is(value, -0) ? "-0," : `${value},`;
+      case "boolean":
+        return value ? "true," : "false,";
+      case "bigint":
+        return `${value}n,`;
+      case "object":
+        return value === null ? "null," : this.#encodeObject(value);
+      case "function":
+        return "kept,";
+      default:
+        return `${String(value)},`;
+    }
+  }
+  #encodeObject(value) {
+    if (this.#keep(value)) return "kept,";
+    const known = this.#knownText?.(value);
+    if (known !== void 0) return known;
+    if (this.#isOrdered) {
+      const number = this.#numbers.visit(value);
+      return number >= 0 ? `#${number},` : this.#encodeParts(value);
+    }
+    const depth = this.#ancestors.indexOf(value);
+    if (depth >= 0) return `#${depth},`;
+    this.#ancestors.push(value);
+    const text = this.#encodeParts(value);
+    this.#ancestors.pop();
+    return text;
+  }
+  #encodeParts(value) {
+    if (Array.isArray(value)) {
+      let text = "[";
+      for (let index = 0; index < value.length; index++) text += this.encode(value[index]);
+      return text + "]";
+    }
+    const prototype = Object.getPrototypeOf(value);
+    if (prototype === Object.prototype) return this.#encodeEntries("{", Object.keys(value), value);
+    if (value instanceof Map) return this.#encodeEntries("M{", this.#listKeys(value), value);
+    if (value instanceof Set) return this.#encodeEntries("S{", this.#listKeys(value));
+    if (value instanceof ForeignObject) return this.encode(value.readState());
+    const name = prototype?.constructor?.name ?? "null";
+    return this.#encodeEntries(`(${name}){`, Object.keys(value), value);
+  }
+  /** Encodes keys, each with its value in a Map or another object, if there is one. */
+  #encodeEntries(opening, keys, holder) {
+    const isMap = holder instanceof Map;
+    const unordered = this.#isOrdered ? void 0 : [];
+    let text = opening;
+    for (let index = 0; index < keys.length; index++) {
+      const key = keys[index];
+      let part = this.encode(key);
+      if (holder !== void 0) {
+        part += this.encode(isMap ? holder.get(key) : holder[key]);
+      }
+      if (unordered === void 0) text += part;
+      else unordered.push(part);
+    }
+    return text + (unordered?.sort().join("") ?? "") + "}";
+  }
+  /** Returns the keys of a Map or Set. Sorts them if their order does not count. */
+  #listKeys(collection) {
+    const keys = [];
+    collection.forEach((_, key) => keys.push(key));
+    if (this.#onReorder === void 0 || keys.length < 2 || isAscending(keys)) return keys;
+    if (keys.some((key) => typeof key === "object" && key !== null)) return keys;
+    this.#onReorder(this.#encodeEntries(`${this.#numbers.size}{`, keys));
+    return keys.sort(compareKeys);
+  }
+};
+function quote(text) {
+  return `${text.length}"${text}`;
+}
+function isAscending(keys) {
+  for (let index = 0; index < keys.length; index++) {
+    if (typeof keys[index] !== "string") return false;
+    if (index > 0 && keys[index] < keys[index - 1]) return false;
+  }
+  return true;
+}
+function compareKeys(one, other) {
+  if (typeof one === "string" && typeof other === "string") return one < other ? -1 : 1;
+  const [first, second] = [`${typeof one} ${String(one)}`, `${typeof other} ${String(other)}`];
+  return first < second ? -1 : Number(first > second);
+}
+
+// engine/schedulers/search/is_same_graph.ts
+function isSameGraph(one, other) {
+  return new Comparison().isSame(one, other);
+}
+var Comparison = class {
+  #ones = new ObjectNumbers();
+  #others = new ObjectNumbers();
+  isSame(one, other) {
+    if (typeof one !== "object" || one === null) return Object.is(one, other);
+    if (typeof other !== "object" || other === null) return false;
+    const number = this.#ones.visit(one);
+    if (number !== this.#others.visit(other)) return false;
+    return number >= 0 || one === other || this.#hasSameParts(one, other);
+  }
+  #hasSameParts(one, other) {
+    if (Array.isArray(one)) return Array.isArray(other) && this.#hasSameItems(one, other);
+    if (Object.getPrototypeOf(one) !== Object.getPrototypeOf(other)) return false;
+    if (one instanceof Map || one instanceof Set) {
+      return this.#hasSameEntries(one, other);
+    }
+    if (one instanceof ForeignObject) return false;
+    return this.#hasSameItems(Object.keys(one), Object.keys(other)) && this.#hasSameItems(Object.values(one), Object.values(other));
+  }
+  #hasSameItems(ones, others) {
+    if (ones.length !== others.length) return false;
+    for (let index = 0; index < ones.length; index++) {
+      if (!this.isSame(ones[index], others[index])) return false;
+    }
+    return true;
+  }
+  #hasSameEntries(one, other) {
+    if (one.size !== other.size) return false;
+    return one.size === 0 || this.#hasSameItems(listEntries(one), listEntries(other));
+  }
+};
+function listEntries(collection) {
+  const parts = [];
+  collection.forEach((value, key) => parts.push(key, value));
+  return parts;
+}
+
+// engine/schedulers/search/reordered_states.ts
+var OrderReadError = class extends Error {
+  constructor(reader) {
+    super(`A ${reader} reads the order of a Map or Set`);
+    this.reader = reader;
+  }
+  reader;
+  name = "ReadsOrder";
+};
+var ReorderedStates = class {
+  #options;
+  #orders = /* @__PURE__ */ new Map();
+  #values = /* @__PURE__ */ new Map();
+  #untested = [];
+  constructor(options) {
+    this.#options = options;
+  }
+  /** Adds an object whose state is known, except perhaps for the order in its Maps and Sets. */
+  add(state, order, value) {
+    if (order === state.order) return;
+    const orders = this.#orders.get(state) ?? [state.order];
+    if (orders.length >= this.#options.ordersMax || orders.includes(order)) return;
+    orders.push(order);
+    this.#orders.set(state, orders);
+    this.#untested.push([state, value]);
+  }
+  /**
+   * Repeats a step with the other known orders of a state. Must be called after each new step.
+   *
+   * @throws OrderReadError if the order makes a difference.
+   */
+  testStep(state, input) {
+    for (const value of this.#values.get(state) ?? []) this.#test(state, value, input);
+    for (let untested = this.#untested.pop(); untested !== void 0; untested = this.#untested.pop()) {
+      const [reached, value] = untested;
+      const values = this.#values.get(reached);
+      if (values === void 0) this.#values.set(reached, [value]);
+      else values.push(value);
+      for (const known of this.#options.inputsOf(reached)) this.#test(reached, value, known);
+    }
+  }
+  #test(state, value, input) {
+    const { isSame: isSame2, reader } = this.#options;
+    if (!isSame2(state, value, input)) throw new OrderReadError(reader);
+  }
+};
+
+// engine/schedulers/search/local_store.ts
+var HiddenStateError = class extends Error {
+  name = "HiddenState";
+};
+var ClockReadError = class extends Error {
+  name = "ReadsClock";
+};
+var SELF_TEST_FIRST_STEPS = 32;
+var SELF_TEST_INTERVAL = 256;
+var ORDERS_MAX = 24;
+var LocalStore = class {
+  #options;
+  #locals = [];
+  #byKey = /* @__PURE__ */ new Map();
+  #inputs = [];
+  #inputIds = /* @__PURE__ */ new Map();
+  #canonicalIds = /* @__PURE__ */ new Map();
+  #keep;
+  /** Options for encoding objects so that those with the same text always behave the same. */
+  #exactOptions;
+  /** The order of Map and Set entries in the object that is being interned. */
+  #order = "";
+  #constantRandom;
+  #reordered = new ReorderedStates({
+    reader: "node",
+    ordersMax: ORDERS_MAX,
+    inputsOf: (local) => local.transitions.keys(),
+    isSame: (local, cloner, inputId) => this.#hasSameResult(local, cloner, inputId)
+  });
+  #transitionCount = 0;
+  #hasReadClock = false;
+  constructor(options) {
+    this.#options = options;
+    const kept = /* @__PURE__ */ new Set();
+    for (const shared of [...options.processes.map(({ context }) => context), ...options.programs]) {
+      kept.add(shared);
+      for (const value of Object.values(shared)) {
+        if (typeof value === "function") kept.add(value);
+      }
+    }
+    this.#keep = (value) => kept.has(value);
+    this.#exactOptions = {
+      keep: this.#keep,
+      isOrdered: true,
+      onReorder: options.hasOrder ? void 0 : (part) => this.#order += part
+    };
+    this.#constantRandom = { unit: () => options.dice };
+  }
+  get(id) {
+    return this.#locals[id];
+  }
+  get size() {
+    return this.#locals.length;
+  }
+  /** Returns the number of an input, for `run`. */
+  internInput(input) {
+    const key = encode(input);
+    const known = this.#inputIds.get(key);
+    if (known !== void 0) return known;
+    this.#inputs.push(input);
+    this.#inputIds.set(key, this.#inputs.length - 1);
+    return this.#inputs.length - 1;
+  }
+  /** Returns the state of a node that is down, given the contents of its disk. */
+  down(node, durable, unsynced) {
+    return this.#intern({ node, durable, unsynced, timers: /* @__PURE__ */ new Map(), clockMs: 0 });
+  }
+  /** Returns the current state of a world's process, together with its history. */
+  capture(node, now, past, random) {
+    const { durable, unsynced, node: live } = this.#options.processes[node];
+    const disk = { durable: new Map(durable), unsynced: new Map(unsynced) };
+    const object = this.#options.canCopy ? cloneGraph(live, this.#keep) : live;
+    return this.#intern({
+      node,
+      ...disk,
+      ...now,
+      object,
+      history: this.#retrace(node, past, random)
+    });
+  }
+  /**
+   * Repeats what a node did before the search, with the same clock and random numbers, and returns
+   * its history since its last start.
+   */
+  #retrace(node, past, random) {
+    const process = this.#options.processes[node];
+    let previousStep;
+    let effects = [];
+    for (const { input, clockMs, durable, unsynced } of past) {
+      const before = input.kind === "boot" ? this.down(node, durable, unsynced) : this.#createIntermediateState(previousStep, effects);
+      lendDisk(process, before);
+      process.effects = [];
+      const numbers = [];
+      const unit = () => {
+        numbers.push(random.unit());
+        return numbers.at(-1);
+      };
+      this.#runHandler(process, input, clockMs, { unit });
+      effects = process.effects;
+      previousStep = {
+        before,
+        inputId: this.internInput(input),
+        read: { clockMs, randomResults: numbers }
+      };
+    }
+    process.effects = [];
+    return previousStep;
+  }
+  /** Creates a state between two steps before the search. It is never part of the search. */
+  #createIntermediateState(previousStep, effects) {
+    const { before, read } = previousStep;
+    return {
+      id: --this.#intermediateStateCount,
+      node: before.node,
+      isRunning: true,
+      object: void 0,
+      cloner: void 0,
+      ...diskAfter(before, effects),
+      timers: before.timers,
+      clockMs: read.clockMs,
+      history: previousStep,
+      transitions: /* @__PURE__ */ new Map(),
+      renamed: [],
+      order: ""
+    };
+  }
+  #intermediateStateCount = 0;
+  /** Crashes a node: it loses its memory and timers. */
+  crash(local, losesUnsynced) {
+    const unsynced = losesUnsynced ? /* @__PURE__ */ new Map() : local.unsynced;
+    return this.down(local.node, local.durable, unsynced);
+  }
+  /** Crashes a node inside a handler, after some of its effects, with a power failure. */
+  crashInsideHandler(local, transition, effects) {
+    const disk = diskAfter(local, transition.effects.slice(0, effects));
+    return this.down(local.node, disk.durable, /* @__PURE__ */ new Map());
+  }
+  /** Applies an input to a node in a given state. */
+  run(local, inputId) {
+    return local.transitions.get(inputId) ?? this.#addTransition(local, inputId);
+  }
+  #addTransition(local, inputId) {
+    const transition = this.#computeTransition(local, inputId);
+    local.transitions.set(inputId, transition);
+    const { id, isException } = transition;
+    const isTested2 = isException || id < SELF_TEST_FIRST_STEPS || id % SELF_TEST_INTERVAL === 0 || this.#options.testsAllSteps;
+    if (this.#options.canCopy && isTested2) this.#selfTest(local, inputId, transition);
+    this.#reordered.testStep(local, inputId);
+    return transition;
+  }
+  /** Returns whether a step has the same result with another object as with the state's own. */
+  #hasSameResult(local, cloner, inputId) {
+    const expected = local.transitions.get(inputId);
+    const { to, effects, threw } = this.#applyInput(local, inputId, cloner);
+    return to === expected.to && threw !== void 0 === expected.isException && isSameGraph(effects, expected.effects);
+  }
+  /**
+   * Returns a number for the state that results from renaming the nodes. Two results get the same
+   * number exactly if they are equal.
+   */
+  rename(local, permutation) {
+    const known = local.renamed[permutation.index];
+    if (known !== void 0) return known;
+    const how = { keep: this.#keep, isOrdered: false, rename: permutation.names };
+    const key = this.#describe(local, how);
+    const renamed = this.#canonicalIds.get(key) ?? this.#canonicalIds.size;
+    this.#canonicalIds.set(key, renamed);
+    local.renamed[permutation.index] = renamed;
+    return renamed;
+  }
+  #computeTransition(local, inputId) {
+    const { to, effects, threw } = this.#applyInput(local, inputId);
+    if (this.#hasReadClock && !this.#options.hasClock) throw new ClockReadError();
+    return {
+      id: this.#transitionCount++,
+      to,
+      effects,
+      observations: observationsOf(this.#inputs[inputId], effects, threw),
+      isException: threw !== void 0
+    };
+  }
+  /** Runs the handler for an input, on a copy of the state's own object or of another one. */
+  #applyInput(local, inputId, cloner = local.cloner) {
+    const process = this.#options.processes[local.node];
+    const input = this.#inputs[inputId];
+    this.#restore(local, cloner);
+    const clockMs = input.kind === "timer" ? Math.max(local.clockMs, local.timers.get(input.name) ?? 0) : local.clockMs;
+    const exceptionMessage = this.#runHandler(process, input, clockMs);
+    const effects = process.effects;
+    process.effects = [];
+    const timers = timersAfter(local, input, effects, clockMs);
+    const { durable, unsynced } = diskAfter(local, effects);
+    const object = process.node;
+    const history = { before: local, inputId };
+    const isUnchanged = this.#options.canCopy && timers === local.timers && durable === local.durable && isSameGraph(object, cloner?.original);
+    const to = isUnchanged ? local : this.#intern({ node: local.node, durable, unsynced, timers, clockMs, object, history });
+    return { to, effects, threw: exceptionMessage };
+  }
+  /**
+   * Puts the process into a state: by copying the object, or by replaying all inputs since its last
+   * start.
+   */
+  #restore(local, cloner = local.cloner) {
+    const process = this.#options.processes[local.node];
+    process.effects = [];
+    process.isRunning = local.isRunning;
+    if (this.#options.canCopy || local.history === void 0) {
+      process.node = cloner?.clone();
+    } else {
+      const { before, inputId, read } = local.history;
+      const input = this.#inputs[inputId];
+      this.#restore(before);
+      const clockMs = input.kind === "timer" ? local.clockMs : before.clockMs;
+      this.#rerunHandler(process, input, read ?? { clockMs });
+      process.effects = [];
+    }
+    lendDisk(process, local);
+  }
+  /** Runs a handler again with the values it read the first time. */
+  #rerunHandler(process, input, { clockMs, randomResults: results }) {
+    let drawnCount = 0;
+    const random = results && { unit: () => results[drawnCount++] ?? 0 };
+    return this.#runHandler(process, input, clockMs, random);
+  }
+  #runHandler(process, input, clockMs, random = this.#constantRandom) {
+    const { guest, spawn, programs, processes } = this.#options;
+    process.environment.random = random;
+    const program = programs[processes.indexOf(process)];
+    let thrown;
+    let hasThrown = false;
+    this.#watchClock(process, clockMs);
+    if (input.kind === "boot") guest.restart?.(program);
+    guest.enter();
+    try {
+      if (input.kind === "boot") process.node = spawn(process.context, program);
+      callHandler(process.node, input);
+    } catch (error) {
+      thrown = error;
+      hasThrown = true;
+    } finally {
+      guest.leave();
+    }
+    return hasThrown ? guest.explain(thrown) : void 0;
+  }
+  #watchClock(process, clockMs) {
+    this.#clockMs = clockMs;
+    if (Object.getOwnPropertyDescriptor(process.environment, "localNowMs").get === this.#readClock) {
+      return;
+    }
+    Object.defineProperty(process.environment, "localNowMs", {
+      configurable: true,
+      get: this.#readClock
+    });
+  }
+  /** Time on the clock of the node whose handler is running. */
+  #clockMs = 0;
+  #readClock = () => {
+    this.#hasReadClock = true;
+    return this.#clockMs;
+  };
+  /** Repeats all inputs since the last start without copying anything, and compares the result. */
+  #selfTest(local, inputId, transition) {
+    const process = this.#options.processes[local.node];
+    const inputs = [{ before: local, inputId }];
+    for (let at = local; at.history !== void 0; at = at.history.before) inputs.push(at.history);
+    inputs.reverse();
+    let exceptionMessage;
+    for (const { before, inputId: id, read } of inputs) {
+      lendDisk(process, before);
+      process.effects = [];
+      const each = this.#inputs[id];
+      const isTimer = each.kind === "timer";
+      const clockMs = isTimer ? before.timers.get(each.name) ?? 0 : before.clockMs;
+      exceptionMessage = this.#rerunHandler(process, each, read ?? { clockMs });
+    }
+    const isSame2 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && encodeGraph(process.node, this.#exactOptions) === encodeGraph(transition.to.object, this.#exactOptions);
+    process.effects = [];
+    if (isSame2) return;
+    const { kind } = this.#inputs[inputId];
+    throw new HiddenStateError(`A ${kind} did different things to equal states`);
+  }
+  #intern(made) {
+    const { node, durable, unsynced, timers, clockMs, object, history } = made;
+    this.#order = "";
+    const key = !this.#options.canCopy && history !== void 0 ? `${node} ${history.before.id} ${history.inputId}` : `${node} ${this.#describe(made, this.#exactOptions)}`;
+    const order = this.#order;
+    const cloner = object === void 0 ? void 0 : new Cloner(object, this.#keep);
+    const known = this.#byKey.get(key);
+    if (known !== void 0) {
+      if (cloner !== void 0) this.#reordered.add(known, order, cloner);
+      return known;
+    }
+    const local = {
+      id: this.#locals.length,
+      node,
+      isRunning: object !== void 0,
+      object,
+      cloner,
+      durable,
+      unsynced,
+      timers,
+      clockMs,
+      history,
+      transitions: /* @__PURE__ */ new Map(),
+      renamed: [],
+      order
+    };
+    this.#byKey.set(key, local);
+    this.#locals.push(local);
+    return local;
+  }
+  #describe(local, how) {
+    const { durable, unsynced, clockMs } = local;
+    const { isOrdered, rename } = how;
+    const disk = durable.size + unsynced.size === 0 ? "" : encodeGraph([durable, unsynced], { keep: () => false, isOrdered, rename });
+    const timers = [];
+    local.timers.forEach((dueMs, name) => timers.push(`${name}+${dueMs - clockMs}`));
+    const clock = this.#options.hasClock ? clockMs : "";
+    return `${clock} ${timers.sort().join()} ${disk} ${encodeGraph(local.object, how)}`;
+  }
+};
+function lendDisk(process, { durable, unsynced }) {
+  process.durable = durable;
+  process.unsynced = unsynced;
+}
+function callHandler(node, input) {
+  const handlers = node;
+  switch (input.kind) {
+    case "boot":
+      return handlers.onStart?.();
+    case "message":
+      return handlers.onMessage?.(input.from, copyData(input.payload));
+    case "timer":
+      return handlers.onTimer?.(input.name);
+    case "command": {
+      const { id, client, body } = input;
+      return handlers.onCommand?.({ id, client, body: copyData(body) });
+    }
+  }
+}
+function observationsOf(input, effects, exceptionMessage) {
+  const observations = [];
+  if (input.kind === "boot") observations.push({ kind: "start", restarted: input.restarted });
+  else if (input.kind === "message") {
+    observations.push({ kind: "deliver", from: input.from, message: input.payload });
+  } else if (input.kind === "timer") observations.push({ kind: "fire", timer: input.name });
+  else {
+    const { id, client, body } = input;
+    observations.push({ kind: "command", command: { id, client, body } });
+  }
+  observations.push(...effects);
+  if (exceptionMessage !== void 0) {
+    observations.push({ kind: "threw", handler: input.kind, message: exceptionMessage });
+  }
+  return observations;
+}
+function timersAfter(local, input, effects, clockMs) {
+  const isChange = ({ kind }) => kind === "setTimer" || kind === "clearTimer";
+  if (input.kind !== "timer" && !effects.some(isChange)) return local.timers;
+  const timers = new Map(local.timers);
+  if (input.kind === "timer") timers.delete(input.name);
+  for (const effect of effects) {
+    if (effect.kind === "setTimer") timers.set(effect.name, clockMs + effect.delayMs);
+    else if (effect.kind === "clearTimer") timers.delete(effect.name);
+  }
+  return timers;
+}
+function diskAfter(local, effects) {
+  if (!effects.some(({ kind }) => kind === "save" || kind === "write" || kind === "sync")) {
+    return { durable: local.durable, unsynced: local.unsynced };
+  }
+  const durable = new Map(local.durable);
+  const unsynced = new Map(local.unsynced);
+  for (const effect of effects) {
+    if (effect.kind === "write") unsynced.set(effect.key, effect.value);
+    else if (effect.kind === "save" || effect.kind === "sync") {
+      for (const [key, value] of unsynced) durable.set(key, value);
+      unsynced.clear();
+      if (effect.kind === "save") durable.set(effect.key, effect.value);
+    }
+  }
+  return { durable, unsynced };
+}
+
+// engine/schedulers/search/input_log.ts
+var NO_DATA = /* @__PURE__ */ new Map();
+var InputLog = class {
+  #inputsByNode = /* @__PURE__ */ new Map();
+  #world;
+  /** Returns all inputs of a node since its first start. */
+  inputsOf(node) {
+    return this.#inputsByNode.get(node) ?? [];
+  }
+  /**
+   * Sets the world whose clocks and disks are recorded. Must be called right after the world was
+   * created, when its nodes have just started.
+   */
+  attach(world) {
+    this.#world = world;
+    world.nodes.forEach((id, node) => {
+      for (const pastInput of this.#inputsByNode.get(id) ?? []) {
+        pastInput.clockMs = world.localNowMs(node);
+      }
+    });
+  }
+  observe({ node }, observation) {
+    switch (observation.kind) {
+      case "start":
+        return this.#add(node, { kind: "boot", restarted: observation.restarted });
+      case "deliver":
+        return this.#add(node, {
+          kind: "message",
+          from: observation.from,
+          payload: observation.message
+        });
+      case "fire":
+        return this.#add(node, { kind: "timer", name: observation.timer });
+      case "command":
+        return this.#add(node, { kind: "command", ...observation.command });
+    }
+  }
+  #add(id, input) {
+    const pastInputs = this.#inputsByNode.get(id);
+    const world = this.#world;
+    const node = world?.indexOf(id) ?? -1;
+    const { durable = NO_DATA, unsynced = NO_DATA } = input.kind === "boot" ? world?.states[node].process ?? {} : {};
+    const entry = {
+      input,
+      clockMs: world?.localNowMs(node) ?? 0,
+      durable: new Map(durable),
+      unsynced: new Map(unsynced)
+    };
+    if (pastInputs === void 0) this.#inputsByNode.set(id, [entry]);
+    else pastInputs.push(entry);
+  }
+};
+
+// engine/schedulers/search/action_code.ts
+var STEP_KIND = {
+  deliver: 0,
+  fire: 1,
+  crash: 2,
+  restart: 3,
+  command: 4,
+  duplicate: 5
+};
+var KIND_BITS = 3;
+var EFFECT_COUNT_BITS = 5;
+var ENCODED_EFFECTS_MAX = (1 << EFFECT_COUNT_BITS) - 2;
+function decodeAction(code) {
+  return {
+    kind: code & (1 << KIND_BITS) - 1,
+    torn: (code >> KIND_BITS & (1 << EFFECT_COUNT_BITS) - 1) - 1,
+    argument: code >> KIND_BITS + EFFECT_COUNT_BITS
+  };
+}
+function encodeAction(kind, argument) {
+  return argument << KIND_BITS + EFFECT_COUNT_BITS | kind;
+}
+function withCrashAfter(action, effectCount) {
+  return action | effectCount + 1 << KIND_BITS;
+}
+
+// engine/schedulers/search/message_store.ts
+var MessageStore = class {
+  /** Index of the receiving node, by id of a message. */
+  receivers = [];
+  #ids = /* @__PURE__ */ new Map();
+  #messages = [];
+  #canonicalIds = /* @__PURE__ */ new Map();
+  /** Results of `rename`, by id of the message and index of the permutation. */
+  #renamedIds = [];
+  #isWithin;
+  constructor(isWithin) {
+    this.#isWithin = isWithin;
+  }
+  get(id) {
+    return this.#messages[id];
+  }
+  /** Returns the number of a message. Its payload must never change afterwards. */
+  intern(from, to, payload) {
+    const key = `${from}>${to} ${encode(payload)}`;
+    const known = this.#ids.get(key);
+    if (known !== void 0) return known;
+    const id = this.#messages.length;
+    const isWithin = this.#isWithin(payload);
+    this.#messages.push({ id, from, to, payload, digest: digest(payload), isWithin });
+    this.receivers.push(to);
+    this.#renamedIds.push([]);
+    this.#ids.set(key, id);
+    return id;
+  }
+  /**
+   * Returns a number for the message that results from renaming the nodes. Two results get the same
+   * number exactly if they are equal.
+   */
+  rename(id, permutation) {
+    const known = this.#renamedIds[id][permutation.index];
+    if (known !== void 0) return known;
+    const { from, to, payload } = this.#messages[id];
+    const text = encodeGraph(payload, {
+      keep: () => false,
+      isOrdered: false,
+      rename: permutation.names
+    });
+    const key = `${permutation.places[from]}>${permutation.places[to]} ${text}`;
+    const renamed = this.#canonicalIds.get(key) ?? this.#canonicalIds.size;
+    this.#canonicalIds.set(key, renamed);
+    this.#renamedIds[id][permutation.index] = renamed;
+    return renamed;
+  }
+};
+
+// engine/schedulers/search/batch_store.ts
+var BatchStore = class {
+  #kinds;
+  #observationIds = /* @__PURE__ */ new Map();
+  #byKey = /* @__PURE__ */ new Map();
+  /** By id of a batch: the ids of its observations, and the results of `select`. */
+  #details = [];
+  /** @param kinds the kinds that any monitor observes. Batches leave out all others. */
+  constructor(kinds) {
+    this.#kinds = kinds;
+  }
+  intern(node, observations) {
+    const seen = observations.filter((each) => (kindOfObservation(each) & this.#kinds) !== 0);
+    return this.#intern(node, seen, seen.map((each) => this.#idOf(each)));
+  }
+  /** Returns the part of a batch that has these kinds. */
+  select(batch, kinds) {
+    const { ids, selections } = this.#details[batch.id];
+    const known = selections.get(kinds);
+    if (known !== void 0) return known;
+    const { node, seen } = batch;
+    const isSelected = (_, at) => (kindOfObservation(seen[at]) & kinds) !== 0;
+    const selection = this.#intern(node, seen.filter(isSelected), ids.filter(isSelected));
+    selections.set(kinds, selection);
+    return selection;
+  }
+  #idOf(observation) {
+    const text = encode(observation);
+    const id = this.#observationIds.get(text) ?? this.#observationIds.size;
+    this.#observationIds.set(text, id);
+    return id;
+  }
+  #intern(node, seen, ids) {
+    const key = `${ids.join()} ${node}`;
+    const known = this.#byKey.get(key);
+    if (known !== void 0) return known;
+    const batch = { id: this.#details.length, node, seen };
+    this.#byKey.set(key, batch);
+    this.#details.push({ ids, selections: /* @__PURE__ */ new Map() });
+    return batch;
+  }
+};
+
+// engine/schedulers/search/monitor_store.ts
+var NotSearchableError = class extends Error {
+  name = "NotSearchable";
+};
+function createHiddenMonitorStateError() {
+  return new NotSearchableError(
+    "Cannot search with a monitor that keeps state outside its fields, such as in a closure: a search copies only the fields. Make it a class with ordinary fields and methods"
+  );
+}
+var historiesOfViolations = /* @__PURE__ */ new WeakMap();
+function listBatchesBefore(violation) {
+  const batches = [];
+  for (let at = historiesOfViolations.get(violation); at !== void 0; at = at.before) {
+    batches.push(at.batch);
+  }
+  return batches.reverse();
+}
+function observeBatch(monitor, { node, seen }) {
+  const moment = { node, step: 0, timeMs: 0 };
+  for (const observation of seen) {
+    const violation = monitor.observe(moment, observation);
+    if (violation !== void 0) return violation;
+  }
+}
+var SELF_TEST_STEPS_MAX = 64;
+var SELF_TEST_EARLIER_STEPS = 3;
+var testedFunctions = /* @__PURE__ */ new WeakSet();
+var isTested = (value) => testedFunctions.has(value);
+var isFunction = (value) => typeof value === "function";
+var textsOfObserved = /* @__PURE__ */ new WeakMap();
+var isFunctionOrObserved = (value) => typeof value === "function" || textsOfObserved.has(value);
+function rememberObserved(value) {
+  if (typeof value !== "object" || value === null || textsOfObserved.has(value)) return;
+  textsOfObserved.set(value, null);
+  if (value instanceof Map) value.forEach((part, key) => [key, part].forEach(rememberObserved));
+  else if (value instanceof Set) value.forEach(rememberObserved);
+  else Object.values(value).forEach(rememberObserved);
+}
+function textOfObserved(value) {
+  const known = textsOfObserved.get(value);
+  if (known !== null) return known;
+  const text = encodeGraph(value, { keep: isFunction, isOrdered: true });
+  textsOfObserved.set(value, text);
+  return text;
+}
+var MonitorStore = class {
+  #states = [];
+  #byKey = /* @__PURE__ */ new Map();
+  #canonicalIds = /* @__PURE__ */ new Map();
+  #batches = /* @__PURE__ */ new Map();
+  #hasOrder;
+  /** The functions in the monitor's fields, and the steps that have tested them. */
+  #functions;
+  #testedSteps = [];
+  #reordered = new ReorderedStates({
+    reader: "monitor",
+    // Monitors are the exercise's own code, and few of them depend on the order.
+    ordersMax: 2,
+    inputsOf: (state) => state.next.keys(),
+    isSame: (state, original, batchId) => {
+      const next = this.#computeStep(state, original, this.#batches.get(batchId));
+      return isSameResult(next, state.next.get(batchId));
+    }
+  });
+  /**
+   * @param hasOrder True: the order in which the monitor filled a Map or Set is part of its state.
+   */
+  constructor(monitor, hasOrder) {
+    this.#hasOrder = hasOrder;
+    this.#functions = listFunctions(monitor);
+    this.#intern(monitor, void 0);
+  }
+  /**
+   * Passes a node's observations to the monitor in one of its stored states. Returns the id of its
+   * next state, or a violation. The initial state has id 0.
+   */
+  observe(stateId, batch) {
+    const state = this.#states[stateId];
+    const known = state.next.get(batch.id);
+    if (known !== void 0) return known;
+    const next = this.#computeStep(state, state.original, batch);
+    state.next.set(batch.id, next);
+    this.#selfTest(state, batch);
+    if (!this.#hasOrder) {
+      this.#batches.set(batch.id, batch);
+      this.#reordered.testStep(state, batch.id);
+    }
+    return next;
+  }
+  rename(id, permutation) {
+    const state = this.#states[id];
+    const known = state.renamed[permutation.index];
+    if (known !== void 0) return known;
+    const key = encodeGraph(state.original.monitor, {
+      keep: isFunction,
+      isOrdered: false,
+      rename: permutation.names
+    });
+    const renamed = this.#canonicalIds.get(key) ?? this.#canonicalIds.size;
+    this.#canonicalIds.set(key, renamed);
+    state.renamed[permutation.index] = renamed;
+    return renamed;
+  }
+  /**
+   * Repeats a new step and some earlier ones. All copies of a monitor share the variables of its
+   * closures, so if steps change these, an earlier step soon has another result. This also finds
+   * closures that hide a violation, where no replay would show the mistake.
+   */
+  #selfTest(state, batch) {
+    const steps = this.#testedSteps;
+    if (this.#functions.every(isTested)) return;
+    steps.push([state, batch]);
+    const isFull = (steps.length & steps.length - 1) === 0;
+    for (const [state2, batch2] of steps.slice(isFull ? 0 : -1 - SELF_TEST_EARLIER_STEPS)) {
+      const copy = cloneGraph(state2.original.monitor, isFunctionOrObserved);
+      const history = { batch: batch2, before: state2.history };
+      const next = observeInCopy(copy, history) ?? this.#intern(copy, history);
+      if (!isSameResult(next, state2.next.get(batch2.id))) throw createHiddenMonitorStateError();
+    }
+    if (steps.length < SELF_TEST_STEPS_MAX) return;
+    for (const each of this.#functions) testedFunctions.add(each);
+  }
+  /** Passes a batch to a copy of the state's original, or of one with another order of entries. */
+  #computeStep(state, original, batch) {
+    const history = { batch, before: state.history };
+    const copy = original.spare ?? original.cloner.clone();
+    original.spare = void 0;
+    const violation = observeInCopy(copy, history);
+    if (violation !== void 0) return violation;
+    if (!isSameGraph(copy, original.monitor)) return this.#intern(copy, history);
+    original.spare = copy;
+    return state.id;
+  }
+  #intern(monitor, history) {
+    let order = "";
+    const key = encodeGraph(monitor, {
+      keep: isFunction,
+      isOrdered: true,
+      knownText: textOfObserved,
+      onReorder: this.#hasOrder ? void 0 : (part) => order += part
+    });
+    const cloner = new Cloner(monitor, isFunctionOrObserved);
+    const original = { monitor, cloner, spare: void 0 };
+    const known = this.#byKey.get(key);
+    if (known !== void 0) {
+      this.#reordered.add(this.#states[known], order, original);
+      return known;
+    }
+    const id = this.#states.length;
+    this.#states.push({ id, original, history, next: /* @__PURE__ */ new Map(), renamed: [], order });
+    this.#byKey.set(key, id);
+    return id;
+  }
+};
+function isSameResult(one, other) {
+  return one === other || typeof one === "object" && typeof other === "object";
+}
+function observeInCopy(copy, history) {
+  rememberObserved(history.batch.seen);
+  let violation;
+  try {
+    violation = observeBatch(copy, history.batch);
+  } catch (error) {
+    if (error instanceof LimitExceededError) throw error;
+    throw new NotSearchableError(
+      `Cannot search with ${copy.constructor.name}: it fails when it is copied. A monitor has ordinary fields and methods, none with a # before its name`,
+      { cause: error }
+    );
+  }
+  if (violation === void 0) return void 0;
+  const unique = { ...violation };
+  historiesOfViolations.set(unique, history);
+  return unique;
+}
+function listFunctions(monitor) {
+  const functions = [];
+  cloneGraph(monitor, (value) => isFunction(value) && functions.push(value) > 0);
+  return functions;
+}
+
+// engine/schedulers/search/monitor_states.ts
+var FAILED = -1;
+var MonitorStates = class {
+  batches;
+  #monitors;
+  #observedKinds;
+  #combinedStates = [];
+  #byKey = /* @__PURE__ */ new Map();
+  #canonicalIds = /* @__PURE__ */ new Map();
+  /**
+   * @param hasOrder True: the order in which a monitor filled a Map or Set is part of its state.
+   */
+  constructor(monitors, hasOrder) {
+    this.#monitors = monitors.map((monitor) => new MonitorStore(monitor, hasOrder));
+    this.#observedKinds = monitors.map(kindsOfMonitor);
+    this.batches = new BatchStore(selectKinds(...monitors));
+    this.#intern(monitors.map(() => 0));
+  }
+  /** Passes one of the `batches` to all monitors that have not failed. */
+  observe(id, batch) {
+    return this.#combinedStates[id].steps.get(batch.id) ?? this.#addStep(id, batch);
+  }
+  #addStep(id, batch) {
+    const { states, steps } = this.#combinedStates[id];
+    const violations = [];
+    const next = states.map((state, monitor) => {
+      if (state === FAILED) return FAILED;
+      const selection = this.batches.select(batch, this.#observedKinds[monitor]);
+      if (selection.seen.length === 0) return state;
+      const result = this.#monitors[monitor].observe(state, selection);
+      if (typeof result === "number") return result;
+      violations.push({ monitor, violation: result });
+      return FAILED;
+    });
+    const isSame2 = next.every((state, monitor) => state === states[monitor]);
+    const step = { next: isSame2 ? id : this.#intern(next), violations };
+    steps.set(batch.id, step);
+    return step;
+  }
+  /**
+   * Returns a number for the combined state that results from renaming the nodes. Two results get
+   * the same number exactly if they are equal.
+   */
+  rename(id, permutation) {
+    return this.#combinedStates[id].renamed[permutation.index] ?? this.#addRenamed(id, permutation);
+  }
+  #addRenamed(id, permutation) {
+    const { states, renamed } = this.#combinedStates[id];
+    const key = states.map(
+      (state, monitor) => state === FAILED ? FAILED : this.#monitors[monitor].rename(state, permutation)
+    ).join();
+    const canonical = this.#canonicalIds.get(key) ?? this.#canonicalIds.size;
+    this.#canonicalIds.set(key, canonical);
+    renamed[permutation.index] = canonical;
+    return canonical;
+  }
+  #intern(states) {
+    const key = states.join();
+    const known = this.#byKey.get(key);
+    if (known !== void 0) return known;
+    const id = this.#combinedStates.length;
+    this.#combinedStates.push({ states, steps: /* @__PURE__ */ new Map(), renamed: [] });
+    this.#byKey.set(key, id);
+    return id;
+  }
+};
+
+// engine/schedulers/search/row_edit.ts
+var NONE = -1;
+var BOUND_OFFSET = {
+  timeouts: 0,
+  crashes: 1,
+  duplicates: 2,
+  commands: 3,
+  count: 4
+};
+var TERM = { local: 1, monitors: 2, message: 3, bound: 4 };
+function createRowEdit(changes) {
+  const { node, from, to, taken, sent, spent } = changes;
+  const [low, high] = [sumTerms(changes, lowTerm), sumTerms(changes, highTerm)];
+  return { node, from, to, taken, sent, spent, low, high };
+}
+function sumTerms({ from, to, taken, sent, spent }, term) {
+  let sum = term(TERM.local, to) - term(TERM.local, from);
+  if (taken !== NONE) sum -= term(TERM.message, taken);
+  for (const id of sent) sum += term(TERM.message, id);
+  for (const bound of spent) sum += term(TERM.bound, bound);
+  return sum | 0;
+}
+function lowTerm(kind, id) {
+  return finalizeHash(Math.imul(id, 3432918353) + Math.imul(kind, 2654435769) | 0);
+}
+function highTerm(kind, id) {
+  return finalizeHash(Math.imul(id, 461845907) + Math.imul(kind, 668265263) | 0);
+}
+function finalizeHash(hash) {
+  let mixed = Math.imul(hash ^ hash >>> 16, 2246822507);
+  mixed = Math.imul(mixed ^ mixed >>> 13, 3266489909);
+  return mixed ^ mixed >>> 16;
+}
+var RowWriter = class {
+  words = new Int32Array(256);
+  #boundsOffset;
+  #messagesOffset;
+  constructor(boundsOffset) {
+    this.#boundsOffset = boundsOffset;
+    this.#messagesOffset = boundsOffset + BOUND_OFFSET.count;
+  }
+  /** Writes the edited row into `words`, and returns its length. */
+  write(row, { node, to, taken, sent, spent }) {
+    const lengthMax = row.length + sent.length;
+    if (lengthMax > this.words.length) this.words = new Int32Array(2 * lengthMax);
+    const { words } = this;
+    const messagesOffset = this.#messagesOffset;
+    let length = 0;
+    for (; length < messagesOffset; length++) words[length] = row[length];
+    for (let at = messagesOffset; at < row.length; at++) {
+      if (row[at] === taken) taken = NONE;
+      else words[length++] = row[at];
+    }
+    for (let index = 0; index < sent.length; index++) {
+      let at = length++;
+      for (; at > messagesOffset && words[at - 1] > sent[index]; at--) words[at] = words[at - 1];
+      words[at] = sent[index];
+    }
+    if (node !== NONE) words[node] = to;
+    for (let index = 0; index < spent.length; index++) {
+      words[this.#boundsOffset + spent[index]] += spent[index] === BOUND_OFFSET.commands ? 1 : -1;
+    }
+    return length;
+  }
+};
+
+// engine/schedulers/search/move_store.ts
+var MoveStore = class {
+  #locals;
+  #messages;
+  #batches;
+  #options;
+  /** By id of a local state. */
+  #moves = [];
+  /** By id of a message. */
+  #duplications = [];
+  /** By action, without a crash inside the handler. */
+  #inputIds = /* @__PURE__ */ new Map();
+  #timerIds = /* @__PURE__ */ new Map();
+  #timerNames = [];
+  constructor({ locals, messages, batches }, options) {
+    this.#locals = locals;
+    this.#messages = messages;
+    this.#batches = batches;
+    this.#options = options;
+  }
+  of(localId) {
+    return this.#moves[localId] ?? this.#addLocal(this.#locals.get(localId));
+  }
+  get(moves, action) {
+    return moves.byAction.get(action) ?? this.#addMove(moves, action);
+  }
+  /** Returns the move for a crash between two handlers. */
+  crash(moves, losesUnsynced) {
+    const argument = moves.local.node * 2 + Number(losesUnsynced);
+    return this.get(moves, encodeAction(STEP_KIND.crash, argument));
+  }
+  /** Returns the edit that duplicates a message. */
+  duplicate(id) {
+    return this.#duplications[id] ??= createRowEdit({
+      node: NONE,
+      from: NONE,
+      to: NONE,
+      taken: NONE,
+      sent: [id],
+      spent: [BOUND_OFFSET.duplicates]
+    });
+  }
+  /** Returns the name of the timer in an action. */
+  timerName(argument) {
+    return this.#timerNames[Math.floor(argument / this.#options.nodes.length)];
+  }
+  /** Returns the ids of the messages that a node sent. */
+  internSent(node, seen) {
+    const ids = [];
+    for (const observation of seen) {
+      if (observation.kind !== "send") continue;
+      const to = this.#options.nodes.indexOf(observation.to);
+      ids.push(this.#messages.intern(node, to, observation.message));
+    }
+    return ids;
+  }
+  #addLocal(local) {
+    const firstMs = Math.min(...local.timers.values());
+    const timeouts = [];
+    for (const [name, dueMs] of local.timers) {
+      if (dueMs > firstMs) continue;
+      const argument = this.#timerId(name) * this.#options.nodes.length + local.node;
+      timeouts.push(encodeAction(STEP_KIND.fire, argument));
+    }
+    return this.#moves[local.id] = { local, timeouts, byAction: /* @__PURE__ */ new Map() };
+  }
+  #timerId(name) {
+    const known = this.#timerIds.get(name);
+    if (known !== void 0) return known;
+    this.#timerIds.set(name, this.#timerNames.length);
+    return this.#timerNames.push(name) - 1;
+  }
+  #addMove({ local, byAction }, action) {
+    const { to, seen, isException = false, tornCount = 0 } = this.#computeOutcome(local, action);
+    const { kind, argument } = decodeAction(action);
+    const { nodes, keepsMessages } = this.#options;
+    const { node } = local;
+    const sent = this.internSent(node, seen).filter(
+      (id, index, ids) => this.#messages.get(id).isWithin && !(keepsMessages && ids.indexOf(id) < index)
+    );
+    const edit = createRowEdit({
+      node,
+      from: local.id,
+      to: to.id,
+      taken: kind === STEP_KIND.deliver && !keepsMessages ? argument : NONE,
+      sent,
+      spent: this.#listSpentBounds(action)
+    });
+    const move = {
+      action,
+      edit,
+      batch: this.#batches.intern(nodes[node], seen),
+      isCommand: kind === STEP_KIND.command,
+      isException,
+      tornCount,
+      monitorsBefore: NONE,
+      monitorStep: void 0
+    };
+    byAction.set(action, move);
+    return move;
+  }
+  #computeOutcome(local, action) {
+    const { kind, torn, argument } = decodeAction(action);
+    if (kind === STEP_KIND.crash) {
+      const losesUnsynced = argument % 2 === 1;
+      const to2 = this.#locals.crash(local, losesUnsynced);
+      return { to: to2, seen: [{ kind: "crash", losesUnsynced }] };
+    }
+    const transition = this.#locals.run(local, this.#inputIdOf(kind, argument));
+    const { to, effects, observations, isException } = transition;
+    if (isException) return { to, seen: [], isException };
+    if (torn < 0) {
+      return { to, seen: observations, tornCount: Math.min(ENCODED_EFFECTS_MAX, effects.length) };
+    }
+    return {
+      to: this.#locals.crashInsideHandler(local, transition, torn),
+      seen: observations.slice(0, torn - effects.length).concat({
+        kind: "crash",
+        losesUnsynced: true
+      })
+    };
+  }
+  #listSpentBounds(action) {
+    const { kind, torn } = decodeAction(action);
+    const spent = [];
+    const countsTimeouts = this.#options.bounds.timeouts !== Infinity;
+    if (kind === STEP_KIND.fire && countsTimeouts) spent.push(BOUND_OFFSET.timeouts);
+    if (kind === STEP_KIND.command) spent.push(BOUND_OFFSET.commands);
+    if (kind === STEP_KIND.crash || torn >= 0) spent.push(BOUND_OFFSET.crashes);
+    return spent;
+  }
+  #inputIdOf(kind, argument) {
+    const action = encodeAction(kind, argument);
+    const id = this.#inputIds.get(action) ?? this.#locals.internInput(this.#inputOf(kind, argument));
+    this.#inputIds.set(action, id);
+    return id;
+  }
+  #inputOf(kind, argument) {
+    const { nodes, commands } = this.#options;
+    switch (kind) {
+      case STEP_KIND.deliver: {
+        const { from, payload } = this.#messages.get(argument);
+        return { kind: "message", from: nodes[from], payload };
+      }
+      case STEP_KIND.fire:
+        return { kind: "timer", name: this.timerName(argument) };
+      case STEP_KIND.command:
+        return { kind: "command", ...commands[Math.floor(argument / nodes.length)].command };
+      default:
+        return { kind: "boot", restarted: true };
+    }
+  }
+};
+
+// engine/schedulers/search/symmetry.ts
+function listPermutations(nodes, symmetricNodes) {
+  const orders = listOrders(symmetricNodes);
+  return orders.map((order, index) => {
+    const names = new Map(symmetricNodes.map((id, place) => [id, order[place]]));
+    const places = nodes.map((id) => nodes.indexOf(names.get(id) ?? id));
+    return { index, places, names };
+  });
+}
+function listOrders(items) {
+  if (items.length <= 1) return [[...items]];
+  return items.flatMap(
+    (first, index) => listOrders(items.toSpliced(index, 1)).map((rest) => [first, ...rest])
+  );
+}
+
+// engine/schedulers/search/space.ts
+var IGNORE_SUCCESSORS = { state() {
+}, violation() {
+}, exception() {
+} };
+var Space = class {
+  locals;
+  messages;
+  /** Violations during `start`. An entry without a monitor stands for an exception. */
+  failuresAtStart = [];
+  #options;
+  #moves;
+  #monitors;
+  #hasMonitors;
+  #permutations;
+  #symmetricNodes;
+  /** Offsets of the sections of a row. */
+  #monitorsOffset;
+  #boundsOffset;
+  #messagesOffset;
+  /** The state that is being expanded, and the receiver of its successors. */
+  #row = new Int32Array(0);
+  #successors = IGNORE_SUCCESSORS;
+  #skipsDominated = false;
+  /**
+   * The messages of the expanded row as one linked list for each receiver: the position of the
+   * first message by node, and that of the next one by position. `NONE` ends a list.
+   */
+  #firstMessages;
+  #nextMessages = new Int32Array(256);
+  #writer;
+  #canonicalRow = new Int32Array(256);
+  #scratch = new Int32Array(256);
+  #renamedLocals;
+  constructor(options) {
+    this.#options = options;
+    const { nodes, monitors, bounds } = options;
+    this.locals = new LocalStore(options);
+    this.messages = new MessageStore(bounds.isWithin ?? (() => true));
+    this.#monitors = new MonitorStates(monitors, options.hasMonitorOrder ?? false);
+    const { batches } = this.#monitors;
+    this.#moves = new MoveStore({ locals: this.locals, messages: this.messages, batches }, options);
+    this.#hasMonitors = monitors.length > 0;
+    this.#renamedLocals = new Int32Array(nodes.length);
+    const { symmetricNodes = [], symmetry } = options;
+    this.#symmetricNodes = symmetricNodes.map((id) => nodes.indexOf(id));
+    this.#permutations = listPermutations(nodes, symmetry === "sorted" ? [] : symmetricNodes);
+    this.#monitorsOffset = nodes.length;
+    this.#boundsOffset = nodes.length + 1;
+    this.#messagesOffset = this.#boundsOffset + BOUND_OFFSET.count;
+    this.#firstMessages = new Int32Array(nodes.length);
+    this.#writer = new RowWriter(this.#boundsOffset);
+  }
+  /** Position of the first message in a row. */
+  get messagesOffset() {
+    return this.#messagesOffset;
+  }
+  /** True if some states differ only by the names of their nodes. */
+  get isSymmetric() {
+    return this.#symmetricNodes.length >= 2;
+  }
+  /**
+   * Returns the initial state: all nodes have just started with empty disks, and the monitors
+   * have observed that.
+   */
+  start() {
+    const startInput = this.locals.internInput({ kind: "boot", restarted: false });
+    const sent = [];
+    let monitors = 0;
+    const locals = this.#options.nodes.map((id, node) => {
+      const transition = this.locals.run(this.locals.down(node, /* @__PURE__ */ new Map(), /* @__PURE__ */ new Map()), startInput);
+      sent.push(...this.#moves.internSent(node, transition.effects));
+      const { next, violations } = this.#monitors.observe(
+        monitors,
+        this.#monitors.batches.intern(id, transition.observations)
+      );
+      monitors = next;
+      this.failuresAtStart.push(...violations, ...transition.isException ? [{}] : []);
+      return transition.to;
+    });
+    const row = this.stateOf(locals, sent);
+    row[this.#monitorsOffset] = monitors;
+    return row;
+  }
+  /**
+   * Returns the state with these nodes and messages, full bounds, and monitors in their initial
+   * state.
+   */
+  stateOf(locals, messages) {
+    const { bounds } = this.#options;
+    return Int32Array.from([
+      ...locals.map(({ id }) => id),
+      0,
+      ...[bounds.timeouts, bounds.crashes ?? 0, bounds.duplicates ?? 0].map(boundToWord),
+      0,
+      ...messages.filter((id) => this.messages.get(id).isWithin).sort((one, other) => one - other)
+    ]);
+  }
+  /**
+   * Reports every possible step from a state, and the resulting state.
+   *
+   * @param skipsDominated True: leaves out a state if another one allows everything that it allows,
+   *   and is reached by at least as short a path. See `SearchLimits.skipsDominated`.
+   */
+  expand(row, successors, skipsDominated = false) {
+    this.#row = row;
+    this.#successors = successors;
+    this.#skipsDominated = skipsDominated;
+    if (this.#hasLeft(BOUND_OFFSET.duplicates)) this.#reportDuplicates();
+    this.#linkMessages();
+    for (let node = 0; node < this.#monitorsOffset; node++) this.#reportNodeSteps(node);
+  }
+  /**
+   * Returns the canonical form of a state: the smallest of its permutations under node symmetry.
+   */
+  canonicalForm(row, length) {
+    if (this.#symmetricNodes.length < 2) return row.subarray(0, length);
+    if (this.#options.symmetry === "sorted") {
+      return this.#renameNodes(row, length, this.#sortingPermutation(row), this.#canonicalRow);
+    }
+    let best = this.#renameNodes(row, length, this.#permutations[0], this.#canonicalRow);
+    for (let index = 1; index < this.#permutations.length; index++) {
+      if (!this.#mayBeSmaller(row, this.#permutations[index], best)) continue;
+      const other = this.#renameNodes(row, length, this.#permutations[index], this.#scratch);
+      if (!isSmaller(other, best)) continue;
+      best = other;
+      [this.#canonicalRow, this.#scratch] = [this.#scratch, this.#canonicalRow];
+    }
+    return best;
+  }
+  /**
+   * Returns false if the local states, which come first in a row, already show that this
+   * permutation is larger than `best`. This avoids computing most permutations completely.
+   */
+  #mayBeSmaller(row, permutation, best) {
+    const prefix = this.#renamedLocals;
+    for (let node = 0; node < this.#monitorsOffset; node++) {
+      const local = this.locals.get(row[node]);
+      prefix[permutation.places[node]] = this.locals.rename(local, permutation);
+    }
+    for (let place = 0; place < this.#monitorsOffset; place++) {
+      if (prefix[place] !== best[place]) return prefix[place] < best[place];
+    }
+    return true;
+  }
+  /** Returns the name of the timer in an action. */
+  timerName(argument) {
+    return this.#moves.timerName(argument);
+  }
+  // ---- Steps ----------------------------------------------------------------------------------
+  #hasLeft(bound) {
+    return this.#row[this.#boundsOffset + bound] > 0;
+  }
+  #reportDuplicates() {
+    const row = this.#row;
+    for (let at = this.#messagesOffset; at < row.length; at++) {
+      if (at > this.#messagesOffset && row[at] === row[at - 1]) continue;
+      const action = encodeAction(STEP_KIND.duplicate, row[at]);
+      this.#offer(action, this.#moves.duplicate(row[at]), row[this.#monitorsOffset]);
+    }
+  }
+  /** Sorts the messages by receiver: see `#firstMessages`. */
+  #linkMessages() {
+    const row = this.#row;
+    if (row.length > this.#nextMessages.length) this.#nextMessages = new Int32Array(2 * row.length);
+    const first = this.#firstMessages;
+    const next = this.#nextMessages;
+    const { receivers } = this.messages;
+    for (let node = 0; node < first.length; node++) first[node] = NONE;
+    for (let at = row.length - 1, previous = NONE; at >= this.#messagesOffset; at--) {
+      const id = row[at];
+      if (id === previous) continue;
+      next[at] = first[receivers[id]];
+      first[receivers[id]] = at;
+      previous = id;
+    }
+  }
+  /** Reports all possible steps of one node. */
+  #reportNodeSteps(node) {
+    const row = this.#row;
+    const moves = this.#moves.of(row[node]);
+    if (!moves.local.isRunning) return this.#step(moves, encodeAction(STEP_KIND.restart, node));
+    for (let at = this.#firstMessages[node]; at !== NONE; at = this.#nextMessages[at]) {
+      this.#step(moves, encodeAction(STEP_KIND.deliver, row[at]));
+    }
+    if (this.#hasLeft(BOUND_OFFSET.timeouts)) {
+      const { timeouts } = moves;
+      for (let index = 0; index < timeouts.length; index++) this.#step(moves, timeouts[index]);
+    }
+    if (this.#hasLeft(BOUND_OFFSET.crashes)) {
+      if (moves.local.unsynced.size > 0) this.#report(this.#moves.crash(moves, false), NONE);
+      this.#report(this.#moves.crash(moves, true), NONE);
+    }
+    if (this.#options.commands !== void 0) this.#command(moves, this.#options.commands);
+  }
+  #command(moves, commands) {
+    const index = this.#row[this.#boundsOffset + BOUND_OFFSET.commands];
+    if (index === commands.length) return;
+    const { nodes } = this.#options;
+    const { node } = moves.local;
+    if ((commands[index].node ?? nodes[node]) !== nodes[node]) return;
+    this.#step(moves, encodeAction(STEP_KIND.command, index * nodes.length + node));
+  }
+  /**
+   * Runs a handler completely and, if the bounds allow crashes, also with a crash after each of its
+   * effects.
+   */
+  #step(moves, action) {
+    const move = this.#moves.get(moves, action);
+    if (move.isException) return this.#successors.exception(action);
+    const isDominated = this.#canSkip(move, moves.local.id);
+    this.#report(move, isDominated ? this.#row[this.#monitorsOffset] : NONE);
+    if (this.#hasLeft(BOUND_OFFSET.crashes) && this.#options.bounds.isTorn) this.#tear(moves, move);
+  }
+  /**
+   * Returns true if a move only takes its node to a state that it can reach without the move. A
+   * client's next command can only follow this one, so moves with a command always count.
+   */
+  #canSkip({ edit, isCommand }, reachable) {
+    return this.#skipsDominated && edit.to === reachable && edit.sent.length === 0 && !isCommand;
+  }
+  /** Reports a step with a crash before each of its effects. */
+  #tear(moves, { action, isCommand, tornCount }) {
+    const { local } = moves;
+    const failure = this.#skipsDominated && !isCommand && local.isRunning ? this.#moves.crash(moves, true) : void 0;
+    const monitors = (failure && this.#observe(failure))?.next ?? this.#row[this.#monitorsOffset];
+    for (let count = 0; count < tornCount; count++) {
+      const move = this.#moves.get(moves, withCrashAfter(action, count));
+      this.#report(move, this.#canSkip(move, failure?.edit.to ?? local.id) ? monitors : NONE);
+    }
+  }
+  /** Passes a step to the monitors, if there are any. */
+  #observe(move) {
+    const before = this.#row[this.#monitorsOffset];
+    if (move.monitorsBefore !== before && this.#hasMonitors) {
+      move.monitorStep = this.#monitors.observe(before, move.batch);
+      move.monitorsBefore = before;
+    }
+    return move.monitorStep;
+  }
+  /**
+   * Reports the violations of a step and the resulting state. Skips that state if the monitors are
+   * then in the state `dominatingMonitors`: see `SearchLimits.skipsDominated`.
+   */
+  #report(move, dominatingMonitors) {
+    const step = this.#observe(move);
+    const monitors = step === void 0 ? this.#row[this.#monitorsOffset] : step.next;
+    if (step !== void 0 && step.violations.length > 0) this.#reportViolations(move.action, step);
+    if (monitors !== dominatingMonitors) this.#offer(move.action, move.edit, monitors);
+  }
+  #reportViolations(action, { violations }) {
+    for (const { monitor, violation } of violations) {
+      this.#successors.violation(action, monitor, violation);
+    }
+  }
+  /** Passes the state after a step to the receiver, if it wants that state. */
+  #offer(action, edit, monitors) {
+    if (edit.sent.length > 0 && this.#options.keepsMessages) edit = this.#withoutResent(edit);
+    let { low, high } = edit;
+    const before = this.#row[this.#monitorsOffset];
+    if (monitors !== before) {
+      low = low + (lowTerm(TERM.monitors, monitors) - lowTerm(TERM.monitors, before) | 0) | 0;
+      high = high + (highTerm(TERM.monitors, monitors) - highTerm(TERM.monitors, before) | 0) | 0;
+    }
+    if (this.#successors.wants?.(action, low, high) === false) return;
+    const length = this.#writer.write(this.#row, edit);
+    const { words } = this.#writer;
+    words[this.#monitorsOffset] = monitors;
+    this.#successors.state(action, words, length);
+  }
+  /** Leaves out the messages that are already in flight. */
+  #withoutResent(edit) {
+    const row = this.#row;
+    for (let at = this.#messagesOffset; at < row.length; at++) {
+      for (let index = 0; index < edit.sent.length; index++) {
+        if (edit.sent[index] !== row[at]) continue;
+        edit = createRowEdit({ ...edit, sent: edit.sent.toSpliced(index, 1) });
+      }
+    }
+    return edit;
+  }
+  // ---- Symmetry -------------------------------------------------------------------------------
+  /**
+   * Returns the permutation that sorts symmetric nodes by state. It keeps the order of equal
+   * states.
+   */
+  #sortingPermutation(row) {
+    const identity = this.#permutations[0];
+    const stateOf = (node) => this.locals.rename(this.locals.get(row[node]), identity);
+    const sorted = this.#symmetricNodes.toSorted((one, other) => stateOf(one) - stateOf(other));
+    const key = sorted.join();
+    const known = this.#sortingPermutations.get(key);
+    if (known !== void 0) return known;
+    const { nodes } = this.#options;
+    const names = new Map(
+      sorted.map((node, place) => [nodes[node], nodes[this.#symmetricNodes[place]]])
+    );
+    const sorting = {
+      // Index 0 is the identity, which is used to compare states for sorting.
+      index: this.#sortingPermutations.size + 1,
+      places: nodes.map((id) => nodes.indexOf(names.get(id) ?? id)),
+      names
+    };
+    this.#sortingPermutations.set(key, sorting);
+    return sorting;
+  }
+  #sortingPermutations = /* @__PURE__ */ new Map();
+  #renameNodes(row, length, permutation, into) {
+    const target = into.length < length ? new Int32Array(2 * length) : into;
+    for (let node = 0; node < this.#monitorsOffset; node++) {
+      const local = this.locals.get(row[node]);
+      target[permutation.places[node]] = this.locals.rename(local, permutation);
+    }
+    target[this.#monitorsOffset] = this.#monitors.rename(row[this.#monitorsOffset], permutation);
+    for (let at = this.#boundsOffset; at < this.#messagesOffset; at++) target[at] = row[at];
+    for (let at = this.#messagesOffset; at < length; at++) {
+      target[at] = this.messages.rename(row[at], permutation);
+    }
+    for (let at = this.#messagesOffset + 1; at < length; at++) {
+      const id = target[at];
+      let to = at;
+      for (; to > this.#messagesOffset && target[to - 1] > id; to--) target[to] = target[to - 1];
+      target[to] = id;
+    }
+    return target.subarray(0, length);
+  }
+};
+var UNLIMITED = 2147483647;
+function boundToWord(bound) {
+  return bound === Infinity ? UNLIMITED : bound;
+}
+function isSmaller(one, other) {
+  for (let index = 0; index < one.length; index++) {
+    if (one[index] !== other[index]) return one[index] < other[index];
+  }
+  return false;
+}
+
+// engine/schedulers/search/prepare_search.ts
+function prepareSearch(options, mode) {
+  const { scenario, schedule, monitors } = options;
+  const { nodes } = scenario;
+  if (schedule.length === 0) {
+    const processes = nodes.map((id) => new Process(id, nodes, new Random(0)));
+    const space2 = createSpace(options, mode, monitors, processes);
+    const hasFailed2 = monitors.map(() => false);
+    return { space: space2, start: space2.start(), hasFailed: hasFailed2, hasThrown: false, before: [] };
+  }
+  const { runContext, seed = runContext.seed } = options;
+  const log = new InputLog();
+  const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
+  const world = createWorld({ runContext, scenario, seed, monitors: [...monitors, log], recorder });
+  log.attach(world);
+  for (const action of schedule) {
+    if (world.exception === void 0) perform(world, action);
+  }
+  removeCutsAndPauses(world);
+  const hasFailed = monitors.map((_, index) => world.violations[index] !== void 0);
+  const passingMonitors = monitors.filter((_, index) => !hasFailed[index]);
+  const space = createSpace(
+    options,
+    mode,
+    passingMonitors,
+    world.states.map(({ process }) => process)
+  );
+  const hasThrown = world.exception !== void 0;
+  const start = hasThrown ? new Int32Array(0) : captureState(space, world, log, seed);
+  return { space, start, hasFailed, hasThrown, before: recorder.schedule };
+}
+function removeCutsAndPauses(world) {
+  const all = world.nodes.map((_, index) => index);
+  const isCut = all.some((from) => all.some((to) => world.isCut(from, to)));
+  if (isCut) world.heal(all, all);
+  for (const node of all) {
+    if (world.isRunning(node) && world.states[node].isPaused) world.resume(node);
+  }
+}
+function captureState(space, world, log, seed) {
+  const locals = world.states.map(({ timers, process }, node) => {
+    const { durable, unsynced, isRunning, id } = process;
+    if (!isRunning) return space.locals.down(node, new Map(durable), new Map(unsynced));
+    const clockMs = world.localNowMs(node);
+    const dueTimes = [...timers].map(
+      ([name, timer]) => [name, clockMs + Math.max(0, timer.atMs - world.nowMs)]
+    );
+    const timersAndClock = { timers: new Map(dueTimes), clockMs };
+    return space.locals.capture(
+      node,
+      timersAndClock,
+      log.inputsOf(id),
+      new Random(seed, `node ${id}`)
+    );
+  });
+  const messages = world.queue.items.filter(({ kind, isGone }) => kind === "message" && !isGone).map(({ from, node, payload }) => space.messages.intern(from, node, payload));
+  return space.stateOf(locals, messages);
+}
+function createSpace(options, mode, monitors, processes) {
+  const { runContext, scenario, dice = 0.5 } = options;
+  const { nodes, spawn } = scenario;
+  const { guest } = runContext;
+  const programs = processes.map(({ context }) => guest.instantiate(context.random));
+  const symmetricNodes = mode.canCopy ? options.symmetricNodes : [];
+  return new Space({
+    ...options,
+    ...mode,
+    symmetricNodes,
+    nodes,
+    spawn,
+    guest,
+    processes,
+    programs,
+    monitors,
+    dice
+  });
+}
+function exploreInFastestMode(options, explore, first = { canCopy: true, hasClock: false }) {
+  let mode = first;
+  for (; ; ) {
+    try {
+      return explore(prepareSearch(options(), mode), mode);
+    } catch (error) {
+      if (error instanceof ClockReadError) mode = { ...mode, hasClock: true };
+      else if (error instanceof OrderReadError) {
+        mode = { ...mode, [error.reader === "node" ? "hasOrder" : "hasMonitorOrder"]: true };
+      } else if (mode.canCopy && (error instanceof HiddenStateError || error instanceof NotCopyableError)) {
+        mode = { ...mode, canCopy: false };
+      } else throw error;
+    }
+  }
+}
+function toScheduleAction(space, code, { scenario: { nodes }, commands }) {
+  const { kind, torn, argument } = decodeAction(code);
+  const timing = torn < 0 ? { atMs: 0 } : { atMs: 0, torn };
+  const count = nodes.length;
+  switch (kind) {
+    case STEP_KIND.fire:
+      return {
+        kind: "fire",
+        node: nodes[argument % count],
+        timer: space.timerName(argument),
+        ...timing
+      };
+    case STEP_KIND.crash: {
+      const losesUnsynced = argument % 2 === 1;
+      return { kind: "crash", node: nodes[argument >> 1], losesUnsynced, atMs: 0 };
+    }
+    case STEP_KIND.restart:
+      return { kind: "restart", node: nodes[argument], ...timing };
+    case STEP_KIND.command: {
+      const { command } = commands[Math.floor(argument / count)];
+      return { kind: "command", node: nodes[argument % count], command, ...timing };
+    }
+    default: {
+      const { from, to, digest: digest3 } = space.messages.get(argument);
+      const message = { from: nodes[from], to: nodes[to], ordinal: 0, digest: digest3 };
+      return { kind: kind === STEP_KIND.deliver ? "deliver" : "duplicate", message, ...timing };
+    }
+  }
+}
+
+// engine/schedulers/search/row_queue.ts
+var BLOCK_WORDS = 1 << 13;
+var HEADER_WORDS = 2;
+var RowQueue = class {
+  size = 0;
+  /** Maximum memory used so far, in bytes. */
+  bytes = 0;
+  #spareBlocks = [];
+  #first = this.#takeBlock(0);
+  #last = this.#first;
+  /** For each row length, an array that `pop` reuses. */
+  #reusedRows = [];
+  push(index, row, length) {
+    if (this.#last.tail + HEADER_WORDS + length > this.#last.words.length) {
+      this.#last = this.#last.next = this.#takeBlock(HEADER_WORDS + length);
+    }
+    const { words, tail } = this.#last;
+    words[tail] = length;
+    words[tail + 1] = index;
+    for (let at = 0; at < length; at++) words[tail + HEADER_WORDS + at] = row[at];
+    this.#last.tail += HEADER_WORDS + length;
+    this.size++;
+  }
+  /** Returns the oldest row, as a copy that is valid until the next call. */
+  pop() {
+    if (this.#first.head === this.#first.tail) {
+      this.#spareBlocks.push(this.#first);
+      this.#first = this.#first.next;
+    }
+    const { words, head } = this.#first;
+    const length = words[head];
+    const row = this.#reusedRows[length] ??= new Int32Array(length);
+    for (let at = 0; at < length; at++) row[at] = words[head + HEADER_WORDS + at];
+    this.#first.head += HEADER_WORDS + length;
+    this.size--;
+    return { index: words[head + 1], row };
+  }
+  #takeBlock(wordsMin) {
+    let words = wordsMin <= BLOCK_WORDS ? this.#spareBlocks.pop()?.words : void 0;
+    if (words === void 0) {
+      words = new Int32Array(Math.max(BLOCK_WORDS, wordsMin));
+      this.bytes += words.byteLength;
+    }
+    return { words, head: 0, tail: 0, next: void 0 };
+  }
+};
+
+// engine/schedulers/search/state_table.ts
+var LOAD_FACTOR_MAX = 0.6;
+var CAPACITY_MIN = 1 << 10;
+var SLOT_WORDS = 3;
+var StateTable = class {
+  #capacity = CAPACITY_MIN;
+  #slots = new Int32Array(SLOT_WORDS * CAPACITY_MIN);
+  #parents = new Int32Array(CAPACITY_MIN);
+  #actions = new Int32Array(CAPACITY_MIN);
+  #count = 0;
+  get size() {
+    return this.#count;
+  }
+  /** Current size of the table in bytes. */
+  get bytes() {
+    return this.#slots.byteLength + this.#parents.byteLength + this.#actions.byteLength;
+  }
+  /**
+   * Adds a state by its digest: two signed 32-bit integers.
+   *
+   * @returns the state's index, starting at 0. If the state was known, returns `-(index + 1)`.
+   */
+  add(low, high, parent, action) {
+    const slots = this.#slots;
+    const at = findSlot(slots, this.#capacity, low, high);
+    if (slots[at + 2] !== 0) return -slots[at + 2];
+    const index = this.#count++;
+    if (index === this.#parents.length) this.#growStates();
+    slots[at] = low;
+    slots[at + 1] = high;
+    slots[at + 2] = index + 1;
+    this.#parents[index] = parent;
+    this.#actions[index] = action;
+    if (this.#count > this.#capacity * LOAD_FACTOR_MAX) this.#growSlots();
+    return index;
+  }
+  /** Returns the actions that lead from the first state to this one. */
+  pathTo(index) {
+    const path = [];
+    for (let at = index; this.#parents[at] >= 0; at = this.#parents[at]) {
+      path.push(this.#actions[at]);
+    }
+    return path.reverse();
+  }
+  #growStates() {
+    const size = Math.ceil(this.#parents.length * 1.5);
+    this.#parents = copyToLarger(this.#parents, size);
+    this.#actions = copyToLarger(this.#actions, size);
+  }
+  #growSlots() {
+    const old = this.#slots;
+    const capacity = this.#capacity *= 2;
+    const slots = this.#slots = new Int32Array(SLOT_WORDS * capacity);
+    for (let from = 0; from < old.length; from += SLOT_WORDS) {
+      if (old[from + 2] === 0) continue;
+      const to = findSlot(slots, capacity, old[from], old[from + 1]);
+      for (let word = 0; word < SLOT_WORDS; word++) slots[to + word] = old[from + word];
+    }
+  }
+};
+function findSlot(slots, capacity, low, high) {
+  for (let slot = low & capacity - 1; ; slot = slot + 1 & capacity - 1) {
+    const at = SLOT_WORDS * slot;
+    if (slots[at + 2] === 0 || slots[at] === low && slots[at + 1] === high) return at;
+  }
+}
+function copyToLarger(words, length) {
+  const larger = new Int32Array(length);
+  larger.set(words);
+  return larger;
+}
+
+// engine/schedulers/search/search.ts
+function search(space, start, options) {
+  return new BreadthFirstSearch(space, options).run(start);
+}
+var RECENT_ROWS = 1 << 16;
+var BreadthFirstSearch = class {
+  constructor(space, options) {
+    this.space = space;
+    this.options = options;
+    this.#isSymmetric = space.isSymmetric;
+    this.#recent = new Int32Array(space.isSymmetric ? 2 * RECENT_ROWS : 0);
+    this.found = Array.from({ length: options.monitors }, () => void 0);
+  }
+  space;
+  options;
+  table = new StateTable();
+  states = 0;
+  depth = 0;
+  isCutShort = false;
+  exceptionPath;
+  found;
+  /**
+   * Digests of recently reached rows, for symmetry reduction. Most steps lead to a row that another
+   * step has just reached, and finding its canonical form again would cost more than everything
+   * else. Zeros stand for the first row.
+   */
+  #recent;
+  #isSymmetric;
+  /** Rows that are not expanded yet, and their digests. The first row's digest is 0. */
+  #frontier = new RowQueue();
+  #frontierDigests = new RowQueue();
+  /** Index and digest of the state that is being expanded. */
+  #parent = -1;
+  #parentDigest = new Int32Array(2);
+  /** Digest of the row that `wants` has just accepted. */
+  #digest = new Int32Array(2);
+  run(start) {
+    const frontier = this.#frontier;
+    const { depthMax = Infinity } = this.options;
+    if (!this.#isSymmetric) this.table.add(0, 0, -1, 0);
+    this.state(0, start, start.length);
+    while (frontier.size > 0 && !this.isDone) {
+      if (this.depth >= depthMax) {
+        this.isCutShort = true;
+        break;
+      }
+      for (let left = frontier.size; left > 0 && !this.isDone; left--) this.#expandNext();
+      if (frontier.size > 0) this.depth++;
+    }
+    const bytes = this.table.bytes + frontier.bytes + this.#frontierDigests.bytes;
+    return {
+      states: this.states,
+      distinctStates: this.table.size,
+      depth: this.depth,
+      isFinished: !this.isCutShort && !this.isDone,
+      found: this.found,
+      exception: this.exceptionPath,
+      bytesPerState: Math.ceil(bytes / this.table.size)
+    };
+  }
+  #expandNext() {
+    const { index, row } = this.#frontier.pop();
+    this.#parent = index;
+    this.#parentDigest = this.#frontierDigests.pop().row;
+    this.space.expand(row, this, this.options.skipsDominated);
+  }
+  /** Returns true if a row may be a new state. Without symmetry, also adds it to the table. */
+  wants(action, lowChange, highChange) {
+    this.states++;
+    if (lowChange === 0 && highChange === 0) return false;
+    const low = this.#digest[0] = this.#parentDigest[0] + lowChange | 0;
+    const high = this.#digest[1] = this.#parentDigest[1] + highChange | 0;
+    if (!this.#isSymmetric) return this.table.add(low, high, this.#parent, action) >= 0;
+    const recent = this.#recent;
+    const slot = 2 * (low & RECENT_ROWS - 1);
+    if (recent[slot] === low && recent[slot + 1] === high) return false;
+    recent[slot] = low;
+    recent[slot + 1] = high;
+    return true;
+  }
+  state(action, words, length) {
+    if (this.#isSymmetric) {
+      const canonical = this.space.canonicalForm(words, length);
+      computeDigest(canonical, canonical.length);
+      if (this.table.add(digest2[0], digest2[1], this.#parent, action) < 0) return;
+    }
+    const index = this.table.size - 1;
+    this.#frontier.push(index, words, length);
+    this.#frontierDigests.push(index, this.#digest, 2);
+  }
+  violation(action, monitor, violation) {
+    const actions = [...this.table.pathTo(this.#parent), action];
+    const known = this.found[monitor];
+    if (known !== void 0 && known.actions.length <= actions.length) return;
+    const path = { actions, violation };
+    if (this.options.confirm?.(path, monitor) ?? true) this.found[monitor] = path;
+  }
+  exception(action) {
+    if (this.exceptionPath !== void 0) return;
+    const path = { actions: [...this.table.pathTo(this.#parent), action] };
+    if (this.options.confirm?.(path) ?? true) this.exceptionPath = path;
+  }
+  /** True if the program threw, every monitor has found a violation, or a limit is reached. */
+  get isDone() {
+    if (this.exceptionPath !== void 0) return true;
+    if (this.table.size >= this.options.statesMax) this.isCutShort = true;
+    const { length } = this.found;
+    return this.isCutShort || length > 0 && !this.found.includes(void 0);
+  }
+};
+var digest2 = new Int32Array(2);
+function computeDigest(words, length) {
+  let low = 2654435769 | 0;
+  let high = 2246822507 ^ length;
+  for (let index = 0; index < length; index++) {
+    const word = words[index];
+    low = Math.imul(low ^ word, 3432918353);
+    low = low << 15 | low >>> 17;
+    high = Math.imul(high ^ word, 461845907) + low | 0;
+    high = high << 13 | high >>> 19;
+  }
+  digest2[0] = finalizeHash(low);
+  digest2[1] = finalizeHash(high ^ low);
+}
+
+// engine/check/search_states.ts
+var DEPTH_MAX2 = 1e3;
+var MESSAGES_MAX = 100;
+var USE_RANDOM = "try random runs with `random: { runs: 1000 }`";
+function searchStates(protocol) {
+  try {
+    const schedule = new StateSearch(protocol).run();
+    return schedule && { seed: protocol.runContext.seed, schedule };
+  } catch (error) {
+    const isHidden = error instanceof HiddenStateError || error instanceof NotCopyableError;
+    throw isHidden ? createHiddenStateError(error) : error;
+  }
+}
+var StateSearch = class {
+  #protocol;
+  #space;
+  #table = new StateTable();
+  #nextLevel = [];
+  #failure;
+  /** Why the search cannot cover all runs, and what to do. */
+  #obstacle;
+  constructor(protocol) {
+    this.#protocol = protocol;
+    const { ids, runContext: { guest }, settings: { faults } } = protocol;
+    const processes = ids.map((id) => new Process(id, ids, new Random(0)));
+    const refuse = (name) => () => {
+      this.#obstacle = `a node calls ${name}(), which has too many results: ${USE_RANDOM}`;
+      return 0;
+    };
+    const contexts = processes.map(
+      ({ context }) => protocol.guardContext({
+        ...context,
+        now: refuse("now"),
+        random: refuse("random"),
+        // Timers that are due at the same time fire in any order. An invalid delay still throws.
+        setTimer: (name, delayMs) => context.setTimer(name, isDelay(delayMs) ? 0 : delayMs)
+      })
+    );
+    this.#space = new Space({
+      nodes: ids,
+      guest,
+      processes,
+      // All copies of a node share its program.
+      programs: contexts,
+      spawn: ({ id }) => protocol.createNode(contexts[ids.indexOf(id)]),
+      monitors: [],
+      bounds: { ...faults, isTorn: true },
+      canCopy: true,
+      hasClock: false,
+      hasOrder: true,
+      testsAllSteps: true,
+      dice: 0
+    });
+  }
+  run() {
+    const { settings: { faults, eventually: eventually2 }, runContext } = this.#protocol;
+    const isAwaiting = Object.keys(eventually2).length > 0;
+    const start = this.#space.start();
+    this.#add(start, start.length, { index: -1, lossesLeft: isAwaiting ? faults.losses : 0 }, 0);
+    for (let depth = 0; this.#nextLevel.length > 0; depth++) {
+      const level = this.#nextLevel;
+      this.#nextLevel = [];
+      for (const state of level) {
+        const isAtEnd = this.#expand(state);
+        if (isAtEnd && isAwaiting && this.#failure === void 0) this.#settle(state);
+        if (this.#obstacle !== void 0) throw createIncompleteError(this.#obstacle);
+        if (this.#failure !== void 0) return this.#failure;
+        this.#assertWithinLimits(state, depth);
+      }
+    }
+    runContext.stats.states = this.#table.size;
+  }
+  /**
+   * Adds the states that follow a state. Returns true if no delivery or restart leads to a later
+   * state. Without further faults and timeouts, every run ends in such a state, or in a circle of
+   * states whose last one is such a state.
+   */
+  #expand(state) {
+    let isAtEnd = true;
+    this.#space.expand(state.row, {
+      state: (action, words, length) => {
+        const { kind, torn } = decodeAction(action);
+        if (torn === ENCODED_EFFECTS_MAX - 1) {
+          this.#obstacle = `a handler has ${ENCODED_EFFECTS_MAX} effects or more, too many to crash after each: split it, or ${USE_RANDOM}`;
+        }
+        const index = this.#add(words, length, state, action);
+        const isFair = torn < 0 && (kind === STEP_KIND.deliver || kind === STEP_KIND.restart);
+        if (isFair && index > state.index) isAtEnd = false;
+      },
+      violation() {
+      },
+      exception: (action) => {
+        this.#failure ??= [...this.#scheduleTo(state.index), this.#toAction(action)];
+      }
+    });
+    if (state.lossesLeft > 0) this.#loseMessages(state);
+    return isAtEnd;
+  }
+  /** Adds the states without one of the messages. The action is the complement of its number. */
+  #loseMessages({ index, row, lossesLeft }) {
+    for (let at = this.#space.messagesOffset; at < row.length; at++) {
+      const words = row.slice().copyWithin(at, at + 1);
+      this.#add(words, row.length - 1, { index, lossesLeft: lossesLeft - 1 }, ~row[at]);
+    }
+  }
+  /** Returns the index of a state. If the state is new, checks the `always` properties. */
+  #add(words, length, parent, action) {
+    const { lossesLeft } = parent;
+    computeDigest(words, length);
+    const index = this.#table.add(digest2[0], digest2[1] ^ lossesLeft, parent.index, action);
+    if (index < 0) return -index - 1;
+    this.#nextLevel.push({ index, row: words.slice(0, length), lossesLeft });
+    if (this.#protocol.findBroken(this.#objectsOf(words)) !== void 0) {
+      this.#failure ??= this.#scheduleTo(index);
+    }
+    return index;
+  }
+  /** Checks the `eventually` properties: repeats the run in the simulator, and ends the faults. */
+  #settle({ index, row }) {
+    const protocol = this.#protocol;
+    const { runContext, scenario, settings } = protocol;
+    const objects = this.#objectsOf(row);
+    const holds = (name) => protocol.evaluate("eventually", name, objects) === true;
+    if (!objects.includes(void 0) && Object.keys(settings.eventually).every(holds)) return;
+    const monitor = new PropertyMonitor(protocol);
+    const world = createWorld({ runContext, scenario, seed: runContext.seed, monitors: [monitor] });
+    const schedule = this.#scheduleTo(index);
+    if (!schedule.every((action) => perform(world, action))) throw createHiddenStateError();
+    const end = monitor.finishRun(world);
+    if (end !== void 0) this.#failure = [...schedule, ...end];
+  }
+  #objectsOf(row) {
+    return this.#protocol.ids.map((_, node) => this.#space.locals.get(row[node]).object);
+  }
+  #scheduleTo(index) {
+    return this.#table.pathTo(index).map((action) => this.#toAction(action));
+  }
+  #toAction(code) {
+    const { ids, scenario } = this.#protocol;
+    if (code >= 0) return toScheduleAction(this.#space, code, { scenario });
+    const { from, to, digest: digest3 } = this.#space.messages.get(~code);
+    return { kind: "drop", message: { from: ids[from], to: ids[to], ordinal: 0, digest: digest3 }, atMs: 0 };
+  }
+  #assertWithinLimits({ row }, depth) {
+    const { statesMax } = this.#protocol.settings;
+    const giveUp = (limit, advice) => {
+      throw createIncompleteError(
+        `there are ${limit}. No run of up to ${depth} steps breaks an \`always\` property. If timers keep firing, set \`faults.timeouts\`. Otherwise ${advice}, or ${USE_RANDOM}`
+      );
+    };
+    if (this.#table.size > statesMax) {
+      giveUp(`more than ${statesMax} states`, "use fewer nodes or faults, raise `statesMax`");
+    }
+    if (depth > DEPTH_MAX2) {
+      giveUp(`runs of more than ${DEPTH_MAX2} steps`, "stop after a few rounds");
+    }
+    if (row.length - this.#space.messagesOffset > MESSAGES_MAX) {
+      giveUp(`more than ${MESSAGES_MAX} messages in flight`, "send fewer");
+    }
+  }
+};
+function createIncompleteError(reason) {
+  return new Error(`The search is incomplete: ${reason}.`);
+}
+function isDelay(delayMs) {
+  return typeof delayMs === "number" && delayMs >= 0 && delayMs <= TIMER_DELAY_MS_MAX;
+}
+
+// engine/check/check.ts
+var SETTLE_STEPS_SHOWN = 8;
+function check(options) {
+  const protocol = new Protocol(readOptions(options));
+  const { runs } = protocol.settings.random;
+  const before = sampleRuns(protocol, true);
+  const failure = checkStart(protocol) ?? (runs > 0 ? runAtRandom(protocol) : searchStates(protocol));
+  const isRepeatable = sampleRuns(protocol, true).results === before.results && sampleRuns(protocol, false).events === before.events;
+  if (!isRepeatable) throw createHiddenStateError();
+  if (failure !== void 0) throw createFailureError(protocol, failure);
+  return { states: protocol.runContext.stats.states, runs };
+}
+function checkStart(protocol) {
+  const { runContext, scenario } = protocol;
+  const run = { seed: runContext.seed, schedule: [] };
+  const monitor = new PropertyMonitor(protocol);
+  const { violation, world } = replayScenario({ runContext, scenario, ...run, monitor });
+  if (violation !== void 0) return run;
+  if (world.queue.items.some(({ isGone }) => !isGone)) return void 0;
+  throw new Error("Nothing happens: let a node send a message or set a timer in onStart()");
+}
+function createFailureError(protocol, failure) {
+  const { runContext, scenario, ids } = protocol;
+  const monitor = () => new PropertyMonitor(protocol);
+  const shrunk = shrink({ runContext, scenario, ...failure, monitor });
+  if (shrunk === void 0) return createHiddenStateError(protocol.thrown);
+  const { seed, schedule, world } = shrunk;
+  const { message, steps: [culprit], fields } = shrunk.violation;
+  const isSettle = shrunk.events[culprit - 1]?.kind === "settle";
+  const eventsMax = culprit + (isSettle ? SETTLE_STEPS_SHOWN : 0);
+  protocol.thrown = void 0;
+  const { events } = replayScenario(
+    { runContext, scenario, seed, schedule, monitor: monitor(), eventsMax }
+  );
+  const trace = { version: TRACE_VERSION, slug: "", seed, nodes: ids, events };
+  const diagram = formatTrace(trace, { culprit, rows: foldEvents({ trace, culprit }) }) + (isSettle && world.step > eventsMax ? "\n ..." : "");
+  const text = [message, ...events.length > 0 ? [diagram] : [], fields].join("\n\n");
+  return new Error(`${text}
+`, protocol.thrown === void 0 ? {} : { cause: protocol.thrown });
+}
+
+// engine/exercise_files.ts
+var UNITS = ["Clocks", "CRDTs", "Raft", "Services", "Judge it"];
+
+// engine/declared_world.ts
+var FAULTS_EXCEPT_CLOCKS = [
+  "loss",
+  "duplication",
+  "delay",
+  "partition",
+  "pause",
+  "crash",
+  "torn crash",
+  "power failure"
+];
+var OUTAGE_MS_MAX = 3e5;
+var CLOCK_DRIFT_MAX = 0.05;
+
+// engine/suite.ts
+function scenarioOfRun(plan, seed) {
+  return plan.scenarioOf?.(seed) ?? plan.scenario;
+}
+
+// engine/counterexamples/abridge_events.ts
+var COMPLETE_LENGTH_MAX = 2e5;
+var VALUE_LENGTH_MAX = 200;
+function abridgeEvents(counterexample, message) {
+  const { events } = counterexample.trace;
+  if (JSON.stringify(events).length <= COMPLETE_LENGTH_MAX) return events;
+  return foldEvents(counterexample, message).flatMap((row) => {
+    if (row.kind !== "fold") return [row];
+    const lastWriters = new Map(
+      row.events.flatMap(
+        (event) => event.effects.filter(({ kind }) => kind === "save" || kind === "write").map(({ name }) => [`${event.node} ${name}`, event])
+      )
+    );
+    const keptEvents = new Set(lastWriters.values());
+    return row.events.map((event) => keptEvents.has(event) ? event : abridgeEvent(event));
+  });
+}
+function abridgeEvent(event) {
+  const abridgedMessage = event.message === void 0 ? event : abridgePayload(event);
+  return { ...abridgedMessage, effects: event.effects.map(abridgePayload) };
+}
+function abridgePayload(owner) {
+  const { payload } = owner;
+  if (!isContainer2(payload) || JSON.stringify(payload).length <= VALUE_LENGTH_MAX) return owner;
+  if (Array.isArray(payload)) return { ...owner, payload: ["\u2026"] };
+  const fields = Object.entries(payload).map(([key, part]) => [key, isContainer2(part) ? "\u2026" : part]);
+  return { ...owner, payload: Object.fromEntries(fields) };
+}
+function isContainer2(value) {
+  return typeof value === "object" && value !== null;
+}
+
+// engine/counterexamples/causal_slice.ts
+function causalSlice(events, steps) {
+  const byStep = new Map(events.map((event) => [event.step, event]));
+  const reached = /* @__PURE__ */ new Set();
+  const stepsToVisit = [...steps];
+  for (let step = stepsToVisit.pop(); step !== void 0; step = stepsToVisit.pop()) {
+    const event = byStep.get(step);
+    if (event === void 0 || reached.has(step)) continue;
+    reached.add(step);
+    stepsToVisit.push(...event.causes);
+  }
+  return [...reached].sort((one, other) => one - other);
+}
+
+// engine/counterexamples/find_first_nan.ts
+var NAN_TEXT = "NaN";
+var EFFECT_PLACES = {
+  send: "message",
+  save: "disk",
+  write: "disk",
+  reply: "answer",
+  apply: "result",
+  note: "result"
+};
+function findFirstNaN(events, readStart) {
+  const event = events.find((each) => findPath(each) !== void 0);
+  if (event === void 0 || event.node === null) return void 0;
+  for (const { node: node2, fields } of readStart()) {
+    const path2 = findPath(fields);
+    if (path2 !== void 0) return { step: 0, node: node2, place: "field", path: path2.join(".") };
+  }
+  if (findPath(event.payload) !== void 0) return void 0;
+  const { step, node } = event;
+  const inFields = event.changes.map(({ path: path2, after }) => findPath(after, [path2]));
+  const places = [
+    ...inFields.map((path2) => ({ place: "field", path: path2 })),
+    ...event.effects.map(({ kind, payload }) => ({
+      place: EFFECT_PLACES[kind],
+      path: findPath(payload)
+    }))
+  ];
+  const { place, path } = places.find(({ path: path2 }) => path2 !== void 0) ?? {};
+  return place && path && { step, node, place, path: path.join(".") };
+}
+function findPath(value, path = []) {
+  if (value === NAN_TEXT) return path;
+  if (typeof value !== "object" || value === null) return void 0;
+  for (const [name, part] of Object.entries(value)) {
+    const found = findPath(part, [...path, name]);
+    if (found !== void 0) return found;
+  }
+}
+
+// engine/counterexamples/find_point_of_no_return.ts
+var CONTINUATIONS_TRIED = 4;
+var CONTINUATION_MS = 2e3;
+var SCHEDULE_LENGTH_MAX = 60;
+var CONTINUATION_WORK_MAX = 2e4;
+function findPointOfNoReturn(options) {
+  const { schedule, steps, runContext, scenario, seed, monitor, isInevitable } = options;
+  if (schedule.length > SCHEDULE_LENGTH_MAX) return void 0;
+  let length = schedule.length;
+  const budget = new WorkBudget(CONTINUATION_WORK_MAX);
+  while (length > 1 && alwaysFailsAfter(options, schedule.slice(0, length - 1), budget)) length--;
+  if (length === schedule.length) return void 0;
+  const isProved = isInevitable !== void 0 && isInevitable(() => ({
+    runContext,
+    scenario,
+    seed,
+    schedule: schedule.slice(0, length),
+    monitors: [monitor(runContext, scenario)],
+    bounds: { timeouts: scenario.nodes.length }
+  }));
+  return { step: steps[length - 1], isProved };
+}
+function alwaysFailsAfter(options, prefix, budget) {
+  const { runContext, scenario, seed, monitor } = options;
+  const forMs = scenario.settleMs || CONTINUATION_MS;
+  const schedule = [...prefix, { kind: "settle", forMs, atMs: 0 }];
+  for (let attempt = 0; attempt < CONTINUATIONS_TRIED; attempt++) {
+    if (budget.isSpent) return false;
+    const runSeed = attempt === 0 ? seed : deriveSeed(seed, "future", attempt);
+    try {
+      const runMonitor = monitor(runContext, scenario);
+      const run = replayScenario({
+        runContext,
+        scenario,
+        seed: runSeed,
+        schedule,
+        monitor: runMonitor,
+        eventsMax: 0
+      });
+      budget.spend(run.world.work);
+      if (run.violation === void 0) return false;
+    } catch (error) {
+      if (error instanceof LimitExceededError) return false;
+      throw error;
+    }
+  }
+  return true;
+}
+
+// engine/counterexamples/activity_log.ts
+var REPEATS_MIN = 3;
+var VALUE_LENGTH_MAX2 = 300;
+var FIELDS_MAX = 24;
+var ActivityLog = class {
+  #fromStep;
+  #fromMs = 0;
+  #nodes = /* @__PURE__ */ new Map();
+  #groups = /* @__PURE__ */ new Map();
+  #call;
+  constructor(fromStep) {
+    this.#fromStep = fromStep;
+  }
+  observe({ node, step, timeMs }, observation) {
+    if (step <= this.#fromStep) this.#fromMs = timeMs;
+    if (step !== this.#call?.step) this.#endCall();
+    const activity = this.activityOf(node);
+    const { kind } = observation;
+    if (kind === "start" && observation.restarted) activity.restartStep = step;
+    else if (kind === "send") {
+      if (observation.to !== node) activity.lastContact = observation.to;
+      this.#call?.sends.push(observation);
+    } else if (kind === "deliver" || kind === "fire" || kind === "command") {
+      const from = kind === "deliver" ? observation.from : void 0;
+      const payload = kind === "deliver" ? observation.message : kind === "fire" ? observation.timer : observation.command.body;
+      if (from !== void 0 && from !== node) activity.lastContact = from;
+      activity.lastStep = step;
+      if (kind !== "fire") activity.lastInputStep = step;
+      if (step === this.#fromStep || kind === "command" && step > this.#fromStep) {
+        activity.requestStep = step;
+      }
+      this.#call = { node, kind, from, step, timeMs, payload, sends: [] };
+    }
+  }
+  activityOf(node) {
+    if (!this.#nodes.has(node)) this.#nodes.set(node, {});
+    return this.#nodes.get(node);
+  }
+  /** Returns the events that still repeat in the second half of the time up to `endMs`. */
+  listRepeats(endMs) {
+    this.#endCall();
+    return [...this.#groups.values()].filter(({ count, last }) => count >= REPEATS_MIN && 2 * last.timeMs >= this.#fromMs + endMs).map(({ step, count, last: { node, kind, from, payload, sends } }) => ({
+      node,
+      kind,
+      ...from !== void 0 && { from },
+      payload: shortenValue(toJson(payload)),
+      step,
+      count,
+      sends: [...new Map(sends.map(({ to, message }) => [to, message]))].map(([to, message]) => ({ to, payload: shortenValue(toJson(message)) }))
+    }));
+  }
+  #endCall() {
+    const call = this.#call;
+    this.#call = void 0;
+    if (call === void 0 || call.step <= this.#fromStep) return;
+    const { node, kind, from, payload, sends, step } = call;
+    const type = kind === "fire" ? String(payload).replace(/\d+/g, "0") : findType(payload);
+    const key = `${node} ${kind} ${from} ${type} ${sends.length > 0 && findType(sends[0].message)}`;
+    const group = this.#groups.get(key);
+    this.#groups.set(key, {
+      step: group?.step ?? step,
+      count: (group?.count ?? 0) + 1,
+      last: call
+    });
+  }
+};
+function shortenValue(value) {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return cutValue(value);
+  const fields = Object.entries(value).slice(0, FIELDS_MAX);
+  return Object.fromEntries(fields.map(([key, part]) => [key, cutValue(part)]));
+}
+function cutValue(value) {
+  if (typeof value !== "object" || value === null) return value;
+  const parts = Object.entries(value);
+  let length = 0;
+  const kept = parts.filter((part) => (length += JSON.stringify(part).length) <= VALUE_LENGTH_MAX2);
+  if (kept.length === parts.length) return value;
+  return Array.isArray(value) ? [...kept.map(([, item]) => item), "\u2026"] : Object.fromEntries([...kept, ["\u2026", "\u2026"]]);
+}
+
+// engine/counterexamples/message_log.ts
+var MessageLog = class extends Recorder {
+  messages = [];
+  firings = [];
+  #messagesByOrigin = /* @__PURE__ */ new Map();
+  /** The message that the running handler has received. */
+  #received;
+  #sent = [];
+  constructor(guest) {
+    super(guest, { eventsMax: 0 });
+  }
+  deliver(world, message) {
+    this.#received = this.#find(message);
+    if (this.#received !== void 0) this.#received.arrivalStep ??= world.step;
+  }
+  drop(world, message) {
+    const logged = this.#find(message);
+    if (logged !== void 0) logged.dropStep ??= world.step;
+  }
+  fire(world, { node, name }) {
+    if (isWrapperTimer(world.states[node].provided, name)) return;
+    this.firings.push({ node: world.nodes[node], name, step: world.step, isSilent: true });
+  }
+  effect(world, effect, sent) {
+    if (sent !== void 0 || effect.kind === "reply") {
+      const firing = this.firings.at(-1);
+      if (firing?.step === world.step) firing.isSilent = false;
+      if (this.#received !== void 0) this.#received.hasReaction = true;
+    }
+    if (sent === void 0 || !belongsToProgram(world, sent)) return;
+    const { payload } = sent;
+    const [from, to] = [world.nodes[sent.from], world.nodes[sent.node]];
+    const { type = "" } = splitMessage(payload);
+    const logged = { from, to, payload, type, digest: digest(payload), sentStep: world.step };
+    const origin = describeOrigin(sent);
+    this.#messagesByOrigin.set(origin, [...this.#messagesByOrigin.get(origin) ?? [], logged]);
+    this.messages.push(logged);
+    this.#sent.push(logged);
+  }
+  afterHandler(world) {
+    const [received, sent] = [this.#received, this.#sent];
+    [this.#received, this.#sent] = [void 0, []];
+    if (received?.arrivalStep !== world.step || received.isAnswer) return;
+    const typesToOthers = new Set(sent.flatMap(({ to, type }) => to === received.from ? [] : type));
+    received.answer = sent.find(({ type }) => !typesToOthers.has(type));
+    if (received.answer !== void 0) received.answer.isAnswer = true;
+  }
+  /** A duplicate has the origin and the content of its original. */
+  #find(message) {
+    const content = digest(message.payload);
+    const equals = this.#messagesByOrigin.get(describeOrigin(message))?.filter((each) => each.digest === content);
+    return equals?.find((each) => (each.arrivalStep ?? each.dropStep) === void 0) ?? equals?.[0];
+  }
+};
+function describeOrigin({ from, node, causeStep }) {
+  return `${from} ${node} ${causeStep}`;
+}
+function belongsToProgram({ states, nodes }, { from, node, payload }) {
+  const [sender, receiver] = [states[from].provided, states[node].provided];
+  return (runsProgram(sender) || runsProgram(receiver)) && !isWrapperMessage(sender, nodes[node], payload) && !isWrapperMessage(receiver, nodes[from], payload);
+}
+
+// engine/counterexamples/tally_messages.ts
+var EXCHANGES_MAX = 5;
+var ANSWER_KINDS_MAX = 3;
+var LOSSES_MAX = 2;
+function listExchanges(messages, options) {
+  const { fromStep, lastStep, waiting, silentNodes, wrappedNodes } = options;
+  const lastSendSteps = new Map(messages.map((each) => [`${each.from} ${each.to}`, each.sentStep]));
+  const findSilence = (series) => {
+    const [{ from, to, sentStep }] = series;
+    const hasArrived = series.some(({ arrivalStep }) => arrivalStep !== void 0);
+    if (!hasArrived || from === to || silentNodes.includes(to)) return void 0;
+    const hasSentBack = (lastSendSteps.get(`${to} ${from}`) ?? -1) > sentStep;
+    if (!hasSentBack && !wrappedNodes.includes(to)) return "to the end";
+    return series.some(({ hasReaction }) => hasReaction) ? void 0 : "on arrival";
+  };
+  const counted = messages.filter(({ sentStep }) => sentStep >= fromStep);
+  const allSeries = groupBy(counted, ({ from, to, type }) => [from, to, type]).filter((series) => series.some(({ isAnswer }) => !isAnswer));
+  const groups = groupBy(allSeries, (series) => [
+    series[0].from,
+    series.map(({ digest: digest3 }) => digest3),
+    [...new Set(listAnswers(series).map(describeKind))].sort(),
+    findSilence(series),
+    silentNodes.includes(series[0].to)
+  ]);
+  const rank = (group) => [
+    Number(!silentNodes.includes(group[0][0].to)),
+    Number(group.some(([{ from, to }]) => from === waiting || to === waiting)),
+    Number(group[0].length > 1 && 2 * group[0].at(-1).sentStep >= fromStep + lastStep),
+    Number(group[0][0].from === waiting),
+    group[0][0].sentStep
+  ];
+  return groups.sort((one, other) => compareRanks(rank(other), rank(one))).slice(0, EXCHANGES_MAX).map((group) => createExchange(group, findSilence(group[0])));
+}
+function listLosses(messages) {
+  return groupBy(messages, ({ from, to, type }) => [from, to, type]).flatMap((series) => {
+    const lastByContent = new Map(series.map((each) => [each.digest, each]));
+    const arrived = new Set(series.flatMap((each) => each.arrivalStep ? each.digest : []));
+    const lost = series.findLast(
+      (each) => each.dropStep !== void 0 && lastByContent.get(each.digest) === each && !arrived.has(each.digest)
+    );
+    if (lost === void 0) return [];
+    const { from, to, payload, sentStep, dropStep } = lost;
+    return [{
+      from,
+      to,
+      ...describeBriefly(payload),
+      sentStep,
+      lostStep: dropStep,
+      earlierCount: series.filter((each) => each !== lost && each.digest === lost.digest).length,
+      laterCount: series.length - 1 - series.indexOf(lost)
+    }];
+  }).sort((one, other) => one.laterCount - other.laterCount).slice(0, LOSSES_MAX);
+}
+function createExchange(group, silence) {
+  const [series] = group;
+  const all = group.flat().sort((one, other) => one.sentStep - other.sentStep);
+  const arrivalSteps = all.flatMap(({ arrivalStep }) => arrivalStep ?? []);
+  const answers = groupBy(listAnswers(all), describeKind).sort((one, other) => other.length - one.length).slice(0, ANSWER_KINDS_MAX);
+  const varying = findVaryingField(series);
+  return {
+    from: series[0].from,
+    to: group.map(([{ to }]) => to),
+    ...tally(series),
+    ...varying && { varying },
+    sentStep: series[0].sentStep,
+    ...arrivalSteps.length > 0 && { arrivalStep: arrivalSteps.reduce((one, other) => Math.min(one, other)) },
+    arrivalCount: arrivalSteps.length,
+    answers: answers.map(tally),
+    ...silence && { silence }
+  };
+}
+function tally(series) {
+  const last = series.at(-1);
+  return {
+    count: series.length,
+    ...describeBriefly(last.payload),
+    ...series.every(({ digest: digest3 }) => digest3 === last.digest) && { areEqual: true }
+  };
+}
+function describeBriefly(message) {
+  const described = describePayload(message);
+  return { ...described, payload: shortenValue(described.payload) };
+}
+function listAnswers(series) {
+  return series.flatMap(({ answer }) => answer ?? []).sort((one, other) => one.sentStep - other.sentStep);
+}
+function describeKind({ type, payload }) {
+  const flags = Object.entries(Object(payload)).filter(([, value]) => typeof value === "boolean");
+  return JSON.stringify([type, flags]);
+}
+function findVaryingField(series) {
+  const fields = Object.entries(Object(toJson(series[0].payload))).flatMap(([name, first]) => {
+    if (typeof series[0].payload !== "object" || typeof first === "object") return [];
+    const values = series.map(({ payload }) => Object(payload)[name]);
+    const isPlain = values.every((value) => typeof value === "number" || typeof value === "string");
+    return isPlain ? [{ name, count: new Set(values).size }] : [];
+  });
+  return fields.filter(({ count }) => count > 1).sort((one, other) => other.count - one.count)[0];
+}
+function groupBy(items, findKey) {
+  return [...groupBy_(items, (item) => JSON.stringify(findKey(item))).values()];
+}
+function compareRanks(one, other) {
+  return one.map((value, index) => value - other[index]).find((gap) => gap !== 0) ?? 0;
+}
+
+// engine/counterexamples/find_stall.ts
+var NODES_MAX2 = 2;
+var REPEATS_MAX = 4;
+var TIMERS_MAX = 8;
+var TRACED_STEP_MAX = 3e3;
+function findStall(options) {
+  const { world, culprit, suspects, runContext: { guest } } = options;
+  const log = new ActivityLog(culprit);
+  const messageLog = new MessageLog(guest);
+  replayUntil(world.step, options, { observer: hideWrappers(log, world), recorder: messageLog });
+  const allRepeats = log.listRepeats(world.nowMs);
+  const waiting = suspects[0] ?? allRepeats[0]?.node ?? world.nodes[0];
+  const repeatsOfWaiting = allRepeats.filter(({ node, from }) => [node, from].includes(waiting));
+  const tally2 = tallyRun(messageLog, waiting, options);
+  const candidates = rankNodes(options, { waiting, repeats: repeatsOfWaiting, log }).slice(0, NODES_MAX2).map((node) => {
+    const activity = log.activityOf(node);
+    const repeat = findIdleRepeat(node, [...repeatsOfWaiting, ...allRepeats]);
+    return { ...activity, node, steps: listChances(activity, repeat) };
+  });
+  const lines = traceLines(candidates.flatMap(({ steps }) => steps), options);
+  const nodes = candidates.map(({ node, restartStep, lastStep, steps }) => {
+    const idleTimer = findIdleTimer(messageLog, node, tally2.fromStep);
+    return {
+      node,
+      ...restartStep !== void 0 && { restartStep },
+      ...lastStep !== void 0 && { lastStep },
+      ...readFinalState(node, options),
+      ...idleTimer && { idleTimer },
+      handlers: steps.map((step) => ({ step, lines: [...lines.get(step) ?? []] }))
+    };
+  });
+  const repeatsAtNodes = allRepeats.filter(({ node }) => nodes.some((each) => each.node === node));
+  const repeats = chooseRepeats([...repeatsOfWaiting, ...repeatsAtNodes], nodes);
+  return { lastStep: world.step, endMs: world.nowMs, repeats, nodes, ...tally2 };
+}
+function tallyRun({ messages }, waiting, { world, culprit, events = [] }) {
+  const isRequest = ({ kind }) => kind === "command" || kind === "settle";
+  const requestStep = 2 + events.slice(0, culprit - 1).findLastIndex((event) => !isRequest(event));
+  const isActive = messages.some(({ sentStep, isAnswer }) => sentStep >= requestStep && !isAnswer);
+  const fromStep = isActive && requestStep > 1 ? requestStep : 0;
+  const silentNodes = world.nodes.filter((node, index) => {
+    const { provided } = world.states[index];
+    return provided?.staysDown || !runsProgram(provided) && !messages.some(({ from }) => from === node);
+  });
+  const wrappedNodes = world.nodes.filter((_, index) => world.states[index].provided?.types);
+  const lastStep = world.step;
+  return {
+    fromStep,
+    exchanges: listExchanges(messages, { fromStep, lastStep, waiting, silentNodes, wrappedNodes }),
+    losses: listLosses(
+      messages.filter(({ from, to }) => !silentNodes.includes(from) && !silentNodes.includes(to))
+    )
+  };
+}
+function findIdleTimer({ firings }, node, fromStep) {
+  const ownFirings = firings.filter((each) => each.node === node && each.step >= fromStep);
+  const idle = [...groupBy_(ownFirings, ({ name }) => name).values()].find((group) => group.length > 1 && group.every(({ isSilent }) => isSilent));
+  return idle && { name: String(toJson(idle[0].name)), count: idle.length };
+}
+function readFinalState(node, { world, runContext: { guest } }) {
+  const index = world.indexOf(node);
+  const { provided, process, timers } = world.states[index];
+  const fields = describeNode(guest, world, index);
+  const fieldTypes = selectProgramTypes(provided, findFieldTypes(guest, process.node, fields));
+  return {
+    fields: shortenValue(selectProgramFields(provided, fields)),
+    ...fieldTypes && { fieldTypes },
+    timers: [...timers.values()].filter(({ name }) => !isWrapperTimer(provided, name)).slice(0, TIMERS_MAX).map(({ name, atMs }) => ({ name: String(toJson(name)), inMs: clampMs(atMs - world.nowMs) }))
+  };
+}
+function hideWrappers(monitor, world) {
+  return {
+    observe(moment, seen) {
+      const code = world.states[world.indexOf(moment.node)]?.provided;
+      const isHidden = seen.kind === "fire" ? isWrapperTimer(code, seen.timer) : "message" in seen && seen.kind !== "threw" && isWrapperMessage(code, seen.kind === "send" ? seen.to : seen.from, seen.message);
+      return isHidden ? void 0 : monitor.observe(moment, seen);
+    }
+  };
+}
+function recordEventsUntil(lastStep, run) {
+  const recorder = new Recorder(run.runContext.guest, { eventsMax: lastStep });
+  replayUntil(lastStep, run, { recorder });
+  return recorder.events;
+}
+function rankNodes({ world, suspects }, { waiting, repeats, log }) {
+  const retries = repeats.filter(({ kind }) => kind === "fire").flatMap(({ sends }) => sends);
+  const ignoredRequest = repeats.find(
+    ({ node, payload, sends }) => sends.length === 0 && retries.some((retry) => retry.to === node && findType(retry.payload) === findType(payload))
+  );
+  const ranked = /* @__PURE__ */ new Set([
+    ignoredRequest?.node,
+    waiting,
+    ...repeats.flatMap(({ node, from }) => [node, from]),
+    ...suspects,
+    log.activityOf(waiting).lastContact,
+    ...world.nodes.filter((node) => log.activityOf(node).restartStep !== void 0)
+  ]);
+  const isOwn = (node) => {
+    const { process, provided } = world.states[world.indexOf(node ?? "")] ?? {};
+    return process?.isRunning && runsProgram(provided) && !provided?.staysDown;
+  };
+  const nodes = [...ranked].filter(isOwn);
+  return nodes.length > 0 ? nodes : world.nodes.filter(isOwn);
+}
+function findIdleRepeat(node, repeats) {
+  const own = repeats.filter((repeat) => repeat.node === node);
+  const deliveries = own.filter(({ kind }) => kind === "deliver");
+  return deliveries.find(({ sends }) => sends.length === 0) ?? deliveries[0] ?? own[0];
+}
+function listChances({ restartStep, requestStep, lastInputStep, lastStep }, repeat) {
+  const steps = repeat?.kind === "deliver" ? [restartStep, requestStep, repeat.step] : [restartStep, requestStep, lastInputStep, repeat?.step ?? lastStep];
+  return [...new Set(steps)].filter((step) => step !== void 0).sort((one, other) => one - other);
+}
+function chooseRepeats(repeats, nodes) {
+  const countShownNodes = ({ node, from = node }) => [node, from].filter((id) => nodes.some((each) => each.node === id)).length;
+  return [...new Set(repeats)].sort((one, other) => countShownNodes(other) - countShownNodes(one)).slice(0, REPEATS_MAX).sort((one, other) => one.step - other.step);
+}
+function traceLines(steps, run) {
+  const tracedSteps = steps.filter((step) => step > 0 && step <= TRACED_STEP_MAX);
+  const lines = new Map(tracedSteps.map((step) => [step, /* @__PURE__ */ new Set()]));
+  const { runContext } = run;
+  if (lines.size === 0 || runContext.guest.withLineListener === void 0) return /* @__PURE__ */ new Map();
+  const current = {};
+  const observer = {
+    // The top level of the file runs before a node starts.
+    observe: ({ step }, { kind }) => void (kind === "start" && lines.get(step)?.clear())
+  };
+  try {
+    const guest = runContext.guest.withLineListener((line) => {
+      const linesOfStep = lines.get(current.world?.step ?? 0);
+      linesOfStep?.delete(line);
+      linesOfStep?.add(line);
+    });
+    const monitors = [stopAt(Math.max(...tracedSteps))];
+    current.world = createWorld({
+      ...run,
+      runContext: { ...runContext, guest },
+      monitors,
+      observer
+    });
+    replay(current.world, run.schedule);
+    return lines;
+  } catch (error) {
+    if (error instanceof LimitExceededError || error instanceof GuestError) return /* @__PURE__ */ new Map();
+    throw error;
+  }
+}
+function clampMs(ms) {
+  return Math.min(Math.max(0, ms), Number.MAX_SAFE_INTEGER);
+}
+function replayUntil(lastStep, { runContext, scenario, seed, schedule }, watchers) {
+  const monitors = [stopAt(lastStep)];
+  replay(createWorld({ runContext, scenario, seed, monitors, ...watchers }), schedule);
+}
+function stopAt(lastStep) {
+  return { observe: ({ step }) => step < lastStep ? void 0 : { message: "", steps: [] } };
+}
+
+// engine/schedulers/sort_plans_by_cost.ts
+var COSTS = {
+  script: 0,
+  story: 0,
+  walks: 1,
+  pct: 2,
+  swarm: 3,
+  search: 4
+};
+function sortPlansByCost(plans) {
+  const costOf = ({ kind = "walks" }) => COSTS[kind];
+  return [...new Set(plans)].sort((one, other) => costOf(one) - costOf(other));
+}
+function isRandomPlan({ kind = "walks" }) {
+  return kind === "walks" || kind === "pct" || kind === "swarm";
+}
+
+// engine/world/format_data.ts
+function formatData(value) {
+  if (notation !== void 0) return notation.format(value);
+  if (typeof value === "string") return JSON.stringify(value);
+  if (typeof value === "bigint") return `${value}n`;
+  if (typeof value !== "object" || value === null) return Object.is(value, -0) ? "-0" : `${value}`;
+  if (Array.isArray(value)) return `[${value.map(formatData).join(", ")}]`;
+  if (value instanceof Set) return `Set {${[...value].map(formatData).join(", ")}}`;
+  if (value instanceof Map) {
+    const entries2 = [...value].map(([key, part]) => `${formatData(key)}: ${formatData(part)}`);
+    return `Map {${entries2.join(", ")}}`;
+  }
+  const entries = Object.entries(value);
+  const labeled = readTypeLabel(entries);
+  if (labeled !== void 0) return formatData(labeled.content);
+  const fields = entries.map(([key, part]) => `${formatKey(key)}: ${formatData(part)}`);
+  return `{${fields.join(", ")}}`;
+}
+function formatKey(key) {
+  return /^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(key) ? key : JSON.stringify(key);
+}
+
+// engine/counterexamples/output_buffer.ts
+var LINES_AT_EACH_END = 100;
+var LINE_LENGTH_MAX = 300;
+var OutputBuffer = class {
+  #lines = [];
+  #isCut = false;
+  /** Undefined if nothing was printed. */
+  get output() {
+    if (this.#lines.length === 0) return void 0;
+    return { lines: [...this.#lines], ...this.#isCut && { gapAt: LINES_AT_EACH_END } };
+  }
+  /** Reads the program's values, so it must run under the fuel meter unless they are JSON data. */
+  add(values, place = {}) {
+    const text = values.map((value) => typeof value === "string" ? value : formatPrinted(value)).join(" ");
+    const shown = text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}\u2026` : text;
+    this.#lines.push({ ...place, text: shown.toWellFormed() });
+    if (this.#lines.length <= 2 * LINES_AT_EACH_END) return;
+    this.#lines.splice(LINES_AT_EACH_END, 1);
+    this.#isCut = true;
+  }
+};
+function formatPrinted(value) {
+  return formatData(toJson(value)).replace(/"(undefined|NaN|-?Infinity)"/g, "$1");
+}
+
+// engine/counterexamples/trace_failed_call.ts
+function traceFailedCall(options) {
+  return new FailedCallTracer(options);
+}
+var FailedCallTracer = class {
+  #guest;
+  #exports;
+  #report;
+  #monitor;
+  /**
+   * By name of a function or method of the program: the lines that its last call ran, and what it
+   * logged.
+   */
+  #lastCalls = /* @__PURE__ */ new Map();
+  #step = 0;
+  #hasFailed = false;
+  constructor({ monitor, runContext, scenario, guest, exports, report }) {
+    this.#guest = guest;
+    this.#exports = exports;
+    this.#report = report;
+    this.#monitor = monitor({ ...runContext, guest: this.#traceCalls() }, scenario);
+    this.#takeExecutedCode();
+  }
+  observe(moment, observation) {
+    this.#step = moment.step;
+    this.#runMonitor(() => this.#monitor.observe(moment, observation));
+  }
+  finish() {
+    this.#runMonitor(() => this.#monitor.finish?.());
+  }
+  #runMonitor(callMonitor) {
+    if (this.#hasFailed) return;
+    this.#report(this.#step, this.#takeExecutedCode());
+    this.#lastCalls.clear();
+    let violation;
+    this.#hasFailed = true;
+    try {
+      violation = callMonitor();
+      this.#hasFailed = violation !== void 0;
+    } finally {
+      this.#takeExecutedCode();
+      const step = violation?.steps.at(-1) ?? this.#step;
+      if (this.#hasFailed) {
+        for (const code of this.#lastCalls.values()) this.#report(step, code);
+      }
+    }
+  }
+  /** Returns the lines that ran since the last call of this method, and what they logged. */
+  #takeExecutedCode() {
+    return { lines: this.#guest.takeLines(), logs: this.#guest.takeLogs() };
+  }
+  /**
+   * Returns the program for the monitor, with functions and methods that remember what their last
+   * call ran.
+   */
+  #traceCalls() {
+    return {
+      ...this.#guest,
+      instantiate: () => {
+        const program = this.#guest.instantiate();
+        const traced = Object.entries(program).map(([name, value]) => {
+          const kind = this.#exports[name];
+          if (kind === "class") return [name, this.#traceClass(value)];
+          return kind === "function" ? [name, this.#traceFunction(name, value, program)] : [name, value];
+        });
+        return Object.fromEntries(traced);
+      }
+    };
+  }
+  /** Returns a class whose objects pass each call on to an object of the program's class. */
+  #traceClass(type) {
+    const traceObject = (object) => (
+      // The target is not the object itself, since a proxy may not replace methods of a frozen one.
+      new Proxy({}, {
+        get: (_, name) => {
+          const member = Reflect.get(object, name);
+          return typeof member === "function" ? this.#traceFunction(String(name), member, object) : member;
+        }
+      })
+    );
+    return new Proxy(class {
+    }, {
+      construct: (_, values) => traceObject(Reflect.construct(type, values))
+    });
+  }
+  #traceFunction(name, call, program) {
+    return (...values) => {
+      this.#takeExecutedCode();
+      try {
+        return Reflect.apply(call, program, values);
+      } finally {
+        this.#lastCalls.delete(name);
+        this.#lastCalls.set(name, this.#takeExecutedCode());
+      }
+    };
+  }
+};
+
+// engine/counterexamples/record_output.ts
+var LINES_PER_CALL_MAX = 250;
+function recordFailureOutput(options) {
+  const { runContext, scenario, seed, schedule, monitor, exports, lastStep } = options;
+  return listen(runContext.guest, (guest, buffer) => {
+    const nodes = /* @__PURE__ */ new Map();
+    const report = (step2, { logs }) => {
+      const node = nodes.get(step2);
+      if (step2 > lastStep) return;
+      for (const values of logs) buffer.add(values, { step: step2, ...node && { node } });
+    };
+    let step = 0;
+    const flush = () => report(step, { logs: guest.takeLogs() });
+    const observer = {
+      observe(moment) {
+        flush();
+        step = moment.step;
+        nodes.set(step, moment.node);
+      }
+    };
+    const monitors = monitor === void 0 ? [] : [traceFailedCall({ monitor, runContext, scenario, guest, exports, report })];
+    try {
+      const run = { runContext: { ...runContext, guest }, scenario, seed, monitors, observer };
+      replay(createWorld(run), schedule);
+    } finally {
+      flush();
+    }
+  });
+}
+function listen(original, run) {
+  const buffer = new OutputBuffer();
+  let logs = [];
+  const takeLogs = () => logs.splice(0);
+  try {
+    const guest = original.withLogListener?.((...values) => {
+      if (logs.length === LINES_PER_CALL_MAX) logs.splice(LINES_PER_CALL_MAX / 2, 1);
+      logs.push(values.map((value) => toJson(value)));
+    });
+    if (guest === void 0) return void 0;
+    try {
+      guest.instantiate();
+    } finally {
+      for (const values of takeLogs()) buffer.add(values);
+    }
+    const instantiate = (random) => {
+      const earlierLogs = takeLogs();
+      const exports = guest.instantiate(random);
+      logs = earlierLogs;
+      return exports;
+    };
+    run({ ...guest, instantiate, takeLogs, takeLines: () => [] }, buffer);
+  } catch (error) {
+    const kinds = [GuestError, GuestExceptionError, LimitExceededError];
+    if (!kinds.some((kind) => error instanceof kind)) throw error;
+  }
+  return buffer.output;
+}
+
+// engine/counterexamples/build_failure_report.ts
+var STALL_EVENTS_MAX = 300;
+function buildFailureReport(options) {
+  const { runContext, plan, check: check2, seed, roles, exports = {}, run } = options;
+  const { schedule, violation, world } = run;
+  const culprit = violation.steps.at(-1) ?? world.step;
+  const events = run.events.slice(0, countEventsToShow(violation, world));
+  const repeatable = { runContext, scenario: scenarioOfRun(plan, seed), seed, schedule };
+  const { monitor, plans = [] } = check2;
+  const isInevitable = plans.find((each) => each.isInevitable !== void 0)?.isInevitable;
+  const pointOfNoReturn = monitor && findPointOfNoReturn({ ...repeatable, steps: run.steps, monitor, isInevitable });
+  const details = readViolationDetails(violation, events.length, world.nodes);
+  const namedNodes = listNamedNodes(details.sentence);
+  const idleNodes = violation.idleNodes ?? (events[culprit - 1]?.kind === "settle" ? [] : void 0);
+  const stall = idleNodes && findStall({ ...repeatable, world, culprit, events, suspects: [...idleNodes, ...namedNodes] });
+  const firstNaN = findFirstNaN(events, () => readStartFields(repeatable));
+  const counterexample = extendToStall({
+    check: check2.name,
+    plan: plan.name,
+    seed,
+    schedule,
+    program: runContext.guest.source,
+    trace: {
+      version: TRACE_VERSION,
+      slug: runContext.slug,
+      seed,
+      nodes: world.nodes,
+      ...listProvidedNodes(world),
+      events
+    },
+    culprit,
+    slice: causalSlice(events, violation.steps),
+    ...pointOfNoReturn === void 0 ? {} : { doomedFrom: pointOfNoReturn.step },
+    ...pointOfNoReturn?.isProved ? { isDoomProved: true } : {},
+    ...violation.operations && { operations: violation.operations },
+    ...details,
+    ...stall && { stall },
+    ...firstNaN && { firstNaN }
+  }, repeatable);
+  const trace = {
+    ...counterexample.trace,
+    nodes: listLanes(counterexample, namedNodes),
+    ...roles && { roles },
+    events: abridgeEvents(counterexample)
+  };
+  const lastStep = trace.events.length;
+  const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
+  return {
+    name: check2.name,
+    promise: check2.promise,
+    verdict: "failed",
+    message: `${violation.message} ${check2.promise}`,
+    counterexample: { ...counterexample, trace, ...output && { output } },
+    coverage: ""
+  };
+}
+function readViolationDetails(violation, eventCount, cluster = []) {
+  const { label, position, exception } = violation;
+  const sentence = splitViolation(violation, cluster);
+  return {
+    ...label !== void 0 && { label },
+    sentence,
+    namedSteps: listNamedSteps(sentence).filter((step) => step <= eventCount),
+    ...position && { position },
+    ...exception && { exception }
+  };
+}
+function readStartFields(run) {
+  const world = createWorld({ ...run, monitors: [] });
+  const { guest } = run.runContext;
+  return world.nodes.map((node, index) => ({ node, fields: describeNode(guest, world, index) }));
+}
+function extendToStall(counterexample, run) {
+  const { trace, culprit, stall, namedSteps = [] } = counterexample;
+  if (stall === void 0 || culprit > trace.events.length) return counterexample;
+  const { exchanges = [], nodes } = stall;
+  const steps = [
+    ...exchanges.slice(0, 2).map(({ sentStep, arrivalStep = sentStep }) => arrivalStep),
+    ...nodes.flatMap(({ handlers }) => handlers.map(({ step }) => step))
+  ].filter((step) => step <= Math.min(culprit + STALL_EVENTS_MAX, EVENTS_MAX));
+  const lastStep = Math.max(0, ...steps);
+  const events = lastStep > trace.events.length ? recordEventsUntil(lastStep, run) : trace.events;
+  const extensions = [steps, steps.slice(0, 1)].map((shownSteps) => ({
+    ...counterexample,
+    trace: { ...trace, events: events.slice(0, Math.max(trace.events.length, ...shownSteps)) },
+    namedSteps: [.../* @__PURE__ */ new Set([...namedSteps, ...shownSteps])]
+  }));
+  return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
+}
+function listLanes(counterexample, namedNodes) {
+  const { trace, stall } = counterexample;
+  const named = [
+    ...namedNodes,
+    ...stall?.nodes.map(({ node }) => node) ?? [],
+    ...stall?.exchanges?.flatMap(({ from, to }) => [from, ...to]) ?? [],
+    ...listExplainedSteps(counterexample).flatMap((step) => trace.events[step - 1]?.effects.flatMap(({ to }) => to ?? []) ?? [])
+  ];
+  const involved = trace.nodes.filter(
+    (node) => trace.events.some((event) => eventInvolvesNode(event, node))
+  );
+  return trace.nodes.filter(
+    (node) => involved.length === 0 || involved.includes(node) || named.includes(node)
+  );
+}
+function eventInvolvesNode({ node, from, message }, other) {
+  const linkNodes = message?.replace(/#.*/, "").split(">") ?? [];
+  return node === other || from === other || linkNodes.includes(other);
+}
+
+// engine/counterexamples/describe_coverage.ts
+var SCENARIOS_NAMED_MAX = 3;
+var SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
+var RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;
+function describeCoverage(lines) {
+  const scenarios = lines.filter((line) => SCENARIO_LINE_PATTERN.test(line));
+  const randomRunCounts = lines.flatMap((line) => RANDOM_RUNS_LINE_PATTERN.exec(line)?.slice(1) ?? []).map(Number);
+  const otherLines = lines.filter(
+    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line)
+  );
+  const parts = scenarios.length > SCENARIOS_NAMED_MAX ? [`${scenarios.length} scenarios`] : scenarios;
+  return [...parts, ...formatRandomRuns(randomRunCounts), ...otherLines].join("; ");
+}
+function formatRandomRuns(counts) {
+  if (counts.length === 0) return [];
+  const formatTotal = (parity) => counts.filter((_, index) => index % 2 === parity).reduce((all, count) => all + count, 0).toLocaleString("en-US");
+  return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
+}
+
+// engine/scoring/does_basic_work.ts
+function doesBasicWork(suite, guest, seed) {
+  const stats = { schedules: 0, events: 0, states: 0 };
+  const runContext = { guest, seed, slug: suite.slug, stats };
+  try {
+    return listBasicRuns(suite).every(({ check: check2, plan }) => {
+      const { found, exception, cutOff } = plan.run(runContext, [check2.monitor]);
+      return found[0] === void 0 && exception === void 0 && cutOff === void 0;
+    });
+  } catch (error) {
+    if (error instanceof LimitExceededError) return false;
+    throw error;
+  }
+}
+function listBasicRuns({ slug, checks, scoring }) {
+  return Object.entries(scoring?.basicWork ?? {}).map(([checkName, planName]) => {
+    const check2 = checks.find(({ name }) => name === checkName);
+    const plan = check2?.plans.find(({ name }) => name === planName);
+    if (check2 === void 0 || plan === void 0) {
+      throw new Error(
+        `${slug} has no check "${checkName}" with a plan "${planName}": fix scoring.basicWork`
+      );
+    }
+    return { check: check2, plan };
+  });
+}
+
+// engine/scoring/find_worst_outcome.ts
+function findWorstOutcome(results) {
+  if (results.some(({ verdict }) => verdict === "failed")) return "failed";
+  return results.some(({ verdict }) => verdict === "ran out") ? "ran out" : "passed";
+}
+
+// engine/scoring/award_points.ts
+var POINTS_MAX = 100;
+var POINTS_PER_CHECK = 20;
+var BASIC_POINTS = 40;
+function awardPoints({ safetyRules }, { checks, doesBasicWork: doesBasicWork2 = false }) {
+  const open = checks.filter(({ verdict }) => verdict !== "passed");
+  if (open.length === 0) return { score: POINTS_MAX, scoreReason: "Every check passed." };
+  const openRules = open.filter(({ name }) => safetyRules === "all" || safetyRules.includes(name));
+  const costly = open.filter(({ verdict }) => verdict !== "not run");
+  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault);
+  if (!doesBasicWork2 && !failsOnlyAfterFaults) {
+    return {
+      score: 0,
+      scoreReason: "The program does not get through the simplest runs yet. Points begin with this basic work."
+    };
+  }
+  const { points, calculation } = deductPoints(Math.max(1, costly.length));
+  if (openRules.some(({ verdict }) => verdict === "failed")) {
+    const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
+    return { score: points / 2, scoreReason };
+  }
+  if (openRules.length === 0) {
+    return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
+  }
+  return {
+    score: BASIC_POINTS,
+    scoreReason: `The basic work earns ${BASIC_POINTS} points. For more, all main safety rules must pass, and grading stopped before it could judge them all.`
+  };
+}
+function deductPoints(checkCount) {
+  const points = POINTS_MAX - POINTS_PER_CHECK * checkCount;
+  const checks = checkCount === 1 ? "1 check costs" : `${checkCount} checks cost`;
+  const cost = `${checks} ${POINTS_PER_CHECK} points${checkCount === 1 ? "" : " each"}`;
+  return points < BASIC_POINTS ? { points: BASIC_POINTS, calculation: `${cost}, but the basic work keeps ${BASIC_POINTS}.` } : { points, calculation: `${cost}, which leaves ${points}.` };
+}
+var FAULT_KINDS2 = [
+  "drop",
+  "duplicate",
+  "crash",
+  "pause",
+  "cut",
+  "skew"
+];
+function needsFault({ counterexample }) {
+  return counterexample?.schedule.some(
+    (action) => FAULT_KINDS2.includes(action.kind) || "torn" in action && action.torn !== void 0
+  ) ?? false;
+}
+
+// engine/scoring/summarize_results.ts
+function summarizeResults(checks, results, passedByStarter = [], penalties = {}) {
+  const passed = results.filter(({ verdict }) => verdict === "passed").map(({ name }) => name);
+  const scoredChecks = checks.filter(({ name }) => penalties[name] === void 0);
+  const isPassedByStarter = ({ name }) => passedByStarter.includes(name);
+  const [starterChecks, newChecks] = [
+    scoredChecks.filter(isPassedByStarter),
+    scoredChecks.filter((check2) => !isPassedByStarter(check2))
+  ];
+  const appliedPenalties = checks.filter(({ name }) => !passed.includes(name)).map(({ name }) => penalties[name] ?? 0);
+  const share = appliedPenalties.reduce(
+    (remainingShare, penalty) => remainingShare * (1 - penalty),
+    sharePassed(newChecks, passed) * sharePassed(starterChecks, passed)
+  );
+  return {
+    verdict: findWorstOutcome(results),
+    // Rounded down, so that only a perfect result gets 100. The product may be slightly too small.
+    score: checks.length === 0 ? 0 : Math.floor(100 * share + ROUNDING_ERROR_MAX)
+  };
+}
+var ROUNDING_ERROR_MAX = 1e-9;
+function sharePassed(checks, passed) {
+  const sumWeights = (some) => some.reduce((total, { weight = 1 }) => total + weight, 0);
+  const totalWeight = sumWeights(checks);
+  return totalWeight === 0 ? 1 : sumWeights(checks.filter(({ name }) => passed.includes(name))) / totalWeight;
+}
+
+// engine/scoring/score_results.ts
+function scoreResults(suite, results) {
+  const { checks, scoring, passedByStarter, penalties } = suite;
+  return scoring === void 0 ? summarizeResults(checks, results.checks, passedByStarter, penalties) : { verdict: findWorstOutcome(results.checks), ...awardPoints(scoring, results) };
+}
+
+// engine/run_suite.ts
+var NO_EXCEPTION = {
+  name: "no-exception",
+  promise: "The program handles whatever happens without throwing an exception."
+};
+var SAMPLE_EVENTS_MAX = 5e4;
+var FAILED_EVENTS_MAX = 5e5;
+var COUNTEREXAMPLES_BYTES_MAX = 18e5;
+var TOO_LONG_TO_SHOW = "This run is too long to show here.";
+function runSuite(suite, guest, options) {
+  setNotation(guest.notation);
+  return new SuiteRun(suite, guest, options).run();
+}
+var SuiteRun = class {
+  #suite;
+  #options;
+  #runContext;
+  #checks;
+  /** All plans, in execution order. */
+  #plans;
+  #results = /* @__PURE__ */ new Map();
+  #coverage = /* @__PURE__ */ new Map();
+  /**
+   * By check: why one of its runs was stopped early. The check can still fail, but no longer pass.
+   */
+  #cutOffs = /* @__PURE__ */ new Map();
+  /** Number of events in all plans except searches. */
+  #eventsRun = 0;
+  /** Size of all counterexamples, as JSON. */
+  #counterexamplesBytes = 0;
+  constructor(suite, guest, options) {
+    this.#suite = suite;
+    this.#options = options;
+    const { seed, only, sample, effort, moreRuns } = options;
+    const stats = { schedules: 0, events: 0, states: 0 };
+    this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
+    const isWanted = (plan) => moreRuns === void 0 || isRandomPlan(plan);
+    this.#checks = suite.checks.filter(
+      ({ name, plans }) => (only?.includes(name) ?? true) && (moreRuns === void 0 || plans.some(isRandomPlan))
+    );
+    this.#plans = sortPlansByCost(this.#checks.flatMap((check2) => check2.plans)).filter(isWanted);
+  }
+  run() {
+    this.#runContext.guest.instantiate();
+    for (const plan of this.#plans) {
+      if (this.#hasSeenEnough() || !this.#runPlan(plan)) break;
+    }
+    this.#reportUndecided();
+    const names = [NO_EXCEPTION.name, ...this.#checks.map((check2) => check2.name)];
+    const checks = names.map((name) => this.#results.get(name));
+    const { guest, seed, stats } = this.#runContext;
+    const asksForBasicWork = this.#suite.scoring !== void 0 && findWorstOutcome(checks) !== "passed";
+    const results = {
+      checks,
+      ...asksForBasicWork && { doesBasicWork: doesBasicWork(this.#suite, guest, seed) }
+    };
+    const { verdict, score } = scoreResults({ ...this.#suite, checks: this.#checks }, results);
+    return { verdict, score, ...results, stats };
+  }
+  /**
+   * Returns whether the remaining plans can be skipped: when confirming an earlier result, after
+   * `SAMPLE_EVENTS_MAX` events; for a suite that can no longer pass, after `FAILED_EVENTS_MAX`.
+   */
+  #hasSeenEnough() {
+    const { sample, stats } = this.#runContext;
+    if (sample !== void 0) return stats.events > SAMPLE_EVENTS_MAX;
+    return (this.#hasFailed() || this.#cutOffs.size > 0) && this.#eventsRun > FAILED_EVENTS_MAX;
+  }
+  #hasFailed() {
+    return [...this.#results.values()].some(({ verdict }) => verdict === "failed");
+  }
+  /** Runs a plan. Returns false if the program threw or exceeded a limit, which ends the suite. */
+  #runPlan(plan) {
+    const checks = this.#checks.filter(
+      (check2) => this.#needsRuns(check2) && check2.plans.includes(plan)
+    );
+    if (checks.length === 0) return true;
+    this.#options.onPlan?.();
+    try {
+      const result = this.#collectResult(plan, checks);
+      this.#reportPlanResult(plan, checks, result);
+      return result.exception === void 0;
+    } catch (error) {
+      if (!(error instanceof LimitExceededError)) throw error;
+      const { message, position } = error;
+      for (const check2 of checks) {
+        this.#report({ ...createRanOutResult(check2, message), ...position && { position } });
+      }
+      return false;
+    }
+  }
+  /**
+   * Returns whether a check still needs runs. A check with a stopped run can only fail, which is
+   * irrelevant once another check has failed.
+   */
+  #needsRuns({ name }) {
+    return !this.#results.has(name) && !(this.#cutOffs.has(name) && this.#hasFailed());
+  }
+  #collectResult(plan, checks) {
+    const suiteContext = { ...this.#runContext, hasFailed: this.#hasFailed() };
+    const runContext = { ...suiteContext, ...this.#options.moreRuns };
+    const eventsBefore = runContext.stats.events;
+    const monitors = checks.map(
+      ({ monitor }) => runContext.seed === suiteContext.seed ? monitor : (context, scenario) => monitor({ ...context, seed: suiteContext.seed }, scenario)
+    );
+    const result = plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
+    if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
+    return result;
+  }
+  #reportPlanResult(plan, checks, result) {
+    checks.forEach((check2, index) => {
+      this.#coverage.set(check2.name, [...this.#coverageOf(check2), result.coverage]);
+      const run = result.found[index];
+      if (run === void 0 && result.cutOff !== void 0) {
+        this.#cutOffs.set(check2.name, result.cutOff);
+      }
+      if (run !== void 0) {
+        this.#report(this.#explain(plan, check2, run));
+      } else if (result.exception === void 0 && this.#lastPlanOf(check2) === plan) {
+        this.#reportPassed(check2);
+      }
+    });
+    if (result.exception !== void 0) {
+      this.#report(this.#explain(plan, NO_EXCEPTION, result.exception));
+    }
+  }
+  /** Returns the last plan of a check. If the check still holds after it, it passes. */
+  #lastPlanOf(check2) {
+    return this.#plans.findLast((plan) => check2.plans.includes(plan));
+  }
+  /** Shrinks a failing run and describes it for the learner. */
+  #explain(plan, check2, run) {
+    const runContext = this.#runContext;
+    const { timeShrinking = (work) => work() } = this.#options;
+    return timeShrinking(() => {
+      const shrunk = shrink({
+        ...run,
+        runContext,
+        scenario: scenarioOfRun(plan, run.seed),
+        keepsSeed: plan.scenarioOf !== void 0,
+        monitor: check2.monitor,
+        backlogMax: this.#suite.world?.commands?.backlogMax
+      });
+      if (shrunk === void 0) {
+        throw new Error(`Cannot reproduce ${check2.name} in plan ${plan.name}`);
+      }
+      const report = buildFailureReport({
+        runContext,
+        plan,
+        check: check2,
+        seed: shrunk.seed,
+        roles: this.#suite.world?.roles,
+        exports: this.#suite.exports,
+        run: shrunk
+      });
+      return this.#fitIn({ ...report, coverage: describeCoverage(this.#coverageOf(check2)) });
+    });
+  }
+  /** Removes the counterexample of a failure if there is no room for it. The check still fails. */
+  #fitIn(failure) {
+    const { culprit, schedule } = failure.counterexample;
+    const bytes = new TextEncoder().encode(JSON.stringify(failure.counterexample)).length;
+    const isTooLong = Math.max(culprit, schedule.length) > EVENTS_MAX || this.#counterexamplesBytes + bytes > COUNTEREXAMPLES_BYTES_MAX;
+    if (isTooLong) {
+      const { message, promise } = failure;
+      const observation = message.slice(0, message.length - promise.length);
+      return {
+        ...failure,
+        message: `${observation}${TOO_LONG_TO_SHOW} ${promise}`,
+        counterexample: null,
+        isTooLongToShow: true
+      };
+    }
+    this.#counterexamplesBytes += bytes;
+    return failure;
+  }
+  #reportPassed(check2) {
+    if (this.#cutOffs.has(check2.name)) return;
+    const coverage = describeCoverage(this.#coverageOf(check2));
+    this.#report({ ...createEmptyResult(check2), verdict: "passed", coverage });
+  }
+  /** Reports the checks that no plan has decided. */
+  #reportUndecided() {
+    const stoppedCheck = this.#checks.find(
+      ({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)
+    );
+    if (stoppedCheck !== void 0) {
+      this.#report(createRanOutResult(stoppedCheck, this.#cutOffs.get(stoppedCheck.name)));
+    }
+    const stoppingResult = [...this.#results.values()].find(
+      (result) => result.name === NO_EXCEPTION.name || result.verdict === "ran out"
+    );
+    if (!this.#results.has(NO_EXCEPTION.name)) {
+      const verdict = stoppingResult === void 0 ? "passed" : "not run";
+      this.#report({ ...createEmptyResult(NO_EXCEPTION), verdict });
+    }
+    for (const check2 of this.#checks) {
+      if (this.#results.has(check2.name)) continue;
+      const message = `Not judged: ${explainNotRun(stoppingResult)}.`;
+      this.#report({ ...createEmptyResult(check2), verdict: "not run", message });
+    }
+  }
+  #coverageOf(check2) {
+    return this.#coverage.get(check2.name) ?? [];
+  }
+  #report(result) {
+    this.#results.set(result.name, result);
+    this.#options.onCheck?.(result);
+  }
+};
+function createEmptyResult(check2) {
+  return {
+    name: check2.name,
+    promise: check2.promise,
+    message: "",
+    counterexample: null,
+    coverage: ""
+  };
+}
+function explainNotRun(stopped) {
+  if (stopped === void 0) {
+    return "another check failed, and the program had already taken many steps";
+  }
+  return stopped.name === NO_EXCEPTION.name ? "the program threw an exception before the check was done" : "the program exceeded a limit before the check was done";
+}
+function createRanOutResult(check2, message) {
+  return { ...createEmptyResult(check2), verdict: "ran out", message };
+}
+
+// engine/world/assert_methods.ts
+function assertMethods(object, className, names) {
+  const missing = names.find((name) => typeof object[name] !== "function");
+  if (missing === void 0) return object;
+  throw new TypeError(`${className} has no method ${missing}: write one`);
+}
+
+// engine/schedulers/deliver_chosen.ts
+function deliverChosen(world, { from, to, isChosen }) {
+  const messages = [];
+  for (const receiver of to.filter((node) => world.isRunning(node))) {
+    for (const sender of from) {
+      for (const message of world.messagesOn(sender, receiver).values()) {
+        if (isChosen(message)) messages.push(message);
+      }
+    }
+  }
+  const steps = [];
+  for (const message of messages) {
+    if (world.isOver) break;
+    world.advanceTo(message.dueMs);
+    world.deliver(message);
+    steps.push(world.step);
+  }
+  return steps;
+}
+
+// engine/schedulers/plan_crash_points.ts
+var CRASH_POINTS_MAX = 60;
+var SCHEDULES_MAX = 4 * CRASH_POINTS_MAX;
+function planCrashPoints(name, scenario) {
+  return {
+    kind: "walks",
+    name,
+    scenario,
+    run(runContext, monitors) {
+      const { seed, stats, sample } = runContext;
+      const found = monitors.map(() => void 0);
+      let end;
+      let runCount = 0;
+      const schedules = listSchedules(runContext, scenario);
+      const runsMax = Math.min(sample?.runs ?? Infinity, SCHEDULES_MAX);
+      for (const schedule of schedules) {
+        if (end !== void 0 || !found.includes(void 0) || runCount >= runsMax) break;
+        const created = monitors.map((monitor) => monitor(runContext, scenario));
+        const observer = new RestartLog();
+        const world = createWorld({ runContext, scenario, seed, monitors: created, observer });
+        replay(world, schedule);
+        schedules.push(...tearRestart(schedule, observer));
+        runCount++;
+        stats.events += world.step;
+        world.violations.forEach((violation, index) => {
+          found[index] ??= violation && { seed, schedule };
+        });
+        if (world.exception !== void 0) end = { exception: { seed, schedule } };
+        else if (world.cutOff !== void 0) end = { cutOff: world.cutOff };
+      }
+      stats.schedules += runCount;
+      return { found, ...end, coverage: `${runCount} schedules with crashes` };
+    }
+  };
+}
+function listSchedules(runContext, scenario) {
+  const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
+  const counter = new CrashPointCounter();
+  const calmScenario = { ...scenario, settleMs: 0 };
+  const { seed } = runContext;
+  walkScenario({ runContext, scenario: calmScenario, seed, monitors: [counter], recorder });
+  const { schedule } = recorder;
+  return counter.points.slice(0, CRASH_POINTS_MAX).flatMap(({ node, step, torn }) => {
+    const before = schedule.slice(0, step - 1);
+    const crash = { ...schedule[step - 1], torn };
+    const { atMs } = crash;
+    const again = [{ kind: "restart", node, atMs }, { kind: "crash", node, atMs }];
+    const settle = { kind: "settle", forMs: scenario.settleMs ?? 0, atMs };
+    return [[...before, crash, settle], [...before.flatMap(addCopy), crash, ...again, settle]];
+  });
+}
+function tearRestart(schedule, { node, effects }) {
+  if (schedule.some(({ kind }) => kind === "restart")) return [];
+  const { atMs } = schedule.at(-1);
+  return listRecoveryCrashPoints(effects).map(
+    (torn) => schedule.toSpliced(-1, 0, { kind: "restart", node, atMs, torn })
+  );
+}
+var RestartLog = class {
+  node = "";
+  effects = [];
+  #step = -1;
+  observe({ node, step }, observation) {
+    if (step === this.#step) this.effects.push(observation);
+    else if (observation.kind === "start" && observation.restarted) {
+      this.node = node;
+      this.effects = [];
+      this.#step = step;
+    }
+  }
+};
+function addCopy(action) {
+  return action.kind === "deliver" ? [{ ...action, kind: "duplicate" }, action] : [action];
+}
+var CrashPointCounter = class {
+  /** A step, and the number of its effects that happen before the crash. */
+  points = [];
+  /** Number of effects of the current handler so far; undefined while the nodes start. */
+  effectCount;
+  observe({ node, step }, { kind }) {
+    if (kind === "deliver" || kind === "fire" || kind === "command") this.effectCount = 0;
+    else if (this.effectCount !== void 0) {
+      this.effectCount++;
+      if (kind === "setTimer" || kind === "clearTimer" || kind === "note") return;
+      if (this.points.at(-1)?.step !== step) {
+        this.points.push({ node, step, torn: this.effectCount - 1 });
+      }
+      this.points.push({ node, step, torn: this.effectCount });
+    }
+  }
+};
+
+// engine/schedulers/script.ts
+var EXCHANGED_MESSAGES_MAX = 300;
+var DELIVERED_MESSAGES_MAX = 2e3;
+var TIMER_FIRINGS_MAX = 700;
+var ANSWER_MS_MAX = 50;
+var SCRIPT_CLIENT = "story";
+var EXCHANGE_MS_MAX = 30;
+var LINGER_WORK_MAX = 1e4;
+var LINGER_PENDING_MAX = 3500;
+var LINGER_STEP_MS = 5e3;
+function runScript(world, script) {
+  for (const line of parseScript(script)) {
+    if (world.isOver) return;
+    if (!performLine(world, line) && !line.isOptional) {
+      throw new ScriptError(
+        `Line ${line.number}: "${line.text}" cannot happen at step ${world.step}`
+      );
+    }
+  }
+}
+var ScriptError = class extends Error {
+  name = "StoryError";
+};
+var HANDLER_LINE = /^(?:timeout |command |restart |deliver (?!(?:.* )?all$))/;
+var IRREGULAR_SPACE = /[^\S ]| (?!\S)/;
+var ACTIONS_BY_VERB = {
+  run: (world, rest) => runFor(world, readMs(rest)),
+  linger: (world, rest) => linger(world, readMs(rest)),
+  settle: (world, rest) => {
+    world.settle(readMs(rest));
+    return true;
+  },
+  timeout: performTimeout,
+  deliver: (world, rest, torn) => rest === "all" ? deliverAll(world) : performMessageAction(world, "deliver", rest, torn),
+  drop: (world, rest) => performMessageAction(world, "drop", rest),
+  duplicate: (world, rest) => performMessageAction(world, "duplicate", rest),
+  urge: performUrge,
+  await: performAwait,
+  exchange: performExchange,
+  partition: performPartition,
+  cut: (world, rest) => performLinkChange(world, "cut", rest),
+  heal: (world, rest) => rest === "" ? healAll2(world) : performLinkChange(world, "heal", rest),
+  crash: (world, rest) => performNodeAction(world, "crash", rest),
+  power: (world, rest) => performPowerOff(world, rest),
+  restart: performRestart,
+  pause: (world, rest) => performNodeAction(world, "pause", rest),
+  resume: (world, rest) => performNodeAction(world, "resume", rest),
+  skew: performSkew,
+  command: performCommand,
+  wait: (world, rest) => {
+    world.advanceTo(world.nowMs + readMs(rest));
+    return true;
+  }
+};
+function parseScript(script) {
+  const lines = [];
+  script.split("\n").forEach((raw, index) => {
+    const text = (raw.includes("#") ? raw.replace(/(^|\s)#.*$/, "") : raw).trim();
+    if (text !== "") lines.push(parseLine(text, index + 1));
+  });
+  return lines;
+}
+function parseLine(text, number) {
+  const isOptional = text.endsWith("?");
+  const required = isOptional ? text.slice(0, -1).trimEnd() : text;
+  const crash = required.includes(", crash") ? /^(.*), crash after (\d+)$/.exec(required) : null;
+  const action = crash?.[1] ?? required;
+  if (crash !== null && !HANDLER_LINE.test(action)) {
+    throw new SyntaxError(
+      `Line ${number}: "crash after" needs one handler: expected timeout, command, deliver or restart`
+    );
+  }
+  const words = IRREGULAR_SPACE.test(action) ? action.trim().replace(/\s+/g, " ") : action;
+  const [verb] = words.split(" ", 1);
+  if (!Object.hasOwn(ACTIONS_BY_VERB, verb)) {
+    const verbs = Object.keys(ACTIONS_BY_VERB).join(", ");
+    throw new SyntaxError(`Line ${number}: unknown verb "${verb}": expected ${verbs}`);
+  }
+  const torn = crash === null ? void 0 : Number(crash[2]);
+  return { number, text, verb, rest: words.slice(verb.length + 1), isOptional, torn };
+}
+function performLine(world, line) {
+  try {
+    return ACTIONS_BY_VERB[line.verb](world, line.rest, line.torn);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    throw new SyntaxError(`Line ${line.number}: ${error.message}`);
+  }
+}
+function runFor(world, forMs) {
+  const untilMs = world.nowMs + forMs;
+  const hasStepsLeft = world.limitSteps();
+  const postponedEvents = [];
+  for (let nextEvent = peekNextEvent(world); nextEvent !== void 0 && !world.isOver; nextEvent = peekNextEvent(world)) {
+    if (nextEvent.atMs > untilMs || !hasStepsLeft()) break;
+    world.queue.pop();
+    if (world.states[nextEvent.node]?.isPaused) {
+      postponedEvents.push(nextEvent);
+      continue;
+    }
+    world.advanceTo(nextEvent.atMs);
+    if (nextEvent.kind === "message") deliverOrDrop(world, nextEvent);
+    else if (nextEvent.kind === "timer") world.fire(nextEvent);
+  }
+  for (const item of postponedEvents) world.queue.push(item);
+  world.advanceTo(untilMs);
+  return true;
+}
+function linger(world, forMs) {
+  const untilMs = world.nowMs + forMs;
+  const workMax = world.work + LINGER_WORK_MAX;
+  while (world.work < workMax && world.queue.items.length < LINGER_PENDING_MAX) {
+    if (world.isOver || world.nowMs >= untilMs) return true;
+    runFor(world, Math.min(LINGER_STEP_MS, untilMs - world.nowMs));
+  }
+  const busy = world.nodes.filter(
+    (_, node) => world.isRunning(node) && !world.states[node].isPaused
+  );
+  for (const node of busy) performNodeAction(world, "pause", node);
+  runFor(world, untilMs - world.nowMs);
+  for (const node of busy) performNodeAction(world, "resume", node);
+  return true;
+}
+function peekNextEvent(world) {
+  while (world.queue.peek()?.isGone) world.queue.pop();
+  return world.queue.peek();
+}
+function deliverOrDrop(world, message) {
+  const { node, from } = message;
+  if (world.isCut(from, node) || !world.isRunning(node)) {
+    world.drop(message);
+  } else world.deliver(message);
+}
+function performTimeout(world, rest, torn) {
+  const [id, ...words] = rest.split(" ");
+  return fireNextTimer(world, readNode(world, id), words.join(" ") || void 0, torn);
+}
+function fireNextTimer(world, node, name, torn) {
+  const timers = [...world.states[node].timers.values()].sort(
+    (one, other) => one.atMs - other.atMs
+  );
+  const timer = name === void 0 ? timers[0] : timers.find((each) => each.name === name);
+  if (timer === void 0) return false;
+  const id = world.nodes[node];
+  return perform(world, { kind: "fire", node: id, timer: timer.name, atMs: timer.atMs, torn });
+}
+function performUrge(world, rest) {
+  const [from, to] = rest.split(">").map((id) => readNode(world, id.trim()));
+  const countMessages = () => messagesOnLink(world, from, to).length;
+  const countBefore = countMessages();
+  for (let count = 0; count < TIMER_FIRINGS_MAX && countMessages() === countBefore; count++) {
+    if (world.isOver || !fireNextTimer(world, from)) return false;
+  }
+  return countMessages() > countBefore;
+}
+function performAwait(world, rest) {
+  const [from, to] = rest.split(">").map((id) => readNode(world, id.trim()));
+  if (to === void 0) {
+    awaitReaction(world, from);
+    return true;
+  }
+  const sinceStep = world.states[from].lastStep;
+  const untilMs = world.nowMs + ANSWER_MS_MAX;
+  const hasAnswered = () => messagesOnLink(world, from, to).some(({ causeStep }) => causeStep >= sinceStep);
+  while (!hasAnswered() && !world.isOver && world.isRunning(from)) {
+    const nextEvent = findOwnNextEvent(world, from);
+    if (nextEvent === void 0 || nextEvent.atMs > untilMs) break;
+    world.advanceTo(nextEvent.atMs);
+    if (nextEvent.kind === "timer") world.fire(nextEvent);
+    else deliverOrDrop(world, nextEvent);
+  }
+  if (!hasAnswered()) world.advanceTo(untilMs);
+  return true;
+}
+function awaitReaction(world, node) {
+  if (world.isOver || !world.isRunning(node)) return;
+  const { lastStep, timers } = world.states[node];
+  const isNew = ({ causeStep }) => causeStep >= lastStep;
+  const [timer] = [...timers.values()].filter(isNew).sort((one, other) => one.atMs - other.atMs);
+  if (timer === void 0 || timer.atMs > world.nowMs + ANSWER_MS_MAX) return;
+  if (world.nodes.some((_, to) => [...world.messagesOn(node, to).values()].some(isNew))) return;
+  world.advanceTo(timer.atMs);
+  world.fire(timer);
+}
+function findOwnNextEvent(world, node) {
+  const ownEvents = [...world.states[node].timers.values(), ...messagesOnLink(world, node, node)];
+  return ownEvents.sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
+}
+function performExchange(world, rest) {
+  const group = readNodes(world, rest);
+  const isWithinGroup = ({ from, node }) => group.includes(from) && group.includes(node);
+  const stepsMax = world.step + EXCHANGED_MESSAGES_MAX;
+  const untilMs = world.nowMs + EXCHANGE_MS_MAX;
+  const handledSteps = /* @__PURE__ */ new Set();
+  while (!world.isOver && world.step < stepsMax) {
+    const message = oldestMessage(world, isWithinGroup);
+    if (message !== void 0) {
+      deliverOrDrop(world, message);
+      handledSteps.add(world.step);
+      continue;
+    }
+    const timer = group.filter((node) => !world.states[node].isPaused).flatMap((node) => [...world.states[node].timers.values()]).filter(({ causeStep, atMs }) => handledSteps.has(causeStep) && atMs <= untilMs).sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
+    if (timer === void 0) break;
+    world.advanceTo(timer.atMs);
+    world.fire(timer);
+    handledSteps.add(world.step);
+  }
+  return true;
+}
+function performMessageAction(world, kind, rest, torn) {
+  const match = /^(\S+?)\s*>\s*(\S+?)(?:#(\d+)|( all))?$/.exec(rest);
+  if (match === null) throw new SyntaxError(`expected "${kind} n1>n2", not "${kind} ${rest}"`);
+  const [, from, to, ordinal, all] = match;
+  const linkMessages = messagesOnLink(world, readNode(world, from), readNode(world, to)).filter((message) => ordinal === void 0 || message.ordinal === Number(ordinal));
+  const chosen = all === void 0 ? linkMessages.slice(0, 1) : linkMessages;
+  return chosen.length > 0 && chosen.every((message) => performOnMessage(world, { kind, atMs: world.nowMs, torn }, message));
+}
+function messagesOnLink(world, from, to) {
+  return [...world.messagesOn(from, to).values()].filter(({ isQueued }) => isQueued);
+}
+function deliverAll(world) {
+  deliverEach(world, DELIVERED_MESSAGES_MAX, () => true);
+  return true;
+}
+function deliverEach(world, countMax, isChosen) {
+  const stepsMax = world.step + countMax;
+  while (!world.isOver && world.step < stepsMax) {
+    const message = oldestMessage(world, isChosen);
+    if (message === void 0) break;
+    deliverOrDrop(world, message);
+  }
+}
+function oldestMessage(world, isChosen) {
+  let oldest;
+  for (const item of world.queue.items) {
+    if (item.kind !== "message" || item.isGone) continue;
+    if (oldest !== void 0 && oldest.order < item.order) continue;
+    if (isChosen(item) && !world.states[item.node].isPaused) oldest = item;
+  }
+  return oldest;
+}
+function performPartition(world, rest) {
+  const groups = rest.split("|").map((group) => readNodes(world, group));
+  if (groups.length < 2) throw new SyntaxError(`expected "partition n1 | n2 n3"`);
+  for (const group of groups) {
+    world.cut(group, groups.filter((other) => other !== group).flat());
+  }
+  return true;
+}
+function performLinkChange(world, kind, rest) {
+  const sides = rest.split(">");
+  if (sides.length !== 2) throw new SyntaxError(`expected "${kind} n1 > n2 n3"`);
+  world[kind](readNodes(world, sides[0]), readNodes(world, sides[1]));
+  return true;
+}
+function healAll2(world) {
+  const all = world.nodes.map((_, index) => index);
+  world.heal(all, all);
+  return true;
+}
+function performNodeAction(world, kind, rest) {
+  readNode(world, rest);
+  return perform(world, { kind, node: rest, atMs: world.nowMs });
+}
+function performRestart(world, node, torn) {
+  readNode(world, node);
+  return perform(world, { kind: "restart", node, atMs: world.nowMs, torn });
+}
+function performPowerOff(world, rest) {
+  const id = rest.replace(/^off\s+/, "");
+  readNode(world, id);
+  return perform(world, { kind: "crash", node: id, losesUnsynced: true, atMs: world.nowMs });
+}
+function performSkew(world, rest) {
+  const [id, by] = rest.split(" ");
+  readNode(world, id);
+  const sign = by?.startsWith("-") ? -1 : 1;
+  const byMs = sign * readMs((by ?? "").replace(/^[+-]/, ""));
+  return perform(world, { kind: "skew", node: id, byMs, atMs: world.nowMs });
+}
+function performCommand(world, rest, torn) {
+  const [, node, id = `c${world.step + 1}`, client = SCRIPT_CLIENT, json] = /^(\S*) ?(?:id=(\S+) )?(?:client=(\S+) )?(.*)$/.exec(rest);
+  readNode(world, node);
+  const command = { id, client, body: readJson(json) };
+  return perform(world, { kind: "command", node, command, atMs: world.nowMs, torn });
+}
+function readNode(world, id) {
+  const index = id === void 0 ? -1 : world.indexOf(id);
+  if (index < 0) throw new SyntaxError(`no node "${id}": expected ${world.nodes.join(", ")}`);
+  return index;
+}
+function readNodes(world, text) {
+  return text.trim().split(" ").map((id) => readNode(world, id));
+}
+function readMs(text) {
+  const match = /^(\d+)\s*ms$/.exec(text);
+  if (match === null) throw new SyntaxError(`expected a time such as 300ms, not "${text}"`);
+  return Number(match[1]);
+}
+function readJson(text) {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new SyntaxError(`expected a command as JSON, not ${text}`);
+  }
+}
+
+// engine/schedulers/plan_long_history.ts
+var WORK_MAX = 6e4;
+var STEP_MS = 50;
+var SHORTER_LENGTHS = [130, 20];
+var COPIED_MESSAGES_MAX = 12;
+function planLongHistory(name, scenario, history) {
+  return {
+    kind: "walks",
+    name,
+    scenario,
+    run(runContext, factories) {
+      const runFirst = (length) => {
+        const commands = history.commands.slice(0, length);
+        return runOnce({ runContext, scenario, factories, history: { ...history, commands } });
+      };
+      let { found, exception } = runFirst(Infinity);
+      for (const length of SHORTER_LENGTHS) {
+        if (exception === void 0 && !found.some(Boolean)) break;
+        const shorter = runFirst(length);
+        if (shorter.exception === void 0 && !shorter.found.some(Boolean)) break;
+        found = found.map((run, index) => shorter.found[index] ?? run);
+        exception = shorter.exception ?? exception;
+      }
+      return { found, exception, coverage: `the scenario "${name}"` };
+    }
+  };
+}
+function runOnce({ runContext, scenario, factories, history }) {
+  const { seed, stats, guest } = runContext;
+  const log = history.createLog?.() ?? new ReplyLog();
+  const observer = { observe: (moment, seen) => void log.observe(moment, seen) };
+  const recorder = new Recorder(guest, { eventsMax: 0 });
+  const monitors = factories.map((factory) => factory(runContext, scenario));
+  const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
+  const nothing = { found: monitors.map(() => void 0) };
+  try {
+    const [earlyCopies, lateCopies] = runHistory(world, history, log);
+    for (const copy of earlyCopies) world.queue.push(copy);
+    runScript(world, `run ${STEP_MS}ms
+${history.ending}`);
+    for (const copy of lateCopies) world.queue.push(copy);
+    runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
+    world.finish();
+  } catch (error) {
+    if (error instanceof LimitExceededError) return nothing;
+    throw error;
+  }
+  const { violations, exception, step } = world;
+  stats.schedules++;
+  stats.events += step;
+  if (world.isTooLarge) return nothing;
+  const run = { seed, schedule: recorder.schedule };
+  return { found: violations.map((violation) => violation && run), exception: exception && run };
+}
+function runHistory(world, history, log) {
+  const copies = [[], []];
+  const originals = /* @__PURE__ */ new Set();
+  for (const [index, command] of history.commands.entries()) {
+    if (world.work >= WORK_MAX || log.open.size > 0) break;
+    runScript(world, command);
+    const stepMs = index === 0 ? 1 : STEP_MS;
+    for (let ms = 0; log.open.size > 0 && ms < history.waitMsMax && !world.isOver; ms += stepMs) {
+      for (const message of index === 0 ? listMessages(world) : []) {
+        if (originals.has(message) || originals.size === COPIED_MESSAGES_MAX) continue;
+        originals.add(message);
+        for (const set of copies) {
+          set.push(world.duplicate(message));
+          world.queue.remove(set.at(-1));
+        }
+      }
+      runScript(world, `run ${stepMs}ms`);
+    }
+  }
+  return copies;
+}
+function listMessages({ queue }) {
+  return queue.items.filter(
+    ({ kind, isGone, from, node }) => kind === "message" && !isGone && from !== node
+  );
+}
+var ReplyLog = class {
+  open = /* @__PURE__ */ new Set();
+  observe(_, observation) {
+    if (observation.kind === "command") this.open.add(observation.command.id);
+    else if (observation.kind === "reply") this.open.delete(observation.id);
+  }
+};
+
+// engine/schedulers/pct_run.ts
+var DELIVERIES_PER_TIMER = 2;
+function countFaultChoices(nodes, faults) {
+  const { crashes = 0, drops = 0, duplicates = 0 } = faults;
+  return (2 * nodes) ** crashes * (nodes * (nodes - 1)) ** (drops + duplicates);
+}
+var PctRun = class {
+  world;
+  /** Number of steps so far. At the end of the run, it is k in the paper that `planPct` names. */
+  steps = 0;
+  #options;
+  #chains = [];
+  /** By link: the chain of its messages. */
+  #linkChains = [];
+  #commands;
+  /** By step: the new priority of the chain that takes this step. It is below all others. */
+  #changePoints = /* @__PURE__ */ new Map();
+  #deliveryCount = 0;
+  /** Number of undelivered messages. */
+  #undeliveredCount = 0;
+  #commandsDone = 0;
+  constructor(world, options) {
+    this.world = world;
+    this.#options = options;
+    const { random, depth, priorityChangeStepMax: stepMax, commands } = options;
+    for (let point = 1; point < depth; point++) {
+      this.#changePoints.set(random.between(1, Math.max(1, stepMax)), -point);
+    }
+    this.#commands = commands.filter(({ isAfterHealing }) => !isAfterHealing).toSorted((one, other) => one.atMs - other.atMs);
+    world.nodes.forEach((_, node) => this.#addChain("timers", node));
+    if (this.#commands.length > 0) this.#addChain("commands", -1);
+    this.#addFaults();
+  }
+  #addFaults() {
+    const { random, faults: { crashes = 0, drops = 0, duplicates = 0 } } = this.#options;
+    const last = this.world.nodes.length - 1;
+    for (let crash = 0; crash < crashes; crash++) {
+      const node = random.between(0, last);
+      this.#addChain("crash", node, { eventsLeft: 2, losesUnsynced: random.chance(0.5) });
+    }
+    for (let fault = 0; last > 0 && fault < drops + duplicates; fault++) {
+      const from = random.between(0, last);
+      const to = (from + random.between(1, last)) % (last + 1);
+      const kind = fault < drops ? "drop" : "duplicate";
+      this.#addChain(kind, from * (last + 1) + to, { eventsLeft: 1 });
+    }
+  }
+  /** Number of chains with at least one step: n in the paper that `planPct` names. */
+  get chainCount() {
+    return this.#chains.filter((chain) => chain.hasMoved).length;
+  }
+  run() {
+    const { world } = this;
+    const { stepsMax, settleMs } = this.#options;
+    this.#collectMessages();
+    while (!world.isOver && world.step < stepsMax) {
+      const chain = this.#findHighestChain(false) ?? this.#findHighestChain(true);
+      if (chain === void 0) break;
+      this.#performNextEvent(chain);
+      this.steps++;
+      chain.hasMoved = true;
+      chain.priority = this.#changePoints.get(this.steps) ?? chain.priority;
+      this.#collectMessages();
+    }
+    this.#requeue();
+    if (settleMs > 0 && !world.isOver) this.#settle(settleMs);
+    world.finish();
+  }
+  /**
+   * Adds the messages that were sent since the last step to the chains of their links. Timers are
+   * read directly from the nodes.
+   */
+  #collectMessages() {
+    const { world } = this;
+    for (let item = world.queue.pop(); item !== void 0; item = world.queue.pop()) {
+      if (item.isGone || item.kind !== "message") continue;
+      const linkIndex = item.from * world.nodes.length + item.node;
+      const chain = this.#linkChains[linkIndex] ??= this.#addChain("link", -1);
+      let index = chain.messages.push(item) - 1;
+      for (; index > chain.next && chain.messages[index - 1].order > item.order; index--) {
+        chain.messages[index] = chain.messages[index - 1];
+      }
+      chain.messages[index] = item;
+      this.#undeliveredCount++;
+    }
+  }
+  /** Returns undelivered messages and timers to the world's queue, for `settle`. */
+  #requeue() {
+    const { queue, states } = this.world;
+    for (const chain of this.#chains) {
+      for (const message of chain.messages.slice(chain.next)) queue.push(message);
+    }
+    for (const { timers } of states) {
+      for (const timer of timers.values()) queue.push(timer);
+    }
+  }
+  #addChain(kind, node, { eventsLeft = 0, losesUnsynced = false } = {}) {
+    const priority = 1 + this.#options.random.unit();
+    const chain = {
+      kind,
+      priority,
+      messages: [],
+      next: 0,
+      node,
+      firesAfterDeliveries: 0,
+      eventsLeft,
+      losesUnsynced,
+      hasMoved: false
+    };
+    this.#chains.push(chain);
+    return chain;
+  }
+  /**
+   * Returns the enabled chain with the highest priority. With `includesWaitingTimers`, timers that
+   * should still wait count as enabled.
+   */
+  #findHighestChain(includesWaitingTimers) {
+    let highest;
+    for (const chain of this.#chains) {
+      if (highest !== void 0 && chain.priority <= highest.priority) continue;
+      if (this.#canMove(chain, includesWaitingTimers)) highest = chain;
+    }
+    return highest;
+  }
+  #canMove(chain, includesWaitingTimers) {
+    if (chain.kind === "link") return chain.next < chain.messages.length;
+    if (chain.kind === "crash") return this.#canCrash(chain);
+    if (chain.kind === "drop" || chain.kind === "duplicate") {
+      const link = this.#linkChains[chain.node];
+      return chain.eventsLeft > 0 && link !== void 0 && link.next < link.messages.length;
+    }
+    if (chain.kind === "commands") {
+      const nextCommand = this.#commands[this.#commandsDone];
+      return nextCommand !== void 0 && (includesWaitingTimers || nextCommand.atMs <= this.world.nowMs);
+    }
+    const isDue = includesWaitingTimers || this.#undeliveredCount === 0 || this.#deliveryCount >= chain.firesAfterDeliveries;
+    return isDue && this.world.states[chain.node].timers.size > 0;
+  }
+  /** Returns whether the next step of a crash chain is possible: first a crash, then a restart. */
+  #canCrash({ node, eventsLeft }) {
+    return eventsLeft > 0 && this.world.isRunning(node) === (eventsLeft === 2);
+  }
+  #performNextEvent(chain) {
+    if (chain.eventsLeft > 0) this.#applyFault(chain);
+    else if (chain.kind === "link") this.#deliver(chain);
+    else if (chain.kind === "timers") this.#fire(chain);
+    else this.#sendCommand();
+  }
+  #applyFault(chain) {
+    const { world } = this;
+    const isFirst = chain.eventsLeft-- === 2;
+    if (chain.kind === "crash") {
+      if (isFirst) world.crash(chain.node, chain.losesUnsynced);
+      else world.restart(chain.node);
+      return;
+    }
+    const link = this.#linkChains[chain.node];
+    if (chain.kind === "duplicate") world.duplicate(link.messages[link.next]);
+    else world.drop(this.#takeOldest(link));
+  }
+  #takeOldest(chain) {
+    const message = chain.messages[chain.next++];
+    if (chain.next > 64 && chain.next * 2 > chain.messages.length) {
+      chain.messages.splice(0, chain.next);
+      chain.next = 0;
+    }
+    this.#undeliveredCount--;
+    return message;
+  }
+  #deliver(chain) {
+    const { world } = this;
+    const message = this.#takeOldest(chain);
+    this.#deliveryCount++;
+    world.advanceTo(message.atMs);
+    if (world.isRunning(message.node)) world.deliver(message);
+    else world.drop(message);
+  }
+  #fire(chain) {
+    const { world } = this;
+    let nextTimer;
+    for (const timer of world.states[chain.node].timers.values()) {
+      const isSooner = nextTimer === void 0 || timer.atMs < nextTimer.atMs || timer.atMs === nextTimer.atMs && timer.order < nextTimer.order;
+      if (isSooner) nextTimer = timer;
+    }
+    chain.firesAfterDeliveries = this.#deliveryCount + DELIVERIES_PER_TIMER * world.nodes.length;
+    world.advanceTo(nextTimer.atMs);
+    world.fire(nextTimer);
+  }
+  #sendCommand() {
+    const { node, command, atMs } = this.#commands[this.#commandsDone++];
+    this.world.advanceTo(atMs);
+    this.world.command(this.#pickNode(node), command);
+  }
+  #pickNode(id) {
+    return id === void 0 ? this.#options.random.between(0, this.world.nodes.length - 1) : this.world.indexOf(id);
+  }
+  /**
+   * Ends all faults. For `settleMs` afterwards, everything that is due happens in order of time.
+   * Commands that are planned for this time arrive in between.
+   */
+  #settle(settleMs) {
+    const { world } = this;
+    const startMs = world.nowMs;
+    const commandsAfterHealing = this.#options.commands.filter(
+      ({ isAfterHealing }) => isAfterHealing
+    ).toSorted((one, other) => one.atMs - other.atMs);
+    for (const { node, command, atMs } of commandsAfterHealing) {
+      if (world.isOver || atMs > settleMs) break;
+      world.settle(Math.max(0, startMs + atMs - world.nowMs));
+      if (!world.isOver) world.command(this.#pickNode(node), command);
+    }
+    if (!world.isOver) world.settle(startMs + settleMs - world.nowMs);
+  }
+};
+
+// engine/schedulers/with_survey.ts
+function withSurvey(plan) {
+  return Object.defineProperty(plan, "survey", { value: plan.run });
+}
+
+// engine/schedulers/plan_pct.ts
+function planPct(name, scenario, options) {
+  const { crashes = 0, drops = 0, duplicates = 0 } = options.faults ?? {};
+  if ([crashes, drops, duplicates].some((count) => !Number.isSafeInteger(count) || count < 0)) {
+    throw new RangeError(
+      `Cannot have ${crashes} crashes, ${drops} drops and ${duplicates} duplicates in a run: expected whole numbers from 0`
+    );
+  }
+  if (options.depth < 1) {
+    throw new RangeError(`Cannot look for bugs of depth ${options.depth}: expected 1 or more`);
+  }
+  return withSurvey({
+    kind: "pct",
+    name,
+    scenario,
+    run: (runContext, monitors) => new PctPlanRuns(name, scenario, options, runContext, monitors).run()
+  });
+}
+var PctPlanRuns = class {
+  #name;
+  #scenario;
+  #options;
+  #runContext;
+  #monitors;
+  constructor(name, scenario, options, runContext, monitors) {
+    this.#name = name;
+    this.#scenario = scenario;
+    this.#options = options;
+    this.#runContext = runContext;
+    this.#monitors = monitors;
+  }
+  run() {
+    const { depth } = this.#options;
+    const runs = this.#runContext.sample === void 0 ? this.#options.runs : 1;
+    const monitors = this.#monitors;
+    const found = monitors.map(() => void 0);
+    let exception;
+    let cutOffReason;
+    let chainCount = 0;
+    let longestRunSteps = 0;
+    let run = 0;
+    for (; run < runs && found.includes(void 0); run++) {
+      if (exception !== void 0 || cutOffReason !== void 0) break;
+      const seed = deriveSeed(this.#runContext.seed, this.#name, run);
+      const expectedSteps = run === 0 ? this.#scenario.stepsMax : longestRunSteps;
+      const passingIndexes = monitors.map((_, index) => index).filter(
+        (index) => found[index] === void 0
+      );
+      const finishedRun = this.#runOnce(
+        seed,
+        expectedSteps,
+        passingIndexes.map((index) => monitors[index])
+      );
+      finishedRun.world.violations.forEach((violation, place) => {
+        if (violation === void 0) return;
+        found[passingIndexes[place]] = this.#record(seed, expectedSteps, [
+          monitors[passingIndexes[place]]
+        ]);
+      });
+      if (finishedRun.world.exception !== void 0) {
+        exception = this.#record(seed, expectedSteps, []);
+      }
+      cutOffReason = finishedRun.world.cutOff;
+      longestRunSteps = Math.max(longestRunSteps, finishedRun.steps);
+      chainCount = Math.max(chainCount, finishedRun.chainCount);
+    }
+    const faultChoices = countFaultChoices(this.#scenario.nodes.length, this.#options.faults ?? {});
+    const inverseProbability = faultChoices * chainCount * longestRunSteps ** (depth - 1);
+    const coverage = `${run} schedules by priority (each finds a bug of depth ${depth} with a probability of 1 in ${inverseProbability} at the least)`;
+    return { found, exception, cutOff: cutOffReason, coverage };
+  }
+  #runOnce(seed, expectedSteps, monitors, recorder) {
+    const runContext = this.#runContext;
+    const scenario = this.#scenario;
+    const createdMonitors = monitors.map((monitor) => monitor(runContext, scenario));
+    const world = createWorld({ runContext, scenario, seed, monitors: createdMonitors, recorder });
+    const run = new PctRun(world, {
+      random: new Random(seed, "pct"),
+      depth: this.#options.depth,
+      faults: this.#options.faults ?? {},
+      priorityChangeStepMax: expectedSteps,
+      stepsMax: scenario.stepsMax,
+      settleMs: scenario.settleMs ?? 0,
+      commands: scenario.commands?.(new Random(seed, "commands")) ?? []
+    });
+    run.run();
+    runContext.stats.schedules++;
+    runContext.stats.events += world.step;
+    return run;
+  }
+  #record(seed, expectedSteps, monitors) {
+    const recorder = new Recorder(this.#runContext.guest, { eventsMax: 0 });
+    this.#runOnce(seed, expectedSteps, monitors, recorder);
+    return { seed, schedule: recorder.schedule };
+  }
+};
+
+// engine/schedulers/search/is_violation_inevitable.ts
+var STATES_MAX = 1e3;
+var DEPTH_MAX3 = 60;
+function isViolationInevitable(options) {
+  try {
+    return exploreInFastestMode(
+      options,
+      (searchStart) => new EscapeSearch(searchStart).alwaysEndsInViolation()
+    );
+  } catch (error) {
+    const isInconclusive = error instanceof LimitExceededError || error instanceof HiddenStateError || error instanceof NotCopyableError || error instanceof NotSearchableError;
+    if (isInconclusive) return false;
+    throw error;
+  }
+}
+var EscapeSearch = class {
+  #searchStart;
+  /**
+   * By state: true while it is on the current path; false once every path from it has ended in a
+   * violation.
+   */
+  #isOnPath = /* @__PURE__ */ new Map();
+  #successorRows = [];
+  #successorCount = 0;
+  #violatingAction = -1;
+  #hasThrown = false;
+  constructor(searchStart) {
+    this.#searchStart = searchStart;
+  }
+  alwaysEndsInViolation() {
+    const { hasThrown, hasFailed, start } = this.#searchStart;
+    if (hasThrown) return false;
+    return hasFailed[0] || this.#alwaysLeadsToViolation(start, 0);
+  }
+  state(action, words, length) {
+    this.#successorCount++;
+    if (action !== this.#violatingAction) this.#successorRows.push(words.slice(0, length));
+  }
+  violation(action) {
+    this.#violatingAction = action;
+  }
+  exception() {
+    this.#hasThrown = true;
+  }
+  /** Returns true if every path from here ends in a violation. */
+  #alwaysLeadsToViolation(row, depth) {
+    const key = row.join();
+    const isOnPath = this.#isOnPath.get(key);
+    if (isOnPath !== void 0) return !isOnPath;
+    if (depth >= DEPTH_MAX3 || this.#isOnPath.size >= STATES_MAX) return false;
+    this.#isOnPath.set(key, true);
+    this.#successorRows = [];
+    this.#successorCount = 0;
+    this.#violatingAction = -1;
+    this.#searchStart.space.expand(row, this);
+    const successorRows = this.#successorRows;
+    if (this.#successorCount === 0 || this.#hasThrown) return false;
+    if (!successorRows.every((next) => this.#alwaysLeadsToViolation(next, depth + 1))) return false;
+    this.#isOnPath.set(key, false);
+    return true;
+  }
+};
+
+// engine/schedulers/search/suspicions.ts
+var REPLAYED_PATHS_MAX = 100;
+var Suspicions = class {
+  /** For each monitor, a run in which it reported a violation. */
+  found;
+  exception;
+  /** The limit that the program exceeded in a replay: see `PlanResult.cutOff`. */
+  cutOff;
+  #options;
+  /** By monitor, or undefined for exceptions: number of paths that did not fail. */
+  #unconfirmedCounts = /* @__PURE__ */ new Map();
+  constructor(options) {
+    this.#options = options;
+    this.found = options.monitors.map(() => void 0);
+    for (const { monitor, violation } of options.searchStart.space.failuresAtStart) {
+      this.confirm({ actions: [], violation }, monitor);
+    }
+  }
+  get unconfirmedCount() {
+    return [...this.#unconfirmedCounts.values()].reduce((sum, count) => sum + count, 0);
+  }
+  /**
+   * Returns whether a path fails in the simulator, and records its run if so.
+   *
+   * @throws NotSearchableError if the monitor is the reason why it does not.
+   */
+  confirm(path, monitor) {
+    const count = this.#unconfirmedCounts.get(monitor) ?? 0;
+    const isReplayed = count < REPLAYED_PATHS_MAX && this.cutOff === void 0;
+    const run = isReplayed ? this.#findRun(path, monitor, count) : void 0;
+    if (run === void 0) this.#unconfirmedCounts.set(monitor, count + 1);
+    else if (monitor === void 0) this.exception = run;
+    else this.found[monitor] = run;
+    return run !== void 0;
+  }
+  #findRun(path, monitor, attempt) {
+    const { runContext, scenario, searchStart: { space, before }, commands } = this.#options;
+    const actions = path.actions.map(
+      (code) => toScheduleAction(space, code, { scenario, commands })
+    );
+    const schedule = [...before, ...actions];
+    const factory = monitor === void 0 ? void 0 : this.#options.monitors[monitor];
+    const create = () => factory?.(runContext, scenario);
+    const { seed } = runContext;
+    try {
+      if (this.#fails({ seed, schedule }, create())) return { seed, schedule };
+      if (factory !== void 0) this.#assertMonitorIsRight(factory, path.violation, schedule);
+      if (before.length > 0) return void 0;
+      const otherRun = { seed: deriveSeed(seed, "suspicion", attempt), schedule };
+      return this.#fails(otherRun, create()) ? otherRun : void 0;
+    } catch (error) {
+      if (!(error instanceof LimitExceededError)) throw error;
+      this.cutOff = error.message;
+    }
+  }
+  #fails(run, monitor) {
+    const { runContext, scenario } = this.#options;
+    const replay2 = replayScenario({ runContext, scenario, ...run, monitor, eventsMax: 0 });
+    return (monitor === void 0 ? replay2.exception : replay2.violation) !== void 0;
+  }
+  #assertMonitorIsRight(factory, violation, schedule) {
+    const { runContext, scenario, searchStart: { before } } = this.#options;
+    const { seed } = runContext;
+    const runWith = (monitor, actions) => {
+      const world = createWorld({ runContext, scenario, seed, monitors: [monitor] });
+      for (const action of actions) if (!world.isOver) perform(world, action);
+      return world.violations[0];
+    };
+    const fresh = factory(runContext, scenario);
+    if (before.length > 0) runWith(fresh, before);
+    if (!listBatchesBefore(violation).some((batch) => observeBatch(fresh, batch) !== void 0)) {
+      throw createHiddenMonitorStateError();
+    }
+    const inner = factory(runContext, scenario);
+    const withoutTime = {
+      observe: ({ node }, observation) => observeBatch(inner, { node, seen: [observation] })
+    };
+    if (runWith(withoutTime, schedule) === void 0) return;
+    throw new NotSearchableError(
+      "Cannot search with a monitor that depends on the time or the step number: both are 0 in a search. Give its check only other plans"
+    );
+  }
+};
+
+// engine/schedulers/plan_search.ts
+function planSearch(name, scenario, plan) {
+  return withSurvey({
+    kind: "search",
+    name,
+    scenario,
+    isInevitable: isViolationInevitable,
+    run: (runContext, monitors) => runContext.sample === void 0 ? new SearchPlanRun(scenario, plan, runContext, monitors).run() : { found: monitors.map(() => void 0), coverage: "no search in a sample" }
+  });
+}
+var SearchPlanRun = class {
+  #scenario;
+  #plan;
+  #runContext;
+  #monitors;
+  constructor(scenario, plan, runContext, monitors) {
+    this.#scenario = scenario;
+    this.#plan = plan;
+    this.#runContext = runContext;
+    this.#monitors = monitors;
+  }
+  run() {
+    const prelude = this.#runPrelude();
+    const options = () => this.#createSearchOptions(prelude.schedule);
+    return exploreInFastestMode(
+      options,
+      (searchStart, mode) => this.#explore(searchStart, mode, prelude)
+    );
+  }
+  #explore(searchStart, mode, prelude) {
+    const { words } = prelude;
+    const { hasFailed, hasThrown, before } = searchStart;
+    const failingRun = { seed: this.#runContext.seed, schedule: before };
+    const found = hasFailed.map((failed) => failed ? failingRun : void 0);
+    if (hasThrown) {
+      return {
+        found,
+        exception: failingRun,
+        coverage: `no search${words}: the program threw before`
+      };
+    }
+    const passingIndexes = hasFailed.flatMap((failed, index) => failed ? [] : [index]);
+    const haveAllFailed = passingIndexes.length === 0 && this.#monitors.length > 0;
+    if (haveAllFailed) return { found, coverage: `no search${words}: it had failed before` };
+    const { statesMax, statesMaxOnceFailed = statesMax } = this.#plan;
+    const { result, suspicions } = this.#search(
+      searchStart,
+      passingIndexes.map((index) => this.#monitors[index]),
+      { ...this.#plan, statesMax: this.#runContext.hasFailed ? statesMaxOnceFailed : statesMax }
+    );
+    passingIndexes.forEach((monitor, place) => found[monitor] = suspicions.found[place]);
+    const { exception, cutOff, unconfirmedCount } = suspicions;
+    const isFinished = result.isFinished && unconfirmedCount === 0;
+    return {
+      found,
+      exception,
+      cutOff,
+      unfinished: prelude.unfinished ?? explainUnfinished(result, unconfirmedCount),
+      coverage: this.#describe({ ...result, isFinished }, mode, words) + describeUnconfirmed(unconfirmedCount)
+    };
+  }
+  /** Searches for failures that also happen in the simulator. */
+  #search(searchStart, monitors, limits) {
+    const runContext = this.#runContext;
+    const suspicions = new Suspicions({
+      runContext,
+      scenario: this.#scenario,
+      searchStart,
+      monitors,
+      commands: limits.commands
+    });
+    const result = search(searchStart.space, searchStart.start, {
+      ...limits,
+      monitors: monitors.length,
+      confirm: (path, monitor) => suspicions.confirm(path, monitor)
+    });
+    runContext.stats.states += result.distinctStates;
+    runContext.stats.events += result.states;
+    return { result, suspicions };
+  }
+  #createSearchOptions(schedule) {
+    const runContext = this.#runContext;
+    const scenario = this.#scenario;
+    const createdMonitors = this.#monitors.map((monitor) => monitor(runContext, scenario));
+    const { dice, alike, symmetricNodes = alike, symmetry, bounds, commands } = this.#plan;
+    return {
+      runContext,
+      scenario,
+      schedule,
+      monitors: createdMonitors,
+      bounds,
+      commands,
+      dice,
+      symmetricNodes,
+      symmetry
+    };
+  }
+  /** Runs as much of the script as the program allows. The search starts from there. */
+  #runPrelude() {
+    const { from } = this.#plan;
+    if (from === void 0) return { schedule: [], words: "" };
+    const runContext = this.#runContext;
+    const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
+    const { seed } = runContext;
+    const world = createWorld({
+      runContext,
+      scenario: this.#scenario,
+      seed,
+      monitors: [],
+      recorder
+    });
+    try {
+      runScript(world, from);
+      return { schedule: recorder.schedule, words: ", from where the script ends" };
+    } catch (error) {
+      if (!(error instanceof ScriptError)) throw error;
+      return {
+        schedule: recorder.schedule,
+        words: `, from where the script stopped (${error.message})`,
+        unfinished: `its script stopped (${error.message}): fix the line, or end it with ?`
+      };
+    }
+  }
+  #describe(result, mode, words) {
+    const { distinctStates: distinct, isFinished, depth } = result;
+    const count = distinct.toLocaleString("en-US");
+    const { boundsInWords } = this.#plan;
+    const { length } = this.#scenario.nodes;
+    const boundsText = `${length} nodes, ${boundsInWords}${words}`;
+    const extentText = isFinished ? `all ${count} states of ${boundsText}` : `${count} states of ${boundsText}, to a depth of ${depth} steps; not all`;
+    const modeText = mode.canCopy ? "" : ", by replaying, since the program hides some of its state";
+    return extentText + modeText;
+  }
+};
+function explainUnfinished(result, unconfirmedCount) {
+  if (unconfirmedCount > 0) {
+    return "it found failures that do not happen in the simulator, where random() varies and all clocks advance: set `dice`, or check this property without a search";
+  }
+  if (result.isFinished) return void 0;
+  return `it stopped after ${result.distinctStates} states: lower its bounds, or raise \`statesMax\` or \`depthMax\``;
+}
+function describeUnconfirmed(count) {
+  return count === 0 ? "" : `; ${count} suspicions did not hold`;
+}
+
+// engine/schedulers/swarm/message_faults.ts
+var FATES = { loss: "lost", delay: "held", duplication: "repeated" };
+function listFates({ faults }) {
+  return faults.flatMap((fault) => FATES[fault] ?? []);
+}
+function drawFaultPair(world, { shapes, nodeCount }, random) {
+  return Array.from({ length: shapes.length > 0 ? 2 : 0 }, () => {
+    const node = random.between(0, nodeCount - 1);
+    const scope = random.pick([{}, { from: node }, { to: node }]);
+    return { shape: random.pick(shapes), fate: random.pick(listFates(world)), ...scope };
+  });
+}
+function findFault(faults, { from, node }, shape) {
+  return faults.find(
+    (fault) => fault.shape === shape && (fault.from ?? from) === from && (fault.to ?? node) === node
+  );
+}
+
+// engine/schedulers/swarm/program_constants.ts
+var CONSTANTS_MAX = 24;
+var COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+var WHOLE_NUMBER = /(?<![\w.$])\d[\d_]*(?:e\d+)?/g;
+function readProgramConstants(source, allNumbers = findNumbers(source)) {
+  const numbers = allNumbers.filter((number) => number >= 2 && Number.isSafeInteger(number));
+  const literals = [...new Set(numbers)].sort((one, other) => one - other).slice(-CONSTANTS_MAX);
+  return { literals, timerDelaysMs: [] };
+}
+function findNumbers(source) {
+  return (source.replace(COMMENT, "").match(WHOLE_NUMBER) ?? []).map((text) => Number(text.replaceAll("_", "")));
+}
+function addTimerDelays(constants, delaysMs) {
+  const { literals, timerDelaysMs } = constants;
+  if (timerDelaysMs.length >= CONSTANTS_MAX) return constants;
+  const newDelaysMs = [...delaysMs].filter((delayMs) => !timerDelaysMs.includes(delayMs));
+  if (newDelaysMs.length === 0) return constants;
+  const allDelaysMs = [...new Set(timerDelaysMs.concat(newDelaysMs))];
+  return { literals, timerDelaysMs: allDelaysMs.slice(0, CONSTANTS_MAX) };
+}
+function drawDurationNearConstant({ literals, timerDelaysMs }, random, [minMs, maxMs]) {
+  const durationsMs = [
+    ...literals,
+    ...timerDelaysMs,
+    ...timerDelaysMs.slice(0, 3).flatMap((delayMs) => literals.map((count) => count * delayMs))
+  ].filter((ms2) => ms2 >= minMs && ms2 <= maxMs);
+  if (durationsMs.length === 0) return void 0;
+  const ms = random.pick(durationsMs);
+  const nearMs = random.pick([ms - 1, ms + 1, ms + 20, Math.ceil(1.2 * ms), 2 * ms + 20]);
+  return Math.max(minMs, Math.min(maxMs, nearMs));
+}
+function drawCountNearConstant({ literals }, random, [min, max]) {
+  const counts = literals.filter((count2) => count2 >= min && count2 < max);
+  if (counts.length === 0) return void 0;
+  const count = random.pick(counts);
+  return Math.min(max, random.pick([count + 1, count + 3, 2 * count + 2]));
+}
+
+// engine/schedulers/swarm/fault_mix.ts
+var ALL_FAULTS_SHARE = 0.15;
+var QUORUMS_SHARE = 0.3;
+var SHORT_OUTAGE_MS_MAX = 2500;
+function drawFaultMix(world, nodeCount, random) {
+  const hasAll = random.chance(ALL_FAULTS_SHARE);
+  const faults = new Set(world.faults.filter(() => hasAll || random.chance(0.5)));
+  const drawShare = (fault, percentMax) => faults.has(fault) ? drawByMagnitude(random, 2, percentMax) / 100 : 0;
+  const mayWithhold = faults.has("loss") || faults.has("delay");
+  const hasQuorums = mayWithhold && nodeCount > 2 && random.chance(QUORUMS_SHARE);
+  const hasBadStreams = mayWithhold && random.chance(0.6);
+  return {
+    faults,
+    loss: drawShare("loss", hasBadStreams ? 15 : 50),
+    duplication: drawShare("duplication", 40),
+    slow: drawShare("delay", 60),
+    slowMsMax: drawByMagnitude(random, 20, SHORT_OUTAGE_MS_MAX),
+    badStreams: hasBadStreams ? random.between(10, 50) / 100 : 0,
+    quorums: hasQuorums ? random.pick([0.5, 0.8, 1]) : 0,
+    held: world.faults.includes("delay") ? random.pick([0, 0.3, 1]) : 0,
+    outageChance: drawByMagnitude(random, 5, 50) / 100,
+    outagesMax: drawByMagnitude(random, 1, 16),
+    outageMsMax: drawByMagnitude(random, 100, SHORT_OUTAGE_MS_MAX),
+    victim: random.chance(0.35) ? random.between(0, nodeCount - 1) : void 0
+  };
+}
+function drawByMagnitude(random, min, max) {
+  const lowerBounds = [min];
+  for (let bound = Math.max(1, 2 * min); bound < max; bound *= 2) lowerBounds.push(bound);
+  const index = random.between(0, lowerBounds.length - 1);
+  return random.between(lowerBounds[index], (lowerBounds[index + 1] ?? max + 1) - 1);
+}
+
+// engine/schedulers/swarm/pace.ts
+var MANY_COMMANDS_MIN = 16;
+function drawPace(random, { spec, warmUpMs }) {
+  const { commandCount } = spec;
+  const hasPair = spec.messageFaults !== void 0;
+  const hasManyCommands = commandCount >= MANY_COMMANDS_MIN;
+  const firstCommandMs = random.chance(0.85) ? warmUpMs : random.between(0, warmUpMs);
+  const hasLongOutage = !hasManyCommands && spec.longOutageMs > 0;
+  const isOutageEarly = hasPair || hasManyCommands && random.chance(0.6);
+  const isOutageFirst = commandCount === 0 || (hasPair || hasLongOutage) && random.chance(0.2);
+  const firstOutageCommand = isOutageEarly ? Math.max(1, commandCount - 4) : 1;
+  return {
+    firstCommandMs,
+    firstOutageMs: random.chance(0.5) ? firstCommandMs : 0,
+    gapMsMax: drawByMagnitude(random, 4, hasManyCommands ? 64 : 1024),
+    afterAnswer: random.pick([0, 0.3, 0.9]),
+    afterUnusualStep: random.pick([0, 0, 0.3]),
+    longOutageCommand: isOutageFirst ? 0 : random.between(firstOutageCommand, commandCount),
+    longOutageSteps: drawByMagnitude(random, 1, commandCount === 0 ? 100 : 24),
+    isSteady: hasPair || hasLongOutage && random.chance(0.5),
+    tailMs: drawByMagnitude(random, commandCount === 0 ? 400 : 50, 3200)
+  };
+}
+
+// engine/schedulers/swarm/run_sizes.ts
+var PAIR_DURATIONS_MS = [3e3, 3e3, 3e4];
+var PAIR_COMMANDS_MAX = 24;
+function listRunKinds(world) {
+  const { commands, outageMsMax = OUTAGE_MS_MAX } = world;
+  const shares = /* @__PURE__ */ new Map([["small", 0.6]]);
+  if (outageMsMax > SHORT_OUTAGE_MS_MAX) shares.set("long outage", 0.2);
+  if ((commands?.countMax ?? 0) > MANY_COMMANDS_MIN) shares.set("many commands", 0.2);
+  if (shares.has("long outage") && listFates(world).length > 0) shares.set("fault pair", 0.15);
+  return shares;
+}
+function drawRunSize(kind, world, random, constants) {
+  const { nodes: { min, usual, max }, commands, outageMsMax = OUTAGE_MS_MAX } = world;
+  const countMax = commands?.countMax ?? 0;
+  const otherNodeCount = random.chance(0.2) ? max : random.between(min, random.between(usual, max));
+  const size = {
+    nodeCount: random.chance(kind === "small" ? 0.5 : 0.75) ? usual : otherNodeCount,
+    commandCount: Math.min(countMax, drawByMagnitude(random, 2, MANY_COMMANDS_MIN - 1)),
+    longOutageMs: 0
+  };
+  if (kind === "long outage") {
+    const range = [SHORT_OUTAGE_MS_MAX, outageMsMax];
+    const nearConstant = drawDurationNearConstant(constants, random, range);
+    const commandCount = Math.min(size.commandCount, drawByMagnitude(random, 1, 12));
+    return { ...size, commandCount, longOutageMs: drawLarge(random, range, nearConstant) };
+  }
+  if (kind === "fault pair") {
+    const commandCount = Math.min(PAIR_COMMANDS_MAX, Math.ceil(0.75 * countMax));
+    const longOutageMs = Math.min(outageMsMax, random.pick(PAIR_DURATIONS_MS));
+    return { ...size, commandCount, longOutageMs };
+  }
+  if (kind === "many commands") {
+    const range = [MANY_COMMANDS_MIN, countMax];
+    const commandCount = drawLarge(random, range, drawCountNearConstant(constants, random, range));
+    const longOutageMs = random.pick([0, Math.min(outageMsMax, 20 * commandCount)]);
+    return { ...size, commandCount, longOutageMs };
+  }
+  return size;
+}
+var STEADY_SHARE = 0.3;
+function drawSteadyCount(countMax, random) {
+  if (countMax <= 0 || !random.chance(STEADY_SHARE)) return 0;
+  return random.chance(0.5) ? countMax : random.between(Math.ceil(countMax / 4), countMax);
+}
+function drawLarge(random, [min, max], nearConstant) {
+  if (nearConstant !== void 0 && random.chance(0.5)) return nearConstant;
+  return random.chance(0.15) ? max : drawByMagnitude(random, min, max);
+}
+function drawSmallerSize(size, world, random) {
+  const reduce = (value) => random.chance(0.4) ? value : Math.ceil(value * random.unit());
+  const leastNodeCount = Math.min(size.nodeCount, world.nodes.min);
+  return {
+    nodeCount: Math.max(leastNodeCount, reduce(size.nodeCount)),
+    commandCount: reduce(size.commandCount),
+    longOutageMs: reduce(size.longOutageMs)
+  };
+}
+
+// engine/schedulers/swarm/clients.ts
+var CommandSource = class {
+  /** Index of the node that ran the last handler. */
+  actingNode = 0;
+  #world;
+  #random;
+  #backlogMax;
+  #clients;
+  /** By id of an open command: the index of its node. */
+  #openIds = /* @__PURE__ */ new Map();
+  /** Probability that a command goes to the node that has just acted. */
+  #loyalty;
+  /** A command whose node could not handle it yet. */
+  #waiting;
+  #count = 0;
+  constructor(world, random, backlogMax, createClients) {
+    this.#world = world;
+    this.#random = random;
+    this.#backlogMax = backlogMax;
+    this.#loyalty = random.pick([0, 0.3, 0.8]);
+    this.#clients = createClients((among) => this.#pickNode(among));
+  }
+  /** True if a command has no answer yet, or the clients count it as open. */
+  get hasOpen() {
+    return this.#openIds.size > 0 || (this.#clients.countOpen?.() ?? 0) > 0;
+  }
+  observe(moment, observation) {
+    this.#clients.observe?.(moment, observation);
+    if (observation.kind === "reply") this.#openIds.delete(observation.id);
+  }
+  /** Returns a command that its node can handle now, if there is one and the backlog has room. */
+  take() {
+    const openCount = this.#clients.countOpen?.() ?? this.#openIds.size;
+    if (openCount >= this.#backlogMax) return void 0;
+    const next = this.#waiting ?? this.#address(this.#clients.next());
+    if (next === void 0) return void 0;
+    this.#waiting = this.#canAct(next.node) ? void 0 : next;
+    if (this.#waiting !== void 0) return void 0;
+    this.#openIds.set(next.command.id, next.node);
+    return next;
+  }
+  /** Takes a command out of the backlog, since its node has crashed while handling it. */
+  forget({ id }) {
+    this.#openIds.delete(id);
+  }
+  /** Makes `pickNode` prefer the node of the oldest open command, so that new ones compete with it. */
+  focusOnOldest() {
+    [this.actingNode = this.actingNode] = this.#openIds.values();
+    this.#loyalty = 1;
+  }
+  /**
+   * Yields the commands for the recovered cluster. Send each before asking for the next. `chance` is
+   * the probability that clients without `afterRecovery` have any.
+   */
+  *takeAfterRecovery(countMax, chance = 0.5) {
+    const ownCommands = this.#clients.afterRecovery?.();
+    if (ownCommands !== void 0) {
+      for (const command of ownCommands) yield this.#address(command);
+      return;
+    }
+    const count = this.#random.chance(chance) ? Math.min(countMax, this.#random.between(1, 3)) : 0;
+    for (let number = 0; number < count; number++) {
+      const next = this.take();
+      if (next !== void 0) yield next;
+    }
+  }
+  #address(next) {
+    if (next === void 0) return void 0;
+    this.#count++;
+    const { body, node = this.#pickNode(), id = `c${this.#count}`, client = "client" } = next;
+    return { node: this.#world.indexOf(node), command: { id, client, body } };
+  }
+  #pickNode(among = this.#world.nodes) {
+    const ready = among.filter((node) => this.#canAct(this.#world.indexOf(node)));
+    const acting = this.#world.nodes[this.actingNode];
+    if (ready.includes(acting) && this.#random.chance(this.#loyalty)) return acting;
+    return this.#random.pick(ready.length > 0 ? ready : among);
+  }
+  #canAct(node) {
+    return this.#world.isRunning(node) && !this.#world.states[node].isPaused;
+  }
+};
+
+// engine/schedulers/holding_network.ts
+var HoldingNetwork = class {
+  constructor(world, random, lateMax = 60) {
+    this.world = world;
+    this.random = random;
+    this.lateMax = lateMax;
+    this.nodes = [...world.nodes.keys()];
+  }
+  world;
+  random;
+  lateMax;
+  nodes;
+  /** Messages and timers that wait for the end of an outage. */
+  waiting = [];
+  /** Messages that arrive only when the scheduler says so. */
+  late = /* @__PURE__ */ new Set();
+  #lateSeenCount = 0;
+  /** Returns the messages in flight from any of these nodes to any of those, held or not. */
+  listMessages(from, to) {
+    const messages = [];
+    for (const sender of from) {
+      for (const receiver of to) {
+        const onLink = this.world.messagesOn(sender, receiver);
+        if (onLink.size === 0) continue;
+        for (const message of onLink.values()) messages.push(message);
+      }
+    }
+    return messages;
+  }
+  /** Draws a node and just enough others for a majority, as far as possible among `preferred`. */
+  drawQuorum(node, preferred = []) {
+    const { random } = this;
+    const drawn = new Set([node].concat(random.shuffle(preferred), random.shuffle(this.nodes)));
+    return [...drawn].slice(0, (this.nodes.length >> 1) + 1);
+  }
+  /**
+   * Keeps the first few late messages, and an even sample of the others. Returns the message for
+   * which there is no room, if any.
+   */
+  keepLate(message) {
+    this.#lateSeenCount++;
+    if (this.late.add(message).size <= this.lateMax) return void 0;
+    const place = this.random.between(this.lateMax >> 1, this.#lateSeenCount - 1);
+    const evicted = [...this.late][place] ?? message;
+    this.late.delete(evicted);
+    return evicted;
+  }
+  /** Removes a share of the late messages to one node, or to all, and returns them. */
+  takeLate(node, share = 1) {
+    const taken = [...this.late].filter((message) => (node ?? message.node) === message.node && this.random.chance(share));
+    for (const message of taken) this.late.delete(message);
+    this.#lateSeenCount = this.late.size;
+    return taken;
+  }
+  /** Puts everything back into the world's queue, where a replay of the run has it, too. */
+  returnAll() {
+    for (const event of [...this.waiting.splice(0), ...this.takeLate()]) {
+      this.world.queue.push(event);
+    }
+  }
+};
+
+// engine/schedulers/swarm/drawn_quorums.ts
+var DrawnQuorums = class {
+  constructor(network, mix) {
+    this.network = network;
+    this.mix = mix;
+  }
+  network;
+  mix;
+  /** By the step that sent a message. Undefined if it was not a broadcast. */
+  #byStep = /* @__PURE__ */ new Map();
+  /** By sender and content. */
+  #byContent = /* @__PURE__ */ new Map();
+  /** Returns the fate of a message that is due, if its receiver is outside the quorum. */
+  findStream(message) {
+    const { causeStep, node } = message;
+    if (!this.#byStep.has(causeStep)) this.#byStep.set(causeStep, this.#findReach(message));
+    const reach = this.#byStep.get(causeStep);
+    if (reach === void 0 || reach.nodes.includes(node)) return void 0;
+    if (reach.untilMs <= this.network.world.nowMs) return void 0;
+    return { fate: this.mix.faults.has("delay") ? "held" : "lost", untilMs: reach.untilMs };
+  }
+  #findReach({ from, node, causeStep, payload }) {
+    const { network, network: { random, world: { nowMs } }, mix } = this;
+    const isBroadcast = network.listMessages([from], network.nodes).some((other) => other.causeStep === causeStep && other.node !== node);
+    if (!isBroadcast) return void 0;
+    const key = digest(payload) ^ from;
+    if ((this.#byContent.get(key)?.untilMs ?? 0) <= nowMs) {
+      const quorum = network.drawQuorum(from);
+      const size = random.chance(mix.quorums) ? quorum.length : random.between(1, quorum.length - 1);
+      const untilMs = nowMs + random.pick([mix.outageMsMax, SHORT_OUTAGE_MS_MAX]);
+      this.#byContent.set(key, { nodes: quorum.slice(0, size), untilMs });
+    }
+    return this.#byContent.get(key);
+  }
+};
+
+// engine/schedulers/swarm/hostile_network.ts
+var HELD_MAX = 200;
+var LATE_MAX = 12;
+var HostileNetwork = class extends HoldingNetwork {
+  #mix;
+  #mayLose;
+  #mayDelay;
+  /** By link and shape of the messages. */
+  #streams = /* @__PURE__ */ new Map();
+  #quorums;
+  #postponedCount = 0;
+  #longFaults = [];
+  #longFaultsUntilMs = 0;
+  /** Copies of repeated messages, which must not be repeated in turn. */
+  #copies = /* @__PURE__ */ new Set();
+  constructor(world, { faults }, mix, random) {
+    super(world, random, LATE_MAX);
+    this.#mix = mix;
+    this.#quorums = mix.quorums > 0 ? new DrawnQuorums(this, mix) : void 0;
+    this.#mayLose = faults.includes("loss");
+    this.#mayDelay = faults.includes("delay");
+  }
+  /**
+   * Takes a message that is due, and returns true if it arrives now. Otherwise the message is lost,
+   * or will be due again.
+   */
+  admit(message, shape) {
+    const { world } = this;
+    const wasPostponed = message.atMs !== message.dueMs;
+    if (wasPostponed) this.#postponedCount--;
+    if (world.isCut(message.from, message.node) || !world.isRunning(message.node)) {
+      const isHeld = this.waiting.length < HELD_MAX && this.random.chance(this.#mix.held);
+      if (isHeld || !this.#mayLose) this.block(message);
+      else world.drop(message);
+      return false;
+    }
+    if (world.states[message.node].isPaused) {
+      if (this.waiting.length < HELD_MAX || !this.#mayLose) this.block(message);
+      else world.drop(message);
+      return false;
+    }
+    return wasPostponed || !(this.#disturbStream(message, shape) || this.#disturb(message));
+  }
+  /** Keeps a message or a timer until an outage ends. */
+  block(event) {
+    this.waiting.push(event);
+  }
+  /** Loses or holds all messages of one shape for a while, if the world allows that. */
+  blockShape(shape, forMs) {
+    if (!this.#mayDelay && !this.#mayLose) return;
+    const fate = this.#mix.held > 0 || !this.#mayLose ? "held" : "lost";
+    this.beginLongFaults([{ shape, fate }], forMs);
+  }
+  /** Begins faults that the world must allow. They replace those of an earlier call. */
+  beginLongFaults(faults, forMs) {
+    this.#longFaults = faults;
+    this.#longFaultsUntilMs = this.world.nowMs + forMs;
+  }
+  /** Lets blocked events try again. Call it when an outage has ended. */
+  unblock() {
+    const spreadMs = this.random.pick([0, 30]);
+    for (const event of this.waiting.splice(0)) {
+      this.#postpone(event, this.random.between(0, spreadMs));
+    }
+  }
+  /** Lets the late messages to one node, or to all, arrive soon. Returns whether there were any. */
+  releaseLate(node) {
+    const released = this.takeLate(node);
+    for (const message of released) this.#postpone(message, this.random.between(0, 20));
+    return released.length > 0;
+  }
+  /** Treats a message like the others of its stream. Returns true if it does not arrive now. */
+  #disturbStream(message, shape) {
+    const { fate, untilMs } = this.#findStream(message, shape);
+    if (fate === "delivered") return false;
+    const isFull = this.#postponedCount >= HELD_MAX;
+    if (fate === "repeated") return !isFull && this.#repeat(message, untilMs);
+    if (fate === "held" && !isFull) this.#postpone(message, untilMs - this.world.nowMs);
+    else if (this.#mayLose) this.world.drop(message);
+    else return false;
+    return true;
+  }
+  /** Lets a copy arrive in a message's place, and the message itself at any time until `untilMs`. */
+  #repeat(message, untilMs) {
+    if (this.#copies.delete(message)) return false;
+    this.#copies.add(this.world.duplicate(message));
+    if (this.#mayDelay) this.#postpone(message, this.random.between(0, untilMs - this.world.nowMs));
+    return this.#mayDelay;
+  }
+  #findStream(message, shape) {
+    const { from, node } = message;
+    const { nowMs } = this.world;
+    const { badStreams, faults, outageMsMax } = this.#mix;
+    const untilMs = this.#longFaultsUntilMs;
+    const fault = nowMs < untilMs ? findFault(this.#longFaults, message, shape) : void 0;
+    if (fault !== void 0) return { fate: fault.fate, untilMs };
+    const outsider = this.#quorums?.findStream(message);
+    if (outsider !== void 0 || badStreams === 0) return outsider ?? UNDISTURBED;
+    const key = Math.imul(shape, 256) + 16 * from + node | 0;
+    const known = this.#streams.get(key);
+    if (known !== void 0 && nowMs < known.untilMs) return known;
+    const { random } = this;
+    const isLost = faults.has("loss") && (!faults.has("delay") || random.chance(0.5));
+    const stream = {
+      fate: random.chance(badStreams) ? isLost ? "lost" : "held" : "delivered",
+      untilMs: nowMs + drawByMagnitude(random, 25, outageMsMax)
+    };
+    this.#streams.set(key, stream);
+    return stream;
+  }
+  /** Loses, duplicates or delays a single message. Returns true if it does not arrive now. */
+  #disturb(message) {
+    const { random } = this;
+    const { loss, duplication, slow } = this.#mix;
+    if (random.chance(loss)) {
+      this.world.drop(message);
+      return true;
+    }
+    const isDuplicated = random.chance(duplication);
+    if (isDuplicated) this.world.duplicate(message);
+    if (!random.chance(isDuplicated && this.#mayDelay ? 0.6 : slow)) return false;
+    const delayed = random.chance(isDuplicated ? 0.6 : 0.1) ? this.keepLate(message) : message;
+    if (delayed) this.#postpone(delayed, drawByMagnitude(random, 5, this.#mix.slowMsMax));
+    return true;
+  }
+  #postpone(event, byMs) {
+    event.atMs = Math.max(this.world.nowMs + byMs, event.dueMs + 1);
+    if (event.kind === "message") this.#postponedCount++;
+    this.world.queue.push(event);
+  }
+};
+var UNDISTURBED = { fate: "delivered", untilMs: Infinity };
+
+// engine/schedulers/swarm/outages.ts
+var OUTAGES = ["crash", "partition", "pause"];
+var OUTAGES_AND_JUMPS = [...OUTAGES, "clock jump"];
+var CLOCK_JUMP_MS_MAX = 36e5;
+var BURST_STEPS = 8;
+var Outages = class {
+  #world;
+  #mix;
+  #random;
+  #constants;
+  /** The faults of the mix that happen between two handlers. */
+  #kinds;
+  #plannedHeals = [];
+  #count = 0;
+  #lastStep = -Infinity;
+  /** End of the long partition. The healing of another one would end it early. */
+  #noPartitionsUntilMs = 0;
+  constructor(world, mix, random, constants) {
+    this.#world = world;
+    this.#mix = mix;
+    this.#random = random;
+    this.#constants = constants;
+    this.#kinds = OUTAGES_AND_JUMPS.filter((kind) => mix.faults.has(kind));
+  }
+  /**
+   * Decides whether the next handler of a node crashes, and returns after how many effects.
+   * `weight`, from 0 to 1, says how unusual the handler is.
+   */
+  drawTorn(node, weight) {
+    const { faults, victim = node } = this.#mix;
+    if (!faults.has("torn crash") || !this.#isDue(victim === node ? weight : weight / 4)) return;
+    const effectsMax = this.#random.chance(0.8) ? 3 : 4 + 2 * this.#world.nodes.length;
+    return this.#random.between(0, effectsMax);
+  }
+  /** Plans the restart of a node that has crashed inside a handler. */
+  planRestart(node) {
+    this.#world.plan("restart", node, this.#drawDurationMs());
+  }
+  /** May cause a short fault, most often at the node that has just acted. */
+  maybeBegin(actingNode, weight) {
+    if (this.#kinds.length === 0 || !this.#isDue(weight)) return;
+    const kind = this.#random.pick(this.#kinds);
+    if (kind === "partition" && this.#world.nowMs < this.#noPartitionsUntilMs) return;
+    this.#begin(kind, this.#drawNode(actingNode), this.#drawDurationMs());
+  }
+  /** Begins the run's long outage. */
+  beginLong(kind, actingNode, forMs) {
+    const node = this.#drawNode(actingNode);
+    if (kind === "pause" && this.#random.chance(0.4)) {
+      return this.#world.nodes.forEach((_, each) => this.#begin(kind, each, forMs));
+    }
+    if (kind !== "partition") return this.#begin(kind, node, forMs);
+    for (const heal of this.#plannedHeals.filter(({ isGone }) => !isGone)) this.end(heal);
+    this.#noPartitionsUntilMs = this.#world.nowMs + forMs;
+    this.#begin(kind, node, forMs);
+  }
+  /** Allows as many short faults again as at the start of the run. */
+  renew() {
+    this.#count = 0;
+  }
+  /** Performs a planned restart, resume or heal. A restart may end in another crash. */
+  end(planned, recoveryCrashes) {
+    const world = this.#world;
+    const { kind, node } = planned;
+    planned.isGone = true;
+    if (kind === "restart" && !world.isRunning(node)) {
+      world.restart(node, this.#mix.faults.has("torn crash") ? recoveryCrashes : void 0);
+      if (!world.isRunning(node)) this.planRestart(node);
+    } else if (kind === "resume" && world.states[node].isPaused) world.resume(node);
+    else if (kind === "heal") {
+      const { from, to } = planned.payload;
+      world.heal(from, to);
+    }
+  }
+  #isDue(weight) {
+    const { outageChance, outagesMax, victim } = this.#mix;
+    if (this.#count >= outagesMax) return false;
+    const { step } = this.#world;
+    const isInBurst = victim !== void 0 && step - this.#lastStep < BURST_STEPS;
+    if (!this.#random.chance(isInBurst ? 0.2 : outageChance * weight)) return false;
+    this.#count++;
+    this.#lastStep = step;
+    return true;
+  }
+  #drawNode(actingNode) {
+    const { victim } = this.#mix;
+    if (victim !== void 0 && this.#random.chance(0.8)) return victim;
+    const anyNode = this.#random.between(0, this.#world.nodes.length - 1);
+    return this.#random.chance(0.5) ? actingNode : anyNode;
+  }
+  #drawDurationMs() {
+    const random = this.#random;
+    if (random.chance(0.2)) return random.between(0, 10);
+    const nearConstantMs = random.chance(0.25) ? drawDurationNearConstant(this.#constants, random, [10, SHORT_OUTAGE_MS_MAX]) : void 0;
+    return nearConstantMs ?? random.between(10, this.#mix.outageMsMax);
+  }
+  #begin(kind, node, forMs) {
+    const world = this.#world;
+    if (kind === "partition") return this.#partition(node, forMs);
+    if (!world.isRunning(node)) return;
+    if (kind === "crash") {
+      world.crash(node, this.#mix.faults.has("power failure"));
+      world.plan("restart", node, forMs);
+    } else if (kind === "clock jump") {
+      const byMs = drawByMagnitude(this.#random, 50, CLOCK_JUMP_MS_MAX);
+      world.skew(node, this.#random.chance(0.5) ? byMs : -byMs);
+    } else if (!world.states[node].isPaused) {
+      world.pause(node);
+      world.plan("resume", node, forMs);
+    }
+  }
+  /** Cuts a node, or a group with it, off from one or all of the others, in one or both ways. */
+  #partition(node, forMs) {
+    const world = this.#world;
+    const random = this.#random;
+    const others = random.shuffle([...world.nodes.keys()].filter((other) => other !== node));
+    if (others.length === 0) return;
+    const companionCount = random.chance(0.6) ? 0 : random.between(0, others.length - 1);
+    const side = [node, ...others.splice(0, companionCount)];
+    const otherSide = random.chance(0.2) ? others.slice(0, 1) : others;
+    const directions = [{ from: side, to: otherSide }, { from: otherSide, to: side }];
+    for (const links of random.chance(0.3) ? [random.pick(directions)] : directions) {
+      world.cut(links.from, links.to);
+      this.#plannedHeals.push(world.plan("heal", node, forMs, links));
+    }
+  }
+};
+
+// engine/schedulers/swarm/shapes.ts
+var CODE_OF_0 = 48;
+var DATA = 6;
+var Shapes = class {
+  #hashes = /* @__PURE__ */ new Map([["", DATA]]);
+  constructor({ values = {} }) {
+    for (const each of Object.values(values)) {
+      for (const text of "stem" in each && each.unusual || []) this.#hashes.set(text, DATA);
+    }
+  }
+  /**
+   * Returns a number that messages with the same purpose share. It depends on a message's type,
+   * which fields it has, its booleans, and which of its lists are empty. So a heartbeat differs from
+   * an AppendEntries with entries, and a refusal from a success.
+   */
+  ofMessage(message) {
+    if (Array.isArray(message)) return this.#hashValue(message[0]) + 1;
+    if (typeof message !== "object" || message === null) return this.#hashValue(message);
+    let hash = 0;
+    for (const name in message) {
+      const nameHash = this.#hashValue(name);
+      if (nameHash === DATA) continue;
+      const valueHash = this.#hashValue(message[name]);
+      hash = Math.imul(hash ^ nameHash, 31) + valueHash | 0;
+    }
+    return hash;
+  }
+  /** Returns a number that timers share if their names differ only in an id at the end. */
+  ofTimer(name) {
+    const digitIndex = findDigit(name);
+    return this.#hashValue(digitIndex < 0 ? name : name.slice(0, digitIndex));
+  }
+  #hashValue(value) {
+    if (typeof value === "string") {
+      const known = this.#hashes.get(value);
+      if (known !== void 0 || findDigit(value) >= 0) return known ?? DATA;
+      const hash = hashText(value) | 0;
+      this.#hashes.set(value, hash);
+      return hash;
+    }
+    if (Array.isArray(value)) return value.length === 0 ? 1 : 2;
+    if (typeof value === "boolean") return value ? 3 : 4;
+    return value === void 0 || value === null ? 5 : DATA;
+  }
+};
+function findDigit(text) {
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code >= CODE_OF_0 && code <= CODE_OF_0 + 9) return index;
+  }
+  return -1;
+}
+
+// engine/schedulers/swarm/value_draws.ts
+var ValueDraws = class {
+  #random;
+  #literals;
+  #numberSources = /* @__PURE__ */ new Map();
+  #textSources = /* @__PURE__ */ new Map();
+  constructor(random, { literals }) {
+    this.#random = random;
+    this.#literals = literals;
+  }
+  number(values) {
+    const source = this.#numberSources.get(values) ?? this.#createNumberSource(values);
+    this.#numberSources.set(values, source);
+    return source();
+  }
+  text(values) {
+    const source = this.#textSources.get(values) ?? this.#createTextSource(values);
+    this.#textSources.set(values, source);
+    return source();
+  }
+  #createNumberSource({ min, max }) {
+    const random = this.#random;
+    const clamp = (value) => Math.max(min, Math.min(max, value)) || 0;
+    const drawSign = () => min < 0 && random.chance(0.4) ? -1 : 1;
+    const smallest = clamp(0);
+    const drawSmall = () => clamp(smallest + drawSign() * random.between(0, 3));
+    const edges = [min, max, smallest, 9, 10, ...this.#literals.flatMap((at) => [at, at + 1])];
+    const drawAny = () => random.chance(0.3) ? clamp(random.pick(edges)) : clamp(drawSign() * drawByMagnitude(random, 1, Math.max(1, max, -min)));
+    return this.#maybeRepeat(random.chance(0.4) ? drawSmall : drawAny);
+  }
+  #createTextSource({ stem, isUnique = false, unusual = [] }) {
+    const random = this.#random;
+    const unusualLeft = random.chance(0.4) ? random.shuffle(unusual) : [];
+    const base = random.pick([2, 2, 10]);
+    const isInOrder = random.chance(0.4);
+    const used = /* @__PURE__ */ new Set();
+    const drawNew = () => {
+      if (unusualLeft.length > 0 && random.chance(0.5)) return unusualLeft.pop();
+      let number = used.size + 1;
+      if (!isInOrder) {
+        do
+          number = random.between(1, 2 * used.size + base + 2);
+        while (used.has(number));
+      }
+      used.add(number);
+      return stem + number.toString(base);
+    };
+    if (isUnique) return drawNew;
+    const drawn = [];
+    return this.#maybeRepeat(() => {
+      if (drawn.length > 0 && random.chance(0.4)) return random.pick(drawn);
+      drawn.push(drawNew());
+      return drawn.at(-1);
+    });
+  }
+  /** In half of the runs, limits a source to its first few values. */
+  #maybeRepeat(source) {
+    const random = this.#random;
+    if (random.chance(0.5)) return source;
+    const values = Array.from({ length: random.between(1, 3) }, source);
+    return () => random.pick(values);
+  }
+};
+
+// engine/schedulers/swarm/swarm_run.ts
+var CALM_SHARE = 0.75;
+var LAST_COMMANDS = 3;
+var PATIENCE_MS = 2 * SHORT_OUTAGE_MS_MAX;
+var SwarmRun = class {
+  world;
+  timerDelaysMs = /* @__PURE__ */ new Set();
+  messageShapes = /* @__PURE__ */ new Set();
+  /** Work that was done when the faults ended. */
+  workWithFaults = 0;
+  /** Work during the steady commands of the recovery. */
+  steadyWork = 0;
+  #options;
+  #random;
+  #network;
+  #outages;
+  #recoveryCrashes;
+  #commands;
+  #pace;
+  #shapes;
+  /** By node and shape of its input: how often the node has handled that. */
+  #handledCounts = /* @__PURE__ */ new Map();
+  #commandsLeft;
+  #nextCommandMs;
+  /** Time from which only `#tailMs` remain, once all commands are sent. */
+  #busyUntilMs;
+  #tailMs;
+  /** Number of steps until the long outage begins; Infinity before its command, and afterwards. */
+  #stepsUntilLongOutage = Infinity;
+  /** Number of commands left at which `#renewOutages` is due; -1 for never. */
+  #renewalCommand = -1;
+  /** While commands are spread over the long outage: its end, and their average distance. */
+  #steady;
+  #lastShape = 0;
+  #hasReleasedLate = false;
+  // What the last handler did.
+  #hasWritten = false;
+  #hasReplied = false;
+  constructor(options) {
+    const { declared, spec: { seed, commandCount, steadyCount = 0, constants } } = options;
+    this.#options = options;
+    const random = this.#random = new Random(seed, "swarm");
+    const world = this.world = options.createWorld(this);
+    const isCalm = options.spec.messageFaults !== void 0 && random.chance(CALM_SHARE);
+    const faults = isCalm ? [] : declared.faults;
+    const mix = drawFaultMix({ ...declared, faults }, world.nodes.length, random);
+    this.#shapes = new Shapes(declared);
+    this.#network = new HostileNetwork(world, declared, mix, random);
+    this.#outages = new Outages(world, mix, random, constants);
+    this.#recoveryCrashes = createRecoveryCrashes(seed);
+    this.#pace = drawPace(random, options);
+    const clientRandom = new Random(seed, "clients");
+    const values = new ValueDraws(clientRandom, constants);
+    const context = { random: clientRandom, values, commandCount: commandCount + steadyCount };
+    this.#commands = new CommandSource(
+      world,
+      clientRandom,
+      declared.commands?.backlogMax ?? Infinity,
+      (pickNode) => options.createClients({ ...context, pickNode })
+    );
+    this.#commandsLeft = commandCount;
+    if (commandCount >= MANY_COMMANDS_MIN) this.#renewalCommand = commandCount;
+    this.#nextCommandMs = this.#busyUntilMs = this.#pace.firstCommandMs;
+    this.#tailMs = this.#pace.tailMs;
+    if (this.#pace.longOutageCommand === 0) this.#stepsUntilLongOutage = this.#pace.longOutageSteps;
+  }
+  observe(moment, observation) {
+    this.#commands?.observe(moment, observation);
+    const { kind } = observation;
+    if (kind === "setTimer" && observation.delayMs > 0) this.timerDelaysMs.add(observation.delayMs);
+    else if (kind === "reply") this.#hasReplied = true;
+    else if (kind === "save" || kind === "write" || kind === "apply") this.#hasWritten = true;
+  }
+  run() {
+    const { world } = this;
+    const { spec, recovery } = this.#options;
+    while (!world.isOver && world.work < spec.workMax && this.#advance()) ;
+    this.workWithFaults = world.work;
+    this.#network.returnAll();
+    if (recovery !== void 0 && spec.recovers && !world.isOver) this.#recover(recovery);
+    world.finish();
+  }
+  /** Handles the next command or event. Returns false at the end of the part with faults. */
+  #advance() {
+    const { world } = this;
+    const next = world.queue.peek();
+    const nextMs = next?.atMs ?? Infinity;
+    if (this.#commandsLeft > 0 && this.#nextCommandMs <= nextMs) this.#sendCommand();
+    else if (this.#commandsLeft === 0 && nextMs > this.#busyUntilMs + this.#tailMs) {
+      if (this.#hasReleasedLate) return false;
+      this.#hasReleasedLate = true;
+      world.advanceTo(this.#busyUntilMs);
+      this.#busyUntilMs = world.nowMs;
+      return this.#network.releaseLate();
+    } else {
+      world.queue.pop();
+      if (!next.isGone) this.#handleEvent(next);
+    }
+    return true;
+  }
+  #handleEvent(event) {
+    const { world } = this;
+    world.advanceTo(event.atMs);
+    if (event.kind === "message") {
+      const shape = this.#shapes.ofMessage(event.payload);
+      this.messageShapes.add(shape);
+      if (!this.#network.admit(event, shape)) return;
+      this.#lastShape = shape;
+      this.#runHandler(event.node, shape, (torn) => world.deliver(event, torn));
+    } else if (event.kind !== "timer") {
+      this.#outages.end(event, this.#recoveryCrashes);
+      this.#network.unblock();
+      if (event.kind !== "restart" || world.isOver || !world.isRunning(event.node)) return;
+      if (this.#random.chance(0.5)) this.#network.releaseLate(event.node);
+      this.#react(event.node, 1);
+    } else if (world.states[event.node].isPaused) this.#network.block(event);
+    else {
+      const shape = this.#shapes.ofTimer(event.name);
+      this.#runHandler(event.node, shape, (torn) => world.fire(event, torn));
+    }
+  }
+  #sendCommand() {
+    const { world } = this;
+    const random = this.#random;
+    const { longOutageCommand, longOutageSteps } = this.#pace;
+    if (this.#nextCommandMs >= (this.#steady?.untilMs ?? Infinity)) {
+      this.#steady = void 0;
+      if (this.#options.spec.messageFaults !== void 0) return void (this.#commandsLeft = 0);
+    }
+    const gapMsMax = this.#steady === void 0 ? this.#pace.gapMsMax : 2 * this.#steady.gapMs;
+    world.advanceTo(this.#nextCommandMs);
+    const next = this.#commands.take();
+    if (next === void 0) {
+      const waitedMs = world.nowMs - this.#busyUntilMs;
+      if (waitedMs > PATIENCE_MS) this.#commandsLeft = 0;
+      this.#nextCommandMs = world.nowMs + random.between(5, 50) + Math.max(0, -waitedMs >> 3);
+      return;
+    }
+    if (this.#commandsLeft-- === longOutageCommand) this.#stepsUntilLongOutage = longOutageSteps;
+    this.#busyUntilMs = Math.max(this.#busyUntilMs, world.nowMs);
+    this.#nextCommandMs = world.nowMs + (random.chance(0.2) ? 0 : random.between(0, gapMsMax));
+    if (this.#commandsLeft <= LAST_COMMANDS && random.chance(0.4)) {
+      this.#nextCommandMs += this.#busyUntilMs - world.nowMs;
+    }
+    this.#runHandler(next.node, 0, (torn) => {
+      world.command(next.node, next.command, torn);
+      if (torn !== void 0) this.#commands.forget(next.command);
+    });
+  }
+  #runHandler(node, shape, handle) {
+    const { world } = this;
+    if (world.nowMs < this.#pace.firstOutageMs) return handle();
+    if (this.#commandsLeft <= this.#renewalCommand) this.#renewOutages();
+    const key = Math.imul(shape, 16) + node | 0;
+    const count = (this.#handledCounts.get(key) ?? 0) + 1;
+    this.#handledCounts.set(key, count);
+    const torn = this.#outages.drawTorn(node, 1 / count);
+    const { idleSteps } = world;
+    this.#hasWritten = this.#hasReplied = false;
+    handle(torn);
+    if (torn !== void 0) this.#outages.planRestart(node);
+    if (world.isOver || world.idleSteps > idleSteps) return;
+    const leastWeight = this.#hasWritten || this.#hasReplied ? 0.25 : 0.03;
+    this.#react(node, Math.max(1 / count, leastWeight));
+  }
+  /**
+   * Makes every step count as unusual again. Otherwise a run with many commands would have all its
+   * outages at the start, before any table has filled up.
+   */
+  #renewOutages() {
+    this.#handledCounts.clear();
+    this.#outages.renew();
+    const isLast = this.#commandsLeft <= LAST_COMMANDS;
+    const next = Math.max(LAST_COMMANDS, this.#random.between(0, this.#commandsLeft - 1));
+    this.#renewalCommand = isLast ? -1 : next;
+  }
+  /** May answer a node's step with a command or a fault. `weight` says how unusual the step was. */
+  #react(node, weight) {
+    const { afterAnswer, afterUnusualStep } = this.#pace;
+    this.#commands.actingNode = node;
+    const chance = this.#hasReplied ? afterAnswer : afterUnusualStep * weight * weight;
+    if (this.#steady === void 0 && this.#random.chance(chance)) {
+      this.#nextCommandMs = this.world.nowMs;
+    }
+    if (--this.#stepsUntilLongOutage <= 0) this.#beginLongOutage(node);
+    else this.#outages.maybeBegin(node, weight);
+  }
+  /** Begins an outage, or a long time in which some kinds of messages fail, or nothing does. */
+  #beginLongOutage(node) {
+    const { declared, spec: { longOutageMs, messageFaults } } = this.#options;
+    this.#stepsUntilLongOutage = Infinity;
+    if (longOutageMs === 0) return;
+    this.#busyUntilMs = this.world.nowMs + longOutageMs;
+    if (this.#pace.isSteady && this.#commandsLeft > 0) {
+      const gapMs = Math.ceil(longOutageMs / this.#commandsLeft);
+      this.#steady = { untilMs: this.#busyUntilMs, gapMs };
+    }
+    if (messageFaults !== void 0) {
+      this.#tailMs = 0;
+      return this.#network.beginLongFaults(messageFaults, longOutageMs);
+    }
+    const kinds = OUTAGES.filter((kind) => declared.faults.includes(kind));
+    if (kinds.length > 0 && this.#random.chance(0.65)) {
+      this.#outages.beginLong(this.#random.pick(kinds), node, longOutageMs);
+    } else if (this.#random.chance(0.6)) this.#network.blockShape(this.#lastShape, longOutageMs);
+  }
+  #recover({ forMs, thenMs = forMs }) {
+    const { world } = this;
+    const { declared, spec: { commandCount, steadyCount = 0, longOutageMs } } = this.#options;
+    if (steadyCount > 0 && this.#commands.hasOpen) this.#sendSteadily(steadyCount, forMs);
+    if (!world.isOver) world.settle(forMs);
+    if (world.isOver) return;
+    const countMax = (declared.commands?.countMax ?? 0) - commandCount - steadyCount;
+    const chance = longOutageMs > 0 ? 1 : 0.5;
+    const { step } = world;
+    for (const { node, command } of this.#commands.takeAfterRecovery(countMax, chance)) {
+      world.command(node, command);
+      if (world.isOver) return;
+    }
+    if (world.step > step) world.settle(thenMs);
+  }
+  /** Ends the faults, and keeps the cluster busy with new commands, which may starve older ones. */
+  #sendSteadily(count, forMs) {
+    const { world } = this;
+    if (this.#random.chance(0.5)) this.#commands.focusOnOldest();
+    for (let number = 0; number < count && !world.isOver; number++) {
+      world.settle(Math.ceil(forMs / count));
+      const next = world.isOver ? void 0 : this.#commands.take();
+      if (next !== void 0) world.command(next.node, next.command);
+    }
+    this.steadyWork = world.work - this.workWithFaults;
+  }
+};
+
+// engine/schedulers/plan_swarm.ts
+function planSwarm(world, options) {
+  const { name = "swarm", setUp } = options;
+  const scenarioOf = (seed) => {
+    const random = new Random(seed, "setup");
+    const setup = setUp(drawNodeIds(world, seed, random), random);
+    return { stepsMax: 0, ...setup, faults: { ...drawTiming(world, random), ...setup.faults } };
+  };
+  return {
+    kind: "swarm",
+    name,
+    scenario: scenarioOf(world.nodes.usual),
+    scenarioOf,
+    world,
+    run: (runContext, monitors) => new SwarmRuns({ ...options, name, world, scenarioOf, runContext, monitors }).run()
+  };
+}
+var NODE_COUNT_MASK = 15;
+var SPARSE_NODE_IDS = ["n1", "n2", "n11", "n10", "n21", "n12", "n100", "n101", "n111"];
+function drawNodeIds({ nodes }, seed, random) {
+  const length = Math.max(nodes.min, Math.min(nodes.max, seed & NODE_COUNT_MASK));
+  return nodes.hasSparseIds && random.chance(0.4) ? SPARSE_NODE_IDS.slice(0, length) : Array.from({ length }, (_, index) => `n${index + 1}`);
+}
+function drawTiming({ faults }, random) {
+  const hasWrongClocks = random.chance(0.5) && faults.includes("clock drift");
+  return {
+    delayMs: [1, faults.includes("delay") ? random.pick([10, 10, 30]) : 10],
+    ...hasWrongClocks && { clockStartMs: 1e5, clockDrift: CLOCK_DRIFT_MAX }
+  };
+}
+var RUN_WORK_MAX = {
+  small: 1e3,
+  "long outage": 15e3,
+  "many commands": 15e3,
+  "fault pair": 8e3
+};
+var SHAPES_MAX = 24;
+var RECOVERY_SHARE_MAX = 0.4;
+var STEADY_WORK_SHARE_MAX = 0.06;
+var REDUCING_WORK_MAX = 2e4;
+var SMALL_FAILURE_WORK = 150;
+var SwarmRuns = class {
+  #options;
+  /** The kinds of runs that are still made, with their shares of the work. */
+  #shares;
+  #workByKind = /* @__PURE__ */ new Map();
+  /** The shapes of the program's messages in the runs so far. */
+  #shapes = [];
+  #work = 0;
+  #recoveryWork = 0;
+  #steadyWork = 0;
+  #constants;
+  constructor(options) {
+    this.#options = options;
+    this.#shares = listRunKinds(options.world);
+    const { source, literals } = options.runContext.guest;
+    this.#constants = readProgramConstants(source, literals);
+  }
+  run() {
+    const { work, monitors, runContext: { hasFailed, sample, effort = 1, stats } } = this.#options;
+    const found = monitors.map(() => void 0);
+    const runsMax = sample?.runs ?? Infinity;
+    let workMax = effort * (hasFailed || sample !== void 0 ? work / 4 : work);
+    let [runCount, eventCount] = [0, 0];
+    let end;
+    while (runCount < runsMax && this.#work < workMax && !end && found.includes(void 0)) {
+      const spec = this.#drawSpec(runCount++);
+      const watching = monitors.filter((_, index) => found[index] === void 0);
+      const run = this.#runOnce(spec, watching);
+      this.#recordWork(spec.kind, run);
+      if (run === void 0) continue;
+      const { violations, exception, cutOff, step } = run.world;
+      eventCount += step;
+      watching.forEach((monitor, place) => {
+        if (violations[place] === void 0) return;
+        workMax = Math.min(workMax, Math.max(this.#work, effort * work / 4));
+        const index = monitors.findIndex((each, at) => each === monitor && !found[at]);
+        found[index] = this.#recordSmallest(spec, run.world.work, monitor);
+      });
+      if (exception !== void 0) end = { exception: this.#recordSmallest(spec, run.world.work) };
+      else if (cutOff !== void 0) end = { cutOff };
+    }
+    stats.schedules += runCount;
+    stats.events += eventCount;
+    return { found, ...end, coverage: `${runCount} random schedules (${eventCount} events)` };
+  }
+  #drawSpec(index) {
+    const { name, world, runContext, recovery } = this.#options;
+    const seed = deriveSeed(runContext.seed, name, index);
+    const kind = index < FIRST_SMALL_RUNS ? "small" : this.#chooseKind();
+    const constants = this.#constants;
+    const random = new Random(seed, "size");
+    const size = drawRunSize(kind, world, random, constants);
+    const recovers = kind !== "small" || this.#recoveryWork <= RECOVERY_SHARE_MAX * this.#work;
+    const room = (world.commands?.countMax ?? 0) - size.commandCount;
+    const isAffordable = recovers && this.#steadyWork <= STEADY_WORK_SHARE_MAX * this.#work;
+    const steadyMax = isAffordable ? Math.min(recovery?.steadyCommandsMax ?? 0, room) : 0;
+    const steadyCount = drawSteadyCount(steadyMax, random);
+    const workMax = RUN_WORK_MAX[kind];
+    const messageFaults = kind === "fault pair" ? drawFaultPair(world, { ...size, shapes: this.#shapes }, random) : void 0;
+    return withSize({ seed, kind, recovers, steadyCount, messageFaults, workMax, constants }, size);
+  }
+  /** Returns the kind of run that is furthest behind its share of the work. */
+  #chooseKind() {
+    const usageOf = (kind) => (this.#workByKind.get(kind) ?? 0) / this.#shares.get(kind);
+    return [...this.#shares.keys()].reduce(
+      (one, other) => usageOf(other) < usageOf(one) ? other : one
+    );
+  }
+  #recordWork(kind, run) {
+    if (run === void 0) this.#shares.delete(kind);
+    const work = run?.world.work ?? RUN_WORK_MAX[kind];
+    this.#work += work;
+    this.#workByKind.set(kind, (this.#workByKind.get(kind) ?? 0) + work);
+    if (run === void 0) return;
+    if (kind === "small") this.#recoveryWork += work - run.workWithFaults;
+    this.#steadyWork += run.steadyWork;
+    this.#constants = addTimerDelays(this.#constants, run.timerDelaysMs);
+    this.#shapes = [.../* @__PURE__ */ new Set([...this.#shapes, ...run.messageShapes])].slice(0, SHAPES_MAX);
+  }
+  /**
+   * Returns undefined if a large run exceeds a limit of the simulator. A correct program may be
+   * that wasteful, so such a run counts neither for nor against it.
+   */
+  #runOnce(spec, monitors, recorder) {
+    const { world, scenarioOf, runContext, recovery, warmUpMs = 0, createClients } = this.#options;
+    const { seed } = spec;
+    const scenario = scenarioOf(seed);
+    const isLarge = spec.kind !== "small";
+    try {
+      const run = new SwarmRun({
+        declared: world,
+        spec,
+        recovery,
+        warmUpMs,
+        createWorld: (observer) => {
+          const created = monitors.map((monitor) => monitor(runContext, scenario));
+          return createWorld({ runContext, scenario, seed, monitors: created, recorder, observer });
+        },
+        createClients: (context) => createClients?.({ ...context, scenario }) ?? NO_CLIENTS
+      });
+      run.run();
+      return isLarge && run.world.isTooLarge ? void 0 : run;
+    } catch (error) {
+      if (isLarge && error instanceof LimitExceededError) return void 0;
+      throw error;
+    }
+  }
+  /**
+   * Looks for a run with fewer nodes, fewer commands or a shorter outage that fails, too, and
+   * records the smallest. Without a monitor, the failure is an exception.
+   */
+  #recordSmallest(failing, failingWork, monitor) {
+    const { world, runContext } = this.#options;
+    const monitors = monitor === void 0 ? [] : [monitor];
+    const random = new Random(failing.seed, "smaller");
+    let smallest = { spec: failing, work: failingWork };
+    for (let spent = 0; spent < REDUCING_WORK_MAX && smallest.work > SMALL_FAILURE_WORK; ) {
+      const seed = random.chance(0.5) ? smallest.spec.seed : random.uint32();
+      const size = drawSmallerSize(smallest.spec, world, random);
+      const spec = withSize({ ...smallest.spec, seed, kind: "long outage" }, size);
+      const run = this.#runOnce(spec, monitors)?.world;
+      spent += run?.work ?? REDUCING_WORK_MAX;
+      const violation = monitor === void 0 ? run?.exception : run?.violations[0];
+      if (violation !== void 0 && run.work < smallest.work) {
+        smallest = { spec, work: run.work };
+      }
+    }
+    const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
+    this.#runOnce(smallest.spec, monitors, recorder);
+    return { seed: smallest.spec.seed, schedule: recorder.schedule };
+  }
+};
+var FIRST_SMALL_RUNS = 8;
+var NO_CLIENTS = { next: () => void 0 };
+function withSize(spec, size) {
+  return { ...spec, ...size, seed: (spec.seed & ~NODE_COUNT_MASK | size.nodeCount) >>> 0 };
+}
+
+// engine/schedulers/plan_walks.ts
+function planWalks(name, scenario, runs) {
+  return withSurvey({
+    kind: "walks",
+    name,
+    scenario,
+    run: (runContext, monitors) => runWalks({ name, scenario, runs, runContext, monitors })
+  });
+}
+var IDLE_STEP_WORK = 0.3;
+function runWalks(options) {
+  const { name, scenario, runContext, monitors } = options;
+  const runsOnlyHalf = runContext.hasFailed || runContext.sample !== void 0;
+  const runs = runsOnlyHalf ? Math.ceil(options.runs / 2) : options.runs;
+  const found = monitors.map(() => void 0);
+  const eventsBefore = runContext.stats.events;
+  let exception;
+  let cutOffReason;
+  const { first, runs: count } = runContext.sample ?? { first: 0, runs };
+  let workLeft = runs * (scenario.meanWorkMax ?? Infinity);
+  const offset = workLeft < Infinity ? 0 : first;
+  let run = 0;
+  for (; run < Math.min(count, runs) && workLeft > 0; run++) {
+    if (exception !== void 0 || cutOffReason !== void 0 || !found.includes(void 0)) break;
+    const seed = deriveSeed(runContext.seed, name, (offset + run) % runs);
+    const passingIndexes = monitors.map((_, index) => index).filter(
+      (index) => found[index] === void 0
+    );
+    const world = walkScenario({
+      runContext,
+      scenario,
+      seed,
+      monitors: passingIndexes.map((index) => monitors[index](runContext, scenario))
+    });
+    world.violations.forEach((violation, place) => {
+      if (violation === void 0) return;
+      found[passingIndexes[place]] = createFailingRun(
+        options,
+        seed,
+        monitors[passingIndexes[place]]
+      );
+    });
+    if (world.exception !== void 0) exception = createFailingRun(options, seed);
+    cutOffReason = world.cutOff;
+    workLeft -= world.work - (1 - IDLE_STEP_WORK) * world.idleSteps;
+  }
+  const events = runContext.stats.events - eventsBefore;
+  return {
+    found,
+    exception,
+    cutOff: cutOffReason,
+    coverage: `${run} random schedules (${events} events)`
+  };
+}
+function createFailingRun(options, seed, monitor) {
+  const { runContext, scenario } = options;
+  const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
+  return {
+    seed,
+    schedule: recordWalk({ runContext, scenario, seed, monitors, eventsMax: 0 }).schedule
+  };
+}
+
+// engine/schedulers/scripted_plan.ts
+function scriptedPlan(name, scenario, script) {
+  return withSurvey({
+    kind: "script",
+    name,
+    scenario,
+    script,
+    run: (runContext, monitors) => runPlan({ name, scenario, script, runContext, monitors }),
+    record: (runContext) => recordSchedule({ name, scenario, script, runContext, monitors: [] })
+  });
+}
+function runPlan(options) {
+  const { name, runContext } = options;
+  const { world, deviation } = runScriptOnce(options);
+  runContext.stats.schedules++;
+  runContext.stats.events += world.step;
+  const hasFailed = world.exception !== void 0 || world.violations.some((violation) => violation !== void 0);
+  const run = hasFailed ? { seed: runContext.seed, schedule: recordSchedule(options) } : void 0;
+  return {
+    found: world.violations.map((violation) => violation && run),
+    exception: world.exception && run,
+    cutOff: world.cutOff,
+    coverage: deviation === "" ? `the scenario "${name}"` : `the scenario "${name}" (${deviation})`
+  };
+}
+function recordSchedule(options) {
+  const recorder = new Recorder(options.runContext.guest, { eventsMax: 0 });
+  runScriptOnce(options, recorder);
+  return recorder.schedule;
+}
+function runScriptOnce(options, recorder) {
+  const { scenario, script, runContext, monitors } = options;
+  const world = createWorld({
+    runContext,
+    scenario,
+    seed: runContext.seed,
+    monitors: monitors.map((monitor) => monitor(runContext, scenario)),
+    recorder
+  });
+  const deviation = runUntilDeviation(world, script);
+  world.finish();
+  return { world, deviation };
+}
+function runUntilDeviation(world, script) {
+  try {
+    runScript(world, script);
+    return "";
+  } catch (error) {
+    if (error instanceof ScriptError) return error.message;
+    throw error;
+  }
+}
+
+// engine/world/adversarial_node_ids.ts
+var ADVERSARIAL_NODE_IDS = [
+  ["n1", "n11", "n17", "n33", "n65", "n101", "n129", "n201", "n257"],
+  ["n1", "n9", "n13", "n21", "n25", "n51", "n513", "n1001", "n1025"]
+];
+
+// engine/world/scripted_peer.ts
+var ScriptedPeer = class {
+  constructor(context) {
+    this.context = context;
+    markProvided(this);
+  }
+  context;
+  onCommand(command) {
+    const { to, message } = command.body;
+    this.context.send(to, message);
+  }
+};
+function scriptPeerMessage(from, to, message) {
+  return `command ${from} ${JSON.stringify({ to, message })}
+deliver ${from}>${to}
+await ${to} > ${from}
+`;
+}
+
+// engine/schedulers/steered_network.ts
+var WAITING_MAX = 100;
+var TORN_MAX = 8;
+var SteeredNetwork = class extends HoldingNetwork {
+  shares = {};
+  /** Links, as `from>to` with indexes. */
+  #blocked = /* @__PURE__ */ new Set();
+  /** Manual timers that have come due. */
+  #overdue = [];
+  #tornCount = 0;
+  /** Handles events in order of time, for up to `forMs`. The clock stops at the last one. */
+  run(forMs, isDone = () => false) {
+    const { world, world: { queue } } = this;
+    const untilMs = world.nowMs + forMs;
+    const hasStepsLeft = world.limitSteps();
+    while (!world.isOver && (queue.peek()?.atMs ?? Infinity) <= untilMs && !isDone()) {
+      if (!hasStepsLeft()) return;
+      const event = queue.pop();
+      if (!event.isGone && !this.late.has(event)) this.handle(event);
+    }
+  }
+  /** Holds the messages on a one-way link until `unblock`. */
+  block(from, to) {
+    this.#blocked.add(`${this.#indexOf(from)}>${this.#indexOf(to)}`);
+  }
+  /** Runs until more than `count` messages have been on a link, late ones aside. Then blocks it. */
+  blockAfter(from, to, { count, withinMs }) {
+    const inFlight = this.world.messagesOn(this.#indexOf(from), this.#indexOf(to));
+    const seen = /* @__PURE__ */ new Set();
+    this.run(withinMs, () => {
+      for (const message of inFlight.values()) if (!this.late.has(message)) seen.add(message);
+      return seen.size > count;
+    });
+    this.block(from, to);
+  }
+  /** Opens all links. The waiting messages arrive now, in any order, or late, or never. */
+  unblock(fate) {
+    this.#blocked.clear();
+    for (const event of this.random.shuffle(this.waiting.splice(0))) {
+      if (event.isGone || this.world.isOver) continue;
+      if (fate === "arrive" || event.kind === "timer") this.handle(event);
+      else if (fate === "late") this.holdBack(event);
+      else this.world.drop(event);
+    }
+  }
+  /** Makes a message late. If there are more than `lateMax`, one of them is lost. */
+  holdBack(message) {
+    const evicted = this.keepLate(message);
+    if (evicted?.isGone === false && !this.world.isOver) this.world.drop(evicted);
+  }
+  /** Delivers a share of the late messages to one node, or to all, even over blocked links. */
+  deliverLate(node, share = 1) {
+    const late = this.takeLate(node === void 0 ? node : this.#indexOf(node), share);
+    for (const message of this.random.chance(0.5) ? late : this.random.shuffle(late)) {
+      if (!this.canAct(message.node)) this.late.add(message);
+      else if (!message.isGone) this.#deliver(message, this.sharesOf(message));
+    }
+  }
+  /** Delivers the chosen messages from a node to a group, and back. Returns whether any came back. */
+  exchange(node, group, isChosen) {
+    deliverChosen(this.world, { from: [node], to: group, isChosen });
+    return deliverChosen(this.world, { from: group, to: [node], isChosen }).length > 0;
+  }
+  /** Sends a client's command to a node, unless that is paused. */
+  command(node, body, id = `c${this.world.step + 1}`) {
+    const command = { id, client: "client", body };
+    if (this.canAct(node)) this.world.command(this.#indexOf(node), command);
+  }
+  /** Fires a node's timer, if it is set. Time passes until it is due. */
+  fire(node, name) {
+    const timer = this.world.states[this.#indexOf(node)].timers.get(name);
+    if (timer === void 0 || !this.canAct(node)) return;
+    this.world.advanceTo(timer.atMs);
+    this.world.fire(timer);
+  }
+  /** Crashes a node, and starts it again at once. */
+  restart(node) {
+    const { world } = this;
+    const index = this.#indexOf(node);
+    if (!world.isOver && world.isRunning(index)) world.crash(index, false);
+    if (!world.isOver) world.restart(index);
+  }
+  /** Ends all faults, as `World.settle` does. Everything that was held back happens now. */
+  settle(forMs) {
+    this.waiting.push(...this.#overdue.splice(0));
+    this.returnAll();
+    this.#blocked.clear();
+    if (!this.world.isOver) this.world.settle(forMs);
+  }
+  canAct(node) {
+    return !this.world.isOver && !this.world.states[this.#indexOf(node)].isPaused;
+  }
+  /** Returns whether a timer fires only through `fire` and `settle`. */
+  isManual(_timer) {
+    return false;
+  }
+  sharesOf(_message) {
+    return this.shares;
+  }
+  isBlocked({ from, node }) {
+    return this.#blocked.size > 0 && this.#blocked.has(`${from}>${node}`);
+  }
+  /** Decides what happens to a message or a timer that is due. */
+  handle(event) {
+    const { world, random } = this;
+    const isTimer = event.kind === "timer";
+    if (isTimer && this.isManual(event)) this.#overdue.push(event);
+    else if (this.isBlocked(event) || !this.canAct(event.node)) {
+      if (isTimer || this.waiting.length < WAITING_MAX) this.waiting.push(event);
+      else world.drop(event);
+    } else if (isTimer) this.fire(event.node, event.name);
+    else {
+      const shares = this.sharesOf(event);
+      if (random.chance(shares.lost ?? 0)) world.drop(event);
+      else if (random.chance(shares.late ?? 0)) this.holdBack(event);
+      else this.#deliver(event, shares);
+    }
+  }
+  #deliver(message, { copied = 0, torn = 0 }) {
+    const { world, random } = this;
+    world.advanceTo(message.atMs);
+    if (random.chance(copied)) this.holdBack(world.duplicate(message));
+    if (this.#tornCount >= TORN_MAX || !random.chance(torn)) return world.deliver(message);
+    this.#tornCount++;
+    world.deliver(message, random.between(0, 3));
+    this.restart(message.node);
+  }
+  #indexOf(node) {
+    return typeof node === "number" ? node : this.world.indexOf(node);
+  }
+};
+
+// engine/monitors/parse_canonical_text.ts
+var STRING = /"(?:[^"\\]|\\.)*"/y;
+var KEY = /"(?:[^"\\]|\\.)*":|[^:,{}]*:/y;
+var WORD = /null|undefined|true|false|NaN|-?Infinity|-?\d+n|-?\d[\d.]*(?:e[+-]\d+)?/y;
+var OPENING = /\[|\{|Map\{|Set\{/y;
+var CONSTANTS = {
+  null: null,
+  undefined: void 0,
+  true: true,
+  false: false
+};
+function parseCanonicalText(text) {
+  try {
+    const parser = new Parser(text);
+    const value = parser.readValue();
+    return parser.isAtEnd ? { value } : void 0;
+  } catch (error) {
+    if (error instanceof SyntaxError) return void 0;
+    throw error;
+  }
+}
+var Parser = class {
+  constructor(text) {
+    this.text = text;
+  }
+  text;
+  #position = 0;
+  get isAtEnd() {
+    return this.#position === this.text.length;
+  }
+  readValue() {
+    switch (this.#take(OPENING)) {
+      case "[":
+        return this.#readParts(/\]/y, () => this.readValue());
+      case "Set{":
+        return new Set(this.#readParts(/\}/y, () => this.readValue()));
+      case "Map{":
+        return new Map(this.#readParts(/\}/y, () => this.#readEntry()));
+      case "{":
+        return Object.fromEntries(this.#readParts(/\}/y, () => this.#readField()));
+    }
+    const word = this.#take(WORD);
+    if (word === void 0) return JSON.parse(this.#expect(STRING));
+    if (Object.hasOwn(CONSTANTS, word)) return CONSTANTS[word];
+    return word.endsWith("n") ? BigInt(word.slice(0, -1)) : Number(word);
+  }
+  #readEntry() {
+    const key = this.readValue();
+    this.#expect(/:/y);
+    return [key, this.readValue()];
+  }
+  #readField() {
+    const key = this.#expect(KEY).slice(0, -1);
+    return [key.startsWith('"') ? JSON.parse(key) : key, this.readValue()];
+  }
+  #readParts(end, readPart) {
+    const parts = [];
+    while (this.#take(end) === void 0) {
+      if (parts.length > 0) this.#expect(/,/y);
+      parts.push(readPart());
+    }
+    return parts;
+  }
+  #expect(pattern) {
+    const token = this.#take(pattern);
+    if (token === void 0) throw new SyntaxError(`Expected ${pattern} at ${this.#position}`);
+    return token;
+  }
+  #take(pattern) {
+    pattern.lastIndex = this.#position;
+    const token = pattern.exec(this.text)?.[0];
+    this.#position += token?.length ?? 0;
+    return token;
+  }
+};
+
+// engine/monitors/canonical_text.ts
+function canonicalText(value) {
+  switch (typeof value) {
+    case "string":
+      return JSON.stringify(value);
+    case "bigint":
+      return `${value}n`;
+    case "object":
+      return value === null ? "null" : canonicalObject(value);
+    default:
+      return String(value);
+  }
+}
+function canonicalObject(value) {
+  if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
+  if (value instanceof Map) {
+    const entries = [...value].map(([key, part]) => `${canonicalText(key)}:${canonicalText(part)}`);
+    return `Map{${entries.sort().join()}}`;
+  }
+  if (value instanceof Set) return `Set{${[...value].map(canonicalText).sort().join()}}`;
+  const fields = [];
+  for (const key of Object.keys(value)) {
+    const part = value[key];
+    if (part !== void 0) fields.push(`${key}:${canonicalText(part)}`);
+  }
+  return `{${fields.sort().join()}}`;
+}
+var SHOWN_LENGTH_MAX = 60;
+function formatValue(text) {
+  const parsed = notation && parseCanonicalText(text);
+  const shown = parsed ? notation.format(parsed.value) : text;
+  return shown.length > SHOWN_LENGTH_MAX ? `${shown.slice(0, SHOWN_LENGTH_MAX)}\u2026` : shown;
+}
+
+// engine/monitors/format_ms.ts
+function formatMs(ms) {
+  if (ms < 1e3 || ms % 1e3 !== 0) return `${ms} ms`;
+  return ms === 1e3 ? "1 second" : `${ms / 1e3} seconds`;
+}
+
+// engine/linearizability/client_operations.ts
+function describeOperation(operation) {
+  return `${operation.node} ${operation.label} (${describeOperationSteps(operation)})`;
+}
+function describeOperationSteps(operation) {
+  const { calledStep, answeredStep, retryStep } = operation;
+  const retryText = retryStep === void 0 ? "" : `, sent again at step ${retryStep}`;
+  if (answeredStep === void 0) return `asked at step ${calledStep}${retryText}, no answer`;
+  return answeredStep === calledStep ? `step ${calledStep}${retryText}` : `steps ${calledStep} to ${answeredStep}${retryText}`;
+}
+function listOperationSteps(operations) {
+  const steps = operations.flatMap(
+    ({ calledStep, retryStep, answeredStep }) => [calledStep, retryStep, answeredStep].filter((step) => step !== void 0)
+  );
+  return [...new Set(steps)].sort((one, other) => one - other);
+}
+
+// engine/linearizability/model.ts
+function registerModel(initial = null) {
+  return {
+    initial,
+    apply: applyToCell,
+    allows(state, input, output) {
+      if (input.kind === "read") return isSame(state, output);
+      return input.kind !== "cas" || isSame(state, input.from) === (output === true);
+    },
+    keyOf: canonicalText,
+    isRead: (input) => input.kind === "read",
+    isOverwrite: (input) => input.kind === "write",
+    matters: canAffectResults
+  };
+}
+function keyValueModel(absent = null) {
+  return { ...registerModel(absent), partOf: (input) => input.key ?? "" };
+}
+function applyToCell(state, input) {
+  switch (input.kind) {
+    case "read":
+      return state;
+    case "write":
+      return input.value;
+    case "append":
+      return typeof state === "string" ? state + input.value : input.value;
+    case "cas":
+      return isSame(state, input.from) ? input.to : state;
+  }
+}
+function canAffectResults(input, others) {
+  if (input.kind === "read") return false;
+  if (input.kind !== "write") return true;
+  return others.some(
+    ({ input: other, output }) => other.kind === "read" ? isSame(output, input.value) : other.kind === "cas" || other.kind === "append"
+  );
+}
+function isSame(one, other) {
+  return one === other || typeof one === "object" && typeof other === "object" && one !== null && other !== null && canonicalText(one) === canonicalText(other);
+}
+
+// engine/monitors/all_done.ts
+function allDoneWithin(log, withinMs, condition = "there were no faults") {
+  return new AllDoneWithin(log, withinMs, condition);
+}
+var AllDoneWithin = class {
+  constructor(log, withinMs, condition) {
+    this.log = log;
+    this.withinMs = withinMs;
+    this.condition = condition;
+  }
+  log;
+  withinMs;
+  condition;
+  countdowns = [];
+  /** The earliest deadline of the countdowns. */
+  deadlineMs = Infinity;
+  fairUntilMs = -1;
+  hasNewCommand = false;
+  observe(moment, observation) {
+    const { timeMs } = moment;
+    const { kind } = observation;
+    const interrupts = kind === "command" || kind === "crash";
+    while (timeMs > this.deadlineMs || interrupts && timeMs === this.deadlineMs) {
+      const violation = this.endCountdown();
+      if (violation !== void 0) return violation;
+    }
+    if (kind === "settle") this.settle(moment, observation.forMs);
+    else if (kind === "command" && this.log.keepsDeadlines) this.hasNewCommand = true;
+    else if (interrupts) {
+      this.setCountdowns([]);
+      this.fairUntilMs = -1;
+    }
+    this.log.observe(moment, observation);
+  }
+  finish() {
+    while (this.deadlineMs <= this.fairUntilMs) {
+      const violation = this.endCountdown();
+      if (violation !== void 0) return violation;
+    }
+  }
+  settle({ step, timeMs }, forMs) {
+    const continues = timeMs === this.fairUntilMs;
+    this.fairUntilMs = timeMs + forMs;
+    if (continues && !this.hasNewCommand) return;
+    this.hasNewCommand = false;
+    const extraMs = this.log.countExtraMs?.() ?? 0;
+    const running = continues ? this.countdowns : [];
+    for (const countdown of running) countdown.extraMs = Math.max(countdown.extraMs, extraMs);
+    this.setCountdowns([...running, { step, fromMs: timeMs, extraMs }]);
+  }
+  /** Ends the countdown with the earliest deadline, and reports a task that has missed it. */
+  endCountdown() {
+    const { countdowns, deadlineMs } = this;
+    const ended = countdowns.find((countdown) => this.findDeadlineMs(countdown) === deadlineMs);
+    this.setCountdowns(countdowns.filter((countdown) => countdown !== ended));
+    const openTask = this.fairUntilMs < deadlineMs ? void 0 : this.log.findOpenTask();
+    if (openTask === void 0 || this.log.keepsDeadlines && openTask.step > ended.step) return;
+    return {
+      message: `${openTask.words}, although ${this.condition} for ${this.withinMs + ended.extraMs} ms after step ${ended.step}.`,
+      steps: [openTask.step, ended.step],
+      ...readDetails(openTask)
+    };
+  }
+  setCountdowns(countdowns) {
+    this.countdowns = countdowns;
+    this.deadlineMs = Math.min(...countdowns.map((countdown) => this.findDeadlineMs(countdown)));
+  }
+  findDeadlineMs({ fromMs, extraMs }) {
+    return fromMs + this.withinMs + extraMs;
+  }
+};
+function readDetails({ nodes, label, node }) {
+  return {
+    ...nodes && { nodes },
+    ...label !== void 0 && { label },
+    idleNodes: node === void 0 ? [] : [node]
+  };
+}
+
+// engine/monitors/apply_in_order.ts
+function applyInOrder(options = {}) {
+  return new ApplyInOrder(options.isDurable ?? false);
+}
+var ApplyInOrder = class {
+  constructor(isDurable) {
+    this.isDurable = isDurable;
+  }
+  isDurable;
+  observedKinds = selectKinds("start", "apply");
+  /** By node: the steps at which it applied the entries, in order. */
+  appliedSteps = /* @__PURE__ */ new Map();
+  observe({ node, step }, observation) {
+    if (observation.kind === "start" && !this.isDurable) this.appliedSteps.delete(node);
+    if (observation.kind !== "apply") return;
+    const { index } = observation;
+    let steps = this.appliedSteps.get(node);
+    if (steps === void 0) this.appliedSteps.set(node, steps = []);
+    if (index === steps.length + 1) {
+      steps.push(step);
+      return;
+    }
+    if (index <= steps.length) {
+      const appliedStep = steps[index - 1];
+      return {
+        message: `${node} applied entry ${index} twice: at step ${appliedStep} and at step ${step}.`,
+        steps: appliedStep === step ? [step] : [appliedStep, step],
+        nodes: [node]
+      };
+    }
+    const firstMissing = steps.length + 1;
+    const missingEntries = firstMissing === index - 1 ? `entry ${firstMissing}` : `entries ${firstMissing} to ${index - 1}`;
+    return {
+      message: `${node} applied entry ${index} at step ${step} without ${missingEntries} before it.`,
+      steps: [step],
+      nodes: [node]
+    };
+  }
+};
+
+// engine/monitors/hide_from_search.ts
+function hideFromSearch(value) {
+  return () => value;
+}
+
+// engine/monitors/receipt_log.ts
+var ReceiptLog = class {
+  constructor(containsBroadcast) {
+    this.containsBroadcast = containsBroadcast;
+  }
+  containsBroadcast;
+  /**
+   * Returns the latest receipt, which links to the earlier ones. A function, because a search
+   * compares and copies all other fields of a monitor.
+   */
+  getLatest = () => void 0;
+  observe({ node, step }, observation) {
+    if (observation.kind !== "deliver") return;
+    const receipt = { node, step, message: observation.message, previous: this.getLatest() };
+    this.getLatest = hideFromSearch(receipt);
+  }
+  /** Returns the step at which a node first received a broadcast message, if it did. */
+  findReceivedStep(node, id) {
+    let firstStep;
+    for (let receipt = this.getLatest(); receipt !== void 0; receipt = receipt.previous) {
+      if (receipt.node === node && this.containsBroadcast(receipt.message, id)) {
+        firstStep = receipt.step;
+      }
+    }
+    return firstStep;
+  }
+};
+
+// engine/monitors/causal_delivery.ts
+function causalDelivery(options) {
+  return new CausalDelivery(options);
+}
+var CausalDelivery = class {
+  constructor(options) {
+    this.options = options;
+    this.receipts = new ReceiptLog(options.containsBroadcast ?? (() => false));
+  }
+  options;
+  broadcasts = /* @__PURE__ */ new Map();
+  /** By node: messages that it has broadcast or delivered. */
+  seenIds = /* @__PURE__ */ new Map();
+  receipts;
+  observe(moment, observation) {
+    this.receipts.observe(moment, observation);
+    const event = this.options.read(observation);
+    if (event === void 0) return;
+    const { node, step } = moment;
+    let known = this.seenIds.get(node);
+    if (known === void 0) this.seenIds.set(node, known = /* @__PURE__ */ new Set());
+    if (event.kind === "broadcast") {
+      this.broadcasts.set(event.id, { node, step, causalPast: new Set(known) });
+    } else {
+      const violation = this.checkDelivery(moment, event.id, known);
+      if (violation !== void 0) return violation;
+    }
+    known.add(event.id);
+  }
+  checkDelivery({ node, step }, id, known) {
+    const broadcast = this.broadcasts.get(id);
+    const missing = broadcast && findMissing(broadcast.causalPast, known);
+    if (broadcast === void 0 || missing === void 0) return;
+    const cause = this.broadcasts.get(missing);
+    const verb = cause?.node === broadcast.node ? "broadcast" : "delivered";
+    const reason = `${id} depends on ${missing}: ${broadcast.node} had already ${verb} ${missing} when it broadcast ${id} at step ${broadcast.step}`;
+    return reportEarlyDelivery(
+      { node, step, id, missing, reason, author: broadcast.node },
+      this.receipts,
+      [
+        cause?.step ?? broadcast.step,
+        broadcast.step
+      ]
+    );
+  }
+};
+function findMissing(ids, known) {
+  for (const id of ids) if (!known.has(id)) return id;
+}
+function reportEarlyDelivery({ node, step, id, missing, reason, author }, receipts, steps) {
+  const receivedStep = receipts.findReceivedStep(node, missing);
+  const receiptText = receivedStep === void 0 ? "" : ` ${node} received ${missing} at step ${receivedStep}.`;
+  return {
+    message: `${node} delivered ${id} at step ${step} without delivering ${missing} first. But ${reason}.${receiptText}`,
+    steps: [.../* @__PURE__ */ new Set([...steps, receivedStep ?? step, step])],
+    ...author !== void 0 && { nodes: [node, author] }
+  };
+}
+
+// engine/monitors/combine_monitors.ts
+function combineMonitors(...factories) {
+  return (runContext, scenario) => new CombinedMonitor(factories.map((create) => create(runContext, scenario)));
+}
+var CombinedMonitor = class {
+  constructor(monitors) {
+    this.monitors = monitors;
+    this.observedKinds = selectKinds(...monitors);
+  }
+  monitors;
+  observedKinds;
+  observe(moment, observation) {
+    return this.monitors.map((monitor) => monitor.observe(moment, observation)).find(Boolean);
+  }
+  finish() {
+    return this.monitors.map((monitor) => monitor.finish?.()).find(Boolean);
+  }
+};
+
+// engine/monitors/convergence.ts
+function convergence(options) {
+  return new Convergence(options);
+}
+var Convergence = class {
+  constructor(options) {
+    this.options = options;
+  }
+  options;
+  values = /* @__PURE__ */ new Map();
+  hasSettled = false;
+  observe({ node, step }, observation) {
+    if (observation.kind === "settle") this.hasSettled = true;
+    const value = this.options.read(observation);
+    if (value !== void 0) this.values.set(node, { value: canonicalText(value), step });
+  }
+  finish() {
+    if (!this.hasSettled) return;
+    const [first, ...others] = [...this.values].sort(([one2], [other2]) => one2 < other2 ? -1 : 1);
+    if (first === void 0) return;
+    const differing = others.find(([, { value }]) => value !== first[1].value);
+    if (differing === void 0) return;
+    const [one, other] = [first, differing].sort((left, right) => left[1].step - right[1].step);
+    return {
+      message: `The replicas never agree: ${one[0]} ends with ${formatValue(one[1].value)} at step ${one[1].step}, ${other[0]} with ${formatValue(other[1].value)} at step ${other[1].step}.`,
+      steps: [one[1].step, other[1].step],
+      nodes: [one[0], other[0]]
+    };
+  }
+};
+
+// engine/monitors/durability.ts
+function durability(options) {
+  return new Durability(options);
+}
+var Durability = class {
+  constructor(options) {
+    this.options = options;
+  }
+  options;
+  /** By operation: the node that confirmed it, and the step. */
+  acknowledgments = /* @__PURE__ */ new Map();
+  /** By node: the operations that have taken effect since it started. */
+  effects = /* @__PURE__ */ new Map();
+  hasSettled = false;
+  observe({ node, step }, observation) {
+    const { readPromise, readEffect, isDurable } = this.options;
+    if (observation.kind === "settle") this.hasSettled = true;
+    if (observation.kind === "start" && !(isDurable && this.effects.has(node))) {
+      this.effects.set(node, /* @__PURE__ */ new Set());
+    }
+    const acknowledgedId = readPromise(observation);
+    if (acknowledgedId !== void 0 && !this.acknowledgments.has(acknowledgedId)) {
+      this.acknowledgments.set(acknowledgedId, { node, step });
+    }
+    const effectId = readEffect(observation);
+    if (effectId !== void 0) this.effects.get(node)?.add(effectId);
+  }
+  finish() {
+    if (!this.hasSettled) return;
+    for (const [id, { node, step }] of this.acknowledgments) {
+      if ([...this.effects.values()].some((done) => done.has(id))) continue;
+      return {
+        message: `${node} answered ${id} as done at step ${step}, and in the end no node has it.`,
+        steps: [step],
+        nodes: [node]
+      };
+    }
+  }
+};
+
+// engine/monitors/eventually.ts
+function eventually(options) {
+  return new Eventually(options);
+}
+var Eventually = class {
+  constructor(options) {
+    this.options = options;
+  }
+  options;
+  /** The step at which the fair part of the run began; -1 before. */
+  settledStep = -1;
+  /** Virtual time at which the fair part of the run ends. */
+  fairUntilMs = -1;
+  waitingSinceMs = -1;
+  /** Virtual time that passed until the expected event; -1 before it. */
+  tookMs = -1;
+  observe(moment, observation) {
+    if (observation.kind === "settle") this.settle(moment, observation.forMs);
+    if (this.settledStep < 0 || this.tookMs >= 0) return;
+    const { isAsked, isGood, withinMs } = this.options;
+    if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
+      this.waitingSinceMs = moment.timeMs;
+    }
+    if (this.waitingSinceMs < 0) return;
+    if (moment.timeMs - this.waitingSinceMs > withinMs) return this.reportMissingEvent();
+    if (isGood(observation, moment)) this.tookMs = moment.timeMs - this.waitingSinceMs;
+  }
+  finish() {
+    if (this.waitingSinceMs < 0 || this.tookMs >= 0) return;
+    if (this.fairUntilMs - this.waitingSinceMs >= this.options.withinMs) {
+      return this.reportMissingEvent();
+    }
+  }
+  settle(moment, forMs) {
+    this.fairUntilMs = moment.timeMs + forMs;
+    if (this.settledStep >= 0) return;
+    this.settledStep = moment.step;
+  }
+  reportMissingEvent() {
+    const { what, withinMs, withinWords } = this.options;
+    return {
+      message: `All faults ended at step ${this.settledStep}, but in the next ${formatMs(withinMs)} (${withinWords}) it never happened that ${what}.`,
+      steps: [this.settledStep]
+    };
+  }
+};
+
+// engine/monitors/exactly_once.ts
+function exactlyOnce(options) {
+  return new ExactlyOnce(options);
+}
+var ExactlyOnce = class {
+  constructor(options) {
+    this.options = options;
+  }
+  options;
+  /** By node: the step at which each operation took effect. */
+  effectSteps = /* @__PURE__ */ new Map();
+  observe({ node, step }, observation) {
+    if (observation.kind === "start" && !this.options.isDurable) this.effectSteps.delete(node);
+    const id = this.options.read(observation);
+    if (id === void 0) return;
+    let steps = this.effectSteps.get(node);
+    if (steps === void 0) this.effectSteps.set(node, steps = /* @__PURE__ */ new Map());
+    const earlierStep = steps.get(id);
+    if (earlierStep === void 0) steps.set(id, step);
+    else {
+      return {
+        message: `${node} ${this.options.verb ?? "applied"} ${id} twice: at step ${earlierStep} and at step ${step}.`,
+        steps: earlierStep === step ? [step] : [earlierStep, step],
+        nodes: [node]
+      };
+    }
+  }
+};
+
+// engine/linearizability/configuration_set.ts
+var CAPACITY_MIN2 = 1 << 4;
+var ALL_BITS = 4294967295;
+var ConfigurationSet = class {
+  #completedBits;
+  #pendingBits;
+  #completedCount;
+  #stateIds = /* @__PURE__ */ new Map();
+  #operationsHash = 0;
+  /**
+   * Hash table with open addressing. Each slot contains the start of a configuration in the arena,
+   * plus one. 0 means that the slot is empty.
+   */
+  #slots = new Uint32Array(CAPACITY_MIN2);
+  #hashes = new Int32Array(CAPACITY_MIN2);
+  #count = 0;
+  /** All configurations, one after the other, as `#write` stores them. */
+  #arena = new Uint32Array(CAPACITY_MIN2 * 8);
+  #arenaEnd = 0;
+  constructor(completedCount, pendingCount) {
+    this.#completedCount = completedCount;
+    this.#completedBits = new Uint32Array(completedCount + 31 >> 5);
+    this.#pendingBits = new Uint32Array(pendingCount + 31 >> 5);
+  }
+  /**
+   * Returns true if the current order contains the operation with this number. Pending operations
+   * have the highest numbers.
+   */
+  has(operation) {
+    const isPending = operation >= this.#completedCount;
+    const words = isPending ? this.#pendingBits : this.#completedBits;
+    const bit = isPending ? operation - this.#completedCount : operation;
+    return (words[bit >> 5] >>> (bit & 31) & 1) === 1;
+  }
+  /** Adds an operation to the current order, or removes it if it is there. */
+  toggle(operation) {
+    const isPending = operation >= this.#completedCount;
+    const words = isPending ? this.#pendingBits : this.#completedBits;
+    const bit = isPending ? operation - this.#completedCount : operation;
+    words[bit >> 5] ^= 1 << (bit & 31);
+    this.#operationsHash ^= mixBits(operation + 1);
+  }
+  /**
+   * Adds the configuration of the current order and this state. Returns false if the set contains
+   * it already.
+   */
+  add(stateKey) {
+    let stateId = this.#stateIds.get(stateKey);
+    if (stateId === void 0) this.#stateIds.set(stateKey, stateId = this.#stateIds.size);
+    const hash = this.#operationsHash ^ mixBits(~stateId);
+    const start = this.#arenaEnd;
+    this.#write(stateId);
+    let slot = hash & this.#slots.length - 1;
+    for (; this.#slots[slot] !== 0; slot = slot + 1 & this.#slots.length - 1) {
+      if (this.#hashes[slot] === hash && this.#isSameConfiguration(this.#slots[slot] - 1, start)) {
+        this.#arenaEnd = start;
+        return false;
+      }
+    }
+    this.#slots[slot] = start + 1;
+    this.#hashes[slot] = hash;
+    if (++this.#count * 2 > this.#slots.length) this.#grow();
+    return true;
+  }
+  /**
+   * Appends a configuration to the arena, as words: length, state, pending operations, index of the
+   * first stored word, and the stored words of the bit set.
+   */
+  #write(stateId) {
+    const words = this.#completedBits;
+    let firstIndex = 0;
+    while (firstIndex < words.length && words[firstIndex] === ALL_BITS) firstIndex++;
+    let lastIndex = words.length - 1;
+    while (lastIndex >= firstIndex && words[lastIndex] === 0) lastIndex--;
+    const length = 3 + this.#pendingBits.length + lastIndex - firstIndex + 1;
+    if (this.#arenaEnd + length > this.#arena.length) {
+      const larger = new Uint32Array(2 * (this.#arena.length + length));
+      larger.set(this.#arena);
+      this.#arena = larger;
+    }
+    const arena = this.#arena;
+    let offset = this.#arenaEnd;
+    arena[offset++] = length;
+    arena[offset++] = stateId;
+    arena[offset++] = firstIndex;
+    for (let index = 0; index < this.#pendingBits.length; index++) {
+      arena[offset++] = this.#pendingBits[index];
+    }
+    for (let index = firstIndex; index <= lastIndex; index++) arena[offset++] = words[index];
+    this.#arenaEnd = offset;
+  }
+  #isSameConfiguration(one, other) {
+    const arena = this.#arena;
+    const length = arena[one];
+    for (let index = 0; index < length; index++) {
+      if (arena[one + index] !== arena[other + index]) return false;
+    }
+    return true;
+  }
+  #grow() {
+    const slots = new Uint32Array(2 * this.#slots.length);
+    const hashes = new Int32Array(slots.length);
+    for (let oldSlot = 0; oldSlot < this.#slots.length; oldSlot++) {
+      if (this.#slots[oldSlot] === 0) continue;
+      let slot = this.#hashes[oldSlot] & slots.length - 1;
+      while (slots[slot] !== 0) slot = slot + 1 & slots.length - 1;
+      slots[slot] = this.#slots[oldSlot];
+      hashes[slot] = this.#hashes[oldSlot];
+    }
+    this.#slots = slots;
+    this.#hashes = hashes;
+  }
+};
+function mixBits(number) {
+  let mixed = Math.imul(number ^ number >>> 16, 569420461);
+  mixed = Math.imul(mixed ^ mixed >>> 15, 1935289751);
+  return mixed ^ mixed >>> 15;
+}
+
+// engine/linearizability/history.ts
+var History = class {
+  #model;
+  #completed;
+  #pending;
+  /** Overwrites that may happen at any time and any number of times. */
+  #repeatableWrites;
+  /** Cache of `#possibleStatesBefore`, by operation. */
+  #possibleStates = [];
+  /**
+   * Event at each position, as a number: twice the number of its operation, plus one if it is the
+   * response.
+   */
+  #events;
+  /** Linked list of the events: for each position, the next and the previous one. */
+  #nextPositions;
+  #previousPositions;
+  /** By operation: position of its response. */
+  #responsePositions;
+  #tried;
+  /** For each pending operation, the previous one with the same input, or -1. */
+  #earlierEqualOperations;
+  constructor(model, operations, repeatableWrites = []) {
+    this.#model = model;
+    this.#repeatableWrites = repeatableWrites;
+    this.#completed = operations.filter((operation) => operation.returnedAt !== Infinity).sort((one, other) => one.calledAt - other.calledAt);
+    this.#pending = operations.filter(
+      (operation) => operation.returnedAt === Infinity && !model.isRead(operation.input) && model.matters(operation.input, operations.filter((other) => other !== operation))
+    ).sort((one, other) => one.calledAt - other.calledAt);
+    const count = this.#completed.length;
+    const events = [];
+    for (let event = 0; event < 2 * count; event++) events.push(event);
+    events.sort((one, other) => this.#timeOf(one) - this.#timeOf(other));
+    this.#events = new Int32Array(2 * count + 1);
+    this.#nextPositions = new Int32Array(2 * count + 1);
+    this.#previousPositions = new Int32Array(2 * count + 1);
+    this.#responsePositions = new Int32Array(count);
+    for (let place = 0; place <= 2 * count; place++) {
+      const event = this.#events[place] = place === 0 ? -1 : events[place - 1];
+      this.#nextPositions[place] = place === 2 * count ? -1 : place + 1;
+      this.#previousPositions[place] = place - 1;
+      if (place > 0 && event & 1) this.#responsePositions[event >> 1] = place;
+    }
+    this.#tried = new ConfigurationSet(count, this.#pending.length);
+    this.#earlierEqualOperations = findEarlierEqualOperations(this.#pending);
+  }
+  /** Searches for an order of the operations that explains all responses. */
+  check(budget) {
+    const count = this.#completed.length;
+    const stack = [];
+    let state = this.#model.initial;
+    let unorderedCount = count;
+    let place = this.#firstCandidate(state);
+    let overwriteIndex = -1;
+    while (unorderedCount > 0) {
+      if (budget.steps-- <= 0) return "unknown";
+      const operation = this.#operationAt(place);
+      if (operation >= 0) {
+        const found = this.#tryAppend(operation, state, overwriteIndex);
+        if (found !== void 0) {
+          stack.push({ place, overwriteIndex: found.overwriteIndex, state });
+          state = found.state;
+          if (operation < count) unorderedCount--;
+          if (operation < count) this.#removeEvents(place, operation);
+          place = this.#firstCandidate(state);
+        } else place = this.#isFittingRead(place, state) ? -1 : this.#candidateAfter(place);
+        overwriteIndex = -1;
+        continue;
+      }
+      const last = stack.pop();
+      if (last === void 0) return "illegal";
+      const undone = this.#operationAt(last.place);
+      if (undone < count) unorderedCount++;
+      if (undone < count) this.#restoreEvents(last.place, undone);
+      this.#tried.toggle(undone);
+      ({ place, state } = last);
+      overwriteIndex = last.overwriteIndex + 1;
+    }
+    return "ok";
+  }
+  #timeOf(event) {
+    const operation = this.#completed[event >> 1];
+    return event & 1 ? operation.returnedAt : operation.calledAt;
+  }
+  /**
+   * Returns the number of the operation at a position, or -1 if the search cannot try one there.
+   * Positions after the last event stand for pending operations.
+   */
+  #operationAt(place) {
+    if (place < 0) return -1;
+    if (place >= this.#events.length) return this.#completed.length + place - this.#events.length;
+    return this.#events[place] & 1 ? -1 : this.#events[place] >> 1;
+  }
+  /** Returns the first position to try in a new configuration. */
+  #firstCandidate(state) {
+    const next = this.#nextPositions;
+    for (let place = next[0]; this.#operationAt(place) >= 0; place = next[place]) {
+      if (this.#isFittingRead(place, state)) return place;
+    }
+    return this.#findInvocationAnsweredAfter(0);
+  }
+  #isFittingRead(place, state) {
+    const { input, output } = this.#operationByNumber(this.#operationAt(place));
+    return this.#model.isRead(input) && this.#model.allows(state, input, output);
+  }
+  /**
+   * Among the invocations before the first response, returns the one whose response is the next
+   * after this position, or -1.
+   */
+  #findInvocationAnsweredAfter(position) {
+    const next = this.#nextPositions;
+    let found = -1;
+    let foundResponse = this.#events.length;
+    for (let place = next[0]; this.#operationAt(place) >= 0; place = next[place]) {
+      const response = this.#responsePositions[this.#events[place] >> 1];
+      if (response <= position || response > foundResponse) continue;
+      found = place;
+      foundResponse = response;
+    }
+    return found;
+  }
+  /**
+   * Returns the next position that the search can try: invocations before the first response, then
+   * pending operations.
+   */
+  #candidateAfter(place) {
+    const firstPending = this.#events.length;
+    if (place < firstPending) {
+      const response = this.#responsePositions[this.#operationAt(place)];
+      const next = this.#findInvocationAnsweredAfter(response);
+      if (next >= 0) return next;
+    }
+    const deadline = this.#firstReturnTime();
+    const start = place < firstPending ? 0 : place - firstPending + 1;
+    for (let index = start; index < this.#pending.length; index++) {
+      if (this.#pending[index].calledAt > deadline) break;
+      const earlierEqual = this.#earlierEqualOperations[index];
+      if (earlierEqual >= 0 && !this.#tried.has(this.#completed.length + earlierEqual)) continue;
+      if (!this.#tried.has(this.#completed.length + index)) return firstPending + index;
+    }
+    return -1;
+  }
+  #firstReturnTime() {
+    let place = this.#nextPositions[0];
+    while ((this.#events[place] & 1) === 0) place = this.#nextPositions[place];
+    return this.#timeOf(this.#events[place]);
+  }
+  /**
+   * Appends an operation to the order if its response is possible and the configuration is new:
+   * either directly (`overwriteIndex` is -1), or right after a repeatable overwrite
+   * (`overwriteIndex` is the index of its state in `#possibleStatesBefore`). Tries these choices
+   * from `firstOverwriteIndex` on.
+   */
+  #tryAppend(operation, state, firstOverwriteIndex) {
+    const model = this.#model;
+    const { input, output, returnedAt } = this.#operationByNumber(operation);
+    const isPending = returnedAt === Infinity;
+    if (firstOverwriteIndex < 0 && (isPending || model.allows(state, input, output))) {
+      const nextState = model.apply(state, input);
+      const hasNoEffect = isPending && model.keyOf(nextState) === model.keyOf(state);
+      const appended = hasNoEffect ? void 0 : this.#appendIfNew(operation, nextState);
+      if (appended !== void 0) return { state: appended.state, overwriteIndex: -1 };
+      if (model.isRead(input) || model.isOverwrite(input)) return;
+    }
+    const possibleStates = this.#possibleStatesBefore(operation);
+    for (let index = Math.max(0, firstOverwriteIndex); index < possibleStates.length; index++) {
+      const appended = this.#appendIfNew(operation, model.apply(possibleStates[index], input));
+      if (appended !== void 0) return { state: appended.state, overwriteIndex: index };
+    }
+  }
+  /**
+   * Applies each repeatable overwrite, and returns the resulting states that allow the operation's
+   * response.
+   */
+  #possibleStatesBefore(operation) {
+    const model = this.#model;
+    const { input, output, returnedAt } = this.#operationByNumber(operation);
+    return this.#possibleStates[operation] ??= this.#repeatableWrites.map((overwrite) => model.apply(model.initial, overwrite)).filter((state) => returnedAt === Infinity || model.allows(state, input, output));
+  }
+  #operationByNumber(operation) {
+    const count = this.#completed.length;
+    return operation < count ? this.#completed[operation] : this.#pending[operation - count];
+  }
+  /** Appends an operation to the order, unless that leads to a known configuration. */
+  #appendIfNew(operation, state) {
+    this.#tried.toggle(operation);
+    if (this.#tried.add(this.#model.keyOf(state))) return { state };
+    this.#tried.toggle(operation);
+  }
+  /** Removes both events of an operation from the list. */
+  #removeEvents(place, operation) {
+    this.#unlink(place);
+    this.#unlink(this.#responsePositions[operation]);
+  }
+  #restoreEvents(place, operation) {
+    this.#relink(this.#responsePositions[operation]);
+    this.#relink(place);
+  }
+  #unlink(place) {
+    const next = this.#nextPositions[place];
+    const previous = this.#previousPositions[place];
+    this.#nextPositions[previous] = next;
+    if (next >= 0) this.#previousPositions[next] = previous;
+  }
+  #relink(place) {
+    const next = this.#nextPositions[place];
+    this.#nextPositions[this.#previousPositions[place]] = place;
+    if (next >= 0) this.#previousPositions[next] = place;
+  }
+};
+function findEarlierEqualOperations(pending) {
+  const lastIndexByInput = /* @__PURE__ */ new Map();
+  return pending.map(({ input }, index) => {
+    const text = canonicalText(input);
+    const earlierEqual = lastIndexByInput.get(text) ?? -1;
+    lastIndexByInput.set(text, index);
+    return earlierEqual;
+  });
+}
+
+// engine/linearizability/minimize_violation.ts
+var STEPS_PER_CHECK_MAX = 6e4;
+var STEPS_IN_TOTAL_MAX = 3e5;
+function minimizeViolation(model, operations, relaxed = []) {
+  return new ViolationMinimizer(model, operations, relaxed).run();
+}
+var ViolationMinimizer = class {
+  #model;
+  /** Operations that must keep their results and their order in time. Sorted by response. */
+  #strict;
+  /** Relaxed operations, which may take effect at any time. */
+  #relaxed;
+  #stepsLeft = STEPS_IN_TOTAL_MAX;
+  constructor(model, operations, relaxed) {
+    this.#model = model;
+    this.#relaxed = [...relaxed];
+    this.#strict = operations.filter((operation) => !relaxed.includes(operation)).sort(
+      (one, other) => one.returnedAt === other.returnedAt ? 0 : one.returnedAt - other.returnedAt
+    );
+  }
+  run() {
+    this.#removeAfterViolation();
+    this.#relaxEarlyOperations();
+    for (let size = this.#strict.length >> 1; size >= 1; size >>= 1) this.#relaxChunks(size);
+    do
+      while (this.#relaxChunks(1)) ;
+    while (this.#removeLateRelaxedOperations());
+    const context = this.#relaxed.filter(
+      ({ input }) => !this.#model.isRead(input) && this.#model.matters(input, this.#strict)
+    );
+    return {
+      operations: this.#strict.sort(compareCallTimes),
+      context: context.sort(compareCallTimes)
+    };
+  }
+  /**
+   * Finds the first response that no order explains, by binary search, and removes everything after
+   * it.
+   */
+  #removeAfterViolation() {
+    const responseTimes = this.#listResponseTimes();
+    let low = 0;
+    let high = responseTimes.length - 1;
+    while (low < high) {
+      const middle = low + high >> 1;
+      if (this.#isIllegal(
+        this.#strictOperationsUntil(responseTimes[middle]),
+        this.#relaxedOperationsUntil(responseTimes[middle])
+      )) high = middle;
+      else low = middle + 1;
+    }
+    const strict = this.#strictOperationsUntil(responseTimes[high]);
+    const relaxed = this.#relaxedOperationsUntil(responseTimes[high]);
+    if (this.#isIllegal(strict, relaxed)) [this.#strict, this.#relaxed] = [strict, relaxed];
+  }
+  /** Returns the history up to a time, with later responses still pending. */
+  #strictOperationsUntil(time) {
+    return this.#strict.filter(({ calledAt }) => calledAt < time).map(
+      (operation) => operation.returnedAt <= time ? operation : { ...operation, returnedAt: Infinity }
+    );
+  }
+  #relaxedOperationsUntil(time) {
+    return this.#relaxed.filter(({ calledAt }) => calledAt < time);
+  }
+  #listResponseTimes() {
+    return this.#strict.map(({ returnedAt }) => returnedAt).filter((end) => end !== Infinity);
+  }
+  /**
+   * Removes relaxed operations that began after the last response, since they explain nothing.
+   * Returns true if it removed any.
+   */
+  #removeLateRelaxedOperations() {
+    const countBefore = this.#relaxed.length;
+    this.#relaxed = this.#relaxedOperationsUntil(Math.max(...this.#listResponseTimes()));
+    return this.#relaxed.length < countBefore;
+  }
+  /**
+   * Tries to relax all but the last few operations, since most contradictions involve only recent
+   * ones.
+   */
+  #relaxEarlyOperations() {
+    for (let size = 4; size < this.#strict.length; size *= 4) {
+      if (this.#relax(0, this.#strict.length - size)) return;
+    }
+  }
+  /**
+   * Tries to relax the operations chunk by chunk, from the end. Returns whether any could be
+   * relaxed.
+   */
+  #relaxChunks(size) {
+    let hasChanged = false;
+    for (let end = this.#strict.length; end > 0; end -= size) {
+      if (this.#relax(Math.max(0, end - size), end)) hasChanged = true;
+    }
+    return hasChanged;
+  }
+  /** Relaxes a range of operations if the history stays illegal. */
+  #relax(start, end) {
+    const strict = this.#strict.toSpliced(start, end - start);
+    const relaxed = [...this.#relaxed, ...this.#strict.slice(start, end)];
+    if (!this.#isIllegal(strict, relaxed)) return false;
+    [this.#strict, this.#relaxed] = [strict, relaxed];
+    return true;
+  }
+  #isIllegal(strict, relaxed) {
+    if (this.#stepsLeft <= 0) return false;
+    const model = this.#model;
+    const writes = relaxed.filter(({ input }) => !model.isRead(input));
+    const oneTimeWrites = writes.filter(({ input }) => !model.isOverwrite(input)).map((operation) => ({ ...operation, calledAt: -Infinity, returnedAt: Infinity }));
+    const repeatableWrites = new Map(
+      writes.filter(({ input }) => model.isOverwrite(input)).map(({ input }) => [canonicalText(input), input])
+    );
+    const budget = { steps: Math.min(this.#stepsLeft, STEPS_PER_CHECK_MAX) };
+    const stepsBefore = budget.steps;
+    const verdict = new History(model, [...strict, ...oneTimeWrites], [
+      ...repeatableWrites.values()
+    ]).check(budget);
+    this.#stepsLeft -= stepsBefore - Math.max(0, budget.steps) + strict.length + relaxed.length;
+    return verdict === "illegal";
+  }
+};
+function compareCallTimes(one, other) {
+  return one.calledAt - other.calledAt;
+}
+
+// engine/linearizability/check_linearizability.ts
+var LINEARIZABILITY_STEPS_MAX = 1e6;
+function checkLinearizability(model, operations, stepsMax = LINEARIZABILITY_STEPS_MAX) {
+  const budget = { steps: stepsMax };
+  let hasUnknownPart = false;
+  for (const part of splitIntoIndependentParts(model, operations)) {
+    const isRegister = part.every(({ input }) => model.isRead(input) || model.isOverwrite(input));
+    const unansweredWrites = part.filter(
+      ({ input, returnedAt }) => returnedAt === Infinity && model.isOverwrite(input)
+    );
+    if (isRegister && unansweredWrites.length > 0 && isIllegalWithRepeatableWrites(model, part, unansweredWrites, budget)) {
+      return { verdict: "illegal", ...minimizeViolation(model, part, unansweredWrites) };
+    }
+    const verdict = new History(model, part).check(budget);
+    if (verdict === "illegal") return { verdict, ...minimizeViolation(model, part) };
+    if (verdict === "unknown") hasUnknownPart = true;
+  }
+  return { verdict: hasUnknownPart ? "unknown" : "ok" };
+}
+function isIllegalWithRepeatableWrites(model, part, unansweredWrites, budget) {
+  const quarterBudget = { steps: budget.steps >> 2 };
+  const otherOperations = part.filter((operation) => !unansweredWrites.includes(operation));
+  const inputsByText = new Map(unansweredWrites.map(({ input }) => [canonicalText(input), input]));
+  const history = new History(model, otherOperations, [...inputsByText.values()]);
+  const verdict = history.check(quarterBudget);
+  budget.steps -= (budget.steps >> 2) - Math.max(0, quarterBudget.steps);
+  return verdict === "illegal";
+}
+function splitIntoIndependentParts(model, operations) {
+  const parts = /* @__PURE__ */ new Map();
+  for (const operation of operations) {
+    const name = model.partOf?.(operation.input) ?? "";
+    const part = parts.get(name);
+    if (part === void 0) parts.set(name, [operation]);
+    else part.push(operation);
+  }
+  return [...parts.values()];
+}
+
+// engine/monitors/linearizable.ts
+function linearizable(options) {
+  return new Linearizable(options);
+}
+var CONTEXT_SHOWN_MAX = 3;
+var OPERATIONS_SHOWN_MAX = 20;
+var Linearizable = class {
+  constructor(options) {
+    this.options = options;
+  }
+  options;
+  observedKinds = selectKinds("command", "reply");
+  calls = /* @__PURE__ */ new Map();
+  /** Logical time: the number of events so far. Only their order matters. */
+  logicalTime = 0;
+  observe({ node, step }, observation) {
+    if (observation.kind === "command") this.recordCall(observation.command, node, step);
+    else if (observation.kind === "reply") {
+      this.recordAnswer(observation.id, observation.result, { node, step });
+    }
+  }
+  finish() {
+    const operations = [...this.calls].map(([id, call]) => ({
+      id,
+      client: call.client,
+      input: call.input,
+      output: call.output,
+      calledAt: call.calledAt,
+      returnedAt: call.returnedAt
+    }));
+    const { model, stepsPerOperationMax } = this.options;
+    const stepsMax = stepsPerOperationMax && stepsPerOperationMax * operations.length;
+    const result = checkLinearizability(model, operations, stepsMax);
+    return result.verdict === "illegal" ? this.explain(result.operations, result.context, operations) : void 0;
+  }
+  explain(conflicting, context, history) {
+    const hasOnlyReads = context.length === 0 && conflicting.every(({ input }) => this.options.model.isRead(input));
+    const writes = new Set(this.findWritesOfReads(conflicting, hasOnlyReads ? history : context));
+    for (const write of context.toReversed()) {
+      if (writes.size < CONTEXT_SHOWN_MAX) writes.add(write);
+    }
+    const shown = [...conflicting, ...writes].sort((one, other) => one.calledAt - other.calledAt);
+    const skipped = shown.splice(
+      OPERATIONS_SHOWN_MAX / 2,
+      Math.max(0, shown.length - OPERATIONS_SHOWN_MAX)
+    );
+    const texts = shown.map((each) => this.describe(each));
+    if (skipped.length > 0) texts.splice(OPERATIONS_SHOWN_MAX / 2, 0, `${skipped.length} more`);
+    const culpritAt = Math.max(...conflicting.map(({ returnedAt }) => returnedAt).filter(isFinite));
+    const operations = shown.map((each) => ({
+      ...this.toClientOperation(each),
+      ...each.returnedAt === culpritAt && { isCulprit: true }
+    }));
+    const hiddenCount = context.length - writes.size;
+    return {
+      message: `No order of the operations explains these answers: ${texts.join("; ")}.` + (hiddenCount > 0 ? ` Other writes that are not listed: ${hiddenCount}.` : ""),
+      steps: listOperationSteps(operations),
+      nodes: operations.map(({ node }) => node),
+      operations
+    };
+  }
+  /** Returns for each read the last of the candidates that writes the value that it returned. */
+  findWritesOfReads(conflicting, candidates) {
+    const { model } = this.options;
+    return conflicting.flatMap((read) => {
+      const isReadFrom = (state) => model.allows(state, read.input, read.output);
+      if (!model.isRead(read.input) || isReadFrom(model.initial)) return [];
+      return candidates.findLast(
+        ({ input, calledAt }) => calledAt < read.returnedAt && isReadFrom(model.apply(model.initial, input))
+      ) ?? [];
+    });
+  }
+  recordCall(command, node, step) {
+    const known = this.calls.get(command.id);
+    if (known !== void 0) {
+      known.retryStep = step;
+      return;
+    }
+    const input = this.options.readCommand(command);
+    if (input === void 0) return;
+    this.calls.set(command.id, {
+      node,
+      client: command.client,
+      input,
+      calledAt: this.logicalTime++,
+      calledStep: step,
+      retryStep: -1,
+      returnedAt: Infinity,
+      returnedStep: -1
+    });
+  }
+  recordAnswer(id, result, { node, step }) {
+    const call = this.calls.get(id);
+    if (call === void 0) return;
+    const answer = this.options.readAnswer(result, call.input);
+    if (call.returnedAt !== Infinity) {
+      if (answer?.kind === "done") this.recordFurtherAnswer(id, answer.output, { node, step });
+    } else if (answer?.kind === "done") {
+      call.node = node;
+      call.output = answer.output;
+      call.returnedAt = this.logicalTime++;
+      call.returnedStep = step;
+    } else if (answer?.kind === "refused") {
+      if (call.retryStep < 0) this.calls.delete(id);
+    }
+  }
+  /** Records another value that a read has returned, as a read of its own. */
+  recordFurtherAnswer(id, output, { node, step }) {
+    const call = this.calls.get(id);
+    if (!this.options.model.isRead(call.input)) return;
+    const text = canonicalText(output);
+    const furtherId = `${id}
+${text}`;
+    if (text === canonicalText(call.output) || this.calls.has(furtherId)) return;
+    const returnedAt = this.logicalTime++;
+    this.calls.set(furtherId, { ...call, node, output, returnedAt, returnedStep: step });
+  }
+  toClientOperation({ id, input, output }) {
+    const { node, calledStep, retryStep, returnedStep } = this.calls.get(id);
+    const answerText = returnedStep < 0 ? "" : `: ${formatData2(output)}`;
+    return {
+      node,
+      label: this.options.describe?.(input, output) ?? formatData2(input) + answerText,
+      calledStep,
+      ...returnedStep >= 0 && { answeredStep: returnedStep },
+      ...retryStep >= 0 && { retryStep }
+    };
+  }
+  describe(operation) {
+    const shown = this.toClientOperation(operation);
+    if (this.options.describe !== void 0) return describeOperation(shown);
+    const { client, input, output } = operation;
+    const asked = `${client} asked ${formatData2(input)} at step ${shown.calledStep}`;
+    return shown.answeredStep === void 0 ? `${asked} without an answer` : `${asked} and got ${formatData2(output)} at step ${shown.answeredStep}`;
+  }
+};
+function formatData2(data) {
+  return formatValue(canonicalText(data));
+}
+
+// engine/monitors/monotonic_reads.ts
+function monotonicReads(options) {
+  return new MonotonicReads(options);
+}
+var MonotonicReads = class {
+  constructor(options) {
+    this.options = options;
+  }
+  options;
+  /** By session and key: the newest version seen. */
+  seen = /* @__PURE__ */ new Map();
+  observe({ node, step }, observation) {
+    const currentRead = this.options.read(observation);
+    if (currentRead === void 0) return;
+    const key = JSON.stringify([currentRead.session, currentRead.key]);
+    const earlierRead = this.seen.get(key);
+    if (earlierRead !== void 0 && currentRead.version < earlierRead.version) {
+      return {
+        message: `${currentRead.session} read version ${currentRead.version} of ${currentRead.key} from ${node} at step ${step}, after version ${earlierRead.version} from ${earlierRead.node} at step ${earlierRead.step}.`,
+        steps: [earlierRead.step, step],
+        nodes: [node, earlierRead.node]
+      };
+    }
+    this.seen.set(key, { version: currentRead.version, node, step });
+  }
+};
+export {
+  ADVERSARIAL_NODE_IDS,
+  CLOCK_DRIFT_MAX,
+  FAULTS_EXCEPT_CLOCKS,
+  GuestExceptionError,
+  MANY_COMMANDS_MIN,
+  NO_FAULTS,
+  OUTAGE_MS_MAX,
+  PROFILES,
+  Process,
+  Random,
+  ReceiptLog,
+  SHORT_OUTAGE_MS_MAX,
+  ScriptedPeer,
+  SteeredNetwork,
+  UNITS,
+  ValueDraws,
+  World,
+  allDoneWithin,
+  applyInOrder,
+  assertMethods,
+  awaitReaction,
+  callGuest,
+  canonicalText,
+  causalDelivery,
+  check,
+  combineMonitors,
+  convergence,
+  copyData,
+  deliverChosen,
+  describeOperation,
+  digest,
+  drawByMagnitude,
+  durability,
+  encode,
+  eventually,
+  exactlyOnce,
+  findType,
+  formatData,
+  formatMs,
+  formatValue,
+  keyValueModel,
+  linearizable,
+  listOperationSteps,
+  markProvided,
+  monotonicReads,
+  performOnMessage,
+  planCrashPoints,
+  planLongHistory,
+  planPct,
+  planSearch,
+  planSwarm,
+  planWalks,
+  readProgramConstants,
+  registerModel,
+  reportEarlyDelivery,
+  runScript,
+  runSuite,
+  scriptPeerMessage,
+  scriptedPlan,
+  selectKinds,
+  trustedGuest
+};
+function groupBy_(items, keyOf) {
+  const groups = new Map();
+  let index = 0;
+  for (const item of items) {
+    const key = keyOf(item, index++);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key).push(item);
+  }
+  return groups;
+}
