@@ -1,6 +1,6 @@
 import { basename, dirname } from "node:path";
 import type { OutputFile } from "esbuild";
-import { hashFiles, sha256 } from "@/lib/hash_files.ts";
+import { hashTexts, listFiles } from "@/lib/hash_files.ts";
 import { createBundleOptions } from "@/lib/source_aliases.ts";
 import { CHILD_MODULES, type ChildHashes, hashChild } from "./hash_loaded_files.ts";
 import { DEFAULT_LIMITS } from "./limits.ts";
@@ -26,6 +26,10 @@ const LOAD_ALL_ARGUMENT = "--load-all";
 /** Source folders bundled into every child process, in addition to its graders. */
 const BUNDLED_FOLDERS = ["engine", "sandbox", "languages", "exercises", "lib"];
 
+/** The files with an exercise's task and hints, and an import of one. */
+const TEXT_FILE = /^exercises\/.*(?:\.md|\/exercise\.ts)$/;
+const TEXT_IMPORT = /(?:from|import)[\s(]*["'`][^"'`\n]*(?:\.md|\/exercise\.ts)["'`]/;
+
 /**
  * Builds the file that a child process runs, and the parts that this file imports: the engine, the
  * inner sandbox and the graders in a folder. Does nothing if the sources have not changed.
@@ -40,10 +44,7 @@ export async function buildChildBundle(
   graders = "graders",
   cacheDir?: string,
 ): Promise<string> {
-  // Include deno.json, since a new version of a package also changes the bundle.
-  const versions = await Deno.readTextFile(`${root}/deno.json`);
-  const hash = await sha256(await hashFiles(root, [...BUNDLED_FOLDERS, graders]) + versions);
-  const name = `child-${hash.slice(0, 16)}.js`;
+  const name = `child-${(await hashBundleSources(root, graders)).slice(0, 16)}.js`;
   const path = `${root}/_fresh/${name}`;
   if (!await exists(path)) await writeBundle(path, root, graders);
   if (
@@ -60,6 +61,18 @@ export async function buildChildBundle(
   // Do not wait until the cache is filled, so that the site starts sooner.
   if (!await exists(findCodeCacheFolder(copyPath))) warmCodeCache(copyPath);
   return copyPath;
+}
+
+/**
+ * Hashes the files that a bundle may contain. Tasks and hints count only if some code imports them,
+ * so that an author can edit them without waiting for a build.
+ */
+export async function hashBundleSources(root: string, graders: string): Promise<string> {
+  // Include deno.json, since a new version of a package also changes the bundle.
+  const paths = ["deno.json", ...await listFiles(root, [...BUNDLED_FOLDERS, graders])];
+  const files = paths.map((path) => [path, Deno.readTextFileSync(`${root}/${path}`)] as const);
+  const code = files.filter(([path]) => !TEXT_FILE.test(path));
+  return await hashTexts(new Map(code.some(([, text]) => TEXT_IMPORT.test(text)) ? files : code));
 }
 
 /** Lists the paths of a bundle's parts, followed by its own. */

@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { pathToFileURL } from "node:url";
-import { buildChildBundle, measureCachedCode, measureSource } from "./child_bundle.ts";
+import {
+  buildChildBundle,
+  hashBundleSources,
+  measureCachedCode,
+  measureSource,
+} from "./child_bundle.ts";
 import { findCodeCacheFolder, findDenoFolder } from "./os_sandbox.ts";
 
 for (const isBrief of [false, true]) {
@@ -44,4 +49,25 @@ Deno.test("a copy of the project does not reuse the code cache, in which Deno wo
   );
 
   assert.notEqual(copy, original);
+});
+
+Deno.test("an edit of a task or a hint needs no new bundle, unless a grader imports the file", async () => {
+  const root = await Deno.makeTempDir();
+  for (const folder of ["exercises", "graders"]) {
+    await Deno.mkdir(`${root}/${folder}/a`, { recursive: true });
+  }
+  await Deno.writeTextFile(`${root}/deno.json`, "{}");
+  const changesBundle = async (path: string, text: string) => {
+    const before = await hashBundleSources(root, "graders");
+    await Deno.writeTextFile(`${root}/${path}`, text);
+    return await hashBundleSources(root, "graders") !== before;
+  };
+
+  assert.equal(await changesBundle("exercises/a/hints.md", "Count."), false);
+  assert.equal(await changesBundle("exercises/a/exercise.ts", "export default 1;"), false);
+  assert.equal(await changesBundle("exercises/a/world.ts", "export default 1;"), true);
+  const grader = `import exercise from "@/exercises/a/exercise.ts";`;
+  assert.equal(await changesBundle("graders/a/grader.ts", grader), true);
+  assert.equal(await changesBundle("exercises/a/exercise.ts", "export default 2;"), true);
+  await Deno.remove(root, { recursive: true });
 });
