@@ -21,18 +21,22 @@ export function decodeSource(source: Uint8Array | string): string {
  */
 export function decodeDraft(source: Uint8Array | string): string {
   const bytes = typeof source === "string" ? new TextEncoder().encode(source) : source;
-  if (bytes.length > SOURCE_BYTES_MAX) {
-    const size = Math.ceil(bytes.length / 1024);
-    throw new RequestError(
-      413,
-      "too-large",
-      `The file has ${size} KiB. The limit is ${SOURCE_SIZE_MAX}.`,
-    );
-  }
+  assertSourceSize(bytes.length);
   const text = typeof source === "string" ? source : decodeText(bytes);
   // Reject NUL characters: no program needs them, and databases cut the text there.
   if (!text.isWellFormed() || text.includes("\0")) throw createInvalidTextError();
   return text;
+}
+
+/** @throws RequestError if a program of this size is too long. */
+export function assertSourceSize(byteCount: number): void {
+  if (byteCount <= SOURCE_BYTES_MAX) return;
+  const size = Math.ceil(byteCount / 1024);
+  throw new RequestError(
+    413,
+    "too-large",
+    `The file has ${size} KiB. The limit is ${SOURCE_SIZE_MAX}.`,
+  );
 }
 
 function decodeText(bytes: Uint8Array): string {

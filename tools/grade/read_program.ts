@@ -1,9 +1,9 @@
-import { readFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { basename } from "node:path";
 import type { Language } from "@/languages/language.ts";
 import { findLanguageOfFile } from "@/languages/languages.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { decodeSource } from "@/server/submissions/decode_source.ts";
+import { assertSourceSize, decodeSource } from "@/server/submissions/decode_source.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 import { detectOtherLanguage } from "./detect_other_language.ts";
 
@@ -21,15 +21,18 @@ export async function readProgram(file: string): Promise<string> {
     422,
     "wrong-ending",
     `${file} looks like ${actual.title}, but its name does not end with ${actual.extension}, so ` +
-      `it counts as ${chosen.title}. Rename it to ${suggestName(file, actual)}, and run the ` +
-      "command again.",
+      `it counts as ${chosen.title}. Rename it to ${suggestName(file, actual)}, and try again.`,
   );
 }
 
 async function readBytes(file: string): Promise<Uint8Array> {
   try {
+    // A huge file may not fit in memory.
+    const stats = await stat(file);
+    if (stats.isFile()) assertSourceSize(stats.size);
     return await readFile(file);
   } catch (error) {
+    if (error instanceof RequestError) throw error;
     const { code } = error as { code?: string };
     if (code === "ENOENT") throw new UsageError(`There is no file ${file}`);
     if (code === "EISDIR") throw new UsageError(`${file} is a folder`);

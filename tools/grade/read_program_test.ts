@@ -68,3 +68,14 @@ Deno.test("every starter, solution and variant is recognized under the other end
     assert.equal(detectOtherLanguage(source, other)?.name, name, path);
   }
 });
+
+Deno.test("a file that is too large to read is refused with its size", async () => {
+  const file = await Deno.makeTempFile();
+  try {
+    await Deno.truncate(file, 2 ** 32);
+
+    await assert.rejects(readProgram(file), { name: "RequestError", message: /4194304 KiB/ });
+  } finally {
+    await Deno.remove(file);
+  }
+});
