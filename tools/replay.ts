@@ -2,12 +2,8 @@
  * Prints counterexamples as space-time diagrams, replays them, and checks that the result is
  * identical. See `deno task replay --help`.
  */
-import { describeCanCommit } from "@/components/describe_event.ts";
-import { formatData } from "@/components/format_trace_data.ts";
 import { describeFailedEvent } from "@/components/describe_failed_event.ts";
 import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
-import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
-import { formatTrace } from "@/engine/counterexamples/format_trace.ts";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { toShiviz } from "@/engine/counterexamples/shiviz.ts";
@@ -28,6 +24,7 @@ import {
 } from "./replay/read_failures.ts";
 import { ROOT } from "@/lib/root.ts";
 import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
+import { formatDiagram } from "./terminal/format_diagram.ts";
 import { formatOperations } from "./terminal/format_operations.ts";
 import { formatStall } from "./terminal/format_stall.ts";
 import { runCommand } from "./terminal/run_command.ts";
@@ -45,6 +42,9 @@ const HELP = `Prints a counterexample as a space-time diagram, and runs it again
 
 docs/trace.md describes the format; other files are rejected. If the grader has changed since the
 verdict, the command says so on standard error.
+
+The file contains a program, which runs in this process, without the operating system's sandbox. To
+run a program that you don't trust in the complete sandbox, use \`deno task grade\`.
 
 Exit code: 0 every run was identical, 1 a run differed, 64 wrong usage.`;
 
@@ -173,7 +173,7 @@ function printReplay(
   replay: ReplayReport,
   { message, isUnfolded }: { readonly message: string; readonly isUnfolded: boolean },
 ): void {
-  const { check, culprit, trace, operations } = counterexample;
+  const { check, trace, operations } = counterexample;
   const bars = operations === undefined ? "" : `${formatOperations(operations)}\n\n`;
   const stall = counterexample.stall === undefined ? "" : `${formatStall(counterexample)}\n\n`;
   const comparison = replay.isSame
@@ -181,13 +181,7 @@ function printReplay(
     : `Run again: it differs at step ${replay.differsAt}. The program, the grader or the engine has ` +
       "changed since.";
   const title = `${check}: ${message || describeFailedStep(counterexample)}`;
-  const rows = isUnfolded ? trace.events : foldEvents(counterexample, message);
-  const diagram = formatTrace(trace, {
-    culprit,
-    rows,
-    describeNote: describeCanCommit,
-    formatTyped: formatData,
-  });
+  const diagram = formatDiagram(counterexample, message, { isUnfolded });
   console.log(
     escapeControlCharacters(
       `${title}\n\n${stall}${bars}${diagram}\n\n${comparison}\n`,
