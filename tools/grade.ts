@@ -2,6 +2,7 @@
  * Grades a file from the command line, in the same sandbox as the site. Needs no server and no
  * database. See `deno task grade --help`.
  */
+import { basename } from "node:path";
 import { DEFAULT_LANGUAGE, findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
@@ -10,54 +11,85 @@ import { RequestError } from "@/server/http/request_error.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { readBooleanSetting } from "@/server/site/settings.ts";
 import { checkDeeply, type DeepVerdict, describeDeepCheck } from "./grade/check_deeply.ts";
+import { describeSandboxGap } from "./grade/describe_sandbox_gap.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
+import { findSubmittedProgram } from "./grade/find_submitted_program.ts";
 import { formatVerdict } from "./grade/format_verdict.ts";
 import { readProgram } from "./grade/read_program.ts";
+import { type GradescopeOptions, toGradescope } from "./grade/to_gradescope.ts";
 import { ROOT } from "@/lib/root.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 
 const HELP = `Grades a file with an exercise's hidden checks, in the same sandbox as the site.
 
-  deno task grade SLUG FILE [--deep] [--json] [--unfold] [--seed N]
+  deno task grade SLUG FILE [--deep] [--format NAME] [--json] [--unfold] [--seed N]
 
-  SLUG      the exercise, such as vector-clock
-  FILE      the program: one file, in Python if it ends with .py, and otherwise in TypeScript
-  --deep    if the program passes, go on with the deep check: up to 20 times the random runs
-  --json    print the verdict as JSON
-  --unfold  print every step of a failing run, and all of its data
-  --seed N  use other schedules than the site: a whole number from 0 to 4294967295
+  SLUG           the exercise, such as vector-clock
+  FILE           the program: one file, in Python if it ends with .py, and otherwise in TypeScript
+  --deep         if the program passes, go on with the deep check: up to 20 times the random runs
+  --format NAME  text (the default), json, or gradescope
+  --json         the same as --format json
+  --unfold       print every step of a failing run, and all of its data
+  --seed N       use other schedules than the site: a whole number from 0 to 4294967295
 
-Set GRADER_REQUIRE_OS_SANDBOX=1 to refuse to run without the operating system's sandbox.
+--format gradescope prints that service's results.json, or nothing if the grader fails. FILE can
+then be the folder with a learner's submission: see docs/teaching.md.
+
+If a layer of the sandbox is missing, the command says so on standard error. Set
+GRADER_REQUIRE_OS_SANDBOX=1 to refuse to run without the operating system's sandbox.
+
 Exit code: 0 passed, 1 failed, 2 ran out, 3 not gradable, 4 grader error, 64 wrong usage.`;
 
 const SEED_MAX = 0xffff_ffff;
+const FORMATS = ["text", "json", "gradescope"] as const;
+
+type Format = (typeof FORMATS)[number];
 
 interface GradeArguments {
   readonly slug: string;
-  readonly file: string;
+  readonly path: string;
+  readonly format: Format;
   readonly seed?: number;
   readonly isDeep: boolean;
-  readonly isJson: boolean;
   readonly isUnfolded: boolean;
 }
 
-async function gradeFile(
-  { slug, file, seed, isDeep, isJson, isUnfolded }: GradeArguments,
-): Promise<number> {
-  const exercises = await listExercises(ROOT);
-  const exercise = exercises.find((each) => each.slug === slug);
-  if (exercise === undefined) {
-    const slugs = exercises.map((each) => each.slug).join(", ");
-    throw new UsageError(`There is no exercise "${slug}": choose one of ${slugs}`);
-  }
-  const language = findLanguageOfFile(file).name;
-  const source = await readProgram(file).catch((error) => {
-    if (isJson && error instanceof RequestError) {
-      console.log(JSON.stringify(createRejectedVerdict(slug, language, error)));
+async function gradeFile(args: GradeArguments): Promise<number> {
+  const { slug, path, format, isUnfolded } = args;
+  const { title } = await findExercise(slug);
+  let file = path;
+  let source: string;
+  try {
+    if (format === "gradescope") file = await findSubmittedProgram(path);
+    source = await readProgram(file);
+  } catch (error) {
+    if (format !== "text" && error instanceof RequestError) {
+      const verdict = createRejectedVerdict(slug, findLanguageOfFile(file).name, error);
+      console.log(JSON.stringify(format === "json" ? verdict : toGradescope(verdict, { title })));
     }
     throw error;
-  });
+  }
+  const language = findLanguageOfFile(file).name;
+  const verdict = await gradeSource(source, language, args);
+  const checkHints = (await readLanguageFiles(ROOT, slug, language))?.checkHints;
+  printVerdict(verdict, format, { title, checkHints, isUnfolded, fileName: basename(file) });
+  return VERDICT_EXIT_CODES[verdict.verdict];
+}
+
+async function findExercise(slug: string) {
+  const exercises = await listExercises(ROOT);
+  const exercise = exercises.find((each) => each.slug === slug);
+  if (exercise !== undefined) return exercise;
+  const slugs = exercises.map((each) => each.slug).join(", ");
+  throw new UsageError(`There is no exercise "${slug}": choose one of ${slugs}`);
+}
+
+async function gradeSource(
+  source: string,
+  language: LanguageName,
+  { slug, seed, isDeep }: GradeArguments,
+): Promise<DeepVerdict> {
   const grader = await openGrader({
     root: ROOT,
     slugs: [slug],
@@ -65,26 +97,26 @@ async function gradeFile(
     log: ({ reason }) => console.error(`The grader failed: ${reason}`),
   });
   try {
-    let verdict: DeepVerdict = await grader.grade(slug, source, { seed, language })
-      .catch(throwCrashError);
-    if (isDeep && verdict.verdict === "passed") {
-      const checkSlice = (slice: number) =>
-        grader.checkSlice(slug, source, { slice, seed, language }).catch(throwCrashError);
-      verdict = await checkDeeply(verdict, checkSlice, console.error);
-    }
-    const hasColor = Deno.stdout.isTerminal() && !Deno.noColor;
-    console.log(
-      isJson ? JSON.stringify(verdict, null, 2) : formatVerdict(verdict, {
-        title: exercise.title,
-        checkHints: (await readLanguageFiles(ROOT, slug, language))?.checkHints,
-        hasColor,
-        isUnfolded,
-      }),
-    );
-    if (verdict.deepCheck !== undefined && !isJson) console.log(`\n${describeDeepCheck(verdict)}`);
-    return VERDICT_EXIT_CODES[verdict.verdict];
+    const sandboxGap = describeSandboxGap(grader);
+    if (sandboxGap !== undefined) console.error(sandboxGap);
+    const verdict = await grader.grade(slug, source, { seed, language }).catch(throwCrashError);
+    if (!isDeep || verdict.verdict !== "passed") return verdict;
+    const checkSlice = (slice: number) =>
+      grader.checkSlice(slug, source, { slice, seed, language }).catch(throwCrashError);
+    return await checkDeeply(verdict, checkSlice, console.error);
   } finally {
     await grader.close();
+  }
+}
+
+function printVerdict(verdict: DeepVerdict, format: Format, options: GradescopeOptions): void {
+  if (format === "text") {
+    const hasColor = Deno.stdout.isTerminal() && !Deno.noColor;
+    console.log(formatVerdict(verdict, { ...options, hasColor }));
+    if (verdict.deepCheck !== undefined) console.log(`\n${describeDeepCheck(verdict)}`);
+  } else {
+    const results = format === "json" ? verdict : toGradescope(verdict, options);
+    console.log(JSON.stringify(results, null, 2));
   }
 }
 
@@ -114,6 +146,18 @@ function createRejectedVerdict(
   };
 }
 
+function readFormat(name: string | undefined, isJson: boolean): Format {
+  if (name === undefined) return isJson ? "json" : "text";
+  const format = FORMATS.find((each) => each === name);
+  if (format === undefined) {
+    throw new UsageError(`There is no format "${name}": choose one of ${FORMATS.join(", ")}`);
+  }
+  if (isJson && format !== "json") {
+    throw new UsageError(`--json conflicts with --format ${format}: use only one of them`);
+  }
+  return format;
+}
+
 function readSeed(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const seed = Number(text);
@@ -127,13 +171,21 @@ await runCommand({
   help: HELP,
   options: {
     deep: { type: "boolean", default: false },
+    format: { type: "string" },
     json: { type: "boolean", default: false },
     unfold: { type: "boolean", default: false },
     seed: { type: "string" },
   },
   argumentCount: [2, 2],
-  run: ({ deep, json, unfold, seed }, [slug, file]) =>
-    gradeFile({ slug, file, seed: readSeed(seed), isDeep: deep, isJson: json, isUnfolded: unfold }),
+  run: ({ deep, format, json, unfold, seed }, [slug, path]) =>
+    gradeFile({
+      slug,
+      path,
+      format: readFormat(format, json),
+      seed: readSeed(seed),
+      isDeep: deep,
+      isUnfolded: unfold,
+    }),
   exitCodeOf: (error) =>
     VERDICT_EXIT_CODES[error instanceof RequestError ? "not gradable" : "our fault"],
 });

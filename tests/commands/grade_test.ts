@@ -19,3 +19,14 @@ Deno.test("grade --deep stops at an ordinary failure", async () => {
   assert.equal(code, 1, output);
   assert.doesNotMatch(output, /deep check/i);
 });
+
+Deno.test("grade refuses an unknown format, and one that conflicts with --json", async () => {
+  for (const flags of [["--format=xml"], ["--json", "--format=gradescope"]]) {
+    const starter = "exercises/gcounter/starter.ts";
+
+    const { code, output } = await runTask("grade", ["gcounter", starter, ...flags]);
+
+    assert.equal(code, 64);
+    assert.match(output, /^(?:There is no format "xml"|--json conflicts with)/);
+  }
+});

@@ -19,7 +19,7 @@ Deno.test("a .py file is graded, and its counterexample replays with or without 
     await Deno.writeTextFile(`${folder}/program.py`, source);
     const graded = await runTask("grade", ["raft-election", `${folder}/program.py`, "--json"]);
     assert.equal(graded.code, 1, graded.output);
-    const verdict = JSON.parse(graded.output);
+    const verdict = JSON.parse(graded.stdout);
     const [{ counterexample }] = verdict.checks.filter(
       (check: { counterexample: unknown }) => check.counterexample !== null,
     );

@@ -3,7 +3,9 @@ import { computeTaskPermissions } from "./start_site.ts";
 
 export interface TaskResult {
   readonly code: number;
+  /** Standard output, followed by standard error. */
   readonly output: string;
+  readonly stdout: string;
 }
 
 /** Returns a command with the permissions of its task. */
@@ -26,6 +28,9 @@ export async function createTaskCommand(
 
 /** Runs a command, and returns its output and exit code. */
 export async function runTask(...args: Parameters<typeof createTaskCommand>): Promise<TaskResult> {
-  const { code, stdout, stderr } = await (await createTaskCommand(...args)).output();
-  return { code, output: [stdout, stderr].map((each) => new TextDecoder().decode(each)).join("") };
+  const result = await (await createTaskCommand(...args)).output();
+  const [stdout, stderr] = [result.stdout, result.stderr].map((each) =>
+    new TextDecoder().decode(each)
+  );
+  return { code: result.code, output: stdout + stderr, stdout };
 }

@@ -8,7 +8,7 @@ import { chooseHint } from "@/components/choose_hint.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { formatOperations } from "../terminal/format_operations.ts";
-import { formatRun } from "../terminal/format_run.ts";
+import { formatRun, type RunFormat } from "../terminal/format_run.ts";
 import { formatStall } from "../terminal/format_stall.ts";
 import { type Color, createPaint, type Paint } from "../terminal/paint.ts";
 
@@ -19,11 +19,9 @@ const SIGN_BY_VERDICT: Readonly<Record<CheckResult["verdict"], { sign: string; c
   "not run": { sign: "·", color: "dim" },
 };
 
-export interface ChecksFormat {
+export interface ChecksFormat extends Omit<RunFormat, "paint"> {
   readonly hasColor: boolean;
   readonly checkHints?: CheckHints;
-  /** True: runs have a row for every step, and all of their data. */
-  readonly isUnfolded?: boolean;
   /** A failure that was printed before the verdict. */
   readonly printedFailure?: CheckResult;
 }
@@ -39,12 +37,20 @@ export interface FormatOptions extends ChecksFormat {
 export function formatVerdict(verdict: SubmissionVerdict, options: FormatOptions): string {
   const paint = createPaint(options.hasColor);
   const parts = [
-    formatHeadline(verdict, options.title, paint),
-    formatSummary(verdict),
-    verdict.reason === "" ? "" : indentText(escapeControlCharacters(verdict.reason), "  "),
+    formatOverview(verdict, options.title, paint),
     formatChecks(verdict.checks, options),
     formatWarnings(verdict.warnings, paint),
     paint(formatFooter(verdict), "dim"),
+  ];
+  return parts.filter((part) => part !== "").join("\n\n");
+}
+
+/** Formats the outcome and the points of a verdict, with their reasons. */
+export function formatOverview(verdict: SubmissionVerdict, title: string, paint: Paint): string {
+  const parts = [
+    formatHeadline(verdict, title, paint),
+    formatSummary(verdict),
+    verdict.reason === "" ? "" : indentText(escapeControlCharacters(verdict.reason), "  "),
   ];
   return parts.filter((part) => part !== "").join("\n\n");
 }
@@ -69,10 +75,14 @@ export function formatChecks(checks: readonly CheckResult[], format: ChecksForma
 
 /** Formats a failed check with its run and its hint. */
 export function formatFirstFailure(check: CheckResult, format: ChecksFormat): string {
+  return [formatFailure(check, format), formatHint(check, format)].filter(Boolean).join("\n\n");
+}
+
+/** Formats the hint for a failed check. Empty if none fits. */
+export function formatHint(check: CheckResult, format: ChecksFormat): string {
   const hint = chooseHint(format.checkHints, check);
   const label = createPaint(format.hasColor)("Hint:", "bold");
-  return formatFailure(check, format) +
-    (hint === undefined ? "" : `\n\n  ${label} ${escapeControlCharacters(hint)}`);
+  return hint === undefined ? "" : `  ${label} ${escapeControlCharacters(hint)}`;
 }
 
 /** Formats a program's warnings. They belong below the runs, where a terminal's reader starts. */
@@ -109,8 +119,9 @@ function formatCheckList(checks: readonly CheckResult[], paint: Paint): string {
   }).join("\n");
 }
 
-function formatFailure(check: CheckResult, { hasColor, isUnfolded }: ChecksFormat): string {
-  const paint = createPaint(hasColor);
+/** Formats a failed check with its run. */
+export function formatFailure(check: CheckResult, format: ChecksFormat): string {
+  const paint = createPaint(format.hasColor);
   const name = escapeControlCharacters(check.name);
   const head = `${paint(SIGN_BY_VERDICT.failed.sign, "red")} ${paint(name, "bold")}`;
   const { counterexample } = check;
@@ -118,7 +129,7 @@ function formatFailure(check: CheckResult, { hasColor, isUnfolded }: ChecksForma
   const text = [firstNaN, check.message].filter(Boolean).join("\n");
   const message = indentText(escapeControlCharacters(text), "  ");
   if (counterexample === null) return `${head}\n${message}`;
-  const events = formatRun(counterexample, check.message, { paint, isUnfolded });
+  const events = formatRun(counterexample, check.message, { ...format, paint });
   const { operations } = counterexample;
   const bars = operations && indentText(formatOperations(operations), "    ");
   const stall = counterexample.stall && indentText(formatStall(counterexample), "  ").trimEnd();

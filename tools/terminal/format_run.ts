@@ -12,13 +12,15 @@ export interface RunFormat {
   readonly paint: Paint;
   /** True: every step has a row, and no data is cut off. */
   readonly isUnfolded?: boolean;
+  /** False if the reader cannot run the command again with `--unfold`. Default: true. */
+  readonly canUnfold?: boolean;
 }
 
 /** Formats the steps of a failing run, each with its effects and with what the program printed. */
 export function formatRun(
   counterexample: Counterexample,
   message: string,
-  { paint, isUnfolded }: RunFormat,
+  { paint, isUnfolded, canUnfold = true }: RunFormat,
 ): string {
   const { trace, trace: { events }, culprit, output } = counterexample;
   const nameOf = ({ node }: TraceEvent) => node === null ? "" : nameNode(trace, node);
@@ -50,7 +52,7 @@ export function formatRun(
   });
   const before = printed.filter(({ step }) => !step).map((row) => formatPrinted(row, "    "));
   const isFolded = rows.length < events.length;
-  const advice = isFolded ? [paint("    Add --unfold to see every step.", "dim")] : [];
+  const advice = isFolded && canUnfold ? [paint("    Add --unfold to see every step.", "dim")] : [];
   return [...before, ...lines, ...advice].join("\n");
 }
 
