@@ -1,35 +1,63 @@
-/**
- * Creates the files of a new exercise or section: `deno task new exercise SLUG`, `... section
- * SLUG`.
- */
+/** Creates the files of a new exercise or section. See `deno task new --help`. */
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { scaffoldExercise } from "./new/scaffold_exercise.ts";
 import { scaffoldSection } from "./new/scaffold_section.ts";
+import { COPY_FOLDER, writeEditorFiles } from "./new/write_editor_files.ts";
 import { splitSection } from "./build/content/front_matter.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 
 const HELP = `Creates the files of a new exercise, or of a new section of the chapter.
 
-  deno task new exercise|section SLUG
+  deno task new exercise SLUG | section SLUG | types
 
-  exercise  creates exercises/SLUG, graders/SLUG and solutions/SLUG
+  exercise  creates exercises/SLUG, graders/SLUG and solutions/SLUG: a small exercise that works.
+            Outside a checkout, it also does what "types" does
   section   creates content/SLUG.mdx, with underscores instead of dashes; needs a checkout
+  types     copies the engine and the manuals to ${COPY_FOLDER}/, for your editor, and writes deno.json
+            and tsconfig.json if they are missing. Run it after an upgrade, and in a fresh clone
 
 SLUG is a name such as vector-clock. Change the files, and run: deno task check`;
 
-async function createFiles([kind, slug]: readonly string[]): Promise<string[]> {
-  if (kind !== "exercise" && kind !== "section") {
-    throw new UsageError(`Cannot create a new ${kind}: choose exercise or section`);
+async function create([kind, slug]: readonly string[]): Promise<void> {
+  const isCheckout = existsSync("engine/mod.ts");
+  if (kind === "types") {
+    if (slug !== undefined) throw new UsageError("Types are for all exercises: leave out the slug");
+    if (isCheckout) throw new UsageError("This folder is a checkout, which has its own types");
+    return await addEditorFiles([]);
   }
+  const paths = await createFiles(kind, slug);
+  if (isCheckout) printCreated(paths, "docs");
+  else await addEditorFiles(paths);
+  console.log("Change the files, then run: deno task check");
+}
+
+async function addEditorFiles(createdPaths: readonly string[]): Promise<void> {
+  const { paths, advice } = await writeEditorFiles();
+  printCreated([...createdPaths, ...paths], `${COPY_FOLDER}/docs`);
+  for (const text of advice) console.log(`\n${text}`);
+}
+
+function printCreated(paths: readonly string[], docsFolder: string): void {
+  console.log(`Created in ${Deno.cwd()}:\n${paths.map((path) => `  ${path}`).join("\n")}\n`);
+  console.log(`The guide is ${resolve(docsFolder, "writing.md")}, with engine.md beside it.`);
+}
+
+async function createFiles(kind: string, slug: string | undefined): Promise<string[]> {
+  if (kind !== "exercise" && kind !== "section") {
+    throw new UsageError(`Cannot create a new ${kind}: choose exercise, section or types`);
+  }
+  if (slug === undefined) throw new UsageError(`Usage: deno task new ${kind} SLUG`);
   if (!/^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/.test(slug)) {
     throw new UsageError(`The slug is "${slug}": choose one like vector-clock`);
   }
   const files = kind === "exercise"
-    ? scaffoldExercise(slug)
+    ? await scaffoldExercise(slug)
     : scaffoldSection(slug, await findPlaceForSection());
   await assertFilesAreNew(Object.keys(files), slug);
   for (const [path, text] of Object.entries(files)) {
-    await Deno.mkdir(path.replace(/\/[^/]+$/, ""), { recursive: true });
+    await Deno.mkdir(dirname(path), { recursive: true });
     await Deno.writeTextFile(path, text, { createNew: true });
   }
   return Object.keys(files);
@@ -65,16 +93,4 @@ async function assertFilesAreNew(paths: readonly string[], slug: string): Promis
   }
 }
 
-await runCommand({
-  help: HELP,
-  argumentCount: [2, 2],
-  async run(_, words) {
-    const createdFiles = await createFiles(words);
-    console.log(
-      `Created ${createdFiles.length} files:\n${
-        createdFiles.map((path) => `  ${path}`).join("\n")
-      }`,
-    );
-    console.log("\nChange them, then run: deno task check");
-  },
-});
+await runCommand({ help: HELP, argumentCount: [1, 2], run: (_, words) => create(words) });

@@ -141,10 +141,11 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
     return Promise.resolve(["--cached-only", "--allow-read", "--allow-env"]);
   },
 
-  /** Creates files in the current folder. */
+  /** Creates files in the current folder, from the project's template. */
   new() {
-    const write = "--allow-write=exercises,graders,solutions,content";
-    return Promise.resolve(["--cached-only", "--allow-read=.", write]);
+    const write =
+      "--allow-write=exercises,graders,solutions,content,deno.json,tsconfig.json,.truthlab";
+    return Promise.resolve(["--cached-only", `--allow-read=.,${PROJECT_FOLDER}`, write]);
   },
 
   token() {

@@ -1,0 +1,90 @@
+/**
+ * Gives editors the types of `@/engine/mod.ts` in a folder of exercises outside a checkout. The
+ * configurations point to a copy of the engine, not into the installation: they then hold no path of
+ * this machine, and Deno does not read TypeScript in node_modules.
+ */
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
+import { listFiles } from "@/lib/hash_files.ts";
+import { ROOT } from "@/lib/root.ts";
+import { VERSION } from "@/server/site/version.ts";
+
+/** The folder with the copies. It belongs to Truthlab, and git ignores it. */
+export const COPY_FOLDER = ".truthlab";
+
+/** A draft of a mutant may have type errors. */
+const EXCLUDED_PATHS = [COPY_FOLDER, "solutions/*/wrong"];
+
+const DENO_CONFIG = {
+  imports: {
+    "@/": "./",
+    "@/engine/": `./${COPY_FOLDER}/engine/`,
+    "@/lib/": `./${COPY_FOLDER}/lib/`,
+  },
+  compilerOptions: { strict: true },
+  fmt: { lineWidth: 100 },
+  exclude: EXCLUDED_PATHS,
+};
+
+const TYPESCRIPT_CONFIG = {
+  compilerOptions: {
+    paths: { "@/*": ["./*", `./${COPY_FOLDER}/*`] },
+    strict: true,
+    target: "esnext",
+    module: "preserve",
+    allowImportingTsExtensions: true,
+    noEmit: true,
+    types: [],
+  },
+  include: ["exercises", "graders", "solutions"],
+  exclude: EXCLUDED_PATHS,
+};
+
+/** Each configuration has the file names under which an author may already have one. */
+const CONFIGS = [
+  { names: ["deno.json", "deno.jsonc"], config: DENO_CONFIG },
+  { names: ["tsconfig.json"], config: TYPESCRIPT_CONFIG },
+];
+
+/**
+ * Replaces the copies in the current folder, and writes the configurations that are missing. Returns
+ * the paths that it wrote, and advice for each configuration that lacks the paths to the copies.
+ */
+export async function writeEditorFiles(): Promise<{ paths: string[]; advice: string[] }> {
+  await replaceCopies();
+  const paths = [`${COPY_FOLDER}/`];
+  const advice: string[] = [];
+  for (const { names, config } of CONFIGS) {
+    const text = `${JSON.stringify(config, null, 2)}\n`;
+    const existing = names.find((name) => existsSync(name));
+    if (existing === undefined) {
+      await Deno.writeTextFile(names[0], text, { createNew: true });
+      paths.push(names[0]);
+    } else if (!(await Deno.readTextFile(existing)).includes(COPY_FOLDER)) {
+      advice.push(`Your ${existing} is unchanged. For types in your editor, add to it:\n${text}`);
+    }
+  }
+  return { paths, advice };
+}
+
+async function replaceCopies(): Promise<void> {
+  if (existsSync(COPY_FOLDER)) await Deno.remove(COPY_FOLDER, { recursive: true });
+  await Deno.mkdir(COPY_FOLDER);
+  await Deno.writeTextFile(`${COPY_FOLDER}/.gitignore`, "*\n");
+  for (const path of await listFiles(ROOT, ["docs", "engine", "lib"])) {
+    if (!/\.(?:ts|json|md)$/.test(path)) continue;
+    const text = await Deno.readTextFile(`${ROOT}/${path}`);
+    const copy = `${COPY_FOLDER}/${path}`;
+    await Deno.mkdir(dirname(copy), { recursive: true });
+    await Deno.writeTextFile(copy, path.endsWith(".ts") ? silenceTypeErrors(text) : text);
+  }
+}
+
+/**
+ * Turns off the type errors of a copy, which lacks its packages and may meet stricter options. Deno
+ * reports a missing package even in such a file, unless the import has a comment of its own.
+ */
+function silenceTypeErrors(source: string): string {
+  return `// @ts-nocheck A copy from Truthlab ${VERSION}. Changes here have no effect.\n` +
+    source.replaceAll(/^import .* from "(?!\.|@\/)/gm, "// @ts-ignore\n$&");
+}
