@@ -31,7 +31,9 @@ Exit code: 0 done, 1 a release lacks its entry or a current score, 64 wrong usag
 /** The commands, and the files of a package that are not part of the program. */
 const PACKAGE_FILES = [
   "_fresh/commands",
+  "docs",
   "tools/commands.json",
+  "tools/new/template",
   "tools/truthlab.mjs",
   "LICENSE",
   "README.md",
@@ -50,8 +52,8 @@ const SOURCE_FILES = [
   "tools",
 ];
 
-/** The manuals, and the files that they link to. */
-const DOC_FILES = ["CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "docs"];
+/** Files that the manuals link to. */
+const LINKED_FILES = ["CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"];
 
 async function pack({ engine, to }: { engine?: boolean; to?: string }): Promise<number> {
   if (engine && to !== undefined) throw new UsageError("Use either --engine or --to, not both");
@@ -71,7 +73,7 @@ async function pack({ engine, to }: { engine?: boolean; to?: string }): Promise<
   // Scripts read this package's name from the last line.
   await createPackage(
     `truthlab-${VERSION}.tgz`,
-    (folder) => writeProgram(folder, [...SOURCE_FILES, ...DOC_FILES, "dist"]),
+    (folder) => writeProgram(folder, [...SOURCE_FILES, ...LINKED_FILES, "dist"]),
   );
   return 0;
 }
@@ -89,9 +91,9 @@ async function createPackage(name: string, fill: (folder: string) => Promise<voi
 
 /** Writes the built program, and some more paths of the project, to a folder. */
 async function writeProgram(folder: string, morePaths: readonly string[] = []): Promise<void> {
-  const commandPaths = Object.values(commands).map(([path]) => path)
-    // Leave out the command that only runs in a checkout of the source.
-    .filter((path) => path !== "tools/check.ts");
+  const commandPaths = Object.values<string[]>(commands)
+    // The commands for authors run from their source.
+    .filter(([, , kind]) => kind !== "unbundled").map(([path]) => path);
   await bundleCommands(ROOT, [...commandPaths, "tools/permissions.ts"]);
   await stopBundler();
   await copyProgram(folder, [...PACKAGE_FILES, ...morePaths]);

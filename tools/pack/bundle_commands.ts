@@ -1,7 +1,7 @@
 import * as esbuild from "esbuild";
 import { listFiles } from "@/lib/hash_files.ts";
 import { createCommandOptions } from "../build/command_options.ts";
-import packageCommands from "../commands.json" with { type: "json" };
+import { replaceTaskNames } from "../install/replace_task_names.mjs";
 
 /**
  * Bundles the commands, with their packages, into `_fresh/commands/`. They start faster than from
@@ -22,16 +22,4 @@ export async function bundleCommands(root: string, commands: readonly string[]):
     const text = await Deno.readTextFile(`${root}/${path}`);
     await Deno.writeTextFile(`${root}/${path}`, replaceTaskNames(text));
   }
-}
-
-/**
- * Replaces `deno task NAME` in help texts, since the installed program has no tasks. Keeps the tasks
- * that only a checkout has.
- */
-export function replaceTaskNames(text: string): string {
-  const names = Object.keys(packageCommands).join("|");
-  return text.replaceAll(
-    new RegExp(`\\bdeno task (?:--quiet )?(?=${names}|\\$)`, "g"),
-    "truthlab ",
-  );
 }

@@ -2,9 +2,9 @@
  * Builds `truthlab/engine`: one JavaScript file and its types, since neither Node nor Deno runs
  * TypeScript in node_modules.
  *
- * Both files are committed, because an installation from git cannot build them: npm 12 runs a
- * dependency's `prepare` script only if the user approves it, and any such script breaks a global
- * installation. They are not minified, so stack traces and diffs stay readable.
+ * Both files are committed, because an installation from git cannot rely on a `prepare` script. With
+ * one, `npm install --global` leaves a broken link in npm 10 and 11, and `--ignore-scripts` skips it
+ * in npm 11 and 12. The files are not minified, so stack traces and diffs stay readable.
  */
 import { generateDtsBundle } from "dts-bundle-generator";
 import * as esbuild from "esbuild";
