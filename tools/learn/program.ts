@@ -34,6 +34,8 @@ import { type Edition, findEdition, type SiteExercises } from "./site_exercises.
 import { createSitePrograms } from "./site_programs.ts";
 
 const SITE_URL = process.env.TRUTHLAB_SITE ?? new URL(import.meta.url).origin;
+// Narrower permissions would protect nothing: the command starts Deno to run the checks, and a
+// program that may start Deno can give it any permission.
 const COMMAND_NAME = "Deno" in globalThis
   ? `deno run --allow-all ${SITE_URL}/learn/program.mjs`
   : formatLearnCommand(SITE_URL);

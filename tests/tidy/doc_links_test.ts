@@ -1,0 +1,77 @@
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import remarkGfm from "remark-gfm";
+import remarkParse from "remark-parse";
+import { unified } from "unified";
+
+/** The folders whose Markdown files are read in the repository, not on the site. */
+const DOC_FOLDERS = [".", "docs", "examples"];
+
+interface MarkdownNode {
+  readonly type: string;
+  readonly url?: string;
+  readonly value?: string;
+  readonly children?: readonly MarkdownNode[];
+}
+
+const parser = unified().use(remarkParse).use(remarkGfm);
+
+function listNodes(node: MarkdownNode): MarkdownNode[] {
+  return [node, ...node.children?.flatMap(listNodes) ?? []];
+}
+
+/** Returns the anchors that GitHub gives to a page's headings. */
+function listAnchors(markdown: string): string[] {
+  const headings = listNodes(parser.parse(markdown)).filter(({ type }) => type === "heading");
+  const names = headings.map((heading) =>
+    listNodes(heading).map(({ value = "" }) => value).join("").toLowerCase()
+      .replaceAll(/[^\p{L}\p{N}_ -]/gu, "").replaceAll(" ", "-")
+  );
+  return names.map((name, index) => {
+    const earlierCount = names.slice(0, index).filter((other) => other === name).length;
+    return earlierCount === 0 ? name : `${name}-${earlierCount}`;
+  });
+}
+
+/** Returns the links and images of a page that lead to no file, or to no heading. */
+function findBrokenLinks(path: string, markdown: string): string[] {
+  const urls = listNodes(parser.parse(markdown)).flatMap(({ type, url, value }) =>
+    url ?? (type === "html" ? value!.match(/(?<=\b(?:src|href)=")[^"]+/g) : undefined) ?? []
+  );
+  return urls.filter((url) => !URL.canParse(url)).filter((url) => {
+    const [file, anchor] = url.split("#");
+    if (file === "") return !listAnchors(markdown).includes(anchor);
+    const target = join(dirname(path), file);
+    if (!existsSync(target)) return true;
+    return anchor !== undefined && !listAnchors(Deno.readTextFileSync(target)).includes(anchor);
+  });
+}
+
+Deno.test("findBrokenLinks() reports missing files, images and headings", () => {
+  const markdown = `# The \`check()\` call
+
+[a](#the-check-call) [b](../README.md#license) [c](https://example.org/#x) \`[d](code.md)\`
+[e](#the-call) [f](../README.md#licence) [g](README.md) ![h](gone.png) <img src="gone.gif">`;
+
+  assert.deepEqual(findBrokenLinks("docs/page.md", markdown), [
+    "#the-call",
+    "../README.md#licence",
+    "README.md",
+    "gone.png",
+    "gone.gif",
+  ]);
+});
+
+Deno.test("every link in the docs leads to an existing file and heading", () => {
+  const pages = DOC_FOLDERS.filter((folder) => existsSync(folder)).flatMap((folder) =>
+    Array.from(Deno.readDirSync(folder), ({ name }) => join(folder, name))
+  ).filter((path) => path.endsWith(".md"));
+
+  const brokenLinks = pages.flatMap((path) =>
+    findBrokenLinks(path, Deno.readTextFileSync(path)).map((url) => `${path}: ${url}`)
+  );
+
+  assert.ok(pages.includes("docs/hosting.md"));
+  assert.deepEqual(brokenLinks, []);
+});
