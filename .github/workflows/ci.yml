@@ -1,0 +1,51 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  run:
+    name: ${{ matrix.part }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ matrix.minutes }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { part: lint, minutes: 20 }
+          - { part: test, minutes: 30 }
+          - { part: slow, minutes: 90 }
+          - { part: gate, minutes: 30 }
+          - { part: package, minutes: 20 }
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          # The gate compares with the previous commit.
+          fetch-depth: 2
+          persist-credentials: false
+
+      # Only the host can change this, so the job starts its container itself.
+      - name: Allow user namespaces, which the sandbox needs
+        run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
+
+      # docs/hosting.md explains --init and the security options. Chromium needs the shared memory.
+      # The checkout is copied because git refuses a repository that belongs to another user.
+      - name: Run .ci/run ${{ matrix.part }} as root on Debian
+        env:
+          PART: ${{ matrix.part }}
+        run: |
+          docker run --rm --init --shm-size 2g \
+            --security-opt seccomp=unconfined \
+            --security-opt systempaths=unconfined \
+            --security-opt apparmor=unconfined \
+            --volume "$PWD:/checkout:ro" --env PART node:20-bookworm \
+            bash -c 'cp -R /checkout /truthlab && exec /truthlab/.ci/run "$PART"'
