@@ -16,6 +16,13 @@ interface MarkdownNode {
 }
 
 const parser = unified().use(remarkParse).use(remarkGfm);
+/** The nodes of each text. Parsing a page again for every link to it would take seconds. */
+const parsedPages = new Map<string, readonly MarkdownNode[]>();
+
+function parsePage(markdown: string): readonly MarkdownNode[] {
+  if (!parsedPages.has(markdown)) parsedPages.set(markdown, listNodes(parser.parse(markdown)));
+  return parsedPages.get(markdown)!;
+}
 
 function listNodes(node: MarkdownNode): MarkdownNode[] {
   return [node, ...node.children?.flatMap(listNodes) ?? []];
@@ -23,7 +30,7 @@ function listNodes(node: MarkdownNode): MarkdownNode[] {
 
 /** Returns the anchors that GitHub gives to a page's headings. */
 function listAnchors(markdown: string): string[] {
-  const headings = listNodes(parser.parse(markdown)).filter(({ type }) => type === "heading");
+  const headings = parsePage(markdown).filter(({ type }) => type === "heading");
   const names = headings.map((heading) =>
     listNodes(heading).map(({ value = "" }) => value).join("").toLowerCase()
       .replaceAll(/[^\p{L}\p{N}_ -]/gu, "").replaceAll(" ", "-")
@@ -36,7 +43,7 @@ function listAnchors(markdown: string): string[] {
 
 /** Returns the links and images of a page that lead to no file, or to no heading. */
 function findBrokenLinks(path: string, markdown: string): string[] {
-  const urls = listNodes(parser.parse(markdown)).flatMap(({ type, url, value }) =>
+  const urls = parsePage(markdown).flatMap(({ type, url, value }) =>
     url ?? (type === "html" ? value!.match(/(?<=\b(?:src|href)=")[^"]+/g) : undefined) ?? []
   );
   return urls.filter((url) => !URL.canParse(url)).filter((url) => {
