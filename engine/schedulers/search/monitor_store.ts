@@ -250,7 +250,7 @@ function observeInCopy(copy: Monitor, history: History): Violation | undefined {
     if (error instanceof LimitExceededError) throw error;
     throw new NotSearchableError(
       `Cannot search with ${copy.constructor.name}: it fails when it is copied. A monitor has ` +
-        "ordinary fields and methods, none with a # before its name",
+        `ordinary fields and methods, none with a # before its name. It threw ${error}`,
       { cause: error },
     );
   }
