@@ -7,6 +7,7 @@
 
 // Checking a protocol
 export { check, type CheckSummary } from "./check/check.ts";
+export { CheckError } from "./check/check_error.ts";
 export type { CheckOptions, FaultLimits, Nodes } from "./check/options.ts";
 
 // Nodes, and what monitors observe
@@ -14,6 +15,7 @@ export type {
   ClientOperation,
   Command,
   Context,
+  Counterexample,
   Data,
   Moment,
   Monitor,

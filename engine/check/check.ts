@@ -1,17 +1,12 @@
-import { foldEvents } from "../counterexamples/fold_events.ts";
-import { formatTrace } from "../counterexamples/format_trace.ts";
-import { shrink } from "../counterexamples/shrink.ts";
 import { replayScenario } from "../schedulers/run_scenario.ts";
 import type { FailingRun } from "../suite.ts";
-import { type Trace, TRACE_VERSION } from "../types.ts";
+import { createCheckError } from "./check_error.ts";
+import { createHiddenStateError, describeDifference, isSame } from "./hidden_state.ts";
 import { type CheckOptions, type NodeClasses, readOptions } from "./options.ts";
-import { PropertyMonitor, type PropertyViolation } from "./property_monitor.ts";
-import { createHiddenStateError, Protocol } from "./protocol.ts";
-import { runAtRandom, sampleRuns } from "./run_at_random.ts";
+import { PropertyMonitor } from "./property_monitor.ts";
+import { Protocol } from "./protocol.ts";
+import { confirmSearch, runAtRandom, sampleRuns } from "./run_at_random.ts";
 import { searchStates } from "./search_states.ts";
-
-/** Number of steps that a diagram shows after the faults have ended. */
-const SETTLE_STEPS_SHOWN = 8;
 
 /** The extent of a check that passed. */
 export interface CheckSummary {
@@ -31,23 +26,34 @@ export interface CheckSummary {
  *       faults: { duplicates: 1 },
  *     });
  *
- * @throws Error with the diagram of a short run in which a property is false or a handler throws.
- * Also throws if the search is incomplete, or if the nodes are not deterministic.
+ * @throws CheckError with the diagram of a short run in which a property is false or a handler
+ * throws. Throws another Error if there is no such run to show: the search is incomplete, the nodes
+ * are not deterministic, or a `sometimes` property is never true.
  */
 export function check<Classes extends NodeClasses, Crashes extends number = 0>(
   options: CheckOptions<Classes, Crashes>,
 ): CheckSummary {
   const protocol = new Protocol(readOptions(options));
-  const { runs } = protocol.settings.random;
+  protocol.guard.watch(() => {
+    const failure = findFailure(protocol);
+    if (failure !== undefined) throw createCheckError(protocol, failure);
+  });
+  const summary = { states: protocol.runContext.stats.states, runs: protocol.settings.random.runs };
+  assertAllHappened(protocol, summary);
+  return summary;
+}
+
+function findFailure(protocol: Protocol): FailingRun | undefined {
   const before = sampleRuns(protocol, true);
   const failure = checkStart(protocol) ??
-    (runs > 0 ? runAtRandom(protocol) : searchStates(protocol));
+    (protocol.settings.random.runs > 0
+      ? runAtRandom(protocol)
+      : searchStates(protocol) ?? confirmSearch(protocol));
   // If runs leave traces outside the nodes, neither a pass nor a failure means anything.
-  const isRepeatable = sampleRuns(protocol, true).results === before.results &&
-    sampleRuns(protocol, false).events === before.events;
-  if (!isRepeatable) throw createHiddenStateError();
-  if (failure !== undefined) throw createFailureError(protocol, failure);
-  return { states: protocol.runContext.stats.states, runs };
+  const { results } = sampleRuns(protocol, true);
+  const { events } = sampleRuns(protocol, false);
+  if (isSame(results, before.results) && isSame(events, before.events)) return failure;
+  throw createHiddenStateError(describeDifference(before.events, events));
 }
 
 /** Returns the run without steps, if it fails. */
@@ -61,23 +67,14 @@ function checkStart(protocol: Protocol): FailingRun | undefined {
   throw new Error("Nothing happens: let a node send a message or set a timer in onStart()");
 }
 
-function createFailureError(protocol: Protocol, failure: FailingRun): Error {
-  const { runContext, scenario, ids } = protocol;
-  const monitor = () => new PropertyMonitor(protocol);
-  const shrunk = shrink({ runContext, scenario, ...failure, monitor });
-  if (shrunk === undefined) return createHiddenStateError(protocol.thrown);
-  const { seed, schedule, world } = shrunk;
-  const { message, steps: [culprit], fields } = shrunk.violation as PropertyViolation;
-  const isSettle = shrunk.events[culprit - 1]?.kind === "settle";
-  const eventsMax = culprit + (isSettle ? SETTLE_STEPS_SHOWN : 0);
-  protocol.thrown = undefined;
-  const { events } = replayScenario(
-    { runContext, scenario, seed, schedule, monitor: monitor(), eventsMax },
+/** Throws if the other properties may only hold because too little has happened. */
+function assertAllHappened(protocol: Protocol, { states, runs }: CheckSummary): void {
+  const extent = runs > 0 ? `${runs} random runs` : `${states} states of the search`;
+  const [name] = protocol.neverTrue;
+  if (name !== undefined) throw new Error(`"${name}" is false in all ${extent}.`);
+  if (protocol.settings.linearizable === undefined || protocol.hasReturned) return;
+  throw new Error(
+    `No operation returns in any of the ${extent}, so \`linearizable\` has nothing to check. A client ` +
+      'begins an operation with note("call", input), and ends it with note("return", output).',
   );
-  const trace: Trace = { version: TRACE_VERSION, slug: "", seed, nodes: ids, events };
-  const diagram = formatTrace(trace, { culprit, rows: foldEvents({ trace, culprit }) }) +
-    (isSettle && world.step > eventsMax ? "\n ..." : "");
-  const text = [message, ...events.length > 0 ? [diagram] : [], fields].join("\n\n");
-  // The empty line separates the fields from the stack trace.
-  return new Error(`${text}\n`, protocol.thrown === undefined ? {} : { cause: protocol.thrown });
 }

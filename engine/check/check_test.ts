@@ -1,30 +1,12 @@
 import assert from "node:assert/strict";
 import { check, type Context } from "../mod.ts";
-
-/** Sends "go" to itself once. */
-class Starter {
-  count = 0;
-  constructor(readonly context: Context) {}
-  onStart(): void {
-    this.context.send(this.context.id, "go");
-  }
-  onMessage(): void {
-    this.count++;
-  }
-}
-
-const anything = { anything: () => true };
-const BOTH_MODES = [{}, { random: { runs: 1000 } }];
-
-/** Calls `check` as JavaScript would, without types. */
-// deno-lint-ignore no-explicit-any
-const checkUntyped = check as (options: any) => unknown;
-
-function assertBothThrow(options: object, message: RegExp): void {
-  for (const mode of BOTH_MODES) {
-    assert.throws(() => checkUntyped({ always: anything, ...options, ...mode }), { message });
-  }
-}
+import {
+  anything,
+  assertBothThrow,
+  BOTH_MODES,
+  checkUntyped,
+  Starter,
+} from "@/tests/support/check_in_both_modes.ts";
 
 function createLock(remembers: "never" | "after the grant" | "before the grant") {
   class Server {
@@ -250,7 +232,10 @@ Deno.test("state outside the nodes' fields never passes", () => {
       this.count = Math.random();
     }
   }
-  assertBothThrow({ nodes: { a: Dice } }, hidden);
+  assertBothThrow(
+    { nodes: { a: Dice } },
+    /^Cannot check .*: (a\.count differs|a acts differently)/,
+  );
   const always = { p: ({ a }: { a: Starter }) => a.count++ >= 0 };
   assertBothThrow({ nodes: { a: Starter }, always }, hidden);
 });
@@ -278,7 +263,10 @@ Deno.test("private fields and functions in fields need random runs", () => {
     override onMessage = () => void this.count++;
   }
   for (const a of [Private, Arrow]) {
-    assert.throws(() => check({ nodes: { a }, always: anything }), /fields without a #/);
+    assert.throws(
+      () => check({ nodes: { a }, always: anything }),
+      /^Error: Cannot check .*: a\.(#count is private|onMessage is a function)\./,
+    );
     const always = { p: ({ a }: { a: Starter }) => a.count === 0 };
     assert.throws(() => check({ nodes: { a }, always, random: { runs: 9 } }), /At step 1/);
   }

@@ -1,4 +1,5 @@
-import type { Context, NodeId } from "../types.ts";
+import type { Model } from "../linearizability/model.ts";
+import type { Context, Data, NodeId } from "../types.ts";
 
 /** The classes of a protocol's nodes, by the nodes' names. */
 export type NodeClasses = Readonly<Record<NodeId, new (context: Context<never>) => object>>;
@@ -48,10 +49,22 @@ export interface CheckOptions<
     & Record<keyof Classes, new (context: never) => Handlers<MessageOf<Classes[keyof Classes]>>>;
   /** Properties that must be true at the start and after every step. */
   readonly always?: Properties<Nodes<Classes, Crashes>>;
-  /** Properties that must be true, or become true, whenever the faults end. */
+  /** Properties that must be true in some state. They show that the interesting cases happen. */
+  readonly sometimes?: Properties<Nodes<Classes, Crashes>>;
+  /**
+   * Properties that must be true, or become true, whenever the faults end. One step is enough, so use
+   * `eventuallyAlways` for convergence.
+   */
   readonly eventually?: Properties<Nodes<Classes>>;
+  /** Properties that must become true and stay true whenever the faults end. */
+  readonly eventuallyAlways?: Properties<Nodes<Classes>>;
+  /**
+   * The data type whose operations must be linearizable, such as `registerModel()`. A client begins
+   * an operation with `note("call", input)`, and ends it with `note("return", output)`.
+   */
+  readonly linearizable?: Model<Data, Data, Data>;
   readonly faults?: FaultLimits<Crashes>;
-  /** Virtual time that `eventually` waits after the faults. Default: 10,000. */
+  /** Virtual time that properties get to become true after the faults. Default: 10,000. */
   readonly settleMs?: number;
   /** Number of states at which a search gives up, and throws. Default: 200,000. */
   readonly statesMax?: number;
@@ -65,11 +78,14 @@ export interface CheckOptions<
   };
 }
 
+const PROPERTY_KINDS = ["always", "sometimes", "eventually", "eventuallyAlways"] as const;
+
+export type PropertyKind = (typeof PROPERTY_KINDS)[number];
+
 /** Options with their defaults, and without the nodes' types. */
-export interface Settings {
+export interface Settings extends Readonly<Record<PropertyKind, Properties<object>>> {
   readonly nodes: NodeClasses;
-  readonly always: Properties<object>;
-  readonly eventually: Properties<object>;
+  readonly linearizable: Model<Data, Data, Data> | undefined;
   readonly faults: Required<FaultLimits>;
   readonly settleMs: number;
   readonly statesMax: number;
@@ -79,7 +95,10 @@ export interface Settings {
 const DEFAULTS: Settings = {
   nodes: {},
   always: {},
+  sometimes: {},
   eventually: {},
+  eventuallyAlways: {},
+  linearizable: undefined,
   faults: { crashes: 0, losses: 0, duplicates: 0, timeouts: Infinity },
   settleMs: 10_000,
   statesMax: 200_000,
@@ -96,16 +115,20 @@ export function readOptions(options: { readonly random?: object }): Settings {
   const given = withDefaults("the options", options, DEFAULTS);
   const faults = withDefaults("`faults`", given.faults, DEFAULTS.faults);
   const random = withDefaults("`random`", given.random, DEFAULTS.random);
-  const { nodes, always, eventually, settleMs, statesMax } = given;
+  const { nodes, linearizable, settleMs, statesMax } = given;
   const { timeouts, ...others } = faults;
   requireNumbers(timeouts === Infinity ? others : faults, 0);
   requireNumbers({ settleMs, statesMax }, 1);
   if (options.random !== undefined) requireNumbers({ runs: random.runs, steps: random.steps }, 1);
   if (!Number.isInteger(random.seed)) throw new TypeError("Expected `seed` to be a whole number");
   requireFunctions("nodes", nodes, "{ n1: MyClass }");
-  requireFunctions("always", always, '{ "name of the property": (nodes) => true }');
-  requireFunctions("eventually", eventually, '{ "name of the property": (nodes) => true }');
-  if (Object.keys({ ...always, ...eventually }).length === 0) {
+  for (const kind of PROPERTY_KINDS) {
+    requireFunctions(kind, given[kind], '{ "name of the property": (nodes) => true }');
+  }
+  if (linearizable !== undefined && typeof Object(linearizable).allows !== "function") {
+    throw new TypeError("Expected `linearizable` to be a model, such as registerModel()");
+  }
+  if (!linearizable && PROPERTY_KINDS.every((kind) => Object.keys(given[kind]).length === 0)) {
     throw new TypeError("There is nothing to check: add a property to `always` or `eventually`");
   }
   return { ...given, faults, random };

@@ -1,7 +1,7 @@
 import { perform } from "../counterexamples/replay.ts";
 import { createWorld } from "../schedulers/run_scenario.ts";
 import type { FailingRun } from "../suite.ts";
-import type { Action } from "../types.ts";
+import type { Action, TraceEvent } from "../types.ts";
 import { enabledActions } from "../world/enabled_actions.ts";
 import { deriveSeed, Random } from "../world/random.ts";
 import { Recorder } from "../world/recorder.ts";
@@ -16,6 +16,9 @@ const FAULT_CHANCES = [0.01, 0.05, 0.3];
 /** Number and length of the runs that `sampleRuns` describes. */
 const SAMPLE = { runs: 8, steps: 50 };
 
+/** Number and length of the runs that confirm a search. */
+const CONFIRMATION = { runs: 50, steps: 100, seed: 1 };
+
 const LIMIT_BY_KIND: Partial<Record<Action["kind"], keyof FaultLimits>> = {
   crash: "crashes",
   drop: "losses",
@@ -25,13 +28,30 @@ const LIMIT_BY_KIND: Partial<Record<Action["kind"], keyof FaultLimits>> = {
 
 /** Returns the first of the protocol's random runs that fails. */
 export function runAtRandom(protocol: Protocol): FailingRun | undefined {
-  const { runContext, scenario, settings: { faults, random } } = protocol;
+  return findFailingRun(protocol, protocol.settings.random, true);
+}
+
+/**
+ * Checks the states of a few random runs, in which no node is copied. One can only fail if the search
+ * has missed state outside the fields, such as entries of a WeakMap.
+ */
+export function confirmSearch(protocol: Protocol): FailingRun | undefined {
+  return findFailingRun(protocol, CONFIRMATION, false);
+}
+
+function findFailingRun(
+  protocol: Protocol,
+  random: Settings["random"],
+  endsFaults: boolean,
+): FailingRun | undefined {
+  const { runContext, scenario, settings: { faults } } = protocol;
   for (let run = 0; run < random.runs; run++) {
     const seed = deriveSeed(random.seed, "check", run);
     const monitor = new PropertyMonitor(protocol);
     const world = createWorld({ runContext, scenario, seed, monitors: [monitor] });
     const actions = walk(world, new Random(seed, "walk"), { faults, steps: random.steps });
-    const end = monitor.finishRun(world);
+    if (!endsFaults) world.finish();
+    const end = endsFaults || world.isOver ? monitor.finishRun(world) : undefined;
     if (end !== undefined) return { seed, schedule: [...actions, ...end] };
   }
 }
@@ -40,9 +60,12 @@ export function runAtRandom(protocol: Protocol): FailingRun | undefined {
  * Describes a few random runs. The events must be the same each time, whether properties are
  * evaluated or not, and so must the properties' results.
  */
-export function sampleRuns(protocol: Protocol, evaluates: boolean) {
+export function sampleRuns(
+  protocol: Protocol,
+  evaluates: boolean,
+): { readonly events: readonly TraceEvent[]; readonly results: readonly unknown[] } {
   const { runContext, scenario, settings: { faults } } = protocol;
-  const events: unknown[] = [];
+  const events: TraceEvent[] = [];
   const results: unknown[] = [];
   for (let seed = 0; seed < SAMPLE.runs; seed++) {
     const monitor = new PropertyMonitor(protocol);
@@ -52,9 +75,9 @@ export function sampleRuns(protocol: Protocol, evaluates: boolean) {
     const recorder = new Recorder(runContext.guest);
     const world = createWorld({ runContext, scenario, seed, monitors: [], observer, recorder });
     walk(world, new Random(seed, "walk"), { faults, steps: SAMPLE.steps });
-    events.push(recorder.events);
+    events.push(...recorder.events);
   }
-  return { events: JSON.stringify(events), results: JSON.stringify(results) };
+  return { events, results };
 }
 
 /** Performs random actions, of the same kinds as in a search, and returns them. */
@@ -76,7 +99,9 @@ function walk(
     const choices = isFault ? allowed : ordinary;
     if (choices.length === 0) break;
     let action = random.pick(choices);
-    if (isFault && left.crashes > 0 && ordinary.includes(action)) {
+    // Restarts are rare, so a crash in one needs a chance of its own.
+    const mayTear = isFault || (action.kind === "restart" && random.chance(0.5));
+    if (mayTear && left.crashes > 0 && ordinary.includes(action)) {
       // Most handlers have few effects, so prefer small numbers.
       const torn = random.between(0, random.between(1, world.nodes.length + 2));
       action = { ...action, torn } as Action;

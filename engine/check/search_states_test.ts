@@ -134,7 +134,7 @@ function listSuccessors(state: State, rules: Rules, faults: Faults): State[] {
 }
 
 /** Returns the fewest steps to each pair of values, the final pairs, and the number of states. */
-function enumerate(rules: Rules, faults: Faults) {
+function enumerate(rules: Rules, faults: Faults, skipsIgnored = false) {
   const nodes = IDS.map(() => ({ value: 0, disk: null, cache: null, timers: [false, false] }));
   const queue: [State, number][] = [[{ nodes, messages: [[0, 1, 1], [1, 1, 0]], left: faults }, 0]];
   const seen = new Set([JSON.stringify(queue[0][0])]);
@@ -145,6 +145,9 @@ function enumerate(rules: Rules, faults: Faults) {
     if (!steps.has(values.join())) steps.set(values.join(), depth);
     if (state.messages.length === 0 && !values.includes(null)) ends.add(values.join());
     for (const next of listSuccessors(state, rules, faults)) {
+      const isIgnored = next.messages.length < state.messages.length &&
+        JSON.stringify({ ...next, messages: state.messages }) === JSON.stringify(state);
+      if (isIgnored && skipsIgnored) continue;
       const key = JSON.stringify(next);
       if (!seen.has(key)) queue.push([next, depth + 1]);
       seen.add(key);
@@ -167,7 +170,7 @@ Deno.test("always sees exactly the reachable states, and fails after the fewest 
         faults,
         always: { p: (nodes) => seen.add(pairOf(nodes)).size > 0 },
       });
-      assert.equal(states, enumerate(rules, { ...faults, losses: 0 }).count);
+      assert.equal(states, enumerate(rules, { ...faults, losses: 0 }, true).count);
       assert.deepEqual(seen, new Set(steps.keys()));
 
       const [pair, step] = [...steps][choice % steps.size];
@@ -180,17 +183,18 @@ Deno.test("always sees exactly the reachable states, and fails after the fewest 
   );
 });
 
-Deno.test("eventually fails exactly if a run can end without the property", () => {
+Deno.test("eventually and eventuallyAlways fail exactly if a run can end without the property", () => {
   fc.assert(
-    fc.property(anyRules, anyFaults, fc.nat(), (rules, someFaults, choice) => {
+    fc.property(anyRules, anyFaults, fc.nat(), fc.boolean(), (rules, someFaults, choice, lasts) => {
       const faults = { ...someFaults, timeouts: 0 };
       const { ends } = enumerate(rules, faults);
       const nodes = createNodes(rules, faults);
+      const properties = { p: (nodes: Parameters<typeof pairOf>[0]) => ends.has(pairOf(nodes)) };
       const awaitEnd = () =>
-        check({ nodes, faults, eventually: { p: (nodes) => ends.has(pairOf(nodes)) } });
+        check({ nodes, faults, [lasts ? "eventuallyAlways" : "eventually"]: properties });
       awaitEnd();
       ends.delete([...ends][choice % ends.size]);
-      assert.throws(awaitEnd, /"p" stays false/);
+      assert.throws(awaitEnd, /"p" (stays false|does not stay true)/);
     }),
     { numRuns: 40 },
   );

@@ -53,7 +53,7 @@ function convert(value: unknown, isHidden: IsHidden, depth: number): Json {
 
 function convertObject(value: object, isHidden: IsHidden, depth: number): Json {
   const convertPart = (part: unknown) => convert(part, isHidden, depth);
-  if (Array.isArray(value)) return convertList(value, convertPart);
+  if (Array.isArray(value) || value instanceof Uint8Array) return convertList(value, convertPart);
   if (value instanceof Set) return convertList([...value], convertPart);
   if (value instanceof Map) {
     const entries = [...value];
@@ -69,8 +69,8 @@ function convertObject(value: object, isHidden: IsHidden, depth: number): Json {
   return labeled === undefined ? convertFields(fields, convertPart) : convertPart(labeled.content);
 }
 
-function convertList(list: readonly unknown[], convertPart: (part: unknown) => Json): Json {
-  const shown = list.slice(0, PARTS_MAX).map(convertPart);
+function convertList(list: ArrayLike<unknown>, convertPart: (part: unknown) => Json): Json {
+  const shown = Array.prototype.slice.call(list, 0, PARTS_MAX).map(convertPart);
   return list.length > PARTS_MAX ? [...shown, `… ${list.length - PARTS_MAX} more`] : shown;
 }
 

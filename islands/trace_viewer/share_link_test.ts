@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { TRACE_VERSION } from "@/engine/types.ts";
+import { check, CheckError } from "@/engine/mod.ts";
+import { Starter } from "@/tests/support/check_in_both_modes.ts";
 import { decodeSharedRun, encodeSharedRun } from "./share_link.ts";
 import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
 
@@ -80,4 +82,34 @@ Deno.test("decodeSharedRun() stops at its limit when it decompresses text", asyn
 
   assert.ok(fragment.length < 10_000);
   assert.equal(await decodeSharedRun(fragment), undefined);
+});
+
+/** Returns the error of a check in which a node counts to a limit. */
+function failAtCount(limit: number): CheckError {
+  class Counter extends Starter {
+    override onMessage() {
+      if (++this.count < limit) this.onStart();
+    }
+  }
+  const always = { "below the limit": ({ a }: { a: Counter }) => a.count < limit };
+  try {
+    check({ nodes: { a: Counter }, always, random: { runs: 1 } });
+  } catch (error) {
+    if (error instanceof CheckError) return error;
+  }
+  throw new Error("Expected a CheckError");
+}
+
+Deno.test("the link of a failed check() holds its counterexample, and is printed if it is short", async () => {
+  for (const [limit, isPrinted] of [[2, true], [150, false]] as const) {
+    const { link, message, counterexample } = failAtCount(limit);
+
+    assert.deepEqual(await decodeSharedRun(new URL(link!).hash), {
+      promise: "below the limit",
+      message: `At step ${limit}, "below the limit" is false.`,
+      counterexample,
+    });
+    assert.equal(message.includes(link!), isPrinted);
+  }
+  assert.equal(failAtCount(0).link, undefined);
 });

@@ -119,7 +119,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   engine: {
     may: [],
-    packages: ["pure-rand"],
+    packages: ["pure-rand", "fflate"],
     because: "the engine is pure and the same in both homes",
   },
   exercises: {

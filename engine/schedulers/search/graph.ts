@@ -20,8 +20,8 @@ export class NotCopyableError extends Error {
 }
 
 /**
- * Copies ordinary objects: plain objects, arrays, Map, Set and class instances. Aliases and cycles
- * stay as they are.
+ * Copies ordinary objects: plain objects, arrays, Map, Set, Uint8Array and class instances. Aliases
+ * and cycles stay as they are.
  *
  * @throws NotCopyableError for functions outside `keep`, accessors, symbols as keys and exotic
  * objects.
@@ -86,6 +86,10 @@ export class Cloner<Value> {
       const place = copies.push(value) - 1;
       return copies[place] = value.copy((part) => this.#clonePart(part));
     }
+    if (isCopyableBytes(value)) {
+      this.#markSpecial(value);
+      return copies[copies.length] = new Uint8Array(value);
+    }
     assertCopyable(value);
     const copy = createEmpty(value);
     copies.push(copy);
@@ -147,6 +151,15 @@ function createEmpty(value: object): object {
   if (prototype === Object.prototype) return {};
   if (prototype === Map.prototype) return new Map();
   return prototype === Set.prototype ? new Set() : Object.create(prototype);
+}
+
+/** Maximum length of a Uint8Array that is copied. Repeating a node's steps is faster for more. */
+export const COPIED_BYTES_MAX = 4_096;
+
+/** A view of part of a buffer is likely to share it with others, which a copy would not. */
+function isCopyableBytes(value: object): value is Uint8Array {
+  return ArrayBuffer.isView(value) && Object.getPrototypeOf(value) === Uint8Array.prototype &&
+    value.byteLength === value.buffer.byteLength && value.byteLength <= COPIED_BYTES_MAX;
 }
 
 function isPlainDescriptor(descriptor: PropertyDescriptor): boolean {
@@ -264,6 +277,7 @@ class Encoder {
     if (value instanceof Map) return this.#encodeEntries("M{", this.#listKeys(value), value);
     if (value instanceof Set) return this.#encodeEntries("S{", this.#listKeys(value));
     if (value instanceof ForeignObject) return this.encode(value.readState());
+    if (isCopyableBytes(value)) return `B[${Uint8Array.prototype.join.call(value)}]`;
     const name = prototype?.constructor?.name ?? "null";
     return this.#encodeEntries(`(${name}){`, Object.keys(value), value);
   }
