@@ -407,7 +407,11 @@ export interface ClientOperation {
 	/** True for the operation whose answer no order of the operations explains. */
 	readonly isCulprit?: true;
 }
-interface Counterexample {
+/**
+ * Explains why a check failed, with a run that is small enough to understand. Contains only JSON
+ * data.
+ */
+export interface Counterexample {
 	/** Name of the failed check. */
 	readonly check: string;
 	/** Name of the plan that found it. Together with seed and schedule, it reproduces the run. */
@@ -588,6 +592,66 @@ interface Stats {
 	events: number;
 	states: number;
 }
+interface Operation<Input = Data, Output = Data> {
+	readonly id: string;
+	readonly client: string;
+	readonly input: Input;
+	/** Undefined if there was no response. */
+	readonly output?: Output;
+	/**
+	 * Time of the invocation. Only the order of times matters, and no two events have the same time.
+	 */
+	readonly calledAt: number;
+	/** Time of the response; Infinity if there was none. */
+	readonly returnedAt: number;
+}
+/** Sequential specification of a data type, as pure functions. */
+export interface Model<State, Input, Output> {
+	readonly initial: State;
+	/** Returns the state after the operation. Throws if the model does not know the operation. */
+	apply(state: State, input: Input): State;
+	/** Returns whether the operation may have this result in this state. */
+	allows(state: State, input: Input, output: Output): boolean;
+	/** Returns a string that is the same for two states exactly when they are equal. */
+	keyOf(state: State): string;
+	/**
+	 * Returns the part of the state that an operation uses. Operations on different parts are
+	 * independent.
+	 */
+	partOf?(input: Input): string;
+	/** Returns true for an operation that does not change the state. */
+	isRead(input: Input): boolean;
+	/** Returns true if the resulting state does not depend on the previous one, as for a write. */
+	isOverwrite(input: Input): boolean;
+	/**
+	 * Returns false only if an operation without a response cannot affect the others: if the history
+	 * is linearizable with it, it is also linearizable without it.
+	 */
+	matters(input: Input, others: readonly Operation<Input, Output>[]): boolean;
+}
+/** Operations on a cell, which is a register or one key of a store. Values are plain data. */
+export type CellInput = {
+	readonly kind: "read";
+	readonly key?: string;
+} | {
+	readonly kind: "write";
+	readonly key?: string;
+	readonly value: Data;
+} | {
+	readonly kind: "append";
+	readonly key?: string;
+	readonly value: string;
+} | {
+	readonly kind: "cas";
+	readonly key?: string;
+	readonly from: Data;
+	readonly to: Data;
+};
+type CellOutput = Data;
+/** A register with read, write, append and compare-and-set. */
+export declare function registerModel(initial?: Data): Model<Data, CellInput, CellOutput>;
+/** A key-value store: one register per key. A key without a value reads as `absent`. */
+export declare function keyValueModel(absent?: Data): Model<Data, CellInput, CellOutput>;
 type NodeClasses = Readonly<Record<NodeId, new (context: Context<never>) => object>>;
 /** The running nodes, by name. A node that is down is undefined. */
 export type Nodes<Classes extends NodeClasses, Crashes extends number = 0> = {
@@ -617,10 +681,22 @@ export interface CheckOptions<Classes extends NodeClasses = NodeClasses, Crashes
 	readonly nodes: Classes & Record<keyof Classes, new (context: never) => Handlers<MessageOf<Classes[keyof Classes]>>>;
 	/** Properties that must be true at the start and after every step. */
 	readonly always?: Properties<Nodes<Classes, Crashes>>;
-	/** Properties that must be true, or become true, whenever the faults end. */
+	/** Properties that must be true in some state. They show that the interesting cases happen. */
+	readonly sometimes?: Properties<Nodes<Classes, Crashes>>;
+	/**
+	 * Properties that must be true, or become true, whenever the faults end. One step is enough, so use
+	 * `eventuallyAlways` for convergence.
+	 */
 	readonly eventually?: Properties<Nodes<Classes>>;
+	/** Properties that must become true and stay true whenever the faults end. */
+	readonly eventuallyAlways?: Properties<Nodes<Classes>>;
+	/**
+	 * The data type whose operations must be linearizable, such as `registerModel()`. A client begins
+	 * an operation with `note("call", input)`, and ends it with `note("return", output)`.
+	 */
+	readonly linearizable?: Model<Data, Data, Data>;
 	readonly faults?: FaultLimits<Crashes>;
-	/** Virtual time that `eventually` waits after the faults. Default: 10,000. */
+	/** Virtual time that properties get to become true after the faults. Default: 10,000. */
 	readonly settleMs?: number;
 	/** Number of states at which a search gives up, and throws. Default: 200,000. */
 	readonly statesMax?: number;
@@ -650,74 +726,11 @@ export interface CheckSummary {
  *       faults: { duplicates: 1 },
  *     });
  *
- * @throws Error with the diagram of a short run in which a property is false or a handler throws.
- * Also throws if the search is incomplete, or if the nodes are not deterministic.
+ * @throws CheckError with the diagram of a short run in which a property is false or a handler
+ * throws. Throws another Error if there is no such run to show: the search is incomplete, the nodes
+ * are not deterministic, or a `sometimes` property is never true.
  */
 export declare function check<Classes extends NodeClasses, Crashes extends number = 0>(options: CheckOptions<Classes, Crashes>): CheckSummary;
-type Kind = Observation["kind"];
-/**
- * Returns a value for `Monitor.observedKinds`. A monitor among the arguments stands for all kinds
- * that it observes, so a wrapper can write `selectKinds("crash", inner)`.
- */
-export declare function selectKinds(...parts: readonly (Kind | Monitor)[]): ObservedKinds;
-/** The types of the files that describe an exercise and its test programs. */
-/** The groups of exercises, in the order in which the site lists them. */
-export declare const UNITS: readonly [
-	"Clocks",
-	"CRDTs",
-	"Raft",
-	"Services",
-	"Judge it"
-];
-/** Default export of `exercises/<slug>/exercise.ts`. */
-export interface Exercise {
-	readonly title: string;
-	readonly unit: typeof UNITS[number];
-	/** Position within the unit, from 1. */
-	readonly order: number;
-	/** The task in one sentence. */
-	readonly summary: string;
-	/** Estimated time for the exercise. */
-	readonly minutes: number;
-	/** @deprecated Every exercise is worth 100 points. This only weighs the JSON of the matrix. */
-	readonly points?: number;
-	/** Slugs of exercises that should be done before. */
-	readonly needs: readonly string[];
-	/**
-	 * Hints for learners whose program fails a check, public or hidden, by the check's name. Text
-	 * between backticks is code.
-	 */
-	readonly checkHints?: Readonly<Record<string, string>>;
-}
-/** A wrong program, written as edits to a correct one. */
-export interface Mutant {
-	/** Name of the check that must fail. */
-	readonly fails: string;
-	/** Description of the bug, in one or two sentences. */
-	readonly why: string;
-	/** The correct program to edit, such as `variants/by_index`. Default: `solution`. */
-	readonly of?: string;
-	/** Replacements. Each search text must occur exactly once in the correct program. */
-	readonly edits: readonly Edit[];
-}
-/** A replacement in the text of a program. */
-export type Edit = readonly [
-	search: string,
-	replacement: string
-];
-/** Default export of `solutions/<slug>/mutants.ts`: the exercise's mutants by name. */
-export type Mutants = Readonly<Record<string, Mutant>>;
-/** An unusual correct program, written as edits to the solution or to another variant. */
-export interface Variant {
-	/** Comment above the program, which says what is unusual about it. */
-	readonly why: string;
-	/** The file to edit, such as `variants/by_index`. Default: `solution`. */
-	readonly of?: string;
-	/** Replacements. Each search text must occur exactly once in that file. */
-	readonly edits: readonly Edit[];
-}
-/** Default export of `solutions/<slug>/variants.ts`: variants by name. */
-export type Variants = Readonly<Record<string, Variant>>;
 /**
  * The conditions under which an exercise's programs must work. The table of limits in its README,
  * the choices of "What if" and the runs of the swarm (`planSwarm`) all come from this declaration.
@@ -1551,6 +1564,82 @@ interface Sample {
 	readonly first: number;
 	readonly runs: number;
 }
+/** The error that `check` throws for a run in which a property fails, or a handler throws. */
+export declare class CheckError extends Error {
+	#private;
+	constructor(message: string, options: ErrorOptions & {
+		readonly counterexample: Counterexample;
+		readonly link?: string;
+	});
+	/** The failing run, as JSON data. Its `check` is the name of the property. */
+	get counterexample(): Counterexample;
+	/** Opens the run in a local site's viewer. Undefined if the run has no steps, or is too large. */
+	get link(): string | undefined;
+}
+type Kind = Observation["kind"];
+/**
+ * Returns a value for `Monitor.observedKinds`. A monitor among the arguments stands for all kinds
+ * that it observes, so a wrapper can write `selectKinds("crash", inner)`.
+ */
+export declare function selectKinds(...parts: readonly (Kind | Monitor)[]): ObservedKinds;
+/** The types of the files that describe an exercise and its test programs. */
+/** The groups of exercises, in the order in which the site lists them. */
+export declare const UNITS: readonly [
+	"Clocks",
+	"CRDTs",
+	"Raft",
+	"Services",
+	"Judge it"
+];
+/** Default export of `exercises/<slug>/exercise.ts`. */
+export interface Exercise {
+	readonly title: string;
+	readonly unit: typeof UNITS[number];
+	/** Position within the unit, from 1. */
+	readonly order: number;
+	/** The task in one sentence. */
+	readonly summary: string;
+	/** Estimated time for the exercise. */
+	readonly minutes: number;
+	/** @deprecated Every exercise is worth 100 points. This only weighs the JSON of the matrix. */
+	readonly points?: number;
+	/** Slugs of exercises that should be done before. */
+	readonly needs: readonly string[];
+	/**
+	 * Hints for learners whose program fails a check, public or hidden, by the check's name. Text
+	 * between backticks is code.
+	 */
+	readonly checkHints?: Readonly<Record<string, string>>;
+}
+/** A wrong program, written as edits to a correct one. */
+export interface Mutant {
+	/** Name of the check that must fail. */
+	readonly fails: string;
+	/** Description of the bug, in one or two sentences. */
+	readonly why: string;
+	/** The correct program to edit, such as `variants/by_index`. Default: `solution`. */
+	readonly of?: string;
+	/** Replacements. Each search text must occur exactly once in the correct program. */
+	readonly edits: readonly Edit[];
+}
+/** A replacement in the text of a program. */
+export type Edit = readonly [
+	search: string,
+	replacement: string
+];
+/** Default export of `solutions/<slug>/mutants.ts`: the exercise's mutants by name. */
+export type Mutants = Readonly<Record<string, Mutant>>;
+/** An unusual correct program, written as edits to the solution or to another variant. */
+export interface Variant {
+	/** Comment above the program, which says what is unusual about it. */
+	readonly why: string;
+	/** The file to edit, such as `variants/by_index`. Default: `solution`. */
+	readonly of?: string;
+	/** Replacements. Each search text must occur exactly once in that file. */
+	readonly edits: readonly Edit[];
+}
+/** Default export of `solutions/<slug>/variants.ts`: variants by name. */
+export type Variants = Readonly<Record<string, Variant>>;
 interface SuiteOptions {
 	readonly seed: number;
 	/** Names of the checks to run. Default: all. */
@@ -2034,66 +2123,6 @@ export declare function formatData(value: Data): string;
 export declare function describeOperation(operation: ClientOperation): string;
 /** Returns the steps of all calls, retries and answers, in order. */
 export declare function listOperationSteps(operations: readonly ClientOperation[]): number[];
-interface Operation<Input = Data, Output = Data> {
-	readonly id: string;
-	readonly client: string;
-	readonly input: Input;
-	/** Undefined if there was no response. */
-	readonly output?: Output;
-	/**
-	 * Time of the invocation. Only the order of times matters, and no two events have the same time.
-	 */
-	readonly calledAt: number;
-	/** Time of the response; Infinity if there was none. */
-	readonly returnedAt: number;
-}
-/** Sequential specification of a data type, as pure functions. */
-export interface Model<State, Input, Output> {
-	readonly initial: State;
-	/** Returns the state after the operation. */
-	apply(state: State, input: Input): State;
-	/** Returns whether the operation may have this result in this state. */
-	allows(state: State, input: Input, output: Output): boolean;
-	/** Returns a string that is the same for two states exactly when they are equal. */
-	keyOf(state: State): string;
-	/**
-	 * Returns the part of the state that an operation uses. Operations on different parts are
-	 * independent.
-	 */
-	partOf?(input: Input): string;
-	/** Returns true for an operation that does not change the state. */
-	isRead(input: Input): boolean;
-	/** Returns true if the resulting state does not depend on the previous one, as for a write. */
-	isOverwrite(input: Input): boolean;
-	/**
-	 * Returns false only if an operation without a response cannot affect the others: if the history
-	 * is linearizable with it, it is also linearizable without it.
-	 */
-	matters(input: Input, others: readonly Operation<Input, Output>[]): boolean;
-}
-/** Operations on a cell, which is a register or one key of a store. Values are plain data. */
-export type CellInput = {
-	readonly kind: "read";
-	readonly key?: string;
-} | {
-	readonly kind: "write";
-	readonly key?: string;
-	readonly value: Data;
-} | {
-	readonly kind: "append";
-	readonly key?: string;
-	readonly value: string;
-} | {
-	readonly kind: "cas";
-	readonly key?: string;
-	readonly from: Data;
-	readonly to: Data;
-};
-type CellOutput = Data;
-/** A register with read, write, append and compare-and-set. */
-export declare function registerModel(initial?: Data): Model<Data, CellInput, CellOutput>;
-/** A key-value store: one register per key. A key without a value reads as `absent`. */
-export declare function keyValueModel(absent?: Data): Model<Data, CellInput, CellOutput>;
 /** Something that the nodes had to do and have not done. */
 export interface OpenTask {
 	/** Beginning of a sentence that says what is missing: "n2 never answered c1 (step 3)". */

@@ -23,458 +23,29 @@ LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
 OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
 SOFTWARE.
 */
-// engine/counterexamples/events_shown.ts
-var EVENTS_SHOWN = 30;
-var EVENTS_MAX = 5e3;
+/*! Contains code from fflate, under this license:
 
-// engine/world/data_types.ts
-function selectTypes(types, ...path) {
-  return types && path.reduce(
-    ({ items = {}, parts = {} }, key) => Object.hasOwn(parts, key) ? parts[key] : items,
-    types
-  );
-}
+MIT License
 
-// engine/world/provided_code.ts
-var codeByNode = /* @__PURE__ */ new WeakMap();
-function markProvided(node, code = {}) {
-  codeByNode.set(node, code);
-  return node;
-}
-function findProvidedCode(node) {
-  return node && codeByNode.get(node);
-}
-function runsProgram(code) {
-  return code === void 0 || code.field !== void 0 || code.staysDown === true;
-}
-function isWrapperMessage(code, peer, message) {
-  return code?.peer === peer || (code?.types?.includes(Object(message).type) ?? false);
-}
-function isProvidedMessage(code, to, message) {
-  return !isProgramActive(code) || isWrapperMessage(code, to, message);
-}
-function isProvidedKey(code, key) {
-  return !isProgramActive(code) || (code?.keys?.some((start) => key.startsWith(start)) ?? false);
-}
-function isProgramActive(code) {
-  return runsProgram(code) && !code?.isShared;
-}
-function isWrapperTimer(code, name) {
-  return code?.timers?.includes(name) ?? false;
-}
-function selectProgramFields(code, fields) {
-  if (code?.field === void 0) return fields;
-  const value = Object(fields)[code.field];
-  if (code.isData) return value === void 0 ? {} : { [code.field]: value };
-  return typeof value === "object" && value !== null ? value : {};
-}
-function selectProgramTypes(code, types) {
-  return code?.field === void 0 || code.isData ? types : selectTypes(types, code.field);
-}
+Copyright (c) 2026 Arjun Barrett
 
-// engine/counterexamples/message_type.ts
-var TYPE_FIELDS = ["type", "kind", "op"];
-function splitMessage(message) {
-  const typeField = findTypeField(message);
-  if (typeField === void 0) return { content: message };
-  const { [typeField]: type, ...content } = Object(message);
-  return { type, content };
-}
-function findType(data) {
-  const typeField = findTypeField(data);
-  return typeField === void 0 ? typeof data : Object(data)[typeField];
-}
-function findTypeField(data) {
-  return TYPE_FIELDS.find((name) => typeof Object(data)[name] === "string");
-}
+Permission is hereby granted, free of charge, to any person obtaining a copy
+of this software and associated documentation files (the "Software"), to deal
+in the Software without restriction, including without limitation the rights
+to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+copies of the Software, and to permit persons to whom the Software is
+furnished to do so, subject to the following conditions:
 
-// engine/counterexamples/split_sentence.ts
-var PHRASE = /(\(?\b(?:step \d+|steps \d+(?:(?:, | and | to )\d+)*)\b[).,:;]*|[\w-]+)/i;
-var STEP = /(\(?)((?:steps? )?(\d+))([).,:;]*)/gi;
-function splitViolation(violation, cluster) {
-  const { message, steps, otherSteps = [], nodes } = violation;
-  if (nodes === void 0) return splitPlainSentence(message, cluster);
-  return splitText(message, nodes, (step) => steps.includes(step) || otherSteps.includes(step));
-}
-function splitPlainSentence(text, cluster = []) {
-  return splitText(text, cluster, () => true);
-}
-function listNamedSteps(sentence) {
-  return [...new Set(sentence.flatMap((part) => isStepPart(part) ? part.step : []))];
-}
-function listNamedNodes(sentence) {
-  return [
-    ...new Set(
-      sentence.flatMap((part) => typeof part === "string" || isStepPart(part) ? [] : part.node)
-    )
-  ];
-}
-function isStepPart(part) {
-  return typeof part !== "string" && "step" in part;
-}
-function splitText(text, nodes, isListed) {
-  const sentence = [];
-  let isQuoted = false;
-  for (const [index, phrase] of text.split(PHRASE).entries()) {
-    if (index % 2 === 0) {
-      if (phrase.split('"').length % 2 === 0) isQuoted = !isQuoted;
-      appendText(sentence, phrase);
-    } else if (phrase.includes(" ")) appendSteps(sentence, phrase, isListed);
-    else if (nodes.includes(phrase)) sentence.push({ node: phrase, ...isQuoted && { isQuoted } });
-    else appendText(sentence, phrase);
-  }
-  return sentence;
-}
-function appendSteps(sentence, phrase, isListed) {
-  let end = 0;
-  for (const match of phrase.matchAll(STEP)) {
-    const [whole, before, text, digits, after] = match;
-    const step = Number(digits);
-    if (!Number.isSafeInteger(step) || !isListed(step)) continue;
-    appendText(sentence, phrase.slice(end, match.index));
-    sentence.push({ step, text, ...before && { before }, ...after && { after } });
-    end = match.index + whole.length;
-  }
-  appendText(sentence, phrase.slice(end));
-}
-function appendText(sentence, text) {
-  const last = sentence.at(-1);
-  if (typeof last === "string") sentence[sentence.length - 1] = last + text;
-  else if (text !== "") sentence.push(text);
-}
+The above copyright notice and this permission notice shall be included in all
+copies or substantial portions of the Software.
 
-// engine/counterexamples/kept_steps.ts
-var LONG_MS_MIN = 1e3;
-var LATE_STEPS_MIN = 30;
-var SIMILAR_FAULTS_MAX = 3;
-function listExplainedSteps(run, message = "") {
-  const { culprit, stall, firstNaN } = run;
-  const { namedSteps = listNamedSteps(splitPlainSentence(message)) } = run;
-  const lossSteps = stall?.losses?.flatMap(({ sentStep, lostStep }) => [sentStep, lostStep]) ?? [];
-  return [.../* @__PURE__ */ new Set([culprit, ...namedSteps, ...lossSteps, firstNaN?.step ?? culprit])];
-}
-function listKeptSteps(run, message = "") {
-  const { culprit, doomedFrom = culprit } = run;
-  return /* @__PURE__ */ new Set([...listExplainedSteps(run, message), doomedFrom, ...listUnusualSteps(run)]);
-}
-function listUnusualSteps(run) {
-  const { events } = run.trace;
-  const lateSteps = findLateMessages(events);
-  const faults = events.filter(
-    ({ kind, step }) => kind === "drop" || kind === "duplicate" || lateSteps.has(step)
-  );
-  return [
-    ...[...groupBy_(faults, describeSort).values()].flatMap((group) => group.length > SIMILAR_FAULTS_MAX ? [group[0], group.at(-1)] : group),
-    ...listLastChange(run)
-  ].map(({ step }) => step);
-}
-function listLastChange({ trace: { events, provided = {} }, culprit }) {
-  const isOwn = (node) => runsProgram(provided[node ?? ""]);
-  const command = events.slice(0, culprit).findLast(({ kind, node }) => kind === "command" && !isOwn(node));
-  if (command === void 0) return [];
-  const deliveries = events.slice(command.step, culprit).filter(
-    ({ kind, node, from }) => kind === "deliver" && node !== from && isOwn(node) && isOwn(from)
-  );
-  const groups = [...groupBy_(deliveries, describeSort).values()];
-  return [command, ...new Set(groups.flatMap((group) => [group[0], group.at(-1)]))];
-}
-function describeSort({ kind, payload }) {
-  return `${kind} ${findType(payload)}`;
-}
-function findLateMessages(events) {
-  const sends = /* @__PURE__ */ new Map();
-  const newestStepByLink = /* @__PURE__ */ new Map();
-  const lateSteps = /* @__PURE__ */ new Map();
-  for (const event of events) {
-    const { kind, step, timeMs, message, causes, effects } = event;
-    for (const effect of effects) if (effect.kind === "send") sends.set(effect.message, event);
-    if (kind !== "deliver") continue;
-    const send = sends.get(message) ?? causes.map((cause) => events[cause - 1]).findLast((cause) => cause?.node === event.from);
-    if (send === void 0) continue;
-    const newestStep = newestStepByLink.get(readLink(event)) ?? 0;
-    newestStepByLink.set(readLink(event), Math.max(newestStep, send.step));
-    const isOvertaken = newestStep > send.step && step - send.step >= LATE_STEPS_MIN;
-    if (isOvertaken || timeMs - send.timeMs >= LONG_MS_MIN) lateSteps.set(step, send.step);
-  }
-  return lateSteps;
-}
-function formatDuration(ms) {
-  return ms < 1e3 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
-}
-function readLink({ message }) {
-  return String(message).replace(/#.*/, "");
-}
-
-// engine/counterexamples/fold_events.ts
-var FOLD_LENGTH_MIN = 4;
-var ROUND_LENGTH_MAX = 24;
-var LEFTOVERS_MAX = 2;
-var LEAD_UP_LENGTH = 3;
-var FOLDABLE_KINDS = [
-  "deliver",
-  "fire",
-  "command",
-  "settle",
-  "drop",
-  "duplicate"
-];
-function foldEvents(run, message = "") {
-  const { trace: { events }, culprit, stall } = run;
-  const keptSteps = listKeptSteps(run, message);
-  const ending = stall && foldEnding(events, keptSteps, stall);
-  if (ending === void 0) return foldLongRun(events, keptSteps, culprit);
-  return [...foldLongRun(events.slice(0, -ending.events.length), keptSteps, culprit), ending];
-}
-function countRows(run, message) {
-  const addedCount = 2 * listUnusualSteps(run).length;
-  const { length } = foldEvents(run, message);
-  return length <= EVENTS_SHOWN ? length : Math.max(EVENTS_SHOWN, length - addedCount);
-}
-function foldLongRun(events, keptSteps, culprit) {
-  if (events.length <= EVENTS_SHOWN) return [...events];
-  const rows = foldRepeats(events, keptSteps);
-  const leadUp = Array.from({ length: LEAD_UP_LENGTH }, (_, index) => culprit - 1 - index);
-  const keySteps = /* @__PURE__ */ new Set([...keptSteps, ...leadUp]);
-  const isKey = (event) => keySteps.has(event.step) || !isFoldable(event);
-  return foldStretches(events, rows, isKey);
-}
-function foldEnding(events, keptSteps, { lastStep }) {
-  const keys = events.map(createEventKey);
-  const start = 1 + events.findLastIndex(
-    (event, index) => keptSteps.has(event.step) || !isFoldable(event) || event.kind in FAULT_NAMES || keys.indexOf(keys[index]) === index
-  );
-  if (events.length - start < 2) return void 0;
-  const fold = createFold(events, { start, end: events.length });
-  return lastStep > events.length ? { ...fold, summary: `more like those above. The run goes on until step ${lastStep}` } : fold;
-}
-function foldRepeats(events, keptSteps) {
-  const keys = events.map(createEventKey);
-  const seenKeys = /* @__PURE__ */ new Set();
-  const rows = [];
-  let nextIndex = 0;
-  let start = 0;
-  for (let end = 0; end <= events.length; end++) {
-    const event = events[end];
-    if (event && seenKeys.has(keys[end]) && isFoldable(event) && !keptSteps.has(event.step)) {
-      continue;
-    }
-    const span = findRounds(keys, { start, end }, nextIndex) ?? findWait(keys, { start, end });
-    if (span !== void 0) {
-      rows.push(...events.slice(nextIndex, span.start), createFold(events, span));
-      nextIndex = span.end;
-    }
-    seenKeys.add(keys[end]);
-    start = end + 1;
-  }
-  return rows.concat(events.slice(nextIndex));
-}
-function foldStretches(events, rows, shouldKeep) {
-  const seenSorts = /* @__PURE__ */ new Set();
-  const stretches = [[]];
-  for (const row of rows) {
-    const isFamiliar = row.kind === "fold" || seenSorts.has(findSort(row)) && !shouldKeep(row);
-    if (isFamiliar) stretches.at(-1).push(row);
-    else stretches.push([row], []);
-    if (row.kind !== "fold") seenSorts.add(findSort(row));
-  }
-  let rowCount = rows.length;
-  for (const stretch of stretches.toSorted((one, other) => other.length - one.length)) {
-    if (rowCount <= EVENTS_SHOWN || stretch.length < 2) break;
-    rowCount -= stretch.length - 1;
-    const folded = stretch.splice(0).flatMap((row) => row.kind === "fold" ? row.events : [row]);
-    stretch.push(createFold(events, { start: folded[0].step - 1, end: folded.at(-1).step }));
-  }
-  return stretches.flat();
-}
-function isFoldable({ kind, torn, threw }) {
-  return FOLDABLE_KINDS.includes(kind) && !torn && threw === void 0;
-}
-function findRounds(keys, span, shownFrom) {
-  for (let roundLength = 1; roundLength <= ROUND_LENGTH_MAX; roundLength++) {
-    const firstStart = Math.max(span.start, shownFrom + roundLength);
-    for (let start = firstStart; start <= span.start + LEFTOVERS_MAX; start++) {
-      let end = start;
-      while (end < span.end && keys[end] === keys[end - roundLength]) end++;
-      end -= (end - start) % roundLength;
-      const isLongEnough = end - start >= Math.max(FOLD_LENGTH_MIN, 2 * roundLength);
-      if (isLongEnough && span.end - span.start - (end - start) <= LEFTOVERS_MAX) {
-        return { start, end, roundLength };
-      }
-    }
-  }
-}
-function findWait(keys, span) {
-  const keyCount = new Set(keys.slice(span.start, span.end)).size;
-  return span.end - span.start >= Math.max(FOLD_LENGTH_MIN, 2 * keyCount) ? span : void 0;
-}
-function createEventKey(event) {
-  const link = String(event.message).replace(/#.*/, "");
-  const effectKinds = [...new Set(event.effects.map((effect) => effect.kind))];
-  return [event.kind, event.node, link, findEventType(event), ...effectKinds].join(" ");
-}
-function findSort(event) {
-  return event.kind in FAULT_NAMES ? event.kind : `${event.kind} ${findEventType(event)}`;
-}
-function findEventType({ kind, payload }) {
-  const type = kind === "fire" ? String(payload) : findType(kind === "command" ? Object(payload).body : payload);
-  return type.replace(/\d+/g, "0");
-}
-function createFold(allEvents, { start, end, roundLength }) {
-  const events = allEvents.slice(start, end);
-  const [previous, last] = [allEvents[start - 1], allEvents[end - 1]];
-  const parts = roundLength === void 0 ? ["more like those above", ...countEvents(events, NOTABLE_KINDS)] : [
-    `like ${nameSteps(previous.step, roundLength)}`,
-    `${events.length / roundLength} more times`,
-    ...countEvents(events, FAULT_NAMES)
-  ];
-  const forMs = last.timeMs - previous.timeMs;
-  if (forMs > 0) parts.push(`for ${formatDuration(forMs)}`);
-  const title = `Steps ${events[0].step} to ${last.step}`;
-  return { kind: "fold", events, title, summary: parts.join(", ") };
-}
-function nameSteps(lastStep, count) {
-  if (count === 1) return `step ${lastStep}`;
-  return `steps ${lastStep - count + 1} ${count === 2 ? "and" : "to"} ${lastStep}`;
-}
-var FAULT_NAMES = {
-  drop: ["message lost", "messages lost"],
-  duplicate: ["duplicate", "duplicates"]
-};
-var NOTABLE_KINDS = { command: ["command", "commands"], ...FAULT_NAMES };
-function countEvents(events, namesByKind) {
-  return Object.entries(namesByKind).flatMap(([kind, [singular, plural]]) => {
-    const count = events.filter((event) => event.kind === kind).length;
-    return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
-  });
-}
-
-// engine/counterexamples/name_node.ts
-function nameNode(trace, id) {
-  const role = findRole(trace, id);
-  return role === void 0 ? id : `${role} ${id}`;
-}
-function findRole({ roles }, id) {
-  return roles && (Object.hasOwn(roles, id) ? roles[id] : roles.others);
-}
-
-// engine/counterexamples/format_trace.ts
-var WIDTH_MAX = 100;
-var STEP_WIDTH_MIN = 14;
-var COLUMN_WIDTH_MIN = 12;
-function formatTrace(trace, options = {}) {
-  const { describeNote, formatTyped } = options;
-  const { nodes, events } = trace;
-  const names = nodes.map((id) => nameNode(trace, id));
-  const digits = Math.max(3, String(events.at(-1)?.step ?? 0).length);
-  const formatHead = ({ step, timeMs }) => `${step === options.culprit ? ">" : " "}${String(step).padStart(digits)}  ${timeMs} ms`;
-  const stepWidth = Math.max(
-    STEP_WIDTH_MIN,
-    ...events.slice(-1).map((last) => formatHead(last).length + 1)
-  );
-  const width = Math.max(
-    COLUMN_WIDTH_MIN,
-    ...names.map(({ length }) => length + 1),
-    Math.floor((WIDTH_MAX - stepWidth) / (nodes.length || 1))
-  );
-  const lines = [
-    `${"step".padStart(digits + 1)}  time`.padEnd(stepWidth) + names.map((name) => name.padEnd(width)).join("")
-  ];
-  for (const event of options.rows ?? events) {
-    if (event.kind === "fold") {
-      lines.push(`${" ...".padEnd(stepWidth)}${event.title}: ${event.summary}`);
-      continue;
-    }
-    const head = formatHead(event).padEnd(stepWidth);
-    if (event.node === null) lines.push(`${head}${describeEvent(event, formatTyped)}`);
-    else {
-      lines.push(
-        ...formatEvent(event, event.node, { head, nodes, width, describeNote, formatTyped })
-      );
-    }
-  }
-  return lines.map((line) => line.trimEnd()).join("\n");
-}
-function formatEvent(event, node, frame) {
-  const { head, nodes, width, describeNote, formatTyped } = frame;
-  const column = Math.max(0, nodes.indexOf(node));
-  const formatEffect = (effect) => (effect.kind === "note" ? describeNote?.(effect.name, effect.payload, effect.types) : void 0) ?? describeEffect(effect, formatTyped);
-  const texts = [describeEvent(event, formatTyped), ...event.effects.map(formatEffect)];
-  if (event.threw !== void 0) texts.push(`threw ${event.threw}`);
-  if (event.torn) texts.push(...describeCrash(event, formatEffect, formatTyped));
-  const isLast = column === nodes.length - 1;
-  const textWidth = Math.max(width - 1, isLast ? WIDTH_MAX - head.length - column * width : 0);
-  return texts.flatMap((text) => wrapText(text, textWidth)).map((text, index) => {
-    const before = "|".padEnd(width).repeat(column);
-    const after = "|".padEnd(width).repeat(nodes.length - 1 - column);
-    const start = index === 0 ? head : " ".repeat(head.length);
-    return start + before + text.padEnd(width) + after;
-  });
-}
-function describeEvent(event, format) {
-  const { kind, payload, types, message, node } = event;
-  switch (kind) {
-    case "deliver":
-      return `-> ${message} ${formatJsonValue(payload, types, format)}`;
-    case "drop":
-      return `x ${message} is lost`;
-    case "duplicate":
-      return `= ${message} is duplicated`;
-    case "fire":
-      return `! ${payload}`;
-    case "command": {
-      const body = Object(payload).body ?? payload;
-      return `? ${formatJsonValue(body, body === payload ? types : selectTypes(types, "body"), format)}`;
-    }
-    case "cut":
-    case "heal": {
-      const { from, to } = payload;
-      return `--- ${kind} ${from.join(" ")} > ${to.join(" ")}`;
-    }
-    case "skew":
-      return `clock jumps by ${payload} ms`;
-    case "settle":
-      return `--- all heals, and runs fairly for ${payload} ms`;
-    default:
-      return node === null ? kind : kind.toUpperCase();
-  }
-}
-function describeCrash({ prevented = [] }, formatEffect, format) {
-  const texts = prevented.map(
-    (effect) => effect.kind === "send" ? `send to ${effect.to} ${formatJsonValue(effect.payload, effect.types, format)}` : formatEffect(effect)
-  );
-  return ["CRASH in the middle", ...texts.map((text) => `not done: ${text}`)];
-}
-function describeEffect(effect, format) {
-  const { kind, name, payload, types, message, to } = effect;
-  switch (kind) {
-    case "send":
-      return `${message ?? `to ${to}`} ->`;
-    case "setTimer":
-      return `timer ${name} in ${payload} ms`;
-    case "clearTimer":
-      return `no timer ${name}`;
-    case "sync":
-      return "sync";
-    default:
-      return `${kind} ${name} ${formatJsonValue(payload, types, format)}`;
-  }
-}
-function formatJsonValue(value, types, format) {
-  if (types !== void 0 && format !== void 0) return format(value, types);
-  return JSON.stringify(value)?.replaceAll('"', "") ?? "";
-}
-function wrapText(text, width) {
-  const lines = [];
-  let remainingText = text;
-  while (remainingText.length > width) {
-    const space = remainingText.lastIndexOf(" ", width);
-    const end = space > width / 2 ? space : width;
-    lines.push(remainingText.slice(0, end));
-    remainingText = `  ${remainingText.slice(end).trimStart()}`;
-  }
-  return [...lines, remainingText];
-}
-
+THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
+SOFTWARE.*/
 // node_modules/pure-rand/lib/esm/generator/xoroshiro128plus.js
 var jumps = [
   3639956645,
@@ -513,8 +84,8 @@ var XoroShiro128Plus = class XoroShiro128Plus2 {
     let s00 = this.s00;
     let s11 = this.s11;
     let s10 = this.s10;
-    for (let i = 0; i !== 4; ++i) {
-      const ji = jumps[i];
+    for (let i2 = 0; i2 !== 4; ++i2) {
+      const ji = jumps[i2];
       for (let mask = 1; mask; mask <<= 1) {
         if (ji & mask) {
           ns01 ^= s01;
@@ -817,6 +388,9 @@ var Mirrored = class _Mirrored extends Host {
   }
 };
 var mirrors = Mirrored;
+function addTypeLabel(type, content) {
+  return { [`(${type})`]: content };
+}
 function readTypeLabel(fields) {
   if (fields.length !== 1) return void 0;
   const [[key, content]] = fields;
@@ -853,7 +427,7 @@ function convert(value, isHidden, depth) {
 }
 function convertObject(value, isHidden, depth) {
   const convertPart = (part) => convert(part, isHidden, depth);
-  if (Array.isArray(value)) return convertList(value, convertPart);
+  if (Array.isArray(value) || value instanceof Uint8Array) return convertList(value, convertPart);
   if (value instanceof Set) return convertList([...value], convertPart);
   if (value instanceof Map) {
     const entries = [...value];
@@ -866,7 +440,7 @@ function convertObject(value, isHidden, depth) {
   return labeled === void 0 ? convertFields(fields, convertPart) : convertPart(labeled.content);
 }
 function convertList(list, convertPart) {
-  const shown = list.slice(0, PARTS_MAX).map(convertPart);
+  const shown = Array.prototype.slice.call(list, 0, PARTS_MAX).map(convertPart);
   return list.length > PARTS_MAX ? [...shown, `\u2026 ${list.length - PARTS_MAX} more`] : shown;
 }
 function convertFields(fields, convertPart) {
@@ -921,6 +495,51 @@ function setNotation(ofProgram) {
 function describePayload(value, isProvided = false) {
   const payload = toJson(value);
   return { payload, ...notation && { types: notation.findTypes(value, payload, isProvided) } };
+}
+
+// engine/world/data_types.ts
+function selectTypes(types, ...path) {
+  return types && path.reduce(
+    ({ items = {}, parts = {} }, key) => Object.hasOwn(parts, key) ? parts[key] : items,
+    types
+  );
+}
+
+// engine/world/provided_code.ts
+var codeByNode = /* @__PURE__ */ new WeakMap();
+function markProvided(node, code = {}) {
+  codeByNode.set(node, code);
+  return node;
+}
+function findProvidedCode(node) {
+  return node && codeByNode.get(node);
+}
+function runsProgram(code) {
+  return code === void 0 || code.field !== void 0 || code.staysDown === true;
+}
+function isWrapperMessage(code, peer, message) {
+  return code?.peer === peer || (code?.types?.includes(Object(message).type) ?? false);
+}
+function isProvidedMessage(code, to, message) {
+  return !isProgramActive(code) || isWrapperMessage(code, to, message);
+}
+function isProvidedKey(code, key) {
+  return !isProgramActive(code) || (code?.keys?.some((start) => key.startsWith(start)) ?? false);
+}
+function isProgramActive(code) {
+  return runsProgram(code) && !code?.isShared;
+}
+function isWrapperTimer(code, name) {
+  return code?.timers?.includes(name) ?? false;
+}
+function selectProgramFields(code, fields) {
+  if (code?.field === void 0) return fields;
+  const value = Object(fields)[code.field];
+  if (code.isData) return value === void 0 ? {} : { [code.field]: value };
+  return typeof value === "object" && value !== null ? value : {};
+}
+function selectProgramTypes(code, types) {
+  return code?.field === void 0 || code.isData ? types : selectTypes(types, code.field);
 }
 
 // engine/world/recorder.ts
@@ -1019,7 +638,7 @@ var Recorder = class {
     if (draft !== void 0) draft.payload = forMs;
   }
   effect(world, effect, sent) {
-    this.#draft?.effects.push(describeEffect2(world, effect, { code: this.#findCode(world), sent }));
+    this.#draft?.effects.push(describeEffect(world, effect, { code: this.#findCode(world), sent }));
   }
   /** Called when a node crashes inside a handler, with the effects that do not happen. */
   tear(world, effects, torn) {
@@ -1028,7 +647,7 @@ var Recorder = class {
     if (this.#draft === void 0) return;
     this.#draft.torn = true;
     this.#draft.prevented = effects.map(
-      (effect) => "key" in effect ? { kind: effect.kind, name: effect.key } : describeEffect2(world, effect, { code: this.#findCode(world) })
+      (effect) => "key" in effect ? { kind: effect.kind, name: effect.key } : describeEffect(world, effect, { code: this.#findCode(world) })
     );
     if (world.faults.tornKeepsCache) this.#draft.keepsCache = true;
   }
@@ -1125,7 +744,7 @@ function describeMessage(world, message) {
   const isProvided = isProvidedMessage(code, world.nodes[message.node], message.payload);
   return { from, message: name, ...describePayload(message.payload, isProvided) };
 }
-function describeEffect2(world, effect, { code, sent }) {
+function describeEffect(world, effect, { code, sent }) {
   switch (effect.kind) {
     case "send": {
       const message = sent === void 0 ? null : `${world.nodes[sent.from]}>${effect.to}#${sent.ordinal}`;
@@ -2491,6 +2110,955 @@ function addRunToStats(options, world) {
   return world;
 }
 
+// node_modules/fflate/esm/browser.js
+var u8 = Uint8Array;
+var u16 = Uint16Array;
+var i32 = Int32Array;
+var fleb = new u8([
+  0,
+  0,
+  0,
+  0,
+  0,
+  0,
+  0,
+  0,
+  1,
+  1,
+  1,
+  1,
+  2,
+  2,
+  2,
+  2,
+  3,
+  3,
+  3,
+  3,
+  4,
+  4,
+  4,
+  4,
+  5,
+  5,
+  5,
+  5,
+  0,
+  /* unused */
+  0,
+  0,
+  /* impossible */
+  0
+]);
+var fdeb = new u8([
+  0,
+  0,
+  0,
+  0,
+  1,
+  1,
+  2,
+  2,
+  3,
+  3,
+  4,
+  4,
+  5,
+  5,
+  6,
+  6,
+  7,
+  7,
+  8,
+  8,
+  9,
+  9,
+  10,
+  10,
+  11,
+  11,
+  12,
+  12,
+  13,
+  13,
+  /* unused */
+  0,
+  0
+]);
+var clim = new u8([16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15]);
+var freb = function(eb, start) {
+  var b = new u16(31);
+  for (var i2 = 0; i2 < 31; ++i2) {
+    b[i2] = start += 1 << eb[i2 - 1];
+  }
+  var r = new i32(b[30]);
+  for (var i2 = 1; i2 < 30; ++i2) {
+    for (var j = b[i2]; j < b[i2 + 1]; ++j) {
+      r[j] = j - b[i2] << 5 | i2;
+    }
+  }
+  return { b, r };
+};
+var _a = freb(fleb, 2);
+var fl = _a.b;
+var revfl = _a.r;
+fl[28] = 258, revfl[258] = 28;
+var _b = freb(fdeb, 0);
+var fd = _b.b;
+var revfd = _b.r;
+var rev = new u16(32768);
+for (i = 0; i < 32768; ++i) {
+  x = (i & 43690) >> 1 | (i & 21845) << 1;
+  x = (x & 52428) >> 2 | (x & 13107) << 2;
+  x = (x & 61680) >> 4 | (x & 3855) << 4;
+  rev[i] = ((x & 65280) >> 8 | (x & 255) << 8) >> 1;
+}
+var x;
+var i;
+var hMap = (function(cd, mb, r) {
+  var s = cd.length;
+  var i2 = 0;
+  var l = new u16(mb);
+  for (; i2 < s; ++i2) {
+    if (cd[i2])
+      ++l[cd[i2] - 1];
+  }
+  var le = new u16(mb);
+  for (i2 = 1; i2 < mb; ++i2) {
+    le[i2] = le[i2 - 1] + l[i2 - 1] << 1;
+  }
+  var co;
+  if (r) {
+    co = new u16(1 << mb);
+    var rvb = 15 - mb;
+    for (i2 = 0; i2 < s; ++i2) {
+      if (cd[i2]) {
+        var sv = i2 << 4 | cd[i2];
+        var r_1 = mb - cd[i2];
+        var v = le[cd[i2] - 1]++ << r_1;
+        for (var m = v | (1 << r_1) - 1; v <= m; ++v) {
+          co[rev[v] >> rvb] = sv;
+        }
+      }
+    }
+  } else {
+    co = new u16(s);
+    for (i2 = 0; i2 < s; ++i2) {
+      if (cd[i2]) {
+        co[i2] = rev[le[cd[i2] - 1]++] >> 15 - cd[i2];
+      }
+    }
+  }
+  return co;
+});
+var flt = new u8(288);
+for (i = 0; i < 144; ++i)
+  flt[i] = 8;
+var i;
+for (i = 144; i < 256; ++i)
+  flt[i] = 9;
+var i;
+for (i = 256; i < 280; ++i)
+  flt[i] = 7;
+var i;
+for (i = 280; i < 288; ++i)
+  flt[i] = 8;
+var i;
+var fdt = new u8(32);
+for (i = 0; i < 32; ++i)
+  fdt[i] = 5;
+var i;
+var flm = /* @__PURE__ */ hMap(flt, 9, 0);
+var fdm = /* @__PURE__ */ hMap(fdt, 5, 0);
+var shft = function(p) {
+  return (p + 7) / 8 | 0;
+};
+var slc = function(v, s, e) {
+  if (s == null || s < 0)
+    s = 0;
+  if (e == null || e > v.length)
+    e = v.length;
+  return new u8(v.subarray(s, e));
+};
+var wbits = function(d, p, v) {
+  v <<= p & 7;
+  var o = p / 8 | 0;
+  d[o] |= v;
+  d[o + 1] |= v >> 8;
+};
+var wbits16 = function(d, p, v) {
+  v <<= p & 7;
+  var o = p / 8 | 0;
+  d[o] |= v;
+  d[o + 1] |= v >> 8;
+  d[o + 2] |= v >> 16;
+};
+var hTree = function(d, mb) {
+  var t = [];
+  for (var i2 = 0; i2 < d.length; ++i2) {
+    if (d[i2])
+      t.push({ s: i2, f: d[i2] });
+  }
+  var s = t.length;
+  var t2 = t.slice();
+  if (s <= 1) {
+    var c = s && t[0].s;
+    var v = new u8(c + 1);
+    v[c] = 1;
+    return { t: v, l: 1 };
+  }
+  t.sort(function(a, b) {
+    return a.f - b.f;
+  });
+  t.push({ s: -1, f: 25001 });
+  var l = t[0], r = t[1], i0 = 0, i1 = 1, i22 = 2;
+  t[0] = { s: -1, f: l.f + r.f, l, r };
+  while (i1 != s - 1) {
+    l = t[t[i0].f < t[i22].f ? i0++ : i22++];
+    r = t[i0 != i1 && t[i0].f < t[i22].f ? i0++ : i22++];
+    t[i1++] = { s: -1, f: l.f + r.f, l, r };
+  }
+  var maxSym = t2[0].s;
+  for (var i2 = 1; i2 < s; ++i2) {
+    if (t2[i2].s > maxSym)
+      maxSym = t2[i2].s;
+  }
+  var tr = new u16(maxSym + 1);
+  var mbt = ln(t[i1 - 1], tr, 0);
+  if (mbt > mb) {
+    var i2 = 0, dt = 0;
+    var lft = mbt - mb, cst = 1 << lft;
+    t2.sort(function(a, b) {
+      return tr[b.s] - tr[a.s] || a.f - b.f;
+    });
+    for (; i2 < s; ++i2) {
+      var i2_1 = t2[i2].s;
+      if (tr[i2_1] > mb) {
+        dt += cst - (1 << mbt - tr[i2_1]);
+        tr[i2_1] = mb;
+      } else
+        break;
+    }
+    dt >>= lft;
+    while (dt > 0) {
+      var i2_2 = t2[i2].s;
+      if (tr[i2_2] < mb)
+        dt -= 1 << mb - tr[i2_2]++ - 1;
+      else
+        ++i2;
+    }
+    for (; i2 >= 0 && dt; --i2) {
+      var i2_3 = t2[i2].s;
+      if (tr[i2_3] == mb) {
+        --tr[i2_3];
+        ++dt;
+      }
+    }
+    mbt = mb;
+  }
+  return { t: new u8(tr), l: mbt };
+};
+var ln = function(n, l, d) {
+  return n.s == -1 ? Math.max(ln(n.l, l, d + 1), ln(n.r, l, d + 1)) : l[n.s] = d;
+};
+var lc = function(c) {
+  var s = c.length;
+  while (s && !c[--s])
+    ;
+  var cl = new u16(++s);
+  var cli = 0, cln = c[0], cls = 1;
+  var w = function(v) {
+    cl[cli++] = v;
+  };
+  for (var i2 = 1; i2 <= s; ++i2) {
+    if (c[i2] == cln && i2 != s)
+      ++cls;
+    else {
+      if (!cln && cls > 2) {
+        for (; cls > 138; cls -= 138)
+          w(32754);
+        if (cls > 2) {
+          w(cls > 10 ? cls - 11 << 5 | 28690 : cls - 3 << 5 | 12305);
+          cls = 0;
+        }
+      } else if (cls > 3) {
+        w(cln), --cls;
+        for (; cls > 6; cls -= 6)
+          w(8304);
+        if (cls > 2)
+          w(cls - 3 << 5 | 8208), cls = 0;
+      }
+      while (cls--)
+        w(cln);
+      cls = 1;
+      cln = c[i2];
+    }
+  }
+  return { c: cl.subarray(0, cli), n: s };
+};
+var clen = function(cf, cl) {
+  var l = 0;
+  for (var i2 = 0; i2 < cl.length; ++i2)
+    l += cf[i2] * cl[i2];
+  return l;
+};
+var wfblk = function(out, pos, dat) {
+  var s = dat.length;
+  var o = shft(pos + 2);
+  out[o] = s;
+  out[o + 1] = s >> 8;
+  out[o + 2] = out[o] ^ 255;
+  out[o + 3] = out[o + 1] ^ 255;
+  for (var i2 = 0; i2 < s; ++i2)
+    out[o + i2 + 4] = dat[i2];
+  return (o + 4 + s) * 8;
+};
+var wblk = function(dat, out, final, syms, lf, df, eb, li, bs, bl, p) {
+  wbits(out, p++, final);
+  ++lf[256];
+  var _a2 = hTree(lf, 15), dlt = _a2.t, mlb = _a2.l;
+  var _b2 = hTree(df, 15), ddt = _b2.t, mdb = _b2.l;
+  var _c = lc(dlt), lclt = _c.c, nlc = _c.n;
+  var _d = lc(ddt), lcdt = _d.c, ndc = _d.n;
+  var lcfreq = new u16(19);
+  for (var i2 = 0; i2 < lclt.length; ++i2)
+    ++lcfreq[lclt[i2] & 31];
+  for (var i2 = 0; i2 < lcdt.length; ++i2)
+    ++lcfreq[lcdt[i2] & 31];
+  var _e = hTree(lcfreq, 7), lct = _e.t, mlcb = _e.l;
+  var nlcc = 19;
+  for (; nlcc > 4 && !lct[clim[nlcc - 1]]; --nlcc)
+    ;
+  var flen = bl + 5 << 3;
+  var ftlen = clen(lf, flt) + clen(df, fdt) + eb;
+  var dtlen = clen(lf, dlt) + clen(df, ddt) + eb + 14 + 3 * nlcc + clen(lcfreq, lct) + 2 * lcfreq[16] + 3 * lcfreq[17] + 7 * lcfreq[18];
+  if (bs >= 0 && flen <= ftlen && flen <= dtlen)
+    return wfblk(out, p, dat.subarray(bs, bs + bl));
+  var lm, ll, dm, dl;
+  wbits(out, p, 1 + (dtlen < ftlen)), p += 2;
+  if (dtlen < ftlen) {
+    lm = hMap(dlt, mlb, 0), ll = dlt, dm = hMap(ddt, mdb, 0), dl = ddt;
+    var llm = hMap(lct, mlcb, 0);
+    wbits(out, p, nlc - 257);
+    wbits(out, p + 5, ndc - 1);
+    wbits(out, p + 10, nlcc - 4);
+    p += 14;
+    for (var i2 = 0; i2 < nlcc; ++i2)
+      wbits(out, p + 3 * i2, lct[clim[i2]]);
+    p += 3 * nlcc;
+    var lcts = [lclt, lcdt];
+    for (var it = 0; it < 2; ++it) {
+      var clct = lcts[it];
+      for (var i2 = 0; i2 < clct.length; ++i2) {
+        var len = clct[i2] & 31;
+        wbits(out, p, llm[len]), p += lct[len];
+        if (len > 15)
+          wbits(out, p, clct[i2] >> 5 & 127), p += clct[i2] >> 12;
+      }
+    }
+  } else {
+    lm = flm, ll = flt, dm = fdm, dl = fdt;
+  }
+  for (var i2 = 0; i2 < li; ++i2) {
+    var sym = syms[i2];
+    if (sym > 255) {
+      var len = sym >> 18 & 31;
+      wbits16(out, p, lm[len + 257]), p += ll[len + 257];
+      if (len > 7)
+        wbits(out, p, sym >> 23 & 31), p += fleb[len];
+      var dst = sym & 31;
+      wbits16(out, p, dm[dst]), p += dl[dst];
+      if (dst > 3)
+        wbits16(out, p, sym >> 5 & 8191), p += fdeb[dst];
+    } else {
+      wbits16(out, p, lm[sym]), p += ll[sym];
+    }
+  }
+  wbits16(out, p, lm[256]);
+  return p + ll[256];
+};
+var deo = /* @__PURE__ */ new i32([65540, 131080, 131088, 131104, 262176, 1048704, 1048832, 2114560, 2117632]);
+var et = /* @__PURE__ */ new u8(0);
+var dflt = function(dat, lvl, plvl, pre, post, st) {
+  var s = st.z == null ? dat.length : st.z;
+  var o = new u8(pre + s + 5 * (1 + Math.ceil(s / 7e3)) + post);
+  var w = o.subarray(pre, o.length - post);
+  var lst = st.l;
+  var pos = (st.r || 0) & 7, wi = st.w || 0;
+  if (lvl) {
+    if (pos)
+      w[0] = st.r >> 3;
+    var opt = deo[lvl - 1];
+    var n = opt >> 13, c = opt & 8191;
+    var msk_1 = (1 << plvl) - 1;
+    var prev = st.p || new u16(32768), head = st.h || new u16(msk_1 + 1);
+    var bs1_1 = Math.ceil(plvl / 3), bs2_1 = 2 * bs1_1;
+    var hsh = function(i3) {
+      return (dat[i3] ^ dat[i3 + 1] << bs1_1 ^ dat[i3 + 2] << bs2_1) & msk_1;
+    };
+    var syms = new i32(25e3);
+    var lf = new u16(288), df = new u16(32);
+    var lc_1 = 0, eb = 0, i2 = st.i || 0, li = 0, bs = wi;
+    for (; i2 + 2 < s; ++i2) {
+      var hv = hsh(i2);
+      var imod = i2 & 32767, pimod = head[hv];
+      prev[imod] = pimod;
+      head[hv] = imod;
+      if (wi <= i2) {
+        var rem = s - i2;
+        if ((lc_1 > 7e3 || li > 24576) && (rem > 423 || !lst)) {
+          pos = wblk(dat, w, 0, syms, lf, df, eb, li, bs, i2 - bs, pos);
+          li = lc_1 = eb = 0, bs = i2;
+          for (var j = 0; j < 286; ++j)
+            lf[j] = 0;
+          for (var j = 0; j < 30; ++j)
+            df[j] = 0;
+        }
+        var l = 2, d = 0, ch_1 = c, dif = imod - pimod & 32767;
+        if (rem > 2 && hv == hsh(i2 - dif)) {
+          var maxn = Math.min(n, rem) - 1;
+          var maxd = Math.min(32767, i2);
+          var ml = Math.min(258, rem);
+          while (dif <= maxd && --ch_1 && imod != pimod) {
+            if (dat[i2 + l] == dat[i2 + l - dif]) {
+              var nl = 0;
+              for (; nl < ml && dat[i2 + nl] == dat[i2 + nl - dif]; ++nl)
+                ;
+              if (nl > l) {
+                l = nl, d = dif;
+                if (nl > maxn)
+                  break;
+                var mmd = Math.min(dif, nl - 2);
+                var md = 0;
+                for (var j = 0; j < mmd; ++j) {
+                  var ti = i2 - dif + j & 32767;
+                  var pti = prev[ti];
+                  var cd = ti - pti & 32767;
+                  if (cd > md)
+                    md = cd, pimod = ti;
+                }
+              }
+            }
+            imod = pimod, pimod = prev[imod];
+            dif += imod - pimod & 32767;
+          }
+        }
+        if (d) {
+          syms[li++] = 268435456 | revfl[l] << 18 | revfd[d];
+          var lin = revfl[l] & 31, din = revfd[d] & 31;
+          eb += fleb[lin] + fdeb[din];
+          ++lf[257 + lin];
+          ++df[din];
+          wi = i2 + l;
+          ++lc_1;
+        } else {
+          syms[li++] = dat[i2];
+          ++lf[dat[i2]];
+        }
+      }
+    }
+    for (i2 = Math.max(i2, wi); i2 < s; ++i2) {
+      syms[li++] = dat[i2];
+      ++lf[dat[i2]];
+    }
+    pos = wblk(dat, w, lst, syms, lf, df, eb, li, bs, i2 - bs, pos);
+    if (!lst) {
+      st.r = pos & 7 | w[pos / 8 | 0] << 3;
+      pos -= 7;
+      st.h = head, st.p = prev, st.i = i2;
+    }
+  } else {
+    var z = Math.max(s, wi + lst);
+    for (var i2 = wi; i2 < z; i2 += 65535) {
+      var e = i2 + 65535;
+      if (e >= s) {
+        w[pos / 8 | 0] = lst;
+        e = s;
+      }
+      pos = wfblk(w, pos + 1, dat.subarray(i2, e));
+    }
+    st.i = s;
+  }
+  return slc(o, 0, pre + shft(pos) + post);
+};
+var dopt = function(dat, opt, pre, post, st) {
+  if (!st) {
+    st = { l: 1 };
+    if (opt.dictionary) {
+      var dict = opt.dictionary.subarray(-32768);
+      var newDat = new u8(dict.length + dat.length);
+      newDat.set(dict);
+      newDat.set(dat, dict.length);
+      dat = newDat;
+      st.w = dict.length;
+    }
+  }
+  return dflt(dat, opt.level == null ? 6 : opt.level, opt.mem == null ? st.l ? Math.ceil(Math.max(8, Math.min(13, Math.log(dat.length))) * 1.5) : 20 : 12 + opt.mem, pre, post, st);
+};
+function deflateSync(data, opts) {
+  return dopt(data, opts || {}, 0, 0);
+}
+var td = typeof TextDecoder != "undefined" && /* @__PURE__ */ new TextDecoder();
+var tds = 0;
+try {
+  td.decode(et, { stream: true });
+  tds = 1;
+} catch (e) {
+}
+
+// engine/counterexamples/events_shown.ts
+var EVENTS_SHOWN = 30;
+var EVENTS_MAX = 5e3;
+
+// engine/counterexamples/message_type.ts
+var TYPE_FIELDS = ["type", "kind", "op"];
+function splitMessage(message) {
+  const typeField = findTypeField(message);
+  if (typeField === void 0) return { content: message };
+  const { [typeField]: type, ...content } = Object(message);
+  return { type, content };
+}
+function findType(data) {
+  const typeField = findTypeField(data);
+  return typeField === void 0 ? typeof data : Object(data)[typeField];
+}
+function findTypeField(data) {
+  return TYPE_FIELDS.find((name) => typeof Object(data)[name] === "string");
+}
+
+// engine/counterexamples/split_sentence.ts
+var PHRASE = /(\(?\b(?:step \d+|steps \d+(?:(?:, | and | to )\d+)*)\b[).,:;]*|[\w-]+)/i;
+var STEP = /(\(?)((?:steps? )?(\d+))([).,:;]*)/gi;
+function splitViolation(violation, cluster) {
+  const { message, steps, otherSteps = [], nodes } = violation;
+  if (nodes === void 0) return splitPlainSentence(message, cluster);
+  return splitText(message, nodes, (step) => steps.includes(step) || otherSteps.includes(step));
+}
+function splitPlainSentence(text, cluster = []) {
+  return splitText(text, cluster, () => true);
+}
+function listNamedSteps(sentence) {
+  return [...new Set(sentence.flatMap((part) => isStepPart(part) ? part.step : []))];
+}
+function listNamedNodes(sentence) {
+  return [
+    ...new Set(
+      sentence.flatMap((part) => typeof part === "string" || isStepPart(part) ? [] : part.node)
+    )
+  ];
+}
+function isStepPart(part) {
+  return typeof part !== "string" && "step" in part;
+}
+function splitText(text, nodes, isListed) {
+  const sentence = [];
+  let isQuoted = false;
+  for (const [index, phrase] of text.split(PHRASE).entries()) {
+    if (index % 2 === 0) {
+      if (phrase.split('"').length % 2 === 0) isQuoted = !isQuoted;
+      appendText(sentence, phrase);
+    } else if (phrase.includes(" ")) appendSteps(sentence, phrase, isListed);
+    else if (nodes.includes(phrase)) sentence.push({ node: phrase, ...isQuoted && { isQuoted } });
+    else appendText(sentence, phrase);
+  }
+  return sentence;
+}
+function appendSteps(sentence, phrase, isListed) {
+  let end = 0;
+  for (const match of phrase.matchAll(STEP)) {
+    const [whole, before, text, digits, after] = match;
+    const step = Number(digits);
+    if (!Number.isSafeInteger(step) || !isListed(step)) continue;
+    appendText(sentence, phrase.slice(end, match.index));
+    sentence.push({ step, text, ...before && { before }, ...after && { after } });
+    end = match.index + whole.length;
+  }
+  appendText(sentence, phrase.slice(end));
+}
+function appendText(sentence, text) {
+  const last = sentence.at(-1);
+  if (typeof last === "string") sentence[sentence.length - 1] = last + text;
+  else if (text !== "") sentence.push(text);
+}
+
+// engine/counterexamples/kept_steps.ts
+var LONG_MS_MIN = 1e3;
+var LATE_STEPS_MIN = 30;
+var SIMILAR_FAULTS_MAX = 3;
+function listExplainedSteps(run, message = "") {
+  const { culprit, stall, firstNaN } = run;
+  const { namedSteps = listNamedSteps(splitPlainSentence(message)) } = run;
+  const lossSteps = stall?.losses?.flatMap(({ sentStep, lostStep }) => [sentStep, lostStep]) ?? [];
+  return [.../* @__PURE__ */ new Set([culprit, ...namedSteps, ...lossSteps, firstNaN?.step ?? culprit])];
+}
+function listKeptSteps(run, message = "") {
+  const { culprit, doomedFrom = culprit } = run;
+  return /* @__PURE__ */ new Set([...listExplainedSteps(run, message), doomedFrom, ...listUnusualSteps(run)]);
+}
+function listUnusualSteps(run) {
+  const { events } = run.trace;
+  const lateSteps = findLateMessages(events);
+  const faults = events.filter(
+    ({ kind, step }) => kind === "drop" || kind === "duplicate" || lateSteps.has(step)
+  );
+  return [
+    ...[...groupBy_(faults, describeSort).values()].flatMap((group) => group.length > SIMILAR_FAULTS_MAX ? [group[0], group.at(-1)] : group),
+    ...listLastChange(run)
+  ].map(({ step }) => step);
+}
+function listLastChange({ trace: { events, provided = {} }, culprit }) {
+  const isOwn = (node) => runsProgram(provided[node ?? ""]);
+  const command = events.slice(0, culprit).findLast(({ kind, node }) => kind === "command" && !isOwn(node));
+  if (command === void 0) return [];
+  const deliveries = events.slice(command.step, culprit).filter(
+    ({ kind, node, from }) => kind === "deliver" && node !== from && isOwn(node) && isOwn(from)
+  );
+  const groups = [...groupBy_(deliveries, describeSort).values()];
+  return [command, ...new Set(groups.flatMap((group) => [group[0], group.at(-1)]))];
+}
+function describeSort({ kind, payload }) {
+  return `${kind} ${findType(payload)}`;
+}
+function findLateMessages(events) {
+  const sends = /* @__PURE__ */ new Map();
+  const newestStepByLink = /* @__PURE__ */ new Map();
+  const lateSteps = /* @__PURE__ */ new Map();
+  for (const event of events) {
+    const { kind, step, timeMs, message, causes, effects } = event;
+    for (const effect of effects) if (effect.kind === "send") sends.set(effect.message, event);
+    if (kind !== "deliver") continue;
+    const send = sends.get(message) ?? causes.map((cause) => events[cause - 1]).findLast((cause) => cause?.node === event.from);
+    if (send === void 0) continue;
+    const newestStep = newestStepByLink.get(readLink(event)) ?? 0;
+    newestStepByLink.set(readLink(event), Math.max(newestStep, send.step));
+    const isOvertaken = newestStep > send.step && step - send.step >= LATE_STEPS_MIN;
+    if (isOvertaken || timeMs - send.timeMs >= LONG_MS_MIN) lateSteps.set(step, send.step);
+  }
+  return lateSteps;
+}
+function formatDuration(ms) {
+  return ms < 1e3 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
+}
+function readLink({ message }) {
+  return String(message).replace(/#.*/, "");
+}
+
+// engine/counterexamples/fold_events.ts
+var FOLD_LENGTH_MIN = 4;
+var ROUND_LENGTH_MAX = 24;
+var LEFTOVERS_MAX = 2;
+var LEAD_UP_LENGTH = 3;
+var FOLDABLE_KINDS = [
+  "deliver",
+  "fire",
+  "command",
+  "settle",
+  "drop",
+  "duplicate"
+];
+function foldEvents(run, message = "") {
+  const { trace: { events }, culprit, stall } = run;
+  const keptSteps = listKeptSteps(run, message);
+  const ending = stall && foldEnding(events, keptSteps, stall);
+  if (ending === void 0) return foldLongRun(events, keptSteps, culprit);
+  return [...foldLongRun(events.slice(0, -ending.events.length), keptSteps, culprit), ending];
+}
+function countRows(run, message) {
+  const addedCount = 2 * listUnusualSteps(run).length;
+  const { length } = foldEvents(run, message);
+  return length <= EVENTS_SHOWN ? length : Math.max(EVENTS_SHOWN, length - addedCount);
+}
+function foldLongRun(events, keptSteps, culprit) {
+  if (events.length <= EVENTS_SHOWN) return [...events];
+  const rows = foldRepeats(events, keptSteps);
+  const leadUp = Array.from({ length: LEAD_UP_LENGTH }, (_, index) => culprit - 1 - index);
+  const keySteps = /* @__PURE__ */ new Set([...keptSteps, ...leadUp]);
+  const isKey = (event) => keySteps.has(event.step) || !isFoldable(event);
+  return foldStretches(events, rows, isKey);
+}
+function foldEnding(events, keptSteps, { lastStep }) {
+  const keys = events.map(createEventKey);
+  const start = 1 + events.findLastIndex(
+    (event, index) => keptSteps.has(event.step) || !isFoldable(event) || event.kind in FAULT_NAMES || keys.indexOf(keys[index]) === index
+  );
+  if (events.length - start < 2) return void 0;
+  const fold = createFold(events, { start, end: events.length });
+  return lastStep > events.length ? { ...fold, summary: `more like those above. The run goes on until step ${lastStep}` } : fold;
+}
+function foldRepeats(events, keptSteps) {
+  const keys = events.map(createEventKey);
+  const seenKeys = /* @__PURE__ */ new Set();
+  const rows = [];
+  let nextIndex = 0;
+  let start = 0;
+  for (let end = 0; end <= events.length; end++) {
+    const event = events[end];
+    if (event && seenKeys.has(keys[end]) && isFoldable(event) && !keptSteps.has(event.step)) {
+      continue;
+    }
+    const span = findRounds(keys, { start, end }, nextIndex) ?? findWait(keys, { start, end });
+    if (span !== void 0) {
+      rows.push(...events.slice(nextIndex, span.start), createFold(events, span));
+      nextIndex = span.end;
+    }
+    seenKeys.add(keys[end]);
+    start = end + 1;
+  }
+  return rows.concat(events.slice(nextIndex));
+}
+function foldStretches(events, rows, shouldKeep) {
+  const seenSorts = /* @__PURE__ */ new Set();
+  const stretches = [[]];
+  for (const row of rows) {
+    const isFamiliar = row.kind === "fold" || seenSorts.has(findSort(row)) && !shouldKeep(row);
+    if (isFamiliar) stretches.at(-1).push(row);
+    else stretches.push([row], []);
+    if (row.kind !== "fold") seenSorts.add(findSort(row));
+  }
+  let rowCount = rows.length;
+  for (const stretch of stretches.toSorted((one, other) => other.length - one.length)) {
+    if (rowCount <= EVENTS_SHOWN || stretch.length < 2) break;
+    rowCount -= stretch.length - 1;
+    const folded = stretch.splice(0).flatMap((row) => row.kind === "fold" ? row.events : [row]);
+    stretch.push(createFold(events, { start: folded[0].step - 1, end: folded.at(-1).step }));
+  }
+  return stretches.flat();
+}
+function isFoldable({ kind, torn, threw }) {
+  return FOLDABLE_KINDS.includes(kind) && !torn && threw === void 0;
+}
+function findRounds(keys, span, shownFrom) {
+  for (let roundLength = 1; roundLength <= ROUND_LENGTH_MAX; roundLength++) {
+    const firstStart = Math.max(span.start, shownFrom + roundLength);
+    for (let start = firstStart; start <= span.start + LEFTOVERS_MAX; start++) {
+      let end = start;
+      while (end < span.end && keys[end] === keys[end - roundLength]) end++;
+      end -= (end - start) % roundLength;
+      const isLongEnough = end - start >= Math.max(FOLD_LENGTH_MIN, 2 * roundLength);
+      if (isLongEnough && span.end - span.start - (end - start) <= LEFTOVERS_MAX) {
+        return { start, end, roundLength };
+      }
+    }
+  }
+}
+function findWait(keys, span) {
+  const keyCount = new Set(keys.slice(span.start, span.end)).size;
+  return span.end - span.start >= Math.max(FOLD_LENGTH_MIN, 2 * keyCount) ? span : void 0;
+}
+function createEventKey(event) {
+  const link = String(event.message).replace(/#.*/, "");
+  const effectKinds = [...new Set(event.effects.map((effect) => effect.kind))];
+  return [event.kind, event.node, link, findEventType(event), ...effectKinds].join(" ");
+}
+function findSort(event) {
+  return event.kind in FAULT_NAMES ? event.kind : `${event.kind} ${findEventType(event)}`;
+}
+function findEventType({ kind, payload }) {
+  const type = kind === "fire" ? String(payload) : findType(kind === "command" ? Object(payload).body : payload);
+  return type.replace(/\d+/g, "0");
+}
+function createFold(allEvents, { start, end, roundLength }) {
+  const events = allEvents.slice(start, end);
+  const [previous, last] = [allEvents[start - 1], allEvents[end - 1]];
+  const parts = roundLength === void 0 ? ["more like those above", ...countEvents(events, NOTABLE_KINDS)] : [
+    `like ${nameSteps(previous.step, roundLength)}`,
+    `${events.length / roundLength} more times`,
+    ...countEvents(events, FAULT_NAMES)
+  ];
+  const forMs = last.timeMs - previous.timeMs;
+  if (forMs > 0) parts.push(`for ${formatDuration(forMs)}`);
+  const title = `Steps ${events[0].step} to ${last.step}`;
+  return { kind: "fold", events, title, summary: parts.join(", ") };
+}
+function nameSteps(lastStep, count) {
+  if (count === 1) return `step ${lastStep}`;
+  return `steps ${lastStep - count + 1} ${count === 2 ? "and" : "to"} ${lastStep}`;
+}
+var FAULT_NAMES = {
+  drop: ["message lost", "messages lost"],
+  duplicate: ["duplicate", "duplicates"]
+};
+var NOTABLE_KINDS = { command: ["command", "commands"], ...FAULT_NAMES };
+function countEvents(events, namesByKind) {
+  return Object.entries(namesByKind).flatMap(([kind, [singular, plural]]) => {
+    const count = events.filter((event) => event.kind === kind).length;
+    return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
+  });
+}
+
+// engine/counterexamples/abridge_events.ts
+var COMPLETE_LENGTH_MAX = 2e5;
+var VALUE_LENGTH_MAX = 200;
+function abridgeEvents(counterexample, message) {
+  const { events } = counterexample.trace;
+  if (JSON.stringify(events).length <= COMPLETE_LENGTH_MAX) return events;
+  return foldEvents(counterexample, message).flatMap((row) => {
+    if (row.kind !== "fold") return [row];
+    const lastWriters = new Map(
+      row.events.flatMap(
+        (event) => event.effects.filter(({ kind }) => kind === "save" || kind === "write").map(({ name }) => [`${event.node} ${name}`, event])
+      )
+    );
+    const keptEvents = new Set(lastWriters.values());
+    return row.events.map((event) => keptEvents.has(event) ? event : abridgeEvent(event));
+  });
+}
+function abridgeEvent(event) {
+  const abridgedMessage = event.message === void 0 ? event : abridgePayload(event);
+  return { ...abridgedMessage, effects: event.effects.map(abridgePayload) };
+}
+function abridgePayload(owner) {
+  const { payload } = owner;
+  if (!isContainer2(payload) || JSON.stringify(payload).length <= VALUE_LENGTH_MAX) return owner;
+  if (Array.isArray(payload)) return { ...owner, payload: ["\u2026"] };
+  const fields = Object.entries(payload).map(([key, part]) => [key, isContainer2(part) ? "\u2026" : part]);
+  return { ...owner, payload: Object.fromEntries(fields) };
+}
+function isContainer2(value) {
+  return typeof value === "object" && value !== null;
+}
+
+// engine/counterexamples/causal_slice.ts
+function causalSlice(events, steps) {
+  const byStep = new Map(events.map((event) => [event.step, event]));
+  const reached = /* @__PURE__ */ new Set();
+  const stepsToVisit = [...steps];
+  for (let step = stepsToVisit.pop(); step !== void 0; step = stepsToVisit.pop()) {
+    const event = byStep.get(step);
+    if (event === void 0 || reached.has(step)) continue;
+    reached.add(step);
+    stepsToVisit.push(...event.causes);
+  }
+  return [...reached].sort((one, other) => one - other);
+}
+
+// engine/counterexamples/name_node.ts
+function nameNode(trace, id) {
+  const role = findRole(trace, id);
+  return role === void 0 ? id : `${role} ${id}`;
+}
+function findRole({ roles }, id) {
+  return roles && (Object.hasOwn(roles, id) ? roles[id] : roles.others);
+}
+
+// engine/counterexamples/format_trace.ts
+var WIDTH_MAX = 100;
+var STEP_WIDTH_MIN = 14;
+var COLUMN_WIDTH_MIN = 12;
+function formatTrace(trace, options = {}) {
+  const { describeNote, formatTyped } = options;
+  const { nodes, events } = trace;
+  const names = nodes.map((id) => nameNode(trace, id));
+  const digits = Math.max(3, String(events.at(-1)?.step ?? 0).length);
+  const formatHead = ({ step, timeMs }) => `${step === options.culprit ? ">" : " "}${String(step).padStart(digits)}  ${timeMs} ms`;
+  const stepWidth = Math.max(
+    STEP_WIDTH_MIN,
+    ...events.slice(-1).map((last) => formatHead(last).length + 1)
+  );
+  const width = Math.max(
+    COLUMN_WIDTH_MIN,
+    ...names.map(({ length }) => length + 1),
+    Math.floor((WIDTH_MAX - stepWidth) / (nodes.length || 1))
+  );
+  const lines = [
+    `${"step".padStart(digits + 1)}  time`.padEnd(stepWidth) + names.map((name) => name.padEnd(width)).join("")
+  ];
+  for (const event of options.rows ?? events) {
+    if (event.kind === "fold") {
+      lines.push(`${" ...".padEnd(stepWidth)}${event.title}: ${event.summary}`);
+      continue;
+    }
+    const head = formatHead(event).padEnd(stepWidth);
+    if (event.node === null) lines.push(`${head}${describeEvent(event, formatTyped)}`);
+    else {
+      lines.push(
+        ...formatEvent(event, event.node, { head, nodes, width, describeNote, formatTyped })
+      );
+    }
+  }
+  return lines.map((line) => line.trimEnd()).join("\n");
+}
+function formatEvent(event, node, frame) {
+  const { head, nodes, width, describeNote, formatTyped } = frame;
+  const column = Math.max(0, nodes.indexOf(node));
+  const formatEffect = (effect) => (effect.kind === "note" ? describeNote?.(effect.name, effect.payload, effect.types) : void 0) ?? describeEffect2(effect, formatTyped);
+  const texts = [describeEvent(event, formatTyped), ...event.effects.map(formatEffect)];
+  if (event.threw !== void 0) texts.push(`threw ${event.threw}`);
+  if (event.torn) texts.push(...describeCrash(event, formatEffect, formatTyped));
+  const isLast = column === nodes.length - 1;
+  const textWidth = Math.max(width - 1, isLast ? WIDTH_MAX - head.length - column * width : 0);
+  return texts.flatMap((text) => wrapText(text, textWidth)).map((text, index) => {
+    const before = "|".padEnd(width).repeat(column);
+    const after = "|".padEnd(width).repeat(nodes.length - 1 - column);
+    const start = index === 0 ? head : " ".repeat(head.length);
+    return start + before + text.padEnd(width) + after;
+  });
+}
+function describeEvent(event, format) {
+  const { kind, payload, types, message, node } = event;
+  switch (kind) {
+    case "deliver":
+      return `-> ${message} ${formatJsonValue(payload, types, format)}`;
+    case "drop":
+      return `x ${message} is lost`;
+    case "duplicate":
+      return `= ${message} is duplicated`;
+    case "fire":
+      return `! ${payload}`;
+    case "command": {
+      const body = Object(payload).body ?? payload;
+      return `? ${formatJsonValue(body, body === payload ? types : selectTypes(types, "body"), format)}`;
+    }
+    case "cut":
+    case "heal": {
+      const { from, to } = payload;
+      return `--- ${kind} ${from.join(" ")} > ${to.join(" ")}`;
+    }
+    case "skew":
+      return `clock jumps by ${payload} ms`;
+    case "settle":
+      return `--- all heals, and runs fairly for ${payload} ms`;
+    default:
+      return node === null ? kind : kind.toUpperCase();
+  }
+}
+function describeCrash({ prevented = [] }, formatEffect, format) {
+  const texts = prevented.map(
+    (effect) => effect.kind === "send" ? `send to ${effect.to} ${formatJsonValue(effect.payload, effect.types, format)}` : formatEffect(effect)
+  );
+  return ["CRASH in the middle", ...texts.map((text) => `not done: ${text}`)];
+}
+function describeEffect2(effect, format) {
+  const { kind, name, payload, types, message, to } = effect;
+  switch (kind) {
+    case "send":
+      return `${message ?? `to ${to}`} ->`;
+    case "setTimer":
+      return `timer ${name} in ${payload} ms`;
+    case "clearTimer":
+      return `no timer ${name}`;
+    case "sync":
+      return "sync";
+    default:
+      return `${kind} ${name} ${formatJsonValue(payload, types, format)}`;
+  }
+}
+function formatJsonValue(value, types, format) {
+  if (types !== void 0 && format !== void 0) return format(value, types);
+  return JSON.stringify(value)?.replaceAll('"', "") ?? "";
+}
+function wrapText(text, width) {
+  const lines = [];
+  let remainingText = text;
+  while (remainingText.length > width) {
+    const space = remainingText.lastIndexOf(" ", width);
+    const end = space > width / 2 ? space : width;
+    lines.push(remainingText.slice(0, end));
+    remainingText = `  ${remainingText.slice(end).trimStart()}`;
+  }
+  return [...lines, remainingText];
+}
+
 // engine/counterexamples/backlog_meter.ts
 var BacklogMeter = class {
   peak = 0;
@@ -2795,8 +3363,8 @@ function untangleRounds(failing) {
       const rounds = listRounds(entries.slice(start, -keptCount));
       const middle = makesAlike ? repeatUsualRounds(rounds, lastCause, firstFreeNumber) : rounds.flat();
       const candidate = [...entries.slice(0, start), ...middle, ...entries.slice(-keptCount)];
-      const isSame2 = candidate.length === entries.length && candidate.every((entry, place) => entry === entries[place]);
-      if (isSame2 || failing.tryEntries(candidate)) return;
+      const isSame3 = candidate.length === entries.length && candidate.every((entry, place) => entry === entries[place]);
+      if (isSame3 || failing.tryEntries(candidate)) return;
     }
   }
 }
@@ -3190,11 +3758,943 @@ function simplifyAction(action) {
   return void 0;
 }
 
+// engine/check/hidden_state.ts
+function createHiddenStateError(evidence, cause) {
+  return new Error(
+    `Cannot check these nodes, since the same steps do not always have the same result${evidence === void 0 ? "" : `: ${evidence}`}. Keep a node's state in its own fields, not in variables outside the class. Use the context instead of Math.random() and Date.now(), and change no node in a property.`,
+    { cause }
+  );
+}
+function createUncopyableError(problem) {
+  return new Error(
+    `Cannot check these nodes with a search: ${problem}. A search copies and compares fields, so they can only hold primitive values, arrays, Map, Set, Uint8Array, plain objects, and instances of classes without #. Change the field, or use \`random: { runs: 1000 }\`.`
+  );
+}
+function describeDifference(events, others) {
+  const index = events.findIndex((event2, index2) => !isSame(event2, others[index2]));
+  const [event, other] = [events[index], others[index]];
+  if (event === void 0 || other === void 0) return;
+  if (event.node !== other.node || event.message !== other.message) return;
+  if (!isSame(event.payload, other.payload)) {
+    return event.from && `${event.from} sends different messages`;
+  }
+  const change = [...event.changes, ...other.changes].find(
+    (change2) => ![event, other].every(({ changes }) => changes.some((each) => isSame(each, change2)))
+  );
+  return change === void 0 ? `${event.node} acts differently` : `${event.node}.${change.path} differs`;
+}
+function isSame(one, other) {
+  return JSON.stringify(one) === JSON.stringify(other);
+}
+
+// engine/monitors/parse_canonical_text.ts
+var STRING = /"(?:[^"\\]|\\.)*"/y;
+var KEY = /"(?:[^"\\]|\\.)*":|[^:,{}]*:/y;
+var WORD = /null|undefined|true|false|NaN|-?Infinity|-?\d+n|-?\d[\d.]*(?:e[+-]\d+)?/y;
+var OPENING = /\[|\{|Map\{|Set\{/y;
+var CONSTANTS = {
+  null: null,
+  undefined: void 0,
+  true: true,
+  false: false
+};
+function parseCanonicalText(text) {
+  try {
+    const parser = new Parser(text);
+    const value = parser.readValue();
+    return parser.isAtEnd ? { value } : void 0;
+  } catch (error) {
+    if (error instanceof SyntaxError) return void 0;
+    throw error;
+  }
+}
+var Parser = class {
+  constructor(text) {
+    this.text = text;
+  }
+  text;
+  #position = 0;
+  get isAtEnd() {
+    return this.#position === this.text.length;
+  }
+  readValue() {
+    switch (this.#take(OPENING)) {
+      case "[":
+        return this.#readParts(/\]/y, () => this.readValue());
+      case "Set{":
+        return new Set(this.#readParts(/\}/y, () => this.readValue()));
+      case "Map{":
+        return new Map(this.#readParts(/\}/y, () => this.#readEntry()));
+      case "{":
+        return Object.fromEntries(this.#readParts(/\}/y, () => this.#readField()));
+    }
+    const word = this.#take(WORD);
+    if (word === void 0) return JSON.parse(this.#expect(STRING));
+    if (Object.hasOwn(CONSTANTS, word)) return CONSTANTS[word];
+    return word.endsWith("n") ? BigInt(word.slice(0, -1)) : Number(word);
+  }
+  #readEntry() {
+    const key = this.readValue();
+    this.#expect(/:/y);
+    return [key, this.readValue()];
+  }
+  #readField() {
+    const key = this.#expect(KEY).slice(0, -1);
+    return [key.startsWith('"') ? JSON.parse(key) : key, this.readValue()];
+  }
+  #readParts(end, readPart) {
+    const parts = [];
+    while (this.#take(end) === void 0) {
+      if (parts.length > 0) this.#expect(/,/y);
+      parts.push(readPart());
+    }
+    return parts;
+  }
+  #expect(pattern) {
+    const token = this.#take(pattern);
+    if (token === void 0) throw new SyntaxError(`Expected ${pattern} at ${this.#position}`);
+    return token;
+  }
+  #take(pattern) {
+    pattern.lastIndex = this.#position;
+    const token = pattern.exec(this.text)?.[0];
+    this.#position += token?.length ?? 0;
+    return token;
+  }
+};
+
+// engine/monitors/canonical_text.ts
+function canonicalText(value) {
+  switch (typeof value) {
+    case "string":
+      return JSON.stringify(value);
+    case "bigint":
+      return `${value}n`;
+    case "object":
+      return value === null ? "null" : canonicalObject(value);
+    default:
+      return String(value);
+  }
+}
+function canonicalObject(value) {
+  if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
+  if (value instanceof Map) {
+    const entries = [...value].map(([key, part]) => `${canonicalText(key)}:${canonicalText(part)}`);
+    return `Map{${entries.sort().join()}}`;
+  }
+  if (value instanceof Set) return `Set{${[...value].map(canonicalText).sort().join()}}`;
+  const fields = [];
+  for (const key of Object.keys(value)) {
+    const part = value[key];
+    if (part !== void 0) fields.push(`${key}:${canonicalText(part)}`);
+  }
+  return `{${fields.sort().join()}}`;
+}
+var SHOWN_LENGTH_MAX = 60;
+function formatValue(text) {
+  const parsed = notation && parseCanonicalText(text);
+  const shown = parsed ? notation.format(parsed.value) : text;
+  return shown.length > SHOWN_LENGTH_MAX ? `${shown.slice(0, SHOWN_LENGTH_MAX)}\u2026` : shown;
+}
+
+// engine/linearizability/configuration_set.ts
+var CAPACITY_MIN = 1 << 4;
+var ALL_BITS = 4294967295;
+var ConfigurationSet = class {
+  #completedBits;
+  #pendingBits;
+  #completedCount;
+  #stateIds = /* @__PURE__ */ new Map();
+  #operationsHash = 0;
+  /**
+   * Hash table with open addressing. Each slot contains the start of a configuration in the arena,
+   * plus one. 0 means that the slot is empty.
+   */
+  #slots = new Uint32Array(CAPACITY_MIN);
+  #hashes = new Int32Array(CAPACITY_MIN);
+  #count = 0;
+  /** All configurations, one after the other, as `#write` stores them. */
+  #arena = new Uint32Array(CAPACITY_MIN * 8);
+  #arenaEnd = 0;
+  constructor(completedCount, pendingCount) {
+    this.#completedCount = completedCount;
+    this.#completedBits = new Uint32Array(completedCount + 31 >> 5);
+    this.#pendingBits = new Uint32Array(pendingCount + 31 >> 5);
+  }
+  /**
+   * Returns true if the current order contains the operation with this number. Pending operations
+   * have the highest numbers.
+   */
+  has(operation) {
+    const isPending = operation >= this.#completedCount;
+    const words = isPending ? this.#pendingBits : this.#completedBits;
+    const bit = isPending ? operation - this.#completedCount : operation;
+    return (words[bit >> 5] >>> (bit & 31) & 1) === 1;
+  }
+  /** Adds an operation to the current order, or removes it if it is there. */
+  toggle(operation) {
+    const isPending = operation >= this.#completedCount;
+    const words = isPending ? this.#pendingBits : this.#completedBits;
+    const bit = isPending ? operation - this.#completedCount : operation;
+    words[bit >> 5] ^= 1 << (bit & 31);
+    this.#operationsHash ^= mixBits(operation + 1);
+  }
+  /**
+   * Adds the configuration of the current order and this state. Returns false if the set contains
+   * it already.
+   */
+  add(stateKey) {
+    let stateId = this.#stateIds.get(stateKey);
+    if (stateId === void 0) this.#stateIds.set(stateKey, stateId = this.#stateIds.size);
+    const hash = this.#operationsHash ^ mixBits(~stateId);
+    const start = this.#arenaEnd;
+    this.#write(stateId);
+    let slot = hash & this.#slots.length - 1;
+    for (; this.#slots[slot] !== 0; slot = slot + 1 & this.#slots.length - 1) {
+      if (this.#hashes[slot] === hash && this.#isSameConfiguration(this.#slots[slot] - 1, start)) {
+        this.#arenaEnd = start;
+        return false;
+      }
+    }
+    this.#slots[slot] = start + 1;
+    this.#hashes[slot] = hash;
+    if (++this.#count * 2 > this.#slots.length) this.#grow();
+    return true;
+  }
+  /**
+   * Appends a configuration to the arena, as words: length, state, pending operations, index of the
+   * first stored word, and the stored words of the bit set.
+   */
+  #write(stateId) {
+    const words = this.#completedBits;
+    let firstIndex = 0;
+    while (firstIndex < words.length && words[firstIndex] === ALL_BITS) firstIndex++;
+    let lastIndex = words.length - 1;
+    while (lastIndex >= firstIndex && words[lastIndex] === 0) lastIndex--;
+    const length = 3 + this.#pendingBits.length + lastIndex - firstIndex + 1;
+    if (this.#arenaEnd + length > this.#arena.length) {
+      const larger = new Uint32Array(2 * (this.#arena.length + length));
+      larger.set(this.#arena);
+      this.#arena = larger;
+    }
+    const arena = this.#arena;
+    let offset = this.#arenaEnd;
+    arena[offset++] = length;
+    arena[offset++] = stateId;
+    arena[offset++] = firstIndex;
+    for (let index = 0; index < this.#pendingBits.length; index++) {
+      arena[offset++] = this.#pendingBits[index];
+    }
+    for (let index = firstIndex; index <= lastIndex; index++) arena[offset++] = words[index];
+    this.#arenaEnd = offset;
+  }
+  #isSameConfiguration(one, other) {
+    const arena = this.#arena;
+    const length = arena[one];
+    for (let index = 0; index < length; index++) {
+      if (arena[one + index] !== arena[other + index]) return false;
+    }
+    return true;
+  }
+  #grow() {
+    const slots = new Uint32Array(2 * this.#slots.length);
+    const hashes = new Int32Array(slots.length);
+    for (let oldSlot = 0; oldSlot < this.#slots.length; oldSlot++) {
+      if (this.#slots[oldSlot] === 0) continue;
+      let slot = this.#hashes[oldSlot] & slots.length - 1;
+      while (slots[slot] !== 0) slot = slot + 1 & slots.length - 1;
+      slots[slot] = this.#slots[oldSlot];
+      hashes[slot] = this.#hashes[oldSlot];
+    }
+    this.#slots = slots;
+    this.#hashes = hashes;
+  }
+};
+function mixBits(number) {
+  let mixed = Math.imul(number ^ number >>> 16, 569420461);
+  mixed = Math.imul(mixed ^ mixed >>> 15, 1935289751);
+  return mixed ^ mixed >>> 15;
+}
+
+// engine/linearizability/history.ts
+var History = class {
+  #model;
+  #completed;
+  #pending;
+  /** Overwrites that may happen at any time and any number of times. */
+  #repeatableWrites;
+  /** Cache of `#possibleStatesBefore`, by operation. */
+  #possibleStates = [];
+  /**
+   * Event at each position, as a number: twice the number of its operation, plus one if it is the
+   * response.
+   */
+  #events;
+  /** Linked list of the events: for each position, the next and the previous one. */
+  #nextPositions;
+  #previousPositions;
+  /** By operation: position of its response. */
+  #responsePositions;
+  #tried;
+  /** For each pending operation, the previous one with the same input, or -1. */
+  #earlierEqualOperations;
+  constructor(model, operations, repeatableWrites = []) {
+    this.#model = model;
+    this.#repeatableWrites = repeatableWrites;
+    this.#completed = operations.filter((operation) => operation.returnedAt !== Infinity).sort((one, other) => one.calledAt - other.calledAt);
+    this.#pending = operations.filter(
+      (operation) => operation.returnedAt === Infinity && !model.isRead(operation.input) && model.matters(operation.input, operations.filter((other) => other !== operation))
+    ).sort((one, other) => one.calledAt - other.calledAt);
+    const count = this.#completed.length;
+    const events = [];
+    for (let event = 0; event < 2 * count; event++) events.push(event);
+    events.sort((one, other) => this.#timeOf(one) - this.#timeOf(other));
+    this.#events = new Int32Array(2 * count + 1);
+    this.#nextPositions = new Int32Array(2 * count + 1);
+    this.#previousPositions = new Int32Array(2 * count + 1);
+    this.#responsePositions = new Int32Array(count);
+    for (let place = 0; place <= 2 * count; place++) {
+      const event = this.#events[place] = place === 0 ? -1 : events[place - 1];
+      this.#nextPositions[place] = place === 2 * count ? -1 : place + 1;
+      this.#previousPositions[place] = place - 1;
+      if (place > 0 && event & 1) this.#responsePositions[event >> 1] = place;
+    }
+    this.#tried = new ConfigurationSet(count, this.#pending.length);
+    this.#earlierEqualOperations = findEarlierEqualOperations(this.#pending);
+  }
+  /** Searches for an order of the operations that explains all responses. */
+  check(budget) {
+    const count = this.#completed.length;
+    const stack = [];
+    let state = this.#model.initial;
+    let unorderedCount = count;
+    let place = this.#firstCandidate(state);
+    let overwriteIndex = -1;
+    while (unorderedCount > 0) {
+      if (budget.steps-- <= 0) return "unknown";
+      const operation = this.#operationAt(place);
+      if (operation >= 0) {
+        const found = this.#tryAppend(operation, state, overwriteIndex);
+        if (found !== void 0) {
+          stack.push({ place, overwriteIndex: found.overwriteIndex, state });
+          state = found.state;
+          if (operation < count) unorderedCount--;
+          if (operation < count) this.#removeEvents(place, operation);
+          place = this.#firstCandidate(state);
+        } else place = this.#isFittingRead(place, state) ? -1 : this.#candidateAfter(place);
+        overwriteIndex = -1;
+        continue;
+      }
+      const last = stack.pop();
+      if (last === void 0) return "illegal";
+      const undone = this.#operationAt(last.place);
+      if (undone < count) unorderedCount++;
+      if (undone < count) this.#restoreEvents(last.place, undone);
+      this.#tried.toggle(undone);
+      ({ place, state } = last);
+      overwriteIndex = last.overwriteIndex + 1;
+    }
+    return "ok";
+  }
+  #timeOf(event) {
+    const operation = this.#completed[event >> 1];
+    return event & 1 ? operation.returnedAt : operation.calledAt;
+  }
+  /**
+   * Returns the number of the operation at a position, or -1 if the search cannot try one there.
+   * Positions after the last event stand for pending operations.
+   */
+  #operationAt(place) {
+    if (place < 0) return -1;
+    if (place >= this.#events.length) return this.#completed.length + place - this.#events.length;
+    return this.#events[place] & 1 ? -1 : this.#events[place] >> 1;
+  }
+  /** Returns the first position to try in a new configuration. */
+  #firstCandidate(state) {
+    const next = this.#nextPositions;
+    for (let place = next[0]; this.#operationAt(place) >= 0; place = next[place]) {
+      if (this.#isFittingRead(place, state)) return place;
+    }
+    return this.#findInvocationAnsweredAfter(0);
+  }
+  #isFittingRead(place, state) {
+    const { input, output } = this.#operationByNumber(this.#operationAt(place));
+    return this.#model.isRead(input) && this.#model.allows(state, input, output);
+  }
+  /**
+   * Among the invocations before the first response, returns the one whose response is the next
+   * after this position, or -1.
+   */
+  #findInvocationAnsweredAfter(position) {
+    const next = this.#nextPositions;
+    let found = -1;
+    let foundResponse = this.#events.length;
+    for (let place = next[0]; this.#operationAt(place) >= 0; place = next[place]) {
+      const response = this.#responsePositions[this.#events[place] >> 1];
+      if (response <= position || response > foundResponse) continue;
+      found = place;
+      foundResponse = response;
+    }
+    return found;
+  }
+  /**
+   * Returns the next position that the search can try: invocations before the first response, then
+   * pending operations.
+   */
+  #candidateAfter(place) {
+    const firstPending = this.#events.length;
+    if (place < firstPending) {
+      const response = this.#responsePositions[this.#operationAt(place)];
+      const next = this.#findInvocationAnsweredAfter(response);
+      if (next >= 0) return next;
+    }
+    const deadline = this.#firstReturnTime();
+    const start = place < firstPending ? 0 : place - firstPending + 1;
+    for (let index = start; index < this.#pending.length; index++) {
+      if (this.#pending[index].calledAt > deadline) break;
+      const earlierEqual = this.#earlierEqualOperations[index];
+      if (earlierEqual >= 0 && !this.#tried.has(this.#completed.length + earlierEqual)) continue;
+      if (!this.#tried.has(this.#completed.length + index)) return firstPending + index;
+    }
+    return -1;
+  }
+  #firstReturnTime() {
+    let place = this.#nextPositions[0];
+    while ((this.#events[place] & 1) === 0) place = this.#nextPositions[place];
+    return this.#timeOf(this.#events[place]);
+  }
+  /**
+   * Appends an operation to the order if its response is possible and the configuration is new:
+   * either directly (`overwriteIndex` is -1), or right after a repeatable overwrite
+   * (`overwriteIndex` is the index of its state in `#possibleStatesBefore`). Tries these choices
+   * from `firstOverwriteIndex` on.
+   */
+  #tryAppend(operation, state, firstOverwriteIndex) {
+    const model = this.#model;
+    const { input, output, returnedAt } = this.#operationByNumber(operation);
+    const isPending = returnedAt === Infinity;
+    if (firstOverwriteIndex < 0 && (isPending || model.allows(state, input, output))) {
+      const nextState = model.apply(state, input);
+      const hasNoEffect = isPending && model.keyOf(nextState) === model.keyOf(state);
+      const appended = hasNoEffect ? void 0 : this.#appendIfNew(operation, nextState);
+      if (appended !== void 0) return { state: appended.state, overwriteIndex: -1 };
+      if (model.isRead(input) || model.isOverwrite(input)) return;
+    }
+    const possibleStates = this.#possibleStatesBefore(operation);
+    for (let index = Math.max(0, firstOverwriteIndex); index < possibleStates.length; index++) {
+      const appended = this.#appendIfNew(operation, model.apply(possibleStates[index], input));
+      if (appended !== void 0) return { state: appended.state, overwriteIndex: index };
+    }
+  }
+  /**
+   * Applies each repeatable overwrite, and returns the resulting states that allow the operation's
+   * response.
+   */
+  #possibleStatesBefore(operation) {
+    const model = this.#model;
+    const { input, output, returnedAt } = this.#operationByNumber(operation);
+    return this.#possibleStates[operation] ??= this.#repeatableWrites.map((overwrite) => model.apply(model.initial, overwrite)).filter((state) => returnedAt === Infinity || model.allows(state, input, output));
+  }
+  #operationByNumber(operation) {
+    const count = this.#completed.length;
+    return operation < count ? this.#completed[operation] : this.#pending[operation - count];
+  }
+  /** Appends an operation to the order, unless that leads to a known configuration. */
+  #appendIfNew(operation, state) {
+    this.#tried.toggle(operation);
+    if (this.#tried.add(this.#model.keyOf(state))) return { state };
+    this.#tried.toggle(operation);
+  }
+  /** Removes both events of an operation from the list. */
+  #removeEvents(place, operation) {
+    this.#unlink(place);
+    this.#unlink(this.#responsePositions[operation]);
+  }
+  #restoreEvents(place, operation) {
+    this.#relink(this.#responsePositions[operation]);
+    this.#relink(place);
+  }
+  #unlink(place) {
+    const next = this.#nextPositions[place];
+    const previous = this.#previousPositions[place];
+    this.#nextPositions[previous] = next;
+    if (next >= 0) this.#previousPositions[next] = previous;
+  }
+  #relink(place) {
+    const next = this.#nextPositions[place];
+    this.#nextPositions[this.#previousPositions[place]] = place;
+    if (next >= 0) this.#previousPositions[next] = place;
+  }
+};
+function findEarlierEqualOperations(pending) {
+  const lastIndexByInput = /* @__PURE__ */ new Map();
+  return pending.map(({ input }, index) => {
+    const text = canonicalText(input);
+    const earlierEqual = lastIndexByInput.get(text) ?? -1;
+    lastIndexByInput.set(text, index);
+    return earlierEqual;
+  });
+}
+
+// engine/linearizability/minimize_violation.ts
+var STEPS_PER_CHECK_MAX = 6e4;
+var STEPS_IN_TOTAL_MAX = 3e5;
+function minimizeViolation(model, operations, relaxed = []) {
+  return new ViolationMinimizer(model, operations, relaxed).run();
+}
+var ViolationMinimizer = class {
+  #model;
+  /** Operations that must keep their results and their order in time. Sorted by response. */
+  #strict;
+  /** Relaxed operations, which may take effect at any time. */
+  #relaxed;
+  #stepsLeft = STEPS_IN_TOTAL_MAX;
+  constructor(model, operations, relaxed) {
+    this.#model = model;
+    this.#relaxed = [...relaxed];
+    this.#strict = operations.filter((operation) => !relaxed.includes(operation)).sort(
+      (one, other) => one.returnedAt === other.returnedAt ? 0 : one.returnedAt - other.returnedAt
+    );
+  }
+  run() {
+    this.#removeAfterViolation();
+    this.#relaxEarlyOperations();
+    for (let size = this.#strict.length >> 1; size >= 1; size >>= 1) this.#relaxChunks(size);
+    do
+      while (this.#relaxChunks(1)) ;
+    while (this.#removeLateRelaxedOperations());
+    const context = this.#relaxed.filter(
+      ({ input }) => !this.#model.isRead(input) && this.#model.matters(input, this.#strict)
+    );
+    return {
+      operations: this.#strict.sort(compareCallTimes),
+      context: context.sort(compareCallTimes)
+    };
+  }
+  /**
+   * Finds the first response that no order explains, by binary search, and removes everything after
+   * it.
+   */
+  #removeAfterViolation() {
+    const responseTimes = this.#listResponseTimes();
+    let low = 0;
+    let high = responseTimes.length - 1;
+    while (low < high) {
+      const middle = low + high >> 1;
+      if (this.#isIllegal(
+        this.#strictOperationsUntil(responseTimes[middle]),
+        this.#relaxedOperationsUntil(responseTimes[middle])
+      )) high = middle;
+      else low = middle + 1;
+    }
+    const strict = this.#strictOperationsUntil(responseTimes[high]);
+    const relaxed = this.#relaxedOperationsUntil(responseTimes[high]);
+    if (this.#isIllegal(strict, relaxed)) [this.#strict, this.#relaxed] = [strict, relaxed];
+  }
+  /** Returns the history up to a time, with later responses still pending. */
+  #strictOperationsUntil(time) {
+    return this.#strict.filter(({ calledAt }) => calledAt < time).map(
+      (operation) => operation.returnedAt <= time ? operation : { ...operation, returnedAt: Infinity }
+    );
+  }
+  #relaxedOperationsUntil(time) {
+    return this.#relaxed.filter(({ calledAt }) => calledAt < time);
+  }
+  #listResponseTimes() {
+    return this.#strict.map(({ returnedAt }) => returnedAt).filter((end) => end !== Infinity);
+  }
+  /**
+   * Removes relaxed operations that began after the last response, since they explain nothing.
+   * Returns true if it removed any.
+   */
+  #removeLateRelaxedOperations() {
+    const countBefore = this.#relaxed.length;
+    this.#relaxed = this.#relaxedOperationsUntil(Math.max(...this.#listResponseTimes()));
+    return this.#relaxed.length < countBefore;
+  }
+  /**
+   * Tries to relax all but the last few operations, since most contradictions involve only recent
+   * ones.
+   */
+  #relaxEarlyOperations() {
+    for (let size = 4; size < this.#strict.length; size *= 4) {
+      if (this.#relax(0, this.#strict.length - size)) return;
+    }
+  }
+  /**
+   * Tries to relax the operations chunk by chunk, from the end. Returns whether any could be
+   * relaxed.
+   */
+  #relaxChunks(size) {
+    let hasChanged = false;
+    for (let end = this.#strict.length; end > 0; end -= size) {
+      if (this.#relax(Math.max(0, end - size), end)) hasChanged = true;
+    }
+    return hasChanged;
+  }
+  /** Relaxes a range of operations if the history stays illegal. */
+  #relax(start, end) {
+    const strict = this.#strict.toSpliced(start, end - start);
+    const relaxed = [...this.#relaxed, ...this.#strict.slice(start, end)];
+    if (!this.#isIllegal(strict, relaxed)) return false;
+    [this.#strict, this.#relaxed] = [strict, relaxed];
+    return true;
+  }
+  #isIllegal(strict, relaxed) {
+    if (this.#stepsLeft <= 0) return false;
+    const model = this.#model;
+    const writes = relaxed.filter(({ input }) => !model.isRead(input));
+    const oneTimeWrites = writes.filter(({ input }) => !model.isOverwrite(input)).map((operation) => ({ ...operation, calledAt: -Infinity, returnedAt: Infinity }));
+    const repeatableWrites = new Map(
+      writes.filter(({ input }) => model.isOverwrite(input)).map(({ input }) => [canonicalText(input), input])
+    );
+    const budget = { steps: Math.min(this.#stepsLeft, STEPS_PER_CHECK_MAX) };
+    const stepsBefore = budget.steps;
+    const verdict = new History(model, [...strict, ...oneTimeWrites], [
+      ...repeatableWrites.values()
+    ]).check(budget);
+    this.#stepsLeft -= stepsBefore - Math.max(0, budget.steps) + strict.length + relaxed.length;
+    return verdict === "illegal";
+  }
+};
+function compareCallTimes(one, other) {
+  return one.calledAt - other.calledAt;
+}
+
+// engine/linearizability/check_linearizability.ts
+var LINEARIZABILITY_STEPS_MAX = 1e6;
+function checkLinearizability(model, operations, stepsMax = LINEARIZABILITY_STEPS_MAX) {
+  for (const { input } of operations) model.apply(model.initial, input);
+  const budget = { steps: stepsMax };
+  let hasUnknownPart = false;
+  for (const part of splitIntoIndependentParts(model, operations)) {
+    const isRegister = part.every(({ input }) => model.isRead(input) || model.isOverwrite(input));
+    const unansweredWrites = part.filter(
+      ({ input, returnedAt }) => returnedAt === Infinity && model.isOverwrite(input)
+    );
+    if (isRegister && unansweredWrites.length > 0 && isIllegalWithRepeatableWrites(model, part, unansweredWrites, budget)) {
+      return { verdict: "illegal", ...minimizeViolation(model, part, unansweredWrites) };
+    }
+    const verdict = new History(model, part).check(budget);
+    if (verdict === "illegal") return { verdict, ...minimizeViolation(model, part) };
+    if (verdict === "unknown") hasUnknownPart = true;
+  }
+  return { verdict: hasUnknownPart ? "unknown" : "ok" };
+}
+function isIllegalWithRepeatableWrites(model, part, unansweredWrites, budget) {
+  const quarterBudget = { steps: budget.steps >> 2 };
+  const otherOperations = part.filter((operation) => !unansweredWrites.includes(operation));
+  const inputsByText = new Map(unansweredWrites.map(({ input }) => [canonicalText(input), input]));
+  const history = new History(model, otherOperations, [...inputsByText.values()]);
+  const verdict = history.check(quarterBudget);
+  budget.steps -= (budget.steps >> 2) - Math.max(0, quarterBudget.steps);
+  return verdict === "illegal";
+}
+function splitIntoIndependentParts(model, operations) {
+  const parts = /* @__PURE__ */ new Map();
+  for (const operation of operations) {
+    const name = model.partOf?.(operation.input) ?? "";
+    const part = parts.get(name);
+    if (part === void 0) parts.set(name, [operation]);
+    else part.push(operation);
+  }
+  return [...parts.values()];
+}
+
+// engine/world/format_data.ts
+function formatData(value) {
+  if (notation !== void 0) return notation.format(value);
+  if (typeof value === "string") return JSON.stringify(value);
+  if (typeof value === "bigint") return `${value}n`;
+  if (typeof value !== "object" || value === null) return Object.is(value, -0) ? "-0" : `${value}`;
+  if (Array.isArray(value)) return `[${value.map(formatData).join(", ")}]`;
+  if (value instanceof Set) return `Set {${[...value].map(formatData).join(", ")}}`;
+  if (value instanceof Map) {
+    const entries2 = [...value].map(([key, part]) => `${formatData(key)}: ${formatData(part)}`);
+    return `Map {${entries2.join(", ")}}`;
+  }
+  const entries = Object.entries(value);
+  const labeled = readTypeLabel(entries);
+  if (labeled !== void 0) return formatData(labeled.content);
+  const fields = entries.map(([key, part]) => `${formatKey(key)}: ${formatData(part)}`);
+  return `{${fields.join(", ")}}`;
+}
+function formatKey(key) {
+  return /^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(key) ? key : JSON.stringify(key);
+}
+
+// engine/check/operation_history.ts
+function isReturn(observation) {
+  return observation.kind === "note" && observation.label === "return";
+}
+var OperationHistory = class {
+  events = [];
+  /** A search would copy a model in a field, but it shares functions. */
+  judge;
+  constructor(model) {
+    this.judge = (operations) => checkLinearizability(model, operations);
+  }
+  observe({ node, step }, observation) {
+    if (observation.kind !== "note") return;
+    const { label, data } = observation;
+    if (label !== "call" && label !== "return") return;
+    const isOpen = this.events.findLast((event) => event.node === node)?.label === "call";
+    this.insert({ label, node, data });
+    const message = label === "return" && !isOpen ? `${node} noted "return" without an open "call"` : this.findProblem();
+    return message === void 0 ? void 0 : { message, steps: [step] };
+  }
+  /** Sorts adjacent calls, and adjacent returns. Their order would only multiply the states. */
+  insert(event) {
+    const previous = this.events.findLastIndex(
+      ({ label, node }) => label !== event.label || node <= event.node
+    );
+    this.events.splice(previous + 1, 0, event);
+  }
+  findProblem() {
+    let result;
+    const operations = this.listOperations();
+    try {
+      result = this.judge(operations);
+    } catch (error) {
+      return `the model threw ${error}`;
+    }
+    if (result.verdict === "ok") return;
+    if (result.verdict === "unknown") {
+      return "there are too many operations to check `linearizable`: use fewer";
+    }
+    const ids = [...result.context, ...result.operations].map(({ id }) => id);
+    const shown = operations.filter(({ id }) => ids.includes(id));
+    return `the operations are not linearizable: ${describeOperations(shown)}`;
+  }
+  listOperations() {
+    return this.events.flatMap(({ label, node, data }, calledAt) => {
+      if (label === "return") return [];
+      const nextAt = this.events.findIndex((event, at) => at > calledAt && event.node === node);
+      const end = this.events[nextAt]?.label === "return" ? { output: this.events[nextAt].data, returnedAt: nextAt } : { returnedAt: Infinity };
+      return { id: String(calledAt), client: node, input: data, calledAt, ...end };
+    });
+  }
+};
+function describeOperations(operations) {
+  return operations.map(({ client, input, output, calledAt, returnedAt }, index) => {
+    const isLater = operations.slice(0, index).every((other) => other.returnedAt < calledAt);
+    const link = index === 0 ? "" : isLater ? "; then " : "; ";
+    const end = returnedAt === Infinity ? " without an answer" : output === void 0 ? "" : ` and got ${formatData(output)}`;
+    return `${link}${client} called ${formatData(input)}${end}`;
+  }).join("");
+}
+
+// engine/check/property_monitor.ts
+var SETTLE_STEPS_MAX2 = 5e4;
+var SETTLE_PARTS = 100;
+var PropertyMonitor = class {
+  #protocol;
+  #history;
+  /** Names of the `eventually` properties that have not been true since the faults ended. */
+  #awaited;
+  /** Names of the `eventuallyAlways` properties, and whether each has been true since then. */
+  #lasting;
+  #step = 0;
+  /** The step and time at which the faults ended. */
+  #faultsEnd;
+  #settledMs = 0;
+  /** Time from the end of the faults to the last step. */
+  #stepMs = 0;
+  constructor(protocol) {
+    const { eventually: eventually2, eventuallyAlways, linearizable: linearizable2 } = protocol.settings;
+    this.#protocol = protocol;
+    this.#history = linearizable2 && new OperationHistory(linearizable2);
+    this.#awaited = new Set(Object.keys(eventually2));
+    this.#lasting = new Map(Object.keys(eventuallyAlways).map((name) => [name, false]));
+    protocol.running.fill(void 0);
+  }
+  observe(moment, observation) {
+    const { node, step, timeMs } = moment;
+    const sinceFaultsMs = timeMs - (this.#faultsEnd?.timeMs ?? timeMs);
+    const violation = step > this.#step ? this.#checkState(sinceFaultsMs) : void 0;
+    if (violation !== void 0) return violation;
+    this.#step = step;
+    this.#stepMs = sinceFaultsMs;
+    const { running, ids } = this.#protocol;
+    if (observation.kind === "crash") running[ids.indexOf(node)] = void 0;
+    if (observation.kind === "threw") {
+      return this.#report("no handler throws", `${node} threw ${observation.message}`);
+    }
+    if (observation.kind === "settle") {
+      this.#faultsEnd ??= { step, timeMs };
+      this.#settledMs += observation.forMs;
+    }
+    if (isReturn(observation)) this.#protocol.hasReturned = true;
+    const problem = this.#history?.observe(moment, observation)?.message;
+    if (problem !== void 0) return this.#report("the operations are linearizable", problem);
+    const isEndless = step - (this.#faultsEnd?.step ?? step) > SETTLE_STEPS_MAX2;
+    return isEndless ? this.#giveUp() : void 0;
+  }
+  finish() {
+    const { settleMs } = this.#protocol.settings;
+    return this.#checkState(this.#settledMs) ?? (this.#settledMs < settleMs ? void 0 : this.#reportAwaited(`${settleMs} ms`));
+  }
+  /**
+   * Ends the faults in the monitor's world, and waits for the properties about that time. If the run
+   * fails, returns the actions that complete its schedule.
+   */
+  finishRun(world) {
+    if (world.isOver) return [];
+    const { settleMs } = this.#protocol.settings;
+    const atMs = world.nowMs;
+    while (this.#awaited.size > 0 && this.#settledMs < settleMs && !world.isOver) {
+      world.settle(Math.min(Math.ceil(settleMs / SETTLE_PARTS), settleMs - this.#settledMs));
+    }
+    if (this.#awaited.size === 0 && this.#lasting.size > 0) this.#watchLastingProperties(world);
+    world.finish();
+    if (world.violations[0] === void 0) return void 0;
+    const forMs = Math.max(settleMs, this.#settledMs);
+    return this.#faultsEnd === void 0 ? [] : [{ kind: "settle", forMs, atMs }];
+  }
+  /** Runs to the end of `settleMs`. Then runs for as long again, and until all timers have fired. */
+  #watchLastingProperties(world) {
+    const { settleMs } = this.#protocol.settings;
+    if (!world.isOver) world.settle(settleMs - this.#settledMs);
+    const timers = world.states.flatMap(({ timers: timers2 }) => [...timers2.values()]);
+    const forMs = Math.max(settleMs, ...timers.map(({ dueMs }) => dueMs - world.nowMs + 1));
+    if (!world.isOver) world.settle(forMs);
+  }
+  /** @param untilMs the time from the end of the faults to the end of this state. */
+  #checkState(untilMs) {
+    const protocol = this.#protocol;
+    const broken = protocol.visit(protocol.running);
+    if (broken !== void 0) return this.#reportBroken(broken);
+    if (this.#faultsEnd === void 0 || protocol.running.includes(void 0)) return;
+    for (const name of this.#awaited) {
+      const result = protocol.evaluate("eventually", name, protocol.running);
+      if (result === true) this.#awaited.delete(name);
+      else if (result !== false) return this.#reportBroken({ name, problem: result });
+    }
+    const { settleMs } = protocol.settings;
+    for (const [name, hasBeenTrue] of this.#lasting) {
+      const result = protocol.evaluate("eventuallyAlways", name, protocol.running);
+      if (result === true) this.#lasting.set(name, true);
+      else if (result !== false) return this.#reportBroken({ name, problem: result });
+      else if (untilMs > settleMs) {
+        const problem = hasBeenTrue ? `does not stay true: it is false ${Math.max(settleMs, this.#stepMs)} ms later` : `stays false for ${settleMs} ms`;
+        return this.#reportAfterFaults({ name, problem });
+      }
+    }
+  }
+  /** Reports a property that is still open after too many steps. */
+  #giveUp() {
+    const [name] = this.#lasting.keys();
+    const isOpen = name !== void 0 && this.#stepMs < 2 * this.#protocol.settings.settleMs;
+    const problem = `cannot be watched for more than ${SETTLE_STEPS_MAX2} steps: lower \`settleMs\``;
+    return this.#reportAwaited(`${SETTLE_STEPS_MAX2} steps`) ?? (isOpen ? this.#reportAfterFaults({ name, problem }) : void 0);
+  }
+  #reportBroken({ name, problem }) {
+    return this.#report(name, `"${name}" ${problem}`);
+  }
+  #report(property, what) {
+    const when = this.#step === 0 ? "At the start" : `At step ${this.#step}`;
+    return this.#createViolation(property, `${when}, ${what.replace(/\.$/, "")}.`, this.#step);
+  }
+  #reportAwaited(duration) {
+    const [name] = this.#awaited;
+    if (name === void 0) return;
+    return this.#reportAfterFaults({ name, problem: `stays false for ${duration}` });
+  }
+  #reportAfterFaults({ name, problem }) {
+    const { step } = this.#faultsEnd;
+    const message = `The faults end at step ${step}, but "${name}" ${problem}.`;
+    return this.#createViolation(name, message, step);
+  }
+  #createViolation(property, message, step) {
+    const fields = this.#protocol.describe(this.#protocol.running);
+    return { property, message, steps: [step], nodes: [], fields };
+  }
+};
+
+// engine/check/check_error.ts
+var SETTLE_STEPS_SHOWN = 8;
+var VIEWER_URL = "http://127.0.0.1:8000/theatre";
+var SHARED_RUN_BYTES_MAX = 2e6;
+var PRINTED_LINK_LENGTH_MAX = 2e3;
+var CheckError = class extends Error {
+  // These are private, since a runtime prints an error's ordinary fields in full.
+  #counterexample;
+  #link;
+  constructor(message, options) {
+    super(message, options);
+    this.#counterexample = options.counterexample;
+    this.#link = options.link;
+  }
+  /** The failing run, as JSON data. Its `check` is the name of the property. */
+  get counterexample() {
+    return this.#counterexample;
+  }
+  /** Opens the run in a local site's viewer. Undefined if the run has no steps, or is too large. */
+  get link() {
+    return this.#link;
+  }
+};
+function createCheckError(protocol, failure) {
+  const { runContext, scenario, ids } = protocol;
+  const monitor = () => new PropertyMonitor(protocol);
+  const shrunk = shrink({ runContext, scenario, ...failure, monitor });
+  if (shrunk === void 0) return createHiddenStateError(void 0, protocol.thrown);
+  const { seed, schedule, world } = shrunk;
+  const violation = shrunk.violation;
+  const { property, message, steps: [culprit], fields } = violation;
+  const isSettle = shrunk.events[culprit - 1]?.kind === "settle";
+  const eventsMax = culprit + (isSettle ? SETTLE_STEPS_SHOWN : 0);
+  protocol.thrown = void 0;
+  const { events } = replayScenario(
+    { runContext, scenario, seed, schedule, monitor: monitor(), eventsMax }
+  );
+  const trace = { version: TRACE_VERSION, slug: "", seed, nodes: ids, events };
+  const counterexample = {
+    check: property,
+    plan: protocol.settings.random.runs > 0 ? "random runs" : "search",
+    seed,
+    schedule,
+    program: "",
+    trace,
+    culprit,
+    slice: events.length > 0 ? causalSlice(events, [culprit]) : [],
+    sentence: splitViolation(violation, ids)
+  };
+  const link = createLink(counterexample, message);
+  const diagram = formatTrace(trace, { culprit, rows: foldEvents({ trace, culprit }) }) + (isSettle && world.step > eventsMax ? "\n ..." : "");
+  const parts = [message, events.length > 0 && diagram, fields, link && describeLink(link)];
+  return new CheckError(`${parts.filter(Boolean).join("\n\n")}
+`, {
+    counterexample,
+    link,
+    ...protocol.thrown !== void 0 && { cause: protocol.thrown }
+  });
+}
+function createLink(run, message) {
+  const { length } = run.trace.events;
+  if (length === 0 || length > EVENTS_MAX) return;
+  const counterexample = { ...run, trace: { ...run.trace, events: abridgeEvents(run) } };
+  const json = JSON.stringify({ promise: run.check, message, counterexample });
+  const bytes = new TextEncoder().encode(json);
+  if (bytes.length > SHARED_RUN_BYTES_MAX) return;
+  const base64 = btoa(Array.from(deflateSync(bytes), (byte) => String.fromCharCode(byte)).join(""));
+  return `${VIEWER_URL}#${base64.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")}`;
+}
+function describeLink(link) {
+  const start = "To step through this run, start a site with `truthlab start`, and open";
+  return link.length > PRINTED_LINK_LENGTH_MAX ? `${start} this error's \`link\`. It is too long to print.` : `${start}
+${link}`;
+}
+
 // engine/check/options.ts
+var PROPERTY_KINDS = ["always", "sometimes", "eventually", "eventuallyAlways"];
 var DEFAULTS = {
   nodes: {},
   always: {},
+  sometimes: {},
   eventually: {},
+  eventuallyAlways: {},
+  linearizable: void 0,
   faults: { crashes: 0, losses: 0, duplicates: 0, timeouts: Infinity },
   settleMs: 1e4,
   statesMax: 2e5,
@@ -3205,16 +4705,20 @@ function readOptions(options) {
   const given = withDefaults("the options", options, DEFAULTS);
   const faults = withDefaults("`faults`", given.faults, DEFAULTS.faults);
   const random = withDefaults("`random`", given.random, DEFAULTS.random);
-  const { nodes, always, eventually: eventually2, settleMs, statesMax } = given;
+  const { nodes, linearizable: linearizable2, settleMs, statesMax } = given;
   const { timeouts, ...others } = faults;
   requireNumbers(timeouts === Infinity ? others : faults, 0);
   requireNumbers({ settleMs, statesMax }, 1);
   if (options.random !== void 0) requireNumbers({ runs: random.runs, steps: random.steps }, 1);
   if (!Number.isInteger(random.seed)) throw new TypeError("Expected `seed` to be a whole number");
   requireFunctions("nodes", nodes, "{ n1: MyClass }");
-  requireFunctions("always", always, '{ "name of the property": (nodes) => true }');
-  requireFunctions("eventually", eventually2, '{ "name of the property": (nodes) => true }');
-  if (Object.keys({ ...always, ...eventually2 }).length === 0) {
+  for (const kind of PROPERTY_KINDS) {
+    requireFunctions(kind, given[kind], '{ "name of the property": (nodes) => true }');
+  }
+  if (linearizable2 !== void 0 && typeof Object(linearizable2).allows !== "function") {
+    throw new TypeError("Expected `linearizable` to be a model, such as registerModel()");
+  }
+  if (!linearizable2 && PROPERTY_KINDS.every((kind) => Object.keys(given[kind]).length === 0)) {
     throw new TypeError("There is nothing to check: add a property to `always` or `eventually`");
   }
   return { ...given, faults, random };
@@ -3243,82 +4747,6 @@ function isRecord(value) {
   return typeof value === "object" && value !== null && !(Symbol.iterator in value);
 }
 
-// engine/check/property_monitor.ts
-var SETTLE_STEPS_MAX2 = 5e4;
-var SETTLE_PARTS = 100;
-var PropertyMonitor = class {
-  #protocol;
-  /** Names of the `eventually` properties that have not been true since the faults ended. */
-  #awaited;
-  #step = 0;
-  /** The step at which the faults ended. */
-  #settleStep;
-  #settledMs = 0;
-  constructor(protocol) {
-    this.#protocol = protocol;
-    this.#awaited = new Set(Object.keys(protocol.settings.eventually));
-    protocol.running.fill(void 0);
-  }
-  observe({ node, step }, observation) {
-    const violation = step > this.#step ? this.#checkState() : void 0;
-    if (violation !== void 0) return violation;
-    this.#step = step;
-    const { running, ids } = this.#protocol;
-    if (observation.kind === "crash") running[ids.indexOf(node)] = void 0;
-    if (observation.kind === "threw") return this.#report(`${node} threw ${observation.message}`);
-    if (observation.kind === "settle") {
-      this.#settleStep ??= step;
-      this.#settledMs += observation.forMs;
-    }
-    const isEndless = step - (this.#settleStep ?? step) > SETTLE_STEPS_MAX2;
-    return isEndless ? this.#reportAwaited(`${SETTLE_STEPS_MAX2} steps`) : void 0;
-  }
-  finish() {
-    const { settleMs } = this.#protocol.settings;
-    return this.#checkState() ?? (this.#settledMs < settleMs ? void 0 : this.#reportAwaited(`${settleMs} ms`));
-  }
-  /**
-   * Ends the faults in the monitor's world, and waits for the `eventually` properties. If the run
-   * fails, returns the actions that complete its schedule.
-   */
-  finishRun(world) {
-    if (world.isOver) return [];
-    const { settleMs } = this.#protocol.settings;
-    const settle = { kind: "settle", forMs: settleMs, atMs: world.nowMs };
-    while (this.#awaited.size > 0 && this.#settledMs < settleMs && !world.isOver) {
-      world.settle(Math.min(Math.ceil(settleMs / SETTLE_PARTS), settleMs - this.#settledMs));
-    }
-    world.finish();
-    if (!world.isOver) return void 0;
-    return this.#settleStep === void 0 ? [] : [settle];
-  }
-  #checkState() {
-    const protocol = this.#protocol;
-    const broken = protocol.findBroken(protocol.running);
-    if (broken !== void 0) return this.#report(broken);
-    if (this.#settleStep === void 0 || protocol.running.includes(void 0)) return;
-    for (const name of this.#awaited) {
-      const result = protocol.evaluate("eventually", name, protocol.running);
-      if (result === true) this.#awaited.delete(name);
-      else if (result !== false) return this.#report(`"${name}" ${result}`);
-    }
-  }
-  #report(what) {
-    const when = this.#step === 0 ? "At the start" : `At step ${this.#step}`;
-    return this.#createViolation(`${when}, ${what.replace(/\.$/, "")}.`, this.#step);
-  }
-  #reportAwaited(duration) {
-    const [name] = this.#awaited;
-    if (name === void 0) return;
-    const step = this.#settleStep;
-    const message = `The faults end at step ${step}, but "${name}" stays false for ${duration}.`;
-    return this.#createViolation(message, step);
-  }
-  #createViolation(message, step) {
-    return { message, steps: [step], fields: this.#protocol.describe(this.#protocol.running) };
-  }
-};
-
 // engine/world/trusted_guest.ts
 function trustedGuest(evaluate, source = "") {
   return {
@@ -3332,12 +4760,180 @@ function trustedGuest(evaluate, source = "") {
   };
 }
 
+// engine/check/bytes.ts
+var TYPE = "Uint8Array";
+function packBytes(value) {
+  return replaceParts(
+    value,
+    (part) => part instanceof Uint8Array ? addTypeLabel(TYPE, [...part]) : void 0
+  );
+}
+function unpackBytes(value) {
+  return replaceParts(value, (part) => {
+    const labeled = Array.isArray(part) ? void 0 : readTypeLabel(Object.entries(part));
+    return labeled?.type === TYPE ? Uint8Array.from(labeled.content) : void 0;
+  });
+}
+function replaceParts(root, replace) {
+  const results = /* @__PURE__ */ new Map();
+  const visit = (value) => {
+    if (typeof value !== "object" || value === null) return value;
+    if (!results.has(value)) {
+      results.set(value, value);
+      results.set(value, replace(value) ?? mapContainer(value, visit));
+    }
+    return results.get(value);
+  };
+  return visit(root);
+}
+function mapContainer(container, map) {
+  const mapList = (parts, rebuild) => {
+    const mapped = parts.map((part) => map(part));
+    return mapped.every((part, index) => Object.is(part, parts[index])) ? container : rebuild(mapped);
+  };
+  if (Array.isArray(container)) return mapList(container, (parts) => parts);
+  if (container instanceof Set) return mapList([...container], (parts) => new Set(parts));
+  if (container instanceof Map) {
+    return mapList([...container], (entries) => new Map(entries));
+  }
+  if (typeof Reflect.get(container, "toJSON") === "function") return container;
+  return mapList(
+    Object.entries(container),
+    (fields) => Object.fromEntries(fields)
+  );
+}
+
+// engine/check/escaped_work.ts
+var CALLED_BY_RUNTIME = /^.*\n.*\n *at (?:.* \()?(?:node|ext):/;
+function watchEscapingWork(run, { isWatching, report }) {
+  const { process } = globalThis;
+  const intercept = (owner, name) => {
+    const original = owner && Reflect.get(owner, name);
+    if (typeof original !== "function") return;
+    Reflect.set(owner, name, (...values) => {
+      const isAllowed = !isWatching() || CALLED_BY_RUNTIME.test(new Error().stack ?? "");
+      return isAllowed ? original.apply(owner, values) : report(`called ${name}()`);
+    });
+    return () => Reflect.set(owner, name, original);
+  };
+  const undos = [
+    ...["setTimeout", "setInterval", "setImmediate", "queueMicrotask"].map((name) => intercept(globalThis, name)),
+    intercept(process, "nextTick"),
+    process?.getBuiltinModule?.("node:v8").promiseHooks?.onInit((_promise, parent) => {
+      if (parent !== void 0 && isWatching()) report("used await or then()");
+    })
+  ];
+  try {
+    return run();
+  } finally {
+    for (const undo of undos) undo?.();
+  }
+}
+
+// engine/check/node_guard.ts
+var HANDLERS = ["onStart", "onMessage", "onTimer"];
+var BE_SYNCHRONOUS = "handlers must be synchronous, so wait with a message or with setTimer()";
+var NodeGuard = class {
+  /** The guarded contexts and their functions. */
+  #contextParts = /* @__PURE__ */ new WeakSet();
+  #isInHandler = false;
+  /** The error for work that has escaped from the running handler. */
+  #escape;
+  #hasAnyEscaped = false;
+  enterHandler() {
+    this.#isInHandler = true;
+    this.#escape = void 0;
+  }
+  leaveHandler() {
+    this.#isInHandler = false;
+  }
+  /** Runs a check. Meanwhile, a handler throws if it leaves work for later. */
+  watch(run) {
+    return watchEscapingWork(run, {
+      isWatching: () => this.#isInHandler,
+      report: (what) => {
+        this.#hasAnyEscaped = true;
+        this.#escape ??= new TypeError(`A handler ${what}: ${BE_SYNCHRONOUS}`);
+      }
+    });
+  }
+  /** Returns whether a value is a guarded context, or one of its functions. */
+  isContextPart(value) {
+    return this.#contextParts.has(value);
+  }
+  /** Returns a context that throws outside of handlers, where its effects would be lost. */
+  wrapContext(context) {
+    const guard = (name, method) => (...values) => {
+      if (this.#isInHandler) return unpackBytes(method(...values.map(packBytes)));
+      if (this.#hasAnyEscaped) return;
+      throw new Error(`${context.id} called ${name}() outside of a handler: ${BE_SYNCHRONOUS}`);
+    };
+    const guarded = Object.fromEntries(
+      Object.entries(context).map(([name, part]) => [
+        name,
+        // Traces leave out a context, which they recognize by its `random`.
+        typeof part === "function" && name !== "random" ? guard(name, part) : part
+      ])
+    );
+    for (const part of [guarded, ...Object.values(guarded)]) {
+      if (part === guarded || typeof part === "function") this.#contextParts.add(part);
+    }
+    return Object.freeze(guarded);
+  }
+  /**
+   * Returns a subclass whose handlers throw if they are missing, or leave work for later.
+   *
+   * @param afterInput is called when the node has handled a message or a timer, or has thrown.
+   */
+  wrapClass(Class, afterInput) {
+    const assertFinished = (name, result) => this.#assertFinished(name, result);
+    const guard = (name, handler) => function(...values) {
+      if (handler === void 0) throw new TypeError(`Add a method ${name} to ${Class.name}`);
+      try {
+        assertFinished(name, handler.apply(this, values.map(unpackBytes)));
+      } finally {
+        if (name !== "onStart") afterInput?.(this);
+      }
+    };
+    class Guarded extends Class {
+      constructor(context) {
+        super(context);
+        assertFinished("The constructor");
+        for (const name of HANDLERS) {
+          const field = Object.getOwnPropertyDescriptor(this, name)?.value;
+          if (typeof field === "function") Reflect.set(this, name, guard(name, field));
+        }
+      }
+    }
+    for (const name of HANDLERS) {
+      const handler = Class.prototype[name];
+      if (handler === void 0 && name === "onStart") continue;
+      Reflect.set(Guarded.prototype, name, guard(name, handler));
+    }
+    return Guarded;
+  }
+  #assertFinished(name, result) {
+    if (result instanceof Promise) {
+      result.catch(() => {
+      });
+      throw new TypeError(`${name} returned a promise: ${BE_SYNCHRONOUS}`);
+    }
+    if (/Generator\]$/.test(Object.prototype.toString.call(result))) {
+      throw new TypeError(`${name} returned a generator, which never runs: ${BE_SYNCHRONOUS}`);
+    }
+    if (this.#escape !== void 0) throw this.#escape;
+  }
+};
+
 // engine/check/protocol.ts
+var FIELD_LENGTH_MAX = 200;
 var Protocol = class {
   constructor(settings) {
     this.settings = settings;
+    const { guard } = this;
     const ids = this.ids = Object.keys(settings.nodes);
-    this.#classes = ids.map((id) => guardHandlers(settings.nodes[id]));
+    const classes = ids.map((id) => guard.wrapClass(settings.nodes[id]));
+    this.neverTrue = new Set(Object.keys(settings.sometimes));
     this.#unknownNodes = new Proxy({}, {
       get(target, name) {
         if (typeof name === "symbol" || name === "toJSON" || name in target) {
@@ -3346,13 +4942,16 @@ var Protocol = class {
         throw new TypeError(`There is no node "${name}": the nodes are ${ids.join(", ")}`);
       }
     });
-    const spawn = (context) => this.running[ids.indexOf(context.id)] = this.createNode(this.guardContext(context));
+    const spawn = (context) => {
+      const index = ids.indexOf(context.id);
+      return this.running[index] = new classes[index](guard.wrapContext(context));
+    };
     this.scenario = { nodes: ids, spawn, stepsMax: settings.random.steps };
     const trusted = trustedGuest(() => ({}));
     const guest = {
       ...trusted,
-      enter: () => this.#isInHandler = true,
-      leave: () => this.#isInHandler = false,
+      enter: () => guard.enterHandler(),
+      leave: () => guard.leaveHandler(),
       explain: (thrown) => trusted.explain(this.thrown = thrown)
     };
     const stats = { schedules: 0, events: 0, states: 0 };
@@ -3360,42 +4959,29 @@ var Protocol = class {
   }
   settings;
   ids;
+  guard = new NodeGuard();
   scenario;
   runContext;
   /** The nodes of the simulator's current run. `PropertyMonitor` removes those that crash. */
   running = [];
+  /** Names of the `sometimes` properties that have not been true so far, in any run. */
+  neverTrue;
+  /** True once an operation has returned in some run: see `OperationHistory`. */
+  hasReturned = false;
   /** The last exception of a handler or property. */
   thrown;
-  #classes;
-  #contexts = /* @__PURE__ */ new WeakSet();
   /** The prototype of the object that properties get. It rejects unknown names. */
   #unknownNodes;
-  #isInHandler = false;
-  createNode(context) {
-    return new this.#classes[this.ids.indexOf(context.id)](context);
-  }
-  /** Returns a context that throws outside of handlers, where its effects would be lost. */
-  guardContext(context) {
-    const guard = (name, method) => {
-      return (...values) => {
-        if (this.#isInHandler) return method(...values);
-        throw new Error(`${context.id} called ${name}() outside of a handler: ${BE_SYNCHRONOUS}`);
-      };
-    };
-    const guarded = Object.fromEntries(
-      Object.entries(context).map(([name, part]) => [
-        name,
-        typeof part === "function" ? guard(name, part) : part
-      ])
-    );
-    this.#contexts.add(guarded);
-    return Object.freeze(guarded);
-  }
-  /** Returns the first `always` property that does not hold, as the beginning of a sentence. */
-  findBroken(objects) {
+  /** Evaluates `always` and `sometimes` in a state. Returns the first property that fails. */
+  visit(objects) {
     for (const name in this.settings.always) {
       const result = this.evaluate("always", name, objects);
-      if (result !== true) return `"${name}" ${result || "is false"}`;
+      if (result !== true) return { name, problem: result || "is false" };
+    }
+    for (const name in this.settings.sometimes) {
+      const result = this.evaluate("sometimes", name, objects);
+      if (result === true) this.neverTrue.delete(name);
+      else if (result !== false) return { name, problem: result };
     }
   }
   /** Returns whether a property holds, or else words for why it has no answer. */
@@ -3414,34 +5000,13 @@ var Protocol = class {
     return this.ids.map((id, index) => {
       const node = objects[index];
       if (node === void 0) return `${id} is down, so properties see it as undefined`;
-      const fields = JSON.stringify(toJson(node, (value) => this.#contexts.has(value)));
-      return `${id}: ${fields.replaceAll(':"undefined"', ":undefined")}`;
+      const fields = Object.entries(toJson(node, (value) => this.guard.isContextPart(value))).map(([name, value]) => `${JSON.stringify(name)}:${shorten(JSON.stringify(value))}`);
+      return `${id}: {${fields.join()}}`.replaceAll(':"undefined"', ":undefined");
     }).join("\n");
   }
 };
-var BE_SYNCHRONOUS = "handlers must be synchronous, so wait with a message or with setTimer()";
-function guardHandlers(Class) {
-  class Guarded extends Class {
-  }
-  for (const name of ["onStart", "onMessage", "onTimer"]) {
-    const handler = Class.prototype[name];
-    if (handler === void 0 && name === "onStart") continue;
-    Reflect.set(Guarded.prototype, name, function(...values) {
-      if (handler === void 0) throw new TypeError(`Add a method ${name} to ${Class.name}`);
-      const result = handler.apply(this, values);
-      if (!(result instanceof Promise)) return;
-      result.catch(() => {
-      });
-      throw new TypeError(`${name} returned a promise: ${BE_SYNCHRONOUS}`);
-    });
-  }
-  return Guarded;
-}
-function createHiddenStateError(cause) {
-  return new Error(
-    "Cannot check these nodes, since the same steps do not always have the same result. Keep a node's state in its own fields, not in variables outside the class. Use the context instead of Math.random() and Date.now(), and change no node in a property. A search also needs fields without a # and without functions; `random` runs do not.",
-    { cause }
-  );
+function shorten(text) {
+  return text.length > FIELD_LENGTH_MAX ? `${text.slice(0, FIELD_LENGTH_MAX)}\u2026` : text;
 }
 
 // engine/world/enabled_actions.ts
@@ -3491,6 +5056,7 @@ function listNodeActions(world, index) {
 // engine/check/run_at_random.ts
 var FAULT_CHANCES = [0.01, 0.05, 0.3];
 var SAMPLE = { runs: 8, steps: 50 };
+var CONFIRMATION = { runs: 50, steps: 100, seed: 1 };
 var LIMIT_BY_KIND = {
   crash: "crashes",
   drop: "losses",
@@ -3498,13 +5064,20 @@ var LIMIT_BY_KIND = {
   fire: "timeouts"
 };
 function runAtRandom(protocol) {
-  const { runContext, scenario, settings: { faults, random } } = protocol;
+  return findFailingRun(protocol, protocol.settings.random, true);
+}
+function confirmSearch(protocol) {
+  return findFailingRun(protocol, CONFIRMATION, false);
+}
+function findFailingRun(protocol, random, endsFaults) {
+  const { runContext, scenario, settings: { faults } } = protocol;
   for (let run = 0; run < random.runs; run++) {
     const seed = deriveSeed(random.seed, "check", run);
     const monitor = new PropertyMonitor(protocol);
     const world = createWorld({ runContext, scenario, seed, monitors: [monitor] });
     const actions = walk2(world, new Random(seed, "walk"), { faults, steps: random.steps });
-    const end = monitor.finishRun(world);
+    if (!endsFaults) world.finish();
+    const end = endsFaults || world.isOver ? monitor.finishRun(world) : void 0;
     if (end !== void 0) return { seed, schedule: [...actions, ...end] };
   }
 }
@@ -3519,9 +5092,9 @@ function sampleRuns(protocol, evaluates) {
     const recorder = new Recorder(runContext.guest);
     const world = createWorld({ runContext, scenario, seed, monitors: [], observer, recorder });
     walk2(world, new Random(seed, "walk"), { faults, steps: SAMPLE.steps });
-    events.push(recorder.events);
+    events.push(...recorder.events);
   }
-  return { events: JSON.stringify(events), results: JSON.stringify(results) };
+  return { events, results };
 }
 function walk2(world, random, { faults, steps }) {
   const left = { ...faults };
@@ -3537,7 +5110,8 @@ function walk2(world, random, { faults, steps }) {
     const choices = isFault ? allowed : ordinary;
     if (choices.length === 0) break;
     let action = random.pick(choices);
-    if (isFault && left.crashes > 0 && ordinary.includes(action)) {
+    const mayTear = isFault || action.kind === "restart" && random.chance(0.5);
+    if (mayTear && left.crashes > 0 && ordinary.includes(action)) {
       const torn = random.between(0, random.between(1, world.nodes.length + 2));
       action = { ...action, torn };
       left.crashes--;
@@ -3625,6 +5199,10 @@ var Cloner = class {
       const place = copies.push(value) - 1;
       return copies[place] = value.copy((part) => this.#clonePart(part));
     }
+    if (isCopyableBytes(value)) {
+      this.#markSpecial(value);
+      return copies[copies.length] = new Uint8Array(value);
+    }
     assertCopyable(value);
     const copy = createEmpty(value);
     copies.push(copy);
@@ -3679,6 +5257,10 @@ function createEmpty(value) {
   if (prototype === Object.prototype) return {};
   if (prototype === Map.prototype) return /* @__PURE__ */ new Map();
   return prototype === Set.prototype ? /* @__PURE__ */ new Set() : Object.create(prototype);
+}
+var COPIED_BYTES_MAX = 4096;
+function isCopyableBytes(value) {
+  return ArrayBuffer.isView(value) && Object.getPrototypeOf(value) === Uint8Array.prototype && value.byteLength === value.buffer.byteLength && value.byteLength <= COPIED_BYTES_MAX;
 }
 function isPlainDescriptor(descriptor) {
   return descriptor.writable && descriptor.enumerable && descriptor.configurable;
@@ -3760,6 +5342,7 @@ var Encoder = class {
     if (value instanceof Map) return this.#encodeEntries("M{", this.#listKeys(value), value);
     if (value instanceof Set) return this.#encodeEntries("S{", this.#listKeys(value));
     if (value instanceof ForeignObject) return this.encode(value.readState());
+    if (isCopyableBytes(value)) return `B[${Uint8Array.prototype.join.call(value)}]`;
     const name = prototype?.constructor?.name ?? "null";
     return this.#encodeEntries(`(${name}){`, Object.keys(value), value);
   }
@@ -3888,8 +5471,8 @@ var ReorderedStates = class {
     }
   }
   #test(state, value, input) {
-    const { isSame: isSame2, reader } = this.#options;
-    if (!isSame2(state, value, input)) throw new OrderReadError(reader);
+    const { isSame: isSame3, reader } = this.#options;
+    if (!isSame3(state, value, input)) throw new OrderReadError(reader);
   }
 };
 
@@ -4168,9 +5751,9 @@ var LocalStore = class {
       const clockMs = isTimer ? before.timers.get(each.name) ?? 0 : before.clockMs;
       exceptionMessage = this.#rerunHandler(process, each, read ?? { clockMs });
     }
-    const isSame2 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && encodeGraph(process.node, this.#exactOptions) === encodeGraph(transition.to.object, this.#exactOptions);
+    const isSame3 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && encodeGraph(process.node, this.#exactOptions) === encodeGraph(transition.to.object, this.#exactOptions);
     process.effects = [];
-    if (isSame2) return;
+    if (isSame3) return;
     const { kind } = this.#inputs[inputId];
     throw new HiddenStateError(`A ${kind} did different things to equal states`);
   }
@@ -4614,7 +6197,7 @@ function observeInCopy(copy, history) {
   } catch (error) {
     if (error instanceof LimitExceededError) throw error;
     throw new NotSearchableError(
-      `Cannot search with ${copy.constructor.name}: it fails when it is copied. A monitor has ordinary fields and methods, none with a # before its name`,
+      `Cannot search with ${copy.constructor.name}: it fails when it is copied. A monitor has ordinary fields and methods, none with a # before its name. It threw ${error}`,
       { cause: error }
     );
   }
@@ -4663,8 +6246,8 @@ var MonitorStates = class {
       violations.push({ monitor, violation: result });
       return FAILED;
     });
-    const isSame2 = next.every((state, monitor) => state === states[monitor]);
-    const step = { next: isSame2 ? id : this.#intern(next), violations };
+    const isSame3 = next.every((state, monitor) => state === states[monitor]);
+    const step = { next: isSame3 ? id : this.#intern(next), violations };
     steps.set(batch.id, step);
     return step;
   }
@@ -5441,13 +7024,13 @@ var RowQueue = class {
 
 // engine/schedulers/search/state_table.ts
 var LOAD_FACTOR_MAX = 0.6;
-var CAPACITY_MIN = 1 << 10;
+var CAPACITY_MIN2 = 1 << 10;
 var SLOT_WORDS = 3;
 var StateTable = class {
-  #capacity = CAPACITY_MIN;
-  #slots = new Int32Array(SLOT_WORDS * CAPACITY_MIN);
-  #parents = new Int32Array(CAPACITY_MIN);
-  #actions = new Int32Array(CAPACITY_MIN);
+  #capacity = CAPACITY_MIN2;
+  #slots = new Int32Array(SLOT_WORDS * CAPACITY_MIN2);
+  #parents = new Int32Array(CAPACITY_MIN2);
+  #actions = new Int32Array(CAPACITY_MIN2);
   #count = 0;
   get size() {
     return this.#count;
@@ -5636,37 +7219,158 @@ function computeDigest(words, length) {
   digest2[1] = finalizeHash(high ^ low);
 }
 
+// engine/check/field_inspector.ts
+var COLLECTIONS = [Array, Map, Set, Uint8Array];
+var FieldInspector = class {
+  #id;
+  #isShared;
+  /** A search tells classes apart by their names. */
+  #prototypesByName = /* @__PURE__ */ new Map();
+  /** @param isShared returns true for the values that all copies share. */
+  constructor(id, isShared) {
+    this.#id = id;
+    this.#isShared = isShared;
+  }
+  /** Describes the first such part, as in "a.log[0].at is a Date". */
+  findProblem(node) {
+    return this.#walk(node, (value, path) => this.#inspect(value, path));
+  }
+  /** Describes the first member with a #. A copy fails if it uses one. */
+  findPrivateMember(node) {
+    return this.#walk(node, (value, path) => {
+      for (let at = Object(value).constructor; at; at = Object.getPrototypeOf(at)) {
+        const name = typeof at === "function" && /this\.(#[\p{L}\p{N}_$]+)/u.exec(`${at}`)?.[1];
+        if (name) return `${path}.${name} is private`;
+      }
+    });
+  }
+  #walk(node, inspect) {
+    const paths = /* @__PURE__ */ new Map([[node, this.#id]]);
+    for (const [value, path] of paths) {
+      const problem = inspect(value, path);
+      if (problem !== void 0) return problem;
+      for (const [place, part] of typeof value === "object" ? listParts(value) : []) {
+        const isOpaque = typeof part === "symbol" || Object(part) === part && !this.#isShared(part);
+        if (isOpaque && !paths.has(part)) paths.set(part, path + place);
+      }
+    }
+  }
+  #inspect(value, path) {
+    if (typeof value !== "object") return `${path} is a ${typeof value}`;
+    const Collection = COLLECTIONS.find((Class) => value instanceof Class);
+    if (Collection !== void 0) return inspectCollection(value, Collection, path);
+    const prototype = Object.getPrototypeOf(value);
+    if (prototype !== Object.prototype && prototype !== null) {
+      const builtInName = findBuiltInName(prototype);
+      if (builtInName === "Iterator") return `${path} is an iterator`;
+      if (builtInName !== void 0) return `${path} is an instance of ${builtInName}`;
+      const name = String(prototype.constructor?.name);
+      if (!this.#prototypesByName.has(name)) this.#prototypesByName.set(name, prototype);
+      if (this.#prototypesByName.get(name) !== prototype) {
+        return `${path} belongs to one of several classes with the name "${name}"`;
+      }
+    }
+    for (const key of Reflect.ownKeys(value)) {
+      if (typeof key === "symbol") return `${path} has a field that is named by a symbol`;
+      const { enumerable, get, set } = Object.getOwnPropertyDescriptor(value, key);
+      if (get ?? set) return `${path}.${key} is a getter or setter outside of a class`;
+      if (!enumerable) return `${path}.${key} is not enumerable`;
+    }
+  }
+};
+function inspectCollection(value, Collection, path) {
+  const { name } = Collection;
+  if (Object.getPrototypeOf(value) !== Collection.prototype) {
+    return `${path} is an instance of ${value.constructor.name}, a subclass of ${name}`;
+  }
+  if (value instanceof Uint8Array && value.byteLength !== value.buffer.byteLength) {
+    return `${path} is a view of a larger buffer`;
+  }
+  if (value instanceof Uint8Array && value.byteLength > COPIED_BYTES_MAX) {
+    return `${path} has more than ${COPIED_BYTES_MAX} bytes`;
+  }
+  const isList = Array.isArray(value) || value instanceof Uint8Array;
+  const key = Reflect.ownKeys(value).find(
+    (key2) => !isList || typeof key2 === "symbol" || !/^(?:0|[1-9]\d*|length)$/.test(key2)
+  );
+  return key && `${path}.${String(key)} is an extra field of the ${name}`;
+}
+function findBuiltInName(prototype) {
+  for (let at = prototype; at && at !== Object.prototype; at = Object.getPrototypeOf(at)) {
+    const Class = Object.getOwnPropertyDescriptor(at, "constructor")?.value;
+    if (typeof Class === "function" && /\[native code\]\s*\}$/.test(`${Class}`)) return Class.name;
+    if (Class === void 0 && Object.hasOwn(at, Symbol.iterator)) return "Iterator";
+  }
+}
+function listParts(value) {
+  if (value instanceof Uint8Array) return [];
+  if (Array.isArray(value)) return Array.from(value, (part, index) => [`[${index}]`, part]);
+  if (value instanceof Set) return Array.from(value, (part) => [" (one of its items)", part]);
+  if (value instanceof Map) {
+    return [...value].flatMap(([key, part]) => [
+      [" (one of its keys)", key],
+      [
+        `.get(${typeof key === "string" || typeof key === "number" ? JSON.stringify(key) : "\u2026"})`,
+        part
+      ]
+    ]);
+  }
+  return Object.entries(Object.getOwnPropertyDescriptors(value)).map(([key, { value: part }]) => [`.${key}`, part]);
+}
+
 // engine/check/search_states.ts
 var DEPTH_MAX2 = 1e3;
 var MESSAGES_MAX = 100;
 var USE_RANDOM = "try random runs with `random: { runs: 1000 }`";
 function searchStates(protocol) {
+  const search2 = new StateSearch(protocol);
   try {
-    const schedule = new StateSearch(protocol).run();
+    const schedule = search2.run();
     return schedule && { seed: protocol.runContext.seed, schedule };
   } catch (error) {
     const isHidden = error instanceof HiddenStateError || error instanceof NotCopyableError;
-    throw isHidden ? createHiddenStateError(error) : error;
+    throw isHidden ? search2.explainFailedCopy(error) : error;
   }
 }
 var StateSearch = class {
   #protocol;
   #space;
+  #hasLiveness;
   #table = new StateTable();
+  #inspectors;
+  /** The first field that cannot be copied or compared. */
+  #uncopyable;
+  /** The node that has last handled a message or a timer. */
+  #lastId;
   #nextLevel = [];
   #failure;
   /** Why the search cannot cover all runs, and what to do. */
   #obstacle;
   constructor(protocol) {
     this.#protocol = protocol;
-    const { ids, runContext: { guest }, settings: { faults } } = protocol;
+    const { ids, guard, runContext: { guest }, settings } = protocol;
+    const { faults, linearizable: linearizable2, eventually: eventually2, eventuallyAlways } = settings;
+    this.#hasLiveness = Object.keys({ ...eventually2, ...eventuallyAlways }).length > 0;
+    this.#inspectors = ids.map((id) => new FieldInspector(id, (part) => guard.isContextPart(part)));
+    const originals = /* @__PURE__ */ new WeakSet();
+    const classes = ids.map(
+      (id, index) => guard.wrapClass(settings.nodes[id], (node) => {
+        this.#lastId = id;
+        if (!originals.has(node)) this.#uncopyable ??= this.#inspectors[index].findProblem(node);
+      })
+    );
+    const spawn = ({ id }) => {
+      const node = new classes[ids.indexOf(id)](contexts[ids.indexOf(id)]);
+      originals.add(node);
+      return node;
+    };
     const processes = ids.map((id) => new Process(id, ids, new Random(0)));
     const refuse = (name) => () => {
       this.#obstacle = `a node calls ${name}(), which has too many results: ${USE_RANDOM}`;
       return 0;
     };
     const contexts = processes.map(
-      ({ context }) => protocol.guardContext({
+      ({ context }) => guard.wrapContext({
         ...context,
         now: refuse("now"),
         random: refuse("random"),
@@ -5680,8 +7384,8 @@ var StateSearch = class {
       processes,
       // All copies of a node share its program.
       programs: contexts,
-      spawn: ({ id }) => protocol.createNode(contexts[ids.indexOf(id)]),
-      monitors: [],
+      spawn,
+      monitors: linearizable2 === void 0 ? [] : [new OperationHistory(linearizable2)],
       bounds: { ...faults, isTorn: true },
       canCopy: true,
       hasClock: false,
@@ -5691,22 +7395,42 @@ var StateSearch = class {
     });
   }
   run() {
-    const { settings: { faults, eventually: eventually2 }, runContext } = this.#protocol;
-    const isAwaiting = Object.keys(eventually2).length > 0;
+    const { settings: { faults }, runContext } = this.#protocol;
+    const hasLiveness = this.#hasLiveness;
     const start = this.#space.start();
-    this.#add(start, start.length, { index: -1, lossesLeft: isAwaiting ? faults.losses : 0 }, 0);
+    this.#add(start, start.length, { index: -1, lossesLeft: hasLiveness ? faults.losses : 0 }, 0);
     for (let depth = 0; this.#nextLevel.length > 0; depth++) {
       const level = this.#nextLevel;
       this.#nextLevel = [];
       for (const state of level) {
         const isAtEnd = this.#expand(state);
-        if (isAtEnd && isAwaiting && this.#failure === void 0) this.#settle(state);
+        if (this.#uncopyable !== void 0) throw createUncopyableError(this.#uncopyable);
+        if (isAtEnd && hasLiveness && this.#failure === void 0) this.#settle(state);
         if (this.#obstacle !== void 0) throw createIncompleteError(this.#obstacle);
         if (this.#failure !== void 0) return this.#failure;
         this.#assertWithinLimits(state, depth);
       }
     }
     runContext.stats.states = this.#table.size;
+    this.#protocol.hasReturned ||= this.#listLocals().some(
+      ({ transitions }) => [...transitions.values()].some(({ observations }) => observations.some(isReturn))
+    );
+  }
+  /** Returns the error for a copy of a node that has failed, or acted unlike the original. */
+  explainFailedCopy(cause) {
+    const find = (method) => {
+      for (const { node, object } of this.#listLocals()) {
+        const problem2 = object && this.#inspectors[node][method](object);
+        if (problem2 !== void 0) return problem2;
+      }
+    };
+    const problem = this.#uncopyable ?? find("findProblem") ?? find("findPrivateMember");
+    if (problem !== void 0) return createUncopyableError(problem);
+    return createHiddenStateError(this.#lastId && `${this.#lastId} acts differently`, cause);
+  }
+  #listLocals() {
+    const { locals } = this.#space;
+    return Array.from({ length: locals.size }, (_, id) => locals.get(id));
   }
   /**
    * Adds the states that follow a state. Returns true if no delivery or restart leads to a later
@@ -5715,24 +7439,33 @@ var StateSearch = class {
    */
   #expand(state) {
     let isAtEnd = true;
+    const fail = (action) => {
+      this.#failure ??= [...this.#scheduleTo(state.index), this.#toAction(action)];
+    };
     this.#space.expand(state.row, {
       state: (action, words, length) => {
         const { kind, torn } = decodeAction(action);
         if (torn === ENCODED_EFFECTS_MAX - 1) {
           this.#obstacle = `a handler has ${ENCODED_EFFECTS_MAX} effects or more, too many to crash after each: split it, or ${USE_RANDOM}`;
         }
+        if (this.#canSkip(state.row, words, length)) return;
         const index = this.#add(words, length, state, action);
         const isFair = torn < 0 && (kind === STEP_KIND.deliver || kind === STEP_KIND.restart);
         if (isFair && index > state.index) isAtEnd = false;
       },
-      violation() {
-      },
-      exception: (action) => {
-        this.#failure ??= [...this.#scheduleTo(state.index), this.#toAction(action)];
-      }
+      violation: fail,
+      exception: fail
     });
     if (state.lossesLeft > 0) this.#loseMessages(state);
     return isAtEnd;
+  }
+  /**
+   * Returns true if a step only removes a message: the state before it allows the same, and more.
+   * But after the faults that message would arrive, and so hide a receiver that ignored it too early.
+   */
+  #canSkip(row, words, length) {
+    if (this.#hasLiveness || length >= row.length) return false;
+    return row.subarray(0, this.#space.messagesOffset).every((word, at) => word === words[at]);
   }
   /** Adds the states without one of the messages. The action is the complement of its number. */
   #loseMessages({ index, row, lossesLeft }) {
@@ -5741,31 +7474,39 @@ var StateSearch = class {
       this.#add(words, row.length - 1, { index, lossesLeft: lossesLeft - 1 }, ~row[at]);
     }
   }
-  /** Returns the index of a state. If the state is new, checks the `always` properties. */
+  /** Returns the index of a state. If the state is new, evaluates `always` and `sometimes`. */
   #add(words, length, parent, action) {
     const { lossesLeft } = parent;
     computeDigest(words, length);
     const index = this.#table.add(digest2[0], digest2[1] ^ lossesLeft, parent.index, action);
     if (index < 0) return -index - 1;
     this.#nextLevel.push({ index, row: words.slice(0, length), lossesLeft });
-    if (this.#protocol.findBroken(this.#objectsOf(words)) !== void 0) {
+    if (this.#protocol.visit(this.#objectsOf(words)) !== void 0) {
       this.#failure ??= this.#scheduleTo(index);
     }
     return index;
   }
-  /** Checks the `eventually` properties: repeats the run in the simulator, and ends the faults. */
+  /** Checks the time after the faults: repeats the run in the simulator, and ends them. */
   #settle({ index, row }) {
     const protocol = this.#protocol;
-    const { runContext, scenario, settings } = protocol;
-    const objects = this.#objectsOf(row);
-    const holds = (name) => protocol.evaluate("eventually", name, objects) === true;
-    if (!objects.includes(void 0) && Object.keys(settings.eventually).every(holds)) return;
+    const { runContext, scenario } = protocol;
+    if (this.#isSettled(row)) return;
     const monitor = new PropertyMonitor(protocol);
     const world = createWorld({ runContext, scenario, seed: runContext.seed, monitors: [monitor] });
     const schedule = this.#scheduleTo(index);
     if (!schedule.every((action) => perform(world, action))) throw createHiddenStateError();
     const end = monitor.finishRun(world);
     if (end !== void 0) this.#failure = [...schedule, ...end];
+  }
+  /** Returns true if nothing that follows the end of the faults in a state can matter. */
+  #isSettled(row) {
+    const protocol = this.#protocol;
+    const objects = this.#objectsOf(row);
+    const allHold = (kind) => Object.keys(protocol.settings[kind]).every((name) => protocol.evaluate(kind, name, objects) === true);
+    if (objects.includes(void 0) || !allHold("eventually")) return false;
+    if (Object.keys(protocol.settings.eventuallyAlways).length === 0) return true;
+    const isQuiet = row.length === this.#space.messagesOffset && objects.every((_, node) => this.#space.locals.get(row[node]).timers.size === 0);
+    return isQuiet && allHold("eventuallyAlways");
   }
   #objectsOf(row) {
     return this.#protocol.ids.map((_, node) => this.#space.locals.get(row[node]).object);
@@ -5805,16 +7546,23 @@ function isDelay(delayMs) {
 }
 
 // engine/check/check.ts
-var SETTLE_STEPS_SHOWN = 8;
 function check(options) {
   const protocol = new Protocol(readOptions(options));
-  const { runs } = protocol.settings.random;
+  protocol.guard.watch(() => {
+    const failure = findFailure(protocol);
+    if (failure !== void 0) throw createCheckError(protocol, failure);
+  });
+  const summary = { states: protocol.runContext.stats.states, runs: protocol.settings.random.runs };
+  assertAllHappened(protocol, summary);
+  return summary;
+}
+function findFailure(protocol) {
   const before = sampleRuns(protocol, true);
-  const failure = checkStart(protocol) ?? (runs > 0 ? runAtRandom(protocol) : searchStates(protocol));
-  const isRepeatable = sampleRuns(protocol, true).results === before.results && sampleRuns(protocol, false).events === before.events;
-  if (!isRepeatable) throw createHiddenStateError();
-  if (failure !== void 0) throw createFailureError(protocol, failure);
-  return { states: protocol.runContext.stats.states, runs };
+  const failure = checkStart(protocol) ?? (protocol.settings.random.runs > 0 ? runAtRandom(protocol) : searchStates(protocol) ?? confirmSearch(protocol));
+  const { results } = sampleRuns(protocol, true);
+  const { events } = sampleRuns(protocol, false);
+  if (isSame(results, before.results) && isSame(events, before.events)) return failure;
+  throw createHiddenStateError(describeDifference(before.events, events));
 }
 function checkStart(protocol) {
   const { runContext, scenario } = protocol;
@@ -5825,24 +7573,14 @@ function checkStart(protocol) {
   if (world.queue.items.some(({ isGone }) => !isGone)) return void 0;
   throw new Error("Nothing happens: let a node send a message or set a timer in onStart()");
 }
-function createFailureError(protocol, failure) {
-  const { runContext, scenario, ids } = protocol;
-  const monitor = () => new PropertyMonitor(protocol);
-  const shrunk = shrink({ runContext, scenario, ...failure, monitor });
-  if (shrunk === void 0) return createHiddenStateError(protocol.thrown);
-  const { seed, schedule, world } = shrunk;
-  const { message, steps: [culprit], fields } = shrunk.violation;
-  const isSettle = shrunk.events[culprit - 1]?.kind === "settle";
-  const eventsMax = culprit + (isSettle ? SETTLE_STEPS_SHOWN : 0);
-  protocol.thrown = void 0;
-  const { events } = replayScenario(
-    { runContext, scenario, seed, schedule, monitor: monitor(), eventsMax }
+function assertAllHappened(protocol, { states, runs }) {
+  const extent = runs > 0 ? `${runs} random runs` : `${states} states of the search`;
+  const [name] = protocol.neverTrue;
+  if (name !== void 0) throw new Error(`"${name}" is false in all ${extent}.`);
+  if (protocol.settings.linearizable === void 0 || protocol.hasReturned) return;
+  throw new Error(
+    `No operation returns in any of the ${extent}, so \`linearizable\` has nothing to check. A client begins an operation with note("call", input), and ends it with note("return", output).`
   );
-  const trace = { version: TRACE_VERSION, slug: "", seed, nodes: ids, events };
-  const diagram = formatTrace(trace, { culprit, rows: foldEvents({ trace, culprit }) }) + (isSettle && world.step > eventsMax ? "\n ..." : "");
-  const text = [message, ...events.length > 0 ? [diagram] : [], fields].join("\n\n");
-  return new Error(`${text}
-`, protocol.thrown === void 0 ? {} : { cause: protocol.thrown });
 }
 
 // engine/exercise_files.ts
@@ -5865,52 +7603,6 @@ var CLOCK_DRIFT_MAX = 0.05;
 // engine/suite.ts
 function scenarioOfRun(plan, seed) {
   return plan.scenarioOf?.(seed) ?? plan.scenario;
-}
-
-// engine/counterexamples/abridge_events.ts
-var COMPLETE_LENGTH_MAX = 2e5;
-var VALUE_LENGTH_MAX = 200;
-function abridgeEvents(counterexample, message) {
-  const { events } = counterexample.trace;
-  if (JSON.stringify(events).length <= COMPLETE_LENGTH_MAX) return events;
-  return foldEvents(counterexample, message).flatMap((row) => {
-    if (row.kind !== "fold") return [row];
-    const lastWriters = new Map(
-      row.events.flatMap(
-        (event) => event.effects.filter(({ kind }) => kind === "save" || kind === "write").map(({ name }) => [`${event.node} ${name}`, event])
-      )
-    );
-    const keptEvents = new Set(lastWriters.values());
-    return row.events.map((event) => keptEvents.has(event) ? event : abridgeEvent(event));
-  });
-}
-function abridgeEvent(event) {
-  const abridgedMessage = event.message === void 0 ? event : abridgePayload(event);
-  return { ...abridgedMessage, effects: event.effects.map(abridgePayload) };
-}
-function abridgePayload(owner) {
-  const { payload } = owner;
-  if (!isContainer2(payload) || JSON.stringify(payload).length <= VALUE_LENGTH_MAX) return owner;
-  if (Array.isArray(payload)) return { ...owner, payload: ["\u2026"] };
-  const fields = Object.entries(payload).map(([key, part]) => [key, isContainer2(part) ? "\u2026" : part]);
-  return { ...owner, payload: Object.fromEntries(fields) };
-}
-function isContainer2(value) {
-  return typeof value === "object" && value !== null;
-}
-
-// engine/counterexamples/causal_slice.ts
-function causalSlice(events, steps) {
-  const byStep = new Map(events.map((event) => [event.step, event]));
-  const reached = /* @__PURE__ */ new Set();
-  const stepsToVisit = [...steps];
-  for (let step = stepsToVisit.pop(); step !== void 0; step = stepsToVisit.pop()) {
-    const event = byStep.get(step);
-    if (event === void 0 || reached.has(step)) continue;
-    reached.add(step);
-    stepsToVisit.push(...event.causes);
-  }
-  return [...reached].sort((one, other) => one - other);
 }
 
 // engine/counterexamples/find_first_nan.ts
@@ -6422,28 +8114,6 @@ function sortPlansByCost(plans) {
 }
 function isRandomPlan({ kind = "walks" }) {
   return kind === "walks" || kind === "pct" || kind === "swarm";
-}
-
-// engine/world/format_data.ts
-function formatData(value) {
-  if (notation !== void 0) return notation.format(value);
-  if (typeof value === "string") return JSON.stringify(value);
-  if (typeof value === "bigint") return `${value}n`;
-  if (typeof value !== "object" || value === null) return Object.is(value, -0) ? "-0" : `${value}`;
-  if (Array.isArray(value)) return `[${value.map(formatData).join(", ")}]`;
-  if (value instanceof Set) return `Set {${[...value].map(formatData).join(", ")}}`;
-  if (value instanceof Map) {
-    const entries2 = [...value].map(([key, part]) => `${formatData(key)}: ${formatData(part)}`);
-    return `Map {${entries2.join(", ")}}`;
-  }
-  const entries = Object.entries(value);
-  const labeled = readTypeLabel(entries);
-  if (labeled !== void 0) return formatData(labeled.content);
-  const fields = entries.map(([key, part]) => `${formatKey(key)}: ${formatData(part)}`);
-  return `{${fields.join(", ")}}`;
-}
-function formatKey(key) {
-  return /^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(key) ? key : JSON.stringify(key);
 }
 
 // engine/counterexamples/output_buffer.ts
@@ -9638,116 +11308,6 @@ var SteeredNetwork = class extends HoldingNetwork {
   }
 };
 
-// engine/monitors/parse_canonical_text.ts
-var STRING = /"(?:[^"\\]|\\.)*"/y;
-var KEY = /"(?:[^"\\]|\\.)*":|[^:,{}]*:/y;
-var WORD = /null|undefined|true|false|NaN|-?Infinity|-?\d+n|-?\d[\d.]*(?:e[+-]\d+)?/y;
-var OPENING = /\[|\{|Map\{|Set\{/y;
-var CONSTANTS = {
-  null: null,
-  undefined: void 0,
-  true: true,
-  false: false
-};
-function parseCanonicalText(text) {
-  try {
-    const parser = new Parser(text);
-    const value = parser.readValue();
-    return parser.isAtEnd ? { value } : void 0;
-  } catch (error) {
-    if (error instanceof SyntaxError) return void 0;
-    throw error;
-  }
-}
-var Parser = class {
-  constructor(text) {
-    this.text = text;
-  }
-  text;
-  #position = 0;
-  get isAtEnd() {
-    return this.#position === this.text.length;
-  }
-  readValue() {
-    switch (this.#take(OPENING)) {
-      case "[":
-        return this.#readParts(/\]/y, () => this.readValue());
-      case "Set{":
-        return new Set(this.#readParts(/\}/y, () => this.readValue()));
-      case "Map{":
-        return new Map(this.#readParts(/\}/y, () => this.#readEntry()));
-      case "{":
-        return Object.fromEntries(this.#readParts(/\}/y, () => this.#readField()));
-    }
-    const word = this.#take(WORD);
-    if (word === void 0) return JSON.parse(this.#expect(STRING));
-    if (Object.hasOwn(CONSTANTS, word)) return CONSTANTS[word];
-    return word.endsWith("n") ? BigInt(word.slice(0, -1)) : Number(word);
-  }
-  #readEntry() {
-    const key = this.readValue();
-    this.#expect(/:/y);
-    return [key, this.readValue()];
-  }
-  #readField() {
-    const key = this.#expect(KEY).slice(0, -1);
-    return [key.startsWith('"') ? JSON.parse(key) : key, this.readValue()];
-  }
-  #readParts(end, readPart) {
-    const parts = [];
-    while (this.#take(end) === void 0) {
-      if (parts.length > 0) this.#expect(/,/y);
-      parts.push(readPart());
-    }
-    return parts;
-  }
-  #expect(pattern) {
-    const token = this.#take(pattern);
-    if (token === void 0) throw new SyntaxError(`Expected ${pattern} at ${this.#position}`);
-    return token;
-  }
-  #take(pattern) {
-    pattern.lastIndex = this.#position;
-    const token = pattern.exec(this.text)?.[0];
-    this.#position += token?.length ?? 0;
-    return token;
-  }
-};
-
-// engine/monitors/canonical_text.ts
-function canonicalText(value) {
-  switch (typeof value) {
-    case "string":
-      return JSON.stringify(value);
-    case "bigint":
-      return `${value}n`;
-    case "object":
-      return value === null ? "null" : canonicalObject(value);
-    default:
-      return String(value);
-  }
-}
-function canonicalObject(value) {
-  if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
-  if (value instanceof Map) {
-    const entries = [...value].map(([key, part]) => `${canonicalText(key)}:${canonicalText(part)}`);
-    return `Map{${entries.sort().join()}}`;
-  }
-  if (value instanceof Set) return `Set{${[...value].map(canonicalText).sort().join()}}`;
-  const fields = [];
-  for (const key of Object.keys(value)) {
-    const part = value[key];
-    if (part !== void 0) fields.push(`${key}:${canonicalText(part)}`);
-  }
-  return `{${fields.sort().join()}}`;
-}
-var SHOWN_LENGTH_MAX = 60;
-function formatValue(text) {
-  const parsed = notation && parseCanonicalText(text);
-  const shown = parsed ? notation.format(parsed.value) : text;
-  return shown.length > SHOWN_LENGTH_MAX ? `${shown.slice(0, SHOWN_LENGTH_MAX)}\u2026` : shown;
-}
-
 // engine/monitors/format_ms.ts
 function formatMs(ms) {
   if (ms < 1e3 || ms % 1e3 !== 0) return `${ms} ms`;
@@ -9777,8 +11337,8 @@ function registerModel(initial = null) {
     initial,
     apply: applyToCell,
     allows(state, input, output) {
-      if (input.kind === "read") return isSame(state, output);
-      return input.kind !== "cas" || isSame(state, input.from) === (output === true);
+      if (input.kind === "read") return isSame2(state, output);
+      return input.kind !== "cas" || isSame2(state, input.from) === (output === true);
     },
     keyOf: canonicalText,
     isRead: (input) => input.kind === "read",
@@ -9787,33 +11347,85 @@ function registerModel(initial = null) {
   };
 }
 function keyValueModel(absent = null) {
-  return { ...registerModel(absent), partOf: (input) => input.key ?? "" };
+  return { ...registerModel(absent), partOf: readKey };
 }
 function applyToCell(state, input) {
-  switch (input.kind) {
+  switch (input?.kind) {
     case "read":
       return state;
     case "write":
+      if (!("value" in input)) break;
       return input.value;
     case "append":
+      if (!("value" in input)) break;
       return typeof state === "string" ? state + input.value : input.value;
     case "cas":
-      return isSame(state, input.from) ? input.to : state;
+      if (!("from" in input && "to" in input)) break;
+      return isSame2(state, input.from) ? input.to : state;
   }
+  throw createOperationError(
+    input,
+    '{kind: "read"}, {kind: "write", value}, {kind: "append", value} or {kind: "cas", from, to}'
+  );
+}
+function readKey(input) {
+  const key = input.key ?? "";
+  if (typeof key === "object") throw createOperationError(input, "a string as its key");
+  return key;
+}
+function createOperationError(input, expected) {
+  return new TypeError(
+    `The model does not know the operation ${canonicalText(input)}: expected ${expected}. Fix the code that passes operations to the model, such as the suite's readCommand`
+  );
 }
 function canAffectResults(input, others) {
   if (input.kind === "read") return false;
   if (input.kind !== "write") return true;
   return others.some(
-    ({ input: other, output }) => other.kind === "read" ? isSame(output, input.value) : other.kind === "cas" || other.kind === "append"
+    ({ input: other, output }) => other.kind === "read" ? isSame2(output, input.value) : other.kind === "cas" || other.kind === "append"
   );
 }
-function isSame(one, other) {
+function isSame2(one, other) {
   return one === other || typeof one === "object" && typeof other === "object" && one !== null && other !== null && canonicalText(one) === canonicalText(other);
+}
+
+// engine/monitors/assert_options.ts
+function assertCallbacks(monitor, options, names) {
+  for (const name of names) {
+    const value = options?.[name];
+    if (typeof value !== "function" || Symbol.toStringTag in value) {
+      throw createOptionError(monitor, { name, value, expected: "a synchronous function" });
+    }
+  }
+}
+function assertDuration(monitor, name, value) {
+  if (Number.isFinite(value) && value >= 0) return;
+  throw createOptionError(monitor, { name, value, expected: "a number of milliseconds" });
+}
+function createOptionError(monitor, { name, value, expected }) {
+  const given = typeof value === "function" ? "async or a generator" : canonicalText(value);
+  return new TypeError(`The suite cannot use ${monitor}: ${name} is ${given}, not ${expected}`);
+}
+
+// engine/monitors/name_awaited_nodes.ts
+function nameAwaitedNodes(violation, cluster, awaited) {
+  const nodes = [...cluster];
+  if (nodes.length === 0 || listNamedNodes(splitViolation(violation, nodes)).length > 0) {
+    return violation;
+  }
+  const named = awaited ? [awaited] : nodes;
+  const list = named.length === 1 ? named[0] : `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
+  return {
+    ...violation,
+    message: `${violation.message} The check was waiting for ${list}.`,
+    ...violation.nodes && { nodes: named }
+  };
 }
 
 // engine/monitors/all_done.ts
 function allDoneWithin(log, withinMs, condition = "there were no faults") {
+  assertCallbacks("allDoneWithin", log, ["observe", "findOpenTask"]);
+  assertDuration("allDoneWithin", "withinMs", withinMs);
   return new AllDoneWithin(log, withinMs, condition);
 }
 var AllDoneWithin = class {
@@ -9825,6 +11437,8 @@ var AllDoneWithin = class {
   log;
   withinMs;
   condition;
+  needsSettle = true;
+  cluster = /* @__PURE__ */ new Set();
   countdowns = [];
   /** The earliest deadline of the countdowns. */
   deadlineMs = Infinity;
@@ -9839,6 +11453,7 @@ var AllDoneWithin = class {
       if (violation !== void 0) return violation;
     }
     if (kind === "settle") this.settle(moment, observation.forMs);
+    else if (kind === "start") this.cluster.add(moment.node);
     else if (kind === "command" && this.log.keepsDeadlines) this.hasNewCommand = true;
     else if (interrupts) {
       this.setCountdowns([]);
@@ -9858,6 +11473,7 @@ var AllDoneWithin = class {
     if (continues && !this.hasNewCommand) return;
     this.hasNewCommand = false;
     const extraMs = this.log.countExtraMs?.() ?? 0;
+    assertDuration("allDoneWithin", "the result of countExtraMs", extraMs);
     const running = continues ? this.countdowns : [];
     for (const countdown of running) countdown.extraMs = Math.max(countdown.extraMs, extraMs);
     this.setCountdowns([...running, { step, fromMs: timeMs, extraMs }]);
@@ -9869,11 +11485,12 @@ var AllDoneWithin = class {
     this.setCountdowns(countdowns.filter((countdown) => countdown !== ended));
     const openTask = this.fairUntilMs < deadlineMs ? void 0 : this.log.findOpenTask();
     if (openTask === void 0 || this.log.keepsDeadlines && openTask.step > ended.step) return;
-    return {
+    const violation = {
       message: `${openTask.words}, although ${this.condition} for ${this.withinMs + ended.extraMs} ms after step ${ended.step}.`,
       steps: [openTask.step, ended.step],
       ...readDetails(openTask)
     };
+    return nameAwaitedNodes(violation, this.cluster, openTask.node);
   }
   setCountdowns(countdowns) {
     this.countdowns = countdowns;
@@ -9964,8 +11581,18 @@ var ReceiptLog = class {
   }
 };
 
+// engine/monitors/report_unreadable.ts
+function reportUnreadable({ node, step }, { callback, value, expected }) {
+  return {
+    message: `The check cannot read what happened at ${node} at step ${step}: its ${callback} returned ${formatValue(canonicalText(value))}, but must return ${expected}.`,
+    steps: [step],
+    nodes: [node]
+  };
+}
+
 // engine/monitors/causal_delivery.ts
 function causalDelivery(options) {
+  assertCallbacks("causalDelivery", options, ["read"]);
   return new CausalDelivery(options);
 }
 var CausalDelivery = class {
@@ -9982,6 +11609,10 @@ var CausalDelivery = class {
     this.receipts.observe(moment, observation);
     const event = this.options.read(observation);
     if (event === void 0) return;
+    if (!isBroadcastEvent(event)) {
+      const expected = '{kind: "broadcast", id}, {kind: "deliver", id} or undefined';
+      return reportUnreadable(moment, { callback: "read", value: event, expected });
+    }
     const { node, step } = moment;
     let known = this.seenIds.get(node);
     if (known === void 0) this.seenIds.set(node, known = /* @__PURE__ */ new Set());
@@ -10010,6 +11641,9 @@ var CausalDelivery = class {
     );
   }
 };
+function isBroadcastEvent(event) {
+  return (event?.kind === "broadcast" || event?.kind === "deliver") && event.id !== void 0 && typeof event.id !== "object";
+}
 function findMissing(ids, known) {
   for (const id of ids) if (!known.has(id)) return id;
 }
@@ -10044,6 +11678,7 @@ var CombinedMonitor = class {
 
 // engine/monitors/convergence.ts
 function convergence(options) {
+  assertCallbacks("convergence", options, ["read"]);
   return new Convergence(options);
 }
 var Convergence = class {
@@ -10051,12 +11686,16 @@ var Convergence = class {
     this.options = options;
   }
   options;
+  needsSettle = true;
+  /** By node: its last value, and the step at which it first showed that value. */
   values = /* @__PURE__ */ new Map();
   hasSettled = false;
   observe({ node, step }, observation) {
     if (observation.kind === "settle") this.hasSettled = true;
     const value = this.options.read(observation);
-    if (value !== void 0) this.values.set(node, { value: canonicalText(value), step });
+    if (value === void 0) return;
+    const text = canonicalText(value);
+    if (text !== this.values.get(node)?.value) this.values.set(node, { value: text, step });
   }
   finish() {
     if (!this.hasSettled) return;
@@ -10075,6 +11714,7 @@ var Convergence = class {
 
 // engine/monitors/durability.ts
 function durability(options) {
+  assertCallbacks("durability", options, ["readPromise", "readEffect"]);
   return new Durability(options);
 }
 var Durability = class {
@@ -10082,6 +11722,7 @@ var Durability = class {
     this.options = options;
   }
   options;
+  needsSettle = true;
   /** By operation: the node that confirmed it, and the step. */
   acknowledgments = /* @__PURE__ */ new Map();
   /** By node: the operations that have taken effect since it started. */
@@ -10115,6 +11756,8 @@ var Durability = class {
 
 // engine/monitors/eventually.ts
 function eventually(options) {
+  assertCallbacks("eventually", options, ["isGood"]);
+  assertDuration("eventually", "withinMs", options.withinMs);
   return new Eventually(options);
 }
 var Eventually = class {
@@ -10122,19 +11765,25 @@ var Eventually = class {
     this.options = options;
   }
   options;
+  needsSettle = true;
+  cluster = /* @__PURE__ */ new Set();
   /** The step at which the fair part of the run began; -1 before. */
   settledStep = -1;
   /** Virtual time at which the fair part of the run ends. */
   fairUntilMs = -1;
   waitingSinceMs = -1;
+  /** The node at which the waiting began; "" if it began with the end of the faults. */
+  askedNode = "";
   /** Virtual time that passed until the expected event; -1 before it. */
   tookMs = -1;
   observe(moment, observation) {
     if (observation.kind === "settle") this.settle(moment, observation.forMs);
+    else if (observation.kind === "start") this.cluster.add(moment.node);
     if (this.settledStep < 0 || this.tookMs >= 0) return;
     const { isAsked, isGood, withinMs } = this.options;
     if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
       this.waitingSinceMs = moment.timeMs;
+      this.askedNode = moment.node;
     }
     if (this.waitingSinceMs < 0) return;
     if (moment.timeMs - this.waitingSinceMs > withinMs) return this.reportMissingEvent();
@@ -10153,15 +11802,17 @@ var Eventually = class {
   }
   reportMissingEvent() {
     const { what, withinMs, withinWords } = this.options;
-    return {
+    const violation = {
       message: `All faults ended at step ${this.settledStep}, but in the next ${formatMs(withinMs)} (${withinWords}) it never happened that ${what}.`,
       steps: [this.settledStep]
     };
+    return nameAwaitedNodes(violation, this.cluster, this.askedNode);
   }
 };
 
 // engine/monitors/exactly_once.ts
 function exactlyOnce(options) {
+  assertCallbacks("exactlyOnce", options, ["read"]);
   return new ExactlyOnce(options);
 }
 var ExactlyOnce = class {
@@ -10175,6 +11826,10 @@ var ExactlyOnce = class {
     if (observation.kind === "start" && !this.options.isDurable) this.effectSteps.delete(node);
     const id = this.options.read(observation);
     if (id === void 0) return;
+    if (typeof id === "object" && id !== null) {
+      const expected = "a string or undefined";
+      return reportUnreadable({ node, step }, { callback: "read", value: id, expected });
+    }
     let steps = this.effectSteps.get(node);
     if (steps === void 0) this.effectSteps.set(node, steps = /* @__PURE__ */ new Map());
     const earlierStep = steps.get(id);
@@ -10189,511 +11844,19 @@ var ExactlyOnce = class {
   }
 };
 
-// engine/linearizability/configuration_set.ts
-var CAPACITY_MIN2 = 1 << 4;
-var ALL_BITS = 4294967295;
-var ConfigurationSet = class {
-  #completedBits;
-  #pendingBits;
-  #completedCount;
-  #stateIds = /* @__PURE__ */ new Map();
-  #operationsHash = 0;
-  /**
-   * Hash table with open addressing. Each slot contains the start of a configuration in the arena,
-   * plus one. 0 means that the slot is empty.
-   */
-  #slots = new Uint32Array(CAPACITY_MIN2);
-  #hashes = new Int32Array(CAPACITY_MIN2);
-  #count = 0;
-  /** All configurations, one after the other, as `#write` stores them. */
-  #arena = new Uint32Array(CAPACITY_MIN2 * 8);
-  #arenaEnd = 0;
-  constructor(completedCount, pendingCount) {
-    this.#completedCount = completedCount;
-    this.#completedBits = new Uint32Array(completedCount + 31 >> 5);
-    this.#pendingBits = new Uint32Array(pendingCount + 31 >> 5);
-  }
-  /**
-   * Returns true if the current order contains the operation with this number. Pending operations
-   * have the highest numbers.
-   */
-  has(operation) {
-    const isPending = operation >= this.#completedCount;
-    const words = isPending ? this.#pendingBits : this.#completedBits;
-    const bit = isPending ? operation - this.#completedCount : operation;
-    return (words[bit >> 5] >>> (bit & 31) & 1) === 1;
-  }
-  /** Adds an operation to the current order, or removes it if it is there. */
-  toggle(operation) {
-    const isPending = operation >= this.#completedCount;
-    const words = isPending ? this.#pendingBits : this.#completedBits;
-    const bit = isPending ? operation - this.#completedCount : operation;
-    words[bit >> 5] ^= 1 << (bit & 31);
-    this.#operationsHash ^= mixBits(operation + 1);
-  }
-  /**
-   * Adds the configuration of the current order and this state. Returns false if the set contains
-   * it already.
-   */
-  add(stateKey) {
-    let stateId = this.#stateIds.get(stateKey);
-    if (stateId === void 0) this.#stateIds.set(stateKey, stateId = this.#stateIds.size);
-    const hash = this.#operationsHash ^ mixBits(~stateId);
-    const start = this.#arenaEnd;
-    this.#write(stateId);
-    let slot = hash & this.#slots.length - 1;
-    for (; this.#slots[slot] !== 0; slot = slot + 1 & this.#slots.length - 1) {
-      if (this.#hashes[slot] === hash && this.#isSameConfiguration(this.#slots[slot] - 1, start)) {
-        this.#arenaEnd = start;
-        return false;
-      }
-    }
-    this.#slots[slot] = start + 1;
-    this.#hashes[slot] = hash;
-    if (++this.#count * 2 > this.#slots.length) this.#grow();
-    return true;
-  }
-  /**
-   * Appends a configuration to the arena, as words: length, state, pending operations, index of the
-   * first stored word, and the stored words of the bit set.
-   */
-  #write(stateId) {
-    const words = this.#completedBits;
-    let firstIndex = 0;
-    while (firstIndex < words.length && words[firstIndex] === ALL_BITS) firstIndex++;
-    let lastIndex = words.length - 1;
-    while (lastIndex >= firstIndex && words[lastIndex] === 0) lastIndex--;
-    const length = 3 + this.#pendingBits.length + lastIndex - firstIndex + 1;
-    if (this.#arenaEnd + length > this.#arena.length) {
-      const larger = new Uint32Array(2 * (this.#arena.length + length));
-      larger.set(this.#arena);
-      this.#arena = larger;
-    }
-    const arena = this.#arena;
-    let offset = this.#arenaEnd;
-    arena[offset++] = length;
-    arena[offset++] = stateId;
-    arena[offset++] = firstIndex;
-    for (let index = 0; index < this.#pendingBits.length; index++) {
-      arena[offset++] = this.#pendingBits[index];
-    }
-    for (let index = firstIndex; index <= lastIndex; index++) arena[offset++] = words[index];
-    this.#arenaEnd = offset;
-  }
-  #isSameConfiguration(one, other) {
-    const arena = this.#arena;
-    const length = arena[one];
-    for (let index = 0; index < length; index++) {
-      if (arena[one + index] !== arena[other + index]) return false;
-    }
-    return true;
-  }
-  #grow() {
-    const slots = new Uint32Array(2 * this.#slots.length);
-    const hashes = new Int32Array(slots.length);
-    for (let oldSlot = 0; oldSlot < this.#slots.length; oldSlot++) {
-      if (this.#slots[oldSlot] === 0) continue;
-      let slot = this.#hashes[oldSlot] & slots.length - 1;
-      while (slots[slot] !== 0) slot = slot + 1 & slots.length - 1;
-      slots[slot] = this.#slots[oldSlot];
-      hashes[slot] = this.#hashes[oldSlot];
-    }
-    this.#slots = slots;
-    this.#hashes = hashes;
-  }
-};
-function mixBits(number) {
-  let mixed = Math.imul(number ^ number >>> 16, 569420461);
-  mixed = Math.imul(mixed ^ mixed >>> 15, 1935289751);
-  return mixed ^ mixed >>> 15;
-}
-
-// engine/linearizability/history.ts
-var History = class {
-  #model;
-  #completed;
-  #pending;
-  /** Overwrites that may happen at any time and any number of times. */
-  #repeatableWrites;
-  /** Cache of `#possibleStatesBefore`, by operation. */
-  #possibleStates = [];
-  /**
-   * Event at each position, as a number: twice the number of its operation, plus one if it is the
-   * response.
-   */
-  #events;
-  /** Linked list of the events: for each position, the next and the previous one. */
-  #nextPositions;
-  #previousPositions;
-  /** By operation: position of its response. */
-  #responsePositions;
-  #tried;
-  /** For each pending operation, the previous one with the same input, or -1. */
-  #earlierEqualOperations;
-  constructor(model, operations, repeatableWrites = []) {
-    this.#model = model;
-    this.#repeatableWrites = repeatableWrites;
-    this.#completed = operations.filter((operation) => operation.returnedAt !== Infinity).sort((one, other) => one.calledAt - other.calledAt);
-    this.#pending = operations.filter(
-      (operation) => operation.returnedAt === Infinity && !model.isRead(operation.input) && model.matters(operation.input, operations.filter((other) => other !== operation))
-    ).sort((one, other) => one.calledAt - other.calledAt);
-    const count = this.#completed.length;
-    const events = [];
-    for (let event = 0; event < 2 * count; event++) events.push(event);
-    events.sort((one, other) => this.#timeOf(one) - this.#timeOf(other));
-    this.#events = new Int32Array(2 * count + 1);
-    this.#nextPositions = new Int32Array(2 * count + 1);
-    this.#previousPositions = new Int32Array(2 * count + 1);
-    this.#responsePositions = new Int32Array(count);
-    for (let place = 0; place <= 2 * count; place++) {
-      const event = this.#events[place] = place === 0 ? -1 : events[place - 1];
-      this.#nextPositions[place] = place === 2 * count ? -1 : place + 1;
-      this.#previousPositions[place] = place - 1;
-      if (place > 0 && event & 1) this.#responsePositions[event >> 1] = place;
-    }
-    this.#tried = new ConfigurationSet(count, this.#pending.length);
-    this.#earlierEqualOperations = findEarlierEqualOperations(this.#pending);
-  }
-  /** Searches for an order of the operations that explains all responses. */
-  check(budget) {
-    const count = this.#completed.length;
-    const stack = [];
-    let state = this.#model.initial;
-    let unorderedCount = count;
-    let place = this.#firstCandidate(state);
-    let overwriteIndex = -1;
-    while (unorderedCount > 0) {
-      if (budget.steps-- <= 0) return "unknown";
-      const operation = this.#operationAt(place);
-      if (operation >= 0) {
-        const found = this.#tryAppend(operation, state, overwriteIndex);
-        if (found !== void 0) {
-          stack.push({ place, overwriteIndex: found.overwriteIndex, state });
-          state = found.state;
-          if (operation < count) unorderedCount--;
-          if (operation < count) this.#removeEvents(place, operation);
-          place = this.#firstCandidate(state);
-        } else place = this.#isFittingRead(place, state) ? -1 : this.#candidateAfter(place);
-        overwriteIndex = -1;
-        continue;
-      }
-      const last = stack.pop();
-      if (last === void 0) return "illegal";
-      const undone = this.#operationAt(last.place);
-      if (undone < count) unorderedCount++;
-      if (undone < count) this.#restoreEvents(last.place, undone);
-      this.#tried.toggle(undone);
-      ({ place, state } = last);
-      overwriteIndex = last.overwriteIndex + 1;
-    }
-    return "ok";
-  }
-  #timeOf(event) {
-    const operation = this.#completed[event >> 1];
-    return event & 1 ? operation.returnedAt : operation.calledAt;
-  }
-  /**
-   * Returns the number of the operation at a position, or -1 if the search cannot try one there.
-   * Positions after the last event stand for pending operations.
-   */
-  #operationAt(place) {
-    if (place < 0) return -1;
-    if (place >= this.#events.length) return this.#completed.length + place - this.#events.length;
-    return this.#events[place] & 1 ? -1 : this.#events[place] >> 1;
-  }
-  /** Returns the first position to try in a new configuration. */
-  #firstCandidate(state) {
-    const next = this.#nextPositions;
-    for (let place = next[0]; this.#operationAt(place) >= 0; place = next[place]) {
-      if (this.#isFittingRead(place, state)) return place;
-    }
-    return this.#findInvocationAnsweredAfter(0);
-  }
-  #isFittingRead(place, state) {
-    const { input, output } = this.#operationByNumber(this.#operationAt(place));
-    return this.#model.isRead(input) && this.#model.allows(state, input, output);
-  }
-  /**
-   * Among the invocations before the first response, returns the one whose response is the next
-   * after this position, or -1.
-   */
-  #findInvocationAnsweredAfter(position) {
-    const next = this.#nextPositions;
-    let found = -1;
-    let foundResponse = this.#events.length;
-    for (let place = next[0]; this.#operationAt(place) >= 0; place = next[place]) {
-      const response = this.#responsePositions[this.#events[place] >> 1];
-      if (response <= position || response > foundResponse) continue;
-      found = place;
-      foundResponse = response;
-    }
-    return found;
-  }
-  /**
-   * Returns the next position that the search can try: invocations before the first response, then
-   * pending operations.
-   */
-  #candidateAfter(place) {
-    const firstPending = this.#events.length;
-    if (place < firstPending) {
-      const response = this.#responsePositions[this.#operationAt(place)];
-      const next = this.#findInvocationAnsweredAfter(response);
-      if (next >= 0) return next;
-    }
-    const deadline = this.#firstReturnTime();
-    const start = place < firstPending ? 0 : place - firstPending + 1;
-    for (let index = start; index < this.#pending.length; index++) {
-      if (this.#pending[index].calledAt > deadline) break;
-      const earlierEqual = this.#earlierEqualOperations[index];
-      if (earlierEqual >= 0 && !this.#tried.has(this.#completed.length + earlierEqual)) continue;
-      if (!this.#tried.has(this.#completed.length + index)) return firstPending + index;
-    }
-    return -1;
-  }
-  #firstReturnTime() {
-    let place = this.#nextPositions[0];
-    while ((this.#events[place] & 1) === 0) place = this.#nextPositions[place];
-    return this.#timeOf(this.#events[place]);
-  }
-  /**
-   * Appends an operation to the order if its response is possible and the configuration is new:
-   * either directly (`overwriteIndex` is -1), or right after a repeatable overwrite
-   * (`overwriteIndex` is the index of its state in `#possibleStatesBefore`). Tries these choices
-   * from `firstOverwriteIndex` on.
-   */
-  #tryAppend(operation, state, firstOverwriteIndex) {
-    const model = this.#model;
-    const { input, output, returnedAt } = this.#operationByNumber(operation);
-    const isPending = returnedAt === Infinity;
-    if (firstOverwriteIndex < 0 && (isPending || model.allows(state, input, output))) {
-      const nextState = model.apply(state, input);
-      const hasNoEffect = isPending && model.keyOf(nextState) === model.keyOf(state);
-      const appended = hasNoEffect ? void 0 : this.#appendIfNew(operation, nextState);
-      if (appended !== void 0) return { state: appended.state, overwriteIndex: -1 };
-      if (model.isRead(input) || model.isOverwrite(input)) return;
-    }
-    const possibleStates = this.#possibleStatesBefore(operation);
-    for (let index = Math.max(0, firstOverwriteIndex); index < possibleStates.length; index++) {
-      const appended = this.#appendIfNew(operation, model.apply(possibleStates[index], input));
-      if (appended !== void 0) return { state: appended.state, overwriteIndex: index };
-    }
-  }
-  /**
-   * Applies each repeatable overwrite, and returns the resulting states that allow the operation's
-   * response.
-   */
-  #possibleStatesBefore(operation) {
-    const model = this.#model;
-    const { input, output, returnedAt } = this.#operationByNumber(operation);
-    return this.#possibleStates[operation] ??= this.#repeatableWrites.map((overwrite) => model.apply(model.initial, overwrite)).filter((state) => returnedAt === Infinity || model.allows(state, input, output));
-  }
-  #operationByNumber(operation) {
-    const count = this.#completed.length;
-    return operation < count ? this.#completed[operation] : this.#pending[operation - count];
-  }
-  /** Appends an operation to the order, unless that leads to a known configuration. */
-  #appendIfNew(operation, state) {
-    this.#tried.toggle(operation);
-    if (this.#tried.add(this.#model.keyOf(state))) return { state };
-    this.#tried.toggle(operation);
-  }
-  /** Removes both events of an operation from the list. */
-  #removeEvents(place, operation) {
-    this.#unlink(place);
-    this.#unlink(this.#responsePositions[operation]);
-  }
-  #restoreEvents(place, operation) {
-    this.#relink(this.#responsePositions[operation]);
-    this.#relink(place);
-  }
-  #unlink(place) {
-    const next = this.#nextPositions[place];
-    const previous = this.#previousPositions[place];
-    this.#nextPositions[previous] = next;
-    if (next >= 0) this.#previousPositions[next] = previous;
-  }
-  #relink(place) {
-    const next = this.#nextPositions[place];
-    this.#nextPositions[this.#previousPositions[place]] = place;
-    if (next >= 0) this.#previousPositions[next] = place;
-  }
-};
-function findEarlierEqualOperations(pending) {
-  const lastIndexByInput = /* @__PURE__ */ new Map();
-  return pending.map(({ input }, index) => {
-    const text = canonicalText(input);
-    const earlierEqual = lastIndexByInput.get(text) ?? -1;
-    lastIndexByInput.set(text, index);
-    return earlierEqual;
-  });
-}
-
-// engine/linearizability/minimize_violation.ts
-var STEPS_PER_CHECK_MAX = 6e4;
-var STEPS_IN_TOTAL_MAX = 3e5;
-function minimizeViolation(model, operations, relaxed = []) {
-  return new ViolationMinimizer(model, operations, relaxed).run();
-}
-var ViolationMinimizer = class {
-  #model;
-  /** Operations that must keep their results and their order in time. Sorted by response. */
-  #strict;
-  /** Relaxed operations, which may take effect at any time. */
-  #relaxed;
-  #stepsLeft = STEPS_IN_TOTAL_MAX;
-  constructor(model, operations, relaxed) {
-    this.#model = model;
-    this.#relaxed = [...relaxed];
-    this.#strict = operations.filter((operation) => !relaxed.includes(operation)).sort(
-      (one, other) => one.returnedAt === other.returnedAt ? 0 : one.returnedAt - other.returnedAt
-    );
-  }
-  run() {
-    this.#removeAfterViolation();
-    this.#relaxEarlyOperations();
-    for (let size = this.#strict.length >> 1; size >= 1; size >>= 1) this.#relaxChunks(size);
-    do
-      while (this.#relaxChunks(1)) ;
-    while (this.#removeLateRelaxedOperations());
-    const context = this.#relaxed.filter(
-      ({ input }) => !this.#model.isRead(input) && this.#model.matters(input, this.#strict)
-    );
-    return {
-      operations: this.#strict.sort(compareCallTimes),
-      context: context.sort(compareCallTimes)
-    };
-  }
-  /**
-   * Finds the first response that no order explains, by binary search, and removes everything after
-   * it.
-   */
-  #removeAfterViolation() {
-    const responseTimes = this.#listResponseTimes();
-    let low = 0;
-    let high = responseTimes.length - 1;
-    while (low < high) {
-      const middle = low + high >> 1;
-      if (this.#isIllegal(
-        this.#strictOperationsUntil(responseTimes[middle]),
-        this.#relaxedOperationsUntil(responseTimes[middle])
-      )) high = middle;
-      else low = middle + 1;
-    }
-    const strict = this.#strictOperationsUntil(responseTimes[high]);
-    const relaxed = this.#relaxedOperationsUntil(responseTimes[high]);
-    if (this.#isIllegal(strict, relaxed)) [this.#strict, this.#relaxed] = [strict, relaxed];
-  }
-  /** Returns the history up to a time, with later responses still pending. */
-  #strictOperationsUntil(time) {
-    return this.#strict.filter(({ calledAt }) => calledAt < time).map(
-      (operation) => operation.returnedAt <= time ? operation : { ...operation, returnedAt: Infinity }
-    );
-  }
-  #relaxedOperationsUntil(time) {
-    return this.#relaxed.filter(({ calledAt }) => calledAt < time);
-  }
-  #listResponseTimes() {
-    return this.#strict.map(({ returnedAt }) => returnedAt).filter((end) => end !== Infinity);
-  }
-  /**
-   * Removes relaxed operations that began after the last response, since they explain nothing.
-   * Returns true if it removed any.
-   */
-  #removeLateRelaxedOperations() {
-    const countBefore = this.#relaxed.length;
-    this.#relaxed = this.#relaxedOperationsUntil(Math.max(...this.#listResponseTimes()));
-    return this.#relaxed.length < countBefore;
-  }
-  /**
-   * Tries to relax all but the last few operations, since most contradictions involve only recent
-   * ones.
-   */
-  #relaxEarlyOperations() {
-    for (let size = 4; size < this.#strict.length; size *= 4) {
-      if (this.#relax(0, this.#strict.length - size)) return;
-    }
-  }
-  /**
-   * Tries to relax the operations chunk by chunk, from the end. Returns whether any could be
-   * relaxed.
-   */
-  #relaxChunks(size) {
-    let hasChanged = false;
-    for (let end = this.#strict.length; end > 0; end -= size) {
-      if (this.#relax(Math.max(0, end - size), end)) hasChanged = true;
-    }
-    return hasChanged;
-  }
-  /** Relaxes a range of operations if the history stays illegal. */
-  #relax(start, end) {
-    const strict = this.#strict.toSpliced(start, end - start);
-    const relaxed = [...this.#relaxed, ...this.#strict.slice(start, end)];
-    if (!this.#isIllegal(strict, relaxed)) return false;
-    [this.#strict, this.#relaxed] = [strict, relaxed];
-    return true;
-  }
-  #isIllegal(strict, relaxed) {
-    if (this.#stepsLeft <= 0) return false;
-    const model = this.#model;
-    const writes = relaxed.filter(({ input }) => !model.isRead(input));
-    const oneTimeWrites = writes.filter(({ input }) => !model.isOverwrite(input)).map((operation) => ({ ...operation, calledAt: -Infinity, returnedAt: Infinity }));
-    const repeatableWrites = new Map(
-      writes.filter(({ input }) => model.isOverwrite(input)).map(({ input }) => [canonicalText(input), input])
-    );
-    const budget = { steps: Math.min(this.#stepsLeft, STEPS_PER_CHECK_MAX) };
-    const stepsBefore = budget.steps;
-    const verdict = new History(model, [...strict, ...oneTimeWrites], [
-      ...repeatableWrites.values()
-    ]).check(budget);
-    this.#stepsLeft -= stepsBefore - Math.max(0, budget.steps) + strict.length + relaxed.length;
-    return verdict === "illegal";
-  }
-};
-function compareCallTimes(one, other) {
-  return one.calledAt - other.calledAt;
-}
-
-// engine/linearizability/check_linearizability.ts
-var LINEARIZABILITY_STEPS_MAX = 1e6;
-function checkLinearizability(model, operations, stepsMax = LINEARIZABILITY_STEPS_MAX) {
-  const budget = { steps: stepsMax };
-  let hasUnknownPart = false;
-  for (const part of splitIntoIndependentParts(model, operations)) {
-    const isRegister = part.every(({ input }) => model.isRead(input) || model.isOverwrite(input));
-    const unansweredWrites = part.filter(
-      ({ input, returnedAt }) => returnedAt === Infinity && model.isOverwrite(input)
-    );
-    if (isRegister && unansweredWrites.length > 0 && isIllegalWithRepeatableWrites(model, part, unansweredWrites, budget)) {
-      return { verdict: "illegal", ...minimizeViolation(model, part, unansweredWrites) };
-    }
-    const verdict = new History(model, part).check(budget);
-    if (verdict === "illegal") return { verdict, ...minimizeViolation(model, part) };
-    if (verdict === "unknown") hasUnknownPart = true;
-  }
-  return { verdict: hasUnknownPart ? "unknown" : "ok" };
-}
-function isIllegalWithRepeatableWrites(model, part, unansweredWrites, budget) {
-  const quarterBudget = { steps: budget.steps >> 2 };
-  const otherOperations = part.filter((operation) => !unansweredWrites.includes(operation));
-  const inputsByText = new Map(unansweredWrites.map(({ input }) => [canonicalText(input), input]));
-  const history = new History(model, otherOperations, [...inputsByText.values()]);
-  const verdict = history.check(quarterBudget);
-  budget.steps -= (budget.steps >> 2) - Math.max(0, quarterBudget.steps);
-  return verdict === "illegal";
-}
-function splitIntoIndependentParts(model, operations) {
-  const parts = /* @__PURE__ */ new Map();
-  for (const operation of operations) {
-    const name = model.partOf?.(operation.input) ?? "";
-    const part = parts.get(name);
-    if (part === void 0) parts.set(name, [operation]);
-    else part.push(operation);
-  }
-  return [...parts.values()];
-}
-
 // engine/monitors/linearizable.ts
 function linearizable(options) {
+  assertCallbacks("linearizable", options, ["readCommand", "readAnswer"]);
+  const { model, stepsPerOperationMax: stepsMax } = options;
+  if (typeof model?.apply !== "function" || typeof model.allows !== "function") {
+    throw new TypeError(
+      "The suite cannot use linearizable: model is not a model, such as registerModel() returns"
+    );
+  }
+  if (stepsMax !== void 0 && !(stepsMax > 0)) {
+    const option = { name: "stepsPerOperationMax", value: stepsMax, expected: "a positive number" };
+    throw createOptionError("linearizable", option);
+  }
   return new Linearizable(options);
 }
 var CONTEXT_SHOWN_MAX = 3;
@@ -10709,9 +11872,9 @@ var Linearizable = class {
   logicalTime = 0;
   observe({ node, step }, observation) {
     if (observation.kind === "command") this.recordCall(observation.command, node, step);
-    else if (observation.kind === "reply") {
-      this.recordAnswer(observation.id, observation.result, { node, step });
-    }
+    if (observation.kind !== "reply") return;
+    const unreadable = this.recordAnswer(observation.id, observation.result, { node, step });
+    return unreadable ?? (step === 0 ? this.finish() : void 0);
   }
   finish() {
     const operations = [...this.calls].map(([id, call]) => ({
@@ -10783,19 +11946,25 @@ var Linearizable = class {
       returnedStep: -1
     });
   }
+  /** Returns a violation if `readAnswer` returns something that is not an answer. */
   recordAnswer(id, result, { node, step }) {
     const call = this.calls.get(id);
     if (call === void 0) return;
     const answer = this.options.readAnswer(result, call.input);
+    if (answer === void 0 || answer === null) return;
+    if (answer.kind !== "done" && answer.kind !== "refused") {
+      const expected = '{kind: "done", output}, {kind: "refused"} or undefined';
+      return reportUnreadable({ node, step }, { callback: "readAnswer", value: answer, expected });
+    }
     if (call.returnedAt !== Infinity) {
-      if (answer?.kind === "done") this.recordFurtherAnswer(id, answer.output, { node, step });
-    } else if (answer?.kind === "done") {
+      if (answer.kind === "done") this.recordFurtherAnswer(id, answer.output, { node, step });
+    } else if (answer.kind === "done") {
       call.node = node;
       call.output = answer.output;
       call.returnedAt = this.logicalTime++;
       call.returnedStep = step;
-    } else if (answer?.kind === "refused") {
-      if (call.retryStep < 0) this.calls.delete(id);
+    } else if (call.retryStep < 0) {
+      this.calls.delete(id);
     }
   }
   /** Records another value that a read has returned, as a read of its own. */
@@ -10825,7 +11994,7 @@ ${text}`;
     if (this.options.describe !== void 0) return describeOperation(shown);
     const { client, input, output } = operation;
     const asked = `${client} asked ${formatData2(input)} at step ${shown.calledStep}`;
-    return shown.answeredStep === void 0 ? `${asked} without an answer` : `${asked} and got ${formatData2(output)} at step ${shown.answeredStep}`;
+    return shown.answeredStep === void 0 ? `${asked} and got no answer from ${shown.node}` : `${asked} and got ${formatData2(output)} from ${shown.node} at step ${shown.answeredStep}`;
   }
 };
 function formatData2(data) {
@@ -10834,6 +12003,7 @@ function formatData2(data) {
 
 // engine/monitors/monotonic_reads.ts
 function monotonicReads(options) {
+  assertCallbacks("monotonicReads", options, ["read"]);
   return new MonotonicReads(options);
 }
 var MonotonicReads = class {
@@ -10846,6 +12016,10 @@ var MonotonicReads = class {
   observe({ node, step }, observation) {
     const currentRead = this.options.read(observation);
     if (currentRead === void 0) return;
+    if (!isComparable(currentRead?.version)) {
+      const expected = "{session, key, version} with a number as the version, or undefined";
+      return reportUnreadable({ node, step }, { callback: "read", value: currentRead, expected });
+    }
     const key = JSON.stringify([currentRead.session, currentRead.key]);
     const earlierRead = this.seen.get(key);
     if (earlierRead !== void 0 && currentRead.version < earlierRead.version) {
@@ -10858,9 +12032,13 @@ var MonotonicReads = class {
     this.seen.set(key, { version: currentRead.version, node, step });
   }
 };
+function isComparable(version) {
+  return version === null || version !== void 0 && typeof version !== "object" && !Number.isNaN(version);
+}
 export {
   ADVERSARIAL_NODE_IDS,
   CLOCK_DRIFT_MAX,
+  CheckError,
   FAULTS_EXCEPT_CLOCKS,
   GuestExceptionError,
   MANY_COMMANDS_MIN,

@@ -127,7 +127,13 @@ function assertOutputs(text: string): void {
   const outputs: string[] = JSON.parse(/OUTPUTS (.*)/.exec(text)![1]);
   assert.match(outputs.pop()!, /^At step 80, "below 40" is false\./);
   assert.equal(EXAMPLES.length, GUIDE.split("```ts").length - 1);
-  assert.deepEqual(outputs.map((output) => output.trimEnd()), EXAMPLES.map(({ output }) => output));
+  // The guide shortens the first link, and leaves out the others.
+  const shorten = (output: string, index: number) =>
+    index === 0 ? output.replace(/(?<=theatre#).+/, "…") : output.split("To step through")[0];
+  assert.deepEqual(
+    outputs.map(shorten).map((output) => output.trimEnd()),
+    EXAMPLES.map(({ output }) => output),
+  );
 }
 
 test("tsc accepts the guide's examples, and rejects wrong messages, fields and names", () => {
