@@ -20,9 +20,8 @@ export interface ExerciseCatalog {
 export async function listExercises(root: string): Promise<ExerciseEntry[]> {
   const entries: ExerciseEntry[] = [];
   for (const slug of await listExerciseSlugs(root)) entries.push(await readEntry(root, slug));
-  return entries.sort((one, other) =>
-    UNITS.indexOf(one.unit) - UNITS.indexOf(other.unit) || one.order - other.order
-  );
+  const rank = ({ unit }: Exercise) => UNITS.findIndex((each) => each === unit);
+  return entries.sort((one, other) => rank(one) - rank(other) || one.order - other.order);
 }
 
 /** Lists the folders in `exercises/`, sorted by name. */
