@@ -84,7 +84,8 @@ function toTest(check: CheckResult, hasHint: boolean, options: GradescopeOptions
     };
   }
   const format = { ...options, hasColor: false, canUnfold: false };
-  const hasDiagram = counterexample !== null && counterexample.trace.nodes.length > 1;
+  const hasDiagram = counterexample !== null && counterexample.trace.nodes.length > 1 &&
+    counterexample.trace.events.length > 0;
   return {
     name,
     status: "failed",

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { CheckResult } from "@/engine/types.ts";
+import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import type { DeepVerdict } from "./check_deeply.ts";
 import { TEXT_LENGTH_MAX, toGradescope } from "./to_gradescope.ts";
 
@@ -55,6 +55,26 @@ Deno.test("a long failure keeps its start, its end and its hint", () => {
   assert.match(tests[0].output, /start 😀[^]*characters left out[^]*😀 end\n\n {2}Hint: Look here/);
   assert.ok(tests[0].output.length < TEXT_LENGTH_MAX + 100);
   assert.doesNotMatch(tests[1].output, /Hint/);
+});
+
+Deno.test("a failure before the first step has no empty diagram", () => {
+  const trace = { version: 1, slug: "x", seed: 1, nodes: ["n1", "n2"], events: [] } as const;
+  const counterexample: Counterexample = {
+    check: "a",
+    plan: "",
+    seed: 1,
+    schedule: [],
+    program: "",
+    trace,
+    culprit: 0,
+    slice: [],
+  };
+
+  const { tests } = convert({
+    checks: [{ ...createCheck("a", "failed", "n1 threw."), counterexample }],
+  });
+
+  assert.equal(tests[0].output, "✗ a\n  n1 threw.");
 });
 
 Deno.test("a program's text cannot break the JSON or the page", () => {
