@@ -53,7 +53,7 @@ const SOURCE_FILES = [
 ];
 
 /** Files that the manuals link to. */
-const LINKED_FILES = ["CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"];
+const LINKED_FILES = ["CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "examples"];
 
 async function pack({ engine, to }: { engine?: boolean; to?: string }): Promise<number> {
   if (engine && to !== undefined) throw new UsageError("Use either --engine or --to, not both");

@@ -3,8 +3,8 @@
  * TypeScript in node_modules.
  *
  * Both files are committed, because an installation from git cannot rely on a `prepare` script. With
- * one, `npm install --global` leaves a broken link in npm 10 and 11, and `--ignore-scripts` skips it
- * in npm 11 and 12. The files are not minified, so stack traces and diffs stay readable.
+ * one, `npm install --global` installs an empty folder in npm 10 and 11, and `--ignore-scripts`
+ * skips it in npm 11 and 12. The files are not minified, so stack traces and diffs stay readable.
  */
 import { generateDtsBundle } from "dts-bundle-generator";
 import * as esbuild from "esbuild";

@@ -1,22 +1,27 @@
 /** Folders whose files are generated, or not part of the project. */
-const EXCLUDED_FOLDERS = ["node_modules", "_fresh", "data", "dist", ".git"];
+const EXCLUDED_FOLDERS = ["_fresh", "data", "dist", ".git"];
 
 /** Lists all files of the project below a folder, sorted, relative to the project's root. */
 export async function listProject(folder = "."): Promise<string[]> {
   const paths: string[] = [];
   for await (const { name, isDirectory } of Deno.readDir(folder)) {
     const path = folder === "." ? name : `${folder}/${name}`;
-    if (folder === "." && EXCLUDED_FOLDERS.includes(name)) continue;
+    if (name === "node_modules" || EXCLUDED_FOLDERS.includes(path)) continue;
     if (isDirectory) paths.push(...await listProject(path));
     else paths.push(path);
   }
   return paths.sort();
 }
 
-/** Lists all TypeScript files of the project, without programs for exercises. */
+/**
+ * Lists all TypeScript files of the project, without programs for exercises, and without the
+ * examples, which have their own packages.
+ */
 export async function listSources(): Promise<string[]> {
   const paths = await listProject();
-  return paths.filter((path) => /\.tsx?$/.test(path) && !isExerciseProgram(path));
+  return paths.filter((path) =>
+    /\.tsx?$/.test(path) && !isExerciseProgram(path) && !path.startsWith("examples/")
+  );
 }
 
 /**
