@@ -95,7 +95,7 @@ function createLink(run: Counterexample, message: string): string | undefined {
   const { length } = run.trace.events;
   if (length === 0 || length > EVENTS_MAX) return;
   const counterexample = { ...run, trace: { ...run.trace, events: abridgeEvents(run) } };
-  const json = JSON.stringify({ promise: run.check, message, counterexample });
+  const json = JSON.stringify({ promise: `Property: ${run.check}`, message, counterexample });
   const bytes = new TextEncoder().encode(json);
   if (bytes.length > SHARED_RUN_BYTES_MAX) return;
   const base64 = btoa(Array.from(deflateSync(bytes), (byte) => String.fromCharCode(byte)).join(""));

@@ -105,7 +105,7 @@ Deno.test("the link of a failed check() holds its counterexample, and is printed
     const { link, message, counterexample } = failAtCount(limit);
 
     assert.deepEqual(await decodeSharedRun(new URL(link!).hash), {
-      promise: "below the limit",
+      promise: "Property: below the limit",
       message: `At step ${limit}, "below the limit" is false.`,
       counterexample,
     });
