@@ -4361,10 +4361,76 @@ function compareCallTimes(one, other) {
   return one.calledAt - other.calledAt;
 }
 
+// engine/linearizability/model.ts
+function registerModel(initial = null) {
+  return {
+    initial,
+    apply: applyToCell,
+    allows(state, input, output) {
+      if (input.kind === "read") return isSame2(state, output);
+      return input.kind !== "cas" || isSame2(state, input.from) === (output === true);
+    },
+    keyOf: canonicalText,
+    isRead: (input) => input.kind === "read",
+    isOverwrite: (input) => input.kind === "write",
+    matters: canAffectResults
+  };
+}
+function keyValueModel(absent = null) {
+  return { ...registerModel(absent), partOf: readKey };
+}
+function applyToCell(state, input) {
+  switch (input?.kind) {
+    case "read":
+      return state;
+    case "write":
+      if (!("value" in input)) break;
+      return input.value;
+    case "append":
+      if (!("value" in input)) break;
+      return appendToCell(state, input);
+    case "cas":
+      if (!("from" in input && "to" in input)) break;
+      return isSame2(state, input.from) ? input.to : state;
+  }
+  throw new UnknownOperationError(
+    input,
+    '{kind: "read"}, {kind: "write", value}, {kind: "append", value} or {kind: "cas", from, to}'
+  );
+}
+function appendToCell(state, input) {
+  const value = input.value;
+  if (typeof state === "string" && typeof value !== "object") return state + value;
+  if (typeof value === "string" && (typeof state !== "object" || state === null)) return value;
+  throw new UnknownOperationError(input, "a string to append, and a register that holds one");
+}
+function readKey(input) {
+  const key = input.key ?? "";
+  if (typeof key === "object") throw new UnknownOperationError(input, "a string as its key");
+  return key;
+}
+var UnknownOperationError = class extends TypeError {
+  constructor(input, expected) {
+    super(
+      `The model does not know the operation ${canonicalText(input)}: expected ${expected}. Fix the code that passes operations to the model, such as a suite's readCommand`
+    );
+  }
+};
+function canAffectResults(input, others) {
+  if (input.kind === "read") return false;
+  if (input.kind !== "write") return true;
+  return others.some(
+    ({ input: other, output }) => other.kind === "read" ? isSame2(output, input.value) : other.kind === "cas" || other.kind === "append"
+  );
+}
+function isSame2(one, other) {
+  return one === other || typeof one === "object" && typeof other === "object" && one !== null && other !== null && canonicalText(one) === canonicalText(other);
+}
+
 // engine/linearizability/check_linearizability.ts
 var LINEARIZABILITY_STEPS_MAX = 1e6;
 function checkLinearizability(model, operations, stepsMax = LINEARIZABILITY_STEPS_MAX) {
-  for (const { input } of operations) model.apply(model.initial, input);
+  for (const { input } of operations) assertKnown(model, input);
   const budget = { steps: stepsMax };
   let hasUnknownPart = false;
   for (const part of splitIntoIndependentParts(model, operations)) {
@@ -4380,6 +4446,13 @@ function checkLinearizability(model, operations, stepsMax = LINEARIZABILITY_STEP
     if (verdict === "unknown") hasUnknownPart = true;
   }
   return { verdict: hasUnknownPart ? "unknown" : "ok" };
+}
+function assertKnown(model, input) {
+  try {
+    model.apply(model.initial, input);
+  } catch (error) {
+    if (error instanceof UnknownOperationError) throw error;
+  }
 }
 function isIllegalWithRepeatableWrites(model, part, unansweredWrites, budget) {
   const quarterBudget = { steps: budget.steps >> 2 };
@@ -4423,6 +4496,49 @@ function formatKey(key) {
   return /^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(key) ? key : JSON.stringify(key);
 }
 
+// engine/check/bytes.ts
+var TYPE = "Uint8Array";
+function packBytes(value) {
+  return replaceParts(
+    value,
+    (part) => part instanceof Uint8Array ? addTypeLabel(TYPE, [...part]) : void 0
+  );
+}
+function unpackBytes(value) {
+  return replaceParts(value, (part) => {
+    const labeled = Array.isArray(part) ? void 0 : readTypeLabel(Object.entries(part));
+    return labeled?.type === TYPE ? Uint8Array.from(labeled.content) : void 0;
+  });
+}
+function replaceParts(root, replace) {
+  const results = /* @__PURE__ */ new Map();
+  const visit = (value) => {
+    if (typeof value !== "object" || value === null) return value;
+    if (!results.has(value)) {
+      results.set(value, value);
+      results.set(value, replace(value) ?? mapContainer(value, visit));
+    }
+    return results.get(value);
+  };
+  return visit(root);
+}
+function mapContainer(container, map) {
+  const mapList = (parts, rebuild) => {
+    const mapped = parts.map((part) => map(part));
+    return mapped.every((part, index) => Object.is(part, parts[index])) ? container : rebuild(mapped);
+  };
+  if (Array.isArray(container)) return mapList(container, (parts) => parts);
+  if (container instanceof Set) return mapList([...container], (parts) => new Set(parts));
+  if (container instanceof Map) {
+    return mapList([...container], (entries) => new Map(entries));
+  }
+  if (typeof Reflect.get(container, "toJSON") === "function") return container;
+  return mapList(
+    Object.entries(container),
+    (fields) => Object.fromEntries(fields)
+  );
+}
+
 // engine/check/operation_history.ts
 function isReturn(observation) {
   return observation.kind === "note" && observation.label === "return";
@@ -4432,7 +4548,7 @@ var OperationHistory = class {
   /** A search would copy a model in a field, but it shares functions. */
   judge;
   constructor(model) {
-    this.judge = (operations) => checkLinearizability(model, operations);
+    this.judge = (operations) => checkLinearizability(model, unpackBytes(operations));
   }
   observe({ node, step }, observation) {
     if (observation.kind !== "note") return;
@@ -4551,12 +4667,12 @@ var PropertyMonitor = class {
     const forMs = Math.max(settleMs, this.#settledMs);
     return this.#faultsEnd === void 0 ? [] : [{ kind: "settle", forMs, atMs }];
   }
-  /** Runs to the end of `settleMs`. Then runs for as long again, and until all timers have fired. */
+  /** Runs to the end of `settleMs`. Then runs until all timers have fired, and for `settleMs` more. */
   #watchLastingProperties(world) {
     const { settleMs } = this.#protocol.settings;
     if (!world.isOver) world.settle(settleMs - this.#settledMs);
     const timers = world.states.flatMap(({ timers: timers2 }) => [...timers2.values()]);
-    const forMs = Math.max(settleMs, ...timers.map(({ dueMs }) => dueMs - world.nowMs + 1));
+    const forMs = settleMs + Math.max(0, ...timers.map(({ dueMs }) => dueMs - world.nowMs));
     if (!world.isOver) world.settle(forMs);
   }
   /** @param untilMs the time from the end of the faults to the end of this state. */
@@ -4584,9 +4700,8 @@ var PropertyMonitor = class {
   /** Reports a property that is still open after too many steps. */
   #giveUp() {
     const [name] = this.#lasting.keys();
-    const isOpen = name !== void 0 && this.#stepMs < 2 * this.#protocol.settings.settleMs;
-    const problem = `cannot be watched for more than ${SETTLE_STEPS_MAX2} steps: lower \`settleMs\``;
-    return this.#reportAwaited(`${SETTLE_STEPS_MAX2} steps`) ?? (isOpen ? this.#reportAfterFaults({ name, problem }) : void 0);
+    const problem = `cannot be watched for more than ${SETTLE_STEPS_MAX2} steps: lower \`settleMs\`, or let fewer short timers fire before the longest one`;
+    return this.#reportAwaited(`${SETTLE_STEPS_MAX2} steps`) ?? (name === void 0 ? void 0 : this.#reportAfterFaults({ name, problem }));
   }
   #reportBroken({ name, problem }) {
     return this.#report(name, `"${name}" ${problem}`);
@@ -4674,7 +4789,7 @@ function createLink(run, message) {
   const { length } = run.trace.events;
   if (length === 0 || length > EVENTS_MAX) return;
   const counterexample = { ...run, trace: { ...run.trace, events: abridgeEvents(run) } };
-  const json = JSON.stringify({ promise: run.check, message, counterexample });
+  const json = JSON.stringify({ promise: `Property: ${run.check}`, message, counterexample });
   const bytes = new TextEncoder().encode(json);
   if (bytes.length > SHARED_RUN_BYTES_MAX) return;
   const base64 = btoa(Array.from(deflateSync(bytes), (byte) => String.fromCharCode(byte)).join(""));
@@ -4760,49 +4875,6 @@ function trustedGuest(evaluate, source = "") {
   };
 }
 
-// engine/check/bytes.ts
-var TYPE = "Uint8Array";
-function packBytes(value) {
-  return replaceParts(
-    value,
-    (part) => part instanceof Uint8Array ? addTypeLabel(TYPE, [...part]) : void 0
-  );
-}
-function unpackBytes(value) {
-  return replaceParts(value, (part) => {
-    const labeled = Array.isArray(part) ? void 0 : readTypeLabel(Object.entries(part));
-    return labeled?.type === TYPE ? Uint8Array.from(labeled.content) : void 0;
-  });
-}
-function replaceParts(root, replace) {
-  const results = /* @__PURE__ */ new Map();
-  const visit = (value) => {
-    if (typeof value !== "object" || value === null) return value;
-    if (!results.has(value)) {
-      results.set(value, value);
-      results.set(value, replace(value) ?? mapContainer(value, visit));
-    }
-    return results.get(value);
-  };
-  return visit(root);
-}
-function mapContainer(container, map) {
-  const mapList = (parts, rebuild) => {
-    const mapped = parts.map((part) => map(part));
-    return mapped.every((part, index) => Object.is(part, parts[index])) ? container : rebuild(mapped);
-  };
-  if (Array.isArray(container)) return mapList(container, (parts) => parts);
-  if (container instanceof Set) return mapList([...container], (parts) => new Set(parts));
-  if (container instanceof Map) {
-    return mapList([...container], (entries) => new Map(entries));
-  }
-  if (typeof Reflect.get(container, "toJSON") === "function") return container;
-  return mapList(
-    Object.entries(container),
-    (fields) => Object.fromEntries(fields)
-  );
-}
-
 // engine/check/escaped_work.ts
 var CALLED_BY_RUNTIME = /^.*\n.*\n *at (?:.* \()?(?:node|ext):/;
 function watchEscapingWork(run, { isWatching, report }) {
@@ -4812,7 +4884,8 @@ function watchEscapingWork(run, { isWatching, report }) {
     if (typeof original !== "function") return;
     Reflect.set(owner, name, (...values) => {
       const isAllowed = !isWatching() || CALLED_BY_RUNTIME.test(new Error().stack ?? "");
-      return isAllowed ? original.apply(owner, values) : report(`called ${name}()`);
+      if (isAllowed) return original.apply(owner, values);
+      throw report(`called ${name}()`);
     });
     return () => Reflect.set(owner, name, original);
   };
@@ -4853,7 +4926,7 @@ var NodeGuard = class {
       isWatching: () => this.#isInHandler,
       report: (what) => {
         this.#hasAnyEscaped = true;
-        this.#escape ??= new TypeError(`A handler ${what}: ${BE_SYNCHRONOUS}`);
+        return this.#escape ??= new TypeError(`A handler ${what}: ${BE_SYNCHRONOUS}`);
       }
     });
   }
@@ -7418,15 +7491,16 @@ var StateSearch = class {
   }
   /** Returns the error for a copy of a node that has failed, or acted unlike the original. */
   explainFailedCopy(cause) {
-    const find = (method) => {
-      for (const { node, object } of this.#listLocals()) {
-        const problem2 = object && this.#inspectors[node][method](object);
-        if (problem2 !== void 0) return problem2;
-      }
-    };
-    const problem = this.#uncopyable ?? find("findProblem") ?? find("findPrivateMember");
+    const problem = this.#uncopyable ?? this.#inspect("findProblem") ?? this.#inspect("findPrivateMember");
     if (problem !== void 0) return createUncopyableError(problem);
     return createHiddenStateError(this.#lastId && `${this.#lastId} acts differently`, cause);
+  }
+  /** Returns the first problem in any state of any node. */
+  #inspect(method) {
+    for (const { node, object } of this.#listLocals()) {
+      const problem = object && this.#inspectors[node][method](object);
+      if (problem !== void 0) return problem;
+    }
   }
   #listLocals() {
     const { locals } = this.#space;
@@ -7481,8 +7555,10 @@ var StateSearch = class {
     const index = this.#table.add(digest2[0], digest2[1] ^ lossesLeft, parent.index, action);
     if (index < 0) return -index - 1;
     this.#nextLevel.push({ index, row: words.slice(0, length), lossesLeft });
-    if (this.#protocol.visit(this.#objectsOf(words)) !== void 0) {
-      this.#failure ??= this.#scheduleTo(index);
+    const broken = this.#protocol.visit(this.#objectsOf(words));
+    if (broken !== void 0) this.#failure ??= this.#scheduleTo(index);
+    if (broken?.problem.startsWith("threw")) {
+      this.#uncopyable ??= this.#inspect("findPrivateMember");
     }
     return index;
   }
@@ -11329,64 +11405,6 @@ function listOperationSteps(operations) {
     ({ calledStep, retryStep, answeredStep }) => [calledStep, retryStep, answeredStep].filter((step) => step !== void 0)
   );
   return [...new Set(steps)].sort((one, other) => one - other);
-}
-
-// engine/linearizability/model.ts
-function registerModel(initial = null) {
-  return {
-    initial,
-    apply: applyToCell,
-    allows(state, input, output) {
-      if (input.kind === "read") return isSame2(state, output);
-      return input.kind !== "cas" || isSame2(state, input.from) === (output === true);
-    },
-    keyOf: canonicalText,
-    isRead: (input) => input.kind === "read",
-    isOverwrite: (input) => input.kind === "write",
-    matters: canAffectResults
-  };
-}
-function keyValueModel(absent = null) {
-  return { ...registerModel(absent), partOf: readKey };
-}
-function applyToCell(state, input) {
-  switch (input?.kind) {
-    case "read":
-      return state;
-    case "write":
-      if (!("value" in input)) break;
-      return input.value;
-    case "append":
-      if (!("value" in input)) break;
-      return typeof state === "string" ? state + input.value : input.value;
-    case "cas":
-      if (!("from" in input && "to" in input)) break;
-      return isSame2(state, input.from) ? input.to : state;
-  }
-  throw createOperationError(
-    input,
-    '{kind: "read"}, {kind: "write", value}, {kind: "append", value} or {kind: "cas", from, to}'
-  );
-}
-function readKey(input) {
-  const key = input.key ?? "";
-  if (typeof key === "object") throw createOperationError(input, "a string as its key");
-  return key;
-}
-function createOperationError(input, expected) {
-  return new TypeError(
-    `The model does not know the operation ${canonicalText(input)}: expected ${expected}. Fix the code that passes operations to the model, such as the suite's readCommand`
-  );
-}
-function canAffectResults(input, others) {
-  if (input.kind === "read") return false;
-  if (input.kind !== "write") return true;
-  return others.some(
-    ({ input: other, output }) => other.kind === "read" ? isSame2(output, input.value) : other.kind === "cas" || other.kind === "append"
-  );
-}
-function isSame2(one, other) {
-  return one === other || typeof one === "object" && typeof other === "object" && one !== null && other !== null && canonicalText(one) === canonicalText(other);
 }
 
 // engine/monitors/assert_options.ts

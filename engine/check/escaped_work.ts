@@ -14,12 +14,12 @@ const CALLED_BY_RUNTIME = /^.*\n.*\n *at (?:.* \()?(?:node|ext):/;
 
 /**
  * Runs a synchronous function, and reports each timer, task and promise callback that it starts while
- * `isWatching` returns true. Timers and tasks are then dropped. A promise that nothing waits for is
- * harmless, and libraries make many.
+ * `isWatching` returns true. Starting a timer or task then throws the result of `report`. A promise
+ * that nothing waits for is harmless, and libraries make many.
  */
 export function watchEscapingWork<Result>(
   run: () => Result,
-  { isWatching, report }: { isWatching(): boolean; report(what: string): void },
+  { isWatching, report }: { isWatching(): boolean; report(what: string): Error },
 ): Result {
   const { process } = globalThis as { process?: NodeProcess };
   const intercept = (owner: object | undefined, name: string): (() => void) | undefined => {
@@ -27,7 +27,8 @@ export function watchEscapingWork<Result>(
     if (typeof original !== "function") return;
     Reflect.set(owner!, name, (...values: unknown[]): unknown => {
       const isAllowed = !isWatching() || CALLED_BY_RUNTIME.test(new Error().stack ?? "");
-      return isAllowed ? original.apply(owner, values) : report(`called ${name}()`);
+      if (isAllowed) return original.apply(owner, values);
+      throw report(`called ${name}()`);
     });
     return () => Reflect.set(owner!, name, original);
   };

@@ -6,6 +6,9 @@ const createClass = () => class Twin {};
 class Stack extends Array {}
 class Secret {
   #count = 0;
+  get count() {
+    return this.#count;
+  }
   increment() {
     this.#count++;
   }
@@ -66,7 +69,15 @@ Deno.test("a search names a private field inside a node's field", () => {
       this.part.increment();
     }
   }
+  class Idle extends Starter {
+    part = new Secret();
+  }
+
   assertRefuses(Node, "a.part.#count is private");
+  assert.throws(
+    () => check({ nodes: { a: Idle }, always: { p: ({ a }) => a.part.count === 0 } }),
+    /a\.part\.#count is private/,
+  );
 });
 
 Deno.test("a search accepts instances, cycles, frozen data and the context's functions", () => {
@@ -87,7 +98,7 @@ Deno.test("state in a WeakMap does not hide a failure from a search", () => {
     override onStart() {
       for (const letter of "ab") this.context.send("a", letter);
     }
-    override onMessage(_from?: string, letter?: string) {
+    override onMessage(_from?: string, letter?: unknown) {
       texts.set(this, (texts.get(this) ?? "") + letter);
       if (++this.count === 2) this.context.setTimer("look", 1);
     }

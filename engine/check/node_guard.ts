@@ -38,7 +38,7 @@ export class NodeGuard {
       report: (what) => {
         this.#hasAnyEscaped = true;
         // An error that is created here has the handler's line in its stack.
-        this.#escape ??= new TypeError(`A handler ${what}: ${BE_SYNCHRONOUS}`);
+        return this.#escape ??= new TypeError(`A handler ${what}: ${BE_SYNCHRONOUS}`);
       },
     });
   }

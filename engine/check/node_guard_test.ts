@@ -23,6 +23,7 @@ Deno.test("work that a handler leaves for later fails the check, and names the n
   const escapes: [string, (node: Starter) => unknown][] = [
     ["called setTimeout", (node) => setTimeout(() => node.count++)],
     ["called setInterval", (node) => setInterval(() => node.count++)],
+    ["called setTimeout", () => Object.keys(setTimeout(() => {}))],
     ["called queueMicrotask", (node) => queueMicrotask(() => node.count++)],
     ["called nextTick", (node) => process.nextTick(() => node.count++)],
     ["used await or then", (node) => Promise.resolve().then(() => node.count++)],

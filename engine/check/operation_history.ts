@@ -5,6 +5,7 @@ import {
 import type { Model, Operation } from "../linearizability/model.ts";
 import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { formatData } from "../world/format_data.ts";
+import { unpackBytes } from "./bytes.ts";
 
 /** A note with which a client begins or ends an operation. */
 interface HistoryEvent {
@@ -29,7 +30,8 @@ export class OperationHistory implements Monitor {
   readonly judge: (operations: Operation[]) => LinearizabilityResult<Data, Data>;
 
   constructor(model: Model<Data, Data, Data>) {
-    this.judge = (operations) => checkLinearizability(model, operations);
+    this.judge = (operations) =>
+      checkLinearizability(model, unpackBytes(operations) as Operation[]);
   }
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {

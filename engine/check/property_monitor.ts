@@ -90,12 +90,12 @@ export class PropertyMonitor implements Monitor {
     return this.#faultsEnd === undefined ? [] : [{ kind: "settle", forMs, atMs }];
   }
 
-  /** Runs to the end of `settleMs`. Then runs for as long again, and until all timers have fired. */
+  /** Runs to the end of `settleMs`. Then runs until all timers have fired, and for `settleMs` more. */
   #watchLastingProperties(world: World): void {
     const { settleMs } = this.#protocol.settings;
     if (!world.isOver) world.settle(settleMs - this.#settledMs);
     const timers = world.states.flatMap(({ timers }) => [...timers.values()]);
-    const forMs = Math.max(settleMs, ...timers.map(({ dueMs }) => dueMs - world.nowMs + 1));
+    const forMs = settleMs + Math.max(0, ...timers.map(({ dueMs }) => dueMs - world.nowMs));
     if (!world.isOver) world.settle(forMs);
   }
 
@@ -127,10 +127,10 @@ export class PropertyMonitor implements Monitor {
   /** Reports a property that is still open after too many steps. */
   #giveUp(): Violation | undefined {
     const [name] = this.#lasting.keys();
-    const isOpen = name !== undefined && this.#stepMs < 2 * this.#protocol.settings.settleMs;
-    const problem = `cannot be watched for more than ${SETTLE_STEPS_MAX} steps: lower \`settleMs\``;
+    const problem = `cannot be watched for more than ${SETTLE_STEPS_MAX} steps: lower ` +
+      "`settleMs`, or let fewer short timers fire before the longest one";
     return this.#reportAwaited(`${SETTLE_STEPS_MAX} steps`) ??
-      (isOpen ? this.#reportAfterFaults({ name, problem }) : undefined);
+      (name === undefined ? undefined : this.#reportAfterFaults({ name, problem }));
   }
 
   #reportBroken({ name, problem }: BrokenProperty): PropertyViolation {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { assertBothPass, assertBothThrow, Starter } from "@/tests/support/check_in_both_modes.ts";
-import { check, type Context, type Data, registerModel } from "../mod.ts";
+import { check, type Context, type Data, type Model, registerModel } from "../mod.ts";
 
 /** Sets its value at each timeout, and tells its peer. */
 function createReplica(
@@ -48,24 +48,33 @@ Deno.test("eventuallyAlways waits for a timer that is set for longer than settle
   assertBothThrow(converge({ editMs: 60_000 }, 0), /it is false 60000 ms later/);
 });
 
-Deno.test("eventuallyAlways fails if it is never true, has no answer, or cannot be watched", () => {
+Deno.test("eventuallyAlways sees the messages of a late timer, and never stops before one", () => {
+  const createNode = (lateMs: number, beats: boolean) =>
+    class extends Starter {
+      override onStart() {
+        this.context.setTimer("late", lateMs);
+        this.onTimer("beat");
+      }
+      onTimer(name: string) {
+        if (name === "late") super.onStart();
+        else if (beats) this.context.setTimer("beat", 50);
+      }
+    };
+  const options = {
+    eventuallyAlways: { p: ({ a }: { a: Starter }) => a.count === 0 },
+    faults: { timeouts: 0 },
+  };
+
+  assertBothThrow({ nodes: { a: createNode(60_000, false) }, ...options }, /does not stay true/);
+  assert.throws(() => check({ nodes: { a: createNode(3_600_000, true) }, ...options }), /watched/);
+});
+
+Deno.test("eventuallyAlways fails if it is never true, or has no answer", () => {
   const fails = (p: () => unknown, message: RegExp) =>
     assertBothThrow({ nodes: { a: Starter }, eventuallyAlways: { p } }, message);
-  class Busy extends Starter {
-    override onStart() {
-      this.context.setTimer("again", 0);
-    }
-    onTimer() {
-      this.onStart();
-    }
-  }
 
   fails(() => false, /"p" stays false for 10000 ms/);
   fails(() => 1, /"p" returned 1 instead/);
-  assert.throws(
-    () => check({ nodes: { a: Busy }, eventuallyAlways: { p: () => true } }),
-    /"p" cannot be watched for more than 50000 steps/,
-  );
 });
 
 Deno.test("a message that arrives too early, and is ignored, still fails eventually", () => {
@@ -120,6 +129,32 @@ Deno.test("an operation that never returns may take effect or not, but only once
   );
 });
 
+Deno.test("a model gets bytes as bytes", () => {
+  const nodes = { a: createClient(READ, ["return", Uint8Array.of(1)]) };
+
+  assertBothPass({ nodes, linearizable: registerModel(Uint8Array.of(1)) });
+  assertBothThrow({ nodes, linearizable: registerModel(Uint8Array.of(2)) }, /and got \[1\]/);
+});
+
+Deno.test("a model of one's own may fail for an operation that cannot come first", () => {
+  const stack: Model<readonly number[], number | "pop", Data> = {
+    initial: [],
+    apply(state, input) {
+      if (input !== "pop") return [...state, input];
+      assert.ok(state.length > 0);
+      return state.slice(0, -1);
+    },
+    allows: (state, input, output) => input !== "pop" || state.at(-1) === output,
+    keyOf: String,
+    isRead: () => false,
+    isOverwrite: () => false,
+    matters: (input) => input !== "pop",
+  };
+  const a = createClient(["call", 7], ["return"], ["call", "pop"], ["return", 7]);
+
+  assert.equal(check({ nodes: { a }, linearizable: stack }).states, 5);
+});
+
 Deno.test("linearizable does not pass operations that it cannot judge", () => {
   const fails = (a: unknown, message: RegExp) =>
     assertBothThrow({ nodes: { a }, linearizable }, message);
@@ -127,5 +162,6 @@ Deno.test("linearizable does not pass operations that it cannot judge", () => {
   fails(createClient(READ, ["returns", 7]), /^No operation returns in any of/);
   fails(createClient(["return", 7]), /^At step 1, a noted "return" without an open "call"/);
   fails(createClient(["call", { op: "read" }], ["return", 7]), /^At step \d, the model threw/);
+  fails(createClient(["call", { kind: "append", value: [1] }]), /expected a string to append/);
   assertBothThrow({ nodes: { a: Starter }, linearizable: registerModel }, /to be a model/);
 });

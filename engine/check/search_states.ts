@@ -147,15 +147,18 @@ class StateSearch {
 
   /** Returns the error for a copy of a node that has failed, or acted unlike the original. */
   explainFailedCopy(cause: Error): Error {
-    const find = (method: "findProblem" | "findPrivateMember"): string | undefined => {
-      for (const { node, object } of this.#listLocals()) {
-        const problem = object && this.#inspectors[node][method](object);
-        if (problem !== undefined) return problem;
-      }
-    };
-    const problem = this.#uncopyable ?? find("findProblem") ?? find("findPrivateMember");
+    const problem = this.#uncopyable ?? this.#inspect("findProblem") ??
+      this.#inspect("findPrivateMember");
     if (problem !== undefined) return createUncopyableError(problem);
     return createHiddenStateError(this.#lastId && `${this.#lastId} acts differently`, cause);
+  }
+
+  /** Returns the first problem in any state of any node. */
+  #inspect(method: "findProblem" | "findPrivateMember"): string | undefined {
+    for (const { node, object } of this.#listLocals()) {
+      const problem = object && this.#inspectors[node][method](object);
+      if (problem !== undefined) return problem;
+    }
   }
 
   #listLocals(): LocalState[] {
@@ -216,8 +219,11 @@ class StateSearch {
     const index = this.#table.add(digest[0], digest[1] ^ lossesLeft, parent.index, action);
     if (index < 0) return -index - 1;
     this.#nextLevel.push({ index, row: words.slice(0, length), lossesLeft });
-    if (this.#protocol.visit(this.#objectsOf(words)) !== undefined) {
-      this.#failure ??= this.#scheduleTo(index);
+    const broken = this.#protocol.visit(this.#objectsOf(words));
+    if (broken !== undefined) this.#failure ??= this.#scheduleTo(index);
+    // A copy lacks private members, so a property that reads one throws.
+    if (broken?.problem.startsWith("threw")) {
+      this.#uncopyable ??= this.#inspect("findPrivateMember");
     }
     return index;
   }

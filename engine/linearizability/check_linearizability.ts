@@ -1,7 +1,7 @@
 import { canonicalText } from "../monitors/canonical_text.ts";
 import { History, type StepBudget } from "./history.ts";
 import { minimizeViolation } from "./minimize_violation.ts";
-import type { Model, Operation } from "./model.ts";
+import { type Model, type Operation, UnknownOperationError } from "./model.ts";
 
 /** Default maximum number of search steps, which take about half a second. */
 export const LINEARIZABILITY_STEPS_MAX = 1_000_000;
@@ -42,8 +42,7 @@ export function checkLinearizability<State, Input, Output>(
   operations: readonly Operation<Input, Output>[],
   stepsMax = LINEARIZABILITY_STEPS_MAX,
 ): LinearizabilityResult<Input, Output> {
-  // The search skips many operations, but the model must get the chance to reject each one.
-  for (const { input } of operations) model.apply(model.initial, input);
+  for (const { input } of operations) assertKnown(model, input);
   const budget = { steps: stepsMax };
   let hasUnknownPart = false;
   for (const part of splitIntoIndependentParts(model, operations)) {
@@ -62,6 +61,16 @@ export function checkLinearizability<State, Input, Output>(
     if (verdict === "unknown") hasUnknownPart = true;
   }
   return { verdict: hasUnknownPart ? "unknown" : "ok" };
+}
+
+/** The search skips many operations, but a ready-made model must get the chance to reject each. */
+function assertKnown<State, Input, Output>(model: Model<State, Input, Output>, input: Input): void {
+  try {
+    model.apply(model.initial, input);
+  } catch (error) {
+    // Another model may rely on `allows`, and fail for an operation that cannot come first.
+    if (error instanceof UnknownOperationError) throw error;
+  }
 }
 
 /**

@@ -99,35 +99,46 @@ function applyToCell(state: Data, input: CellInput): Data {
       return input.value;
     case "append":
       if (!("value" in input)) break;
-      return typeof state === "string" ? state + input.value : input.value;
+      return appendToCell(state, input);
     case "cas":
       if (!("from" in input && "to" in input)) break;
       return isSame(state, input.from) ? input.to : state;
   }
-  throw createOperationError(
+  throw new UnknownOperationError(
     input,
     '{kind: "read"}, {kind: "write", value}, {kind: "append", value} or {kind: "cas", from, to}',
   );
 }
 
+function appendToCell(state: Data, input: CellInput & { readonly kind: "append" }): Data {
+  const value: Data = input.value;
+  if (typeof state === "string" && typeof value !== "object") return state + value;
+  if (typeof value === "string" && (typeof state !== "object" || state === null)) return value;
+  // Replacing the state would accept a store that loses all but the last append.
+  throw new UnknownOperationError(input, "a string to append, and a register that holds one");
+}
+
 function readKey(input: CellInput): string {
   const key = input.key ?? "";
   // Objects never equal each other, so each operation would have a register of its own.
-  if (typeof key === "object") throw createOperationError(input, "a string as its key");
+  if (typeof key === "object") throw new UnknownOperationError(input, "a string as its key");
   return key;
 }
 
 function applyToCounter(state: number, input: CounterInput): number {
   if (input?.kind === "read") return state;
   if (input?.kind === "add" && typeof input.by === "number") return state + input.by;
-  throw createOperationError(input, '{kind: "read"} or {kind: "add", by} with a number');
+  throw new UnknownOperationError(input, '{kind: "read"} or {kind: "add", by} with a number');
 }
 
-function createOperationError(input: Data, expected: string): TypeError {
-  return new TypeError(
-    `The model does not know the operation ${canonicalText(input)}: expected ${expected}. ` +
-      "Fix the code that passes operations to the model, such as the suite's readCommand",
-  );
+/** Thrown by a ready-made model for an operation that it does not know. */
+export class UnknownOperationError extends TypeError {
+  constructor(input: Data, expected: string) {
+    super(
+      `The model does not know the operation ${canonicalText(input)}: expected ${expected}. ` +
+        "Fix the code that passes operations to the model, such as a suite's readCommand",
+    );
+  }
 }
 
 /**
