@@ -1,3 +1,4 @@
+import { needsSettle } from "@/engine/monitors/needs_settle.ts";
 import { NotSearchableError } from "@/engine/schedulers/search/monitor_store.ts";
 import { NotCopyableError } from "@/engine/schedulers/search/graph.ts";
 import type { Check, Plan, RunContext, Suite } from "@/engine/suite.ts";
@@ -19,6 +20,13 @@ export function findSearchProblems(suite: Suite, solution: Guest, seed: number):
 }
 
 function runSearch(plan: Plan, checks: readonly Check[], runContext: RunContext): string[] {
+  const unjudged = checks.filter(({ monitor }) => needsSettle(monitor(runContext, plan.scenario)));
+  if (unjudged.length > 0) {
+    return unjudged.map(({ name }) =>
+      `cannot check ${name}: its monitor judges a run after the faults end, and a search never ` +
+      "ends them. Give this check only other plans"
+    );
+  }
   const monitors = checks.map((check) => check.monitor);
   try {
     const result = plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);

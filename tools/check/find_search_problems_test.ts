@@ -1,4 +1,5 @@
 import { deepEqual, match } from "node:assert/strict";
+import { convergence } from "@/engine/monitors/convergence.ts";
 import { planSearch, type SearchPlan } from "@/engine/schedulers/plan_search.ts";
 import type { Context, Monitor } from "@/engine/types.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
@@ -43,4 +44,12 @@ Deno.test("a monitor with state in a closure is rejected by the name of its chec
   const problems = findProblems({ stateless, counting });
 
   match(problems.join("\n"), /^graders\/toy: .* cannot check counting: .* Make it a class[^\n]*$/);
+});
+
+Deno.test("a monitor that needs the end of the faults is rejected", () => {
+  const agrees = () => convergence({ read: () => undefined });
+
+  const problems = findProblems({ stateless, agrees });
+
+  match(problems.join("\n"), /^[^\n]* cannot check agrees: .* other plans$/);
 });
