@@ -3,7 +3,7 @@ import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { checkSections } from "./check/check_sections.ts";
 import { checkTranslatedHints, checkTranslationFiles } from "./check/check_translation.ts";
-import { checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
+import { checkExerciseTypes, checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
 import { checkExerciseDeclarations, checkExerciseFiles } from "./check/check_exercise.ts";
 import {
   assertKnownSlugs,
@@ -38,7 +38,9 @@ async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promis
     : allExercises.filter(({ slug }) => selectedSlugs.includes(slug));
   const translations = await readTranslations(selectedExercises.map(({ slug }) => slug));
   const complaints = [
-    ...isAll ? await checkProjectTypes() : [],
+    ...isAll
+      ? await checkProjectTypes()
+      : await checkExerciseTypes([...selectedExercises, ...translations]),
     ...selectedExercises.flatMap((folders) => checkExerciseFiles(folders, allExercises)),
     ...translations.flatMap(checkTranslationFiles),
   ];

@@ -4,7 +4,7 @@ import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
 import { buildMutants, locateMutant } from "@/tools/mutants/build_mutants.ts";
 import { buildVariants, listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
 import { readExpectedFailure } from "@/tools/mutants/program_text.ts";
-import { parseImports } from "../sources/parse_imports.ts";
+import { parseImports, resolveImport } from "../sources/parse_imports.ts";
 import { checkStages } from "./check_stages.ts";
 import { checkWorld } from "./check_world.ts";
 import type { ExerciseFolders } from "./exercise_folders.ts";
@@ -34,6 +34,7 @@ export function checkExerciseFiles(
     ...checkProgramCounts(folders),
     ...checkTexts(slug, files),
     ...[...files].flatMap(([path, text]) => checkFirstLines(path, text)),
+    ...[...files].flatMap(([path, text]) => findHiddenImports(path, text)),
     ...buildVariants(folders).complaints.values(),
     ...buildMutants(folders).complaints.values(),
   ];
@@ -98,6 +99,17 @@ function listImportedPaths(path: string, text: string): string[] {
         : specifier.replace(/^\.\//, path.replace(/[^/]+$/, ""))
     )
     : [];
+}
+
+/** Finds imports that would stop the site's build, since browsers would get hidden code. */
+function findHiddenImports(path: string, text: string): string[] {
+  if (!/^exercises\/.*(?<!_test)\.ts$/.test(path)) return [];
+  return parseImports(path, text).flatMap(({ specifier, isTypeOnly, line }) => {
+    const target = resolveImport(path, specifier, {});
+    return !isTypeOnly && "path" in target && /^(?:graders|solutions)\//.test(target.path)
+      ? [`${path}:${line}: learners must not see ${target.path}: move what you need to exercises/`]
+      : [];
+  });
 }
 
 function checkProgramCounts(folders: ExerciseFolders): string[] {

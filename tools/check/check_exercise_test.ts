@@ -33,6 +33,7 @@ Deno.test("checkExerciseFiles() reports the position and the fix", () => {
     [`solutions/${slug}/wrong/swapped.ts`, "export {};\n", /in line 1, name the check/],
     [`solutions/${slug}/wrong/swapped.ts`, "// FAILS: a\n", /line 2 must be/],
     [`solutions/${slug}/solution.ts`, "export {};\n", /line 1 must be/],
+    [`exercises/${slug}/examples.ts`, `import "../../graders/a/b.ts";`, /:1: .* not see graders/],
   ];
 
   for (const [path, text, expected] of cases) {

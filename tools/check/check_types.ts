@@ -1,11 +1,25 @@
+import { pathToFileURL } from "node:url";
 import { listSources } from "../sources/list_sources.ts";
+import type { ExerciseFolders } from "./exercise_folders.ts";
 import type { TestProgram } from "./grade_programs.ts";
+
+/** Starters, solutions, variants and wrong programs, and tests, which may use further packages. */
+const PROGRAM_OR_TEST =
+  /^exercises\/[^/]+\/starter\.ts$|^solutions\/[^/]+\/(?:solution\.ts$|variants\/|wrong\/)|_test\.ts$/;
 
 /** Type-checks the project's source, without tests and learners' programs. */
 export async function checkProjectTypes(): Promise<string[]> {
   const sources = (await listSources()).filter((path) => !/^tests\/|_test\.tsx?$/.test(path));
   const errors = await findTypeErrors(sources);
   return errors === undefined ? [] : [`The source has type errors: fix them\n${errors}`];
+}
+
+/** Type-checks the suites, worlds and catalogs of some exercises, without their programs. */
+export async function checkExerciseTypes(exercises: readonly ExerciseFolders[]): Promise<string[]> {
+  const paths = exercises.flatMap(({ files }) => [...files.keys()])
+    .filter((path) => path.endsWith(".ts") && !PROGRAM_OR_TEST.test(path));
+  const errors = paths.length === 0 ? undefined : await findTypeErrors(paths);
+  return errors === undefined ? [] : [`An exercise has type errors: fix them\n${errors}`];
 }
 
 /**
@@ -16,6 +30,7 @@ export async function checkProgramTypes(programs: readonly TestProgram[]): Promi
   const folder = "_fresh/check";
   await Deno.remove(folder, { recursive: true }).catch(() => {});
   const paths: string[] = [];
+  const originals = new Map<string, string>();
   for (const { path, slug, source, kind } of programs) {
     if (kind === "wrong") continue;
     const name = path.split("/").at(-1)!.replace(/\.ts$/, "");
@@ -24,11 +39,21 @@ export async function checkProgramTypes(programs: readonly TestProgram[]): Promi
     await Deno.copyFile(`exercises/${slug}/api.ts`, `${programFolder}/api.ts`);
     await Deno.writeTextFile(`${programFolder}/${name}.ts`, source);
     paths.push(`${programFolder}/${name}.ts`);
+    originals.set(`${programFolder}/${name}.ts`, path);
+    originals.set(`${programFolder}/api.ts`, `exercises/${slug}/api.ts`);
   }
   const errors = await findTypeErrors(["--config", await writeConfig(folder), ...paths]);
-  return errors === undefined
-    ? []
-    : [`A starter, solution or variant has type errors: fix them\n${errors}`];
+  return errors === undefined ? [] : [
+    `A starter, solution or variant has type errors: fix them\n${nameOriginals(errors, originals)}`,
+  ];
+}
+
+/** Replaces the URLs of copies with the places that an author can edit. */
+function nameOriginals(errors: string, originals: ReadonlyMap<string, string>): string {
+  for (const [copy, place] of originals) {
+    errors = errors.replaceAll(pathToFileURL(copy).href, place);
+  }
+  return errors;
 }
 
 async function findTypeErrors(args: readonly string[]): Promise<string | undefined> {
