@@ -2,7 +2,13 @@
  * Writes a mutant or variant as a complete program, and converts changed programs back to edits.
  * See `deno task mutant --help`.
  */
-import { type ExerciseFolders, readExerciseFolders } from "./check/exercise_folders.ts";
+import { resolve } from "node:path";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import {
+  assertKnownSlugs,
+  type ExerciseFolders,
+  readExerciseFolders,
+} from "./check/exercise_folders.ts";
 import { ROOT } from "@/lib/root.ts";
 import { compileRaft } from "./build/mistakes/read_raft_mistakes.ts";
 import { ProgramError } from "@/lib/apply_edits.ts";
@@ -10,6 +16,7 @@ import { createMutantDraft, readProgramName, saveMutants } from "./mutants/draft
 import { findBreakingLabRun } from "./mutants/find_breaking_lab_run.ts";
 import { createVariantDraft, saveVariant } from "./mutants/variant_drafts.ts";
 import { writeSignatures } from "./mutants/write_signatures.ts";
+import { quoteArgument } from "./terminal/quote_argument.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 
@@ -41,9 +48,11 @@ async function writeProgram(folders: ExerciseFolders, name: string): Promise<voi
     : createMutantDraft(folders, name);
   await Deno.mkdir(path.replace(/\/[^/]+$/, ""), { recursive: true });
   await Deno.writeTextFile(path, text);
-  console.log(`Wrote ${path}
+  // Tasks always run in the checkout. The installed `grade` runs in whatever folder the author is in.
+  const shownPath = Deno.cwd() === ROOT ? path : resolve(path);
+  console.log(`Wrote ${shownPath}
 
-Edit it, and grade it:       deno task grade ${slug} ${path}
+Edit it, and grade it:       deno task grade ${slug} ${quoteArgument(shownPath)}
 Then save it as edits:       deno task mutant ${slug} ${name} --save`);
 }
 
@@ -81,12 +90,8 @@ async function runMutantCommand(
   options: Readonly<Record<"save" | "break" | "signatures", boolean>>,
 ): Promise<void> {
   const { save: isSaving, break: isBreaking } = options;
-  const exercises = await readExerciseFolders();
-  const folders = exercises.find((each) => each.slug === slug);
-  if (folders === undefined) {
-    const slugs = exercises.map((each) => each.slug).join(", ");
-    throw new UsageError(`There is no exercise "${slug}": choose one of ${slugs}`);
-  }
+  assertKnownSlugs([slug], await listExerciseSlugs(Deno.cwd()));
+  const [folders] = await readExerciseFolders([slug]);
   if (options.signatures) {
     if (name !== undefined || isSaving || isBreaking) {
       throw new UsageError("--signatures is for all mutants: give only the exercise with it");

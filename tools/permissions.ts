@@ -6,6 +6,7 @@
  * Deno would query the registry at each start.
  */
 import { existsSync } from "node:fs";
+import { relative } from "node:path";
 import { ROOT } from "@/lib/root.ts";
 import { readSettings, type Settings } from "@/server/site/settings.ts";
 import { findOnPath } from "./test/find_on_path.ts";
@@ -63,7 +64,7 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
   async build() {
     return [
       "--cached-only",
-      `--allow-read=${PROJECT_FOLDER}`,
+      `--allow-read=${PROJECT_FOLDER},${locatePackages()}`,
       "--allow-write=_fresh",
       // All environment variables, since esbuild's child process gets a copy of them.
       "--allow-env",
@@ -80,7 +81,7 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
 
   /** Copies the package's files to a temporary folder, where npm packs them. */
   async pack() {
-    const run = `--allow-run=${await findEsbuildBinary()},${Deno.execPath()},npm,git`;
+    const run = `--allow-run=${await findEsbuildBinary()},${Deno.execPath()},npm`;
     return ["--cached-only", "--allow-read", "--allow-write", "--allow-env", run];
   },
 
@@ -168,8 +169,10 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
     return Promise.resolve(["--cached-only", "--allow-read=.", "--allow-env"]);
   },
 
-  async mutant() {
-    return [...await PERMISSIONS.hunt(), "--allow-write=solutions"];
+  /** In the installed program, the current folder is EXERCISES_DIR. */
+  mutant() {
+    const read = `--allow-read=.,${PROJECT_FOLDER}`;
+    return Promise.resolve(["--cached-only", read, "--allow-env", "--allow-write=solutions"]);
   },
 
   /** Stores the scores. esbuild lists the files that they depend on. */
@@ -276,7 +279,7 @@ async function createScoringPermissions(output: string, helper?: string): Promis
   const [, , , run] = await PERMISSIONS.grade();
   return [
     "--cached-only",
-    `--allow-read=${PROJECT_FOLDER},${Deno.execPath()}`,
+    `--allow-read=${PROJECT_FOLDER},${locatePackages()},${Deno.execPath()}`,
     `--allow-write=${output}`,
     // All variables, since esbuild and SES read them.
     "--allow-env",
@@ -349,7 +352,15 @@ export async function findEsbuildBinary(): Promise<string> {
   const cpu = arch === "aarch64" ? "arm64" : "x64";
   const platform = os === "windows" ? `win32-${cpu}` : `${os}-${cpu}`;
   const program = os === "windows" ? "esbuild.exe" : "bin/esbuild";
-  return `node_modules/.deno/@esbuild+${platform}@${version}/node_modules/@esbuild/${platform}/${program}`;
+  return `${locatePackages()}/.deno/@esbuild+${platform}@${version}/node_modules/@esbuild/${platform}/${program}`;
+}
+
+/**
+ * Returns the real path of node_modules, from the project's folder. In a workspace of the installed
+ * program, node_modules is a link, which esbuild follows.
+ */
+function locatePackages(): string {
+  return relative(Deno.realPathSync(ROOT), Deno.realPathSync(`${ROOT}/node_modules`));
 }
 
 if (import.meta.main) console.log((await listPermissions(Deno.args[0])).join("\n"));

@@ -1,13 +1,19 @@
 #!/usr/bin/env node
-/** The command of the installed package. It runs bundled commands with the Deno it depends on. */
+/** The command of the installed package. It runs the others with the Deno that it depends on. */
 import "./install/refuse_windows.mjs";
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { homedir } from "node:os";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import { findProgram, listOwn, runTask, withSource } from "./install/build_program.mjs";
+import { AUTHOR_HELP, CHECKOUT_OPTIONS, selectExercises } from "./install/author_commands.mjs";
+import { findProgram, locateBuild } from "./install/build_program.mjs";
+import { addDependencies, findExercises, listSlugs } from "./install/find_exercises.mjs";
+import { showOriginalPaths } from "./install/show_original_paths.mjs";
+import { buildGrader, getDenoOptions, openWorkspace } from "./install/workspace.mjs";
 
 const PACKAGE = dirname(dirname(fileURLToPath(import.meta.url)));
 const read = (path) => JSON.parse(readFileSync(join(PACKAGE, path), "utf8"));
@@ -17,6 +23,16 @@ const read = (path) => JSON.parse(readFileSync(join(PACKAGE, path), "utf8"));
 const COMMANDS = read("tools/commands.json");
 /** These never build a host's exercises, so they work beside a broken draft. */
 const COMMANDS_WITHOUT_EXERCISES = ["backup", "migrate:postgres", "new", "restore", "token"];
+/** Advice for the tasks that only a checkout has, where the installed program has something close. */
+const INSTEAD_OF_TASK = {
+  bench: '"truthlab score SLUG" prints how long grading takes',
+  build: "Other commands build what they need",
+  dev: '"truthlab start" serves your exercises',
+  exercise: 'Each exercise\'s page has a command under "In your own editor"',
+  ok: '"truthlab check" checks your exercises',
+  real: "The learner's command, which the site offers, has it too",
+  test: '"truthlab check" checks your exercises',
+};
 const EXIT_USAGE = 64;
 
 function formatHelp() {
@@ -29,20 +45,10 @@ ${lines.join("\n")}
 
 "truthlab COMMAND --help" explains a command. The site's data is in ${dataDir()}.
 Set DATA_DIR to use another folder, PORT for a port other than 8000, and EXERCISES_DIR to add
-exercises of your own.`;
+exercises of your own.
+
+The manuals (docs/) and the course's own exercises are in ${PACKAGE}`;
 }
-
-/**
- * Help for `check`. Printed here, since the command itself first copies the source and installs its
- * packages.
- */
-const CHECK_HELP = `Checks the exercises in EXERCISES_DIR, and grades their programs.
-
-  truthlab check [--quick]
-
-  --quick  grade no programs
-
-Exit code: 0 no errors, 1 errors found, ${EXIT_USAGE} wrong usage.`;
 
 function dataDir() {
   const { DATA_DIR, XDG_DATA_HOME } = process.env;
@@ -88,56 +94,104 @@ function fail(message, code = 1) {
   process.exit(code);
 }
 
+function failWithoutCheckout(task) {
+  const advice = Object.hasOwn(INSTEAD_OF_TASK, task) ? `. ${INSTEAD_OF_TASK[task]}` : "";
+  fail(
+    `"${task}" needs a checkout of Truthlab: run "deno task ${task}" there${advice}`,
+    EXIT_USAGE,
+  );
+}
+
 function run(name, args) {
   const isHelp = args.includes("--help") || args.includes("-h");
-  if (name === "check" && isHelp) return console.log(CHECK_HELP);
-  const deno = findDeno();
+  const isForAuthors = Object.hasOwn(AUTHOR_HELP, name);
+  if (isForAuthors && isHelp) return console.log(AUTHOR_HELP[name]);
+  const option = CHECKOUT_OPTIONS[name]?.find((option) => args.includes(option));
+  if (option !== undefined) failWithoutCheckout(`${name} ${option}`);
   const own = process.env.EXERCISES_DIR ? resolve(process.env.EXERCISES_DIR) : undefined;
-  const needsOwn = ["check", "new"].includes(name) && !isHelp;
+  const needsOwn = (isForAuthors || name === "new") && !isHelp;
   if (needsOwn && own === undefined) {
     fail("set EXERCISES_DIR to the folder of your own exercises", EXIT_USAGE);
   }
-  if (name === "check") {
-    return withSource({ home: PACKAGE, own }, (source) => {
-      runTask({ source, deno }, ["check", ...args, ...listOwn(own)]);
-    });
+  if (isForAuthors && listSlugs(own).length === 0) {
+    fail(`${own} has no exercises: create one with "truthlab new exercise SLUG"`, EXIT_USAGE);
+  }
+  const installation = { home: PACKAGE, deno: findDeno(), own };
+  if (isForAuthors || (["grade", "replay"].includes(name) && !isHelp)) {
+    return runWithoutSite(name, args, installation);
   }
   if (needsOwn) mkdirSync(own, { recursive: true });
   const acceptsAnyExercises = isHelp || COMMANDS_WITHOUT_EXERCISES.includes(name);
-  const root = findProgram({ home: PACKAGE, deno, own, acceptsAnyExercises });
+  const root = findProgram({ ...installation, acceptsAnyExercises });
+  runBundled(name, { args }, { root, deno: installation.deno, cwd: needsOwn ? own : undefined });
+}
+
+/** Runs a command that needs only some exercises: in a build that has them, or in a workspace. */
+async function runWithoutSite(name, givenArgs, installation) {
+  const { home, deno, own } = installation;
+  const exercises = findExercises(installation);
+  const input = name === "replay" && givenArgs.includes("-")
+    ? await text(process.stdin)
+    : undefined;
+  const { slugs, args } = selectExercises(name, givenArgs, { exercises, own, input });
+  const call = { args, input };
+  if (!Object.hasOwn(AUTHOR_HELP, name)) {
+    const isBuiltIn = slugs.length > 0 &&
+      addDependencies(exercises, slugs).every((slug) => exercises.get(slug) === home);
+    for (const folder of isBuiltIn ? [undefined, own] : [own]) {
+      const root = locateBuild({ home, own: folder });
+      if (existsSync(root)) return runBundled(name, call, { root, deno });
+    }
+  }
+  const workspace = openWorkspace(installation, slugs);
+  // These two run programs in their own process.
+  if (name !== "hunt" && name !== "mutant") buildGrader(workspace, deno);
+  const { flags, env } = getDenoOptions(workspace);
+  // `mutant` writes to the current folder. The arguments of `grade` and `replay` name files in it.
+  const cwd = name === "mutant" ? own : Object.hasOwn(AUTHOR_HELP, name) ? workspace : undefined;
+  const program = (path) => join(workspace, path);
+  const child = start(name, call, { deno, flags, program, env, cwd, stderr: "pipe" });
+  createInterface({ input: child.stderr })
+    .on("line", (line) => console.error(showOriginalPaths(line, workspace, { home, exercises })));
+}
+
+function runBundled(name, call, { root, deno, cwd }) {
   const env = { ...process.env, DATA_DIR: dataDir(), DENO_NO_UPDATE_CHECK: "1" };
-  const options = { env, cwd: needsOwn ? own : undefined };
-  const common = ["run", "--no-prompt", "--no-config", "--no-lock"];
   const program = (path) => join(root, "_fresh/commands", `${basename(path, ".ts")}.js`);
-  const permissions = spawnSync(
-    deno,
-    [...common, "-R", "-E", program("permissions.ts"), name],
-    options,
-  );
-  if (permissions.error) fail(`cannot start Deno: ${permissions.error.message}`);
-  if (permissions.status !== 0) fail(permissions.stderr.toString());
   if (["start", "grader"].includes(name)) {
     // See `analyzeBundle` in tools/build/bundle_site.ts.
     const offline = ["--no-config", "--no-lock", "--no-npm", "--no-remote"];
-    spawnSync(deno, ["cache", ...offline, program(COMMANDS[name][0])], options);
+    spawnSync(deno, ["cache", ...offline, program(COMMANDS[name][0])], { env, cwd });
   }
-  const flags = [
-    ...common,
-    `--import-map=${join(root, "deno.json")}`,
-    ...permissions.stdout.toString().trim().split("\n"),
-  ];
-  const child = spawn(deno, [...flags, program(COMMANDS[name][0]), ...args], {
-    ...options,
-    stdio: "inherit",
+  const importMap = `--import-map=${join(root, "deno.json")}`;
+  const flags = ["run", "--no-prompt", "--no-config", "--no-lock", importMap];
+  start(name, call, { deno, flags, program, env, cwd, stderr: "inherit" });
+}
+
+/** Starts a command with its own permissions. This process ends when the command does. */
+function start(name, { args, input }, { deno, flags, program, env, cwd, stderr }) {
+  const listing = [...flags, "-R", "-E", program("tools/permissions.ts"), name];
+  const listed = spawnSync(deno, listing, { env, cwd });
+  if (listed.error) fail(`cannot start Deno: ${listed.error.message}`);
+  if (listed.status !== 0) fail(listed.stderr.toString());
+  const permissions = listed.stdout.toString().trim().split("\n");
+  const child = spawn(deno, [...flags, ...permissions, program(COMMANDS[name][0]), ...args], {
+    env,
+    cwd,
+    stdio: [input === undefined ? "inherit" : "pipe", "inherit", stderr],
   });
+  // With wrong arguments, the command ends without reading its input.
+  child.stdin?.on("error", () => {}).end(input);
   // Ignore Ctrl-C, since the terminal also sends it to the child process, which then ends.
   process.on("SIGINT", () => {});
   process.on("SIGTERM", () => child.kill("SIGTERM"));
   child.on("exit", (code, signal) => {
-    if (signal === null) process.exit(code);
+    // `process.exit` would cut off what is left of the command's error output.
+    if (signal === null) return void (process.exitCode = code);
     process.removeAllListeners(signal);
     process.kill(process.pid, signal);
   });
+  return child;
 }
 
 function main([name, ...args]) {
@@ -146,7 +200,8 @@ function main([name, ...args]) {
     return console.log(`Truthlab ${read("deno.json").version}`);
   }
   if (Object.hasOwn(COMMANDS, name)) return run(name, args);
+  if (Object.hasOwn(read("deno.json").tasks, name)) failWithoutCheckout(name);
   fail(`unknown command "${name}": see truthlab --help`, EXIT_USAGE);
 }
 
-main(process.argv.slice(2));
+await main(process.argv.slice(2));

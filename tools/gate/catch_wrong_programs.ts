@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { startWorkerPool } from "../check/worker_pool.ts";
 import type { CatchJob, CatchResult } from "./catch_worker.ts";
@@ -34,7 +35,8 @@ export async function catchWrongPrograms(programs: readonly TestProgram[]): Prom
   const text = formatPlans({ ...stored, ...found });
   if (complaints.length === 0 && text !== storedText) {
     await Deno.writeTextFile(PLANS_FILE, text);
-    console.log(`Updated ${PLANS_FILE}: commit it to keep the gate fast`);
+    // The installed program keeps this file in its cache, beside a source without tests.
+    if (existsSync("tests")) console.log(`Updated ${PLANS_FILE}: commit it to keep the gate fast`);
   }
   return complaints;
 }

@@ -1,5 +1,7 @@
 /** Answers of the installed command `truthlab` that need no built program. */
 import assert from "node:assert/strict";
+import commands from "../commands.json" with { type: "json" };
+import { CHECKOUT_OPTIONS } from "./author_commands.mjs";
 
 /** Runs a program after `setup`, a script that simulates a system. */
 async function run(args: readonly string[], setup = "") {
@@ -12,11 +14,34 @@ async function run(args: readonly string[], setup = "") {
   return { code, text: new TextDecoder().decode(code === 0 ? stdout : stderr) };
 }
 
-Deno.test("truthlab check explains itself without the source's packages", async () => {
-  const { code, text } = await run(["tools/truthlab.mjs", "check", "--help"]);
+const listOptions = (help: string) => [...new Set(help.match(/--[a-z]+/g))].sort();
 
-  assert.equal(code, 0);
-  assert.match(text, /^ {2}truthlab check /m);
+for (const [name, [path, , kind]] of Object.entries(commands)) {
+  if (kind !== "unbundled") continue;
+  Deno.test(`truthlab ${name} explains all its options without the source's packages`, async () => {
+    const [checkoutHelp] = (await Deno.readTextFile(path)).match(/const HELP =[^]*?`;/)!;
+
+    const { code, text } = await run(["tools/truthlab.mjs", name, "--help"]);
+
+    assert.equal(code, 0);
+    assert.match(text, new RegExp(`^ {2}truthlab ${name} `, "m"));
+    assert.deepEqual(listOptions(`${text} ${CHECKOUT_OPTIONS[name]}`), listOptions(checkoutHelp));
+  });
+}
+
+Deno.test("the installed program says which commands need a checkout or EXERCISES_DIR", async () => {
+  const cases = [
+    [["dev"], /"dev" needs a checkout .* "truthlab start"/],
+    [["score", "--write"], /"score --write" needs a checkout/],
+    [["hunt"], /set EXERCISES_DIR/],
+    [["hint"], /unknown command "hint"/],
+  ] as const;
+  for (const [args, message] of cases) {
+    const { code, text } = await run(["tools/truthlab.mjs", ...args]);
+
+    assert.match(text, message);
+    assert.equal(code, 64);
+  }
 });
 
 Deno.test("a system without Deno gets a message that says what to do", async () => {

@@ -70,7 +70,7 @@ function readArguments<CommandOptions extends Options>(
   if ("help" in values && values.help === true) return help;
   if ("version" in values && values.version === true) return `Truthlab ${VERSION}`;
   if (words.length < min || words.length > max) {
-    const usage = help.match(/^ {2}(.*deno task .*)$/m)?.[1];
+    const usage = help.match(/^ {2}(.*(?:deno task|truthlab) .*)$/m)?.[1];
     throw new UsageError(usage === undefined ? help : `Usage: ${usage}`);
   }
   return { values: values as unknown as Values<CommandOptions>, words };
