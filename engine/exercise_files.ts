@@ -6,7 +6,8 @@ export const UNITS = ["Clocks", "CRDTs", "Raft", "Services", "Judge it"] as cons
 /** Default export of `exercises/<slug>/exercise.ts`. */
 export interface Exercise {
   readonly title: string;
-  readonly unit: typeof UNITS[number];
+  /** One of `UNITS`, or a subject of your own. "Raft" gets a longer time limit for grading. */
+  readonly unit: typeof UNITS[number] | string & Record<never, never>;
   /** Position within the unit, from 1. */
   readonly order: number;
   /** The task in one sentence. */
