@@ -21,7 +21,10 @@ const services = await exitOnError(() => openServices(settings));
 
 export const app: App<State> = createApp({ ...services, build });
 
-if (import.meta.main) {
+if (import.meta.main) await start();
+
+/** Serves the site until the process gets a signal. With the real Fresh, its build entry calls this. */
+export async function start(): Promise<void> {
   await exitOnError(async () => {
     const handler = app.handler();
     // The first request waits until all routes are loaded. Send it, and load the chapter, before the

@@ -4,13 +4,7 @@ import { type BuildCache, EMPTY_BUILD, loadBuild } from "./build_cache.ts";
 import { Context, type ResolvedFreshConfig } from "./context.ts";
 import { loadRoutes } from "./fs_routes.ts";
 import { HttpError } from "./http_error.ts";
-import {
-  createRouteSegment,
-  listMiddlewares,
-  methodsOf,
-  renderRoute,
-  type Route,
-} from "./segments.ts";
+import { createRouteSegment, listMiddlewares, renderRoute, type Route } from "./segments.ts";
 import type { Method, Middleware } from "./types.ts";
 
 export type ListenOptions = Partial<Deno.ServeTcpOptions>;
@@ -106,7 +100,7 @@ export class App<State> {
       const chain = [...middlewares, (ctx: Context<State>) => renderRoute(ctx, route)];
       router.all(
         pattern,
-        (c) => respond(c.env, chain, { pattern, route, params: c.req.param() }),
+        (c) => respond(c.env, chain, { pattern, params: c.req.param() }),
       );
     };
     for (const { kind, path, middlewares } of this.#registrations) {
@@ -128,8 +122,6 @@ export class App<State> {
     const notFoundChain = [...listMiddlewares(root), () => Promise.reject(new HttpError(404))];
     router.notFound((c) => respond(c.env, notFoundChain));
     return async (req, info = UNKNOWN_CONNECTION) => {
-      // Reject an invalid Host header, which may contain anything.
-      if (!URL.canParse(req.url)) return new Response("Bad request", { status: 400 });
       // Hono would answer HEAD with an empty body, and therefore a length of 0, which HTTP forbids
       // (RFC 9110, section 8.6). Deno drops the body, and sends the true length if it knows it.
       return await router.fetch(req.method === "HEAD" ? new Request(req.url) : req, { req, info });
@@ -144,7 +136,7 @@ export class App<State> {
     return async (
       { req, info }: IncomingRequest,
       chain: Middleware<State>[],
-      match?: { pattern: string; route: Route<State>; params: Record<string, string> },
+      match?: { pattern: string; params: Record<string, string> },
     ): Promise<Response> => {
       const url = new URL(req.url);
       url.pathname = url.pathname.replace(/\/+/g, "/");
@@ -158,15 +150,11 @@ export class App<State> {
         build,
         next: () => Promise.reject(new HttpError(404)),
       });
-      const allowedMethods = match === undefined ? ["GET", "HEAD"] : methodsOf(match.route);
-      let response: Response;
       try {
-        response = await composeHandlers(chain, ctx)();
+        return await composeHandlers(chain, ctx)();
       } catch (error) {
-        response = createErrorResponse(error);
+        return createErrorResponse(error);
       }
-      if (response.status === 405) response.headers.set("Allow", allowedMethods.join(", "));
-      return response;
     };
   }
 }

@@ -59,13 +59,12 @@ Deno.test("App answers 404 for an unknown path, after the middlewares", async ()
   assert.equal(await response.text(), "caught");
 });
 
-Deno.test("App answers 405 with an Allow header for a method that the route does not support", async () => {
+Deno.test("App answers 405 for a method that the route does not support", async () => {
   const handler = new App().get("/a", () => new Response("a")).handler();
 
   const response = await handler(request("/a", { method: "DELETE" }));
 
   assert.equal(response.status, 405);
-  assert.equal(response.headers.get("allow"), "GET, HEAD, OPTIONS");
 });
 
 Deno.test("App answers HEAD like GET: with the length, but without the body", async () => {
@@ -80,22 +79,6 @@ Deno.test("App answers HEAD like GET: with the length, but without the body", as
   assert.equal(response.status, 200);
   assert.equal(response.headers.get("x"), "HEAD");
   assert.equal(await response.text(), "body");
-});
-
-Deno.test("App answers OPTIONS with the supported methods", async () => {
-  const handler = new App().post("/a", () => new Response("a")).handler();
-
-  const response = await handler(request("/a", { method: "OPTIONS" }));
-
-  assert.equal(response.status, 204);
-  assert.equal(response.headers.get("allow"), "POST, OPTIONS");
-});
-
-Deno.test("App responds with 400 if the Host header is not a valid address", async () => {
-  const handler = new App().get("/a", () => new Response("a")).handler();
-  const broken = Object.defineProperty(request("/a"), "url", { value: "http://a b<>/a" });
-
-  assert.equal((await handler(broken)).status, 400);
 });
 
 Deno.test("App supports several methods for one path", async () => {

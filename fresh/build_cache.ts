@@ -2,49 +2,32 @@ import type { ComponentType } from "preact";
 import { importFile } from "@/lib/import_file.ts";
 import { runtimeValues } from "./shared.ts";
 
-/** The content of `_fresh/manifest.json`. */
-export interface BuildManifest {
+/** The part of `_fresh/manifest.json` that describes the islands. */
+interface BuildManifest {
   /** Identifies the build. `asset` adds it to URLs. */
   readonly buildId: string;
   /** The URL of the script that hydrates islands. */
   readonly clientEntry: string;
   /** URLs of the islands' modules, by path of the source file. */
   readonly islands: Readonly<Record<string, string>>;
-  /** Paths of islands that load only when they are nearly in view. */
-  readonly lazyIslands: readonly string[];
-  /** Files to serve, by URL path. */
-  readonly files: Readonly<Record<string, BuiltFile>>;
-}
-
-export interface BuiltFile {
-  /** Path relative to the project's folder. */
-  readonly path: string;
-  readonly hash: string;
-  readonly contentType: string;
-  /** True if the URL contains a hash of the content, so that browsers may cache it forever. */
-  readonly isImmutable: boolean;
 }
 
 /** A component that the browser hydrates. */
 export interface Island {
   readonly name: string;
   readonly url: string;
-  /** True if the browser loads its script only when the island is nearly in view. */
-  readonly isLazy: boolean;
 }
 
 /** The build, as used by the running server. */
 export interface BuildCache {
-  readonly root: string;
   readonly manifest: BuildManifest;
   /** Islands by their component function, since the renderer sees only the component. */
   readonly islands: ReadonlyMap<unknown, Island>;
 }
 
-/** An empty build, for apps without islands and static files. */
+/** An empty build, for apps without islands. */
 export const EMPTY_BUILD: BuildCache = {
-  root: ".",
-  manifest: { buildId: "none", clientEntry: "", islands: {}, lazyIslands: [], files: {} },
+  manifest: { buildId: "none", clientEntry: "", islands: {} },
   islands: new Map(),
 };
 
@@ -62,10 +45,9 @@ export async function loadBuild(root: string): Promise<BuildCache> {
     if (typeof module.default !== "function") {
       throw new TypeError(`${path}: an island must export its component as default`);
     }
-    const isLazy = manifest.lazyIslands.includes(path);
-    islands.set(module.default, { name: islandName(path), url, isLazy });
+    islands.set(module.default, { name: islandName(path), url });
   }
-  return { root, manifest, islands };
+  return { manifest, islands };
 }
 
 async function readManifest(root: string): Promise<BuildManifest> {

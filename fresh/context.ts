@@ -36,7 +36,6 @@ interface ContextInit {
 }
 
 export let getPageFrame: <State>(ctx: Context<State>) => PageFrame<State>;
-export let getBuildCache: <State>(ctx: Context<State>) => BuildCache;
 
 /** A request, as passed to middlewares, handlers and pages. */
 export class Context<State> {
@@ -62,7 +61,6 @@ export class Context<State> {
 
   static {
     getPageFrame = (ctx) => ctx.#pageFrame;
-    getBuildCache = (ctx) => ctx.#build;
   }
 
   constructor(init: ContextInit) {

@@ -30,7 +30,7 @@ export async function renderDocument(options: {
     const wrapped = wrappedPage === null ? pageHtml : renderToString(wrappedPage);
     return completeDocument(state, wrapped);
   });
-  const urls = [...state.islands].filter(({ isLazy }) => !isLazy).map(({ url }) => url);
+  const urls = [...state.islands].map(({ url }) => url);
   const preloads = state.islands.size > 0 ? [build.manifest.clientEntry, ...urls] : [];
   return { html: `<!DOCTYPE html>${html}`, nonce: state.nonce, preloads };
 }

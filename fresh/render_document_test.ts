@@ -10,20 +10,15 @@ function Counter({ start }: { start: unknown }): VNode {
 function Panel({ children }: { children?: ComponentChildren }): VNode {
   return h("div", null, children) as VNode;
 }
-function Figure(): VNode {
-  return h("figure", null, "still") as VNode;
-}
 function Outer(): VNode {
   return h("section", null, h(Counter, { start: 5 })) as VNode;
 }
 
 const BUILD: BuildCache = {
-  root: ".",
   manifest: { ...EMPTY_BUILD.manifest, clientEntry: "/_fresh/client.js", buildId: "b1" },
   islands: new Map<unknown, Island>([
-    [Counter, { name: "Counter", url: "/_fresh/Counter.js", isLazy: false }],
-    [Outer, { name: "Outer", url: "/_fresh/Outer.js", isLazy: false }],
-    [Figure, { name: "Figure", url: "/_fresh/Figure.js", isLazy: true }],
+    [Counter, { name: "Counter", url: "/_fresh/Counter.js" }],
+    [Outer, { name: "Outer", url: "/_fresh/Outer.js" }],
   ]),
 };
 
@@ -54,17 +49,7 @@ Deno.test("renderDocument() marks islands, and starts them with their props", as
     /<div><!--frsh:island:Counter:0:--><button>count 3<\/button><!--\/frsh:island-->/,
   );
   assert(html.includes(`import { boot } from "/_fresh/client.js";`));
-  assert(html.includes(String.raw`boot({Counter},"[{\"start\":3}]","b1",{});`));
-  assert.deepEqual(preloads, ["/_fresh/client.js", "/_fresh/Counter.js"]);
-});
-
-Deno.test("renderDocument() renders a lazy island, and does not load its script yet", async () => {
-  const { html, preloads } = await render([h(Counter, { start: 3 }), h(Figure, null)]);
-
-  assert.match(html, /<!--frsh:island:Figure:0:--><figure>still<\/figure><!--\/frsh:island-->/);
-  assert.match(html, /<template data-lazy-props="\[\{[^"]*\}\]"><\/template><script/);
-  assert(!html.includes("import Figure"));
-  assert(html.includes(`{Figure:"/_fresh/Figure.js"});`));
+  assert(html.includes(String.raw`boot({Counter},"[{\"start\":3}]","b1");`));
   assert.deepEqual(preloads, ["/_fresh/client.js", "/_fresh/Counter.js"]);
 });
 

@@ -19,7 +19,6 @@ export interface RenderState {
   readonly nonce: string;
   readonly islands: Set<Island>;
   readonly islandProps: unknown[];
-  readonly lazyIslandProps: unknown[];
   /** Elements inside `Head` by key: the last one wins. */
   readonly head: Map<string, VNode>;
   hasHtml: boolean;
@@ -41,7 +40,6 @@ export function beginRender(build: BuildCache, pathname: string): {
     nonce: crypto.randomUUID().replaceAll("-", ""),
     islands: new Set(),
     islandProps: [],
-    lazyIslandProps: [],
     head: new Map(),
     hasHtml: false,
     hasHead: false,
@@ -124,7 +122,7 @@ function registerIsland(
     }
   }
   state.islands.add(island);
-  return (island.isLazy ? state.lazyIslandProps : state.islandProps).push(props) - 1;
+  return state.islandProps.push(props) - 1;
 }
 
 function isJson(value: unknown): boolean {
@@ -195,11 +193,9 @@ export function BootScript(): VNode | null {
     currentRender === undefined || currentRender.hasBootScript || currentRender.islands.size === 0
   ) return null;
   currentRender.hasBootScript = true;
-  const islands = [...currentRender.islands].filter(({ isLazy }) => !isLazy);
+  const islands = [...currentRender.islands];
   const imports = islands.map(({ name, url }) => `import ${name} from ${JSON.stringify(url)};`);
   const names = islands.map(({ name }) => name).join();
-  const lazyIslands = [...currentRender.islands].filter(({ isLazy }) => isLazy)
-    .map(({ name, url }) => `${name}:${JSON.stringify(url)}`).join();
   // Escape "<", so that no text from a learner can end the script or start a comment.
   const props = JSON.stringify(JSON.stringify(currentRender.islandProps)).replaceAll(
     "<",
@@ -208,14 +204,7 @@ export function BootScript(): VNode | null {
   const code = `import { boot } from ${JSON.stringify(currentRender.build.manifest.clientEntry)};` +
     `${imports.join("")}boot({${names}},${props},${
       JSON.stringify(currentRender.build.manifest.buildId)
-    },{${lazyIslands}});`;
-  const { nonce, lazyIslandProps } = currentRender;
-  return h(
-    Fragment,
-    null,
-    // These props include an exercise's files and hints. They stay text until an island needs them.
-    lazyIslandProps.length > 0 &&
-      h("template", { "data-lazy-props": JSON.stringify(lazyIslandProps) }),
-    h("script", { type: "module", nonce, dangerouslySetInnerHTML: { __html: code } }),
-  ) as VNode;
+    });`;
+  const { nonce } = currentRender;
+  return h("script", { type: "module", nonce, dangerouslySetInnerHTML: { __html: code } }) as VNode;
 }

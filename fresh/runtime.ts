@@ -3,7 +3,9 @@
  * browser.
  */
 import { type ComponentChildren, isValidElement, toChildArray } from "preact";
-import { BUILD_ID_PARAMETER, runtimeValues } from "./shared.ts";
+import { runtimeValues } from "./shared.ts";
+
+const BUILD_ID_PARAMETER = "__frsh_c";
 
 /** Adds the build id to a path below `/`, so that browsers may cache it forever. */
 export function asset(path: string): string {

@@ -80,9 +80,6 @@ export async function renderRoute<State>(
   if (route.config?.skipAppWrapper) frame.app = null;
   if (route.config?.skipInheritedLayouts) frame.layouts = [];
   const handler = handlerFor(route, ctx.req.method as Method);
-  if (handler === undefined && ctx.req.method === "OPTIONS") {
-    return new Response(null, { status: 204, headers: { Allow: methodsOf(route).join(", ") } });
-  }
   if (handler === undefined) throw new HttpError(405);
   const result = await handler(ctx);
   if (result instanceof Response) return result;
@@ -107,16 +104,4 @@ function handlerFor<State>(
   if (handler?.[method] !== undefined) return handler[method];
   if (method !== "GET" && method !== "HEAD") return undefined;
   return handler?.GET ?? (component && renderOnly);
-}
-
-/** Returns the methods that a route supports, for the `Allow` header. */
-export function methodsOf<State>({ handler, component }: Route<State>): Method[] {
-  if (typeof handler === "function") {
-    return ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
-  }
-  const methods = new Set(Object.keys(handler ?? {}) as Method[]);
-  if (component !== undefined) methods.add("GET");
-  if (methods.has("GET")) methods.add("HEAD");
-  methods.add("OPTIONS");
-  return [...methods];
 }

@@ -7,6 +7,3 @@ export const runtimeValues: {
   /** Collects the children of `Head` elements during server rendering. */
   collectHead?: (children: VNode[]) => void;
 } = { buildId: "none" };
-
-/** Name of the query parameter with the build's id. */
-export const BUILD_ID_PARAMETER = "__frsh_c";

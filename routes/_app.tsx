@@ -10,8 +10,7 @@ import { isPlatformPage } from "@/server/site/platform_pages.ts";
 import { listPreloadedFontUrls } from "@/server/chapter/fonts.ts";
 import { VERSION } from "@/server/site/version.ts";
 import LocalTimes from "@/islands/LocalTimes.tsx";
-import OfflineNotice from "@/islands/OfflineNotice.tsx";
-import OwnerNotice from "@/islands/OwnerNotice.tsx";
+import Notices from "@/islands/Notices.tsx";
 import Search from "@/islands/Search.tsx";
 import { APPLY_LANGUAGE_SCRIPT } from "@/islands/use_language.ts";
 
@@ -92,8 +91,7 @@ function SiteBody({ Component, state, path, unreadCount }: {
       />
       <div class="sticky bottom-0 z-10">
         {state.studentView && <StudentViewNotice cohortName={state.studentView.cohortName} />}
-        <OwnerNotice account={accountName} />
-        <OfflineNotice />
+        <Notices account={accountName} />
       </div>
       <LocalTimes />
     </body>

@@ -4,10 +4,13 @@ import { FailureExample } from "@/components/FailureExample.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import ChooseLanguage from "@/islands/ChooseLanguage.tsx";
 import CrashTheLeader from "@/islands/figures/CrashTheLeader.tsx";
+import { lazyIsland } from "@/server/assets/lazy_island.tsx";
 import StartOrContinue from "@/islands/StartOrContinue.tsx";
 import { isInCore, type LearnerStop, type Stop, sumMinutes } from "@/lib/path.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
 import { define } from "@/server/site/define.ts";
+
+const LazyCrashTheLeader = lazyIsland(CrashTheLeader, "islands/figures/CrashTheLeader.tsx");
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -44,7 +47,7 @@ function Hero({ core }: { core: readonly LearnerStop[] }) {
         <StartOrContinue core={core} />
       </div>
       <div class="min-w-0 lg:row-span-2">
-        <CrashTheLeader />
+        <LazyCrashTheLeader />
       </div>
       <div class="max-w-[46ch] text-[0.9375rem] text-muted">
         <p>

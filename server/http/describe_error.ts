@@ -2,6 +2,13 @@ import { HttpError } from "fresh";
 import { hasNullCharacterError } from "@/server/db/database_error.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";
 
+/** Refuses a request's method, and lists those that its address supports (RFC 9110, section 15.5.6). */
+export class MethodError extends HttpError {
+  constructor(readonly allowedMethods: readonly string[]) {
+    super(405, "");
+  }
+}
+
 /** Returns the status code for an error. */
 export function statusOfError(error: unknown): number {
   if (error instanceof HttpError || isErrorForUser(error)) return error.status;
@@ -16,8 +23,9 @@ function isErrorForUser(
   return error instanceof Error && error.name === "RequestError";
 }
 
-/** Returns extra headers for an error response: Retry-After or WWW-Authenticate. */
+/** Returns extra headers for an error response: Allow, Retry-After or WWW-Authenticate. */
 export function headersOfError(error: unknown): Record<string, string> {
+  if (error instanceof MethodError) return { "Allow": error.allowedMethods.join(", ") };
   if (statusOfError(error) === 401) return { "WWW-Authenticate": "Bearer" };
   const retryAfterSeconds = isErrorForUser(error) ? error.retryAfterSeconds : undefined;
   return retryAfterSeconds === undefined ? {} : { "Retry-After": String(retryAfterSeconds) };

@@ -1,25 +1,28 @@
-import { App, csp, csrf, type Middleware, staticFiles, trailingSlashes } from "fresh";
+import { type App, csp, csrf, type Middleware, trailingSlashes } from "fresh";
 import { parse } from "hono/utils/cookie";
 import { UNSUBSCRIBE_PATH } from "@/server/notifications/unsubscribe_link.ts";
 import { isAtLeast } from "@/lib/roles.ts";
 import { authenticateToken } from "@/server/accounts/access_tokens.ts";
+import { serveBuiltFiles } from "@/server/assets/serve_built_files.ts";
 import { readStudentView } from "@/server/classes/student_view.ts";
 import { receiveSubmissionsFirst } from "@/server/submissions/receive_submission.ts";
 import { enforceAccess } from "./access.ts";
 import { createPageOwnerId, rejectPagesOfOtherAccounts, reportPageOwner } from "./page_owner.ts";
 import type { Services, State } from "./state.ts";
 import { errorPages } from "./ErrorPage.tsx";
+import { GuardedApp } from "./guarded_app.ts";
 import { isPlatformPage } from "./platform_pages.ts";
 import { logRequests } from "./log_requests.ts";
+import { enforceMethods } from "./route_methods.ts";
 import { securityHeaders } from "./security_headers.ts";
 
 /** Creates the site: middlewares for all requests, then the routes. */
 export function createApp(services: Services): App<State> {
-  return new App<State>()
+  return new GuardedApp<State>()
     .use(logRequests(services), securityHeaders, csp({ useNonce: true }))
-    .use(reportPageOwner, errorPages, staticFiles(), csrf({ origin: isAllowedOrigin }))
+    .use(reportPageOwner, errorPages, serveBuiltFiles(), csrf({ origin: isAllowedOrigin }))
     .use(trailingSlashes("never"), receiveSubmissionsFirst())
-    .use(identifyLearner, rejectPagesOfOtherAccounts, enforceAccess)
+    .use(identifyLearner, rejectPagesOfOtherAccounts, enforceAccess, enforceMethods())
     .fsRoutes();
 }
 

@@ -1,5 +1,5 @@
 import { dirname } from "node:path";
-import type { BuildManifest } from "@/fresh/build_cache.ts";
+import type { BuildManifest } from "@/server/assets/build_manifest.ts";
 import { StartError } from "@/lib/start_error.ts";
 
 /** The build that this process runs from. */

@@ -1,5 +1,6 @@
 import { trace } from "@opentelemetry/api";
 import type { Context, Middleware } from "fresh";
+import { sentMethodOf } from "./guarded_app.ts";
 import type { Services, State } from "./state.ts";
 import { statusOfError } from "@/server/http/describe_error.ts";
 
@@ -24,7 +25,7 @@ export function logRequests(services: Services): Middleware<State> {
       services.log({
         event: "request",
         id: ctx.state.requestId,
-        method: ctx.req.method,
+        method: sentMethodOf(ctx.req),
         path: ctx.url.pathname.slice(0, PATH_LENGTH_MAX),
         route: ctx.route,
         status,
@@ -49,7 +50,7 @@ export function logRequests(services: Services): Middleware<State> {
  */
 function nameRequestSpan({ req, route, state }: Context<State>): void {
   const span = trace.getActiveSpan();
-  span?.updateName(`${req.method} ${route ?? ""}`.trim());
+  span?.updateName(`${sentMethodOf(req)} ${route ?? ""}`.trim());
   span?.setAttributes({ "http.route": route ?? "", "truthlab.request": state.requestId });
 }
 

@@ -2,9 +2,12 @@ import { CohortNotes } from "@/components/CohortNotes.tsx";
 import { VerdictLabel } from "@/components/VerdictLabel.tsx";
 import EmbeddedWorkspace from "@/islands/EmbeddedWorkspace.tsx";
 import type { ExerciseWork } from "@/islands/workspace/use_workspace.ts";
+import { lazyIsland } from "@/server/assets/lazy_island.tsx";
 import { TaskText } from "@/server/exercises/TaskText.tsx";
 import { OtherLanguageNote, TaskVersions } from "@/server/exercises/TaskVersions.tsx";
 import { type LearnerTask, RegradeFailures } from "./ExerciseTask.tsx";
+
+const LazyWorkspace = lazyIsland(EmbeddedWorkspace, "islands/EmbeddedWorkspace.tsx");
 
 /**
  * An exercise in the text of a section. The task stays outside the island, so that its text does not
@@ -43,7 +46,7 @@ export function EmbeddedExercise({ work, task, label }: {
           {({ Readme }) => Readme && <TaskText Readme={Readme} stages={work.stages} isEmbedded />}
         </TaskVersions>
       </div>
-      <EmbeddedWorkspace exercise={work} />
+      <LazyWorkspace exercise={work} />
     </section>
   );
 }

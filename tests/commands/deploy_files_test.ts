@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { parse } from "yaml";
 import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
 import { SIGNING_KEY_FILE } from "@/server/http/signer.ts";
-import { toUrlPattern } from "@/fresh/fs_routes.ts";
 import { BODY_BYTES_MAX } from "@/server/http/read_body.ts";
+import { toRoutePattern } from "@/server/site/route_methods.ts";
 
 const MEBIBYTE = 1024 * 1024;
 const hosting = await Deno.readTextFile("docs/hosting.md");
@@ -36,7 +36,7 @@ async function listLargeBodies(): Promise<{ path: string; mebibytes: number }[]>
   const sources = [...routes, ...await Array.fromAsync(readSources("server"))].flat().join("\n");
   return routes.flatMap(([file, text]) =>
     [...text.matchAll(/read(?:Form|Body)\(ctx\.req, (\w+)/g)].map(([, limit]) => ({
-      path: toUrlPattern(file.replace(/^routes|\.tsx?$/g, "")),
+      path: toRoutePattern(file),
       mebibytes: Number(sources.match(`const ${limit} = (\\d+) \\* 1024 \\* 1024;`)?.[1]),
     }))
   );

@@ -1,6 +1,7 @@
 /** A browser that has cached one build of the site, and then gets another. */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { completeServiceWorker } from "@/server/assets/service_worker.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { openSharedBrowser } from "./shared_site.ts";
 import { visit } from "./visit.ts";
@@ -10,15 +11,12 @@ const browser = await openSharedBrowser();
 /** Returns the site's real service worker, with a list of this build's files to cache. */
 async function buildWorker(build: string): Promise<string> {
   const realWorker = await Deno.readTextFile("_fresh/offline/service-worker.js");
-  const cachedFiles = JSON.stringify({
+  return completeServiceWorker(realWorker, {
     build,
     files: [`/part-${build}.js`],
     pages: ["/", "/offline"],
     languageFiles: {},
   });
-  const start = realWorker.lastIndexOf("{build:");
-  assert.ok(start > 0);
-  return `${realWorker.slice(0, start)}${cachedFiles});`;
 }
 
 /** Responds like a site with two pages, whose files exist only in their own build. */

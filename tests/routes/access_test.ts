@@ -4,7 +4,6 @@ import { COHORT_TABS } from "@/components/CohortHeader.tsx";
 import { STAFF_TABS } from "@/components/StaffNav.tsx";
 import { createCohort } from "@/server/classes/cohorts.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
-import { methodsOf, type Route } from "@/fresh/segments.ts";
 import { isAtLeast, type Role, ROLES } from "@/lib/roles.ts";
 import {
   findAudience,
@@ -12,7 +11,6 @@ import {
   ROUTE_ACCESS,
   type RouteAudience,
 } from "@/server/site/access.ts";
-import type { State } from "@/server/site/state.ts";
 import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import {
   createRoutePath,
@@ -50,11 +48,6 @@ function isAllowed(visitor: Visitor, audience: RouteAudience): boolean {
   return role !== undefined && isAtLeast(role, audience);
 }
 
-/** Returns the methods that the route handles, except for OPTIONS and HEAD. */
-function methodsOfRoute(route: Route<State>): string[] {
-  return methodsOf(route).filter((method) => method !== "OPTIONS" && method !== "HEAD");
-}
-
 Deno.test("a tab is shown only to visitors who may open its page", () => {
   for (const { href, minimumRole, needsSiteRole } of STAFF_TABS) {
     assert.equal(
@@ -85,9 +78,9 @@ async function checkAccess(
     readonly cohort: string;
   },
 ): Promise<void> {
-  for (const { pattern, route } of routes) {
+  for (const { pattern, methods } of routes) {
     const address = isCohortRoute(pattern) ? pattern.replace(":id", cohort) : pattern;
-    for (const method of methodsOfRoute(route)) {
+    for (const method of methods.filter((each) => each !== "OPTIONS" && each !== "HEAD")) {
       // Some routes end the session, so each request has its own.
       const headers = await createVisitorHeaders(site, visitor);
       const audience = findAudience(pattern, method)!;

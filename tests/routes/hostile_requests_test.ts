@@ -6,7 +6,6 @@ import assert from "node:assert/strict";
 import fc from "fast-check";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
-import { methodsOf } from "@/fresh/segments.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import {
   createRoutePath,
@@ -216,8 +215,8 @@ Deno.test("no URL or query causes an internal error on any route", () =>
 
 Deno.test("no request body causes an internal error on any route", () =>
   withVisitors(async (ask, pathOf) => {
-    const writing = SITE_ROUTES.flatMap(({ pattern, route }) =>
-      methodsOf(route).filter((method) => !["GET", "HEAD", "OPTIONS"].includes(method))
+    const writing = SITE_ROUTES.flatMap(({ pattern, methods }) =>
+      methods.filter((method) => !["GET", "HEAD", "OPTIONS"].includes(method))
         .map((method) => ({ pattern, method }))
     );
     for (const { pattern, method } of writing) {
@@ -239,13 +238,13 @@ Deno.test("no request body causes an internal error on any route", () =>
 Deno.test("each route describes its parameters, answers HEAD as GET, and rejects all other methods", () =>
   withVisitors(async (ask, pathOf) => {
     const visitor = "owner";
-    for (const { pattern, route } of SITE_ROUTES) {
+    for (const { pattern, methods, takesAnyMethod } of SITE_ROUTES) {
       const path = pathOf(pattern);
-      if (typeof route.handler === "function") continue;
+      if (takesAnyMethod) continue;
       const options = await ask({ visitor, method: "OPTIONS", path });
       assert.equal(options.status, 204, pattern);
-      assert.equal(options.headers.get("allow"), methodsOf(route).join(", "));
-      if (methodsOf(route).includes("HEAD")) {
+      assert.equal(options.headers.get("allow"), methods.join(", "));
+      if (methods.includes("HEAD")) {
         const [head, get] = [
           await ask({ visitor, method: "HEAD", path }),
           await ask({ visitor, method: "GET", path }),

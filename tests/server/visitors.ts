@@ -1,16 +1,11 @@
 /** All kinds of visitors and all routes, for tests that combine them. */
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
-import { loadRoutes } from "@/fresh/fs_routes.ts";
-import { createRouteSegment } from "@/fresh/segments.ts";
 import { type Role, ROLES } from "@/lib/roles.ts";
-import type { State } from "@/server/site/state.ts";
+import { listRoutes } from "@/server/site/route_methods.ts";
 import { FAKE_EXERCISE, type FakeSite, METRICS_TOKEN } from "./with_fake_site.ts";
 
 /** All routes of the site. */
-export const SITE_ROUTES = await loadRoutes<State>(
-  `${Deno.cwd()}/routes`,
-  createRouteSegment(null),
-);
+export const SITE_ROUTES = await listRoutes();
 
 /** Values for the parameters of routes. */
 const PARAMETERS: Readonly<Record<string, string>> = {

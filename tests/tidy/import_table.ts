@@ -35,6 +35,7 @@ const ONLY_SUBMISSIONS = "only server/submissions reaches graders, solutions and
 const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   db: "all",
   http: "all",
+  assets: ["lazy_island.tsx"],
   people: "all",
   audit: ["audit.ts"],
   forms: ["SeenField.tsx", "posted_form.ts", "save_form.ts"],
@@ -213,9 +214,17 @@ export function findForbidden(
 ): string[] {
   return parseImports(path, source).flatMap(({ specifier, isTypeOnly, line }) => {
     const target = resolveImport(path, specifier, packages);
-    const complaint = findComplaint(path, target, isTypeOnly);
+    const complaint = reachesIntoAdapter(path, specifier)
+      ? 'import only "fresh" and "fresh/runtime", since the real Fresh can take their place'
+      : findComplaint(path, target, isTypeOnly);
     return complaint === undefined ? [] : [`${path}:${line} imports ${specifier}: ${complaint}`];
   });
+}
+
+/** Returns whether a file outside `fresh/` imports one of its files, and not through the import map. */
+function reachesIntoAdapter(path: string, specifier: string): boolean {
+  const target = resolveImport(path, specifier, {});
+  return "path" in target && folderOf(target.path) === "fresh" && folderOf(path) !== "fresh";
 }
 
 function findComplaint(

@@ -66,6 +66,17 @@ Deno.test("findForbidden() lets only Raft graders import an earlier Raft's grade
   assert.equal(findForbidden("graders/a/grader.ts", source).length, 1);
 });
 
+Deno.test("findForbidden() lets even tests and tools reach the adapter only as Fresh", () => {
+  const imports = { fresh: "./fresh/mod.ts" };
+
+  for (const home of ["routes/a.ts", "tools/a.ts", "tests/a_test.ts"]) {
+    assert.deepEqual(findForbidden(home, 'import "fresh";', imports), []);
+    for (const specifier of ["@/fresh/mod.ts", "../fresh/segments.ts"]) {
+      assert.match(findForbidden(home, `import "${specifier}";`, imports)[0], /the real Fresh/);
+    }
+  }
+});
+
 Deno.test("findForbidden() rejects imports of tests and tools", () => {
   for (const path of ["tests/a.ts", "tools/a.ts"]) {
     assert.equal(findForbidden("server/submissions/a.ts", `import "@/${path}";`).length, 1);

@@ -5,9 +5,9 @@
  * last run.
  */
 import process from "node:process";
-import type { BuildManifest, BuiltFile } from "@/fresh/build_cache.ts";
 import { hashFiles, sha256 } from "@/lib/hash_files.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+import type { BuildManifest, BuiltFile, OfflineList } from "@/server/assets/build_manifest.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { buildImages } from "./build_images.ts";
 import { bundleIslands } from "./bundle_islands.ts";
@@ -28,8 +28,8 @@ import { writeStyles } from "./write_styles.ts";
 export interface BuildStepResult {
   readonly files?: Record<string, BuiltFile>;
   readonly islands?: Record<string, string>;
-  readonly lazyIslands?: readonly string[];
   readonly clientEntry?: string;
+  readonly offline?: OfflineList;
 }
 
 /** A part of the build that runs if one of its sources has changed. */
@@ -110,8 +110,8 @@ async function buildLocked(
     buildId,
     clientEntry: results.find(({ clientEntry }) => clientEntry !== undefined)!.clientEntry!,
     islands: Object.assign({}, ...results.map(({ islands }) => islands)),
-    lazyIslands: results.flatMap(({ lazyIslands }) => lazyIslands ?? []),
     files: collectFiles(),
+    offline: results.find(({ offline }) => offline !== undefined)!.offline!,
   };
   await writeJson(`${root}/_fresh/manifest.json`, manifest);
   // No browser loads it, so it must not change the build's id.

@@ -10,16 +10,10 @@ import { type ChunkGroup, findChunkGroups, mergeChunks } from "./merge_small_chu
  * `islands/` are parts of islands.
  */
 const ISLAND_FILE_PATTERN = /^islands\/(figures\/)?[A-Z]\w*\.tsx$/;
-/**
- * The figures and exercises in a section load only when they are nearly in view: they are many and
- * large, and most readers do not see all of them.
- */
-const isLazy = (path: string) =>
-  path.startsWith("islands/figures/") || path === "islands/EmbeddedWorkspace.tsx";
 
 /** Entry points whose chunks are merged, by where a first visit loads them. */
 const ENTRY_POINTS_BY_PLACE = [
-  ["fresh/client.ts", ...nameIslands("LocalTimes OfflineNotice OwnerNotice Search")],
+  ["fresh/client.ts", ...nameIslands("LocalTimes Notices Search")],
   nameIslands("Continue Question ReadMark StopList StopsDone WelcomeBack"),
   nameIslands("Workspace"),
   nameIslands("TraceViewer figures/TwoCopies"),
@@ -84,11 +78,6 @@ export const bundleIslands: BuildStep = {
     const islandScripts = Object.fromEntries(
       Object.entries(otherUrls).filter(([path]) => islands.includes(path)),
     );
-    return {
-      files,
-      islands: islandScripts,
-      lazyIslands: Object.keys(islandScripts).filter(isLazy),
-      clientEntry,
-    };
+    return { files, islands: islandScripts, clientEntry };
   },
 };

@@ -26,8 +26,10 @@ async function gzippedSize(text: string): Promise<number> {
 
 Deno.test(`each figure adds under ${FIGURE_BYTES_MAX} bytes of script, gzipped`, async () => {
   const onEveryPage = await withImports(manifest.clientEntry);
-  assert.ok(manifest.lazyIslands.length > 0);
-  for (const path of manifest.lazyIslands) {
+  const lazyIslands = Object.keys(manifest.islands)
+    .filter((path) => /^islands\/(?:figures\/|EmbeddedWorkspace)/.test(path));
+  assert.ok(lazyIslands.length > 0);
+  for (const path of lazyIslands) {
     const addedScripts = (await withImports(manifest.islands[path])).difference(onEveryPage);
     const sizes = await Promise.all(
       [...addedScripts].map(async (url) => gzippedSize(await readScript(url))),

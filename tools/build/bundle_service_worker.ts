@@ -1,7 +1,4 @@
 import * as esbuild from "esbuild";
-import { BUILD_ID_PARAMETER } from "@/fresh/shared.ts";
-import type { BuildManifest } from "@/fresh/build_cache.ts";
-import type { OfflineFiles } from "@/islands/offline/serve.ts";
 import { locateExerciseFiles } from "@/islands/run/load_exercise_files.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -11,6 +8,11 @@ import {
   locateFiles,
 } from "@/languages/languages.ts";
 import { listFiles } from "@/lib/hash_files.ts";
+import {
+  type BuildManifest,
+  isIslandScript,
+  type OfflineList,
+} from "@/server/assets/build_manifest.ts";
 import type { BuildStep } from "./build.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
@@ -23,8 +25,8 @@ const CACHED_ON_FIRST_USE =
 const OTHER_LANGUAGES = LANGUAGES.filter(({ name }) => name !== DEFAULT_LANGUAGE.name);
 
 /**
- * Builds `/service-worker.js`, which includes the list of files to cache. The list changes with
- * each build, and so browsers notice the new version.
+ * Bundles `/service-worker.js`, and lists the files for it to cache. The server joins the two: see
+ * `server/assets/service_worker.ts`.
  */
 export function bundleServiceWorker(
   { buildId, files }: Pick<BuildManifest, "buildId" | "files">,
@@ -36,14 +38,11 @@ export function bundleServiceWorker(
 
     async run(root) {
       const listUrls = (language: LanguageName | undefined) =>
-        Object.entries(files)
-          .filter(([url]) => !CACHED_ON_FIRST_USE.test(url) && findLanguage(url) === language)
-          .map(([url, { isImmutable }]) =>
-            isImmutable ? url : `${url}?${BUILD_ID_PARAMETER}=${buildId}`
-          );
+        Object.keys(files).filter((url) =>
+          !isIslandScript(url) && !CACHED_ON_FIRST_USE.test(url) && findLanguage(url) === language
+        );
       const paths = await listFiles(root, ["content", "exercises"]);
-      const offlineFiles: OfflineFiles = {
-        build: buildId,
+      const offline: OfflineList = {
         files: listUrls(undefined),
         pages: listPages(paths),
         languageFiles: Object.fromEntries(
@@ -56,13 +55,16 @@ export function bundleServiceWorker(
       await esbuild.build({
         ...createEsbuildOptions(root),
         stdin: {
-          contents: `${importStatement}serveOffline(${JSON.stringify(offlineFiles)});`,
+          contents: `${importStatement}serveOffline(globalThis.offlineFiles);`,
           resolveDir: root,
         },
         outfile: "_fresh/offline/service-worker.js",
       });
       const isImmutable = () => false;
-      return { files: await listOutputs(root, { name: "offline", base: "", isImmutable }) };
+      return {
+        files: await listOutputs(root, { name: "offline", base: "", isImmutable }),
+        offline,
+      };
     },
   };
 }

@@ -1,5 +1,5 @@
 import type { BuildOptions, Plugin } from "esbuild";
-import type { BuildManifest } from "@/fresh/build_cache.ts";
+import type { BuildManifest } from "@/server/assets/build_manifest.ts";
 import { listFiles } from "@/lib/hash_files.ts";
 import { createBundleOptions } from "@/lib/source_aliases.ts";
 

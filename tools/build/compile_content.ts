@@ -1,7 +1,7 @@
 import { compile } from "@mdx-js/mdx";
 import remarkGfm from "remark-gfm";
 import MiniSearch from "minisearch";
-import type { BuiltFile } from "@/fresh/build_cache.ts";
+import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { DEFAULT_LANGUAGE, getLanguage } from "@/languages/languages.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
 import { listFiles, sha256 } from "@/lib/hash_files.ts";

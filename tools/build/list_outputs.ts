@@ -1,4 +1,4 @@
-import type { BuiltFile } from "@/fresh/build_cache.ts";
+import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { getMimeType } from "hono/utils/mime";
 
 /** Lists the files below `_fresh/<name>` by URL, which is `<base>/<path in the folder>`. */

@@ -1,11 +1,12 @@
 import { listFiles } from "@/lib/hash_files.ts";
-import type { BuiltFile } from "@/fresh/build_cache.ts";
+import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import type { BuildStep } from "./build.ts";
 import { getContentType, hashBytes } from "./list_outputs.ts";
 
 /** Lists the files of `static/`, which are served unchanged. */
 export const listStaticFiles: BuildStep = {
-  name: "static",
+  // Not "static": a step empties `_fresh/<name>`, and Fresh's own builder writes to `_fresh/static`.
+  name: "public",
   sources: ["static"],
 
   async run(root) {

@@ -13,9 +13,7 @@ import {
   leaseSubmission,
   storeVerdict,
 } from "@/server/submissions/queue/queue.ts";
-import { loadRoutes } from "@/fresh/fs_routes.ts";
-import { createRouteSegment, methodsOf } from "@/fresh/segments.ts";
-import type { State } from "@/server/site/state.ts";
+import { listRoutes } from "@/server/site/route_methods.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { listSources, readSource } from "@/tools/sources/list_sources.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
@@ -193,10 +191,10 @@ Deno.test("all changes by instructors are logged with their author", () =>
   }));
 
 Deno.test("the list above covers all routes under /teach that can change something", async () => {
-  const routes = await loadRoutes<State>(`${Deno.cwd()}/routes`, createRouteSegment(null));
-  const changing = routes.filter(({ pattern, route }) =>
+  const routes = await listRoutes();
+  const changing = routes.filter(({ pattern, methods }) =>
     pattern.startsWith("/teach") &&
-    methodsOf(route).some((method) => !["GET", "HEAD", "OPTIONS"].includes(method))
+    methods.some((method) => !["GET", "HEAD", "OPTIONS"].includes(method))
   );
 
   const testedPatterns = new Set([...REQUESTS.map(([pattern]) => pattern), ...TESTED_ELSEWHERE]);

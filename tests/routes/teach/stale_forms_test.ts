@@ -1,7 +1,5 @@
 /** No form of staff overwrites a change that its sender has not seen. */
 import assert from "node:assert/strict";
-import { loadRoutes } from "@/fresh/fs_routes.ts";
-import { createRouteSegment, methodsOf } from "@/fresh/segments.ts";
 import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { findCohort, listCohortExercises } from "@/server/classes/cohorts.ts";
 import { listCheckoffs } from "@/server/classes/checkoffs/checkoffs.ts";
@@ -9,7 +7,7 @@ import { listGrades } from "@/server/classes/grades/grades.ts";
 import { changeRosterEntry } from "@/server/classes/roster/roster_entries.ts";
 import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { promoteToAccount } from "@/server/learners/learners.ts";
-import type { State } from "@/server/site/state.ts";
+import { listRoutes } from "@/server/site/route_methods.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { readFormFields, readForms } from "@/tests/support/read_forms.ts";
@@ -172,11 +170,11 @@ for (const { route, form, theirs, mine, shows } of CLASHES) {
 }
 
 Deno.test("every route under /teach that takes a form is tested here, or replaces nothing", async () => {
-  const routes = await loadRoutes<State>(`${Deno.cwd()}/routes`, createRouteSegment(null));
+  const routes = await listRoutes();
   const known = [...CLASHES.map(({ route }) => route), ...TESTED_ELSEWHERE, ...NEVER_REPLACING];
 
-  const unknown = routes.filter(({ pattern, route }) =>
-    pattern.startsWith("/teach") && methodsOf(route).includes("POST") && !known.includes(pattern)
+  const unknown = routes.filter(({ pattern, methods }) =>
+    pattern.startsWith("/teach") && methods.includes("POST") && !known.includes(pattern)
   );
 
   const advice = "Save it with saveForm(), and add it to CLASHES";

@@ -28,9 +28,7 @@ export function listImports(body: string, options: Options): string[] {
   }
   return [
     ...hasQuestions ? importQuestions(listQuestionIds(body), options) : [],
-    ...options.isPrinted
-      ? importPrintedFigures([...tags])
-      : [...tags].map((tag) => `import ${tag} from "@/islands/figures/${tag}.tsx"`),
+    ...options.isPrinted ? importPrintedFigures([...tags]) : importLazyFigures([...tags]),
   ];
 }
 
@@ -47,6 +45,17 @@ function importQuestions(ids: readonly string[], options: Options): string[] {
   return [
     `import QuestionCard from "@/${file}"`,
     `export const Question = ({ id }) => <QuestionCard question={${questions}[id]} />`,
+  ];
+}
+
+function importLazyFigures(tags: readonly string[]): string[] {
+  if (tags.length === 0) return [];
+  return [
+    `import { lazyIsland } from "@/server/assets/lazy_island.tsx"`,
+    ...tags.flatMap((tag) => [
+      `import island${tag} from "@/islands/figures/${tag}.tsx"`,
+      `export const ${tag} = lazyIsland(island${tag}, "islands/figures/${tag}.tsx")`,
+    ]),
   ];
 }
 

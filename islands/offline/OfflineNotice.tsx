@@ -1,13 +1,13 @@
 import { useEffect, useState } from "preact/hooks";
 import { BottomNotice } from "@/components/BottomNotice.tsx";
-import { cacheCourse } from "./offline/cache_course.ts";
-import { type Connectivity, watchConnectivity } from "./offline/watch_connectivity.ts";
+import { cacheCourse } from "./cache_course.ts";
+import { type Connectivity, watchConnectivity } from "./watch_connectivity.ts";
 
 /**
  * Caches the course for offline use. Without a network, shows which features work and which have to
  * wait.
  */
-export default function OfflineNotice() {
+export function OfflineNotice() {
   const [connectivity, setConnectivity] = useState<Connectivity>("online");
   useEffect(() => {
     cacheCourse();

@@ -1,18 +1,19 @@
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
-import { getBuildCache } from "./context.ts";
-import { HttpError } from "./http_error.ts";
-import { BUILD_ID_PARAMETER } from "./shared.ts";
-import type { Middleware } from "./types.ts";
+import type { Middleware } from "fresh";
+import { MethodError } from "@/server/http/describe_error.ts";
+import { type ActiveBuild, BUILD_ID_PARAMETER, getActiveBuild } from "./active_build.ts";
+import { completeServiceWorker, listOfflineFiles, SERVICE_WORKER_URL } from "./service_worker.ts";
 
 const IMMUTABLE_CACHE_CONTROL = "public, max-age=31536000, immutable";
+const FILE_METHODS = ["GET", "HEAD"];
 const CHUNK_BYTES = 64 * 1024;
 
 /**
  * Serves the files that the build lists: bundles, and the files of `static/`. No other file can be
- * read.
+ * read. Unlike Fresh's `staticFiles()`, it compresses each file once, and lets browsers keep fonts.
  */
-export function staticFiles<State>(): Middleware<State> {
+export function serveBuiltFiles<State>(getBuild = getActiveBuild): Middleware<State> {
   const contents = new Map<string, Promise<Uint8Array<ArrayBuffer>>>();
   /** Reads a file only once, and caches its content. A failure is not cached. */
   const readOnce = (key: string, read: () => Promise<Uint8Array<ArrayBuffer>>) => {
@@ -22,35 +23,34 @@ export function staticFiles<State>(): Middleware<State> {
     return content;
   };
   return async (ctx) => {
-    const { root, manifest } = getBuildCache(ctx);
-    const file = Object.hasOwn(manifest.files, ctx.url.pathname)
-      ? manifest.files[ctx.url.pathname]
-      : undefined;
-    if (file === undefined) return await ctx.next();
-    if (ctx.req.method !== "GET" && ctx.req.method !== "HEAD") throw new HttpError(405);
+    const build = getBuild();
+    const { pathname } = ctx.url;
+    if (!Object.hasOwn(build.files, pathname)) return await ctx.next();
+    if (!FILE_METHODS.includes(ctx.req.method)) throw new MethodError(FILE_METHODS);
+    const file = build.files[pathname];
 
     const requestedBuildId = ctx.url.searchParams.get(BUILD_ID_PARAMETER);
-    if (requestedBuildId !== null && requestedBuildId !== manifest.buildId) {
+    if (requestedBuildId !== null && requestedBuildId !== build.buildId) {
       // Redirect to the URL without the build's id: the page is of another build, and the file may
       // have changed, so it must not be cached under this URL.
-      return ctx.redirect(ctx.url.pathname, 307);
+      return ctx.redirect(pathname, 307);
     }
     const isImmutable = file.isImmutable || requestedBuildId !== null;
-    const etag = `W/"${file.hash}"`;
+    const hash = pathname === SERVICE_WORKER_URL ? build.buildId : file.hash;
     const headers = new Headers({
       "Content-Type": file.contentType,
       "Cache-Control": isImmutable ? IMMUTABLE_CACHE_CONTROL : "no-cache",
-      "ETag": etag,
+      "ETag": `W/"${hash}"`,
       "X-Content-Type-Options": "nosniff",
     });
-    if (matchesEtag(ctx.req.headers.get("if-none-match"), file.hash)) {
+    if (matchesEtag(ctx.req.headers.get("if-none-match"), hash)) {
       return new Response(null, { status: 304, headers });
     }
     const isCompressed = isCompressible(file.contentType) && acceptsGzip(ctx.req);
     if (isCompressible(file.contentType)) headers.set("Vary", "Accept-Encoding");
     if (isCompressed) headers.set("Content-Encoding", "gzip");
-    const content = await readOnce(`${file.path} ${isCompressed}`, async () => {
-      const bytes = await Deno.readFile(`${root}/${file.path}`);
+    const content = await readOnce(`${pathname} ${isCompressed}`, async () => {
+      const bytes = await readContent(build, pathname);
       return isCompressed ? new Uint8Array(await promisify(gzip)(bytes)) : bytes;
     });
     if (content.length <= CHUNK_BYTES) return new Response(content, { headers });
@@ -59,6 +59,13 @@ export function staticFiles<State>(): Middleware<State> {
     headers.append("Cache-Control", "no-transform");
     return new Response(ReadableStream.from(splitIntoChunks(content)), { headers });
   };
+}
+
+async function readContent(build: ActiveBuild, url: string): Promise<Uint8Array<ArrayBuffer>> {
+  const path = `${build.root}/${build.files[url].path}`;
+  if (url !== SERVICE_WORKER_URL) return await Deno.readFile(path);
+  const worker = completeServiceWorker(await Deno.readTextFile(path), listOfflineFiles(build));
+  return new TextEncoder().encode(worker);
 }
 
 /** A response copies its bytes, and keeps them until a slow client has all. A stream shares them. */

@@ -2,13 +2,13 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { BottomNotice } from "@/components/BottomNotice.tsx";
 import { OPEN_TO_ANY_PAGE, OWNER_PARAMETER, type Ownership } from "@/lib/page_owner.ts";
-import { getPageOwner, type PageOwner } from "./owner/page_owner.ts";
+import { getPageOwner, type PageOwner } from "./page_owner.ts";
 
 /**
  * Warns that the browser is no longer signed in as the page's learner, and explains how to
  * continue. Disappears when that learner signs in again.
  */
-export default function OwnerNotice({ account }: {
+export function OwnerNotice({ account }: {
   /** Name on the account that the page belongs to. */
   account: string | undefined;
 }) {

@@ -1,0 +1,31 @@
+import { Fragment, h } from "preact";
+import { useContext, useLayoutEffect } from "preact/hooks";
+import { END_MARKER, START_MARKER, watchLazyIslands } from "./lazy/watch_lazy_islands.ts";
+import { ServerContent } from "./lazy/server_content.ts";
+
+/**
+ * Stands for an island that loads only when it is nearly in view: see `server/assets/lazy_island.tsx`.
+ *
+ * The server renders that island in here, and Fresh sends no script for an island inside another. In the
+ * browser this component renders nothing, so Preact leaves the server's HTML as it is.
+ */
+export default function LazyIsland() {
+  const content = useContext(ServerContent);
+  useLayoutEffect(watchLazyIslands, []);
+  if (content === undefined) return null;
+  const { Island, props, url } = content;
+  // Comments mark the place, since an element around it would change the layout. The props can be as
+  // large as an exercise's files, so they stay text until the island loads.
+  return (
+    <>
+      {createComment(START_MARKER + url)}
+      <Island {...props} />
+      {createComment(END_MARKER)}
+      {Object.keys(props).length > 0 && <template data-lazy-props={JSON.stringify(props)} />}
+    </>
+  );
+}
+
+function createComment(text: string) {
+  return h(Fragment, { UNSTABLE_comment: text } as Record<string, unknown>);
+}

@@ -1,0 +1,15 @@
+import { OfflineNotice } from "./offline/OfflineNotice.tsx";
+import { OwnerNotice } from "./owner/OwnerNotice.tsx";
+
+/** The notices at the foot of every page. As one island, they take one request. */
+export default function Notices({ account }: {
+  /** Name on the account that the page belongs to. */
+  account: string | undefined;
+}) {
+  return (
+    <>
+      <OwnerNotice account={account} />
+      <OfflineNotice />
+    </>
+  );
+}

@@ -1,0 +1,64 @@
+import type { Middleware, RouteConfig } from "fresh";
+import { listFiles } from "@/lib/hash_files.ts";
+import { importFile } from "@/lib/import_file.ts";
+import { ROOT } from "@/lib/root.ts";
+import { MethodError } from "@/server/http/describe_error.ts";
+import { ROUTED_METHODS, sentMethodOf } from "./guarded_app.ts";
+import type { State } from "./state.ts";
+
+/** A file in `routes/`. */
+export interface SiteRoute {
+  /** Such as `/chapter/:section`. */
+  readonly pattern: string;
+  readonly methods: readonly string[];
+  /** True if one function handles all methods, even those that are not listed. */
+  readonly takesAnyMethod: boolean;
+}
+
+interface RouteModule {
+  readonly default?: unknown;
+  readonly handler?: object;
+  readonly config?: RouteConfig;
+}
+
+/**
+ * Answers OPTIONS, and refuses methods that a route does not support. Fresh would answer both with 404,
+ * since it loads a route's file only after it has chosen the route.
+ */
+export function enforceMethods(): Middleware<State> {
+  let routes: Promise<SiteRoute[]> | undefined;
+  return async (ctx) => {
+    const route = (await (routes ??= listRoutes())).find(({ pattern }) => pattern === ctx.route);
+    if (route === undefined || route.takesAnyMethod) return await ctx.next();
+    const method = sentMethodOf(ctx.req);
+    if (!route.methods.includes(method)) throw new MethodError(route.methods);
+    if (method !== "OPTIONS") return await ctx.next();
+    return new Response(null, { status: 204, headers: { "Allow": route.methods.join(", ") } });
+  };
+}
+
+/** Lists all routes with the methods that they support, which Fresh does not reveal. */
+export async function listRoutes(): Promise<SiteRoute[]> {
+  const paths = (await listFiles(ROOT, ["routes"])).filter((path) =>
+    /\/[^_/][^/]*\.tsx?$/.test(path)
+  );
+  return await Promise.all(paths.map(async (path) => {
+    const module = await importFile(`${ROOT}/${path}`) as RouteModule;
+    const takesAnyMethod = typeof module.handler === "function";
+    const methods = takesAnyMethod ? ROUTED_METHODS : listMethods(module);
+    const pattern = module.config?.routeOverride ?? toRoutePattern(path);
+    return { pattern, methods, takesAnyMethod };
+  }));
+}
+
+/** Converts a path such as `routes/chapter/[section].tsx` to `/chapter/:section`. */
+export function toRoutePattern(path: string): string {
+  return path.replace(/^routes|(?:\/index)?\.tsx?$/g, "").replace(/\[(\w+)\]/g, ":$1") || "/";
+}
+
+function listMethods({ handler = {}, default: Page }: RouteModule): string[] {
+  const methods = new Set(Object.keys(handler));
+  if (Page !== undefined) methods.add("GET");
+  if (methods.has("GET")) methods.add("HEAD");
+  return [...methods.add("OPTIONS")];
+}
