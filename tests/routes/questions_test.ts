@@ -1,6 +1,7 @@
 /** The page with questions about a learner's own program, and who gets them. */
 import assert from "node:assert/strict";
 import type { ProgramQuestion } from "@/sandbox/questions/question.ts";
+import { removeIslandProps } from "@/tests/support/remove_island_props.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
 import { FAKE_EXERCISE, withFakeSite } from "../server/with_fake_site.ts";
 
@@ -42,9 +43,9 @@ Deno.test("only a learner who has passed gets questions, and their program's dat
 
     assert.match(
       html,
-      /Suppose line 1 changed.*token-keyword">let<.*n1 doesn.*t send &lt;img src=x.*Show the answer/s,
+      /Suppose line 1 changed.*token-keyword"[^>]*>let<.*n1 doesn.*t send &lt;img src=x.*Show the answer/s,
     );
-    assert.ok(!html.includes(MARKUP));
+    assert.ok(!removeIslandProps(html).includes(MARKUP));
     assert.equal((await site.get(PAGE)).status, 403);
     assert.equal((await open("/exercises/unknown/questions")).status, 404);
     assert.deepEqual(calls, [["let mine = 1;\n", 3]]);

@@ -21,6 +21,10 @@ import { createTaskRunService } from "@/server/practice/task_runs.ts";
 import { createMetrics } from "@/server/site/metrics.ts";
 
 const HOST = "http://localhost:8000";
+const CONNECTION: Deno.ServeHandlerInfo = {
+  remoteAddr: { transport: "tcp", hostname: "127.0.0.1", port: 0 },
+  completed: Promise.resolve(),
+};
 /** The current time for all rate limits, which never advances. */
 export const FAKE_TIME_MS = Date.UTC(2026, 10, 25);
 /** The token for /metrics. */
@@ -166,7 +170,8 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
         log.push(line);
       },
     }).handler();
-    const get = (path: string, init?: RequestInit) => handler(new Request(HOST + path, init));
+    const get = (path: string, init?: RequestInit) =>
+      handler(new Request(HOST + path, init), CONNECTION);
     const post = (path: string, init: RequestInit) => get(path, { method: "POST", ...init });
     await body({ get, post, grading, db, sessions, dataDir, log });
   } finally {
