@@ -4,7 +4,7 @@ import { END_MARKER, START_MARKER, watchLazyIslands } from "./lazy/watch_lazy_is
 import { ServerContent } from "./lazy/server_content.ts";
 
 /**
- * Stands for an island that loads only when it is nearly in view: see `server/assets/lazy_island.tsx`.
+ * Stands for an island that loads only when it is nearly in view: see `server/assets/lazy_island.ts`.
  *
  * The server renders that island in here, and Fresh sends no script for an island inside another. In the
  * browser this component renders nothing, so Preact leaves the server's HTML as it is.

@@ -4,7 +4,7 @@ import { FailureExample } from "@/components/FailureExample.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import ChooseLanguage from "@/islands/ChooseLanguage.tsx";
 import CrashTheLeader from "@/islands/figures/CrashTheLeader.tsx";
-import { lazyIsland } from "@/server/assets/lazy_island.tsx";
+import { lazyIsland } from "@/server/assets/lazy_island.ts";
 import StartOrContinue from "@/islands/StartOrContinue.tsx";
 import { isInCore, type LearnerStop, type Stop, sumMinutes } from "@/lib/path.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";

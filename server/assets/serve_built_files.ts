@@ -11,7 +11,7 @@ const CHUNK_BYTES = 64 * 1024;
 
 /**
  * Serves the files that the build lists: bundles, and the files of `static/`. No other file can be
- * read. Unlike Fresh's `staticFiles()`, it compresses each file once, and lets browsers keep fonts.
+ * read. Unlike Fresh's own middleware, it compresses each file once, and lets browsers keep fonts.
  */
 export function serveBuiltFiles<State>(getBuild = getActiveBuild): Middleware<State> {
   const contents = new Map<string, Promise<Uint8Array<ArrayBuffer>>>();

@@ -2,7 +2,7 @@ import { CohortNotes } from "@/components/CohortNotes.tsx";
 import { VerdictLabel } from "@/components/VerdictLabel.tsx";
 import EmbeddedWorkspace from "@/islands/EmbeddedWorkspace.tsx";
 import type { ExerciseWork } from "@/islands/workspace/use_workspace.ts";
-import { lazyIsland } from "@/server/assets/lazy_island.tsx";
+import { lazyIsland } from "@/server/assets/lazy_island.ts";
 import { TaskText } from "@/server/exercises/TaskText.tsx";
 import { OtherLanguageNote, TaskVersions } from "@/server/exercises/TaskVersions.tsx";
 import { type LearnerTask, RegradeFailures } from "./ExerciseTask.tsx";

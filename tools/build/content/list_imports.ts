@@ -51,7 +51,7 @@ function importQuestions(ids: readonly string[], options: Options): string[] {
 function importLazyFigures(tags: readonly string[]): string[] {
   if (tags.length === 0) return [];
   return [
-    `import { lazyIsland } from "@/server/assets/lazy_island.tsx"`,
+    `import { lazyIsland } from "@/server/assets/lazy_island.ts"`,
     ...tags.flatMap((tag) => [
       `import island${tag} from "@/islands/figures/${tag}.tsx"`,
       `export const ${tag} = lazyIsland(island${tag}, "islands/figures/${tag}.tsx")`,

@@ -1,4 +1,4 @@
-import type { ComponentType, FunctionComponent } from "preact";
+import { type ComponentType, type FunctionComponent, h } from "preact";
 import { ServerContent } from "@/islands/lazy/server_content.ts";
 import LazyIsland from "@/islands/LazyIsland.tsx";
 import { getActiveBuild } from "./active_build.ts";
@@ -17,10 +17,7 @@ export function lazyIsland<Props extends Record<string, unknown>>(
   return (props) => {
     const url = getActiveBuild().islands[path];
     if (url === undefined) throw new Error(`Cannot load ${path} lazily: it is not an island`);
-    return (
-      <ServerContent.Provider value={{ Island: Island as ComponentType, props, url }}>
-        <LazyIsland />
-      </ServerContent.Provider>
-    );
+    const value = { Island: Island as ComponentType, props, url };
+    return h(ServerContent.Provider, { value }, h(LazyIsland, null));
   };
 }
