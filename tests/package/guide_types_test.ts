@@ -17,9 +17,9 @@ const SHORTHANDS = ["Read"];
 
 const PRELUDE = `
 import * as engine from "./engine/mod.ts";
-import type { Model, Plan, Random, SwarmSetup, Violation } from "./engine/mod.ts";
+import type { Model, Plan, Random, SwarmSetup, ValueDraws, Violation } from "./engine/mod.ts";
 // Makes optional fields required and parameters covariant, so that an invented field is an error.
-type Shape<T> = T extends Random ? T
+type Shape<T> = T extends Random | ValueDraws ? T
   : T extends (...args: infer Args) => infer Result ? [Shape<Args>, Shape<Result>]
   : T extends object ? { readonly [Key in keyof T]-?: Shape<T[Key]> }
   : T;

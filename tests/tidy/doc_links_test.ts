@@ -70,11 +70,17 @@ Deno.test("findBrokenLinks() reports missing files, images and headings", () => 
   ]);
 });
 
-Deno.test("every link in the docs leads to an existing file and heading", () => {
-  const pages = DOC_FOLDERS.filter((folder) => existsSync(folder)).flatMap((folder) =>
-    Array.from(Deno.readDirSync(folder), ({ name }) => join(folder, name))
-  ).filter((path) => path.endsWith(".md"));
+const pages = DOC_FOLDERS.flatMap((folder) =>
+  Array.from(Deno.readDirSync(folder), ({ name }) => join(folder, name))
+).filter((path) => path.endsWith(".md"));
 
+Deno.test("every code block in the docs ends, so that none swallows the headings after it", () => {
+  const countFences = (path: string) => Deno.readTextFileSync(path).match(/^ *```/gm)?.length ?? 0;
+
+  assert.deepEqual(pages.filter((path) => countFences(path) % 2 === 1), []);
+});
+
+Deno.test("every link in the docs leads to an existing file and heading", () => {
   const brokenLinks = pages.flatMap((path) =>
     findBrokenLinks(path, Deno.readTextFileSync(path)).map((url) => `${path}: ${url}`)
   );

@@ -14,7 +14,7 @@ class UniqueIds implements Monitor {
 
   observe({ node, step }: Moment, seen: Observation): Violation | undefined {
     if (seen.kind === "command") {
-      const { id, body }: Command = seen.command;
+      const { id, body } = seen.command as Command;
       this.counts.set(id, body.count);
     }
     if (seen.kind !== "reply") return;
