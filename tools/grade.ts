@@ -66,7 +66,9 @@ async function gradeFile(args: GradeArguments): Promise<number> {
   } catch (error) {
     if (format !== "text" && error instanceof RequestError) {
       const verdict = createRejectedVerdict(slug, findLanguageOfFile(file).name, error);
-      console.log(JSON.stringify(format === "json" ? verdict : toGradescope(verdict, { title })));
+      // The learner must know which of their files was chosen.
+      const options = { title, fileName: file === path ? undefined : basename(file) };
+      console.log(JSON.stringify(format === "json" ? verdict : toGradescope(verdict, options)));
     }
     throw error;
   }

@@ -135,6 +135,14 @@ Deno.test("a symbolic link to the solution gets no points", async () => {
   assert.match(output, /Your submission has no program/);
 });
 
+Deno.test("a rejected file is named, since the learner may have meant another", async () => {
+  const run = await runAutograder(
+    'cp "$ROOT/solutions/gcounter/solution.ts" . && echo > program.py',
+  );
+
+  assert.match(readResults(run).output, /The file is empty[^]*Graded file: program\.py$/);
+});
+
 Deno.test("a grader that cannot run gives no score", async () => {
   const { code, json, log } = await runAutograder('cp "$ROOT/solutions/gcounter/solution.ts" .', {
     GRADER_REQUIRE_OS_SANDBOX: "1",
