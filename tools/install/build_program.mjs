@@ -3,11 +3,11 @@
  * EXERCISES_DIR.
  */
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { cacheDir, hashContent, markAsUsed, stampOf, withLock } from "./cache.mjs";
-import { EXERCISE_FOLDERS, listSlugs } from "./find_exercises.mjs";
+import { EXERCISE_FOLDERS, listSharedFiles, listSlugs } from "./find_exercises.mjs";
 
 /**
  * Returns the folder of the built program. Builds it if there is none.
@@ -89,5 +89,8 @@ function updateSource({ home, own }, source) {
       if (!existsSync(join(own, parent, slug))) continue;
       cpSync(join(own, parent, slug), join(source, parent, slug), { recursive: true });
     }
+  }
+  for (const path of own === undefined ? [] : listSharedFiles(own)) {
+    copyFileSync(join(own, path), join(source, path));
   }
 }

@@ -8,6 +8,7 @@ const FILES = {
   "home/solutions/raft-kv/solution.ts": "",
   "home/tools/real/node/raft.ts": "",
   "own/exercises/raft-kv/api.ts": "their types",
+  "own/exercises/shared.ts": "their helper",
 };
 
 Deno.test("a host's raft-kv replaces ours, but real processes keep our Raft", async () => {
@@ -29,6 +30,7 @@ Deno.test("a host's raft-kv replaces ours, but real processes keep our Raft", as
     const exerciseFiles = await Array.fromAsync(Deno.readDir(`${source}/exercises/raft-kv`));
     assert.deepEqual(exerciseFiles.map(({ name }) => name), ["api.ts"]);
     assert.equal(await Deno.readTextFile(`${source}/tools/real/node/raft.ts`), "our Raft");
+    assert.equal(await Deno.readTextFile(`${source}/exercises/shared.ts`), "their helper");
   } finally {
     await Deno.remove(folder, { recursive: true });
   }

@@ -35,14 +35,28 @@ export function listSlugs(root) {
 }
 
 /**
- * Lists an exercise's files, without the hidden ones that editors leave. Paths start at `root`.
+ * Lists the modules that lie beside a folder's exercises, which any of them may import. Paths start
+ * at `root`.
+ *
+ * @param {string} root
+ */
+export function listSharedFiles(root) {
+  return EXERCISE_FOLDERS.filter((folder) => existsSync(join(root, folder)))
+    .flatMap((folder) => readdirSync(join(root, folder)).map((name) => `${folder}/${name}`))
+    .filter((path) => /\/[^.].*\.(?:m?[jt]sx?|json)$/.test(path))
+    .filter((path) => statSync(join(root, path), { throwIfNoEntry: false })?.isFile());
+}
+
+/**
+ * Lists an exercise's files and the shared ones, without the hidden files that editors leave. Paths
+ * start at `root`.
  *
  * @param {string} root
  * @param {string} slug
  */
 export function listExerciseFiles(root, slug) {
   return listFiles(root, EXERCISE_FOLDERS.map((folder) => `${folder}/${slug}`))
-    .filter((path) => !path.includes("/."));
+    .filter((path) => !path.includes("/.")).concat(listSharedFiles(root));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { EXERCISE_FOLDERS } from "./find_exercises.mjs";
+import { EXERCISE_FOLDERS, listSharedFiles } from "./find_exercises.mjs";
 
 /**
  * Replaces the paths of a workspace's copies in an error message with those of their originals.
@@ -14,7 +14,9 @@ export function showOriginalPaths(text, workspace, { home, exercises }) {
   const roots = [...exercises].flatMap(([slug, root]) =>
     EXERCISE_FOLDERS.map((folder) => [`${folder}/${slug}/`, root])
   );
-  for (const [path, root] of [...roots, ["engine/", home], ["lib/", home]]) {
+  const shared = [...new Set(exercises.values())]
+    .flatMap((root) => listSharedFiles(root).map((path) => [path, root]));
+  for (const [path, root] of [...roots, ...shared, ["engine/", home], ["lib/", home]]) {
     const copy = join(workspace, path);
     const original = () => join(root, path);
     text = text.replaceAll(pathToFileURL(copy).href, original).replaceAll(copy, original);

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { Buffer } from "node:buffer";
 import { join } from "node:path";
@@ -24,19 +24,34 @@ export function updateExercises(workspace, exercises, slugs) {
     ),
   );
   for (const parent of EXERCISE_FOLDERS) {
-    if (!existsSync(join(workspace, parent))) mkdirSync(join(workspace, parent));
-    for (const slug of readdirSync(join(workspace, parent))) {
-      if (!exercises.has(slug)) rmSync(join(workspace, parent, slug), { recursive: true });
-    }
+    mkdirSync(join(workspace, parent), { recursive: true });
+    removeOtherEntries(workspace, parent, [...files.keys()]);
   }
   for (const path of listFiles(workspace, EXERCISE_FOLDERS)) {
-    if (!files.has(path)) rmSync(join(workspace, path), { force: true });
-    else if (files.get(path).equals(readFileSync(join(workspace, path)))) files.delete(path);
+    if (files.get(path)?.equals(readFileSync(join(workspace, path)))) files.delete(path);
   }
   // Another command may be reading these files, so each must appear complete.
   const temporary = join(workspace, `file.${process.pid}`);
   for (const [path, content] of files) {
     writeFileSync(temporary, content);
     renameSync(temporary, createParent(join(workspace, path)));
+  }
+}
+
+/**
+ * Removes everything below a folder except some files and the folders that lead to them.
+ *
+ * @param {string} workspace
+ * @param {string} folder
+ * @param {readonly string[]} kept
+ */
+function removeOtherEntries(workspace, folder, kept) {
+  for (const entry of readdirSync(join(workspace, folder), { withFileTypes: true })) {
+    const path = `${folder}/${entry.name}`;
+    if (entry.isDirectory() && kept.some((file) => file.startsWith(`${path}/`))) {
+      removeOtherEntries(workspace, path, kept);
+    } else if (entry.isDirectory() || !kept.includes(path)) {
+      rmSync(join(workspace, path), { recursive: true, force: true });
+    }
   }
 }

@@ -77,6 +77,34 @@ Deno.test("a workspace follows edits and deletions, and leaves other files alone
   assert.equal(Number(Deno.statSync(`${workspace}/graders/chain/grader.ts`).mtime), 0);
 });
 
+Deno.test("a workspace has the modules that exercises share, and what those import", async () => {
+  using folders = await createFolders();
+  const shared = `import "@/graders/vote/rules.ts";`;
+  await Deno.writeTextFile(`${folders.own}/exercises/shared.ts`, shared);
+  folders.update("log");
+  await Deno.utime(`${folders.workspace}/exercises/shared.ts`, 0, 0);
+
+  folders.update("log");
+
+  assert.equal(folders.read("exercises/shared.ts"), shared);
+  assert.equal(folders.read("exercises/vote/api.ts"), "our vote");
+  assert.equal(Number(Deno.statSync(`${folders.workspace}/exercises/shared.ts`).mtime), 0);
+});
+
+Deno.test("a workspace follows when a file replaces a folder", async () => {
+  using folders = await createFolders();
+  const notes = `${folders.own}/exercises/log/notes`;
+  await Deno.mkdir(notes);
+  await Deno.writeTextFile(`${notes}/first`, "");
+  folders.update("log");
+
+  await Deno.remove(notes, { recursive: true });
+  await Deno.writeTextFile(notes, "all in one");
+  folders.update("log");
+
+  assert.equal(folders.read("exercises/log/notes"), "all in one");
+});
+
 Deno.test("a command gets the exercises that it names, or else all of the author's", async () => {
   using folders = await createFolders();
   const verdict = `${folders.own}/verdict.json`;
