@@ -18,7 +18,7 @@ const decode = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 const info = await new Deno.Command(Deno.execPath(), { args: ["info", "--json"] }).output();
 const env = {
   EXERCISES_DIR: own,
-  XDG_CACHE_HOME: home,
+  XDG_CACHE_HOME: `${home}/link`,
   // This folder already has all packages.
   DENO_DIR: JSON.parse(decode(info.stdout)).denoDir,
   PATH: `${dirname(Deno.execPath())}:${Deno.env.get("PATH")}`,
@@ -77,9 +77,14 @@ const STEPS = {
     assert.match(errors, new RegExp(`TS2322[^]* at ${own}/${GRADER}:\\d+`));
     copyFiles([GRADER], own);
 
+    // Another check may be reading its own copies.
+    const [bundle] = await listBundles();
+    const copies = `${home}/${dirname(bundle)}/check`;
+    await Deno.mkdir(`${copies}/other`, { recursive: true });
     await append(SOLUTION, `export const count: number = "one";\n`);
     const result = await truthlab(`check --quick ${SLUG}`, 1);
     assert.match(result.errors, new RegExp(`TS2322[^]* at ${SOLUTION}:\\d+`));
+    assert.ok(existsSync(`${copies}/${SLUG}`) && existsSync(`${copies}/other`));
     copyFiles([SOLUTION], own);
   },
 
@@ -122,6 +127,9 @@ Deno.test("the commands for authors work on EXERCISES_DIR", async (t) => {
     await Deno.mkdir(dirname(`${own}/${path}`));
     await append(path, "export const half = (");
   }
+  // Deno.symlink would need permission for all files.
+  const link = `fs.symlinkSync(".", process.env.XDG_CACHE_HOME)`;
+  assert.ok((await new Deno.Command("node", { args: ["-e", link], env }).output()).success);
   // An editor's settings must have no effect.
   await append("deno.json", `{ "imports": { "@/": "./nowhere/" } }`);
 

@@ -28,7 +28,6 @@ export async function checkExerciseTypes(exercises: readonly ExerciseFolders[]):
  */
 export async function checkProgramTypes(programs: readonly TestProgram[]): Promise<string[]> {
   const folder = "_fresh/check";
-  await Deno.remove(folder, { recursive: true }).catch(() => {});
   const paths: string[] = [];
   const originals = new Map<string, string>();
   for (const { path, slug, source, kind } of programs) {
@@ -36,8 +35,11 @@ export async function checkProgramTypes(programs: readonly TestProgram[]): Promi
     const name = path.split("/").at(-1)!.replace(/\.ts$/, "");
     const programFolder = `${folder}/${slug}/${kind}_${name}`;
     await Deno.mkdir(programFolder, { recursive: true });
-    await Deno.copyFile(`exercises/${slug}/api.ts`, `${programFolder}/api.ts`);
-    await Deno.writeTextFile(`${programFolder}/${name}.ts`, source);
+    await replaceFile(
+      `${programFolder}/api.ts`,
+      await Deno.readTextFile(`exercises/${slug}/api.ts`),
+    );
+    await replaceFile(`${programFolder}/${name}.ts`, source);
     paths.push(`${programFolder}/${name}.ts`);
     originals.set(`${programFolder}/${name}.ts`, path);
     originals.set(`${programFolder}/api.ts`, `exercises/${slug}/api.ts`);
@@ -74,9 +76,16 @@ async function findTypeErrors(args: readonly string[]): Promise<string | undefin
  */
 async function writeConfig(folder: string): Promise<string> {
   const path = `${folder}/deno.json`;
-  await Deno.writeTextFile(
+  await replaceFile(
     path,
     JSON.stringify({ compilerOptions: { strict: true }, imports: { "@/": "../../" } }),
   );
   return path;
+}
+
+/** Replaces a file in one step, since another `check` may be reading it. */
+async function replaceFile(path: string, text: string): Promise<void> {
+  const temporaryPath = `${path}.${crypto.randomUUID()}`;
+  await Deno.writeTextFile(temporaryPath, text);
+  await Deno.rename(temporaryPath, path);
 }

@@ -1,9 +1,9 @@
 /** The installed program's cache: its folder, the names of its entries, and its locks. */
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { statSync, utimesSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 
 /** Entries of an installation that are not its source. */
 const NOT_SOURCE = /^(?:node_modules|_fresh|data|\..*|.*\.tgz)$/;
@@ -11,9 +11,16 @@ const NOT_SOURCE = /^(?:node_modules|_fresh|data|\..*|.*\.tgz)$/;
 /** @type {Map<string, string>} */
 const stamps = new Map();
 
-/** @returns {string} */
+/**
+ * Creates the cache's folder if it is missing, and returns its real path. Deno compares permissions
+ * with the real path of the current folder, so it would refuse to read a file through a link.
+ *
+ * @returns {string}
+ */
 export function cacheDir() {
-  return resolve(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "truthlab");
+  const folder = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "truthlab");
+  mkdirSync(folder, { recursive: true });
+  return realpathSync(folder);
 }
 
 /**

@@ -8,14 +8,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import {
-  copyFileSync,
-  existsSync,
-  linkSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-} from "node:fs";
+import { copyFileSync, existsSync, linkSync, readdirSync, readFileSync } from "node:fs";
 import { renameSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { cacheDir, createParent, isRunning, listFiles, listSourceEntries } from "./cache.mjs";
@@ -52,8 +45,7 @@ export function openWorkspace(installation, slugs) {
   }
   registerUser(workspace);
   updateExercises(workspace, findExercises(installation), slugs);
-  // Deno compares permissions with the real path of the current folder.
-  return realpathSync(workspace);
+  return workspace;
 }
 
 /**
