@@ -3,7 +3,13 @@ import { App } from "fresh";
 /** The methods that Fresh's router knows. */
 export const ROUTED_METHODS = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 
-const sentMethods = new WeakMap<Request, string>();
+/** The method and path of a request. */
+export interface RequestLine {
+  readonly method: string;
+  readonly path: string;
+}
+
+const replacedLines = new WeakMap<Request, RequestLine>();
 
 /**
  * An app that keeps malformed requests from Fresh's router, which fails on them with status 500 before any
@@ -22,9 +28,9 @@ export class GuardedApp<State> extends App<State> {
   }
 }
 
-/** Returns the method that the client sent, even if the router does not know it. */
-export function sentMethodOf(request: Request): string {
-  return sentMethods.get(request) ?? request.method;
+/** Returns the method and path that the client sent, even if the router got others. */
+export function sentLineOf({ req, url }: { req: Request; url: URL }): RequestLine {
+  return replacedLines.get(req) ?? { method: req.method, path: url.pathname };
 }
 
 /** Replaces an unknown method with PATCH, and escapes percent signs that cannot be decoded. */
@@ -34,8 +40,12 @@ function makeRoutable(request: Request, url: URL): Request {
     .map((segment) => canDecode(segment) ? segment : segment.replaceAll("%", "%25")).join("/");
   if (method === request.method && pathname === url.pathname) return request;
   const { headers, body } = request;
-  const routable = new Request(url.origin + pathname + url.search, { method, headers, body });
-  sentMethods.set(routable, request.method);
+  const routable = new Request(Object.assign(new URL(url), { pathname }), {
+    method,
+    headers,
+    body,
+  });
+  replacedLines.set(routable, { method: request.method, path: url.pathname });
   return routable;
 }
 

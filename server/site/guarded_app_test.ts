@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
-import { GuardedApp, sentMethodOf } from "./guarded_app.ts";
+import { GuardedApp, sentLineOf } from "./guarded_app.ts";
 
-/** Answers with the request as the router and the middlewares see it. */
+/** Answers with the request as the router sees it, and with the line that the client sent. */
 const handler = new GuardedApp()
   .use(async ({ req, url }) =>
-    Response.json([req.method, sentMethodOf(req), url.pathname + url.search, await req.text()])
+    Response.json([req.method, url.href, await req.text(), sentLineOf({ req, url })])
   )
   .handler();
 
-async function send(method: string, path: string, body?: string): Promise<string[]> {
-  return await (await handler(new Request(`http://localhost${path}`, { method, body }))).json();
+async function send(method: string, url: string, body?: string): Promise<unknown[]> {
+  return await (await handler(new Request(url, { method, body }))).json();
 }
 
 Deno.test("GuardedApp responds with 400 if the Host header is not a valid address", async () => {
@@ -20,11 +20,22 @@ Deno.test("GuardedApp responds with 400 if the Host header is not a valid addres
 });
 
 Deno.test("GuardedApp escapes only the parts of a path that cannot be decoded", async () => {
-  const seen = await send("POST", "/a%20b/%E0/%?q=%", "text");
+  const seen = await send("POST", "http://localhost/a%20b/%E0/%?q=%", "text");
 
-  assert.deepEqual(seen, ["POST", "POST", "/a%20b/%25E0/%25?q=%", "text"]);
+  assert.deepEqual(seen, ["POST", "http://localhost/a%20b/%25E0/%25?q=%", "text", {
+    method: "POST",
+    path: "/a%20b/%E0/%",
+  }]);
 });
 
 Deno.test("GuardedApp routes an unknown method as PATCH, and remembers it", async () => {
-  assert.deepEqual(await send("PROPFIND", "/a"), ["PATCH", "PROPFIND", "/a", ""]);
+  const seen = await send("PROPFIND", "http://localhost/a");
+
+  assert.deepEqual(seen, ["PATCH", "http://localhost/a", "", { method: "PROPFIND", path: "/a" }]);
+});
+
+Deno.test("GuardedApp routes a request whose target is a URL without an origin", async () => {
+  const [, url] = await send("GET", "other://localhost/%");
+
+  assert.equal(url, "other://localhost/%25");
 });

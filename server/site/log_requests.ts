@@ -1,6 +1,6 @@
 import { trace } from "@opentelemetry/api";
 import type { Context, Middleware } from "fresh";
-import { sentMethodOf } from "./guarded_app.ts";
+import { sentLineOf } from "./guarded_app.ts";
 import type { Services, State } from "./state.ts";
 import { statusOfError } from "@/server/http/describe_error.ts";
 
@@ -22,11 +22,12 @@ export function logRequests(services: Services): Middleware<State> {
     nameRequestSpan(ctx);
     const logLine = (status: number, error?: unknown) => {
       if (ctx.req === WARM_UP_REQUEST) return;
+      const { method, path } = sentLineOf(ctx);
       services.log({
         event: "request",
         id: ctx.state.requestId,
-        method: sentMethodOf(ctx.req),
-        path: ctx.url.pathname.slice(0, PATH_LENGTH_MAX),
+        method,
+        path: path.slice(0, PATH_LENGTH_MAX),
         route: ctx.route,
         status,
         milliseconds: Math.round((performance.now() - startMs) * 10) / 10,
@@ -48,9 +49,10 @@ export function logRequests(services: Services): Middleware<State> {
  * Names the OpenTelemetry span that Deno has created for the request, if any, after method and
  * route. Adds the request's id.
  */
-function nameRequestSpan({ req, route, state }: Context<State>): void {
+function nameRequestSpan(ctx: Context<State>): void {
+  const { route, state } = ctx;
   const span = trace.getActiveSpan();
-  span?.updateName(`${sentMethodOf(req)} ${route ?? ""}`.trim());
+  span?.updateName(`${sentLineOf(ctx).method} ${route ?? ""}`.trim());
   span?.setAttributes({ "http.route": route ?? "", "truthlab.request": state.requestId });
 }
 

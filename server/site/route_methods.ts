@@ -3,7 +3,7 @@ import { listFiles } from "@/lib/hash_files.ts";
 import { importFile } from "@/lib/import_file.ts";
 import { ROOT } from "@/lib/root.ts";
 import { MethodError } from "@/server/http/describe_error.ts";
-import { ROUTED_METHODS, sentMethodOf } from "./guarded_app.ts";
+import { ROUTED_METHODS, sentLineOf } from "./guarded_app.ts";
 import type { State } from "./state.ts";
 
 /** A file in `routes/`. */
@@ -18,6 +18,8 @@ export interface SiteRoute {
 interface RouteModule {
   readonly default?: unknown;
   readonly handler?: object;
+  /** Fresh accepts both names. */
+  readonly handlers?: object;
   readonly config?: RouteConfig;
 }
 
@@ -30,7 +32,7 @@ export function enforceMethods(): Middleware<State> {
   return async (ctx) => {
     const route = (await (routes ??= listRoutes())).find(({ pattern }) => pattern === ctx.route);
     if (route === undefined || route.takesAnyMethod) return await ctx.next();
-    const method = sentMethodOf(ctx.req);
+    const { method } = sentLineOf(ctx);
     if (!route.methods.includes(method)) throw new MethodError(route.methods);
     if (method !== "OPTIONS") return await ctx.next();
     return new Response(null, { status: 204, headers: { "Allow": route.methods.join(", ") } });
@@ -42,13 +44,19 @@ export async function listRoutes(): Promise<SiteRoute[]> {
   const paths = (await listFiles(ROOT, ["routes"])).filter((path) =>
     /\/[^_/][^/]*\.tsx?$/.test(path)
   );
-  return await Promise.all(paths.map(async (path) => {
-    const module = await importFile(`${ROOT}/${path}`) as RouteModule;
-    const takesAnyMethod = typeof module.handler === "function";
-    const methods = takesAnyMethod ? ROUTED_METHODS : listMethods(module);
-    const pattern = module.config?.routeOverride ?? toRoutePattern(path);
-    return { pattern, methods, takesAnyMethod };
-  }));
+  return await Promise.all(
+    paths.map(async (path) =>
+      describeRoute(path, await importFile(`${ROOT}/${path}`) as RouteModule)
+    ),
+  );
+}
+
+/** Reads a route's pattern and methods from the path and the exports of its file. */
+export function describeRoute(path: string, module: RouteModule): SiteRoute {
+  const handler = module.handlers ?? module.handler ?? {};
+  const takesAnyMethod = typeof handler === "function";
+  const methods = takesAnyMethod ? ROUTED_METHODS : listMethods(handler, module.default);
+  return { pattern: module.config?.routeOverride ?? toRoutePattern(path), methods, takesAnyMethod };
 }
 
 /** Converts a path such as `routes/chapter/[section].tsx` to `/chapter/:section`. */
@@ -56,7 +64,7 @@ export function toRoutePattern(path: string): string {
   return path.replace(/^routes|(?:\/index)?\.tsx?$/g, "").replace(/\[(\w+)\]/g, ":$1") || "/";
 }
 
-function listMethods({ handler = {}, default: Page }: RouteModule): string[] {
+function listMethods(handler: object, Page: unknown): string[] {
   const methods = new Set(Object.keys(handler));
   if (Page !== undefined) methods.add("GET");
   if (methods.has("GET")) methods.add("HEAD");
