@@ -13,15 +13,15 @@ export default function LazyIsland() {
   const content = useContext(ServerContent);
   useLayoutEffect(watchLazyIslands, []);
   if (content === undefined) return null;
-  const { Island, props, url } = content;
+  const { element, propsJson, url } = content;
   // Comments mark the place, since an element around it would change the layout. The props can be as
   // large as an exercise's files, so they stay text until the island loads.
   return (
     <>
       {createComment(START_MARKER + url)}
-      <Island {...props} />
+      {element}
       {createComment(END_MARKER)}
-      {Object.keys(props).length > 0 && <template data-lazy-props={JSON.stringify(props)} />}
+      {propsJson !== "{}" && <template data-lazy-props={propsJson} />}
     </>
   );
 }

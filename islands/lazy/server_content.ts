@@ -1,9 +1,9 @@
-import { type ComponentType, createContext } from "preact";
+import { type ComponentChild, createContext } from "preact";
 
 /** The island that a `LazyIsland` stands for, with its props and the URL of its script. */
 export interface LazyContent {
-  readonly Island: ComponentType;
-  readonly props: Record<string, unknown>;
+  readonly element: ComponentChild;
+  readonly propsJson: string;
   readonly url: string;
 }
 

@@ -1,4 +1,4 @@
-import { type ComponentType, type FunctionComponent, h } from "preact";
+import { type ComponentType, type FunctionComponent, h, isValidElement } from "preact";
 import { ServerContent } from "@/islands/lazy/server_content.ts";
 import LazyIsland from "@/islands/LazyIsland.tsx";
 import { getActiveBuild } from "./active_build.ts";
@@ -17,7 +17,24 @@ export function lazyIsland<Props extends Record<string, unknown>>(
   return (props) => {
     const url = getActiveBuild().islands[path];
     if (url === undefined) throw new Error(`Cannot load ${path} lazily: it is not an island`);
-    const value = { Island: Island as ComponentType, props, url };
+    const propsJson = stringifyProps(props, path);
+    const value = { element: h(Island, props), propsJson, url };
     return h(ServerContent.Provider, { value }, h(LazyIsland, null));
   };
+}
+
+/** @throws TypeError for a value that JSON would change, since the browser would get other props. */
+function stringifyProps(props: Record<string, unknown>, path: string): string {
+  return JSON.stringify(props, function (this: Record<string, unknown>, key, value) {
+    // `value` is the result of `toJSON`, which would hide a date.
+    if (survivesJson(this[key])) return value;
+    throw new TypeError(`Cannot load ${path} lazily: "${key}" in its props is not JSON`);
+  });
+}
+
+function survivesJson(value: unknown): boolean {
+  if (typeof value === "number") return Number.isFinite(value);
+  if (typeof value !== "object") return ["string", "boolean", "undefined"].includes(typeof value);
+  if (value === null || Array.isArray(value)) return true;
+  return !isValidElement(value) && [Object.prototype, null].includes(Object.getPrototypeOf(value));
 }
