@@ -120,6 +120,19 @@ export function isRunning(pid) {
 }
 
 /** @param {string} lock */
+function isAbandoned(lock) {
+  try {
+    const owner = readFileSync(lock, "utf8");
+    // The file is empty for a moment after its creation, and forever if the disk was full.
+    return owner === "" ? Date.now() - statSync(lock).mtimeMs > 60_000 : !isRunning(Number(owner));
+  } catch (error) {
+    // Its owner has just released it.
+    if (error.code === "ENOENT") return false;
+    throw error;
+  }
+}
+
+/** @param {string} lock */
 function acquire(lock) {
   while (true) {
     try {
@@ -127,7 +140,7 @@ function acquire(lock) {
     } catch (error) {
       if (error.code !== "EEXIST") throw error;
     }
-    if (!isRunning(Number(readFileSync(lock, "utf8")))) rmSync(lock, { force: true });
+    if (isAbandoned(lock)) rmSync(lock, { force: true });
     else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
   }
 }
