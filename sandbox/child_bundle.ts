@@ -29,6 +29,7 @@ const BUNDLED_FOLDERS = ["engine", "sandbox", "languages", "exercises", "lib"];
 /** The files with an exercise's task and hints, and an import of one. */
 const TEXT_FILE = /^exercises\/.*(?:\.md|\/exercise\.ts)$/;
 const TEXT_IMPORT = /(?:from|import)[\s(]*["'`][^"'`\n]*(?:\.md|\/exercise\.ts)["'`]/;
+const SOLUTION_IMPORT = /(?:from|import)[\s(]*["'][^"'\n]*\/solutions\//;
 
 /**
  * Builds the file that a child process runs, and the parts that this file imports: the engine, the
@@ -64,15 +65,17 @@ export async function buildChildBundle(
 }
 
 /**
- * Hashes the files that a bundle may contain. Tasks and hints count only if some code imports them,
- * so that an author can edit them without waiting for a build.
+ * Hashes the files that a bundle may contain. Tasks, hints and solutions count only if some code
+ * imports one, so that an author can edit them without waiting for a build.
  */
 export async function hashBundleSources(root: string, graders: string): Promise<string> {
+  const read = (path: string) => [path, Deno.readTextFileSync(`${root}/${path}`)] as const;
   // Include deno.json, since a new version of a package also changes the bundle.
-  const paths = ["deno.json", ...await listFiles(root, [...BUNDLED_FOLDERS, graders])];
-  const files = paths.map((path) => [path, Deno.readTextFileSync(`${root}/${path}`)] as const);
+  const files = ["deno.json", ...await listFiles(root, [...BUNDLED_FOLDERS, graders])].map(read);
   const code = files.filter(([path]) => !TEXT_FILE.test(path));
-  return await hashTexts(new Map(code.some(([, text]) => TEXT_IMPORT.test(text)) ? files : code));
+  const imports = (pattern: RegExp): boolean => code.some(([, text]) => pattern.test(text));
+  const solutions = imports(SOLUTION_IMPORT) ? await listFiles(root, ["solutions"]) : [];
+  return await hashTexts(new Map([...imports(TEXT_IMPORT) ? files : code, ...solutions.map(read)]));
 }
 
 /** Lists the paths of a bundle's parts, followed by its own. */

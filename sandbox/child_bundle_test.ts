@@ -51,9 +51,9 @@ Deno.test("a copy of the project does not reuse the code cache, in which Deno wo
   assert.notEqual(copy, original);
 });
 
-Deno.test("an edit of a task or a hint needs no new bundle, unless a grader imports the file", async () => {
+Deno.test("an edit of a task, hint or solution needs no new bundle, unless a grader imports the file", async () => {
   const root = await Deno.makeTempDir();
-  for (const folder of ["exercises", "graders"]) {
+  for (const folder of ["exercises", "graders", "solutions"]) {
     await Deno.mkdir(`${root}/${folder}/a`, { recursive: true });
   }
   await Deno.writeTextFile(`${root}/deno.json`, "{}");
@@ -69,5 +69,8 @@ Deno.test("an edit of a task or a hint needs no new bundle, unless a grader impo
   const grader = `import exercise from "@/exercises/a/exercise.ts";`;
   assert.equal(await changesBundle("graders/a/grader.ts", grader), true);
   assert.equal(await changesBundle("exercises/a/exercise.ts", "export default 2;"), true);
+  assert.equal(await changesBundle("solutions/a/model.ts", "export default 1;"), false);
+  await changesBundle("graders/a/grader.ts", `import model from "@/solutions/a/model.ts";`);
+  assert.equal(await changesBundle("solutions/a/model.ts", "export default 2;"), true);
   await Deno.remove(root, { recursive: true });
 });

@@ -101,21 +101,14 @@ function listImportedPaths(path: string, text: string): string[] {
     : [];
 }
 
-/**
- * Finds imports that would give browsers hidden code, which stops the site's build. Also finds a
- * grader's imports from solutions/: its bundle is not rebuilt when a file there changes.
- */
+/** Finds imports that would stop the site's build, since browsers would get hidden code. */
 function findHiddenImports(path: string, text: string): string[] {
-  if (!/^(?:exercises|graders)\/.*(?<!_test)\.ts$/.test(path)) return [];
-  const [folder] = path.split("/");
+  if (!/^exercises\/.*(?<!_test)\.ts$/.test(path)) return [];
   return parseImports(path, text).flatMap(({ specifier, isTypeOnly, line }) => {
     const target = resolveImport(path, specifier, {});
-    if (isTypeOnly || !("path" in target) || target.path.startsWith(`${folder}/`)) return [];
-    if (!/^(?:graders|solutions)\//.test(target.path)) return [];
-    const problem = folder === "exercises"
-      ? "learners must not see"
-      : "the grader would miss changes to";
-    return [`${path}:${line}: ${problem} ${target.path}: move what you need to ${folder}/`];
+    return !isTypeOnly && "path" in target && /^(?:graders|solutions)\//.test(target.path)
+      ? [`${path}:${line}: learners must not see ${target.path}: move what you need to exercises/`]
+      : [];
   });
 }
 

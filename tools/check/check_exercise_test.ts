@@ -34,11 +34,6 @@ Deno.test("checkExerciseFiles() reports the position and the fix", () => {
     [`solutions/${slug}/wrong/swapped.ts`, "// FAILS: a\n", /line 2 must be/],
     [`solutions/${slug}/solution.ts`, "export {};\n", /line 1 must be/],
     [`exercises/${slug}/examples.ts`, `import "../../graders/a/b.ts";`, /:1: .* not see graders/],
-    [
-      `graders/${slug}/grader.ts`,
-      `import "@/solutions/a/b.ts";`,
-      /:1: .* miss changes to solutions/,
-    ],
   ];
 
   for (const [path, text, expected] of cases) {
