@@ -175,6 +175,19 @@ const crashAfterRemovePlan = scriptedPlan(
   `,
 );
 
+/** A merge must not make n1 forget its removed add, or its next add gets the removed tag. */
+const mergeAfterRemovePlan = scriptedPlan(
+  "an empty state between a remove and an add",
+  threeReplicaScenario,
+  `
+  command n1 {"update":{"add":"milk","quantity":1}}
+  command n1 {"update":{"remove":"milk"}}
+  command n2 {"to":["n1"]}
+  deliver n2>n1
+  command n1 {"update":{"add":"milk","quantity":2}}
+  `,
+);
+
 /** Many articles are removed while an old message is still in flight. */
 const lateMessagePlan = scriptedPlan(
   "an old state after many removes",
@@ -521,6 +534,7 @@ export const suite = crdtSuite(cart, {
       elevenAddsPlan,
       ...concurrentPairPlans,
       largeCartPlan,
+      mergeAfterRemovePlan,
       ...planManyReplicas(threeReplicaScenario, (place) => ({ add: "milk", quantity: 1 + place })),
     ],
     draw: createChangeDrawer("milk", "eggs"),
