@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { MEMORY_BYTES_MAX } from "@/languages/python/runtime/machine.ts";
 import { ChildProcess, type JobOutcome } from "./child.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
 import {
@@ -309,6 +310,24 @@ Deno.test({
 
     assert.equal((await take(100)).kind, "not gradable");
     assert.notEqual((await take(limits.dataMb)).kind, "not gradable");
+  },
+});
+
+Deno.test({
+  name: "the data limit leaves room for a full heap and for Python's memory",
+  ignore: !localSandbox.hasLimits,
+  fn: async () => {
+    // Arrays of 1 MB each. V8 keeps the rest of the heap for new objects.
+    const arrayCount = 0.7 * DEFAULT_LIMITS.heapMb;
+    const ending = await run(
+      `const python = new Uint8Array(${MEMORY_BYTES_MAX}).fill(1);
+       const arrays = Array.from({ length: ${arrayCount} }, () => Array(2 ** 17).fill(0.5));
+       say("not gradable", { reason: python.length && arrays.length && "taken" });`,
+      { hasLimits: true, hasNamespaces: false },
+      DEFAULT_LIMITS,
+    );
+
+    assert.deepEqual([ending.kind, "reason" in ending && ending.reason], ["not gradable", "taken"]);
   },
 });
 

@@ -7,7 +7,12 @@ export interface ProcessLimits {
   readonly cpuSeconds: number;
   /** Maximum size of V8's heap. */
   readonly heapMb: number;
-  /** Maximum private memory, including array buffers, which the heap limit does not cover. */
+  /**
+   * Maximum private memory, including array buffers, which the heap limit does not cover. On x86-64,
+   * it also counts the 512 MB that V8 reserves for compiled code and barely uses. The rest must hold
+   * a full heap, Python's memory and V8's compilers: V8 does not know this limit, so it may reach it
+   * before it collects garbage.
+   */
   readonly dataMb: number;
   /**
    * Maximum wall-clock time from the moment a child process accepts its job. It counts against the
@@ -33,7 +38,7 @@ export interface ProcessLimits {
 export const DEFAULT_LIMITS: ProcessLimits = {
   cpuSeconds: 30,
   heapMb: 256,
-  dataMb: 768,
+  dataMb: 1_024,
   wallMs: 300_000,
   outputBytes: 4 * 1024 * 1024,
   playedBytes: 16 * 1024 * 1024,
