@@ -1,16 +1,26 @@
-import type { TraceEvent } from "../types.ts";
+import type { DataTypes, TraceEffect, TraceEvent } from "../types.ts";
 import { UNDEFINED_TEXT } from "../world/to_json.ts";
-import { type FoldableRun, foldEvents } from "./fold_events.ts";
+import { type FoldableRun, foldEvents, type TraceRow } from "./fold_events.ts";
+import { splitMessage } from "./message_type.ts";
 
 /** Maximum length of a trace that stays complete, as JSON. */
 const COMPLETE_LENGTH_MAX = 200_000;
-/** Maximum length of a value that stays complete in an abridged event, as JSON. */
+/** Maximum length of a trace that keeps its small values, as JSON without the large ones. */
+const DETAILED_LENGTH_MAX = 500_000;
+/** Maximum length of a small value, as JSON. */
 const VALUE_LENGTH_MAX = 200;
 
+/** Stands for a value that an abridged event has lost. */
+const OMITTED = "…";
+
 /**
- * Returns the events of a counterexample, without the large values of folded events if the trace is
- * long. A node that saves its whole state in each round would otherwise fill megabytes. The last
- * value that a fold writes under a key stays, so the disk is right in all rows that are shown.
+ * Returns the events of a counterexample. If the trace is long, its folded events lose their large
+ * values: a node that saves its whole state in each round would otherwise fill megabytes. Thousands
+ * of small values do so too, so if the trace is still long, they also lose the contents of their
+ * messages, and most changes of fields.
+ *
+ * The last value that a fold gives to a field or a key of the disk stays, so the state of the nodes
+ * is right in all rows that are shown.
  */
 export function abridgeEvents(
   counterexample: FoldableRun,
@@ -18,17 +28,22 @@ export function abridgeEvents(
 ): readonly TraceEvent[] {
   const { events } = counterexample.trace;
   if (JSON.stringify(events).length <= COMPLETE_LENGTH_MAX) return events;
-  return foldEvents(counterexample, message).flatMap((row) => {
-    if (row.kind !== "fold") return [row];
-    const lastWriters = new Map(
-      row.events.flatMap((event) =>
-        event.effects.filter(({ kind }) => kind === "save" || kind === "write")
-          .map(({ name }) => [`${event.node} ${name}`, event] as const)
-      ),
-    );
-    const keptEvents = new Set(lastWriters.values());
-    return row.events.map((event) => keptEvents.has(event) ? event : abridgeEvent(event));
-  });
+  const rows = foldEvents(counterexample, message);
+  const detailed = mapFolds(rows, (folded) => abridgePayloads(folded, omitLargeValues));
+  if (JSON.stringify(detailed).length <= DETAILED_LENGTH_MAX) return detailed;
+  // The arrow that ends in a row gets its label from the step that sent the message.
+  const causes = new Set(rows.flatMap((row) => row.kind === "fold" ? [] : row.causes));
+  const abridge = (event: TraceEvent) =>
+    causes.has(event.step) ? omitLargeValues(event) : omitMessages(event);
+  return mapFolds(
+    rows,
+    (folded) => postponeFieldTypes(omitOverwrittenChanges(abridgePayloads(folded, abridge))),
+  );
+}
+
+/** Returns whether a value in a trace stands for one that was left out. */
+export function isOmitted(value: unknown): boolean {
+  return Array.isArray(value) ? value.length === 1 && value[0] === OMITTED : value === OMITTED;
 }
 
 /**
@@ -38,8 +53,10 @@ export function abridgeEvents(
 export function isSameEvent(one: TraceEvent, other: TraceEvent | undefined): boolean {
   if (other === undefined) return false;
   const [oneText, otherText] = [formatEssentials(one), formatEssentials(other)];
-  return oneText === otherText || oneText === formatEssentials(abridgeEvent(other)) ||
-    otherText === formatEssentials(abridgeEvent(one));
+  return oneText === otherText ||
+    [omitLargeValues, omitMessages].some((abridge) =>
+      oneText === formatEssentials(abridge(other)) || otherText === formatEssentials(abridge(one))
+    );
 }
 
 /**
@@ -59,20 +76,102 @@ function formatEssentials(event: TraceEvent): string {
   return JSON.stringify(essentials, (_key, value) => value === UNDEFINED_TEXT ? null : value);
 }
 
-function abridgeEvent(event: TraceEvent): TraceEvent {
+function mapFolds(
+  rows: readonly TraceRow[],
+  change: (folded: readonly TraceEvent[]) => TraceEvent[],
+): TraceEvent[] {
+  return rows.flatMap((row) => row.kind === "fold" ? change(row.events) : [row]);
+}
+
+/** Abridges the events of a fold, except for the last one that writes each key of a disk. */
+function abridgePayloads(
+  events: readonly TraceEvent[],
+  abridge: (event: TraceEvent) => TraceEvent,
+): TraceEvent[] {
+  const lastWriters = new Map(
+    events.flatMap((event) =>
+      event.effects.filter(({ kind }) => kind === "save" || kind === "write")
+        .map(({ name }) => [`${event.node} ${name}`, event] as const)
+    ),
+  );
+  const keptEvents = new Set(lastWriters.values());
+  return events.map((event) => keptEvents.has(event) ? event : abridge(event));
+}
+
+/**
+ * Keeps only the first and the last change of each field in a fold. The first one sets the field to
+ * "…", so that the steps in between do not show an outdated value.
+ */
+function omitOverwrittenChanges(events: readonly TraceEvent[]): TraceEvent[] {
+  const lastSteps = new Map<string, number>(
+    events.flatMap(({ node, step, changes }) =>
+      changes.map(({ path }) => [`${node} ${path}`, step] as const)
+    ),
+  );
+  const omittedFields = new Set<string>();
+  return events.map((event) => ({
+    ...event,
+    changes: event.changes.flatMap((change) => {
+      const field = `${event.node} ${change.path}`;
+      if (lastSteps.get(field) === event.step) return [change];
+      if (omittedFields.has(field)) return [];
+      omittedFields.add(field);
+      return [{ path: change.path, before: change.before, after: OMITTED }];
+    }),
+  }));
+}
+
+/** Moves the types of a node's fields to its next change, or else to its last event in the fold. */
+function postponeFieldTypes(events: readonly TraceEvent[]): TraceEvent[] {
+  const lastSteps = new Map(events.map(({ node, step }) => [node, step]));
+  const postponed = new Map<TraceEvent["node"], DataTypes | undefined>();
+  return events.map(({ fieldTypes: ownTypes, ...event }) => {
+    const fieldTypes = ownTypes ?? postponed.get(event.node);
+    const isNeeded = event.changes.length > 0 || lastSteps.get(event.node) === event.step;
+    postponed.set(event.node, isNeeded ? undefined : fieldTypes);
+    return isNeeded && fieldTypes ? { ...event, fieldTypes } : event;
+  });
+}
+
+function omitLargeValues(event: TraceEvent): TraceEvent {
   const abridgedMessage = event.message === undefined ? event : abridgePayload(event);
   return { ...abridgedMessage, effects: event.effects.map(abridgePayload) };
 }
 
+/** Omits large values, and the contents of all messages. */
+function omitMessages(event: TraceEvent): TraceEvent {
+  const abridgedMessage = event.message === undefined ? event : omitContent(event);
+  const effects = event.effects.map((effect) =>
+    effect.kind === "send" ? omitContent(effect) : abridgePayload(effect)
+  );
+  return { ...abridgedMessage, effects };
+}
+
 /** Replaces the lists and objects in a large payload by "…". Keeps fields such as a type. */
-function abridgePayload<Owner extends { readonly payload?: unknown }>(owner: Owner): Owner {
+function abridgePayload<Owner extends TraceEvent | TraceEffect>(owner: Owner): Owner {
   const { payload } = owner;
   if (!isContainer(payload) || JSON.stringify(payload).length <= VALUE_LENGTH_MAX) return owner;
-  if (Array.isArray(payload)) return { ...owner, payload: ["…"] };
+  if (Array.isArray(payload)) return { ...owner, payload: [OMITTED] };
   const fields = Object.entries(payload).map((
     [key, part],
-  ) => [key, isContainer(part) ? "…" : part]);
+  ) => [key, isContainer(part) ? OMITTED : part]);
   return { ...owner, payload: Object.fromEntries(fields) };
+}
+
+/** Replaces everything in a message by "…", except for its type, which decides how events fold. */
+function omitContent<Owner extends TraceEvent | TraceEffect>(owner: Owner): Owner {
+  const { payload, types } = owner;
+  if (!isContainer(payload)) return owner;
+  const content = Object(splitMessage(payload).content);
+  if (Object.keys(content).length === 0) return owner;
+  const typeFields = Object.entries(payload).filter(([key]) => !Object.hasOwn(content, key));
+  return {
+    ...owner,
+    payload: Array.isArray(payload)
+      ? [OMITTED]
+      : { ...Object.fromEntries(typeFields), [OMITTED]: OMITTED },
+    ...types && { types: {} },
+  };
 }
 
 function isContainer(value: unknown): value is object {

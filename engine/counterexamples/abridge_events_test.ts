@@ -2,11 +2,11 @@ import { deepEqual, equal, match, ok } from "node:assert/strict";
 import { runSuite } from "../run_suite.ts";
 import { replayScenario } from "../schedulers/run_scenario.ts";
 import type { Check, Plan, Suite } from "../suite.ts";
-import type { Action, Context, Node } from "../types.ts";
+import type { Action, Context, Node, TraceEvent } from "../types.ts";
 import { trustedGuest } from "../world/trusted_guest.ts";
-import { isSameEvent } from "./abridge_events.ts";
+import { abridgeEvents, isSameEvent } from "./abridge_events.ts";
 import { EVENTS_MAX } from "./events_shown.ts";
-import { foldEvents } from "./fold_events.ts";
+import { type FoldableRun, foldEvents } from "./fold_events.ts";
 import { formatTrace } from "./format_trace.ts";
 import { replayCounterexample } from "./replay_request.ts";
 import { reproduceFailure } from "./reproduce_failure.ts";
@@ -86,4 +86,67 @@ Deno.test("a failure with too many events for a counterexample still counts, and
 
   deepEqual([verdict, checks[1].verdict, checks[1].counterexample], ["failed", "failed", null]);
   match(checks[1].message, /^n1 gave up at step 5001\. This run is too long .* never give up\.$/);
+});
+
+/** Returns a run in which n1 gets and sends a small message at each step, and counts them. */
+function createChattyRun(length: number): FoldableRun {
+  const types = { kind: "instance", name: "Ping" } as const;
+  const events = Array.from({ length }, (_, index): TraceEvent => {
+    const step = index + 1;
+    const payload = { type: "ping", seq: step, news: [{ node: "n2", status: "alive" }] };
+    return {
+      step,
+      timeMs: step,
+      node: "n1",
+      kind: "deliver",
+      causes: step > 1 ? [step - 1] : [],
+      from: "n1",
+      message: `n1>n1#${step}`,
+      payload,
+      types,
+      ...step <= length - 10 && { fieldTypes: { name: `Version${step}` } },
+      effects: [
+        { kind: "send", to: "n1", message: `n1>n1#${step + 1}`, payload, types },
+        { kind: "reply", name: `c${step}`, payload: [step] },
+      ],
+      changes: [{ path: "count", before: step - 1, after: step }],
+    };
+  });
+  return { trace: { ...claim.trace, events }, culprit: length };
+}
+
+Deno.test("folds of thousands of small events keep only the types of their messages", () => {
+  const run = createChattyRun(3_000);
+
+  const events = abridgeEvents(run);
+
+  const omitted = { type: "ping", "…": "…" };
+  const { payload, types, effects } = events[100];
+  deepEqual([payload, ...effects.map(({ payload }) => payload)], [omitted, omitted, [101]]);
+  deepEqual([types, effects[0].types], [{}, {}]);
+  deepEqual(events.at(-2)!.effects, run.trace.events.at(-2)!.effects);
+  const listRows = (run: FoldableRun) =>
+    foldEvents(run).map((row) => row.kind === "fold" ? row.summary : row);
+  deepEqual(listRows({ ...run, trace: { ...run.trace, events } }), listRows(run));
+  ok(events.every((event, index) => isSameEvent(event, run.trace.events[index])));
+  equal(isSameEvent(events[100], { ...run.trace.events[100], payload: { type: "ack" } }), false);
+});
+
+Deno.test("in such a fold, a field is unknown until its last change, which has its types", () => {
+  const events = abridgeEvents(createChattyRun(3_000));
+
+  const described = events.filter(({ changes, fieldTypes }) => changes.length > 0 || fieldTypes)
+    .map(({ step, changes, fieldTypes }) => [step, changes[0]?.after, fieldTypes?.name]);
+  deepEqual(described, [
+    [1, 1, "Version1"],
+    [2, "…", "Version2"],
+    [2_999, 2_999, "Version2990"],
+    [3_000, 3_000, undefined],
+  ]);
+});
+
+Deno.test("folds of hundreds of small events stay complete", () => {
+  const run = createChattyRun(800);
+
+  deepEqual(abridgeEvents(run), run.trace.events);
 });
