@@ -44,6 +44,15 @@ Deno.test("findFirstDifference() names the step and both answers", () => {
   );
 });
 
+Deno.test("findFirstDifference() does not count a value that a long trace has lost", () => {
+  const sends = (payload: unknown) => asked(true, { effects: [sent(payload)] });
+  const last = createTestEvent(3, {});
+
+  for (const [own, correct] of [[{ log: "…" }, { log: [1] }], [["…"], [1, 2]]]) {
+    assert.equal(findFirstDifference(failed(sends(own), last), [sends(correct), last]), undefined);
+  }
+});
+
 Deno.test("findFirstDifference() ignores differences that other nodes cannot observe", () => {
   const own = asked(true, { changes: [{ path: "x", before: 1, after: 2 }] });
   const correct = asked(true, {

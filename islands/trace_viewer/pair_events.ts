@@ -1,4 +1,5 @@
 import { isNumberedTimer } from "@/components/describe_event.ts";
+import { isOmitted } from "@/engine/counterexamples/abridge_events.ts";
 import { canonicalText } from "@/engine/monitors/canonical_text.ts";
 import type { Data, NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
 
@@ -141,6 +142,7 @@ const TIMESTAMP_FIELDS = ["stamp", "clock"];
  */
 export function compareContent(one: unknown, other: unknown): Similarity {
   if (canonicalText(one as Data) === canonicalText(other as Data)) return "same";
+  if (isOmitted(one) || isOmitted(other)) return "similar";
   if (!isRecord(one) || !isRecord(other)) {
     return isRecord(one) || isRecord(other) ? "similar" : "different";
   }
