@@ -2888,31 +2888,91 @@ function countEvents(events, namesByKind) {
 
 // engine/counterexamples/abridge_events.ts
 var COMPLETE_LENGTH_MAX = 2e5;
+var DETAILED_LENGTH_MAX = 5e5;
 var VALUE_LENGTH_MAX = 200;
+var OMITTED = "\u2026";
 function abridgeEvents(counterexample, message) {
   const { events } = counterexample.trace;
   if (JSON.stringify(events).length <= COMPLETE_LENGTH_MAX) return events;
-  return foldEvents(counterexample, message).flatMap((row) => {
-    if (row.kind !== "fold") return [row];
-    const lastWriters = new Map(
-      row.events.flatMap(
-        (event) => event.effects.filter(({ kind }) => kind === "save" || kind === "write").map(({ name }) => [`${event.node} ${name}`, event])
-      )
-    );
-    const keptEvents = new Set(lastWriters.values());
-    return row.events.map((event) => keptEvents.has(event) ? event : abridgeEvent(event));
+  const rows = foldEvents(counterexample, message);
+  const detailed = mapFolds(rows, (folded) => abridgePayloads(folded, omitLargeValues));
+  if (JSON.stringify(detailed).length <= DETAILED_LENGTH_MAX) return detailed;
+  const causes = new Set(rows.flatMap((row) => row.kind === "fold" ? [] : row.causes));
+  const abridge = (event) => causes.has(event.step) ? omitLargeValues(event) : omitMessages(event);
+  return mapFolds(
+    rows,
+    (folded) => postponeFieldTypes(omitOverwrittenChanges(abridgePayloads(folded, abridge)))
+  );
+}
+function mapFolds(rows, change) {
+  return rows.flatMap((row) => row.kind === "fold" ? change(row.events) : [row]);
+}
+function abridgePayloads(events, abridge) {
+  const lastWriters = new Map(
+    events.flatMap(
+      (event) => event.effects.filter(({ kind }) => kind === "save" || kind === "write").map(({ name }) => [`${event.node} ${name}`, event])
+    )
+  );
+  const keptEvents = new Set(lastWriters.values());
+  return events.map((event) => keptEvents.has(event) ? event : abridge(event));
+}
+function omitOverwrittenChanges(events) {
+  const lastSteps = new Map(
+    events.flatMap(
+      ({ node, step, changes }) => changes.map(({ path }) => [`${node} ${path}`, step])
+    )
+  );
+  const omittedFields = /* @__PURE__ */ new Set();
+  return events.map((event) => ({
+    ...event,
+    changes: event.changes.flatMap((change) => {
+      const field = `${event.node} ${change.path}`;
+      if (lastSteps.get(field) === event.step) return [change];
+      if (omittedFields.has(field)) return [];
+      omittedFields.add(field);
+      return [{ path: change.path, before: change.before, after: OMITTED }];
+    })
+  }));
+}
+function postponeFieldTypes(events) {
+  const lastSteps = new Map(events.map(({ node, step }) => [node, step]));
+  const postponed = /* @__PURE__ */ new Map();
+  return events.map(({ fieldTypes: ownTypes, ...event }) => {
+    const fieldTypes = ownTypes ?? postponed.get(event.node);
+    const isNeeded = event.changes.length > 0 || lastSteps.get(event.node) === event.step;
+    postponed.set(event.node, isNeeded ? void 0 : fieldTypes);
+    return isNeeded && fieldTypes ? { ...event, fieldTypes } : event;
   });
 }
-function abridgeEvent(event) {
+function omitLargeValues(event) {
   const abridgedMessage = event.message === void 0 ? event : abridgePayload(event);
   return { ...abridgedMessage, effects: event.effects.map(abridgePayload) };
+}
+function omitMessages(event) {
+  const abridgedMessage = event.message === void 0 ? event : omitContent(event);
+  const effects = event.effects.map(
+    (effect) => effect.kind === "send" ? omitContent(effect) : abridgePayload(effect)
+  );
+  return { ...abridgedMessage, effects };
 }
 function abridgePayload(owner) {
   const { payload } = owner;
   if (!isContainer2(payload) || JSON.stringify(payload).length <= VALUE_LENGTH_MAX) return owner;
-  if (Array.isArray(payload)) return { ...owner, payload: ["\u2026"] };
-  const fields = Object.entries(payload).map(([key, part]) => [key, isContainer2(part) ? "\u2026" : part]);
+  if (Array.isArray(payload)) return { ...owner, payload: [OMITTED] };
+  const fields = Object.entries(payload).map(([key, part]) => [key, isContainer2(part) ? OMITTED : part]);
   return { ...owner, payload: Object.fromEntries(fields) };
+}
+function omitContent(owner) {
+  const { payload, types } = owner;
+  if (!isContainer2(payload)) return owner;
+  const content = Object(splitMessage(payload).content);
+  if (Object.keys(content).length === 0) return owner;
+  const typeFields = Object.entries(payload).filter(([key]) => !Object.hasOwn(content, key));
+  return {
+    ...owner,
+    payload: Array.isArray(payload) ? [OMITTED] : { ...Object.fromEntries(typeFields), [OMITTED]: OMITTED },
+    ...types && { types: {} }
+  };
 }
 function isContainer2(value) {
   return typeof value === "object" && value !== null;
