@@ -36,7 +36,7 @@ export async function bundleEngine(root: string, packageFolder: string): Promise
 }
 
 async function bundleCode(root: string): Promise<string> {
-  const { outputFiles, metafile } = await esbuild.build({
+  const { outputFiles, metafile } = esbuild.buildSync({
     absWorkingDir: root,
     entryPoints: [ENTRY_POINT],
     bundle: true,

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { ROOT } from "@/lib/root.ts";
-import { stopBundler } from "../build/bundle.ts";
 import { bundleEngine } from "./bundle_engine.ts";
 
-Deno.test("the committed build of the engine matches its source", async () => {
+// esbuild keeps a worker, which other tests in this process share.
+const options = { sanitizeResources: false };
+
+Deno.test("the committed build of the engine matches its source", options, async () => {
   const folder = await Deno.makeTempDir();
   try {
     await bundleEngine(ROOT, folder);
@@ -15,7 +17,6 @@ Deno.test("the committed build of the engine matches its source", async () => {
       );
     }
   } finally {
-    await stopBundler();
     await Deno.remove(folder, { recursive: true });
   }
 });
