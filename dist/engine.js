@@ -3819,7 +3819,7 @@ function simplifyAction(action) {
 }
 
 // engine/check/hidden_state.ts
-function createHiddenStateError(evidence, cause) {
+function createHiddenStateError(cause, evidence) {
   return new Error(
     `Cannot check these nodes, since the same steps do not always have the same result${evidence === void 0 ? "" : `: ${evidence}`}. Keep a node's state in its own fields, not in variables outside the class. Use the context instead of Math.random() and Date.now(), and change no node in a property.`,
     { cause }
@@ -4813,7 +4813,7 @@ function createCheckError(protocol, failure) {
   const { runContext, scenario, ids } = protocol;
   const monitor = () => new PropertyMonitor(protocol);
   const shrunk = shrink({ runContext, scenario, ...failure, monitor });
-  if (shrunk === void 0) return createHiddenStateError(void 0, protocol.thrown);
+  if (shrunk === void 0) return createHiddenStateError(protocol.thrown);
   const { seed, schedule, world } = shrunk;
   const violation = shrunk.violation;
   const { property, message, steps: [culprit], fields } = violation;
@@ -7553,7 +7553,7 @@ var StateSearch = class {
   explainFailedCopy(cause) {
     const problem = this.#uncopyable ?? this.#inspect("findProblem") ?? this.#inspect("findPrivateMember");
     if (problem !== void 0) return createUncopyableError(problem);
-    return createHiddenStateError(this.#lastId && `${this.#lastId} acts differently`, cause);
+    return createHiddenStateError(cause, this.#lastId && `${this.#lastId} acts differently`);
   }
   /** Returns the first problem in any state of any node. */
   #inspect(method) {
@@ -7698,7 +7698,7 @@ function findFailure(protocol) {
   const { results } = sampleRuns(protocol, true);
   const { events } = sampleRuns(protocol, false);
   if (isSame(results, before.results) && isSame(events, before.events)) return failure;
-  throw createHiddenStateError(describeDifference(before.events, events));
+  throw createHiddenStateError(void 0, describeDifference(before.events, events));
 }
 function checkStart(protocol) {
   const { runContext, scenario } = protocol;

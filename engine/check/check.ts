@@ -53,7 +53,7 @@ function findFailure(protocol: Protocol): FailingRun | undefined {
   const { results } = sampleRuns(protocol, true);
   const { events } = sampleRuns(protocol, false);
   if (isSame(results, before.results) && isSame(events, before.events)) return failure;
-  throw createHiddenStateError(describeDifference(before.events, events));
+  throw createHiddenStateError(undefined, describeDifference(before.events, events));
 }
 
 /** Returns the run without steps, if it fails. */

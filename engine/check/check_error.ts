@@ -56,7 +56,7 @@ export function createCheckError(protocol: Protocol, failure: FailingRun): Error
   const { runContext, scenario, ids } = protocol;
   const monitor = () => new PropertyMonitor(protocol);
   const shrunk = shrink({ runContext, scenario, ...failure, monitor });
-  if (shrunk === undefined) return createHiddenStateError(undefined, protocol.thrown);
+  if (shrunk === undefined) return createHiddenStateError(protocol.thrown);
   const { seed, schedule, world } = shrunk;
   const violation = shrunk.violation as PropertyViolation;
   const { property, message, steps: [culprit], fields } = violation;

@@ -2,7 +2,7 @@
 import type { TraceEvent } from "../types.ts";
 
 /** Creates the error for nodes that act differently when the same steps are repeated. */
-export function createHiddenStateError(evidence?: string, cause?: unknown): Error {
+export function createHiddenStateError(cause?: unknown, evidence?: string): Error {
   return new Error(
     "Cannot check these nodes, since the same steps do not always have the same result" +
       `${

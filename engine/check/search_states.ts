@@ -150,7 +150,7 @@ class StateSearch {
     const problem = this.#uncopyable ?? this.#inspect("findProblem") ??
       this.#inspect("findPrivateMember");
     if (problem !== undefined) return createUncopyableError(problem);
-    return createHiddenStateError(this.#lastId && `${this.#lastId} acts differently`, cause);
+    return createHiddenStateError(cause, this.#lastId && `${this.#lastId} acts differently`);
   }
 
   /** Returns the first problem in any state of any node. */
