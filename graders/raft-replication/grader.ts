@@ -48,6 +48,7 @@ import {
   INTERRUPTED_TERMS_PLAN,
   LARGE_NUMBERS_PLAN,
   LONG_FAULT_PLANS,
+  OLD_HEARTBEATS_PLAN,
 } from "./progress_scripts.ts";
 import { SEARCH_PLANS } from "./searches.ts";
 import {
@@ -201,6 +202,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
       ...REPAIR_PLANS,
       ...RANDOM_RECOVERY_PLANS,
       CUT_OFF_IN_TURN_PLAN,
+      OLD_HEARTBEATS_PLAN,
       ...HARD_PROGRESS_PLANS,
       SWARM,
     ],

@@ -143,6 +143,22 @@ export const INTERRUPTED_TERMS_PLAN: Plan = scriptedPlan(
     scriptInterruptedTerm("n3", "n1", "n2") + recoveryScript(nodes),
 );
 
+/**
+ * Many heartbeats of a deposed leader arrive at once. If refusals do not make it step down, each one
+ * starts an endless exchange. Random runs find that only after thousands of steps.
+ */
+export const OLD_HEARTBEATS_PLAN: Plan = scriptedPlan(
+  "thirty heartbeats of an old term arrive at once",
+  threeNodeScenario,
+  `${elect("n1", "n2", "n3")}
+  ${"urge n1 > n3 ?\n".repeat(30)}
+  deliver n1>n2 all ?
+  urge n3 > n2
+  ${dropInFlight("n3", "n1")}
+  ${dropInFlight("n3", "n2")}
+  ${recoveryScript(nodes)}`,
+);
+
 const OLD_TERM = 999;
 
 /** Returns script lines in which n3 sends a follower the entries after `start`, up to `end`. */
