@@ -2609,6 +2609,7 @@ try {
 // engine/counterexamples/events_shown.ts
 var EVENTS_SHOWN = 30;
 var EVENTS_MAX = 5e3;
+var SHARED_RUN_BYTES_MAX = 2e6;
 
 // engine/counterexamples/message_type.ts
 var TYPE_FIELDS = ["type", "kind", "op"];
@@ -4789,7 +4790,6 @@ var PropertyMonitor = class {
 // engine/check/check_error.ts
 var SETTLE_STEPS_SHOWN = 8;
 var VIEWER_URL = "http://127.0.0.1:8000/theatre";
-var SHARED_RUN_BYTES_MAX = 2e6;
 var PRINTED_LINK_LENGTH_MAX = 2e3;
 var CheckError = class extends Error {
   // These are private, since a runtime prints an error's ordinary fields in full.

@@ -1,7 +1,7 @@
 import { deflateSync } from "fflate/browser";
 import { abridgeEvents } from "../counterexamples/abridge_events.ts";
 import { causalSlice } from "../counterexamples/causal_slice.ts";
-import { EVENTS_MAX } from "../counterexamples/events_shown.ts";
+import { EVENTS_MAX, SHARED_RUN_BYTES_MAX } from "../counterexamples/events_shown.ts";
 import { foldEvents } from "../counterexamples/fold_events.ts";
 import { formatTrace } from "../counterexamples/format_trace.ts";
 import { shrink } from "../counterexamples/shrink.ts";
@@ -18,9 +18,6 @@ const SETTLE_STEPS_SHOWN = 8;
 
 /** The viewer of a site with the default settings. Browsers do not send it a link's run. */
 const VIEWER_URL = "http://127.0.0.1:8000/theatre";
-
-/** Maximum size of a run in a link, as JSON. The viewer refuses a larger one. */
-const SHARED_RUN_BYTES_MAX = 2_000_000;
 
 /** Maximum length of a link in an error's message. A longer one would hide the diagram. */
 const PRINTED_LINK_LENGTH_MAX = 2_000;

@@ -94,7 +94,7 @@ Deno.test("messages, disks and fields may hold bytes, and each receiver gets a c
   );
 });
 
-Deno.test("a message that refers to itself is refused, also if it holds bytes", () => {
+Deno.test("a message that refers to itself is refused, even if it holds bytes", () => {
   const a = createNode(({ context }) => {
     const message: Data[] = [Uint8Array.of(1)];
     message.push(message, message);

@@ -9,3 +9,6 @@ export const EVENTS_SHOWN = 30;
  * reported without one. Requests for replays and shared links must have room for this many.
  */
 export const EVENTS_MAX = 5_000;
+
+/** Maximum size of the run in a link to the viewer, as JSON. */
+export const SHARED_RUN_BYTES_MAX = 2_000_000;

@@ -1,4 +1,4 @@
-import { EVENTS_MAX } from "@/engine/counterexamples/events_shown.ts";
+import { EVENTS_MAX, SHARED_RUN_BYTES_MAX } from "@/engine/counterexamples/events_shown.ts";
 import { type Counterexample, TRACE_VERSION } from "@/engine/types.ts";
 import { isDataTypes } from "@/engine/world/data_types.ts";
 import { isLanguageName, type LanguageName } from "@/languages/languages.ts";
@@ -22,8 +22,6 @@ export interface SharedRun {
 
 /** Maximum length of a list: that of the longest branch. A link can contain anything. */
 const LIST_LENGTH_MAX = 2 * EVENTS_MAX;
-/** Maximum size of the decompressed text. */
-const TEXT_BYTES_MAX = 2_000_000;
 
 /** Encodes a counterexample as a URL fragment: JSON, deflated, in base64url. */
 export async function encodeSharedRun(shared: SharedRun): Promise<string> {
@@ -70,9 +68,9 @@ async function transformBytes(
     const chunk = part.value;
     length += chunk.length;
     // A short fragment can decompress to gigabytes.
-    if (length > TEXT_BYTES_MAX) {
+    if (length > SHARED_RUN_BYTES_MAX) {
       await reader.cancel();
-      throw new RangeError(`Cannot read more than ${TEXT_BYTES_MAX} bytes`);
+      throw new RangeError(`Cannot read more than ${SHARED_RUN_BYTES_MAX} bytes`);
     }
     chunks.push(chunk);
   }
