@@ -171,6 +171,29 @@ const CRASH_PLANS: readonly Plan[] = [
 
 export const CLUSTER_PLANS = [...CRASH_PLANS, ...CRASH_PLANS.map(withMoreHeartbeats)];
 
+const LONG_LOG_SCRIPT = Array.from(
+  { length: 130 },
+  (_, index) => `command n1 ${index + 1}\nexchange n1 n2\n`,
+).join("");
+
+/**
+ * A program that keeps only the start of its log overwrites committed entries after a restart. The
+ * swarm finds that too, but in runs that are too long to read.
+ */
+export const LONG_LOG_PLAN: Plan = scriptedPlan(
+  "all crash after 130 commands",
+  cluster(2),
+  `${elect("n1", "n2")}
+  ${LONG_LOG_SCRIPT}
+  ${heartbeat("n1", "n2")}
+  power off n1
+  power off n2
+  restart n1
+  restart n2
+  ${elect("n2", "n1")}
+  ${replicate("n2", "n1", "after the crash")}`,
+);
+
 const createRecoveryPlan = (name: string, script: string): Plan =>
   scriptedPlan(name, threeNodeScenario, `${script}\n${recoveryScript(threeNodeScenario.nodes)}`);
 

@@ -27,7 +27,7 @@ import { WORLD } from "@/exercises/raft-persistence/world.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";
 import { FOLLOWER_PLANS, REPLICATION_CHECKS } from "@/graders/raft-replication/grader.ts";
 import { planLogSwarm, planSafetySwarm } from "@/graders/raft-replication/log_swarm.ts";
-import { CLUSTER_PLANS, RECOVERY_PLANS } from "./cluster_scripts.ts";
+import { CLUSTER_PLANS, LONG_LOG_PLAN, RECOVERY_PLANS } from "./cluster_scripts.ts";
 import { LOG_PLANS, LONGEST_LOG_PLAN, REAPPLY_PLANS, VOTE_PLANS } from "./one_node.ts";
 import { SEARCH_PLANS } from "./searches.ts";
 import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
@@ -134,13 +134,13 @@ export const PERSISTENCE_CHECKS: readonly Check[] = [
   raftCheck(P.leaderAppendOnly, ALL_CLUSTER_PLANS),
   raftCheck(P.logMatching, ALL_CLUSTER_PLANS),
   raftCheck(P.logContinuity, ALL_CLUSTER_PLANS),
-  raftCheck(P.leaderCompleteness, ALL_CLUSTER_PLANS),
+  raftCheck(P.leaderCompleteness, [...ALL_CLUSTER_PLANS, LONG_LOG_PLAN]),
   raftCheck(P.commitByMajority, ALL_CLUSTER_PLANS),
-  raftCheck(P.stateMachineSafety, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS]),
+  raftCheck(P.stateMachineSafety, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS, LONG_LOG_PLAN]),
   raftCheck(P.applyInOrder, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS]),
   raftCheck(P.applyWhatWasAsked, ALL_CLUSTER_PLANS),
   raftCheck(P.answerAfterApply, ALL_CLUSTER_PLANS),
-  raftCheck(P.answeredStays, ALL_CLUSTER_PLANS),
+  raftCheck(P.answeredStays, [...ALL_CLUSTER_PLANS, LONG_LOG_PLAN]),
   createProgressCheck(
     {
       name: "goes-on",
