@@ -2,9 +2,16 @@ import { locateImage } from "@/languages/images.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { ChildPool } from "@/sandbox/child_pool.ts";
+import { DEFAULT_LIMITS } from "@/sandbox/limits.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { assertEndings } from "./assert_endings.ts";
 import { readHostilePrograms } from "./read_hostile_programs.ts";
+
+/**
+ * These programs must end at limits that count fuel or bytes. On a slow machine, some would reach
+ * the usual limit on CPU time first.
+ */
+const LIMITS = { ...DEFAULT_LIMITS, cpuSeconds: 120 };
 
 const root = Deno.cwd();
 // Built outside of the test: if the bundle is new, esbuild leaves a message port open.
@@ -20,7 +27,7 @@ Deno.test("hostile programs in Python end as expected", async (test) => {
     image: await Deno.readFile(await locateImage(root, PYTHON)),
   };
   const osSandbox = await detectOsSandbox();
-  const pool = new ChildPool({ osSandbox, deno: Deno.execPath(), bundle }, 0);
+  const pool = new ChildPool({ osSandbox, deno: Deno.execPath(), bundle, limits: LIMITS }, 0);
 
   await assertEndings(
     test,
