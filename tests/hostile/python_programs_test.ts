@@ -8,8 +8,8 @@ import { assertEndings } from "./assert_endings.ts";
 import { readHostilePrograms } from "./read_hostile_programs.ts";
 
 /**
- * These programs must end at limits that count fuel or bytes. On a slow machine, some would reach
- * the usual limit on CPU time first.
+ * More CPU time than learners get. Some programs must run out of fuel or memory, and on a slow
+ * machine they would reach the usual time limit first.
  */
 const LIMITS = { ...DEFAULT_LIMITS, cpuSeconds: 120 };
 
