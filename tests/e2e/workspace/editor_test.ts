@@ -77,8 +77,10 @@ test("the editor indents Python, checks its types and completes its names", asyn
 test("selected code has the text's color, and api.ts can be copied as a whole", async (page) => {
   await editor(page).click();
   await page.keyboard.press("Control+a");
-  const [selected, text] = await editor(page).locator("span").first().evaluate((token) => [
-    getComputedStyle(token, "::selection").color,
+  await editor(page).locator("span").first().waitFor();
+  // The editor replaces tokens at any time, and a replaced one has no style: find it in the same task.
+  const [selected, text] = await editor(page).evaluate((content) => [
+    getComputedStyle(content.querySelector("span")!, "::selection").color,
     getComputedStyle(document.body).color,
   ]);
   assert.equal(selected, text);
