@@ -174,6 +174,15 @@ export function createChildCommand(
     // Compiling the first iteration of each loop separately costs more than it saves.
     "--no-maglev-loop-peeling",
     "--enable-experimental-regexp-engine-on-excessive-backtracks",
+    // For CPython, these optimizations take longer than they save. Without inlining, the code of
+    // V8's first compiler also counts no calls.
+    "--no-wasm-inlining",
+    "--no-wasm-inlining-call-indirect",
+    "--no-wasm-deopt",
+    "--no-wasm-loop-unrolling",
+    "--no-wasm-loop-peeling",
+    // Eight times the default, so that only CPython's busiest functions are optimized.
+    "--wasm-tiering-budget=100000000",
     ...isBrief ? ["--no-wasm-dynamic-tiering", "--no-wasm-tier-up"] : [],
   ];
   let command = [deno, "run", "--no-prompt", "--no-config", "--no-lock", "--no-remote"];
