@@ -155,6 +155,20 @@ Deno.test("ints keep their value where they need another digit, or a bigint", ()
   assert.deepEqual(run("call", `=[${expected.join()}]`), expected);
 });
 
+Deno.test("lists and sets of any size keep their items and their order, also after removals", () => {
+  for (const size of [0, 1, 5, 40, 128, 129]) {
+    for (const item of ["n", "str(n)", "'é' * n", "n << 40", "(n, 1)[n % 2] * 7"]) {
+      const items = `[${item} for n in range(${size})]`;
+      const thinned = `(lambda all: (all.difference_update(${items}[::3]), all)[1])(set(${items}))`;
+      for (const source of [items, `set(${items})`, thinned]) {
+        const read = (each: string) => [...run("call", `=${each}`) as Iterable<Data>];
+        // A list that contains None is read through Python's own functions.
+        assert.deepEqual(read(source), read(`[*${source}, None]`).slice(0, -1), source);
+      }
+    }
+  }
+});
+
 Deno.test("checks see the API's messages with the names and types of api.ts", () => {
   assert.deepEqual(run("call", "=Vote(True, ('n1',))"), {
     type: "Vote",

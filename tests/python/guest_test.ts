@@ -4,6 +4,7 @@ import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { callGuest, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import { toJson } from "@/engine/world/to_json.ts";
+import { NEW_OBJECTS_MAX } from "@/languages/python/runtime/object_store.ts";
 import { translatePythonResult } from "@/languages/python/translate_result.ts";
 import { createPythonGuest, loadPython } from "./load_python.ts";
 
@@ -72,6 +73,16 @@ Deno.test("a mirror works on a frozen argument, and ends with its interpreter", 
   assert.deepEqual(copyData(argument), [7, 0]);
   loadPython(source, EXPORTS);
   assert.deepEqual(copyData(argument), [7]);
+});
+
+Deno.test("an argument that was passed long ago is copied into Python again", () => {
+  const guest = loadPython(writeThing("pass", "value.append(0)\n    return len(value)"), EXPORTS);
+  const thing = create(guest);
+  const argument = [7];
+  assert.deepEqual([call(guest, thing, argument), call(guest, thing, argument)], [2, 3]);
+  for (let count = 0; count < 10; count++) call(guest, thing, [1, 2, 3, 4]);
+  assert.deepEqual(copyData(argument), [7]);
+  assert.equal(call(guest, thing, argument), 2);
 });
 
 Deno.test("an argument that a program only reads stays the same, also in the order of a set", () => {
@@ -149,7 +160,7 @@ Deno.test("an object keeps sharing with its globals after a sweep, and in a sear
   const body = "self.log.append(0)\n    return [self.value is MISSING, len(TABLE['log'])]";
   const guest = loadPython(writeThing(init, body, top), EXPORTS);
   const thing = create(guest);
-  for (let count = 0; count < 800; count++) create(guest);
+  for (let count = 0; count < 3 * NEW_OBJECTS_MAX; count++) create(guest);
   assert.deepEqual(call(guest, thing), [true, 1]);
   const copy = cloneGraph(thing, () => false);
   assert.deepEqual([copy, copy, thing].map((each) => call(guest, each)), [
@@ -168,6 +179,16 @@ Deno.test("only data goes through a class's own __getstate__, and a node's copy 
   const copy = cloneGraph(create(guest), () => false);
   assert.equal(call(guest, copy, call(guest, copy)), 0);
   assert.deepEqual(toJson(copy), { cache: { size: 5 } });
+});
+
+Deno.test("later copies of a class's objects keep their slots as well as their attributes", () => {
+  const top = "class Slot:\n  __slots__ = ('size',)\nclass Both(Slot): pass";
+  const init = "self.both = Both()\n    self.both.size, self.both.name = 5, 'a'";
+  const body = "return [self.both.size, self.both.name]";
+  const guest = loadPython(writeThing(init, body, top), EXPORTS);
+  for (let count = 0; count < 3; count++) {
+    assert.deepEqual(call(guest, cloneGraph(create(guest), () => false)), [5, "a"]);
+  }
 });
 
 Deno.test("an object can change its class", () => {

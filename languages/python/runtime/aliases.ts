@@ -7,13 +7,17 @@ export interface AliasLabel {
   readonly isFirst: boolean;
 }
 
+/** Up to this length, searching a list for each of its items is faster than sorting it. */
+const SHORT_LENGTH_MAX = 32;
+
 /**
  * Finds the objects that occur twice in one value, as in `[row, row]`. The engine's data is a tree,
  * so each occurrence keeps its content, in a label: `(shared 0)` for the first, `(same 0)` for the
  * others. Few values have such an object, and only those are read a second time to get the labels.
  */
 export class Aliases {
-  readonly #seen = new Set<Pointer>();
+  /** Filling a Set would take longer than searching this list at the end. */
+  #seen: Pointer[] = [];
   readonly #repeated = new Set<Pointer>();
   /** The numbers of the repeated objects, during the second reading. */
   #ids: Map<Pointer, number> | undefined;
@@ -22,8 +26,7 @@ export class Aliases {
   visit(pointer: Pointer, copy: Data): Data {
     const ids = this.#ids;
     if (ids === undefined) {
-      const { size } = this.#seen;
-      if (this.#seen.add(pointer).size === size) this.#repeated.add(pointer);
+      this.#seen.push(pointer);
       return copy;
     }
     if (!this.#repeated.has(pointer)) return copy;
@@ -34,14 +37,21 @@ export class Aliases {
 
   /** Returns whether the value must be read again. */
   startLabeling(): boolean {
+    const isShort = this.#seen.length <= SHORT_LENGTH_MAX;
+    const list = isShort ? this.#seen : new Int32Array(this.#seen).sort();
+    for (let index = 1; index < list.length; index++) {
+      const pointer = list[index];
+      const isRepeated = isShort ? list.indexOf(pointer) < index : pointer === list[index - 1];
+      if (isRepeated) this.#repeated.add(pointer);
+    }
     if (this.#repeated.size === 0) return false;
     this.#ids = new Map();
     return true;
   }
 
   clear(): void {
-    if (this.#seen.size === 0) return;
-    this.#seen.clear();
+    if (this.#seen.length === 0) return;
+    this.#seen = [];
     if (this.#repeated.size > 0) this.#repeated.clear();
     this.#ids = undefined;
   }

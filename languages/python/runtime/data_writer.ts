@@ -40,7 +40,7 @@ export class DataWriter {
       case "string":
         return python.strings.write(value);
       case "number":
-        if (value === (value | 0)) return python.c.PyLong_FromLong(value);
+        if (value === (value | 0)) return python.newInt(value | 0);
         return Number.isInteger(value)
           ? python.c.PyLong_FromDouble(value)
           : python.c.PyFloat_FromDouble(value);

@@ -63,7 +63,7 @@ export class EngineCalls {
   /** Returns a new reference to the object that stands for an engine's value in Python. */
   write(value: object, place: number): Pointer {
     const python = this.#python;
-    const index = python.c.PyLong_FromLong(place);
+    const index = python.newInt(place);
     if (typeof value === "function") return python.run("EngineFunction", index);
     const attributes = this.#loaded.attributes.map((key) => readOwn(value, key) as Data);
     return python.run("create_context", index, this.#writer.write(attributes));
@@ -72,13 +72,13 @@ export class EngineCalls {
   /** Carries out `call_engine(place, method, *arguments)`. */
   call({ engineValues, globals }: Caller, pointers: readonly Pointer[]): Pointer {
     const python = this.#python;
-    const place = python.c.PyLong_AsDouble(pointers[0]);
+    const place = python.readSmallInt(pointers[0]) ?? -1;
     if (place === RANDOM_PLACE) return this.#writer.write(this.#draw(engineValues[0], globals));
     if (place === CLOCK_PLACE) {
       return this.#writer.write(this.#findMethod(engineValues[0], "now")?.() ?? null);
     }
     const target = engineValues[place];
-    const signature = this.#loaded.context[python.c.PyLong_AsDouble(pointers[1])];
+    const signature = this.#loaded.context[python.readSmallInt(pointers[1]) ?? -1];
     const f = typeof target === "object" ? readOwn(target, signature?.key) : target;
     if (typeof f !== "function") return python.raise("TypeError", "This is not your context");
     const values: unknown[] = [];

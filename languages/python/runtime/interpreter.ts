@@ -12,6 +12,10 @@ const ARGUMENTS_MAX = 8;
 const STACK_BYTES = 65_536;
 /** Maximum number of frames that are searched for a line of the program. */
 const FRAMES_MAX = 2_000;
+/** Bits of an int's tag: its number of 30-bit digits, and 0 if positive, 1 if zero, 2 if negative. */
+const INT_TAG = { lengthShift: 3, signMask: 0b11 };
+/** CPython has one immortal object for each int up to this one. */
+const SHARED_INT_MAX = 256;
 
 /** A function of the host. It gets borrowed references, and returns a new one, or 0 for an error. */
 export type HostFunction = (values: readonly Pointer[]) => Pointer;
@@ -22,6 +26,8 @@ export class Interpreter extends Machine {
   readonly none = this.c._Py_NoneStruct.value;
   readonly true = this.c._Py_TrueStruct.value;
   readonly false = this.c._Py_FalseStruct.value;
+  readonly intType = this.c.PyLong_Type.value;
+  readonly #sharedInts: Int32Array;
   /** The module `inside/host.py`. */
   readonly #hostModule: Pointer;
   readonly #names = new Map<string, Pointer>();
@@ -36,6 +42,7 @@ export class Interpreter extends Machine {
   constructor(image: Image) {
     super(image);
     this.refuel(FUEL_PER_CALL);
+    this.#sharedInts = new Int32Array(SHARED_INT_MAX + 1).map((_, n) => this.c.PyLong_FromLong(n));
     this.#hostModule = this.c.PyImport_AddModule(this.newText("host"));
     this.#stackTop = this.c.malloc(STACK_BYTES);
     this.#stackEnd = this.#stackTop + STACK_BYTES;
@@ -60,6 +67,19 @@ export class Interpreter extends Machine {
 
   typeOf(pointer: Pointer): Pointer {
     return this.words[(pointer + OFFSET.typeOfObject) >> 2];
+  }
+
+  /** Returns a new reference to an int of at most 32 bits. */
+  newInt(value: number): Pointer {
+    const isShared = value >= 0 && value <= SHARED_INT_MAX;
+    return isShared ? this.#sharedInts[value] : this.c.PyLong_FromLong(value);
+  }
+
+  /** Returns undefined for anything but an int of at most 30 bits. */
+  readSmallInt(pointer: Pointer): number | undefined {
+    const tag = this.words[(pointer + OFFSET.tagOfInt) >> 2];
+    if (this.typeOf(pointer) !== this.intType || tag >> INT_TAG.lengthShift > 1) return undefined;
+    return Math.imul(1 - (tag & INT_TAG.signMask), this.words[(pointer + OFFSET.digitsOfInt) >> 2]);
   }
 
   /** Calls a method. Takes over the references to the arguments, and returns a new one. */

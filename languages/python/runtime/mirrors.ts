@@ -25,6 +25,8 @@ const owners = new Map<symbol, Mirrors>();
 
 /** A copy in the engine, with its original in Python. */
 export class Mirror {
+  /** True once Python has its original no longer. The copy is then plain data again. */
+  isReleased = false;
   #latest: Data;
   #callCount: number;
 
@@ -40,7 +42,7 @@ export class Mirror {
   }
 
   read(): Data {
-    const owner = owners.get(this.ownerKey);
+    const owner = this.isReleased ? undefined : owners.get(this.ownerKey);
     if (owner === undefined) return this.copy as Data;
     if (this.#callCount !== owner.callCount) {
       this.#latest = owner.readAgain(this);
@@ -50,7 +52,7 @@ export class Mirror {
   }
 
   release(python: Interpreter): void {
-    if (mirrors.get(this.copy) === this) mirrors.set(this.copy, undefined);
+    this.isReleased = true;
     python.release(this.pointer);
   }
 }
@@ -90,7 +92,7 @@ export class Mirrors {
     const frozen = this.#frozen.get(value);
     if (frozen !== undefined) return this.python.hold(frozen);
     const known = mirrors.get(value);
-    if (known instanceof Mirror && known.ownerKey === this.#key) {
+    if (known instanceof Mirror && known.ownerKey === this.#key && !known.isReleased) {
       return this.python.hold(known.pointer);
     }
     const { mutableCount, partCount } = writer;

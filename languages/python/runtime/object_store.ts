@@ -6,10 +6,13 @@ import { describeException } from "./load_program.ts";
 import { MEMORY_BYTES_MAX } from "./machine.ts";
 import type { Mirror } from "./mirrors.ts";
 
-/** Number of new objects after which the idle ones leave Python's memory. */
-const NEW_OBJECTS_MAX = 500;
+/**
+ * Number of new objects after which the idle ones leave Python's memory. A short job makes fewer than
+ * twice as many, and so pickles none.
+ */
+export const NEW_OBJECTS_MAX = 4_000;
 /** Fuel after which the same happens. */
-const FUEL_BETWEEN_SWEEPS = 5_000_000;
+const FUEL_BETWEEN_SWEEPS = 12_000_000;
 /** Size above which it also happens whenever the memory has grown. */
 const CROWDED_BYTES = MEMORY_BYTES_MAX / 2;
 /** Number of objects that are pickled together, which is much faster than one by one. */
@@ -78,7 +81,7 @@ export class ObjectStore {
     const buffer = python.check(python.c.PyBytes_FromStringAndSize(0, bytes.length));
     const start = python.c.PyBytes_AsString(buffer);
     python.bytes.set(bytes, start);
-    const place = python.c.PyLong_FromLong(index);
+    const place = python.newInt(index);
     const shared = refersToGlobals ? python.hold(globals) : python.none;
     try {
       this.add(handle, python.run("unpickle", buffer, place, shared));

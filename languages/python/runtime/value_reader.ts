@@ -14,8 +14,8 @@ const READ_MAX = { containers: 2 * DATA_PARTS_MAX, values: 10 * DATA_PARTS_MAX }
 const CHARACTERS_PER_PART = 16;
 /** Maximum length of a string that leaves Python. */
 const STRING_LENGTH_MAX = 10_000_000;
-/** Bits of an int's tag: its number of 30-bit digits, and 0 if positive, 1 if zero, 2 if negative. */
-const INT_TAG = { lengthShift: 3, signMask: 0b11 };
+/** Maximum length of a list, or of a set's table, that is read straight from memory. */
+const FEW_PLACES_MAX = 128;
 
 /**
  * Reads Python's numbers and strings, and walks through its containers. Python controls all of its
@@ -29,7 +29,6 @@ export abstract class ValueReader {
   protected readonly python: Interpreter;
   protected readonly types: Readonly<Record<"list" | "tuple" | "dict" | "set", Pointer>>;
   readonly #stringType: Pointer;
-  readonly #intType: Pointer;
   readonly #floatType: Pointer;
   /** Room for the position, key and value of `PyDict_Next`. */
   readonly #cursor: Pointer;
@@ -45,7 +44,6 @@ export abstract class ValueReader {
       set: c.PySet_Type.value,
     };
     this.#stringType = c.PyUnicode_Type.value;
-    this.#intType = c.PyLong_Type.value;
     this.#floatType = c.PyFloat_Type.value;
     this.#cursor = c.malloc(12);
   }
@@ -65,7 +63,7 @@ export abstract class ValueReader {
     python.charge(1);
     const type = python.typeOf(pointer);
     if (type === this.#stringType) return this.#readString(pointer);
-    if (type === this.#intType) return this.#readInt(pointer);
+    if (type === python.intType) return this.#readInt(pointer);
     if (pointer === python.none) return null;
     if (pointer === python.true || pointer === python.false) return pointer === python.true;
     if (type === this.#floatType) return this.#readFloat(pointer);
@@ -83,6 +81,7 @@ export abstract class ValueReader {
   /** Adds the items of a list, tuple or set to an array. */
   protected readItems(pointer: Pointer, depth: number, items: unknown[] = []): unknown[] {
     const { python } = this;
+    if (this.#readFewScalars(pointer, depth, items)) return items;
     // Reading an item can run the program's code, which could change a list, but no tuple.
     const tuple = python.check(python.c.PySequence_Tuple(pointer));
     const length = python.words[(tuple + OFFSET.lengthOfTuple) >> 2];
@@ -112,6 +111,39 @@ export abstract class ValueReader {
     }
   }
 
+  /** Reads a small list or set of strings and ints without a call into Python, or returns false. */
+  #readFewScalars(pointer: Pointer, depth: number, items: unknown[]): boolean {
+    const { python } = this;
+    const { words } = python;
+    const type = python.typeOf(pointer);
+    const isSet = type === this.types.set;
+    if (!isSet && type !== this.types.list) return false;
+    // A place in a set has an item and its hash.
+    const step = isSet ? 2 : 1;
+    const count = isSet
+      ? words[(pointer + OFFSET.maskOfSet) >> 2] + 1
+      : words[(pointer + OFFSET.lengthOfList) >> 2];
+    if (count > FEW_PLACES_MAX) return false;
+    const start = words[(pointer + (isSet ? OFFSET.tableOfSet : OFFSET.itemsOfList)) >> 2] >> 2;
+    const end = start + step * count;
+    for (let place = start; place < end; place += step) {
+      if (words[place] !== 0 && !this.#isScalar(words[place])) return false;
+    }
+    for (let place = start; place < end; place += step) {
+      if (words[place] !== 0) items.push(this.readValue(words[place], depth));
+    }
+    return true;
+  }
+
+  /** Returns true for values that are read without running Python. */
+  #isScalar(pointer: Pointer): boolean {
+    const { python } = this;
+    const type = python.typeOf(pointer);
+    return type === this.#stringType
+      ? python.strings.isAscii(pointer)
+      : python.readSmallInt(pointer) !== undefined;
+  }
+
   #readFloat(pointer: Pointer): unknown {
     const number = this.python.c.PyFloat_AsDouble(pointer);
     // A Map would take two NaNs for one key.
@@ -139,11 +171,8 @@ export abstract class ValueReader {
   /** Returns a bigint only if a number would not be exact. */
   #readInt(pointer: Pointer): number | bigint {
     const { python } = this;
-    const tag = python.words[(pointer + OFFSET.tagOfInt) >> 2];
-    if (tag >> INT_TAG.lengthShift <= 1) {
-      const sign = 1 - (tag & INT_TAG.signMask);
-      return Math.imul(sign, python.words[(pointer + OFFSET.digitsOfInt) >> 2]);
-    }
+    const small = python.readSmallInt(pointer);
+    if (small !== undefined) return small;
     const number = python.c.PyLong_AsDouble(pointer);
     // -1 means that the number is too large for a float.
     if (number !== -1 && Number.isSafeInteger(number)) return number;

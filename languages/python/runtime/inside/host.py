@@ -183,7 +183,9 @@ def prepare_class(cls: Any) -> None:
 
 def list_frozen_classes() -> list[type]:
     shared = [*shapes.api_classes.values(), *interface.list_protocols(api)]
-    return [*state.list_unchanging_classes(), *shared, *filter(None, [context_class])]
+    classes = [*state.list_unchanging_classes(), *shared, *filter(None, [context_class])]
+    saving.store_slot_names(classes)
+    return classes
 
 
 def list_classes() -> list[type]:

@@ -39,6 +39,9 @@ places: dict[int, int] = {}
 program_globals: dict[str, object] = {}
 # Classes of the program whose instances `pickle` itself copies exactly, which is fastest.
 plain_classes: set[type] = set()
+# Those of them whose instances are nothing but a `__dict__`.
+dict_classes: set[type] = set()
+create_empty = vars(copyreg)["__newobj__"]
 
 
 def add_constants(values: Iterable[object]) -> None:
@@ -52,6 +55,12 @@ def keep(value: object) -> int:
     if place == len(constants):
         constants.append(value)
     return place
+
+
+def store_slot_names(classes: Iterable[type]) -> None:
+    """Prepares classes for being frozen. `pickle` would fail to store this list for each instance."""
+    for cls in classes:
+        vars(copyreg)["_slotnames"](cls)
 
 
 def list_code(code: types.CodeType) -> list[types.CodeType]:
@@ -68,6 +77,9 @@ class Pickler(pickle.Pickler):
         if (place := places.get(id(value))) is not None:
             return get_constant, (place,)
         cls = type(value)
+        if cls in dict_classes:
+            # The same as `__reduce_ex__` returns, after looking for a dozen special names.
+            return create_empty, (cls,), value.__dict__
         if cls in plain_classes or value is get_constant:
             return NotImplemented
         self.needs_trial |= may_fail_to_load(cls)
@@ -136,6 +148,8 @@ def reduce_instance(value: Any) -> Any:
         return reduce_with_attributes(value) if cls.__module__ == "program" else NotImplemented
     if is_plain(cls):
         plain_classes.add(cls)
+        if has_only_dict(cls):
+            dict_classes.add(cls)
     elif cls.__module__ not in ("program", "api", "collections"):
         return NotImplemented
     content, attributes = parts.read_content(value, base), parts.list_attributes(value)
@@ -151,6 +165,11 @@ def is_plain(cls: Any) -> bool:
     names = DISTURBING_METHODS + ("__setattr__",) * bool(parts.list_slots(cls))
     is_ordinary = all(getattr(cls, name, None) is getattr(object, name, None) for name in names)
     return is_ordinary and not may_fail_to_load(cls)
+
+
+def has_only_dict(cls: type) -> bool:
+    found = (vars(base)["__dict__"] for base in cls.__mro__ if "__dict__" in vars(base))
+    return type(next(found, None)) is types.GetSetDescriptorType and not parts.list_slots(cls)
 
 
 def reduce_with_attributes(value: Any) -> Any:
