@@ -22,10 +22,10 @@ jobs:
       matrix:
         include:
           - { part: lint, minutes: 20 }
+          - { part: package, minutes: 20 }
+          - { part: gate, minutes: 30 }
           - { part: test, minutes: 30 }
           - { part: slow, minutes: 90 }
-          - { part: gate, minutes: 30 }
-          - { part: package, minutes: 20 }
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
