@@ -169,6 +169,16 @@ Deno.test("lists and sets of any size keep their items and their order, also aft
   }
 });
 
+Deno.test("a list that occurs twice stays one list, among few others and among many", () => {
+  for (const count of [1, 100]) {
+    const source = `(lambda row: [row, *([] for _ in range(${count})), row])([1])`;
+    const rows = run("call", `=${source}`) as object[];
+    assert.deepEqual([rows[0], rows[1], rows.at(-1)], [{ "(shared 0)": [1] }, [], {
+      "(same 0)": [1],
+    }]);
+  }
+});
+
 Deno.test("checks see the API's messages with the names and types of api.ts", () => {
   assert.deepEqual(run("call", "=Vote(True, ('n1',))"), {
     type: "Vote",

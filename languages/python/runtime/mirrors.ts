@@ -25,7 +25,7 @@ const owners = new Map<symbol, Mirrors>();
 
 /** A copy in the engine, with its original in Python. */
 export class Mirror {
-  /** True once Python has its original no longer. The copy is then plain data again. */
+  /** True after `release`. The copy is then plain data again. */
   isReleased = false;
   #latest: Data;
   #callCount: number;

@@ -6,10 +6,7 @@ import { describeException } from "./load_program.ts";
 import { MEMORY_BYTES_MAX } from "./machine.ts";
 import type { Mirror } from "./mirrors.ts";
 
-/**
- * Number of new objects after which the idle ones leave Python's memory. A short job makes fewer than
- * twice as many, and so pickles none.
- */
+/** Number of new objects after which the idle ones leave Python's memory. Many jobs end sooner. */
 export const NEW_OBJECTS_MAX = 4_000;
 /** Fuel after which the same happens. */
 const FUEL_BETWEEN_SWEEPS = 12_000_000;
