@@ -48,6 +48,9 @@ async function copySite(): Promise<string> {
   return code === 0 ? new TextDecoder().decode(stdout).trim() : Deno.exit(code);
 }
 
+// In a terminal, Deno would ask for a missing permission. The programs expect a refusal, and so do
+// the processes that they start.
+Deno.env.set("DENO_NO_PROMPT", "1");
 const [task, ...args] = Deno.args;
 if (!existsSync("node_modules/esbuild")) console.error("Downloading packages, once");
 await runDeno(["install", "--quiet"]);
