@@ -3,17 +3,16 @@
 # need and no others. Unlike `deno task start` it writes nothing but the data folder, so all else may
 # be read-only.
 set -eu
-cd "$(dirname "$0")/.."
-export DENO_NO_UPDATE_CHECK=1
+CDPATH='' cd "$(dirname "$0")/.."
 case "${1:-start}" in
   start) program=_fresh/site/main.js ;;
   grader) program=tools/grader.ts ;;
   *) echo "usage: deploy/start.sh [grader]" >&2; exit 64 ;;
 esac
-flags="$(deno run --cached-only --allow-read --allow-env tools/permissions.ts "${1:-start}")"
+flags="$(tools/launch.sh deno run --cached-only --allow-read --allow-env tools/permissions.ts "${1:-start}")"
 # Each line is one flag, whose paths may contain spaces.
 IFS='
 '
 set -f
 # shellcheck disable=SC2086
-exec deno run --no-prompt $flags "$program"
+exec tools/launch.sh deno run $flags "$program"

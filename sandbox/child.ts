@@ -129,14 +129,17 @@ export class ChildProcess {
    * Ends a process that has no job, and waits until it has exited: it does so by itself when its
    * input ends. It must not be killed while bubblewrap is starting. Bubblewrap's own child would
    * wait forever for its parent and keep our pipes open.
+   *
+   * @returns why the process could not start, if so.
    */
-  async discard(): Promise<void> {
+  async discard(): Promise<string | undefined> {
     this.#setAlarm(START_MS_MAX);
     await this.#process.stdin.close().catch(() => {});
     await this.#process.stdout.cancel();
-    await this.#process.status;
-    await this.#stderrText;
+    const status = await this.#process.status;
+    const stderrText = await this.#stderrText;
     clearTimeout(this.#alarm);
+    return status.success ? undefined : explainStartFailure(status, stderrText, this.#limits);
   }
 
   async #sendJob(job: ChildJob): Promise<void> {
@@ -201,11 +204,13 @@ export class ChildProcess {
   }
 
   async #explainDeath(): Promise<JobOutcome> {
-    const { code, signal } = await this.#process.status;
+    const status = await this.#process.status;
+    const { code, signal } = status;
     const stderrText = await this.#stderrText;
     if (this.#killReason === "abandoned") return { kind: "abandoned" };
-    const exitText = `exit code ${code}, signal ${signal}: ${stderrText.slice(0, 400)}`;
-    if (!this.#hasAcceptedJob) return { kind: "not started", reason: exitText };
+    if (!this.#hasAcceptedJob) {
+      return { kind: "not started", reason: explainStartFailure(status, stderrText, this.#limits) };
+    }
     if (this.#killReason === "late") return this.#explainLateness();
     // Wrappers report a signal as 128 plus its number: 24 is XCPU, 5 TRAP, 6 ABRT.
     if (signal === "SIGXCPU" || code === 152) {
@@ -221,7 +226,7 @@ export class ChildProcess {
         "an array, a Map or a text that only grows.";
       return { kind: "ran out", limit: "memory", reason };
     }
-    return { kind: "died", reason: exitText };
+    return { kind: "died", reason: describeExit(status, stderrText) };
   }
 
   /**
@@ -238,6 +243,29 @@ export class ChildProcess {
     const reason = `Your program ran for more than ${seconds} seconds. ${TIME_HINT}`;
     return { kind: "ran out", limit: "time", reason };
   }
+}
+
+function describeExit({ code, signal }: Deno.CommandStatus, stderrText: string): string {
+  return `exit code ${code}, signal ${signal}: ${stderrText.slice(0, 400)}`;
+}
+
+/**
+ * Explains in one line why a process ended before it had a job. No process may exceed the hard limits
+ * that it inherits, and lower ones would change verdicts.
+ */
+function explainStartFailure(
+  status: Deno.CommandStatus,
+  stderrText: string,
+  { dataMb, cpuSeconds }: ProcessLimits,
+): string {
+  const needs: Record<string, string> = {
+    DATA: `${dataMb * 1024} KB of data memory (ulimit -d)`,
+    CPU: `${cpuSeconds + 1} seconds of CPU time (ulimit -t)`,
+  };
+  const [, resource] = stderrText.match(/failed to set the (DATA|CPU) resource limit/) ?? [];
+  if (resource === undefined) return describeExit(status, stderrText.trim().replace(/\s+/g, " "));
+  return `the sandbox needs ${needs[resource]}, which is more than this shell or service allows: ` +
+    "raise the limit, or ask your administrator to";
 }
 
 const TIME_HINT = "Look for data that grows with every step and is gone through in each.";

@@ -29,7 +29,7 @@ export class ChildPool {
   readonly #warm: ChildProcess[] = [];
   readonly #busy = new Set<ChildProcess>();
   /** Running calls of `discard`, for processes that died before they had a job. */
-  readonly #pendingDiscards = new Set<Promise<void>>();
+  readonly #pendingDiscards = new Set<Promise<unknown>>();
   #isClosed = false;
   readonly #counts = { started: 0, died: 0, notStarted: 0 };
   #fault: string | undefined;
@@ -68,6 +68,12 @@ export class ChildPool {
     } finally {
       this.#busy.delete(child);
     }
+  }
+
+  /** Starts a process and lets it end without a job. Returns why that failed, if it did. */
+  async tryStart(): Promise<string | undefined> {
+    const child = this.#start();
+    return child === undefined ? this.#fault : await child.discard();
   }
 
   /** Ends the running jobs. Their outcome is "abandoned". */

@@ -62,8 +62,14 @@ export async function detectOsSandbox(probe: typeof probeTool = probeTool): Prom
 /** Runs a command to see whether it works. Returns its error message as one line. */
 export async function probeTool([command, ...args]: readonly string[]): Promise<ProbeResult> {
   try {
-    const options = { args, stdin: "null", stdout: "null", stderr: "piped" } as const;
-    const { success, code, stderr } = await new Deno.Command(command, options).output();
+    const { success, code, stderr } = await new Deno.Command(command, {
+      args,
+      // As for child processes. In another locale, `describeMissingSandbox` would not know the errors.
+      clearEnv: true,
+      env: createToolEnv(),
+      stdin: "null",
+      stdout: "null",
+    }).output();
     if (success) return { works: true };
     const message = new TextDecoder().decode(stderr).trim().replace(/\s+/g, " ");
     return { works: false, error: message.slice(0, ERROR_LENGTH_MAX) || `exit code ${code}` };
@@ -211,7 +217,14 @@ export function createChildCommand(
  */
 export function createChildEnv({ bundle, isBrief }: ChildLaunch): Record<string, string> {
   const DENO_DIR = findDenoFolder(findCodeCacheFolder(bundle), isBrief);
-  return { NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1", DENO_DIR };
+  return { ...createToolEnv(), NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1", DENO_DIR };
+}
+
+/** Returns the one variable that the sandbox's tools need: each of them looks up the next. */
+function createToolEnv(): Record<string, string> {
+  const canRead = Deno.permissions.querySync({ name: "env", variable: "PATH" }).state === "granted";
+  const PATH = canRead ? Deno.env.get("PATH") : undefined;
+  return PATH === undefined ? {} : { PATH };
 }
 
 /** Returns a child process's part of the cache. V8 rejects code that was compiled with other flags. */
@@ -249,6 +262,8 @@ function createNamespaceArgs({ deno, bundle, isBrief }: ChildLaunch): string[] {
     "--setenv",
     "DENO_DIR",
     findDenoFolder("/cache", isBrief),
+    "--unsetenv",
+    "PATH",
     "--chdir",
     "/",
     ...[...libraries, findPartsFolder(bundle)].flatMap((path) => ["--ro-bind-try", path, path]),

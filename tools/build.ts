@@ -2,6 +2,7 @@ import "./install/refuse_windows.mjs";
 import process from "node:process";
 import { build } from "./build/build.ts";
 import { stopBundler } from "./build/bundle.ts";
+import { analyzeBundle, SITE_PROGRAM } from "./build/bundle_site.ts";
 import { explainBuildError } from "./build/explain_build_error.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
@@ -19,8 +20,9 @@ await runCommand({
     const startMs = performance.now();
     const completedSteps = await build(Deno.cwd()).catch(explainBuildError);
     await stopBundler();
-    if (completedSteps.length === 0) return;
+    await analyzeBundle(SITE_PROGRAM);
     showProgressLine("", process.stderr);
+    if (completedSteps.length === 0) return;
     console.error(
       `Built ${completedSteps.join(", ")} in ${Math.round(performance.now() - startMs)} ms`,
     );

@@ -124,8 +124,9 @@ function printVerdict(verdict: DeepVerdict, format: Format, options: GradescopeO
 
 function throwCrashError(error: unknown): never {
   if (!(error instanceof GradingAbortedError)) throw error;
-  const { message } = error;
-  throw new Error(`No verdict, because the grader's process crashed: ${message.trim()}`);
+  const { kind, message } = error;
+  const what = kind === "not started" ? "did not start" : "crashed";
+  throw new Error(`No verdict, because the grader's process ${what}: ${message.trim()}`);
 }
 
 /** Returns a verdict for a file that was rejected before grading. It has no hashes and no seeds. */

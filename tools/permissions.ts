@@ -2,8 +2,7 @@
  * The minimal permissions of each task. Some depend on the settings and on the programs that
  * this machine has. As a program, it prints those of one task, one flag in each line.
  *
- * All tasks run with `--cached-only`, since `deno install` has fetched their packages. Otherwise
- * Deno would query the registry at each start.
+ * All tasks run with `--cached-only`, since `tools/task.ts` has installed their packages.
  */
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
@@ -61,6 +60,17 @@ const SETTINGS_ERROR_PERMISSIONS = [
 ];
 
 const PERMISSIONS: Record<string, () => Promise<string[]>> = {
+  /** Not a task: it comes before each one. The Deno that it starts does the downloads. */
+  install() {
+    const run = `--allow-run=${Deno.execPath()}`;
+    return Promise.resolve([
+      "--allow-read=.",
+      "--allow-write=node_modules,_fresh",
+      "--allow-env",
+      run,
+    ]);
+  },
+
   async build() {
     return [
       "--cached-only",
@@ -107,7 +117,7 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
       "--cached-only",
       // The file to grade can be in any folder.
       "--allow-read",
-      `--allow-env=${["GRADER_REQUIRE_OS_SANDBOX", ...ESBUILD_VARIABLES].join()}`,
+      `--allow-env=${["GRADER_REQUIRE_OS_SANDBOX", "PATH", ...ESBUILD_VARIABLES].join()}`,
       `--allow-run=${
         [Deno.execPath(), ...sandboxTools.filter((path) => path !== undefined)].join()
       }`,
@@ -302,6 +312,8 @@ async function createServerPermissions(
   const env = [
     ...SETTINGS_VARIABLES,
     ...ESBUILD_VARIABLES,
+    // The sandbox's tools find each other by it.
+    "PATH",
     ...databaseUrl === undefined ? [] : POSTGRES_VARIABLES,
   ];
   return [

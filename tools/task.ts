@@ -3,29 +3,43 @@
  * with its own permissions. The shell of `deno task` cannot pass those on, since it splits a
  * command's output at each space, also within a path.
  *
- * This process loads no package, and starts only Deno. Its `--allow-run` has no list, since Deno
- * would then start nothing while a variable such as LD_LIBRARY_PATH is set.
+ * This process loads no package, and starts only Deno, through `launch.sh`. It must work in any shell.
+ * So its `--allow-run` has no list, with which Deno would start nothing while LD_LIBRARY_PATH is set.
+ * And it runs without V8's compilers, for which a low `ulimit -d` leaves no room.
  */
-import { existsSync } from "node:fs";
+import { hasPackages, type PackageSet } from "./install/install_packages.ts";
+import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
 import { listPermissions, locateProgram } from "./permissions.ts";
 
-const TASKS_WITH_SITE = ["bench", "check", "generate", "grader", "ok", "pack", "start", "test"];
+const TASKS_WITH_ALL_PACKAGES = ["bench", "check", "ok", "pack", "test"];
+const TASKS_WITH_SITE = ["bench", "check", "generate", "grader", "ok", "pack", "test"];
 const TASKS_WITH_GRADER = ["gate", "grade", "replay", "score"];
 
 const FORWARDED_SIGNALS: readonly Deno.Signal[] = Deno.build.os === "windows"
   ? []
   : ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
 
-/** Runs Deno. If it fails, ends this process with its exit code. */
-async function runDeno(args: string[]): Promise<void> {
-  const child = new Deno.Command(Deno.execPath(), { args, stdin: "inherit" }).spawn();
+/**
+ * Runs a program with the permissions of a task. If it fails, ends this process with its exit code.
+ *
+ * @returns its standard output, if that is piped.
+ */
+async function runProgram(
+  task: string,
+  programAndArgs: readonly string[],
+  stdout: "inherit" | "piped" = "inherit",
+): Promise<string> {
+  const flags = ["run", "--no-prompt", ...await listPermissions(task)];
+  const [command, args] = createLaunchCommand(Deno.execPath(), [...flags, ...programAndArgs]);
+  const child = new Deno.Command(command, { args, stdin: "inherit", stdout }).spawn();
   const listeners = FORWARDED_SIGNALS.map((signal) =>
     [signal, () => forward(signal, child)] as const
   );
   for (const listener of listeners) Deno.addSignalListener(...listener);
+  const output = stdout === "piped" ? await new Response(child.stdout).text() : "";
   const { code } = await child.status;
   for (const listener of listeners) Deno.removeSignalListener(...listener);
-  if (code !== 0) Deno.exit(code);
+  return code === 0 ? output.trim() : Deno.exit(code);
 }
 
 function forward(signal: Deno.Signal, child: Deno.ChildProcess): void {
@@ -36,24 +50,21 @@ function forward(signal: Deno.Signal, child: Deno.ChildProcess): void {
   }
 }
 
-async function runProgram(task: string, program: string, args: string[] = []): Promise<void> {
-  await runDeno(["run", ...await listPermissions(task), program, ...args]);
+function choosePackages(task: string, args: readonly string[]): PackageSet {
+  // This is how the installed program builds its site.
+  if (task === "pack" && args.includes("--to")) return "site";
+  return TASKS_WITH_ALL_PACKAGES.includes(task) ? "all" : "site";
 }
 
-/** Returns the path of the site's program, in a copy that later builds leave alone. */
-async function copySite(): Promise<string> {
-  const args = ["run", ...await listPermissions("build"), "tools/build/copy_site.ts"];
-  const { code, stdout } = await new Deno.Command(Deno.execPath(), { args, stderr: "inherit" })
-    .output();
-  return code === 0 ? new TextDecoder().decode(stdout).trim() : Deno.exit(code);
-}
-
-// In a terminal, Deno would ask for a missing permission. The programs expect a refusal, and so do
-// the processes that they start.
-Deno.env.set("DENO_NO_PROMPT", "1");
+ignoreHangUpWithoutTerminal();
 const [task, ...args] = Deno.args;
-if (!existsSync("node_modules/esbuild")) console.error("Downloading packages, once");
-await runDeno(["install", "--quiet"]);
-if (TASKS_WITH_SITE.includes(task)) await runProgram("build", locateProgram("build"));
-if (TASKS_WITH_GRADER.includes(task)) await runProgram("build", "tools/build/build_grader.ts");
-await runProgram(task, task === "start" ? await copySite() : locateProgram(task), args);
+const packages = choosePackages(task, args);
+if (!await hasPackages(packages)) {
+  await runProgram("install", ["tools/install/install_packages.ts", packages]);
+}
+if (TASKS_WITH_SITE.includes(task)) await runProgram("build", ["tools/build/build_site.ts"]);
+if (TASKS_WITH_GRADER.includes(task)) await runProgram("build", ["tools/build/build_grader.ts"]);
+const program = task === "start"
+  ? await runProgram("build", ["tools/build/build_site.ts", "--copy"], "piped")
+  : locateProgram(task);
+await runProgram(task, [program, ...args]);

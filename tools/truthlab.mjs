@@ -12,6 +12,7 @@ import { fileURLToPath } from "node:url";
 import { AUTHOR_HELP, CHECKOUT_OPTIONS, selectExercises } from "./install/author_commands.mjs";
 import { findProgram, locateBuild } from "./install/build_program.mjs";
 import { addDependencies, findExercises, listSlugs } from "./install/find_exercises.mjs";
+import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
 import { showOriginalPaths } from "./install/show_original_paths.mjs";
 import { buildGrader, getDenoOptions, openWorkspace } from "./install/workspace.mjs";
 
@@ -116,6 +117,7 @@ function run(name, args) {
   if (isForAuthors && listSlugs(own).length === 0) {
     fail(`${own} has no exercises: create one with "truthlab new exercise SLUG"`, EXIT_USAGE);
   }
+  ignoreHangUpWithoutTerminal();
   const installation = { home: PACKAGE, deno: findDeno(), own };
   if (isForAuthors || (["grade", "replay"].includes(name) && !isHelp)) {
     return runWithoutSite(name, args, installation);
@@ -156,12 +158,13 @@ async function runWithoutSite(name, givenArgs, installation) {
 }
 
 function runBundled(name, call, { root, deno, cwd }) {
-  const env = { ...process.env, DATA_DIR: dataDir(), DENO_NO_UPDATE_CHECK: "1" };
+  const env = { ...process.env, DATA_DIR: dataDir() };
   const program = (path) => join(root, "_fresh/commands", `${basename(path, ".ts")}.js`);
   if (["start", "grader"].includes(name)) {
     // See `analyzeBundle` in tools/build/bundle_site.ts.
     const offline = ["--no-config", "--no-lock", "--no-npm", "--no-remote"];
-    spawnSync(deno, ["cache", ...offline, program(COMMANDS[name][0])], { env, cwd });
+    const analysis = ["cache", ...offline, program(COMMANDS[name][0])];
+    spawnSync(...createLaunchCommand(deno, analysis), { env, cwd });
   }
   const importMap = `--import-map=${join(root, "deno.json")}`;
   const flags = ["run", "--no-prompt", "--no-config", "--no-lock", importMap];
@@ -171,11 +174,12 @@ function runBundled(name, call, { root, deno, cwd }) {
 /** Starts a command with its own permissions. This process ends when the command does. */
 function start(name, { args, input }, { deno, flags, program, env, cwd, stderr }) {
   const listing = [...flags, "-R", "-E", program("tools/permissions.ts"), name];
-  const listed = spawnSync(deno, listing, { env, cwd });
+  const listed = spawnSync(...createLaunchCommand(deno, listing), { env, cwd });
   if (listed.error) fail(`cannot start Deno: ${listed.error.message}`);
-  if (listed.status !== 0) fail(listed.stderr.toString());
+  if (listed.status !== 0) fail(listed.stderr.toString().trim(), listed.status ?? 1);
   const permissions = listed.stdout.toString().trim().split("\n");
-  const child = spawn(deno, [...flags, ...permissions, program(COMMANDS[name][0]), ...args], {
+  const denoArgs = [...flags, ...permissions, program(COMMANDS[name][0]), ...args];
+  const child = spawn(...createLaunchCommand(deno, denoArgs), {
     env,
     cwd,
     stdio: [input === undefined ? "inherit" : "pipe", "inherit", stderr],

@@ -18,6 +18,7 @@ import {
 } from "./submissions.ts";
 import { type Arrival, stampArrival } from "./arrival.ts";
 import { ROOT } from "@/lib/root.ts";
+import { StartError } from "@/lib/start_error.ts";
 import { startRegradeApplier } from "./regrades/apply_regrades.ts";
 import { assertLanguageAllowed, assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
 import { type Draft, readDraft, writeDraft } from "./drafts.ts";
@@ -177,17 +178,9 @@ export interface GradingServiceOptions {
 
 /** Starts the grading workers, and returns the interface that the site uses. */
 export async function startGradingService(options: GradingServiceOptions): Promise<GradingService> {
-  const { db, dataDir, root = ROOT, requiresOsSandbox, log = () => {} } = options;
+  const { db, dataDir, root = ROOT, log = () => {} } = options;
   const { workers: workerCount = defaultWorkerCount(), rates = DEFAULT_LEARNER_RATES } = options;
-  const grader = await openGrader({
-    root,
-    warmCount: workerCount,
-    workerCount,
-    niceness: CHILD_NICENESS,
-    requiresOsSandbox,
-    cacheDir: `${dataDir}/cache`,
-    log,
-  });
+  const grader = await openWorkingGrader(options, workerCount);
   const hub = new SubmissionProgressHub({ db, log });
   const cohortFeed = new ChangeFeed({ read: (id) => readCohortRevision(db, id), log });
   const readRegrade = async (id: string) => JSON.stringify(await readRegradeProgress(db, id));
@@ -241,6 +234,26 @@ export async function startGradingService(options: GradingServiceOptions): Promi
       await peers?.close();
     },
   };
+}
+
+/** @throws StartError if this process is to grade, but cannot. */
+async function openWorkingGrader(
+  { dataDir, root = ROOT, requiresOsSandbox, log }: GradingServiceOptions,
+  workerCount: number,
+): Promise<Grader> {
+  const grader = await openGrader({
+    root,
+    warmCount: workerCount,
+    workerCount,
+    niceness: CHILD_NICENESS,
+    requiresOsSandbox,
+    cacheDir: `${dataDir}/cache`,
+    log,
+  });
+  const fault = workerCount > 0 ? await grader.findFault() : undefined;
+  if (fault === undefined) return grader;
+  await grader.close();
+  throw new StartError(`No submission could be graded: ${fault}`);
 }
 
 function openReplays(

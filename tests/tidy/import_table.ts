@@ -35,7 +35,7 @@ const ONLY_SUBMISSIONS = "only server/submissions reaches graders, solutions and
 const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   db: "all",
   http: "all",
-  assets: ["lazy_island.ts"],
+  assets: ["lazy_island.ts", "remove_unused_builds.ts"],
   people: "all",
   audit: ["audit.ts"],
   forms: ["SeenField.tsx", "posted_form.ts", "save_form.ts"],

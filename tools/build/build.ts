@@ -4,11 +4,12 @@
  * Each step lists its sources. A step is skipped if the hash of its sources is the same as in its
  * last run.
  */
-import process from "node:process";
+import { existsSync } from "node:fs";
 import { hashFiles, sha256 } from "@/lib/hash_files.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import type { BuildManifest, BuiltFile, OfflineList } from "@/server/assets/build_manifest.ts";
-import { showProgressLine } from "../terminal/show_progress_line.ts";
+import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
+import { BuildActivity } from "./build_activity.ts";
 import { buildImages } from "./build_images.ts";
 import { bundleIslands } from "./bundle_islands.ts";
 import { bundleTypeChecker } from "./bundle_type_checker.ts";
@@ -43,11 +44,11 @@ export interface BuildStep {
   run(root: string): Promise<BuildStepResult>;
 }
 
+/** The steps that need no result of another one. */
 const BUILD_STEPS: BuildStep[] = [
   bundleIslands,
   bundleTypeChecker,
   bundleWorkers,
-  compressImages,
   writeStyles,
   listStaticFiles,
   compileContent,
@@ -72,18 +73,33 @@ export async function build(
   root: string,
   knownHashes?: SourceHashes,
 ): Promise<string[]> {
-  await Deno.mkdir(`${root}/_fresh`, { recursive: true });
-  // Only one build runs at a time. A second one waits, and then finds everything up to date.
-  using lock = await Deno.open(`${root}/_fresh/.lock`, { write: true, create: true });
+  using _lock = await lockBuilds(root);
+  const activity = new BuildActivity(knownHashes === undefined);
+  try {
+    return await buildLocked(root, knownHashes, activity);
+  } finally {
+    await activity.graderBuilt;
+  }
+}
+
+/** Waits for a running build. After that, this process usually finds everything up to date. */
+export async function lockBuilds(root: string): Promise<Disposable> {
+  const path = `${root}/_fresh/.lock`;
+  // A checkout that is up to date may be read-only.
+  const isNew = !existsSync(path);
+  if (isNew) await Deno.mkdir(`${root}/_fresh`, { recursive: true });
+  const lock = await Deno.open(path, { write: true, create: true })
+    .catch((error) => isNew ? Promise.reject(error) : Deno.open(path));
   await lock.lock(true);
-  return await buildLocked(root, knownHashes ?? new Map(), knownHashes === undefined);
+  return lock;
 }
 
 async function buildLocked(
   root: string,
-  knownHashes: SourceHashes,
-  bundlesSite: boolean,
+  earlierHashes: SourceHashes | undefined,
+  activity: BuildActivity,
 ): Promise<string[]> {
+  const knownHashes: SourceHashes = earlierHashes ?? new Map();
   const isChildBundleCurrent = CHILD_BUNDLE_SOURCES.every((folder) => knownHashes.has(folder));
   // Each step also depends on the versions of its tools.
   const versions = await Deno.readTextFile(`${root}/deno.json`);
@@ -95,9 +111,12 @@ async function buildLocked(
     const inputs = await Promise.all([salt?.(root), ...paths.map((path) => knownHashes.get(path))]);
     return await sha256([versions, ...inputs].join("\n"));
   };
-  const runStep = async (step: BuildStep) => await runIfChanged(root, step, await hashStep(step));
-  await buildImages(root);
+  const runStep = async (step: BuildStep) =>
+    await runIfChanged(step, { root, hash: await hashStep(step), activity });
   const finishedSteps = await waitForAll(BUILD_STEPS.map(runStep));
+  await activity.graderBuilt;
+  await buildImages(root);
+  finishedSteps.push(await runStep(compressImages));
   const buildId = (await sha256(finishedSteps.map(({ hash }) => hash).join())).slice(0, 12);
   const collectFiles = () => Object.assign({}, ...finishedSteps.map(({ result }) => result.files));
   finishedSteps.push(await runStep(bundleServiceWorker({ buildId, files: collectFiles() })));
@@ -116,8 +135,18 @@ async function buildLocked(
   await writeJson(`${root}/_fresh/manifest.json`, manifest);
   // No browser loads it, so it must not change the build's id.
   finishedSteps.push(await runStep(bundleRosterReader));
-  if (bundlesSite) finishedSteps.push(await runStep(bundleSite));
+  if (earlierHashes === undefined) {
+    const siteStep = await runStep(bundleSite);
+    finishedSteps.push(siteStep);
+    if (siteStep.hasRun) await removeOldChildBundles(root);
+  }
   return finishedSteps.flatMap(({ name, hasRun }) => hasRun ? [name] : []);
+}
+
+async function removeOldChildBundles(root: string): Promise<void> {
+  // After a step back to older sources, the current bundle is not the newest.
+  await Deno.utime(await buildChildBundle(root), new Date(), new Date());
+  await removeUnusedBuilds(`${root}/_fresh`, /^child-\w+/);
 }
 
 /**
@@ -138,18 +167,17 @@ async function waitForAll<Result>(running: readonly Promise<Result>[]): Promise<
 
 /** Runs a step if its sources have changed since its last run. */
 async function runIfChanged(
-  root: string,
   step: BuildStep,
-  hash: string,
+  { root, hash, activity }: { root: string; hash: string; activity: BuildActivity },
 ): Promise<StoredStepResult & { readonly name: string; readonly hasRun: boolean }> {
   const { name } = step;
   const lastRun = await readStoredStep(root, name);
   if (lastRun?.hash === hash) return { ...lastRun, name, hasRun: false };
+  using _running = activity.begin(name);
   // Delete this file first, so that an interrupted build does not look complete.
   await Deno.remove(`${root}/_fresh/${name}.json`).catch(ignoreMissingFile);
   await Deno.remove(`${root}/_fresh/${name}`, { recursive: true }).catch(ignoreMissingFile);
   await Deno.mkdir(`${root}/_fresh/${name}`, { recursive: true });
-  showProgressLine(`Building ${name}`, process.stderr);
   const result = await step.run(root);
   await writeJson(`${root}/_fresh/${name}.json`, { hash, result });
   return { hash, result, name, hasRun: true };
@@ -172,10 +200,13 @@ async function readStoredStep(root: string, name: string): Promise<StoredStepRes
 
 /**
  * Writes a temporary file and renames it, so that a starting server never reads an incomplete one.
+ * Writes nothing if the file is up to date.
  */
 async function writeJson(path: string, value: unknown): Promise<void> {
+  const text = JSON.stringify(value);
+  if (text === await Deno.readTextFile(path).catch(ignoreMissingFile)) return;
   const temporaryPath = `${path}.${crypto.randomUUID()}`;
-  await Deno.writeTextFile(temporaryPath, JSON.stringify(value));
+  await Deno.writeTextFile(temporaryPath, text);
   await Deno.rename(temporaryPath, path);
 }
 

@@ -11,7 +11,7 @@ import { explainBuildError } from "./explain_build_error.ts";
 await runCommand({
   help: "Builds the program for the grader's child processes.",
   async run() {
+    await buildImages(Deno.cwd()).catch(explainBuildError);
     await buildChildBundle(Deno.cwd()).catch(explainBuildError);
-    await buildImages(Deno.cwd());
   },
 });

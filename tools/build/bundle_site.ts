@@ -2,6 +2,9 @@ import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
 import { createCommandOptions } from "./command_options.ts";
 
+/** Path of the bundled server, from the project's root. */
+export const SITE_PROGRAM = "_fresh/site/main.js";
+
 /**
  * Bundles the server, which then starts several times as fast as from its hundreds of modules. It is
  * one file, so that a later build removes no code that a running site has yet to load. It is not
@@ -32,7 +35,6 @@ export const bundleSite: BuildStep = {
       outdir: "_fresh/site",
       metafile: true,
     });
-    await analyzeBundle(`${root}/_fresh/site/main.js`);
     return {};
   },
 };

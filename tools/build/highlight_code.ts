@@ -1,6 +1,6 @@
 import rehypeShikiFromHighlighter from "@shikijs/rehype/core";
 import { createCssVariablesTheme, createHighlighterCore, type ShikiTransformer } from "shiki/core";
-import { createJavaScriptRegexEngine } from "shiki/engine/javascript";
+import { createOnigurumaEngine } from "shiki/engine/oniguruma";
 
 const codeTheme = createCssVariablesTheme({ name: "truthlab", variablePrefix: "--shiki-" });
 
@@ -11,7 +11,7 @@ const highlighter = await createHighlighterCore({
     import("shiki/langs/python.mjs"),
     import("shiki/langs/shellscript.mjs"),
   ],
-  engine: createJavaScriptRegexEngine(),
+  engine: createOnigurumaEngine(import("shiki/wasm")),
 });
 
 /** Replaces inline styles by classes, as the strict Content-Security-Policy requires. */

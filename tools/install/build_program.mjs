@@ -8,6 +8,7 @@ import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { cacheDir, hashContent, markAsUsed, stampOf, withLock } from "./cache.mjs";
 import { EXERCISE_FOLDERS, listSharedFiles, listSlugs } from "./find_exercises.mjs";
+import { createLaunchCommand } from "./launch.mjs";
 
 /**
  * Returns the folder of the built program. Builds it if there is none.
@@ -42,9 +43,11 @@ function build({ source, deno }, built) {
   runTask({ source, deno }, ["pack", "--to", `${built}.part`]);
   renameSync(`${built}.part`, built);
   markAsUsed(built);
-  const program = join(source, "tools/install/remove_unused_builds.ts");
+  const program = join(source, "server/assets/remove_unused_builds.ts");
   const flags = ["--no-config", "--no-lock", "--allow-read", "--allow-write"];
-  spawnSync(deno, ["run", ...flags, program, dirname(built)], { stdio: "inherit" });
+  spawnSync(...createLaunchCommand(deno, ["run", ...flags, program, dirname(built)]), {
+    stdio: "inherit",
+  });
 }
 
 /** Runs a task in the program's source. Ends this process if the task fails. */
@@ -53,7 +56,7 @@ function runTask({ source, deno }, args) {
   const env = { ...process.env, PATH };
   // Standard output belongs to the command that waits for the build.
   const options = { cwd: source, env, stdio: ["ignore", process.stderr, "inherit"] };
-  const { status } = spawnSync(deno, ["task", "--quiet", ...args], options);
+  const { status } = spawnSync(...createLaunchCommand(deno, ["task", "--quiet", ...args]), options);
   if (status !== 0) process.exit(status ?? 1);
 }
 

@@ -3,6 +3,7 @@
  * builds the languages' images. "grader" builds the child processes' bundle, and prints its path.
  */
 import type { BuildFailure, Message } from "esbuild";
+import { StartError } from "@/lib/start_error.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { buildImages } from "../build/build_images.ts";
 
@@ -17,6 +18,10 @@ try {
   if (Deno.args[0] === "images") await buildImages(Deno.cwd());
   else console.log(await buildChildBundle(Deno.cwd()));
 } catch (error) {
+  if (error instanceof StartError) {
+    console.error(error.message);
+    Deno.exit(1);
+  }
   const { errors } = error as Partial<BuildFailure>;
   if (errors === undefined) throw error;
   console.error(["Cannot build the grader:", ...errors.map(describeError)].join("\n"));

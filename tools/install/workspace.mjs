@@ -14,6 +14,7 @@ import { basename, dirname, join } from "node:path";
 import { cacheDir, createParent, isRunning, listFiles, listSourceEntries } from "./cache.mjs";
 import { markAsUsed, stampOf, withLock } from "./cache.mjs";
 import { EXERCISE_FOLDERS, findExercises } from "./find_exercises.mjs";
+import { createLaunchCommand } from "./launch.mjs";
 import { replaceTaskNames } from "./replace_task_names.mjs";
 import { updateExercises } from "./update_exercises.mjs";
 
@@ -76,7 +77,7 @@ export function getDenoOptions(workspace) {
   return {
     flags: ["run", "--no-prompt", `--config=${join(workspace, "deno.json")}`],
     // Deno caches modules by path. Here, they are removed together with the workspace.
-    env: { ...process.env, DENO_DIR: join(workspace, "_fresh/deno"), DENO_NO_UPDATE_CHECK: "1" },
+    env: { ...process.env, DENO_DIR: join(workspace, "_fresh/deno") },
   };
 }
 
@@ -85,11 +86,7 @@ export function getDenoOptions(workspace) {
  * @param {string} source
  */
 function prepareSource({ home, deno }, source) {
-  console.error("Downloading packages, once");
   const copy = (path) => copyFileSync(join(home, path), createParent(join(source, path)));
-  // With package.json, this would download a second Deno.
-  ["deno.json", "deno.lock"].forEach(copy);
-  runDeno(deno, ["install", "--quiet"], { cwd: source });
   const names = listSourceEntries(home)
     .filter((name) => ![...EXERCISE_FOLDERS, ...UNUSED_FOLDERS].includes(name));
   for (const path of listFiles(home, names).filter((path) => !/_test\.tsx?$/.test(path))) {
@@ -97,10 +94,13 @@ function prepareSource({ home, deno }, source) {
     // The other folders must not change, since verdicts record their hashes.
     if (/^(?:tools|server)\/.*\.ts$/.test(path)) editFile(join(source, path), replaceTaskNames);
   }
+  const run = (...args) => runDeno(deno, ["run", ...args], { cwd: source });
+  const permissions = run("-R", "-E", "tools/permissions.ts", "install").split("\n");
+  run(...permissions, "tools/install/install_packages.ts", "all");
   // From here on, Deno only reads the packages, and never asks the registry.
   editFile(
     join(source, "deno.json"),
-    (text) => JSON.stringify({ ...JSON.parse(text), nodeModulesDir: "manual", lock: false }),
+    (text) => JSON.stringify({ ...JSON.parse(text), lock: false }),
   );
   listImages(home).forEach(copy);
   runProgram(source, deno, "images");
@@ -156,7 +156,10 @@ function runProgram(root, deno, part) {
  */
 function runDeno(deno, args, options) {
   const stdio = ["ignore", "pipe", "inherit"];
-  const { status, stdout, error } = spawnSync(deno, args, { ...options, stdio });
+  const { status, stdout, error } = spawnSync(...createLaunchCommand(deno, args), {
+    ...options,
+    stdio,
+  });
   if (error) console.error(`truthlab: cannot start Deno: ${error.message}`);
   return status === 0 ? stdout.toString().trim() : process.exit(status ?? 1);
 }

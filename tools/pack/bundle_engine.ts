@@ -6,7 +6,6 @@
  * one, `npm install --global` installs an empty folder in npm 10 and 11, and `--ignore-scripts`
  * skips it in npm 11 and 12. The files are not minified, so stack traces and diffs stay readable.
  */
-import { generateDtsBundle } from "dts-bundle-generator";
 import * as esbuild from "esbuild";
 
 /** The folder of the two files: see `exports` in package.json. */
@@ -32,7 +31,7 @@ export async function bundleEngine(root: string, packageFolder: string): Promise
   const folder = `${packageFolder}/${FOLDER}`;
   await Deno.mkdir(folder, { recursive: true });
   await Deno.writeTextFile(`${folder}/engine.js`, HEADER + await bundleCode(root));
-  await Deno.writeTextFile(`${folder}/engine.d.ts`, HEADER + bundleTypes(root));
+  await Deno.writeTextFile(`${folder}/engine.d.ts`, HEADER + await bundleTypes(root));
 }
 
 async function bundleCode(root: string): Promise<string> {
@@ -66,7 +65,9 @@ async function formatNotices(root: string, paths: readonly string[]): Promise<st
   return notices;
 }
 
-function bundleTypes(root: string): string {
+async function bundleTypes(root: string): Promise<string> {
+  // A host who only builds the site has not installed this package.
+  const { generateDtsBundle } = await import("dts-bundle-generator");
   const output = { noBanner: true, exportReferencedTypes: false };
   const [types] = generateDtsBundle([{ filePath: `${root}/${ENTRY_POINT}`, output }], {
     preferredConfigPath: `${root}/tools/pack/engine_types.json`,

@@ -13,6 +13,7 @@ import type { JobOutcome } from "@/sandbox/child.ts";
 import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
 import { detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
 import type { ScriptFailure } from "@/sandbox/protocol.ts";
+import { holdFile, removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { MistakeNamer } from "../mistakes/mistake_namer.ts";
 import {
   gradeAndVerify,
@@ -32,6 +33,10 @@ import type { FirstFailure, SubmissionVerdict } from "./verdict.ts";
 
 /** Random seed for the runs of every hidden suite. Recorded in each verdict. */
 export const HIDDEN_SUITE_SEED = 20_130_311;
+
+/** The language whose child processes get the most CPU time. */
+const SLOWEST_LANGUAGE = LANGUAGES.map(({ name }) => getLanguage(name))
+  .reduce((one, other) => other.cpuFactor > one.cpuFactor ? other : one).name;
 
 /** Thrown if grading ended without a verdict, probably not because of the learner's program. */
 export class GradingAbortedError extends Error {
@@ -146,6 +151,8 @@ export interface Grader {
    * Returns how many child processes were started, how many crashed, and how many could not start.
    */
   childCounts(): ChildCounts;
+  /** Tries a child process with the highest limits. Returns why it failed, if it did. */
+  findFault(): Promise<string | undefined>;
   /** Returns why child processes cannot start at the moment; undefined if they can. */
   fault(): string | undefined;
   close(): Promise<void>;
@@ -164,6 +171,7 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
   ]);
   const hashes = await hashGraders(root, slugs, { child: await readChildHashes(bundle) });
   requireOsSandbox(osSandbox, options.requiresOsSandbox ?? false);
+  const heldBundle = await holdBundle(bundle, options.cacheDir);
   const child = { osSandbox, deno: Deno.execPath(), bundle, niceness };
   const languages = await Promise.all(
     LANGUAGES.map(({ name }) => openLanguageGrader(name, { root, hashes, child, warmCount })),
@@ -210,11 +218,23 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
       return toVerdict({ kind: "not gradable", reason, times }, header);
     },
     childCounts: () => pools.map(({ counts }) => counts).reduce(addCounts),
+    findFault: () => find(SLOWEST_LANGUAGE).findFault(),
     fault: () => pools.find(({ fault }) => fault !== undefined)?.fault,
     async close() {
       await Promise.all(pools.map((pool) => pool.close()));
+      heldBundle.dispose();
     },
   };
+}
+
+/** Keeps a long-running grader's bundle from being removed, and removes older ones from its cache. */
+async function holdBundle(bundle: string, cacheDir?: string): Promise<DisposableStack> {
+  const held = new DisposableStack();
+  if (cacheDir === undefined) return held;
+  held.use(await holdFile(bundle));
+  // The cache may be missing, or another process may be removing the same files.
+  await removeUnusedBuilds(cacheDir).catch(() => {});
+  return held;
 }
 
 interface GradedProgram {

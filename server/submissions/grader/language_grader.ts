@@ -23,6 +23,8 @@ export interface LanguageGrader {
   readonly pools: Readonly<Record<PoolName, ChildPool>>;
   /** Runs a job in a child process. */
   run(pool: PoolName, job: ChildJob, hooks?: ChildHooks): Promise<JobOutcome>;
+  /** Returns why this process cannot grade the language, if so. Starts a child process to find out. */
+  findFault(): Promise<string | undefined>;
   /** Gives a result of an exercise the names of this language. */
   translate<Result>(slug: string, result: Result): Result;
 }
@@ -56,8 +58,18 @@ export async function openLanguageGrader(
     long: openPool(DEFAULT_LIMITS, Math.min(1, warmCount)),
     background: openPool(DEFAULT_LIMITS, 0, BACKGROUND_NICENESS),
   };
+  const describeMissingImage = (error: unknown): string =>
+    `the runtime of ${language.title} cannot be read: run \`deno task build\`. ${error}`;
   return {
     name,
+    async findFault() {
+      try {
+        if (imagePath !== undefined) await Deno.stat(imagePath);
+      } catch (error) {
+        return describeMissingImage(error);
+      }
+      return await pools.long.tryStart();
+    },
     hashes: isDefault ? hashes : await addLanguageToHashes(hashes, root, language, apis),
     pools,
     async run(pool, job, hooks) {
@@ -71,9 +83,7 @@ export async function openLanguageGrader(
       try {
         image ??= imagePath === undefined ? undefined : await Deno.readFile(imagePath);
       } catch (error) {
-        const reason = `The runtime of ${language.title} cannot be read: ` +
-          `run \`deno task build\`. ${error}`;
-        return { kind: "not started", reason };
+        return { kind: "not started", reason: describeMissingImage(error) };
       }
       return await pools[pool].run({ ...job, language: name, api, image }, hooks);
     },
