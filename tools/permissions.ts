@@ -5,8 +5,9 @@
  * All tasks run with `--cached-only`, since `tools/task.ts` has installed their packages.
  */
 import { existsSync } from "node:fs";
-import { relative } from "node:path";
+import { join, relative } from "node:path";
 import { ROOT } from "@/lib/root.ts";
+import { readDatabaseServer } from "@/server/db/database_url.ts";
 import { readSettings, type Settings } from "@/server/site/settings.ts";
 import { findOnPath } from "./test/find_on_path.ts";
 import { findPostgresFolder } from "./test/start_postgres.ts";
@@ -44,7 +45,7 @@ export const SETTINGS_VARIABLES = [
 const PROJECT_FOLDER = Deno.cwd() === ROOT ? "." : ROOT;
 
 /** Variables that the PostgreSQL driver reads for all that the address leaves out. */
-const POSTGRES_VARIABLES = ["PG*"];
+const POSTGRES_VARIABLES = ["PG*", "USER"];
 /** Options in the address of a PostgreSQL server that name files for TLS. */
 const POSTGRES_FILE_OPTIONS = ["sslrootcert", "sslcert", "sslkey"];
 
@@ -224,7 +225,7 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
       "--cached-only",
       "--allow-read",
       "--allow-write",
-      ...url === undefined ? [] : [`--allow-net=${readDatabaseHost(url)}`],
+      ...url === undefined ? [] : [`--allow-net=${locateDatabase(url).hosts.join()}`],
       `--allow-env=${[...SETTINGS_VARIABLES, ...POSTGRES_VARIABLES].join()}`,
     ]);
   },
@@ -305,10 +306,10 @@ async function createServerPermissions(
   const { dataDir, databaseUrl, logFile } = settings;
   const deno = Deno.execPath();
   const sandboxTools = await Promise.all(["bwrap", "prlimit"].map((name) => findOnPath([name])));
-  const hosts = [
-    ...otherHosts,
-    ...databaseUrl === undefined ? [] : [readDatabaseHost(databaseUrl)],
-  ];
+  const { hosts: databaseHosts, sockets } = locateDatabase(databaseUrl);
+  const hosts = [...otherHosts, ...databaseHosts];
+  const readable = [PROJECT_FOLDER, dataDir, deno, ...sockets, ...listDatabaseFiles(databaseUrl)];
+  const writable = [dataDir, ...sockets, ...logFile === undefined ? [] : [logFile]];
   const env = [
     ...SETTINGS_VARIABLES,
     ...ESBUILD_VARIABLES,
@@ -325,8 +326,8 @@ async function createServerPermissions(
     // Aborts a request's signal only if the client has left. Without it, Deno prints a warning.
     "--unstable-no-legacy-abort",
     ...hosts.length === 0 ? [] : [`--allow-net=${hosts.join()}`],
-    `--allow-read=${[PROJECT_FOLDER, dataDir, deno, ...listDatabaseFiles(databaseUrl)].join()}`,
-    `--allow-write=${[dataDir, ...logFile === undefined ? [] : [logFile]].join()}`,
+    `--allow-read=${readable.join()}`,
+    `--allow-write=${writable.join()}`,
     `--allow-env=${env.join()}`,
     `--allow-run=${[deno, ...sandboxTools.filter((path) => path !== undefined)].join()}`,
   ];
@@ -336,10 +337,16 @@ function hostWithPort(hostname: string, port: number | string): string {
   return `${hostname.includes(":") ? `[${hostname}]` : hostname}:${port}`;
 }
 
-/** Returns host and port of a PostgreSQL server. The default port is 5432. */
-function readDatabaseHost(url: string): string {
-  const { hostname, port } = new URL(url);
-  return `${hostname}:${port || Deno.env.get("PGPORT") || 5432}`;
+/** Returns what a connection to a PostgreSQL server needs: its address, and the path of its socket. */
+function locateDatabase(url: string | undefined): { hosts: string[]; sockets: string[] } {
+  if (url === undefined) return { hosts: [], sockets: [] };
+  const server = readDatabaseServer(url);
+  const port = server.port || Deno.env.get("PGPORT") || 5432;
+  if (!server.host.startsWith("/")) {
+    return { hosts: [hostWithPort(server.host, port)], sockets: [] };
+  }
+  const socket = join(server.host, `.s.PGSQL.${port}`);
+  return { hosts: [`unix:${socket}`], sockets: [socket] };
 }
 
 function listDatabaseFiles(url: string | undefined): string[] {

@@ -1,4 +1,5 @@
-import { DatabaseError, removeUrlSecrets } from "./database_error.ts";
+import { DatabaseError } from "./database_error.ts";
+import { removeUrlSecrets } from "./database_url.ts";
 
 /**
  * Name of the file that marks a data folder whose database has moved to a PostgreSQL server. The

@@ -29,6 +29,7 @@ async function openPostgresDatabase(url: string): Promise<Database> {
   const db = await connectToPostgres(url);
   try {
     await checkPostgresVersion(db);
+    await checkPostgresEncoding(db);
     await migrate(db as unknown as Kysely<never>);
     return db;
   } catch (error) {
@@ -50,6 +51,20 @@ async function checkPostgresVersion(db: Database): Promise<void> {
   if (parseInt(rows[0].version) >= POSTGRES_VERSION_MIN) return;
   throw new DatabaseError(
     `The database server has PostgreSQL ${rows[0].version}: use ${POSTGRES_VERSION_MIN} or later`,
+  );
+}
+
+/** Programs, names and verdicts may contain any character. */
+async function checkPostgresEncoding(db: Database): Promise<void> {
+  const { rows } = await sql<{ encoding: string; name: string; user: string }>`
+    select getdatabaseencoding() as encoding, current_database() as name, current_user as user`
+    .execute(db);
+  const [{ encoding, name, user }] = rows;
+  if (encoding === "UTF8") return;
+  throw new DatabaseError(
+    `The database ${name} has the encoding ${encoding}, and Truthlab needs UTF8: make another one ` +
+      `with \`createdb --owner ${user} --encoding UTF8 --locale C --template template0 NAME\`, and ` +
+      "move any data there with pg_dump and pg_restore",
   );
 }
 

@@ -34,6 +34,38 @@ export async function connectToPeers(options: PeerConnectionOptions): Promise<Pe
   return connection;
 }
 
+function createClient(url: string): pg.Client {
+  return new pg.Client({
+    connectionString: url,
+    application_name: "truthlab news",
+    connectionTimeoutMillis: CONNECT_MS_MAX,
+    query_timeout: CONNECT_MS_MAX,
+    // A process that only listens would otherwise never notice a lost network.
+    keepAlive: true,
+    keepAliveInitialDelayMillis: CONNECT_MS_MAX,
+  });
+}
+
+/**
+ * Returns false behind a pooler in transaction mode, which does not support LISTEN. There, a client
+ * gets different server processes, or one that another client also gets. A busy pooler can hide both,
+ * which only costs warnings in its log.
+ */
+async function hasOwnSession(client: pg.Client, url: string): Promise<boolean> {
+  const readPid = async (each: pg.Client): Promise<number> =>
+    (await each.query("select pg_backend_pid() as pid")).rows[0].pid;
+  const pid = await readPid(client);
+  // A pooler gives its clients process ids of its own.
+  if (pid === (client as { processID?: number }).processID) return true;
+  const other = createClient(url).on("error", () => {});
+  try {
+    await other.connect();
+    return await readPid(other) !== pid && await readPid(client) === pid;
+  } finally {
+    await other.end();
+  }
+}
+
 class PostgresNotifications implements PeerConnection {
   readonly #options: PeerConnectionOptions;
   readonly #senderId = crypto.randomUUID();
@@ -50,22 +82,14 @@ class PostgresNotifications implements PeerConnection {
     const { url, onMessage } = this.#options;
     let client: pg.Client | undefined;
     try {
-      client = new pg.Client({
-        connectionString: url,
-        application_name: "truthlab news",
-        connectionTimeoutMillis: CONNECT_MS_MAX,
-        query_timeout: CONNECT_MS_MAX,
-        // A process that only listens would otherwise never notice a lost network.
-        keepAlive: true,
-        keepAliveInitialDelayMillis: CONNECT_MS_MAX,
-      });
+      client = createClient(url);
       client.on("notification", ({ payload = "" }) => {
         const [sender, ...rest] = payload.split(" ");
         if (sender !== this.#senderId) onMessage(rest.join(" "));
       });
       client.on("error", (error) => this.#handleLostConnection(client!, error));
       await client.connect();
-      await client.query(`listen ${NOTIFICATION_CHANNEL}`);
+      if (await hasOwnSession(client, url)) await client.query(`listen ${NOTIFICATION_CHANNEL}`);
       if (!this.#isClosed) return void (this.#client = client);
     } catch {
       this.#reconnectLater();

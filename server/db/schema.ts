@@ -703,7 +703,7 @@ export interface UsedTicketTable {
 
 /** The last write of a health check, and the last sign of life of any process that grades. */
 export interface HeartbeatTable {
-  name: "storage" | "grader";
+  name: "storage" | "grader" | "rejected-verdict";
   at_ms: number;
   /** Text without meaning, which gives the write its size. */
   filler: string;

@@ -57,7 +57,9 @@ export function findStorageFault(error: unknown): string | undefined {
   if (error instanceof StorageFaultError) return error.fault;
   // If a host has several addresses, there is one error for each of them.
   if (error instanceof AggregateError) return findStorageFault(error.errors[0]);
-  const { code, errcode } = (error ?? {}) as { code?: unknown; errcode?: unknown };
+  const { code, errcode, syscall } = (error ?? {}) as Record<string, unknown>;
+  // PostgreSQL removes its socket when it stops.
+  if (code === "ENOENT" && syscall === "connect") return "cannot-open";
   if (typeof code === "string") {
     if (Object.hasOwn(POSTGRES_FAULTS, code)) return POSTGRES_FAULTS[code];
     // Class 08: connection exception.

@@ -1,6 +1,6 @@
 /** Opens the database for a site or a grader, which keep running when the database fails. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { removeUrlSecrets } from "./database_error.ts";
+import { removeUrlSecrets } from "./database_url.ts";
 import { connectToPostgres, openDatabase } from "./open_database.ts";
 import type { Database } from "./schema.ts";
 import { findStorageFault } from "./storage_fault.ts";

@@ -1,4 +1,5 @@
 import type { ProviderSettings } from "@/server/accounts/provider.ts";
+import { normalizeDatabaseUrl } from "@/server/db/database_url.ts";
 import type { GradingServiceOptions } from "@/server/submissions/grading_service.ts";
 import { type MailSettings, readMailSettings } from "@/server/notifications/mail_settings.ts";
 import { DEFAULT_LEARNER_RATES, type LearnerRates } from "@/server/submissions/rates.ts";
@@ -100,13 +101,12 @@ function readGraders(text: string | undefined): number | undefined {
 
 function readDatabaseUrl(text: string | undefined): string | undefined {
   if (text === undefined || text === "") return undefined;
-  const url = URL.parse(text);
-  const isPostgres = url !== null && /^postgres(?:ql)?:$/.test(url.protocol) &&
-    url.hostname !== "" && url.pathname.length > 1;
-  if (isPostgres) return text;
+  const url = normalizeDatabaseUrl(text);
+  if (url !== undefined) return url;
   // The message does not include the value, which may contain a password.
   throw new StartError(
-    "DATABASE_URL is not the address of a PostgreSQL database: use postgres://USER:PASSWORD@HOST:PORT/NAME",
+    "DATABASE_URL is not the address of a PostgreSQL database: use " +
+      "postgres://USER:PASSWORD@HOST:PORT/NAME, or postgres:///NAME?host=FOLDER for a socket",
   );
 }
 
