@@ -30,6 +30,11 @@ export function formatId(ms: number, place: number): string {
   return ms.toString(36).padStart(9, "0") + place.toString(36).padStart(5, "0") + randomPart;
 }
 
+/** Returns the time and the position that `formatId` has put into an id. */
+export function parseId(id: string): { readonly ms: number; readonly place: number } {
+  return { ms: parseInt(id.slice(0, 9), 36), place: parseInt(id.slice(9, 14), 36) };
+}
+
 export {
   /** @deprecated Use `createIdGenerator`. */
   createIdGenerator as openIds,

@@ -16,7 +16,7 @@ import {
   type NewestSubmissionsQuery,
   type StoredSubmission,
 } from "./submissions.ts";
-import { type Arrival, stampArrival } from "./arrival.ts";
+import { type Arrival, chooseSubmissionId, stampArrival } from "./arrival.ts";
 import { ROOT } from "@/lib/root.ts";
 import { StartError } from "@/lib/start_error.ts";
 import { startRegradeApplier } from "./regrades/apply_regrades.ts";
@@ -225,7 +225,11 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     followRegrade: (id, onProgress, onEnd) =>
       regradeFeed.follow(id, (text) => onProgress(JSON.parse(text)), onEnd),
     endSubscriptions: () => [hub, cohortFeed, regradeFeed].forEach((each) => each.close()),
-    ready: createReadinessCheck({ db, findChildFault: workerCount > 0 ? grader.fault : undefined }),
+    ready: createReadinessCheck({
+      db,
+      findChildFault: workerCount > 0 ? grader.fault : undefined,
+      hasUnstoredVerdicts: gradingWorkers.hasUnstoredVerdicts,
+    }),
     stats: () => readGradingStats({ db, hub, grader, dataDir }),
     async close() {
       [hub, cohortFeed, regradeFeed].forEach((each) => each.close());
@@ -336,7 +340,8 @@ function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit
   };
   return {
     async submit(learnerId, slug, source, { language = DEFAULT_LANGUAGE.name, arrival } = {}) {
-      const { id, atMs } = arrival ?? stampArrival();
+      arrival ??= stampArrival();
+      const { atMs } = arrival;
       const text = decodeSource(source);
       assertExerciseExists(slug, language);
       await assertSubmissionsOpen(db, { learnerId, slug }, atMs);
@@ -347,6 +352,7 @@ function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit
         NOT_SUBMITTED_MESSAGE,
         () => limits.countAction("submissions", learnerId),
       );
+      const id = await chooseSubmissionId(db, { learnerId, slug }, arrival);
       const learnerName = await generateLearnerName(learnerId);
       const createdAt = new Date(atMs).toISOString();
       const submission = { id, learnerId, learnerName, slug, language, source: text, createdAt };

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { formatId } from "@/lib/new_id.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage, withDatabase } from "@/tests/support/storage/test_storage.ts";
@@ -122,4 +123,17 @@ Deno.test("submit() judges and stores a submission by the time of its arrival", 
     } finally {
       await grading.close();
     }
+  }));
+
+Deno.test("an attempt is listed first, even if the clock was ahead during the last one", () =>
+  withGrading(async (open) => {
+    const { grading } = await open();
+    const atMs = Date.now() + 45 * 60_000;
+    const ids = [
+      await grading.submit("ada", SLUG, "(", { arrival: { id: formatId(atMs, 0), atMs } }),
+    ];
+
+    for (const source of ["((", "((("]) ids.unshift(await grading.submit("ada", SLUG, source));
+
+    assert.deepEqual((await grading.attempts("ada", SLUG)).map(({ id }) => ({ id })), ids);
   }));

@@ -42,3 +42,12 @@ Deno.test("a grader keeps using its build while an upgrade replaces the files", 
     await Deno.remove(root, { recursive: true });
   }
 });
+
+Deno.test("a grader removes the old bundles in its cache", async () => {
+  const cacheDir = await Deno.makeTempDir();
+  for (const name of ["1", "2", "3"]) await Deno.writeTextFile(`${cacheDir}/child-${name}.js`, "");
+
+  await (await openGrader({ root: Deno.cwd(), cacheDir })).close();
+
+  assert.equal([...Deno.readDirSync(cacheDir)].length, 2);
+});

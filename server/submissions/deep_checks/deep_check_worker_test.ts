@@ -177,6 +177,18 @@ Deno.test("two processes never run the same slice, unless a lease has expired", 
     assert.deepEqual(await describe(db, id), [SURVIVED]);
   }));
 
+Deno.test("a deep check continues, however often its site is killed", () =>
+  withDatabase(async (db) => {
+    const id = await pass(db, "ada", "right");
+    for (const nowMs of [0, 2, 4]) {
+      await leaseDeepCheck(db, { workerId: "killed", nowMs, untilMs: nowMs + 1 }, [slug]);
+    }
+
+    await createDeepChecker(db, { slug }).work(DEEP_SLICE_COUNT, 6);
+
+    assert.deepEqual(await describe(db, id), [SURVIVED]);
+  }));
+
 Deno.test("a finding follows its learner into an account, and is deleted with it", () =>
   withDatabase(async (db) => {
     const earlier = await pass(db, "account", "right");

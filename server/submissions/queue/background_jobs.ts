@@ -70,8 +70,8 @@ export function startBackgroundWork(
 
 /**
  * Leases the job of the newest submission, since its learner may still be looking at the verdict,
- * and returns the submission's id. An expired lease counts as a crash: no grade depends on the
- * job, so giving up is safe.
+ * and returns the submission's id. An expired lease does not count as a crash: the whole process
+ * disappeared, which is not the program's fault.
  */
 export async function leaseBackgroundJob(
   db: Database,
@@ -89,12 +89,7 @@ export async function leaseBackgroundJob(
     .select("waiting.submission_id")
     .$if(isPostgres(db), (rows) => rows.forUpdate().skipLocked());
   const job = await db.updateTable(table)
-    .set({
-      state: "running",
-      lease_owner: workerId,
-      lease_until_ms: untilMs,
-      deaths: sql<number>`case when state = 'running' then deaths + 1 else deaths end`,
-    })
+    .set({ state: "running", lease_owner: workerId, lease_until_ms: untilMs })
     .where("submission_id", "=", newest)
     .returning("submission_id")
     .executeTakeFirst();

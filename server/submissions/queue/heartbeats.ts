@@ -1,4 +1,4 @@
-/** Writes that show that the database can store data, and that some process grades. */
+/** Writes that tell the health checks of all processes about storage and grading. */
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database, HeartbeatTable } from "@/server/db/schema.ts";
 import { DebouncedPoller } from "./debounced_poller.ts";
@@ -6,6 +6,8 @@ import { DebouncedPoller } from "./debounced_poller.ts";
 const GRADER_HEARTBEAT_MS = 5_000;
 /** Time without a heartbeat after which nobody counts as grading. */
 export const GRADER_SILENCE_MS_MAX = 15_000;
+/** Time for which a rejected verdict is reported. */
+const REJECTION_REPORT_MS = 24 * 60 * 60_000;
 /** Size of the largest program. A nearly full disk may still take a smaller write. */
 const PROBE_BYTES = 64 * 1024;
 
@@ -40,10 +42,27 @@ export function startGraderHeartbeat(
 }
 
 /** Returns whether any process has reported lately that it grades. */
-export async function isAnybodyGrading(db: Database, nowMs: number): Promise<boolean> {
+export function isAnybodyGrading(db: Database, nowMs: number): Promise<boolean> {
+  return hasHeartbeatSince(db, "grader", nowMs - GRADER_SILENCE_MS_MAX);
+}
+
+/** Tells all web processes that the database keeps rejecting a verdict. */
+export function reportRejectedVerdict(db: Database): Promise<void> {
+  return writeHeartbeat(db, "rejected-verdict");
+}
+
+export function wasVerdictRejected(db: Database, nowMs: number): Promise<boolean> {
+  return hasHeartbeatSince(db, "rejected-verdict", nowMs - REJECTION_REPORT_MS);
+}
+
+async function hasHeartbeatSince(
+  db: Database,
+  name: HeartbeatTable["name"],
+  sinceMs: number,
+): Promise<boolean> {
   const heartbeat = await db.selectFrom("heartbeats")
-    .where("name", "=", "grader")
-    .where("at_ms", ">", nowMs - GRADER_SILENCE_MS_MAX)
+    .where("name", "=", name)
+    .where("at_ms", ">", sinceMs)
     .select("name")
     .executeTakeFirst();
   return heartbeat !== undefined;

@@ -1,6 +1,9 @@
 import { sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
 
+/** Lease time: after this, another worker takes over the job. */
+export const LEASE_MS = 6_000;
+
 /**
  * Tables that are queues of grading jobs. A lease reserves a job for one grader process until a
  * given time.

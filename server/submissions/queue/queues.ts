@@ -6,6 +6,7 @@ import {
   renewRegradeLease,
 } from "../regrades/regrade_queue.ts";
 import {
+  type LeasedSubmission,
   leaseSubmission,
   recordSubmissionCrash,
   releaseSubmission,
@@ -22,6 +23,12 @@ export interface JobQueue {
   readonly release: typeof releaseSubmission;
   readonly recordCrash: typeof recordSubmissionCrash;
   readonly finish: typeof storeVerdict;
+}
+
+/** A program that a worker has leased from a queue. */
+export interface WorkerJob extends LeasedSubmission {
+  readonly queue: JobQueue;
+  readonly workerId: string;
 }
 
 /** Queue of learners' submissions. `enqueueSubmission` decides in which order they are graded. */

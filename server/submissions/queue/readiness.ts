@@ -1,6 +1,6 @@
 import type { Database } from "@/server/db/schema.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";
-import { isAnybodyGrading, probeStorage } from "./heartbeats.ts";
+import { isAnybodyGrading, probeStorage, wasVerdictRejected } from "./heartbeats.ts";
 import { countUngradedSubmissions } from "./queue.ts";
 
 /** Result of a health check: whether submissions can be stored and graded, and if not, why. */
@@ -10,8 +10,8 @@ export interface Readiness {
   readonly waiting: number;
   /** The current fault of this process, if any. */
   readonly fault?: "cannot-store" | "cannot-grade";
-  /** A fault of other processes. This one should still get requests. */
-  readonly warning?: "no-grader";
+  /** A fault of other processes, or a past one. This process should still get requests. */
+  readonly warning?: "no-grader" | "verdict-not-stored";
   /** Description of the fault or warning, and how the operator can fix it. */
   readonly reason?: string;
 }
@@ -20,6 +20,8 @@ export interface ReadinessOptions {
   readonly db: Database;
   /** Returns why child processes cannot start, if so. Undefined if this process does not grade. */
   readonly findChildFault?: () => string | undefined;
+  /** Returns whether this process has a verdict that the database does not take. */
+  readonly hasUnstoredVerdicts?: () => boolean;
   readonly now?: () => number;
 }
 
@@ -30,7 +32,7 @@ const PROBE_VALID_MS = 1_000;
 
 /** Returns a function that checks whether submissions can be stored and graded. */
 export function createReadinessCheck(
-  { db, findChildFault, now = Date.now }: ReadinessOptions,
+  { db, findChildFault, hasUnstoredVerdicts, now = Date.now }: ReadinessOptions,
 ): () => Promise<Readiness> {
   let probedAtMs = -Infinity;
   const check = async (): Promise<Readiness> => {
@@ -42,8 +44,10 @@ export function createReadinessCheck(
         probedAtMs = now();
       }
       if (findChildFault?.() !== undefined) return { ok: false, waiting, ...CANNOT_GRADE };
+      if (hasUnstoredVerdicts?.()) return { ok: false, waiting, ...UNSTORED_VERDICT };
       const isGrading = findChildFault !== undefined || await isAnybodyGrading(db, now());
-      return { ok: true, waiting, ...isGrading ? {} : NO_GRADER };
+      if (!isGrading) return { ok: true, waiting, ...NO_GRADER };
+      return { ok: true, waiting, ...await wasVerdictRejected(db, now()) ? REJECTED_VERDICT : {} };
     } catch (error) {
       const reason = STORAGE_REASONS[findStorageFault(error) ?? ""] ?? NO_ANSWER.reason;
       return { ...NO_ANSWER, waiting, reason };
@@ -78,6 +82,19 @@ const CANNOT_GRADE = {
   fault: "cannot-grade",
   reason: "No child process can be started, so submissions wait in the queue. " +
     'See "A child keeps dying" in docs/hosting.md.',
+} as const;
+
+const UNSTORED_VERDICT = {
+  fault: "cannot-store",
+  reason:
+    'The database does not take a finished verdict. Look for "verdict-not-stored" in the log.',
+} as const;
+
+const REJECTED_VERDICT = {
+  warning: "verdict-not-stored",
+  reason:
+    'The database rejected a verdict in the last 24 hours. Look for "verdict-not-stored" in ' +
+    "the graders' log.",
 } as const;
 
 const NO_GRADER = {

@@ -1,22 +1,20 @@
 import { type Attributes, type Span, SpanStatusCode, trace } from "@opentelemetry/api";
 import type { Database } from "@/server/db/schema.ts";
-import type { LeasedSubmission } from "./queue.ts";
 import { type GradeOptions, type Grader, GradingAbortedError } from "../grader/grader.ts";
-import { listFailedChecks } from "../grader/list_failed_checks.ts";
 import {
   chooseStage,
   FIRST_LOOK_MS,
   postponeSubmission,
   storeFirstFailure,
 } from "./first_failures.ts";
-import { type JobQueue, REGRADE_QUEUE, SUBMISSION_QUEUE } from "./queues.ts";
+import { LEASE_MS } from "./leases.ts";
+import { type JobQueue, REGRADE_QUEUE, SUBMISSION_QUEUE, type WorkerJob } from "./queues.ts";
+import { VerdictStore } from "./verdict_store.ts";
 import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
 import type { GradingCpuMs } from "../grader/verify_verdict.ts";
 import { repeatDeepCheck } from "../regrades/count_findings.ts";
 
-/** Lease time: after this, another worker takes over the submission. */
-const LEASE_MS = 6_000;
 const HEARTBEAT_MS = 2_000;
 /** Polling interval of an idle worker, for submissions whose lease has expired. */
 const POLL_MS = 1_000;
@@ -38,6 +36,8 @@ export interface WorkerOptions {
 export interface GradingWorkers {
   /** Call this after something was submitted. */
   wake(): void;
+  /** Returns whether a finished verdict waits for the database to take it. */
+  hasUnstoredVerdicts(): boolean;
   /** Stops all workers. Running submissions return to the queue. */
   stop(): Promise<void>;
 }
@@ -47,32 +47,32 @@ export interface GradingWorkers {
  * one worker grade dry runs of regrades; that one stays free for the next submission.
  */
 export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
-  const { workerCount } = options;
+  const { workerCount, hub } = options;
+  const verdicts = new VerdictStore({ ...options, onStoredLate: () => hub.reportChange() });
   const workers = Array.from({ length: workerCount }, (_, index) => {
     const isForLearners = index === 0 && workerCount > 1;
     return new Worker(
       options,
+      verdicts,
       isForLearners ? [SUBMISSION_QUEUE] : [SUBMISSION_QUEUE, REGRADE_QUEUE],
     );
   });
   const loops = workers.map((worker) => worker.loop());
   return {
     wake: () => workers.forEach((worker) => worker.wake()),
+    hasUnstoredVerdicts: () => verdicts.hasWaitingVerdicts,
     async stop() {
       workers.forEach((worker) => worker.stop());
       await options.grader.close();
       await Promise.all(loops);
+      await verdicts.stop();
     },
   };
 }
 
-/** The program that a worker is grading, and its queue. */
-interface CurrentJob extends LeasedSubmission {
-  readonly queue: JobQueue;
-}
-
 class Worker {
   readonly #options: WorkerOptions;
+  readonly #verdicts: VerdictStore;
   /** Queues in order of priority. */
   readonly #queues: readonly JobQueue[];
   readonly #workerId = crypto.randomUUID();
@@ -80,8 +80,9 @@ class Worker {
   #hasWork = false;
   #endWait: () => void = () => {};
 
-  constructor(options: WorkerOptions, queues: readonly JobQueue[]) {
+  constructor(options: WorkerOptions, verdicts: VerdictStore, queues: readonly JobQueue[]) {
     this.#options = options;
+    this.#verdicts = verdicts;
     this.#queues = queues;
   }
 
@@ -117,13 +118,16 @@ class Worker {
     }
   }
 
-  async #claim(queues = this.#queues): Promise<CurrentJob | undefined> {
+  async #claim(queues = this.#queues): Promise<WorkerJob | undefined> {
     const { db, grader: { slugs } } = this.#options;
+    if (this.#verdicts.isFull) return undefined;
     for (const queue of queues) {
       const nowMs = Date.now();
       const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
       const leasedSubmission = await queue.claim(db, { ...lease, slugs });
-      if (leasedSubmission !== undefined) return { ...leasedSubmission, queue };
+      if (leasedSubmission !== undefined) {
+        return { ...leasedSubmission, queue, workerId: this.#workerId };
+      }
     }
   }
 
@@ -138,7 +142,7 @@ class Worker {
     });
   }
 
-  async #grade(claimed: CurrentJob): Promise<void> {
+  async #grade(claimed: WorkerJob): Promise<void> {
     const { db, grader, hub, log } = this.#options;
     hub.reportChange();
     const heartbeat = setInterval(() => {
@@ -161,7 +165,7 @@ class Worker {
         const finding = claimed.countsDeepCheck && verdict.verdict === "passed"
           ? await repeatDeepCheck(grader, claimed, () => this.#gradeWaitingSubmissions())
           : undefined;
-        await this.#store(claimed, finding ?? verdict, cpuMs);
+        await this.#verdicts.store(claimed, finding ?? verdict, cpuMs);
       });
     } catch (error) {
       if (!(error instanceof GradingAbortedError)) throw error;
@@ -181,7 +185,7 @@ class Worker {
   }
 
   /** Returns the options that show a learner's first failure early. Nobody waits for a regrade's. */
-  async #planFirstFailure({ id, slug, queue }: CurrentJob): Promise<GradeOptions> {
+  async #planFirstFailure({ id, slug, queue }: WorkerJob): Promise<GradeOptions> {
     const { db, hub, log } = this.#options;
     if (queue !== SUBMISSION_QUEUE) return {};
     const { isFirstLook, needsFirstFailure } = await chooseStage(db, id, Date.now());
@@ -199,7 +203,7 @@ class Worker {
     };
   }
 
-  async #handleAbortedGrading(claimed: CurrentJob, reason: GradingAbortedError): Promise<void> {
+  async #handleAbortedGrading(claimed: WorkerJob, reason: GradingAbortedError): Promise<void> {
     const { db, grader, log } = this.#options;
     const { kind, message } = reason;
     const { queue } = claimed;
@@ -220,36 +224,7 @@ class Worker {
     }
     const { slug, source, language } = claimed;
     const verdict = await grader.createUngradedVerdict(slug, source, GAVE_UP_MESSAGE, language);
-    await this.#store(claimed, verdict);
-  }
-
-  async #store(
-    claimed: CurrentJob,
-    verdict: SubmissionVerdict,
-    cpuMs?: GradingCpuMs,
-  ): Promise<void> {
-    const { db, log } = this.#options;
-    const startMs = performance.now();
-    const isStored = await claimed.queue.finish(db, claimed.id, this.#workerId, {
-      verdict: verdict.verdict,
-      score: verdict.score,
-      json: JSON.stringify(verdict),
-      createdAt: new Date().toISOString(),
-      graderHash: verdict.hashes.grader,
-      engineHash: verdict.hashes.engine,
-      failures: listFailedChecks(verdict),
-    });
-    log({
-      level: verdict.verdict === "our fault" ? "error" : "info",
-      event: isStored ? claimed.queue.event : "lease-lost",
-      submission: claimed.id,
-      slug: claimed.slug,
-      language: claimed.language,
-      verdict: verdict.verdict,
-      milliseconds: verdict.stats.milliseconds,
-      times: { ...verdict.stats.times, store: Math.round(performance.now() - startMs) },
-      cpuMs,
-    });
+    await this.#verdicts.store(claimed, verdict);
   }
 }
 

@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
+import { sql } from "kysely";
+import { isPostgres } from "@/server/db/in_transaction.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { enqueueSubmission, leaseSubmission } from "./queue.ts";
+import { createReadinessCheck } from "./readiness.ts";
 import { createRegrade } from "../regrades/regrades.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findSubmission } from "../submissions.ts";
@@ -57,6 +61,7 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
       createUngradedVerdict: (slug, _, reason) =>
         Promise.resolve(verdictOf(slug, "not gradable", reason)),
       childCounts: () => ({ started: 0, died: 0, notStarted: 0 }),
+      findFault: () => Promise.resolve(undefined),
       fault: () => undefined,
       close: () => Promise.resolve(),
     };
@@ -261,4 +266,67 @@ Deno.test("startGradingWorkers() keeps one worker free for learners during dry r
     await context.logged("graded", 3);
     endDryRuns();
     await context.logged("tried", 2);
+  }));
+
+/** Lets the database reject the verdicts for which a condition holds. Returns a function that ends it. */
+async function rejectVerdicts(db: Database, condition: string): Promise<() => Promise<unknown>> {
+  const [create, drop] = isPostgres(db)
+    ? [
+      `alter table verdicts add constraint rejects check (not (${condition}))`,
+      "alter table verdicts drop constraint rejects",
+    ]
+    : [
+      `create trigger rejects before insert on verdicts when new.${condition}
+       begin select raise(abort, 'rejected'); end`,
+      "drop trigger rejects",
+    ];
+  await sql.raw(create).execute(db);
+  return () => sql.raw(drop).execute(db);
+}
+
+Deno.test("a verdict that the database rejects is replaced, and every process reports it", () =>
+  withWorkers(async ({ db, submit, start, logged }) => {
+    await rejectVerdicts(db, "json like '%→%'");
+    await submit("s1");
+    let gradingCount = 0;
+
+    start((slug) => Promise.resolve(verdictOf(slug, "failed", `${++gradingCount} → b`)));
+    await logged("graded");
+
+    assert.equal((await logged("verdict-not-stored")).submission, "s1");
+    assert.equal(JSON.parse((await findSubmission(db, "s1"))!.json!).verdict, "our fault");
+    assert.equal(gradingCount, 1);
+    const { ok, warning } = await createReadinessCheck({ db, findChildFault: () => undefined })();
+    assert.deepEqual([ok, warning], [true, "verdict-not-stored"]);
+  }));
+
+Deno.test("a submission whose verdicts are all rejected is graded once, and holds up no other", () =>
+  withWorkers(async ({ db, submit, start, logged }) => {
+    const allow = await rejectVerdicts(db, "submission_id = 's1'");
+    for (const id of ["s1", "s2"]) await submit(id);
+    const graded: string[] = [];
+    const workers = start((slug, source) => {
+      graded.push(source);
+      return Promise.resolve(verdictOf(slug, "passed"));
+    });
+    const { hasUnstoredVerdicts } = workers;
+    const check = createReadinessCheck({
+      db,
+      findChildFault: () => undefined,
+      hasUnstoredVerdicts,
+    });
+    const readLease = async () =>
+      (await db.selectFrom("submissions").where("id", "=", "s1").select("lease_until_ms")
+        .executeTakeFirstOrThrow()).lease_until_ms!;
+
+    assert.equal((await logged("graded")).submission, "s2");
+    const firstLease = await readLease();
+    await waitUntil("the lease is renewed", async () => await readLease() > firstLease);
+    const { ok, fault } = await check();
+    assert.deepEqual([ok, fault], [false, "cannot-store"]);
+
+    await allow();
+    await waitUntil("the process is healthy", async () => (await check()).ok);
+    assert.equal((await findSubmission(db, "s1"))?.state, "done");
+    assert.deepEqual(graded, ["s1", "s2"]);
   }));
