@@ -35,7 +35,7 @@ export async function detectOsSandbox(probe: typeof probeTool = probeTool): Prom
   const sandboxedCommand = [...NAMESPACE_ARGS, ...mounts, "true"];
   const tiedBwrap = ["prlimit", "--cpu=5", ...KILL_WITH_PARENT_ARGS, "bwrap"];
   const [limits, namespaces, tied] = await Promise.all([
-    probe(["prlimit", "--cpu=5", "nice", "true"]),
+    probe(["prlimit", "--cpu=5", "nohup", "nice", "true"]),
     probe(["bwrap", ...sandboxedCommand]),
     probe([...tiedBwrap, ...sandboxedCommand]),
   ]);
@@ -206,7 +206,8 @@ export function createChildCommand(
       command = [...KILL_WITH_PARENT_ARGS, ...command];
     }
     if (niceness > 0) command = ["nice", "-n", String(niceness), ...command];
-    command = ["prlimit", ...limitFlags, "--core=0", ...command];
+    // A closing terminal signals all processes of a site, even if the site itself ignores that.
+    command = ["prlimit", ...limitFlags, "--core=0", "nohup", ...command];
   }
   return [command[0], command.slice(1)];
 }

@@ -9,6 +9,7 @@ import { createGradingOptions, readSettings } from "@/server/site/settings.ts";
 import { exitOnError } from "@/lib/start_error.ts";
 import { ROOT } from "@/lib/root.ts";
 import { holdBuild } from "@/server/site/hold_build.ts";
+import { listenForStop } from "@/server/site/listen_for_stop.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { setLogDestination, writeLog } from "@/server/site/write_log.ts";
 import { runCommand } from "./terminal/run_command.ts";
@@ -39,7 +40,7 @@ async function gradeUntilStopped(): Promise<void> {
     log: writeLog,
   });
   await new Promise<void>((resolve) => {
-    for (const signal of ["SIGINT", "SIGTERM"] as const) Deno.addSignalListener(signal, resolve);
+    listenForStop(resolve);
     // Print this last: a script that waits for the line may stop the process at once.
     const advice = grading.sandboxAdvice;
     if (advice !== undefined) console.log(`The sandbox is incomplete: ${advice}`);

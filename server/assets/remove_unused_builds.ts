@@ -1,4 +1,4 @@
-/** Keeps old builds from filling a disk. */
+/** Keeps old builds from filling a disk. It imports no module: see `tools/install/remove_old_builds.ts`. */
 import { existsSync } from "node:fs";
 
 /** Short commands take no lock, and a site takes its lock only after it has started. */
@@ -51,6 +51,3 @@ async function removeEntry(path: string): Promise<void> {
   await Deno.rename(path, oldPath);
   await Deno.remove(oldPath, { recursive: true });
 }
-
-// The installed program runs this file without its import map, so it imports no other.
-if (import.meta.main) await removeUnusedBuilds(Deno.args[0]);

@@ -71,11 +71,14 @@ export function createRateLimiter({ db, dataDir, now = Date.now }: {
       const keyHash = await hashKey(name, key);
       const nowUs = Math.floor(now() * 1_000);
       const cachedWaitUs = refusedKeys.getWaitUs(keyHash, nowUs);
-      if (cachedWaitUs > 0) return toSeconds(cachedWaitUs);
+      const usPerAttempt = toUsPerAttempt(perMinute);
+      // Only a clock that was set back can make the wait longer.
+      const waitUsMax = usPerAttempt + CLOCK_SKEW_US_MAX;
+      if (cachedWaitUs > 0 && cachedWaitUs <= waitUsMax) return toSeconds(cachedWaitUs);
+      refusedKeys.delete(keyHash);
       if (attemptCount++ % ATTEMPTS_PER_CLEANUP === 0) {
         await deleteIdleRateLimits(db, { nowUs, max: CLEANUP_ROWS_MAX });
       }
-      const usPerAttempt = toUsPerAttempt(perMinute);
       const waitUs = await countRateLimitedAttempt(db, {
         key: keyHash,
         nowUs,
@@ -118,10 +121,10 @@ export interface RateLimitRequest {
 }
 
 /**
- * Maximum clock skew between servers. A stored time further ahead comes from a broken clock and is
- * ignored.
+ * Maximum clock skew between servers. A stored time further ahead is ignored: it comes from a clock
+ * that was wrong, and would lock people out after the correction.
  */
-const CLOCK_SKEW_US_MAX = 10 * 60 * 1_000_000;
+const CLOCK_SKEW_US_MAX = 5 * MICROSECONDS_PER_SECOND;
 
 /**
  * Counts an attempt if the rate limit allows it, by the generic cell rate algorithm (ITU-T I.371):

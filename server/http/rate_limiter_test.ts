@@ -185,6 +185,18 @@ Deno.test("RateLimiter.take() ignores times in the future that a wrong clock has
     assert.equal(await otherLimiter.take(rate, "ada"), 60);
   }));
 
+Deno.test("RateLimiter.take() locks nobody out after the clock is set back by minutes", () =>
+  withProcesses(async ({ processes: [limits], clock }) => {
+    const rate = { name: "knocking", burst: 1, perMinute: 10 };
+    await limits.take(rate, "ada");
+    assert.equal(await limits.take(rate, "ada"), 6);
+
+    clock.ms -= 5 * 60_000;
+
+    assert.equal(await limits.take(rate, "ada"), 0);
+    assert.equal(await limits.take(rate, "ada"), 6);
+  }));
+
 const ATTEMPT = { key: "ada", nowUs: 1_000, attemptUs: 10, burstUs: 20 };
 
 /** Returns SQLite's `synchronous` setting: 2 means that a commit waits for the disk. */

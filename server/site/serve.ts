@@ -1,7 +1,8 @@
 /** Start and graceful stop of the site, for `main.ts`. */
 import { createFirstInstructorToken } from "@/server/accounts/instructor_token.ts";
-import { removeUrlSecrets } from "@/server/db/database_error.ts";
+import { removeUrlSecrets } from "@/server/db/database_url.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
+import { listenForStop } from "./listen_for_stop.ts";
 import type { Settings } from "./settings.ts";
 import { StartError } from "@/lib/start_error.ts";
 import { formatStartForLog, formatStartForTerminal } from "./start_message.ts";
@@ -68,7 +69,7 @@ export async function serve(
     server.shutdown();
   };
   // Register signal handlers before the start message, since its reader may send a signal at once.
-  for (const signal of ["SIGINT", "SIGTERM"] as const) Deno.addSignalListener(signal, stop);
+  using _signals = listenForStop(stop);
   // Only the first start can show the token. After that, only its hash is stored.
   const token = await createFirstInstructorToken(dataDir);
   const facts = {
@@ -85,7 +86,6 @@ export async function serve(
   await Deno.stdout.write(new TextEncoder().encode(text));
   await server.finished;
   await grading.close();
-  for (const signal of ["SIGINT", "SIGTERM"] as const) Deno.removeSignalListener(signal, stop);
 }
 
 /**

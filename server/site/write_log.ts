@@ -81,7 +81,7 @@ function writeToStdout(line: Line): void {
 }
 
 function printProblem({ level, event, path, reason, error }: Line): void {
-  if (level === undefined && error === undefined) return;
+  if (level !== "error" && level !== "warn" && error === undefined) return;
   const time = new Date().toTimeString().slice(0, 8);
   console.error(
     [time, event, path, reason ?? error].filter((part) => part !== undefined).join(" "),

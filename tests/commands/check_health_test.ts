@@ -1,13 +1,15 @@
 import assert from "node:assert/strict";
 import { startSite } from "@/tests/server/start_site.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
+import { findFreePort } from "@/tools/test/start_postgres.ts";
 
 /** Runs the health check in the same way as the container does. */
 async function checkHealth(url: string): Promise<{ code: number; output: string }> {
   const { code, stdout, stderr } = await new Deno.Command(Deno.execPath(), {
     args: ["run", "--cached-only", "--no-prompt", `--allow-net=${new URL(url).host}`]
       .concat("tools/check_health.ts", url),
-    env: { NO_COLOR: "1" },
+    // A container inherits the proxy of its host.
+    env: { NO_COLOR: "1", HTTP_PROXY: `http://127.0.0.1:${findFreePort()}`, NO_PROXY: "" },
     stdin: "null",
     signal: AbortSignal.timeout(PATIENCE_MS),
   }).output();

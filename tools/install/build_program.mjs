@@ -43,7 +43,7 @@ function build({ source, deno }, built) {
   runTask({ source, deno }, ["pack", "--to", `${built}.part`]);
   renameSync(`${built}.part`, built);
   markAsUsed(built);
-  const program = join(source, "server/assets/remove_unused_builds.ts");
+  const program = join(source, "tools/install/remove_old_builds.ts");
   const flags = ["--no-config", "--no-lock", "--allow-read", "--allow-write"];
   spawnSync(...createLaunchCommand(deno, ["run", ...flags, program, dirname(built)]), {
     stdio: "inherit",

@@ -61,6 +61,7 @@ async function installPackages(set: PackageSet): Promise<void> {
   if (existsSync(STAMPS_FOLDER)) await Deno.remove(STAMPS_FOLDER, { recursive: true });
   await Deno.mkdir(STAMPS_FOLDER, { recursive: true });
   if (!process.stderr.isTTY) console.error("Downloading packages, once");
+  showProgress();
   const timer = setInterval(showProgress, PROGRESS_MS);
   try {
     const specifiers = listPackages(".", set).map((specifier) => JSON.stringify(specifier));

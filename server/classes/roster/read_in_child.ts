@@ -53,17 +53,28 @@ async function runChild(job: RosterJob): Promise<RosterAnswer> {
     stdout: "piped",
     stderr: "piped",
   }).spawn();
-  const timer = setTimeout(() => child.kill("SIGKILL"), READ_SECONDS_MAX * 1_000);
+  let isLate = false;
+  const timer = setTimeout(() => {
+    isLate = true;
+    child.kill("SIGKILL");
+  }, READ_SECONDS_MAX * 1_000);
   const [{ success, signal, stdout, stderr }] = await Promise.all([
     child.output().finally(() => clearTimeout(timer)),
     // If the process has died, its status explains why.
     ReadableStream.from([serialize(job)]).pipeTo(child.stdin).catch(() => {}),
   ]);
   if (success) return deserialize(stdout);
-  // V8 and the kernel end a process without memory by a signal, as the timer does.
+  if (isLate) {
+    return {
+      refusal:
+        `This workbook was not read within ${READ_SECONDS_MAX} seconds, because it is large ` +
+        "or the server is busy. Try again later, or save the sheet with the students as CSV.",
+    };
+  }
+  // V8 and the kernel end a process without memory by a signal.
   if (signal === null) throw new Error(`No workbook was read: ${new TextDecoder().decode(stderr)}`);
   return {
-    refusal: `This workbook is too large: the limit is ${HEAP_MB_MAX} MB of memory and ` +
-      `${READ_SECONDS_MAX} seconds. Save the sheet with the students as CSV.`,
+    refusal: `This workbook is too large: the limit is ${HEAP_MB_MAX} MB of memory. ` +
+      "Save the sheet with the students as CSV.",
   };
 }
