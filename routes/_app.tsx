@@ -146,6 +146,9 @@ function SiteFooter({ learner, operator, path }: SiteFooterProps) {
           <a href="/about/hosting" class="touch underline underline-offset-4 hover:text-ink">
             For hosts
           </a>
+          <a href="/licenses.txt" class="touch underline underline-offset-4 hover:text-ink">
+            Licenses
+          </a>
         </nav>
         <div class="sm:hidden">
           <ThemeSwitch path={path} />

@@ -1,6 +1,7 @@
 import { ROOT } from "@/lib/root.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { stopBundler } from "./build/bundle.ts";
+import { LICENSES_PATH } from "./build/collect_licenses.ts";
 import commands from "./commands.json" with { type: "json" };
 import { bundleCommands } from "./pack/bundle_commands.ts";
 import { bundleEngine } from "./pack/bundle_engine.ts";
@@ -97,6 +98,8 @@ async function writeProgram(folder: string, morePaths: readonly string[] = []): 
   await bundleCommands(ROOT, [...commandPaths, "tools/permissions.ts"]);
   await stopBundler();
   await copyProgram(folder, [...PACKAGE_FILES, ...morePaths]);
+  // People and their tools look for it beside LICENSE.
+  await Deno.copyFile(`${ROOT}/${LICENSES_PATH}`, `${folder}/THIRD_PARTY_LICENSES.txt`);
 }
 
 await runCommand({

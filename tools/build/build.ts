@@ -19,6 +19,7 @@ import { bundleRosterReader } from "./bundle_roster_reader.ts";
 import { bundleServiceWorker } from "./bundle_service_worker.ts";
 import { bundleSite } from "./bundle_site.ts";
 import { bundleWorkers } from "./bundle_workers.ts";
+import { collectLicenses } from "./collect_licenses.ts";
 import { compileContent } from "./compile_content.ts";
 import { compileMistakes } from "./compile_mistakes.ts";
 import { compressImages } from "./compress_images.ts";
@@ -55,6 +56,7 @@ const BUILD_STEPS: BuildStep[] = [
   compileMistakes,
   bundleLearnCommand,
   bundleQuestions,
+  collectLicenses,
 ];
 
 /** Folders with the source of the grader's child processes. */

@@ -3,7 +3,7 @@ import { listPermissions } from "../permissions.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { assertBuildAllowed } from "./explain_build_error.ts";
 
-/** What happens once a build has work to do: it shows its progress, and uses a second core. */
+/** Shows the progress of a build that has work to do, and builds the grader on a second core. */
 export class BuildActivity {
   /** Resolves when no other process of this build is running. Never rejects. */
   graderBuilt: Promise<unknown> = Promise.resolve();

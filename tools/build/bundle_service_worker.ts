@@ -21,7 +21,7 @@ import { listOutputs } from "./list_outputs.ts";
 const CACHED_PAGES = ["/", "/chapter", "/exercises", "/glossary", "/lab", "/theatre", "/offline"];
 /** Files that are large or rarely needed. They are cached only when they are used. */
 const CACHED_ON_FIRST_USE =
-  /^\/(?:language|learn)\/|^\/images\/[^.]+$|^\/(?:robots\.txt|program_frame\.html|run\/(?:\w+\/)?cluster\.js)$/;
+  /^\/(?:language|learn)\/|^\/images\/[^.]+$|^\/(?:(?:robots|licenses)\.txt|program_frame\.html|run\/(?:\w+\/)?cluster\.js)$/;
 const OTHER_LANGUAGES = LANGUAGES.filter(({ name }) => name !== DEFAULT_LANGUAGE.name);
 
 /**

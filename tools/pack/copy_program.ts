@@ -11,6 +11,7 @@ const PROGRAM_FILES = [
   "_fresh/islands",
   "_fresh/language",
   "_fresh/learn",
+  "_fresh/licenses",
   "_fresh/manifest.json",
   "_fresh/mistakes",
   "_fresh/offline",
