@@ -5,7 +5,12 @@ import { connectToPostgres } from "@/server/db/open_database.ts";
 import { collectOutput, startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { findFreePort } from "@/tools/test/start_postgres.ts";
-import { createServerCommand, makeServerFolder, startOwnPostgres } from "./own_postgres.ts";
+import {
+  createServerCommand,
+  makeServerFolder,
+  POSTGRES,
+  startOwnPostgres,
+} from "./own_postgres.ts";
 import { startCable } from "./start_cable.ts";
 
 async function assertGrades({ url }: TestSite): Promise<void> {
@@ -36,7 +41,8 @@ Deno.test("behind PgBouncer in transaction mode, sites start together and leave 
     stdout: "piped",
     stderr: "piped",
   }).spawn();
-  await collectOutput(pooler).find(/process up/);
+  const poolerLog = collectOutput(pooler);
+  await poolerLog.find(/process up/);
   const DATABASE_URL = `postgres://truthlab@127.0.0.1:${port}/postgres`;
 
   const sites = await Promise.all(
@@ -49,6 +55,8 @@ Deno.test("behind PgBouncer in transaction mode, sites start together and leave 
   const { rows } = await sql`select from pg_locks where locktype = 'advisory'`.execute(db);
   await db.destroy();
   assert.deepEqual(rows, []);
+  // PgBouncer warns of each notification for a connection on which a client has sent LISTEN.
+  assert.doesNotMatch(poolerLog.text(), /WARNING.*packet 'A'/);
 });
 
 Deno.test("TLS works with the file of a private CA, and without it the start says so", async () => {
@@ -94,4 +102,52 @@ Deno.test("a start waits for a database that is restarting, and says so", async 
 
   assert.match(site.printed(), /^Waiting up to 20 seconds\. Cannot use the database postgres:/m);
   assert.equal(await site.stop(), 0);
+});
+
+Deno.test("a socket works in each form of the URL, and a wrong one is reported in one line", async () => {
+  // A socket's path may have only about 100 bytes.
+  const folder = await makeServerFolder();
+  await using postgres = await startOwnPostgres([`unix_socket_directories=${folder}`]);
+  const { port } = new URL(postgres.url);
+  const start = (DATABASE_URL: string, GRADERS = "0") =>
+    startSite(postgres.dataDir, { DATABASE_URL, GRADERS, USER: "truthlab" });
+
+  const sites = await Promise.all([
+    start(`postgres://truthlab@localhost:${port}/postgres?host=${folder}`),
+    start(`postgres://truthlab@${encodeURIComponent(folder)}:${port}/postgres`),
+    start(`postgres:///postgres?host=${folder}&port=${port}`, "1"),
+  ]);
+
+  for (const site of sites) await assertGrades(site);
+  for (const site of sites) assert.equal(await site.stop(), 0);
+  await assert.rejects(
+    start(`postgres://nobody@/postgres?host=${folder}&port=${port}`),
+    /said: Cannot start: Cannot use the database postgres:.*host=.*: it rejects this user.*\n$/,
+  );
+});
+
+Deno.test("another encoding than UTF8 is refused, with a command that makes a good database", async () => {
+  await using postgres = await startOwnPostgres();
+  const { port } = new URL(postgres.url);
+  const run = async (line: string) => {
+    const { success } = await new Deno.Command("sh", {
+      args: ["-c", `${POSTGRES.folder}/${line}`],
+      env: { PGHOST: "127.0.0.1", PGPORT: port, PGUSER: "truthlab" },
+    }).output();
+    assert.ok(success, line);
+  };
+  const start = (name: string) =>
+    startSite(postgres.dataDir, { DATABASE_URL: postgres.url.replace(/\w+$/, name), GRADERS: "0" });
+
+  for (const encoding of ["LATIN1", "SQL_ASCII"]) {
+    await run(`createdb --encoding ${encoding} --template template0 ${encoding}`);
+    const { message } = await start(encoding).then(
+      () => assert.fail("It started"),
+      (error) => error,
+    );
+
+    assert.match(message, new RegExp(`said: Cannot start: .* encoding ${encoding}, .*\n$`));
+    await run(message.match(/`(.*)`/)[1].replace("NAME", `good_${encoding}`));
+    assert.equal(await (await start(`good_${encoding}`)).stop(), 0);
+  }
 });

@@ -26,7 +26,7 @@ export interface TestGroup {
 }
 
 const { bubblewrap, prlimit, pkill, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
-const { openssl, pgbouncer } = TEST_PROGRAMS;
+const { openssl, pgbouncer, sh, script } = TEST_PROGRAMS;
 const SANDBOX_TOOLS = [bubblewrap, prlimit];
 
 /** All groups, fastest first. */
@@ -97,14 +97,14 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     name: "server",
     folders: ["tests/commands", "tests/server", "tests/kill", "tests/load"],
     permissions: createSitePermissions,
-    programs: [...SANDBOX_TOOLS, pkill, node],
+    programs: [...SANDBOX_TOOLS, pkill, node, sh, script],
     sharesResources: true,
   },
   {
     name: "outages",
     folders: ["tests/outages"],
     permissions: createSitePermissions,
-    programs: [...SANDBOX_TOOLS, openssl, pgbouncer],
+    programs: [...SANDBOX_TOOLS, openssl, pgbouncer, sh],
     postgres: "own",
     sharesResources: true,
   },

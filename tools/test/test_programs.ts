@@ -17,6 +17,8 @@ export const TEST_PROGRAMS = {
   prlimit: { names: ["prlimit"], debianPackages: ["util-linux"], isOptional: true },
   pkill: { names: ["pkill"], debianPackages: ["procps"] },
   node: { names: ["node"], debianPackages: ["nodejs"] },
+  sh: { names: ["sh"], debianPackages: ["dash"] },
+  script: { names: ["script"], debianPackages: ["bsdutils"] },
   openssl: { names: ["openssl"], debianPackages: ["openssl"], variable: "OPENSSL" },
   pgbouncer: {
     // Debian has it in /usr/sbin, which is not on every PATH.

@@ -1,0 +1,158 @@
+/**
+ * Runs the manual's own lines for a backup, an upgrade, the way back, and all of that again. The old
+ * version is its data: it serves nothing here, and the current one makes and restores its backups.
+ */
+import assert from "node:assert/strict";
+import { DatabaseSync } from "node:sqlite";
+import { sql } from "kysely";
+import { Migrator } from "kysely/migration";
+import { listFiles } from "@/lib/hash_files.ts";
+import { connectToPostgres, DATABASE_FILE } from "@/server/db/open_database.ts";
+import { runTask } from "@/tests/server/run_task.ts";
+import { startSite } from "@/tests/server/start_site.ts";
+import { readManualLines } from "@/tests/support/read_manual_lines.ts";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
+import { POSTGRES, startOwnPostgres } from "./own_postgres.ts";
+
+/** The programs of the manual. `started` records that a line has reached the start of the site. */
+const PROGRAMS = `
+data() { name="$1"; shift; "$DENO" run -RWE --config "$PROJECT/deno.json" "$PROJECT/tools/$name.ts" "$@"; }
+truthlab() { if [ "$1" = start ]; then echo started; else data "$@"; fi; }
+alias truthlab-task=data
+systemctl() { [ "$1" = stop ] || echo started; }
+npm() { :; }; git() { :; }; deno() { :; }
+runuser() { shift 3; "$@"; }
+`;
+
+interface Host {
+  /** Stands for the manual's folders, except the data's. */
+  readonly folder: string;
+  readonly env: { readonly DATA_DIR: string } & Readonly<Record<string, string>>;
+}
+
+async function runLines(lines: string, { folder, env }: Host) {
+  const script = lines.replaceAll(/\/opt\/truthlab\b|\/var\/backups\/truthlab/g, folder)
+    .replaceAll("/var/lib/truthlab", env.DATA_DIR)
+    .replaceAll("postgres://...", env.DATABASE_URL);
+  const { stdout, stderr } = await new Deno.Command("sh", {
+    args: ["-c", PROGRAMS + script],
+    cwd: folder,
+    env: {
+      ...env,
+      DENO: Deno.execPath(),
+      PROJECT: Deno.cwd(),
+      PATH: `${POSTGRES.folder}:${Deno.env.get("PATH")}`,
+    },
+    stdin: "null",
+    signal: AbortSignal.timeout(PATIENCE_MS),
+  }).output();
+  const [output, errors] = [stdout, stderr].map((bytes) => new TextDecoder().decode(bytes));
+  return { output, errors };
+}
+
+async function follow(lines: string, host: Host): Promise<string> {
+  const { output, errors } = await runLines(lines, host);
+  assert.equal(errors, "", lines);
+  return output;
+}
+
+/** Starts the new version, which migrates the data, and adds a submission. */
+async function useNewVersion({ env }: Host): Promise<void> {
+  const site = await startSite(env.DATA_DIR, { DATABASE_URL: "", ...env, GRADERS: "0" });
+  const response = await fetch(`${site.url}/api/submissions`, {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: JSON.stringify({ slug: "gcounter", source: "// a → b" }),
+  });
+  assert.equal(response.status, 201, await response.text());
+  assert.equal(await site.stop(), 0);
+}
+
+/** Returns the tables of a data folder, with their rows. */
+function readSqlite(dataDir: string): unknown {
+  using db = new DatabaseSync(`${dataDir}/${DATABASE_FILE}`);
+  return db.prepare("select name, sql from sqlite_schema where type = 'table' order by name").all()
+    .map((table) => [table, db.prepare(`select * from "${table.name}"`).all()]);
+}
+
+for (const [installation, word] of [["npm", "npm install"], ["a checkout", "systemctl"]]) {
+  Deno.test(`the way back from an upgrade with ${installation} restores SQLite exactly`, async () => {
+    const folder = await Deno.makeTempDir();
+    const host = { folder, env: { DATA_DIR: `${folder}/data` } };
+    const packed = (await Deno.open("tests/server/released_data.tar.gz")).readable;
+    await Deno.writeFile(`${folder}/old`, packed.pipeThrough(new DecompressionStream("gzip")));
+    await runTask("restore", [`${folder}/old`], host.env);
+    const before = readSqlite(host.env.DATA_DIR);
+
+    for (const _round of [1, 2]) {
+      const [, file] = (await follow(readManualLines("Upgrade", word), host))
+        .match(/^(\S+\.tar): .*\nstarted\n$/)!;
+      await useNewVersion(host);
+      assert.notDeepEqual(readSqlite(host.env.DATA_DIR), before);
+
+      const output = await follow(readManualLines("Go back", word).replace("FILE", file), host);
+
+      assert.match(output, /\nstarted\n$/);
+      assert.deepEqual(readSqlite(host.env.DATA_DIR), before);
+    }
+  });
+}
+
+/** Creates the tables of release 1.1.0, whose migrations never change, with one learner's work. */
+async function createOldTables(url: string): Promise<void> {
+  const paths = (await listFiles(".", ["server/db/migrations"])).filter((path) =>
+    /\/\d+_/.test(path)
+  );
+  const migrations = Object.fromEntries(
+    await Promise.all(
+      paths.slice(0, 27).map(async (
+        path,
+      ) => [path.match(/\w+(?=\.ts)/), await import(`@/${path}`)]),
+    ),
+  );
+  const db = await connectToPostgres(url);
+  const provider = { getMigrations: () => Promise.resolve(migrations) };
+  assert.equal((await new Migrator({ db, provider }).migrateToLatest()).error, undefined);
+  await sql`insert into learners (id, name, created_at) values ('ada', 'Äda', '2026-01-01');
+    insert into submissions (id, learner_id, slug, source, created_at, state, turn, deaths)
+    values ('1', 'ada', 'gcounter', '// →', '2026-01-01', 'queued', 0, 0)`.execute(db);
+  await db.destroy();
+}
+
+Deno.test("the way back from an upgrade restores PostgreSQL exactly, or changes no data", async () => {
+  await using postgres = await startOwnPostgres();
+  const { port } = new URL(postgres.url);
+  const DATABASE_URL = `postgres://site@127.0.0.1:${port}/site`;
+  const superuser = { PGHOST: "127.0.0.1", PGPORT: port, PGUSER: "truthlab" };
+  const env = { ...superuser, DATA_DIR: postgres.dataDir, DATABASE_URL };
+  const host = { folder: await Deno.makeTempDir(), env };
+  const read = (text: string) => readManualLines("PostgreSQL and several processes", text);
+  const dump = async (schema = "public") =>
+    (await follow(`pg_dump --no-owner --table '${schema}.*' postgres://...`, host))
+      .replace(/^\\.*/gm, "");
+  const [createdb] = read("createdb").match(/.*createdb.*/)!;
+  await follow(`createuser site; ${createdb.replaceAll("truthlab", "site")}`, host);
+  await createOldTables(DATABASE_URL);
+  for (const name of ["session.key", "instructor.sha256", "platforms.key"]) {
+    await Deno.writeTextFile(`${env.DATA_DIR}/${name}`, "ab".repeat(16));
+  }
+  const before = await dump();
+
+  for (const _round of [1, 2]) {
+    await follow(read("pg_dump"), host);
+    await useNewVersion(host);
+    assert.notEqual(await dump(), before);
+
+    await follow(read("pg_restore"), host);
+
+    assert.equal(await dump(), before);
+  }
+  assert.match(await dump("replaced_*"), /a → b/);
+
+  await follow("truncate --size 20000 truthlab.dump", host);
+  assert.match(
+    (await runLines(`sleep 1\n${read("pg_restore")}`, host)).errors,
+    /pg_restore: error/,
+  );
+  await assert.rejects(useNewVersion(host), /Cannot start: .*restore the backup again.*\n$/);
+});
