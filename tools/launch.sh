@@ -54,7 +54,7 @@ unset BUILD_REFUSAL
 require -v "virtual memory (ulimit -v, in KB)" 64000000
 require -d "data memory (ulimit -d, in KB)" 700000 2000000
 require -t "CPU time (ulimit -t, in seconds)" 5 120
-require -f "file size (ulimit -f, in blocks of 512 bytes)" 0 131072
+require -f "file size (ulimit -f, in blocks of 512 bytes)" 4096 131072
 require -n "open files (ulimit -n)" 128
 # dash has another option for this limit.
 if (ulimit -u) >/dev/null 2>&1; then processes=-u; else processes=-p; fi

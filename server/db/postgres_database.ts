@@ -9,6 +9,13 @@ const CONNECTIONS_MAX = 10;
 export const CONNECT_MS_MAX = 15_000;
 const INT8_TYPE_ID = pg.types.builtins.INT8;
 
+// Without a password, pg would look for ~/.pgpass, and crash for lack of permission.
+if (!Deno.env.get("PGPASSFILE")) {
+  pg.defaults.password = () => {
+    throw new Error("it asks for a password: put it into DATABASE_URL, or set PGPASSWORD");
+  };
+}
+
 /**
  * Returns the dialect for a PostgreSQL server, version 15 or later, at
  * `postgres://user:password@host:port/database`. Connects on first use.

@@ -257,7 +257,10 @@ async function openWorkingGrader(
   const fault = workerCount > 0 ? await grader.findFault() : undefined;
   if (fault === undefined) return grader;
   await grader.close();
-  throw new StartError(`No submission could be graded: ${fault}`);
+  const reason = /temporarily unavailable|unable to create worker threads/.test(fault)
+    ? "this user may start no more processes or threads: raise that limit (ulimit -u), or lower GRADERS"
+    : fault;
+  throw new StartError(`No submission could be graded: ${reason}`);
 }
 
 function openReplays(

@@ -151,3 +151,14 @@ Deno.test("another encoding than UTF8 is refused, with a command that makes a go
     assert.equal(await (await start(`good_${encoding}`)).stop(), 0);
   }
 });
+
+Deno.test("a missing password is reported in one line", async () => {
+  const rules = `${await makeServerFolder()}/pg_hba.conf`;
+  await Deno.writeTextFile(rules, "host all all 127.0.0.1/32 password\n");
+  await using postgres = await startOwnPostgres([`hba_file=${rules}`]);
+
+  await assert.rejects(
+    startSite(postgres.dataDir, { DATABASE_URL: postgres.url, PGPASSWORD: "" }),
+    /said: Cannot start: .*: it asks for a password: .*\n$/,
+  );
+});
