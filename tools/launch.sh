@@ -10,14 +10,17 @@ export DENO_NO_PROMPT=1 DENO_NO_UPDATE_CHECK=1
 
 # A program that may start only certain others can start none while it has one of the dynamic
 # loader's variables (https://github.com/denoland/deno/issues/26839). The sandbox has none either.
-while IFS='=' read -r name _; do
+set -f
+IFS='
+'
+for line in $(/usr/bin/env); do
+  name="${line%%=*}"
   case "$name" in
+    # A line of a value that has several.
     *[!A-Za-z0-9_]*) ;;
     [Ll][Dd]_* | [Dd][Yy][Ll][Dd]_*) unset "$name" ;;
   esac
-done <<EOF
-$(/usr/bin/env)
-EOF
+done
 
 # A proxy cannot reach a site on this machine.
 direct="${NO_PROXY:-${no_proxy:-}}"
