@@ -5,6 +5,8 @@ import { CONNECT_MS_MAX } from "./postgres_database.ts";
 const NOTIFICATION_CHANNEL = "truthlab";
 /** Delay before reconnecting. */
 const RECONNECT_DELAY_MS = 1_000;
+/** Number of times that `hasOwnSession` asks, since other clients of a pooler can mislead it. */
+const SESSION_SAMPLES = 10;
 
 /** Sends messages to the other processes that share the database. */
 export interface PeerConnection {
@@ -48,8 +50,8 @@ function createClient(url: string): pg.Client {
 
 /**
  * Returns false behind a pooler in transaction mode, which does not support LISTEN. There, a client
- * gets different server processes, or one that another client also gets. A busy pooler can hide both,
- * which only costs warnings in its log.
+ * gets different server processes, or one that another client also gets. A wrong guess only costs
+ * warnings in the pooler's log.
  */
 async function hasOwnSession(client: pg.Client, url: string): Promise<boolean> {
   const readPid = async (each: pg.Client): Promise<number> =>
@@ -60,7 +62,12 @@ async function hasOwnSession(client: pg.Client, url: string): Promise<boolean> {
   const other = createClient(url).on("error", () => {});
   try {
     await other.connect();
-    return await readPid(other) !== pid && await readPid(client) === pid;
+    for (let round = 0; round < SESSION_SAMPLES; round++) {
+      // Twice in a row, since a pooler may take turns with two server processes.
+      if (await readPid(client) !== pid || await readPid(client) !== pid) return false;
+      if (await readPid(other) === pid) return false;
+    }
+    return true;
   } finally {
     await other.end();
   }
