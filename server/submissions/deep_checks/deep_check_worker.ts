@@ -1,5 +1,6 @@
 import { sha256 } from "@/lib/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { findStorageFault } from "@/server/db/storage_fault.ts";
 import { DEEP_SLICE_COUNT, type DeepSlice } from "../grader/deep_check.ts";
 import type { Grader } from "../grader/grader.ts";
 import { isCrash, releaseBackgroundJob } from "../queue/background_jobs.ts";
@@ -59,8 +60,22 @@ export class DeepCheckWorker {
     };
     const progress = await findEqualDeepCheck(db, key) ?? await this.#advance(job, key);
     if (progress === undefined) return false;
-    await storeDeepCheck(db, { id: job.submission_id, workerId }, progress);
+    await this.#store(job, progress);
     return true;
+  }
+
+  /** Progress that a working database rejects counts as a crash, so its slice does not run forever. */
+  async #store(job: DeepCheckJob, progress: DeepCheckProgress): Promise<void> {
+    const { db } = this.#options;
+    const workerId = this.#workerId;
+    try {
+      await storeDeepCheck(db, { id: job.submission_id, workerId }, progress);
+    } catch (error) {
+      if (findStorageFault(error) === undefined && job.deaths < CRASHES_MAX) {
+        await releaseBackgroundJob(db, "deep_checks", job, { workerId, hasCrashed: true });
+      }
+      throw error;
+    }
   }
 
   /** During an upgrade, processes of two versions would otherwise keep undoing each other's work. */

@@ -7,6 +7,7 @@ import { listUnreadNotifications } from "@/server/notifications/notifications.ts
 import { createDeepChecker, RUNS_PER_SLICE } from "@/tests/support/storage/create_deep_checker.ts";
 import { explainLastStatement } from "@/tests/support/storage/explain_query.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
+import { rejectRows } from "@/tests/support/storage/reject_rows.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { DEEP_SLICE_COUNT } from "../grader/deep_check.ts";
 import { enqueueSubmission } from "../queue/queue.ts";
@@ -187,6 +188,18 @@ Deno.test("a deep check continues, however often its site is killed", () =>
     await createDeepChecker(db, { slug }).work(DEEP_SLICE_COUNT, 6);
 
     assert.deepEqual(await describe(db, id), [SURVIVED]);
+  }));
+
+Deno.test("a deep check ends if the database keeps rejecting its finding", () =>
+  withDatabase(async (db) => {
+    const id = await pass(db, "ada", "wrong");
+    await rejectRows(db, "deep_checks", "finding is not null");
+    const { work } = createDeepChecker(db, { slug });
+
+    for (const _crash of [1, 2]) await assert.rejects(work(), /reject/);
+    await work();
+
+    assert.deepEqual(await describe(db, id), [`survived ${RUNS_PER_SLICE}`]);
   }));
 
 Deno.test("a finding follows its learner into an account, and is deleted with it", () =>

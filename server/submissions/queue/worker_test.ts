@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
-import { sql } from "kysely";
-import { isPostgres } from "@/server/db/in_transaction.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
+import { rejectRows } from "@/tests/support/storage/reject_rows.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { enqueueSubmission, leaseSubmission } from "./queue.ts";
 import { createReadinessCheck } from "./readiness.ts";
@@ -268,25 +267,9 @@ Deno.test("startGradingWorkers() keeps one worker free for learners during dry r
     await context.logged("tried", 2);
   }));
 
-/** Lets the database reject the verdicts for which a condition holds. Returns a function that ends it. */
-async function rejectVerdicts(db: Database, condition: string): Promise<() => Promise<unknown>> {
-  const [create, drop] = isPostgres(db)
-    ? [
-      `alter table verdicts add constraint rejects check (not (${condition}))`,
-      "alter table verdicts drop constraint rejects",
-    ]
-    : [
-      `create trigger rejects before insert on verdicts when new.${condition}
-       begin select raise(abort, 'rejected'); end`,
-      "drop trigger rejects",
-    ];
-  await sql.raw(create).execute(db);
-  return () => sql.raw(drop).execute(db);
-}
-
 Deno.test("a verdict that the database rejects is replaced, and every process reports it", () =>
   withWorkers(async ({ db, submit, start, logged }) => {
-    await rejectVerdicts(db, "json like '%→%'");
+    await rejectRows(db, "verdicts", "json like '%→%'");
     await submit("s1");
     let gradingCount = 0;
 
@@ -302,7 +285,7 @@ Deno.test("a verdict that the database rejects is replaced, and every process re
 
 Deno.test("a submission whose verdicts are all rejected is graded once, and holds up no other", () =>
   withWorkers(async ({ db, submit, start, logged }) => {
-    const allow = await rejectVerdicts(db, "submission_id = 's1'");
+    const allow = await rejectRows(db, "verdicts", "submission_id = 's1'");
     for (const id of ["s1", "s2"]) await submit(id);
     const graded: string[] = [];
     const workers = start((slug, source) => {
