@@ -228,7 +228,7 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     ready: createReadinessCheck({
       db,
       findChildFault: workerCount > 0 ? grader.fault : undefined,
-      hasUnstoredVerdicts: gradingWorkers.hasUnstoredVerdicts,
+      findVerdictFault: gradingWorkers.findVerdictFault,
     }),
     stats: () => readGradingStats({ db, hub, grader, dataDir }),
     async close() {

@@ -57,7 +57,7 @@ const STEPS = {
   },
 
   async "a download that fails is reported in one line"() {
-    const settings = `HTTPS_PROXY=${CLOSED_PROXY} NO_PROXY= no_proxy= DENO_DIR="$HOME/empty"`;
+    const settings = `HTTPS_PROXY=${CLOSED_PROXY} DENO_DIR="$HOME/empty"`;
 
     const screen = await run(`${settings} ${formatTask("start")}`, 1);
 

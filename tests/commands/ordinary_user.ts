@@ -9,6 +9,8 @@ import { quoteArgument } from "@/tools/terminal/quote_argument.ts";
 const AS_ORDINARY_USER =
   `[ "$(id -u)" = 0 ] && set -- setpriv --reuid=65534 --regid=65534 --clear-groups "$@"; exec "$@"`;
 
+/** Variables that the tests get from npx, CI and `tools/launch.sh`, and that a person does not have. */
+const RUNNER_VARIABLE = /^(?:npm_.*|CI|DENO_NO_PROMPT|NO_PROXY)$/i;
 const DENO_QUESTION = /Deno requests|\[y\/n\/A\]/;
 
 export interface Shell {
@@ -36,11 +38,14 @@ export function handOver(folder: string): Promise<void> {
 /** Starts a line in a pseudo-terminal. Waiting for it fails as soon as Deno asks a question. */
 export function typeInTerminal(line: string, { cwd, env }: Shell) {
   const exports = Object.entries(env).map(([name, value]) => `${name}=${quoteArgument(value)}`);
-  const command = `unset CI DENO_NO_PROMPT; export ${exports.join(" ")}; ${line}`;
+  const command = `export ${exports.join(" ")}; ${line}`;
+  const inherited = Object.entries(Deno.env.toObject())
+    .filter(([name]) => !RUNNER_VARIABLE.test(name));
   const process = new Deno.Command("sh", {
     args: ["-c", AS_ORDINARY_USER, "sh", "script", "-qefc", command, "/dev/null"],
     cwd,
-    env: { SHELL: "/bin/sh" },
+    clearEnv: true,
+    env: { ...Object.fromEntries(inherited), SHELL: "/bin/sh" },
     stdin: "piped",
     stdout: "piped",
     stderr: "piped",

@@ -20,8 +20,8 @@ export interface ReadinessOptions {
   readonly db: Database;
   /** Returns why child processes cannot start, if so. Undefined if this process does not grade. */
   readonly findChildFault?: () => string | undefined;
-  /** Returns whether this process has a verdict that the database does not take. */
-  readonly hasUnstoredVerdicts?: () => boolean;
+  /** Returns why a finished verdict of this process waits to be stored, if one does. */
+  readonly findVerdictFault?: () => string | undefined;
   readonly now?: () => number;
 }
 
@@ -32,7 +32,7 @@ const PROBE_VALID_MS = 1_000;
 
 /** Returns a function that checks whether submissions can be stored and graded. */
 export function createReadinessCheck(
-  { db, findChildFault, hasUnstoredVerdicts, now = Date.now }: ReadinessOptions,
+  { db, findChildFault, findVerdictFault, now = Date.now }: ReadinessOptions,
 ): () => Promise<Readiness> {
   let probedAtMs = -Infinity;
   const check = async (): Promise<Readiness> => {
@@ -44,13 +44,13 @@ export function createReadinessCheck(
         probedAtMs = now();
       }
       if (findChildFault?.() !== undefined) return { ok: false, waiting, ...CANNOT_GRADE };
-      if (hasUnstoredVerdicts?.()) return { ok: false, waiting, ...UNSTORED_VERDICT };
+      const verdictFault = findVerdictFault?.();
+      if (verdictFault !== undefined) return describeStorageFault(verdictFault, waiting);
       const isGrading = findChildFault !== undefined || await isAnybodyGrading(db, now());
       if (!isGrading) return { ok: true, waiting, ...NO_GRADER };
       return { ok: true, waiting, ...await wasVerdictRejected(db, now()) ? REJECTED_VERDICT : {} };
     } catch (error) {
-      const reason = STORAGE_REASONS[findStorageFault(error) ?? ""] ?? NO_ANSWER.reason;
-      return { ...NO_ANSWER, waiting, reason };
+      return describeStorageFault(findStorageFault(error) ?? "", waiting);
     }
   };
   // Callers share a running check, so that checks do not pile up while the database is silent.
@@ -61,6 +61,10 @@ export function createReadinessCheck(
     const timer = setTimeout(() => late.resolve(NO_ANSWER), ANSWER_MS_MAX);
     return await Promise.race([running, late.promise]).finally(() => clearTimeout(timer));
   };
+}
+
+function describeStorageFault(fault: string, waiting: number): Readiness {
+  return { ...NO_ANSWER, waiting, reason: STORAGE_REASONS[fault] ?? NO_ANSWER.reason };
 }
 
 const NO_ANSWER = {
@@ -76,18 +80,13 @@ const STORAGE_REASONS: Readonly<Record<string, string>> = {
   "read-only": "The database is read-only. Allow the site to write to it.",
   "busy": "The database is busy. If this lasts, look for a process that keeps it locked.",
   "damaged": "The database is damaged. Restore the last backup.",
+  "rejected": 'The database rejects a verdict. Look for "verdict-not-stored" in the log.',
 };
 
 const CANNOT_GRADE = {
   fault: "cannot-grade",
   reason: "No child process can be started, so submissions wait in the queue. " +
     'See "A child keeps dying" in docs/hosting.md.',
-} as const;
-
-const UNSTORED_VERDICT = {
-  fault: "cannot-store",
-  reason:
-    'The database does not take a finished verdict. Look for "verdict-not-stored" in the log.',
 } as const;
 
 const REJECTED_VERDICT = {

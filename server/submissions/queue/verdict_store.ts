@@ -34,6 +34,8 @@ interface WaitingVerdict {
   readonly cpuMs?: GradingCpuMs;
   /** Number of errors that no fault of the database explains, such as a full disk. */
   rejections: number;
+  /** The fault behind the last error: see `findStorageFault`. */
+  fault?: string;
   /** The last error, to log a repeated one only once. */
   error?: string;
 }
@@ -60,8 +62,10 @@ export class VerdictStore {
     this.#poller.start();
   }
 
-  get hasWaitingVerdicts(): boolean {
-    return this.#waiting.size > 0;
+  /** Why a verdict waits: a fault of the database, such as "full", or "rejected". */
+  get fault(): string | undefined {
+    const [oldest] = this.#waiting.values();
+    return oldest && (oldest.fault ?? "rejected");
   }
 
   get isFull(): boolean {
@@ -120,6 +124,7 @@ export class VerdictStore {
           error,
         });
       }
+      entry.fault = fault;
       entry.error = error;
       return false;
     }

@@ -36,8 +36,8 @@ export interface WorkerOptions {
 export interface GradingWorkers {
   /** Call this after something was submitted. */
   wake(): void;
-  /** Returns whether a finished verdict waits for the database to take it. */
-  hasUnstoredVerdicts(): boolean;
+  /** Returns why a finished verdict waits to be stored, if one does. */
+  findVerdictFault(): string | undefined;
   /** Stops all workers. Running submissions return to the queue. */
   stop(): Promise<void>;
 }
@@ -60,7 +60,7 @@ export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
   const loops = workers.map((worker) => worker.loop());
   return {
     wake: () => workers.forEach((worker) => worker.wake()),
-    hasUnstoredVerdicts: () => verdicts.hasWaitingVerdicts,
+    findVerdictFault: () => verdicts.fault,
     async stop() {
       workers.forEach((worker) => worker.stop());
       await options.grader.close();

@@ -292,11 +292,11 @@ Deno.test("a submission whose verdicts are all rejected is graded once, and hold
       graded.push(source);
       return Promise.resolve(verdictOf(slug, "passed"));
     });
-    const { hasUnstoredVerdicts } = workers;
+    const { findVerdictFault } = workers;
     const check = createReadinessCheck({
       db,
       findChildFault: () => undefined,
-      hasUnstoredVerdicts,
+      findVerdictFault,
     });
     const readLease = async () =>
       (await db.selectFrom("submissions").where("id", "=", "s1").select("lease_until_ms")
