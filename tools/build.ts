@@ -2,8 +2,9 @@ import "./install/refuse_windows.mjs";
 import process from "node:process";
 import { build } from "./build/build.ts";
 import { stopBundler } from "./build/bundle.ts";
-import { analyzeBundle, SITE_PROGRAM } from "./build/bundle_site.ts";
+import { analyzeBundle } from "./build/bundle_site.ts";
 import { explainBuildError } from "./build/explain_build_error.ts";
+import { locateProgram } from "./permissions.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
 
@@ -20,7 +21,7 @@ await runCommand({
     const startMs = performance.now();
     const completedSteps = await build(Deno.cwd()).catch(explainBuildError);
     await stopBundler();
-    await analyzeBundle(SITE_PROGRAM);
+    await analyzeBundle(locateProgram("start"));
     showProgressLine("", process.stderr);
     if (completedSteps.length === 0) return;
     console.error(

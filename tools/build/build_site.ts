@@ -5,11 +5,12 @@ import process from "node:process";
 import { sha256 } from "@/lib/hash_files.ts";
 import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { copyProgram } from "../pack/copy_program.ts";
+import { locateProgram } from "../permissions.ts";
 import { runCommand } from "../terminal/run_command.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { build, lockBuilds } from "./build.ts";
 import { stopBundler } from "./bundle.ts";
-import { analyzeBundle, SITE_PROGRAM } from "./bundle_site.ts";
+import { analyzeBundle } from "./bundle_site.ts";
 import { explainBuildError } from "./explain_build_error.ts";
 
 const COPIES_FOLDER = "_fresh/running";
@@ -30,7 +31,7 @@ async function copySite(): Promise<string> {
   }
   await Deno.utime(copy, new Date(), new Date());
   await removeUnusedBuilds(COPIES_FOLDER);
-  return `${copy}/${SITE_PROGRAM}`;
+  return `${copy}/${locateProgram("start")}`;
 }
 
 await runCommand({
@@ -41,7 +42,7 @@ await runCommand({
     await build(Deno.cwd()).catch(explainBuildError);
     await stopBundler();
     showProgressLine("Preparing the site", process.stderr);
-    const program = copy ? await copySite().catch(explainBuildError) : SITE_PROGRAM;
+    const program = copy ? await copySite().catch(explainBuildError) : locateProgram("start");
     await analyzeBundle(program);
     showProgressLine("", process.stderr);
     if (copy) console.log(program);

@@ -2,9 +2,6 @@ import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
 import { createCommandOptions } from "./command_options.ts";
 
-/** Path of the bundled server, from the project's root. */
-export const SITE_PROGRAM = "_fresh/site/main.js";
-
 /**
  * Bundles the server, which then starts several times as fast as from its hundreds of modules. It is
  * one file, so that a later build removes no code that a running site has yet to load. It is not
