@@ -1,9 +1,8 @@
 import { sha256 } from "@/lib/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { findStorageFault } from "@/server/db/storage_fault.ts";
 import { DEEP_SLICE_COUNT, type DeepSlice } from "../grader/deep_check.ts";
 import type { Grader } from "../grader/grader.ts";
-import { isCrash, releaseBackgroundJob } from "../queue/background_jobs.ts";
+import { isCrash, releaseBackgroundJob, releaseIfRejected } from "../queue/background_jobs.ts";
 import { countUngradedSubmissions } from "../queue/queue.ts";
 import { hasRegradeJobs } from "../regrades/regrade_queue.ts";
 import type { GraderVersion } from "../regrades/stale_verdicts.ts";
@@ -60,22 +59,12 @@ export class DeepCheckWorker {
     };
     const progress = await findEqualDeepCheck(db, key) ?? await this.#advance(job, key);
     if (progress === undefined) return false;
-    await this.#store(job, progress);
+    const stored = storeDeepCheck(db, { id: job.submission_id, workerId }, progress);
+    const hasRun = job.deaths < CRASHES_MAX;
+    await (hasRun
+      ? releaseIfRejected(stored, { db, table: "deep_checks", job, workerId })
+      : stored);
     return true;
-  }
-
-  /** Progress that a working database rejects counts as a crash, so its slice does not run forever. */
-  async #store(job: DeepCheckJob, progress: DeepCheckProgress): Promise<void> {
-    const { db } = this.#options;
-    const workerId = this.#workerId;
-    try {
-      await storeDeepCheck(db, { id: job.submission_id, workerId }, progress);
-    } catch (error) {
-      if (findStorageFault(error) === undefined && job.deaths < CRASHES_MAX) {
-        await releaseBackgroundJob(db, "deep_checks", job, { workerId, hasCrashed: true });
-      }
-      throw error;
-    }
   }
 
   /** During an upgrade, processes of two versions would otherwise keep undoing each other's work. */

@@ -1,7 +1,7 @@
 import { sha256 } from "@/lib/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { Grader } from "../grader/grader.ts";
-import { isCrash, releaseBackgroundJob } from "../queue/background_jobs.ts";
+import { isCrash, releaseBackgroundJob, releaseIfRejected } from "../queue/background_jobs.ts";
 import { countUngradedSubmissions } from "../queue/queue.ts";
 import type { ExerciseFamilies } from "./families.ts";
 import {
@@ -88,7 +88,8 @@ export class NamingWorker {
     }
     const { version, families } = this.#catalogs.get(slug)!;
     const { id = null, does = null } = families.find(({ id }) => id === family) ?? {};
-    await storeNaming(db, job, { family: id, does, version });
+    const stored = storeNaming(db, job, { family: id, does, version });
+    await releaseIfRejected(stored, { db, table: "mistakes", job, workerId: this.#workerId });
     return true;
   }
 }

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { Database } from "@/server/db/schema.ts";
 import { explainLastStatement } from "@/tests/support/storage/explain_query.ts";
 import { type GradedProgram, storeGraded } from "@/tests/support/storage/store_graded.ts";
+import { rejectRows } from "@/tests/support/storage/reject_rows.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { GradingAbortedError } from "../grader/grader.ts";
 import { enqueueSubmission } from "../queue/queue.ts";
@@ -124,6 +125,18 @@ Deno.test("NamingWorker takes over from another process only when its lease has 
     assert.deepEqual(await readNames(db), ["ada running null"]);
     await work(11);
     assert.deepEqual(await readNames(db), ["ada done forgets"]);
+  }));
+
+Deno.test("NamingWorker gives up if the database keeps rejecting a name", () =>
+  withDatabase(async (db) => {
+    const { work } = createWorker(db);
+    await submit(db, "ada", "forgets");
+    await rejectRows(db, "mistakes", "family is not null");
+
+    for (const _crash of [1, 2]) await assert.rejects(work(), /reject/);
+    await work();
+
+    assert.deepEqual(await readNames(db), ["ada done null"]);
   }));
 
 Deno.test("leaseNamingJob() reads only the programs that wait", () =>

@@ -2,6 +2,7 @@
 import { sql } from "kysely";
 import { isPostgres } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { findStorageFault } from "@/server/db/storage_fault.ts";
 import { GradingAbortedError } from "../grader/grader.ts";
 import { DebouncedPoller } from "./debounced_poller.ts";
 import type { Lease } from "./queue.ts";
@@ -109,6 +110,31 @@ export async function releaseBackgroundJob(
     .where("submission_id", "=", submission_id)
     .where("lease_owner", "=", workerId)
     .execute();
+}
+
+interface LeasedJob {
+  readonly db: Database;
+  readonly table: BackgroundTable;
+  readonly job: { readonly submission_id: string; readonly deaths: number };
+  readonly workerId: string;
+}
+
+/**
+ * Waits until a job's result is stored, and rethrows any error. If a working database rejects the
+ * result, that counts as a crash, so that the job does not run forever.
+ */
+export async function releaseIfRejected(
+  stored: Promise<unknown>,
+  { db, table, job, workerId }: LeasedJob,
+): Promise<void> {
+  try {
+    await stored;
+  } catch (error) {
+    if (findStorageFault(error) === undefined) {
+      await releaseBackgroundJob(db, table, job, { workerId, hasCrashed: true });
+    }
+    throw error;
+  }
 }
 
 /** A grader that is busy, closing or cannot start a process says nothing about the program. */
