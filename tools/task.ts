@@ -4,8 +4,8 @@
  * command's output at each space, also within a path.
  *
  * This process loads no package, and starts only Deno, through `launch.sh`. It must work in any shell.
- * So its `--allow-run` has no list, with which Deno would start nothing while LD_LIBRARY_PATH is set.
- * And it runs without V8's compilers, for which a low `ulimit -d` leaves no room.
+ * Its `--allow-run` has no list, since Deno would then start nothing while LD_LIBRARY_PATH is set. It
+ * runs without V8's compilers, since they do not fit under a low `ulimit -d`.
  */
 import { hasPackages, type PackageSet } from "./install/install_packages.ts";
 import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";

@@ -1,5 +1,8 @@
-/** Keeps old builds from filling a disk. It imports no module: see `tools/install/remove_old_builds.ts`. */
-import { existsSync } from "node:fs";
+/**
+ * Keeps old builds from filling a disk. It imports only Node's modules, since
+ * `tools/install/remove_old_builds.ts` runs without an import map.
+ */
+import { existsSync, statSync } from "node:fs";
 
 /** Short commands take no lock, and a site takes its lock only after it has started. */
 const NEWEST_KEPT_COUNT = 2;
@@ -41,8 +44,9 @@ export async function removeUnusedBuilds(folder: string, pattern = /^[^.]+/): Pr
   }
 }
 
+/** An entry that has just disappeared belongs to a build that another process is working on. */
 function readChangeMs(path: string): number {
-  return Number(Deno.statSync(path).mtime);
+  return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
 }
 
 /** If this process is killed, it must not leave half a folder under a valid name. */

@@ -8,8 +8,10 @@ export class DatabaseError extends Error {
 const UNTRUSTED_CERTIFICATE_ADVICE = "its certificate is not trusted: name the file of its " +
   "certificate authority in DATABASE_URL, with ?sslmode=verify-full&sslrootcert=FILE";
 
-const MIXED_TABLES_ADVICE = "its tables do not belong to one version, as after an incomplete " +
-  'restore: restore the backup again, as in "PostgreSQL and several processes" in docs/hosting.md';
+const MIXED_TABLES_ADVICE =
+  "it has other tables than Truthlab expects: for a new site, use an empty " +
+  'database; after an incomplete restore, restore the backup again (see "PostgreSQL and several ' +
+  'processes" in docs/hosting.md)';
 
 /**
  * Advice for operators, by system error code or PostgreSQL error code (PostgreSQL documentation,

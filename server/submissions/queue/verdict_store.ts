@@ -32,7 +32,7 @@ interface WaitingVerdict {
   readonly job: WorkerJob;
   verdict: SubmissionVerdict;
   readonly cpuMs?: GradingCpuMs;
-  /** Number of errors that no fault of the database explains, such as a full disk. */
+  /** Number of errors from a working database. Faults such as a full disk do not count. */
   rejections: number;
   /** The fault behind the last error: see `findStorageFault`. */
   fault?: string;
