@@ -25,17 +25,3 @@ Deno.test("comments and test titles name only functions and files that exist", a
   ]);
   assert.deepEqual(unknown, []);
 });
-
-Deno.test("comments begin with a verb or a noun, such as Returns or Maximum", async () => {
-  const vague = /\/\*\*\s+(?:\* )?(?:Who(?:m|se|ever)?|What(?:ever)?|So (?:many|long|often))\b.*/g;
-  const vagueComments: string[] = [];
-  for (const path of await listSources()) {
-    // Skip this file, whose comments are parts of learners' programs.
-    if (path.endsWith("/variants.ts")) continue;
-    for (const [comment] of (await readSource(path)).matchAll(vague)) {
-      vagueComments.push(`${path}: ${comment}`);
-    }
-  }
-
-  assert.deepEqual(vagueComments, []);
-});

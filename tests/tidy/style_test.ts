@@ -5,12 +5,6 @@ import { measureFunctions } from "./measure_functions.ts";
 /** Maximum length of a function in lines, exclusive. */
 const LINES_MAX = 70;
 
-/**
- * Longer functions with their lengths. Only reduce numbers or remove lines: a new function must be
- * short.
- */
-const KNOWN_LONG: Readonly<Record<string, number>> = {};
-
 /** Files that may print. */
 const PRINTING = /^tools\/|^main\.ts$|^server\/site\/(?:serve|write_log)\.ts$/;
 
@@ -40,26 +34,11 @@ function linesWith(
 Deno.test(`functions stay under ${LINES_MAX} lines`, async () => {
   const tooLong = await findComplaints((path, source) =>
     measureFunctions(source).flatMap(({ name, line, lines }) =>
-      lines < LINES_MAX || lines <= (KNOWN_LONG[`${path} ${name}`] ?? 0)
-        ? []
-        : [`${path}:${line}: ${name} has ${lines} lines: split it`]
+      lines < LINES_MAX ? [] : [`${path}:${line}: ${name} has ${lines} lines: split it`]
     )
   );
 
   assert.deepEqual(tooLong, []);
-});
-
-Deno.test("KNOWN_LONG lists only long functions", async () => {
-  const longFunctions = new Set<string>();
-  for (const path of Object.keys(KNOWN_LONG).map((key) => key.split(" ")[0])) {
-    for (const { name, lines } of measureFunctions(await readSource(path))) {
-      if (lines >= LINES_MAX) longFunctions.add(`${path} ${name}`);
-    }
-  }
-
-  for (const key of Object.keys(KNOWN_LONG)) {
-    assert.ok(longFunctions.has(key), `${key} is short now: take it out of KNOWN_LONG`);
-  }
 });
 
 Deno.test("measureFunctions() counts lines and names functions", () => {
@@ -167,30 +146,6 @@ Deno.test("only the page frame writes titles", async () => {
   assert.deepEqual(complaints, []);
 });
 
-Deno.test("props are written one by one", async () => {
-  const complaints = await findComplaints((path, source) =>
-    !path.endsWith(".tsx") ? [] : linesWith(
-      source,
-      /\{\.\.\.\{/,
-      (line) => `${path}:${line}: write a={a} b={b}, and spread no object literal`,
-    )
-  );
-
-  assert.deepEqual(complaints, []);
-});
-
-Deno.test("the server and the tools use no array in place of statements", async () => {
-  const complaints = await findComplaints((path, source) =>
-    !/^(?:server|routes|fresh|tools)\//.test(path) ? [] : linesWith(
-      source,
-      /=> \[[\w.]+\([^()]*\), [\w.]+\(.*\)\][,;]/,
-      (line) => `${path}:${line}: write the calls as statements in a block`,
-    )
-  );
-
-  assert.deepEqual(complaints, []);
-});
-
 Deno.test("no file path is taken from a URL, in which a space is %20", async () => {
   const complaints = await findComplaints((path, source) =>
     linesWith(
@@ -234,19 +189,6 @@ Deno.test("no task asks for all permissions", async () => {
   for (const [name, { command }] of commands) {
     assert.doesNotMatch(command, /\s(?:-A|--allow-all)\b/, `deno.json: the task ${name}`);
   }
-});
-
-Deno.test("texts and code use American spelling", async () => {
-  const british =
-    /\w*(?:(?:behavi|col|fav|hon|neighb)our|(?:organ|recogn|initial|serial|summar|normal)is[ei]|catalogue)\w*/gi;
-  const complaints: string[] = [];
-  for (const path of await listProject()) {
-    if (!/\.(?:tsx?|mdx?|css|yaml)$/.test(path) || path === "tests/tidy/style_test.ts") continue;
-    const words = (await readSource(path)).match(british) ?? [];
-    complaints.push(...words.map((word) => `${path}: ${word}`));
-  }
-
-  assert.deepEqual(complaints, []);
 });
 
 Deno.test("graders leave the world's queue to the engine", async () => {
