@@ -11,7 +11,7 @@ import {
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
 import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
-import { checkSearches } from "./check/judge_programs.ts";
+import { checkSearches } from "./check/check_searches.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";
 

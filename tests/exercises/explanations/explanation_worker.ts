@@ -1,4 +1,4 @@
-/** Judges programs like `tools/check/judge_worker.ts`, and checks the explanation of each failure. */
+/** A worker that judges programs, and checks the explanation of each failure. */
 import "@/sandbox/inner/lockdown.ts";
 import { findPlan } from "@/engine/counterexamples/find_plan.ts";
 import { replayFailure } from "@/engine/counterexamples/replay_failure.ts";
