@@ -6,6 +6,7 @@ import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 
 const migrations: Record<string, Migration> = {};
 for (const { name } of Deno.readDirSync("server/db/migrations")) {
+  if (name.endsWith("_test.ts")) continue;
   migrations[name.replace(".ts", "")] = await import(`./migrations/${name}`);
 }
 
