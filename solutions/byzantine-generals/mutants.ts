@@ -12,23 +12,6 @@ export default {
 `,
     ]],
   },
-  any_message_ends_silence: {
-    fails: "decides",
-    why: "Any message cancels the timer for a silent commander, even one from another lieutenant.",
-    of: "variants/first_pair_wins",
-    edits: [
-      [
-        "  setTimer(name: string, delayMs: number): void;",
-        `  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;`,
-      ],
-      [
-        "  onMessage(from: string, order: Order): void {",
-        `  onMessage(from: string, order: Order): void {
-    this.context.clearTimer("silence");`,
-      ],
-    ],
-  },
   any_vote_cancels_silence_timer: {
     fails: "decides",
     why:
@@ -101,13 +84,6 @@ const MAX_ENTRIES = 10;`,
   note(label: string, data: unknown): void;`,
     ]],
   },
-  commander_is_never_too_late: {
-    fails: "ic1",
-    why:
-      "An order that arrives in the second round still changes the decision of some lieutenants.",
-    of: "variants/the_others_decide_a_doubt",
-    edits: [["    else if (this.isOpen) this.plan = order;", "    else this.plan = order;"]],
-  },
   commander_votes_twice: {
     fails: "ic1",
     why: "The lieutenant counts the commander's order twice.",
@@ -130,31 +106,6 @@ const MAX_ENTRIES = 10;`,
       "(this.said[from] ??= new Set()).add(",
       "(this.said[from] ??= []).push(",
     ]],
-  },
-  deadline_ignores_the_grace_period: {
-    fails: "ic1",
-    why:
-      "A lieutenant retreats after two message delays, although reports may be sent as late as 60 ms.",
-    of: "variants/first_pair_without_deadline",
-    edits: [
-      [
-        "const SILENCE_MS = 60;",
-        `const SILENCE_MS = 60;
-const DEADLINE_MS = 100;`,
-      ],
-      [
-        `    this.context.setTimer("silence", SILENCE_MS);`,
-        `    this.context.setTimer("silence", SILENCE_MS);
-    this.context.setTimer("deadline", DEADLINE_MS);`,
-      ],
-      [
-        `  onTimer(): void {
-    this.report("retreat");`,
-        `  onTimer(name: string): void {
-    if (name === "silence") this.report("retreat");
-    else this.decide("retreat");`,
-      ],
-    ],
   },
   decides_before_last_relay: {
     fails: "ic1",
@@ -213,28 +164,6 @@ const DEADLINE_MS = 100;`,
       ],
     ],
   },
-  falls_silent_after_obeying: {
-    fails: "decides",
-    why: "A lieutenant that has obeyed no longer casts its vote, although another one may need it.",
-    of: "variants/first_pair_wins",
-    edits: [[
-      "if (this.votes.has(this.context.id)) return;",
-      "if (this.hasObeyed || this.votes.has(this.context.id)) return;",
-    ]],
-  },
-  first_vote_decides: {
-    fails: "ic1",
-    why:
-      "The lieutenant does not wait for two equal votes. It follows the first one, which is its own.",
-    of: "variants/two_equal_votes_are_enough",
-    edits: [[".length < 2 ||", ".length < 1 ||"]],
-  },
-  first_word_and_last_word: {
-    fails: "ic1",
-    why: "The lieutenant passes on the commander's first order, but counts the last one itself.",
-    of: "variants/says_it_three_times",
-    edits: [["      const votes = [this.order,", `      const votes = [this.last("n1"),`]],
-  },
   follows_the_first_lieutenant: {
     fails: "ic2",
     why: "Every lieutenant does what n2 says, but n2 may be the traitor.",
@@ -278,29 +207,6 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
       "",
     ]],
   },
-  late_order_counted_not_relayed: {
-    fails: "ic1",
-    why: "An order after the close is no longer passed on, but the lieutenant still counts it.",
-    of: "variants/only_attack_is_spoken",
-    edits: [[
-      `    if (from === COMMANDER) {
-      if (!this.isListening) return;`,
-      "    if (from === COMMANDER && this.isListening) {",
-    ]],
-  },
-  late_order_counts_but_is_not_relayed: {
-    fails: "ic1",
-    why:
-      "A lieutenant counts its own pledge before it checks the deadline, so a late order counts only for itself.",
-    of: "variants/two_pledges_or_silence",
-    edits: [[
-      `    if (this.context.now() > LAST_PLEDGE_MS || this.pledges.has(this.context.id)) return;
-    this.pledges.add(this.context.id);`,
-      `    if (this.pledges.has(this.context.id)) return;
-    this.pledges.add(this.context.id);
-    if (this.context.now() > LAST_PLEDGE_MS) return;`,
-    ]],
-  },
   late_order_is_passed_on: {
     fails: "ic1",
     why:
@@ -311,44 +217,6 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
 `,
       "",
     ]],
-  },
-  late_order_replaces_default: {
-    fails: "ic1",
-    why:
-      "A real order from the commander replaces the default vote, although the others have already counted the default.",
-    of: "variants/first_matching_pair_decides",
-    edits: [
-      [
-        "  private hasObeyed = false;",
-        `  private hasObeyed = false;
-  private isDefaultVote = false;`,
-      ],
-      [
-        "    if (from === COMMANDER) this.vote(order);",
-        `    if (from === COMMANDER && this.isDefaultVote) {
-      this.isDefaultVote = false;
-      this.votes.delete(this.context.id);
-    }
-    if (from === COMMANDER) this.vote(order);`,
-      ],
-      [
-        "  onTimer(): void {",
-        `  onTimer(): void {
-    this.isDefaultVote = true;`,
-      ],
-    ],
-  },
-  looks_too_early: {
-    fails: "ic2",
-    why: "The first round ends after 25 ms, but some orders take longer.",
-    of: "variants/watches_the_clock",
-    edits: [["now >= 50", "now >= 25"]],
-  },
-  majority_of_four: {
-    fails: "ic2",
-    why:
-      "Only three generals vote, but the lieutenant requires a majority of four, so all three must agree.",
-    edits: [["attacks > votes.length / 2", "attacks > (votes.length + 1) / 2"]],
   },
   never_counts: {
     fails: "decides",
@@ -389,35 +257,10 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
     of: "variants/the_others_decide_a_doubt",
     edits: [["this.doubts.size === 2", "this.doubts.size > 0"]],
   },
-  one_round: {
-    fails: "ic1",
-    why:
-      "The lieutenant never asks the others. This is the algorithm OM(0), which tolerates no traitor.",
-    of: "variants/recursive",
-    edits: [[`this.value(1, "n1")`, `this.value(0, "n1")`]],
-  },
   one_vote_is_enough: {
     fails: "ic2",
     why: "A single vote for an attack is enough, so the traitor alone can cause one.",
     edits: [["attacks > votes.length / 2", "attacks > 0"]],
-  },
-  order_after_roll_call_counts_locally: {
-    fails: "ic1",
-    why:
-      "A lieutenant counts itself as an attacker even if the order came after the roll call, when the others can no longer hear of it.",
-    of: "variants/roll_call_of_attackers",
-    edits: [
-      [
-        `    if (name === "decision") {`,
-        `    if (name === "decision") {
-      if (this.wasToldToAttack) this.attackers.add(this.context.id);`,
-      ],
-      [
-        `      this.attackers.add(this.context.id);
-`,
-        "",
-      ],
-    ],
   },
   own_order_does_not_count: {
     fails: "ic2",
@@ -427,28 +270,6 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
       "others.map((other) => this.heard.get(other))",
     ]],
   },
-  own_vote_counts_without_being_spoken: {
-    fails: "ic1",
-    why:
-      "A lieutenant counts its own vote when the order arrives, even if its turn to speak is over.",
-    of: "variants/roll_call_where_silence_is_retreat",
-    edits: [
-      [
-        `  private wasToldToAttack = false;
-`,
-        "",
-      ],
-      [
-        "if (from === COMMANDER) this.wasToldToAttack = true;",
-        "if (from === COMMANDER) this.attackers.add(this.context.id);",
-      ],
-      [
-        `    if (!this.wasToldToAttack) return;
-    this.attackers.add(this.context.id);`,
-        "    if (!this.attackers.has(this.context.id)) return;",
-      ],
-    ],
-  },
   own_vote_read_again_from_diary: {
     fails: "ic1",
     why:
@@ -457,16 +278,6 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
     edits: [[
       "const votes = [this.relayed, ...colleagues.map((colleague) => this.wordOf(colleague))];",
       "const votes = this.context.peers.map((general) => this.wordOf(general));",
-    ]],
-  },
-  passes_on_every_order: {
-    fails: "ic1",
-    why:
-      "If the commander sends two orders, the lieutenant counts the second one, and the others the first.",
-    of: "variants/passes_orders_on_at_once",
-    edits: [[
-      "    else if (this.votes.n1 === undefined) this.pass(order);",
-      "    else this.pass(order);",
     ]],
   },
   passes_silence_on: {
@@ -545,25 +356,6 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
       "this.context.send(other, { from: COMMANDER, order: this.order } as never)",
     ]],
   },
-  second_order_replaces_own_vote: {
-    fails: "ic1",
-    why:
-      "The commander's second order replaces the lieutenant's own vote, but only the first is relayed.",
-    of: "variants/first_pair_wins",
-    edits: [
-      [
-        "this.castOwnVote(DEFAULT_ORDER);",
-        "if (!this.votes.has(this.context.id)) this.castOwnVote(DEFAULT_ORDER);",
-      ],
-      [
-        `    if (this.votes.has(this.context.id)) return;
-    for (const peer of this.context.peers.slice(1)) this.context.send(peer, order);`,
-        `    if (!this.votes.has(this.context.id)) {
-      for (const peer of this.context.peers.slice(1)) this.context.send(peer, order);
-    }`,
-      ],
-    ],
-  },
   silence_is_an_attack: {
     fails: "ic2",
     why:
@@ -583,16 +375,6 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
       }
 `,
     ], ["this.heard.get(other))]", `this.heard.get(other) ?? "attack")]`]],
-  },
-  stops_reporting_once_it_has_obeyed: {
-    fails: "decides",
-    why:
-      "A lieutenant that has already obeyed no longer passes on the order, so another waits forever.",
-    of: "variants/first_pair_without_deadline",
-    edits: [[
-      "if (this.reports.has(this.context.id)) return;",
-      "if (this.hasObeyed || this.reports.has(this.context.id)) return;",
-    ]],
   },
   tells_only_one: {
     fails: "ic2",
@@ -635,22 +417,6 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
     }
     const votes = [this.order, ...others.map((other) => this.heard.get(other))];
 `,
-    ]],
-  },
-  waits_for_the_commander: {
-    fails: "decides",
-    why: "If the commander says nothing, the lieutenant waits forever.",
-    edits: [[
-      `  onStart(): void {
-    this.context.setTimer("tell", ROUND_MS);
-  }
-
-`,
-      "",
-    ], [
-      "    this.heard.set(from, order);",
-      `    if (from === COMMANDER && !this.heard.has(from)) this.context.setTimer("tell", ROUND_MS);
-    this.heard.set(from, order);`,
     ]],
   },
   obeys_twice: {

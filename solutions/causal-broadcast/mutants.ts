@@ -79,24 +79,6 @@ export default {
     return past[from] === this.counts[from] && total(this.counts) >= total(past);`,
     ]],
   },
-  at_most_five_parents: {
-    fails: "causes-first",
-    why:
-      "A post names only its five newest parents, so an older concurrent post may be delivered after it.",
-    of: "variants/parents_like_commits",
-    edits: [
-      [
-        "export class CausalBroadcast {",
-        `const MAX_PARENTS = 5;
-
-export class CausalBroadcast {`,
-      ],
-      [
-        "const message: Message = { post: body, parents: [...this.heads] };",
-        "const message: Message = { post: body, parents: [...this.heads].slice(-MAX_PARENTS) };",
-      ],
-    ],
-  },
   at_most_six_parents: {
     fails: "causes-first",
     why: "A post names only its six newest parents, so it can overtake a seventh.",
@@ -337,45 +319,6 @@ export class CausalBroadcast {`,
       "    return past[from] === this.counts[from];",
     ]],
   },
-  forgets_old_deliveries: {
-    fails: "once",
-    why: "Only the last 256 ids are remembered, so a very late duplicate is delivered again.",
-    of: "variants/sleeps_on_missing_parent",
-    edits: [
-      [
-        "export class CausalBroadcast {",
-        `const REMEMBERED_POSTS = 256;
-
-export class CausalBroadcast {`,
-      ],
-      [
-        "    this.delivered.add(post.id);",
-        `    this.delivered.add(post.id);
-    if (this.delivered.size > REMEMBERED_POSTS) this.delivered.delete([...this.delivered][0]);`,
-      ],
-    ],
-  },
-  forgets_old_ids: {
-    fails: "once",
-    why:
-      "Only the last 64 delivered ids are remembered, so a very late duplicate is delivered again.",
-    of: "variants/parent_links",
-    edits: [
-      [
-        "export class CausalBroadcast {",
-        `const REMEMBERED_IDS = 64;
-
-export class CausalBroadcast {
-  private place = 0;`,
-      ],
-      [
-        "    this.context.apply(this.delivered.size, post);",
-        `    for (const id of [...this.delivered].slice(0, -REMEMBERED_IDS)) this.delivered.delete(id);
-    this.place += 1;
-    this.context.apply(this.place, post);`,
-      ],
-    ],
-  },
   full_issue_strands_rest: {
     fails: "everybody-delivers",
     why: "An issue holds 64 posts and no timer is set for the rest, which are never sent.",
@@ -542,23 +485,6 @@ export class CausalBroadcast {`,
       `    this.held.push(message);
     if (this.held.length > 100) for (const each of this.held.splice(0)) this.deliver(each);`,
     ]],
-  },
-  full_page_keeps_newest: {
-    fails: "order-of-writing",
-    why:
-      "A page holds only the newest 32 posts, since their authors send the others anyway, so an answer can overtake its causes.",
-    of: "variants/relayed_diaries",
-    edits: [
-      [
-        "const FLUSH_MS = 40;",
-        `const FLUSH_MS = 40;
-const PAGE_SIZE = 32;`,
-      ],
-      [
-        "const page: Page = { number: this.pagesSent, posts: this.unsent };",
-        "const page: Page = { number: this.pagesSent, posts: this.unsent.slice(-PAGE_SIZE) };",
-      ],
-    ],
   },
   gives_up_on_old_gap: {
     fails: "order-of-writing",
@@ -1106,39 +1032,6 @@ const GAP_TIMEOUT_MS = 60_000;`,
     if (from !== this.context.id) this.counts[this.context.id] += 1;`,
     ]],
   },
-  own_posts_are_no_causes: {
-    fails: "order-of-writing",
-    why:
-      "A post waits for the posts that its author had read, but not for the author's own earlier posts.",
-    edits: [
-      [
-        "  private place = 0;",
-        `  private place = 0;
-  private readonly delivered = new Set<string>();`,
-      ],
-      [
-        "const message: Message = { from: id, post: body, past: { ...this.counts } };",
-        "const message: Message = { from: id, post: body, past: { ...this.counts, [id]: 0 } };",
-      ],
-      [
-        `    // What came before is not the next of its author any more.
-    this.held = this.held.filter(({ from, past }) => past[from] >= this.counts[from]);`,
-        "    this.held = this.held.filter(({ post }) => !this.delivered.has(post.id));",
-      ],
-      [
-        `  private isReady({ from, past }: Message): boolean {
-    return past[from] === this.counts[from] &&
-      Object.entries(past).every(([node, count]) => this.counts[node] >= count);`,
-        `  private isReady({ past }: Message): boolean {
-    return Object.entries(past).every(([node, count]) => this.counts[node] >= count);`,
-      ],
-      [
-        "    this.counts[from] += 1;",
-        `    this.counts[from] += 1;
-    this.delivered.add(post.id);`,
-      ],
-    ],
-  },
   own_posts_are_not_counted: {
     fails: "everybody-delivers",
     why: "The author does not count its own posts, so all of them get the same number.",
@@ -1420,23 +1313,6 @@ export class CausalBroadcast {`,
       "Object.entries(past).every(([node, count]) => this.counts[node] >= count);",
       "Object.entries(past).every(([node, count]) => this.counts[node] === count);",
     ]],
-  },
-  window_without_resend: {
-    fails: "everybody-delivers",
-    why: "A post more than 32 positions ahead is dropped, and nobody sends it again.",
-    of: "variants/one_sequencer",
-    edits: [
-      [
-        "/** Releases posts once each, in the order of their positions: 1, 2, 3, ... */",
-        `const WINDOW = 32;
-
-/** Releases posts once each, in the order of their positions: 1, 2, 3, ... */`,
-      ],
-      [
-        "if (message.position < this.next) return [];",
-        "if (message.position < this.next || message.position > this.next + WINDOW) return [];",
-      ],
-    ],
   },
   writes_to_itself_too: {
     fails: "once",

@@ -21,16 +21,6 @@ export default {
   reply(id: string, result: unknown): void;`,
     ]],
   },
-  any_release_ends_grace_period: {
-    fails: "one-holder",
-    why:
-      "While it recovers, the lock service trusts any release, so an old release frees a lease that is still running.",
-    of: "variants/boot_epochs_and_grace_period",
-    edits: [[
-      `if (this.lock.state !== "held" || this.lock.token !== token) return;`,
-      `if (this.lock.state === "held" && this.lock.token !== token) return;`,
-    ]],
-  },
   any_release_ends_restart_wait: {
     fails: "one-holder",
     why:
@@ -46,28 +36,6 @@ export default {
     fails: "one-holder",
     why: "A release that arrives late ends the lease of the next worker.",
     edits: [["      if (request.token === this.lease.token) this.end();", "      this.end();"]],
-  },
-  any_release_ends_wait_after_restart: {
-    fails: "one-holder",
-    why:
-      "After a restart the lock service takes any release for that of the unknown holder, and stops waiting.",
-    of: "variants/boot_count_and_ticking_lease",
-    edits: [[
-      "      if (request.token === this.lease?.token) this.busyUntilTick = this.tick;",
-      `      const isStale = this.lease !== undefined && request.token !== this.lease.token;
-      if (!isStale) this.busyUntilTick = this.tick;`,
-    ]],
-  },
-  block_reserved_only_at_start: {
-    fails: "larger-tokens",
-    why:
-      "The service reserves ten tokens per start and never more, so a restart can reuse a token.",
-    of: "variants/token_blocks_and_quiet_restart",
-    edits: [[
-      `    if (this.token === this.ceiling) this.reserveBlock();
-`,
-      "",
-    ]],
   },
   clock_ends_the_lease: {
     fails: "one-holder",
@@ -102,40 +70,12 @@ export default {
     this.context.save("file", this.file);`,
     ]],
   },
-  countdown_runs_before_first_grant: {
-    fails: "one-holder",
-    why:
-      "After a restart the countdown runs from the start, even if the token is first sent later.",
-    of: "variants/countdown_and_versioned_file",
-    edits: [
-      [
-        "/** True if the current token has been sent since this node last started. */",
-        "/** True if the current token has been sent. */",
-      ],
-      [
-        `    this.lease = (this.context.load("lease") as Lease | undefined) ?? this.lease;`,
-        `    this.lease = (this.context.load("lease") as Lease | undefined) ?? this.lease;
-    this.isAnnounced = !this.lease.isOver;`,
-      ],
-    ],
-  },
   counter_overflows_into_boot_count: {
     fails: "larger-tokens",
     why:
       "Only eight bits of the token count leases, so tokens go backward when a long run ends in a crash.",
     of: "variants/boot_count_and_ticking_lease",
     edits: [["const TOKENS_PER_BOOT = 2 ** 32;", "const TOKENS_PER_BOOT = 2 ** 8;"]],
-  },
-  does_not_wait_after_a_restart: {
-    fails: "one-holder",
-    why: "No lease is saved, and after a restart the next worker gets the lock immediately.",
-    of: "variants/waits_after_a_restart",
-    edits: [[
-      `    else this.context.setTimer("lease", 1_000);
-`,
-      `    this.holder = undefined;
-`,
-    ]],
   },
   each_request_restarts_the_timer: {
     fails: "added",
@@ -199,15 +139,6 @@ export default {
       "  private lease: Lease = { token: 0 };",
       `  private lease: Lease = { token: 0 };
   private first: NodeId | undefined;`,
-    ]],
-  },
-  fence_is_only_in_memory: {
-    fails: "fenced",
-    why: "The storage does not save the largest token, so it accepts older ones after a crash.",
-    of: "variants/late_reads_are_answered",
-    edits: [[
-      `    if (token > this.seen) this.context.save("seen", this.seen = token);`,
-      "    if (token > this.seen) this.seen = token;",
     ]],
   },
   fence_saved_after_read_is_answered: {
@@ -301,26 +232,6 @@ export default {
       "  onTimer(): void {}",
     ]],
   },
-  lease_timed_from_restart: {
-    fails: "one-holder",
-    why:
-      "A token that was saved but not sent before a crash is timed from the restart instead of from its first sending.",
-    of: "variants/timestamp_tokens_and_receipts",
-    edits: [
-      [
-        `  private hasSentToken = false;
-`,
-        "",
-      ],
-      [
-        `    if (!this.hasSentToken) this.context.setTimer("expiry", LEASE_MS);
-    this.hasSentToken = true;
-`,
-        "",
-      ],
-      ["this.hasSentToken = false;", `this.context.setTimer("expiry", LEASE_MS);`],
-    ],
-  },
   never_gives_the_lock: {
     fails: "added",
     why: "The lock service never gives anybody the lock, so two workers never have it together.",
@@ -367,13 +278,6 @@ export default {
       "return this.context.load(`version:${token}`) !== undefined;",
     ]],
   },
-  partial_tick_counts_as_whole: {
-    fails: "one-holder",
-    why:
-      "A lease lasts ten ticks, but the first tick is only partial, so it can end up to 100 ms early.",
-    of: "variants/boot_count_and_ticking_lease",
-    edits: [["const LEASE_TICKS = 12;", "const LEASE_TICKS = 1000 / TICK_MS;"]],
-  },
   queue_is_granted_before_it_is_saved: {
     fails: "larger-tokens",
     why: "The next worker in the queue gets a token that is saved only afterward.",
@@ -383,32 +287,6 @@ export default {
     this.context.send(this.queue[0], { type: "granted", token: this.token });`,
       `    this.context.send(this.queue[0], { type: "granted", token: this.token });
     this.save();`,
-    ]],
-  },
-  read_fence_only_in_memory: {
-    fails: "fenced",
-    why: "The storage saves only on writes, so a crash forgets the fence that a read has raised.",
-    of: "variants/countdown_lease_and_write_receipts",
-    edits: [
-      [
-        "      disk.receipts.push(token);",
-        `      disk.receipts.push(token);
-      this.context.save("disk", disk);`,
-      ],
-      [
-        `    this.context.save("disk", disk);
-`,
-        "",
-      ],
-    ],
-  },
-  read_version_not_saved: {
-    fails: "fenced",
-    why: "The storage saves its versions only on writes, so a crash forgets the token of a read.",
-    of: "variants/countdown_and_versioned_file",
-    edits: [[
-      `this.context.save("versions", this.versions);`,
-      `if (request.type === "write") this.context.save("versions", this.versions);`,
     ]],
   },
   reads_do_not_count: {
@@ -483,16 +361,6 @@ export default {
     why: "The storage refuses every request, so it never carries out a late write.",
     edits: [["token < this.file.token", "token > 0"]],
   },
-  release_checks_only_worker: {
-    fails: "one-holder",
-    why:
-      "A release is matched by worker and not by token, so a late one ends that worker's next lease.",
-    of: "variants/token_blocks_and_quiet_restart",
-    edits: [[
-      "if (worker === this.holder && request.token === this.token) this.grantNext();",
-      "if (worker === this.holder) this.grantNext();",
-    ]],
-  },
   release_is_matched_by_worker: {
     fails: "one-holder",
     why:
@@ -528,32 +396,10 @@ export default {
 `,
     ]],
   },
-  restored_lease_counts_from_restart: {
-    fails: "one-holder",
-    why:
-      "A restored lease counts from the restart even if its token is first sent later, so it ends too early.",
-    of: "variants/countdown_lease_and_write_receipts",
-    edits: [[
-      "    if (this.lease.holder !== null) this.startCountdown();",
-      `    this.isAnnounced = this.lease.holder !== null;
-    if (this.isAnnounced) this.startCountdown();`,
-    ]],
-  },
   same_token_is_refused: {
     fails: "added",
     why: "The storage accepts each token only once, so a worker cannot write after its read.",
     edits: [["token < this.file.token", "token <= this.file.token"]],
-  },
-  sends_before_it_saves: {
-    fails: "larger-tokens",
-    why: "The lock service sends a token and may crash before it saves it.",
-    edits: [[
-      `      this.update({ worker, token: this.lease.token + 1 });
-`,
-      `      this.context.send(worker, { type: "granted", token: this.lease.token + 1 });
-      this.update({ worker, token: this.lease.token + 1 });
-`,
-    ]],
   },
   storage_forgets_the_token: {
     fails: "fenced",

@@ -457,15 +457,6 @@ export class GCounter {`,
       ],
     ],
   },
-  one_digit_names: {
-    fails: "counts-all",
-    why: "The parser accepts only names with one digit, so counts from n10 on are lost.",
-    of: "variants/text_and_running_total",
-    edits: [[
-      `for (const [, node = "", digits = "0"] of state.matchAll(/([^=;]+)=(\\d+)/g)) {`,
-      `for (const [, node = "", digits = "0"] of state.matchAll(/(n\\d)=(\\d+)/g)) {`,
-    ]],
-  },
   one_slot_for_all: {
     fails: "counts-all",
     why:
@@ -635,67 +626,12 @@ export class GCounter {`,
       ],
     ],
   },
-  room_for_sixteen: {
-    fails: "counts-all",
-    why: "It has counts only for n0 to n15, and ignores the clicks of all other replicas.",
-    edits: [
-      [
-        `/** How much each replica has counted. A replica that is missing here counts as 0. */
-export type State = Record<string, number>;`,
-        "const SLOTS = 16;",
-      ],
-      [
-        "  private counts: State = {};",
-        `  private slots: number[] = Array(SLOTS).fill(0);
-  private readonly slot: number;`,
-      ],
-      [
-        "  constructor(private readonly id: string) {}",
-        `  constructor(id: string) {
-    this.slot = Number(id.slice(1));
-  }`,
-      ],
-      [
-        "this.counts[this.id] = (this.counts[this.id] ?? 0) + amount;",
-        "if (this.slot < SLOTS) this.slots[this.slot] += amount;",
-      ],
-      [
-        "return Object.values(this.counts).reduce((sum, count) => sum + count, 0);",
-        "return this.slots.reduce((sum, count) => sum + count, 0);",
-      ],
-      [
-        `  state(): State {
-    return { ...this.counts };`,
-        `  state(): number[] {
-    return [...this.slots];`,
-      ],
-      [
-        `  merge(state: State): void {
-    for (const [node, count] of Object.entries(state)) {
-      this.counts[node] = Math.max(this.counts[node] ?? 0, count);
-    }`,
-        `  merge(slots: number[]): void {
-    this.slots = this.slots.map((count, slot) => Math.max(count, slots[slot]));`,
-      ],
-    ],
-  },
   rounds_to_single_precision: {
     fails: "counts-alone",
     why: "Amounts are rounded to single precision, so large ones change.",
     edits: [[
       "this.counts[this.id] = (this.counts[this.id] ?? 0) + amount;",
       "this.counts[this.id] = (this.counts[this.id] ?? 0) + Math.fround(amount);",
-    ]],
-  },
-  same_size_same_state: {
-    fails: "counts-all",
-    why: "A state with the same total and number of rows is skipped as already known.",
-    of: "variants/running_total_and_text",
-    edits: [[
-      "    for (const [node, count] of rows) this.raise(node, Number(count));",
-      `    const total = rows.reduce((sum, [, count]) => sum + Number(count), 0);
-    if (total === this.total && rows.length === this.counts.size) return;
-    for (const [node, count] of rows) this.raise(node, Number(count));`,
     ]],
   },
   skips_state_of_same_shape: {

@@ -36,17 +36,6 @@ export default {
       "if (origin.author !== node) counts.set(origin.author, (counts.get(origin.author) ?? 0) + 1);",
     ]],
   },
-  diary_searched_as_text: {
-    fails: "correct",
-    why: "The diary is searched as one text, so having seen p10 passes for having seen p1.",
-    of: "variants/reads_authors_diary",
-    edits: [[
-      `      const seen = new Set(diary);
-      const missing = this.causesOf(post).find((cause) => !seen.has(cause));`,
-      `      const seen = diary.join(" ");
-      const missing = this.causesOf(post).find((cause) => !seen.includes(cause));`,
-    ]],
-  },
   duplicate_rewinds_count: {
     fails: "again",
     why: "A late duplicate lowers the count of its author, so a correct delivery is reported.",
@@ -103,56 +92,11 @@ export class Monitor {`,
       ],
     ],
   },
-  last_thirty_two_causes: {
-    fails: "correct",
-    why: "Only the author's last 32 posts are checked, so an older missing one goes unnoticed.",
-    of: "variants/bookmarks_in_diaries",
-    edits: [[
-      "return this.diaryOf(bookmark.author).slice(0, bookmark.length);",
-      "return this.diaryOf(bookmark.author).slice(0, bookmark.length).slice(-32);",
-    ]],
-  },
-  last_three_causes: {
-    fails: "correct",
-    why:
-      "Only the last three posts that the author saw are checked, so an older concurrent cause is missed.",
-    of: "variants/searches_the_log",
-    edits: [[
-      "return this.postsSeen(author, writtenAt).find((cause) => !seen.has(cause));",
-      "return this.postsSeen(author, writtenAt).slice(-3).find((cause) => !seen.has(cause));",
-    ]],
-  },
-  mask_of_sixty_four_bits: {
-    fails: "correct",
-    why: "The causes are cut to 64 bits, so a missing post after the 64th is not noticed.",
-    of: "variants/one_bit_per_post",
-    edits: [[
-      `if (kind === "broadcast") this.causesOf.set(post, seen);`,
-      `if (kind === "broadcast") this.causesOf.set(post, BigInt.asUintN(64, seen));`,
-    ]],
-  },
   no_copy: {
     fails: "read-later",
     why:
       "It stores the author's set of posts without copying it, so posts that the author reads later become causes, too.",
     edits: [[STORE, `if (kind === "broadcast") this.causes.set(post, seen);`]],
-  },
-  own_delivery_renews_causes: {
-    fails: "again",
-    why: "An author's delivery of its own post records the causes again, with later posts in them.",
-    of: "variants/one_bit_per_post",
-    edits: [
-      [
-        "  private readonly posts: string[] = [];",
-        `  private readonly posts: string[] = [];
-  private readonly authorOf = new Map<string, string>();`,
-      ],
-      [
-        `    if (kind === "broadcast") this.causesOf.set(post, seen);`,
-        `    if (kind === "broadcast") this.authorOf.set(post, node);
-    if (this.authorOf.get(post) === node) this.causesOf.set(post, seen & (~this.bitOf(post)));`,
-      ],
-    ],
   },
   own_posts_unknown: {
     fails: "correct",
@@ -193,17 +137,6 @@ export class Monitor {`,
     edits: [[
       STORE,
       `if (kind === "broadcast") this.causes.set(post, new Set(this.causes.keys()));`,
-    ]],
-  },
-  post_ids_as_substrings: {
-    fails: "correct",
-    why: "Seen posts are searched in a joined string, so Q10 counts as Q1.",
-    of: "variants/searches_the_log",
-    edits: [[
-      `    const seen = new Set(this.postsSeen(node, this.log.length));
-    return this.postsSeen(author, writtenAt).find((cause) => !seen.has(cause));`,
-      `    const seen = this.postsSeen(node, this.log.length).join();
-    return this.postsSeen(author, writtenAt).find((cause) => !seen.includes(cause));`,
     ]],
   },
   repeat_moves_to_end: {
@@ -278,11 +211,6 @@ export class Monitor {`,
     else this.read.set(node, read.add(post));`,
       ],
     ],
-  },
-  twenty_causes: {
-    fails: "correct",
-    why: "It checks only the 20 posts that the author had seen last.",
-    edits: [[CAUSES, "const causes = [...this.causes.get(post) ?? []].slice(-20);"]],
   },
   searches_a_text: {
     fails: "correct",

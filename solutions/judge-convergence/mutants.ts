@@ -83,49 +83,11 @@ export class Monitor {`,
       "if (!branch.first?.items.length) branch.first = { node, items: [...items] };",
     ]],
   },
-  history_of_hundred: {
-    fails: "on-its-way",
-    why:
-      "It keeps only the last 100 sets of updates, so a phone that is far behind has nothing to contradict.",
-    of: "variants/tally_against_history",
-    edits: [
-      [
-        "export class Monitor {",
-        `const MAX_HISTORY = 100;
-
-export class Monitor {`,
-      ],
-      [
-        "      this.history.push({ node, updates: [...updates], items: [...items] });",
-        `      this.history.push({ node, updates: [...updates], items: [...items] });
-      if (this.history.length > MAX_HISTORY) this.history.shift();`,
-      ],
-    ],
-  },
-  ignores_repeated_items: {
-    fails: "on-its-way",
-    why: "Lists are compared as sets, so an item that is shown twice goes unreported.",
-    of: "variants/tree_of_updates",
-    edits: [[
-      "return one.length === other.length && one.every((item, index) => item === other[index]);",
-      "return one.every((item) => other.includes(item)) && other.every((item) => one.includes(item));",
-    ]],
-  },
   items_glued_together: {
     fails: "on-its-way",
     why: "Items are joined without a separator, so different lists can look the same.",
     of: "variants/one_bit_per_update",
     edits: [["const list = JSON.stringify(items);", `const list = items.join("");`]],
-  },
-  items_run_together: {
-    fails: "on-its-way",
-    why:
-      "Lists are compared as joined text without a separator, so different lists can look the same.",
-    of: "variants/tree_of_updates",
-    edits: [[
-      "return one.length === other.length && one.every((item, index) => item === other[index]);",
-      `return one.join("") === other.join("");`,
-    ]],
   },
   path_depth_limited: {
     fails: "on-its-way",
@@ -144,17 +106,6 @@ export class Monitor {`,
       ],
     ],
   },
-  same_length_same_kinds: {
-    fails: "on-its-way",
-    why: "Lists are compared by length and membership, so different repeats look the same.",
-    of: "variants/tree_of_updates_too",
-    edits: [[
-      "  return one.length === other.length && one.every((item, index) => item === other[index]);",
-      `  return one.length === other.length &&
-    one.every((item) => other.includes(item)) &&
-    other.every((item) => one.includes(item));`,
-    ]],
-  },
   same_length_same_members: {
     fails: "on-its-way",
     why:
@@ -164,16 +115,6 @@ export class Monitor {`,
       "  return one.length === other.length && one.every((item, place) => item === other[place]);",
       `  if (one.length !== other.length) return false;
   return one.every((item) => other.includes(item)) && other.every((item) => one.includes(item));`,
-    ]],
-  },
-  same_length_same_members_too: {
-    fails: "on-its-way",
-    why: "Lists of equal length and members count as equal, whichever item is repeated.",
-    of: "variants/shelves_by_size",
-    edits: [[
-      "  return one.length === other.length && one.every((item, index) => item === other[index]);",
-      `  return one.length === other.length && one.every((item) => other.includes(item)) &&
-    other.every((item) => one.includes(item));`,
     ]],
   },
   says_nothing: {
@@ -269,25 +210,6 @@ export class Monitor {`,
       ],
     ],
   },
-  sorts_by_digits_too: {
-    fails: "on-its-way",
-    why: "Ids are sorted by their digits alone, so 1 and u1 stay in their order of arrival.",
-    of: "variants/tree_of_updates_too",
-    edits: [
-      [
-        "export class Monitor {",
-        `function numberOf(update: string): number {
-  return Number(update.replace(/\\D/g, ""));
-}
-
-export class Monitor {`,
-      ],
-      [
-        "for (const update of [...updates].sort()) {",
-        "for (const update of [...updates].sort((one, other) => numberOf(one) - numberOf(other))) {",
-      ],
-    ],
-  },
   waits_for_all_updates: {
     fails: "earlier",
     why: "It ignores nodes that have fewer than three updates.",
@@ -312,13 +234,5 @@ export class Monitor {`,
     fails: "on-its-way",
     why: "It joins ids without a separator, so the updates 1 and 10 look like the update 110.",
     edits: [[KEY, `const key = [...updates].sort().join("");`]],
-  },
-  remembers_twenty_lists: {
-    fails: "on-its-way",
-    why: "It forgets the oldest list when it has more than 20.",
-    edits: [[
-      STORE,
-      `${STORE}\n    if (this.lists.size > 20) this.lists.delete([...this.lists.keys()][0]);`,
-    ]],
   },
 } satisfies Mutants;

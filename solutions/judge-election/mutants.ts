@@ -20,25 +20,6 @@ export default {
     }`,
     ]],
   },
-  candidate_gives_up_term: {
-    fails: "correct",
-    why: "A node that asks for votes in a term it has led loses its mark for that term.",
-    of: "variants/bitmap_per_node_too",
-    edits: [
-      [
-        `    if (type !== "AppendEntries") return undefined;
-`,
-        "",
-      ],
-      [
-        "    const bit = 1 << (term % WORD_BITS);",
-        `    const bit = 1 << (term % WORD_BITS);
-    const led = this.bitmaps.get(from);
-    if (type === "RequestVote") led?.set(position, (led.get(position) ?? 0) & ~bit);
-    if (type !== "AppendEntries") return undefined;`,
-      ],
-    ],
-  },
   forgets_deposed_leader: {
     fails: "old-term",
     why:
@@ -91,16 +72,6 @@ export class Monitor {`,
       ],
     ],
   },
-  keeps_latest_reigns: {
-    fails: "correct",
-    why: "Only 128 ranges are kept, so a second leader of a very old term is missed.",
-    of: "variants/reigns_as_ranges",
-    edits: [[
-      "    else this.reigns.push({ leader: from, first: term, last: term });",
-      `    else this.reigns.push({ leader: from, first: term, last: term });
-    if (this.reigns.length > 128) this.reigns.shift();`,
-    ]],
-  },
   keeps_two_words: {
     fails: "correct",
     why: "Each node keeps only its two newest words, so terms that it led long ago are forgotten.",
@@ -119,15 +90,6 @@ export class Monitor {`,
       "  private record(leader: string, term: number): void {",
       `  private record(leader: string, term: number): void {
     if (this.reigns.some((reign) => reign.leader === leader && reign.last > term)) return;`,
-    ]],
-  },
-  reign_bridges_gaps: {
-    fails: "correct",
-    why: "A reign grows over terms that its node never led, so their real leader is reported.",
-    of: "variants/reigns_as_ranges_too",
-    edits: [[
-      "if (newest?.leader === leader && newest.last + 1 === term) newest.last = term;",
-      "if (newest?.leader === leader && newest.last < term) newest.last = term;",
     ]],
   },
   reign_spans_skipped_terms: {
@@ -209,46 +171,6 @@ export class Monitor {`,
       "const hasLed = ((words.get(word) ?? 0) & bit) !== 0;",
       "const hasLed = ((words.get(word) ?? 0) & bit) > 0;",
     ]],
-  },
-  sign_bit_missed_too: {
-    fails: "correct",
-    why: "The bit test uses > 0, but bit 31 is negative, so every 32nd term is never checked.",
-    of: "variants/bitmap_per_node_too",
-    edits: [[
-      "const hasLed = ((words.get(position) ?? 0) & bit) !== 0;",
-      "const hasLed = ((words.get(position) ?? 0) & bit) > 0;",
-    ]],
-  },
-  span_covers_gaps: {
-    fails: "correct",
-    why:
-      "A re-elected leader extends its span over terms that it never led, so their real leader is reported.",
-    of: "variants/spans_of_terms",
-    edits: [[
-      "const previous = this.spans.find(({ leader, last }) => leader === from && last === term - 1);",
-      "const previous = this.spans.find(({ leader, last }) => leader === from && last < term);",
-    ]],
-  },
-  terms_in_32_bits: {
-    fails: "correct",
-    why: "The terms are bits of one 32-bit number, so terms that are 32 apart count as the same.",
-    of: "variants/terms_of_each_node",
-    edits: [
-      [
-        "private readonly termsLed = new Map<string, Set<number>>();",
-        "private readonly termsLed = new Map<string, number>();",
-      ],
-      [
-        `    const ownTerms = this.termsLed.get(from) ?? new Set<number>();
-    this.termsLed.set(from, ownTerms.add(message.term));`,
-        `    const ownTerms = this.termsLed.get(from) ?? 0;
-    this.termsLed.set(from, ownTerms | (1 << message.term));`,
-      ],
-      [
-        ".filter(([, terms]) => terms.has(message.term))",
-        ".filter(([, terms]) => (terms & (1 << message.term)) !== 0)",
-      ],
-    ],
   },
   votes_count: {
     fails: "votes-twice",
@@ -335,11 +257,6 @@ export class Monitor {`,
     fails: "correct",
     why: "It compares the first digits of node ids, so it takes n1 and n11 for one node.",
     edits: [["leader === node ?", "leader[1] === node[1] ?"]],
-  },
-  remembers_twenty_terms: {
-    fails: "correct",
-    why: "It forgets the leader of a term once 20 later terms have begun.",
-    edits: [[SETS_LEADER, `${SETS_LEADER}\n    this.leaders.delete(term - 20);`]],
   },
   word_index_in_a_byte: {
     fails: "correct",

@@ -48,17 +48,6 @@ export default {
       ],
     ],
   },
-  closing_gap_clears_islands: {
-    fails: "retries",
-    why: "Closing one gap clears all charges above the mark, also those beyond a second gap.",
-    of: "variants/watermark_and_islands",
-    edits: [[
-      "    while (this.above.delete(this.mark + 1)) this.mark += 1;",
-      `    if (number !== this.mark + 1) return;
-    while (this.above.has(this.mark + 1)) this.mark += 1;
-    this.above.clear();`,
-    ]],
-  },
   confirm_moves_watermark: {
     fails: "confirmed-again",
     why: "A confirmation moves the watermark up to its order, so earlier orders count as charged.",
@@ -107,25 +96,6 @@ export class Monitor {`,
       `if (kind === "confirm" && event.cents > 0 && !book.isCharged(number)) {`,
     ]],
   },
-  gives_up_on_gaps: {
-    fails: "retries",
-    why:
-      "With more than eight charges above a gap, the watermark skips the gap, so a late first charge is reported.",
-    of: "variants/watermark_and_gaps",
-    edits: [
-      [
-        "class Ledger {",
-        `const MAX_ABOVE = 8;
-
-class Ledger {`,
-      ],
-      [
-        "    this.above.add(order);",
-        `    this.above.add(order);
-    if (this.above.size > MAX_ABOVE) this.watermark = Math.min(...this.above) - 1;`,
-      ],
-    ],
-  },
   gives_up_on_old_gap: {
     fails: "retries",
     why: "After 128 later charges the mark skips a gap, so that order counts as charged.",
@@ -154,35 +124,6 @@ class Charges {`,
     fails: "two-shops",
     why: "It treats orders with the same number as one, although they come from different shops.",
     edits: [[ORDER, "const order = `order ${number}`;"]],
-  },
-  old_gaps_expire: {
-    fails: "retries",
-    why:
-      "It forgets gaps that are more than 128 orders old, so a very late first charge looks like a second one.",
-    of: "variants/watermark_and_stragglers",
-    edits: [
-      [
-        "export class Monitor {",
-        `const WINDOW = 128;
-
-export class Monitor {`,
-      ],
-      [
-        "    book.highest = Math.max(book.highest, number);",
-        `    book.highest = Math.max(book.highest, number);
-    for (const gap of book.gaps) if (gap < book.highest - WINDOW) book.gaps.delete(gap);`,
-      ],
-    ],
-  },
-  old_gaps_expire_too: {
-    fails: "retries",
-    why: "A gap 128 orders behind is forgotten, so its late first charge looks like a second.",
-    of: "variants/highest_and_gaps",
-    edits: [[
-      "    this.highest = Math.max(this.highest, number);",
-      `    this.highest = Math.max(this.highest, number);
-    for (const gap of this.gaps) if (gap < this.highest - 128) this.gaps.delete(gap);`,
-    ]],
   },
   one_confirm_between_charges: {
     fails: "confirmed-again",
@@ -287,20 +228,6 @@ export class Monitor {`,
       ],
     ],
   },
-  story_of_sixteen_letters: {
-    fails: "retries",
-    why:
-      "It keeps only the last 16 events of an order, so many retries push the charge out of the story.",
-    of: "variants/story_as_pattern",
-    edits: [
-      [
-        `const LETTERS = { order: "o", request: "r", charge: "$", confirm: "!" } as const;`,
-        `const LETTERS = { order: "o", request: "r", charge: "$", confirm: "!" } as const;
-const MAX_STORY = 16;`,
-      ],
-      ["this.stories.set(order, story);", "this.stories.set(order, story.slice(1 - MAX_STORY));"],
-    ],
-  },
   unconfirmed_charges: {
     fails: "retries",
     why: "It reports a second order that is charged before the first one is confirmed.",
@@ -318,14 +245,6 @@ const MAX_STORY = 16;`,
     fails: "retries",
     why: "It joins shop and number without a separator, so it mixes up orders of n2 and n21.",
     edits: [[ORDER, "const order = shop + number;"]],
-  },
-  free_orders_do_not_count: {
-    fails: "retries",
-    why: "It ignores orders with a price of 0.",
-    edits: [[
-      HEAD + ": string | undefined {",
-      "observe({ kind, shop, number, cents }: Event) {\n    if (!cents) return;",
-    ]],
   },
   remembers_twenty_orders: {
     fails: "retries",

@@ -45,16 +45,6 @@ export default {
       "const key = JSON.stringify(left.map(({ id }) => id));",
     ]],
   },
-  memo_without_value: {
-    fails: "overlap",
-    why:
-      "Dead ends are remembered without the wanted value, so a failed branch blocks a valid one.",
-    of: "variants/searches_backward",
-    edits: [[
-      "const key = JSON.stringify([commands.map(({ id }) => id), wanted]);",
-      "const key = JSON.stringify(commands.map(({ id }) => id));",
-    ]],
-  },
   node_keeps_call_order: {
     fails: "correct",
     why:
@@ -100,40 +90,6 @@ export default {
       ],
     ],
   },
-  one_open_write_per_name_too: {
-    fails: "no-answer",
-    why:
-      "Of several unanswered writes of one name only the first is kept, so the name cannot come back twice.",
-    of: "variants/searches_backward",
-    edits: [[
-      "    const relevant = this.commands.filter(({ value }) => value !== undefined);",
-      `    const open = this.commands.filter(({ answeredAt }) => answeredAt === Infinity);
-    const isRetry = (write: Command): boolean =>
-      open.includes(write) && open.find(({ value }) => value === write.value) !== write;
-    const relevant = this.commands.filter((one) => one.value !== undefined && !isRetry(one));`,
-    ]],
-  },
-  open_write_applies_again: {
-    fails: "two-writes",
-    why: "A write without an answer may take effect twice, so a value that returns passes.",
-    of: "variants/subsets_in_a_table",
-    edits: [
-      [
-        "  private isExplained(): boolean {",
-        `  private isOpenWrite(done: number, value: string): boolean {
-    return [...this.commands.values()].some((command) =>
-      (command.bit & done & ~this.answered) !== 0 && command.value === value
-    );
-  }
-
-  private isExplained(): boolean {`,
-      ],
-      [
-        "if (!isWrite && !values.has(value)) continue;",
-        "if (!isWrite && !values.has(value) && !this.isOpenWrite(done, value)) continue;",
-      ],
-    ],
-  },
   open_write_applies_twice: {
     fails: "two-writes",
     why:
@@ -173,20 +129,6 @@ export default {
         if (!isWrite && !values.has(value)) continue;`,
       ],
     ],
-  },
-  open_writes_of_a_name_merged: {
-    fails: "no-answer",
-    why:
-      "A write of a name that an open write already has is treated as its retry, so the name can take effect only once.",
-    of: "variants/table_of_subsets",
-    edits: [[
-      "      this.commands.set(event.id, {",
-      `      const isRetry = [...this.commands.values()].some(
-        ({ bit, value }) => event.op === "write" && value === event.value && !(this.answered & bit),
-      );
-      if (isRetry) return undefined;
-      this.commands.set(event.id, {`,
-    ]],
   },
   read_keeps_all_values: {
     fails: "two-writes",

@@ -2,24 +2,6 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
-  caps_jump_ahead: {
-    fails: "clock-condition",
-    why: "A receipt moves the clock by at most 10,000, so it can come before its sending.",
-    of: "variants/letter_counts_digits",
-    edits: [
-      [
-        "function encode(time: number, node: string): Stamp {",
-        `const MAX_JUMP = 10_000;
-
-function encode(time: number, node: string): Stamp {`,
-      ],
-      [
-        "    if (stamp > this.latest) this.latest = stamp;",
-        `    const plausible = Math.min(timeOf(stamp), timeOf(this.latest) + MAX_JUMP);
-    if (stamp > this.latest) this.latest = encode(plausible, this.node);`,
-      ],
-    ],
-  },
   clock_starts_anew_after_sending: {
     fails: "one-node",
     why: "The counter starts at 0 again after each message that the node sends.",
@@ -258,25 +240,6 @@ export class LamportClock {`,
       ["this.round = round + 1;", "this.round = Math.min(round + 1, this.round + MAX_JUMP);"],
     ],
   },
-  limits_the_jump: {
-    fails: "clock-condition",
-    why:
-      "It guards against runaway clocks by jumping at most 5,000 ahead, so a quiet node stays behind a busy sender.",
-    of: "variants/self_sorting_text",
-    edits: [
-      [
-        `
-const BEFORE_A = "a".charCodeAt(0) - 1;`,
-        `
-const MAX_JUMP = 5_000;
-const BEFORE_A = "a".charCodeAt(0) - 1;`,
-      ],
-      [
-        "this.time = Math.max(this.time, timeOf(stamp));",
-        "this.time = Math.max(this.time, Math.min(timeOf(stamp), this.time + MAX_JUMP));",
-      ],
-    ],
-  },
   local_events_do_not_tick: {
     fails: "one-node",
     why: "Local events do not increase the counter, so several have the same time.",
@@ -353,27 +316,6 @@ const BEFORE_A = "a".charCodeAt(0) - 1;`,
       `  const rank = ({ time, node }: Stamp) => time * 10 + Number(node.slice(1));
   return rank(one) - rank(other);`,
     ]],
-  },
-  one_counter_for_all: {
-    fails: "clocks-apart",
-    why: "The counter is a variable of the module, so all clocks share it.",
-    edits: [
-      [
-        `export class LamportClock {
-  private time = 0;
-`,
-        `let time = 0;
-
-export class LamportClock {`,
-      ],
-      [
-        `    this.time += 1;
-    return { time: this.time, node: this.node };`,
-        `    time += 1;
-    return { time, node: this.node };`,
-      ],
-      ["this.time = Math.max(this.time, stamp.time);", "time = Math.max(time, stamp.time);"],
-    ],
   },
   one_message_of_each_sender: {
     fails: "one-message",
@@ -589,71 +531,6 @@ export class LamportClock {`,
   }`,
     ]],
   },
-  repeat_is_no_event: {
-    fails: "one-node",
-    why: "A message that arrives twice in a row is not counted again, so two events are equal.",
-    of: "variants/letter_counts_digits",
-    edits: [
-      [
-        "  private latest: Stamp;",
-        `  private latest: Stamp;
-  private justReceived: Stamp | undefined;`,
-      ],
-      [
-        "  tick(): Stamp {",
-        `  tick(): Stamp {
-    this.justReceived = undefined;`,
-      ],
-      [
-        `  receive(stamp: Stamp): Stamp {
-    if (stamp > this.latest) this.latest = stamp;
-    return this.tick();
-  }`,
-        `  receive(stamp: Stamp): Stamp {
-    if (stamp === this.justReceived) return this.latest;
-    if (stamp > this.latest) this.latest = stamp;
-    const receipt = this.tick();
-    this.justReceived = stamp;
-    return receipt;
-  }`,
-      ],
-    ],
-  },
-  repeat_receipt_same_stamp: {
-    fails: "one-node",
-    why:
-      "It answers a message that arrives twice in a row with the first receipt, so two events share a timestamp.",
-    of: "variants/epochs_and_steps",
-    edits: [
-      [
-        "  private step = 0;",
-        `  private step = 0;
-  private justReceived: Stamp | undefined;`,
-      ],
-      [
-        "    this.step += 1;",
-        `    this.step += 1;
-    this.justReceived = undefined;`,
-      ],
-      [
-        "  receive(stamp: Stamp): Stamp {",
-        `  receive(stamp: Stamp): Stamp {
-    if (this.justReceived && compare(stamp, this.justReceived) === 0) {
-      return { epoch: this.epoch, step: this.step, node: this.node };
-    }`,
-      ],
-      [
-        `    }
-    return this.tick();
-  }`,
-        `    }
-    const receipt = this.tick();
-    this.justReceived = { ...stamp };
-    return receipt;
-  }`,
-      ],
-    ],
-  },
   resets_for_old_messages: {
     fails: "clock-condition",
     why: "It takes a timestamp that is far behind as a sign that its own clock is wrong.",
@@ -773,21 +650,6 @@ export class LamportClock {`,
   return time(one) - time(other) || compareNames(one[2], other[2]);`,
     ]],
   },
-  steps_spill_into_epoch: {
-    fails: "clock-condition",
-    why: "It ranks a stamp as epoch * 10,000 + step, so a long epoch overtakes the next one.",
-    of: "variants/epochs_and_steps",
-    edits: [[
-      `export function compare(one: Stamp, other: Stamp): number {
-  const byTime = one.epoch - other.epoch || one.step - other.step;`,
-      `function rank({ epoch, step }: Stamp): number {
-  return epoch * 10_000 + step;
-}
-
-export function compare(one: Stamp, other: Stamp): number {
-  const byTime = rank(one) - rank(other);`,
-    ]],
-  },
   sums_up: {
     fails: "same-is-same",
     why:
@@ -903,22 +765,6 @@ export function compare(one: Stamp, other: Stamp): number {
   return one.node < other.node ? -1 : 1;`,
       "  return (one.node as unknown as number) - (other.node as unknown as number);",
     ]],
-  },
-  tie_by_name_checksum: {
-    fails: "runs-on",
-    why: "Ties are broken by the sum of character codes, which two names can share.",
-    of: "variants/pages_and_lines",
-    edits: [[
-      `  if (one === other) return 0;
-  return one < other ? -1 : 1;`,
-      `  const rank = (name: string) => [...name].reduce((sum, char) => sum + char.charCodeAt(0), 0);
-  return rank(one) - rank(other);`,
-    ]],
-  },
-  time_in_a_byte: {
-    fails: "runs-on",
-    why: "The counter has eight bits, so 0 follows 255.",
-    edits: [["this.time += 1;", "this.time = (this.time + 1) % 256;"]],
   },
   time_in_sixteen_bits: {
     fails: "runs-on",

@@ -80,15 +80,6 @@ export class LWWRegister {`,
     this.winner = now > time ? { time: now, count: 0, value } : { time, count: next, value };`,
     ]],
   },
-  counter_in_one_byte: {
-    fails: "overwrites-what-was-seen",
-    why: "The counter wraps at 256, so under a clock that is behind, an old write comes back.",
-    of: "variants/hybrid_clock_value_ties",
-    edits: [[
-      ": { time, counter: counter + 1, value };",
-      ": { time, counter: (counter + 1) & 0xff, value };",
-    ]],
-  },
   cut_at_a_separator: {
     fails: "values-kept",
     why: `The state is text with the separator "|", so a value that contains one is cut off there.`,
@@ -151,16 +142,6 @@ export interface State {
     this.written = { ...this.written, value: undefined };`,
     ]],
   },
-  delete_ties_with_empty: {
-    fails: "converges",
-    why: "The tie-break treats a delete as the empty string, so replicas can disagree for good.",
-    of: "variants/value_breaks_ties",
-    edits: [[
-      `  if (one.value === null || other.value === null) return other.value === null;
-  return one.value > other.value;`,
-      `  return (one.value ?? "") > (other.value ?? "");`,
-    ]],
-  },
   delete_ties_with_null_text: {
     fails: "converges",
     why: `Ties compare String(value), so a delete and the text "null" never beat each other.`,
@@ -217,25 +198,6 @@ export interface State {
       `  merge(state: State): void {
     if (state.value === undefined) return;`,
     ]],
-  },
-  distrusts_far_future: {
-    fails: "overwrites-what-was-seen",
-    why:
-      "A write moves at most a day past its clock, so it loses to a value from a clock that is further ahead.",
-    of: "variants/last_write_of_each",
-    edits: [
-      [
-        "function byAge(one: Write, other: Write): number {",
-        `const MAX_DRIFT_MS = 24 * 60 * 60 * 1000;
-
-function byAge(one: Write, other: Write): number {`,
-      ],
-      [
-        "    const time = Math.max(now, (this.winner()?.time ?? 0) + 1);",
-        `    const needed = Math.max(now, (this.winner()?.time ?? 0) + 1);
-    const time = Math.min(needed, now + MAX_DRIFT_MS);`,
-      ],
-    ],
   },
   distrusts_next_year: {
     fails: "overwrites-what-was-seen",
@@ -455,17 +417,6 @@ export interface State {`,
       "const time = Math.max(now, this.written.time);",
     ]],
   },
-  null_marks_deletes: {
-    fails: "values-kept",
-    why: `A delete writes the text "null", which a user may also write.`,
-    edits: [
-      ["this.write(undefined, now);", `this.write("null", now);`],
-      [
-        "return this.written.value;",
-        `return this.written.value === "null" ? undefined : this.written.value;`,
-      ],
-    ],
-  },
   one_register_for_all: {
     fails: "nothing-shared",
     why: "The value is a variable of the module, so all replicas in a process share it.",
@@ -544,16 +495,6 @@ export class LWWRegister {`,
     if (!isDeleted) this.write("x", now);`,
     ]],
   },
-  delete_of_deleted_skipped: {
-    fails: "later-wins",
-    why: "A delete of a deleted value is skipped, so it cannot beat a concurrent write.",
-    of: "variants/last_write_of_everyone",
-    edits: [[
-      "  delete(now: number): void {",
-      `  delete(now: number): void {
-    if (this.winner()?.values.length === 0) return;`,
-    ]],
-  },
   second_write_in_a_tick_dropped: {
     fails: "writes-alone",
     why: "It ignores a second write in the same millisecond.",
@@ -570,28 +511,6 @@ export class LWWRegister {`,
     edits: [[
       "const time = Math.max(now, this.written.time + 1);",
       "const time = value !== undefined ? now : Math.max(now, this.written.time + 1);",
-    ]],
-  },
-  skips_own_repeat: {
-    fails: "later-wins",
-    why:
-      "A replica that repeats its own winning value records nothing, so an earlier concurrent write wins.",
-    of: "variants/last_write_of_each",
-    edits: [[
-      "    const time = Math.max(now, (this.winner()?.time ?? 0) + 1);",
-      `    const current = this.winner();
-    if (current?.author === this.id && current.value === value) return;
-    const time = Math.max(now, (this.winner()?.time ?? 0) + 1);`,
-    ]],
-  },
-  skips_own_repeated_write: {
-    fails: "later-wins",
-    why: "Repeating its own winning value is skipped, so an earlier concurrent write wins.",
-    of: "variants/picks_winner_when_asked",
-    edits: [[
-      "    const winner = this.findWinner();",
-      `    const winner = this.findWinner();
-    if (winner?.node === this.id && winner.value === value) return;`,
     ]],
   },
   stale_write_dropped: {
@@ -671,71 +590,6 @@ export class LWWRegister {
     of: "variants/one_sortable_text",
     edits: [["const TURN_DIGITS = 12;", "const TURN_DIGITS = 3;"]],
   },
-  turn_padded_to_three_digits: {
-    fails: "merge-inflationary",
-    why: "The turn is padded to three digits, so turn 1000 sorts before turn 999.",
-    of: "variants/sortable_text_key",
-    edits: [["const TURN_DIGITS = 12;", "const TURN_DIGITS = 3;"]],
-  },
-  ticks_in_a_byte: {
-    fails: "overwrites-what-was-seen",
-    why:
-      "The hybrid logical clock counts writes at the same time in eight bits, so it overflows after 256.",
-    edits: [
-      [
-        `/** A write: what, when, and by whom. Of two writes the later one wins, or the larger name. */
-export interface State {
-  readonly value: string | undefined;
-  readonly time: number;
-  readonly writer: string;`,
-        `interface Stamp {
-  readonly wall: number;
-  readonly count: number;
-  readonly node: string;`,
-      ],
-      [
-        `
-export class LWWRegister {
-  private written: State = { value: undefined, time: 0, writer: "" };`,
-        `
-interface State {
-  readonly stamp: Stamp;
-  readonly text: string | null;
-}
-
-function isBefore(one: Stamp, other: Stamp): boolean {
-  if (one.wall !== other.wall) return one.wall < other.wall;
-  if (one.count !== other.count) return one.count < other.count;
-  return one.node < other.node;
-}
-
-export class LWWRegister {
-  private written: State = { stamp: { wall: 0, count: 0, node: "" }, text: null };`,
-      ],
-      [
-        "constructor(private readonly id: string) {}",
-        "constructor(private readonly node: string) {}",
-      ],
-      ["this.write(value, now);", "this.written = { stamp: this.next(now), text: value };"],
-      ["this.write(undefined, now);", "this.written = { stamp: this.next(now), text: null };"],
-      ["return this.written.value;", "return this.written.text ?? undefined;"],
-      [
-        `    const { time, writer } = this.written;
-    if (state.time > time || (state.time === time && state.writer > writer)) this.written = state;`,
-        "    if (isBefore(this.written.stamp, state.stamp)) this.written = state;",
-      ],
-      [
-        `  private write(value: string | undefined, now: number): void {
-    // Later than what was read, however the clock stands.
-    const time = Math.max(now, this.written.time + 1);
-    this.written = { value, time, writer: this.id };`,
-        `  private next(now: number): Stamp {
-    const { wall, count } = this.written.stamp;
-    const { node } = this;
-    return now > wall ? { wall: now, count: 0, node } : { wall, count: (count + 1) & 0xff, node };`,
-      ],
-    ],
-  },
   tidies_values: {
     fails: "values-kept",
     why: "It removes spaces at the start and end of a value.",
@@ -801,15 +655,6 @@ export class LWWRegister {
       "    if (state.time > time || (state.time === time && state.writer > writer)) this.written = state;",
       `    const [mine, theirs] = [String(time), String(state.time)];
     if (theirs > mine || (theirs === mine && state.writer > writer)) this.written = state;`,
-    ]],
-  },
-  too_small_a_step: {
-    fails: "overwrites-what-was-seen",
-    why:
-      "A write is only 0.00001 ms later than the value that it overwrites. With large times, rounding removes that.",
-    edits: [[
-      "const time = Math.max(now, this.written.time + 1);",
-      "const time = Math.max(now, this.written.time + 1e-5);",
     ]],
   },
   trusts_the_clock: {

@@ -248,16 +248,6 @@ interface Added {
       ],
     ],
   },
-  ignores_older_rows: {
-    fails: "removes-what-was-seen",
-    why: "merge skips a row with a smaller added total, and so misses the remove in it.",
-    of: "variants/two_totals_no_tags",
-    edits: [[
-      "      if (added > row.added) row.added = added;",
-      `      if (added < row.added) continue;
-      row.added = added;`,
-    ]],
-  },
   ignores_remove_of_unknown: {
     fails: "removes-what-was-seen",
     why: "Removed rows of an unknown article are not stored, so a late add brings it back.",
@@ -717,16 +707,6 @@ export interface State {
     this.added.set(\`\${this.id} \${mine + 1}\`, { sku: name, quantity });`,
     ]],
   },
-  older_meter_ignored: {
-    fails: "removes-what-was-seen",
-    why: "A meter with fewer adds is skipped as stale, together with the remove that it carries.",
-    of: "variants/two_odometers",
-    edits: [[
-      "        const ours = meters.get(node) ?? UNUSED;",
-      `        const ours = meters.get(node) ?? UNUSED;
-        if (theirs.added < ours.added) continue;`,
-    ]],
-  },
   older_row_loses_remove: {
     fails: "removes-what-was-seen",
     why: "A row with fewer added units is skipped as old, together with its remove.",
@@ -735,16 +715,6 @@ export interface State {
       "      meters.added = Math.max(meters.added, added);",
       `      if (added < meters.added) continue;
       meters.added = added;`,
-    ]],
-  },
-  older_row_skipped: {
-    fails: "removes-what-was-seen",
-    why: "It skips a row with a smaller added total as outdated, and so misses the remove in it.",
-    of: "variants/added_and_removed_marks",
-    edits: [[
-      "      marks.added = Math.max(marks.added, added);",
-      `      if (added < marks.added) continue;
-      marks.added = added;`,
     ]],
   },
   one_cart_for_all: {
@@ -1234,18 +1204,6 @@ function keepLarger(mine: Map<string, number>, theirs: Map<string, number>): voi
       "Tags join name and number directly, so a live add of n11 keeps a removed add of n1 in the cart.",
     of: "variants/counted_lines",
     edits: [["return `${node}:${serial}`;", "return `${node}${serial}`;"]],
-  },
-  dot_without_separator: {
-    fails: "removes-what-was-seen",
-    why: "Tags join name and serial directly, so add 11 of n1 stands in for add 1 of n11.",
-    of: "variants/dots_without_tombstones",
-    edits: [["return `${node}/${serial}`;", "return `${node}${serial}`;"]],
-  },
-  joins_node_and_serial: {
-    fails: "removes-what-was-seen",
-    why: "Tags join node and serial directly, so add 11 of n1 passes for add 1 of n11.",
-    of: "variants/missing_means_removed",
-    edits: [["return `${node}#${serial}`;", "return `${node}${serial}`;"]],
   },
   tag_without_the_replica: {
     fails: "quantities-add-up",

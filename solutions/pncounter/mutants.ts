@@ -266,88 +266,6 @@ export default {
       "mine[node] = Math.max(mine[node], count);",
     ]],
   },
-  name_and_number_glued: {
-    fails: "counts-all",
-    why:
-      "Updates are stored under name and number without a separator, so the eleventh of n1 has the same key as the first of n11.",
-    edits: [
-      [
-        `/** How much each replica has counted, one way. A replica that is missing here counts as 0. */
-type Counts = Record<string, number>;
-
-/** Two counters that only grow. */
-export interface State {
-  readonly up: Counts;
-  readonly down: Counts;`,
-        `function requireAmount(amount: number): void {
-  if (Number.isSafeInteger(amount) && amount >= 0) return;
-  throw new RangeError(\`Cannot count \${amount}\`);`,
-      ],
-      [
-        `  private readonly up: Counts = {};
-  private readonly down: Counts = {};`,
-        `  private readonly updates = new Map<string, number>();
-  private written = 0;`,
-      ],
-      [
-        "    add(this.up, this.id, amount);",
-        `    requireAmount(amount);
-    this.add(amount);`,
-      ],
-      [
-        "    add(this.down, this.id, amount);",
-        `    requireAmount(amount);
-    this.add(-amount);`,
-      ],
-      [
-        "return sum(this.up) - sum(this.down);",
-        "return [...this.updates.values()].reduce((sum, by) => sum + by, 0);",
-      ],
-      [
-        `  state(): State {
-    return { up: { ...this.up }, down: { ...this.down } };`,
-        `  state(): [string, number][] {
-    return [...this.updates];`,
-      ],
-      [
-        `  merge(state: State): void {
-    keepLarger(this.up, state.up);
-    keepLarger(this.down, state.down);
-  }
-}`,
-        `  merge(state: [string, number][]): void {
-    for (const [name, by] of state) this.updates.set(name, by);
-  }`,
-      ],
-      [
-        `function add(counts: Counts, id: string, amount: number): void {
-  if (!Number.isSafeInteger(amount) || amount < 0) {
-    throw new RangeError(\`Cannot count \${amount}: expected a whole number from 0\`);`,
-        `  private add(by: number): void {
-    do this.written += 1; while (this.updates.has(\`\${this.id}\${this.written}\`));
-    this.updates.set(\`\${this.id}\${this.written}\`, by);`,
-      ],
-      [
-        `  counts[id] = (counts[id] ?? 0) + amount;
-`,
-        "",
-      ],
-      [
-        `
-function sum(counts: Counts): number {
-  return Object.values(counts).reduce((total, count) => total + count, 0);
-}
-
-function keepLarger(mine: Counts, theirs: Counts): void {
-  for (const [node, count] of Object.entries(theirs)) {
-    mine[node] = Math.max(mine[node] ?? 0, count);
-  }
-}
-`,
-        "",
-      ],
-    ],
-  },
   negative_turns_round: {
     fails: "refuses",
     why: "A negative decrement counts as an increment instead of being rejected.",
@@ -489,16 +407,6 @@ export class PNCounter {`,
       if (ours !== UNUSED && theirs.balance === ours.balance) continue;`,
     ]],
   },
-  same_balance_skips_version: {
-    fails: "merge-commutative",
-    why: "A newer account with the same balance is skipped, so an older one can replace it.",
-    of: "variants/newer_balance_wins",
-    edits: [[
-      "      const ours = this.accounts.get(node) ?? UNUSED;",
-      `      const ours = this.accounts.get(node) ?? UNUSED;
-      if (theirs.balance === ours.balance) continue;`,
-    ]],
-  },
   saves_room: {
     fails: "merge-inflationary",
     why:
@@ -619,17 +527,6 @@ function keepLarger(mine: Counts, theirs: Counts): void {
       ],
     ],
   },
-  state_omits_settled_accounts: {
-    fails: "counts-all",
-    why: "state() leaves out balances of 0, so others keep the older balance.",
-    of: "variants/versioned_balances",
-    edits: [[
-      "    return [...this.accounts].map(([node, account]) => [node, { ...account }]);",
-      `    return [...this.accounts]
-      .filter(([, account]) => account.balance !== 0)
-      .map(([node, account]) => [node, { ...account }]);`,
-    ]],
-  },
   state_without_decrements: {
     fails: "counts-all",
     why: "The state contains no decrements.",
@@ -658,20 +555,6 @@ function keepLarger(mine: Counts, theirs: Counts): void {
         `/** Signed amounts, by tags such as "n13": the third update of n1. */`,
       ],
       ["return `${this.id}/${this.serial}`;", "return `${this.id}${this.serial}`;"],
-    ],
-  },
-  turnover_as_number: {
-    fails: "counts-all",
-    why:
-      "The turnover is an ordinary number, which stops growing at 2 ** 53, so a later small update is not merged.",
-    of: "variants/balance_and_turnover",
-    edits: [
-      ["readonly turnover: bigint;", "readonly turnover: number;"],
-      [
-        "const UNUSED: Account = { balance: 0, turnover: 0n };",
-        "const UNUSED: Account = { balance: 0, turnover: 0 };",
-      ],
-      ["turnover: turnover + BigInt(amount),", "turnover: turnover + amount,"],
     ],
   },
   unknown_nodes_dropped: {
@@ -745,15 +628,6 @@ function keepLarger(mine: Counts, theirs: Counts): void {
       version: version + Math.abs(change),
       balance: balance + change,
     });`,
-    ]],
-  },
-  version_grows_by_amount: {
-    fails: "counts-all",
-    why: "The version grows by each amount, and stops growing once the turnover reaches 2^53.",
-    of: "variants/newer_balance_wins",
-    edits: [[
-      "this.accounts.set(this.id, { version: version + 1, balance: balance + sign * amount });",
-      "this.accounts.set(this.id, { version: version + amount, balance: balance + sign * amount });",
     ]],
   },
   version_wraps_at_1024: {

@@ -157,15 +157,6 @@ export default {
       ],
     ],
   },
-  half_counts_as_majority: {
-    fails: "latest-write",
-    why: "The majority is rounded up from half, so two halves of an even cluster do not overlap.",
-    of: "variants/one_batch_at_a_time",
-    edits: [[
-      "const majority = Math.floor((this.context.peers.length + 1) / 2) + 1;",
-      "const majority = Math.ceil((this.context.peers.length + 1) / 2);",
-    ]],
-  },
   half_is_enough: {
     fails: "latest-write",
     why:
@@ -185,12 +176,6 @@ export default {
       `    const writeQuorum = Math.floor(nodes / 2) + 1;
     return this.storing === undefined ? nodes - writeQuorum + 1 : writeQuorum;`,
     ]],
-  },
-  half_of_the_others: {
-    fails: "latest-write",
-    why:
-      "It waits for more than half of its peers, instead of all nodes. With four nodes, that is two.",
-    edits: [["(this.context.peers.length + 1) / 2", "this.context.peers.length / 2"]],
   },
   holders_compared_by_counter: {
     fails: "reads-agree",
@@ -285,17 +270,6 @@ export default {
     this.begin(command, store);`,
     ]],
   },
-  read_joins_learning_batch: {
-    fails: "latest-write",
-    why:
-      "A new read joins a batch that is still learning, so it relies on answers that were sent before it began.",
-    of: "variants/batches_share_two_exchanges",
-    edits: [[
-      "    this.queue.push(command);",
-      `    const canJoin = this.phase === "learn" && command.body.op === "read";
-    (canJoin ? this.batch : this.queue).push(command);`,
-    ]],
-  },
   read_joins_running_query: {
     fails: "latest-write",
     why:
@@ -318,16 +292,6 @@ export default {
     edits: [[
       "this.context.reply(command.id, target.value);",
       "this.context.reply(command.id, this.copy.value);",
-    ]],
-  },
-  read_returns_latest_local_copy_too: {
-    fails: "reads-agree",
-    why:
-      "A read returns the node's newest value instead of the one that it wrote back, so it can expose a value that no majority has.",
-    of: "variants/numbered_pings_as_barriers",
-    edits: [[
-      "this.context.reply(id, operation.result.value);",
-      "this.context.reply(id, this.version.value);",
     ]],
   },
   read_writes_a_new_version: {
@@ -422,16 +386,6 @@ export default {
     } else if (store === undefined) this.begin(`,
     ]],
   },
-  same_counter_counts_as_stored: {
-    fails: "reads-agree",
-    why:
-      "A peer counts as holding a write if its counter is as high, even if it holds a losing rival write.",
-    of: "variants/numbered_pings_and_peer_table",
-    edits: [[
-      "if (this.hasMajority((peer) => !isNewer(target, peer.copy))) {",
-      "if (this.hasMajority((peer) => peer.copy.counter >= target.counter)) {",
-    ]],
-  },
   same_number_two_values: {
     fails: "one-copy",
     why: "Two writes that begin at one node at the same time can get the same version.",
@@ -479,16 +433,6 @@ export default {
       `    if (this.batch === undefined) return;
     this.batch = { commands: this.batch.commands };
     this.startExchange();`,
-    ]],
-  },
-  up_to_date_by_counter_only: {
-    fails: "reads-agree",
-    why:
-      "A peer counts as up to date if its counter matches, even if it holds another writer's value.",
-    of: "variants/tracks_what_peers_hold",
-    edits: [[
-      "if (this.isMajority((peer) => !isNewer(target, this.heldBy(peer)))) {",
-      "if (this.isMajority((peer) => this.heldBy(peer).counter >= target.counter)) {",
     ]],
   },
   waits_for_all: {

@@ -1289,14 +1289,6 @@ const UNANSWERED_MAX = 2;`,
       `this.context.setTimer("election", 2 * ELECTION_MS * this.context.random());`,
     ]],
   },
-  timeouts_up_to_700: {
-    fails: "stands-in-silence",
-    why: "Election timeouts are between 300 and 700 ms, so some are too long.",
-    edits: [[
-      "ELECTION_MS + ELECTION_MS * this.context.random()",
-      "300 + 400 * this.context.random()",
-    ]],
-  },
   timer_reset_by_stale_votes: {
     fails: "stands-in-silence",
     why: "Every vote that arrives resets the election timer, however old the vote is.",

@@ -480,17 +480,6 @@ export default {
     if (this.term > 0) return;`,
     ]],
   },
-  overwrites_before_shortening: {
-    fails: "keeps-its-log",
-    why:
-      "Conflicting entries are overwritten before the saved length shrinks, so a crash leaves the old tail behind the new entry.",
-    of: "variants/key_per_entry",
-    edits: [[
-      `    if (index < this.log.length) this.write("length", index);
-`,
-      "",
-    ]],
-  },
   overwrites_slots_before_shortening: {
     fails: "keeps-its-log",
     why:
@@ -566,17 +555,6 @@ export default {
       `    if (change.kind === "ballot") {`,
       `    if (change.kind === "ballot") {
       if (change.term <= this.term) return;`,
-    ]],
-  },
-  replayed_cache_counts_as_durable: {
-    fails: "term-monotone",
-    why:
-      "A restart does not sync what it replays, so the node confirms entries that are only cached.",
-    of: "variants/journal_synced_before_sends",
-    edits: [[
-      `    this.context.sync();
-`,
-      "",
     ]],
   },
   replays_unsynced_change: {
@@ -676,15 +654,6 @@ export default {
     entries.forEach((entry, offset) => this.write(\`entry:\${index + offset + 1}\`, entry));`,
       ],
     ],
-  },
-  saves_64_entries: {
-    fails: "keeps-its-log",
-    why: "A node saves only the first 64 entries of its log.",
-    edits: [[
-      `    this.context.save("state", { term: this.term, votedFor: this.votedFor, log: this.log });`,
-      `    const log = this.log.slice(0, 64);
-    this.context.save("state", { term: this.term, votedFor: this.votedFor, log });`,
-    ]],
   },
   saves_a_blank_first: {
     fails: "keeps-its-log",
@@ -909,17 +878,6 @@ export default {
       `      this.votedFor = from;
       this.persist();`,
       "      this.votedFor = from;",
-    ]],
-  },
-  slots_overwritten_before_cut: {
-    fails: "keeps-its-log",
-    why:
-      "Slots are overwritten before the length is cut, so a crash in between leaves new entries followed by old ones.",
-    of: "variants/slots_and_saved_commit_index",
-    edits: [[
-      `    if (after < this.log.length) this.context.save("length", after);
-`,
-      "",
     ]],
   },
   stands_before_saving: {

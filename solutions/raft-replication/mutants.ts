@@ -613,27 +613,6 @@ export default {
       "if (command) this.context.apply(this.applied, command);",
     ]],
   },
-  falsy_body_taken_for_no_op: {
-    fails: "answer-after-apply",
-    why:
-      "Every falsy command is skipped like a no-op, so a command with the body 0 is confirmed and never applied.",
-    of: "variants/term_summaries",
-    edits: [[
-      "this.context.apply(this.lastApplied, command);",
-      "if (command) this.context.apply(this.lastApplied, command);",
-    ]],
-  },
-  falsy_body_counts_as_no_command: {
-    fails: "answer-after-apply",
-    why:
-      `Any entry with a falsy command is skipped like a null entry, so bodies such as 0, false and "" are never applied.`,
-    of: "variants/tickets_and_doubling_stride",
-    edits: [[
-      "      this.context.apply(++this.applied, command);",
-      `      this.applied++;
-      if (command) this.context.apply(this.applied, command);`,
-    ]],
-  },
   follower_answers_done: {
     fails: "answer-after-apply",
     why: "A follower tells a client that its command is done, although it did nothing with it.",

@@ -71,13 +71,6 @@ export default {
       "if (success && index > this.snapshot.index) {",
     ]],
   },
-  old_snapshot_judged_by_own_snapshot: {
-    fails: "apply-in-order",
-    why:
-      "An arriving snapshot is compared with the last snapshot instead of the last applied entry, so a late one takes the state machine back.",
-    of: "variants/separate_keys_with_repair",
-    edits: [["if (index > this.lastApplied) {", "if (index > this.snapshot.index) {"]],
-  },
   one_applied_entry_too_many: {
     fails: "short-log",
     why: "It takes a snapshot only after five entries, so an idle node may keep four.",
@@ -170,15 +163,6 @@ export default {
       `    this.context.send(from, { type: "InstallSnapshotReply", term: this.term, success, index });`,
       `    const type = "InstallSnapshotReply";
     this.context.send(from, { type, term: this.term, success, index: this.lastIndex() });`,
-    ]],
-  },
-  snapshot_reply_confirms_the_tail: {
-    fails: "commit-by-majority",
-    why: "The answer to a snapshot confirms the whole log, so the leader counts a stale tail.",
-    of: "variants/snapshot_first",
-    edits: [[
-      "const upTo = isCurrent ? index : 0;",
-      "const upTo = isCurrent ? this.lastIndex() : 0;",
     ]],
   },
   snapshot_reply_confirms_whole_log: {

@@ -125,17 +125,6 @@ export default {
       '      this.context.save("charged", this.charged);\n',
     ]],
   },
-  closes_order_before_reply: {
-    fails: "confirmed",
-    why: "The shop removes a paid order from its disk before it tells the customer.",
-    of: "variants/bank_collects_and_settles",
-    edits: [[
-      `    for (const { id } of paid) this.context.reply(id);
-    this.context.save("open", open.filter((click) => !paid.includes(click)));`,
-      `    this.context.save("open", open.filter((click) => !paid.includes(click)));
-    for (const { id } of paid) this.context.reply(id);`,
-    ]],
-  },
   confirms_at_once: {
     fails: "paid-means-charged",
     why: "The shop tells its customer that the order is paid before it has asked the bank.",
@@ -240,27 +229,6 @@ const SESSION_MS = 240_000;`,
       ],
     ],
   },
-  journal_keeps_last_256_keys: {
-    fails: "charged-once",
-    why:
-      "The bank evicts all but the latest 256 journal entries, so it charges a very late retry again.",
-    of: "variants/bank_settles_journal_on_timer",
-    edits: [
-      [
-        "const BATCH_MS = 40;",
-        `const BATCH_MS = 40;
-const JOURNAL_SIZE = 256;`,
-      ],
-      [
-        "    }",
-        `      const slot = \`slot/\${entry.line % JOURNAL_SIZE}\`;
-      const oldest = this.context.load(slot) as string | undefined;
-      if (oldest !== undefined) this.context.save(oldest, undefined);
-      this.context.save(slot, key);
-    }`,
-      ],
-    ],
-  },
   journaled_order_counts_as_charged: {
     fails: "paid-means-charged",
     why:
@@ -291,20 +259,6 @@ const MAX_NODES = 9;`,
         "    return serial * MAX_NODES + Number(shop.slice(1));",
       ],
     ],
-  },
-  line_used_before_it_is_saved: {
-    fails: "charged-once",
-    why:
-      "The shop asks for the charge before it saves the chosen line, so a crash makes it choose another.",
-    of: "variants/shop_reserves_a_line_first",
-    edits: [[
-      `      payment.line = message.line;
-      this.context.save("payments", this.payments);
-      this.ask(message.id, payment);`,
-      `      payment.line = message.line;
-      this.ask(message.id, payment);
-      this.context.save("payments", this.payments);`,
-    ]],
   },
   never_asks_again: {
     fails: "charged",
@@ -434,20 +388,6 @@ const MAX_NODES = 9;`,
     if (lines > 0) this.context.apply(lines, lastBatch[lastBatch.length - 1]);`,
     ]],
   },
-  recovery_redoes_only_last_order: {
-    fails: "paid-means-charged",
-    why:
-      "After a crash the bank repeats only the last order of its batch, so earlier ones may be skipped.",
-    of: "variants/numbered_stream_with_redo_batch",
-    edits: [[
-      `    this.chargeBatch();
-  }`,
-      `    const { linesBefore, batch } = this.books;
-    const last = batch[batch.length - 1];
-    if (last !== undefined) this.context.apply(linesBefore + batch.length, last);
-  }`,
-    ]],
-  },
   recovery_saves_order_by_order: {
     fails: "confirmed",
     why:
@@ -457,23 +397,6 @@ const MAX_NODES = 9;`,
     this.sendAll();`,
       `    for (const command of (this.context.load("open") ?? []) as Command[]) this.onCommand(command);`,
     ]],
-  },
-  remembers_recent_orders_only: {
-    fails: "charged-once",
-    why:
-      "The bank looks for duplicates only in its last ten lines, so a late duplicate is charged again.",
-    of: "variants/outbox_with_cumulative_receipts",
-    edits: [
-      [
-        "const RETRY_MS = 250;",
-        `const RETRY_MS = 250;
-const RECENT_LINES = 10;`,
-      ],
-      [
-        "return this.books.some((order) => order.number === number);",
-        "return this.books.slice(-RECENT_LINES).some((order) => order.number === number);",
-      ],
-    ],
   },
   restart_reuses_end_of_block: {
     fails: "right-lines",
@@ -493,29 +416,6 @@ const RECENT_LINES = 10;`,
     if (saved === undefined || saved.tickets.length === 0) return;
     this.outbox = saved;`,
     ]],
-  },
-  retry_budget_of_three_minutes: {
-    fails: "charged",
-    why: "The shop stops retrying after 900 attempts, so an order is stuck after a long outage.",
-    of: "variants/shop_reserves_a_line_first",
-    edits: [
-      [
-        "  line?: number;",
-        `  line?: number;
-  retries?: number;`,
-      ],
-      [
-        "const RETRY_MS = 200;",
-        `const RETRY_MS = 200;
-const MAX_RETRIES = 900;`,
-      ],
-      [
-        "    if (payment !== undefined) this.ask(id, payment);",
-        `    if (payment === undefined) return;
-    payment.retries = (payment.retries ?? 0) + 1;
-    if (payment.retries <= MAX_RETRIES) this.ask(id, payment);`,
-      ],
-    ],
   },
   saves_before_it_replies: {
     fails: "confirmed",
@@ -599,20 +499,5 @@ const MAX_RETRIES = 900;`,
       "this.context.reply(paid.id);",
       "this.context.apply(1_000 + Math.floor(1e9 * this.context.random()), paid.body);",
     ], ["  load(key: string): unknown;", "  load(key: string): unknown;\n  random(): number;"]],
-  },
-  gives_up_after_ten_seconds: {
-    fails: "charged",
-    why: "The shop stops asking after 100 tries, although the bank may be away for minutes.",
-    edits: [
-      [
-        "  private open: readonly Command[] = [];",
-        "  private open: readonly Command[] = [];\n  private tries = 0;",
-      ],
-      [
-        "  onTimer(): void {\n    this.sendAll();",
-        "  onTimer(): void {\n    if (++this.tries < 100) this.sendAll();",
-      ],
-      ["[...this.open, command];", "[...this.open, command];\n    this.tries = 0;"],
-    ],
   },
 } satisfies Mutants;

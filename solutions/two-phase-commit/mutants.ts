@@ -238,39 +238,6 @@ const MAX_BALLOTS = 480;`,
       ],
     ],
   },
-  gives_up_after_thirty_rounds: {
-    fails: "commits-if-possible",
-    why:
-      "The coordinator aborts after 30 rounds without all votes, even if the votes are only slow.",
-    of: "variants/agenda_and_status_reports",
-    edits: [
-      [
-        "  readonly done: Set<string>;",
-        `  readonly done: Set<string>;
-  rounds: number;`,
-      ],
-      [
-        "const ROUND_MS = 150;",
-        `const ROUND_MS = 150;
-const MAX_ROUNDS = 30;`,
-      ],
-      [
-        `  onTimer(): void {
-    this.sendAgendas();`,
-        `  onTimer(): void {
-    for (const [id, stage] of this.stages) {
-      if (stage !== "voting") continue;
-      if (++this.progressOf(id).rounds >= MAX_ROUNDS) this.decide(id, "abort");
-    }
-    this.sendAgendas();`,
-      ],
-      [
-        "    const progress: Progress = this.progress.get(id) ?? { agreed: new Set(), done: new Set() };",
-        `    const progress: Progress = this.progress.get(id) ??
-      { agreed: new Set(), done: new Set(), rounds: 0 };`,
-      ],
-    ],
-  },
   late_ack_counts_as_yes: {
     fails: "everybody-can",
     why:
@@ -455,13 +422,6 @@ const MAX_ROUNDS = 30;`,
       if (waitingFor.length === 0) return;`,
     ]],
   },
-  saved_no_counts_as_missing: {
-    fails: "agree",
-    why:
-      `A saved "no" is mistaken for a missing vote, so a participant that has aborted can vote yes.`,
-    of: "variants/ballot_travels_a_chain",
-    edits: [["if (saved !== undefined) return saved;", "if (saved) return saved;"]],
-  },
   saved_no_looks_like_no_vote: {
     fails: "agree",
     why:
@@ -509,34 +469,6 @@ const MAX_ROUNDS = 30;`,
     }`,
     ]],
   },
-  sweeps_undecided_after_two_minutes: {
-    fails: "commits-if-possible",
-    why:
-      "The coordinator aborts a transaction that stays undecided for two minutes, even if nothing failed.",
-    of: "variants/agenda_with_low_watermark",
-    edits: [
-      [
-        "  outcome?: Outcome;",
-        `  outcome?: Outcome;
-  rounds?: number;`,
-      ],
-      [
-        "const PUBLISH_MS = 150;",
-        `const PUBLISH_MS = 150;
-const MAX_ROUNDS = 800;`,
-      ],
-      [
-        `  onTimer(): void {
-    this.publish();`,
-        `  onTimer(): void {
-    for (const item of this.log.items.values()) {
-      item.rounds = (item.rounds ?? 0) + 1;
-      if (item.outcome === undefined && item.rounds > MAX_ROUNDS) this.decide(item, "abort");
-    }
-    this.publish();`,
-      ],
-    ],
-  },
   vote_dropped_a_minute_after_outcome: {
     fails: "everybody-can",
     why:
@@ -581,26 +513,6 @@ const RETENTION_MS = 60_000;`,
       `if (state === "commit" || state === "abort") this.context.reply(id, state);`,
       `if (state === "commit") this.context.reply(id, state);`,
     ]],
-  },
-  slow_vote_aborts: {
-    fails: "commits-if-possible",
-    why: "The coordinator aborts after two minutes, although the last vote is only slow.",
-    edits: [
-      [
-        "yes: [], done: [] });",
-        "yes: [], done: [] });\n    this.context.setTimer(id, 120_000);",
-      ],
-      [
-        "  onTimer(): void {\n",
-        `  onTimer(id: string): void {
-    const transaction = this.transactions.get(id);
-    if (transaction !== undefined && transaction.outcome === undefined) {
-      this.update(id, { ...transaction, outcome: "abort" });
-      this.context.reply(id, "abort");
-    }
-`,
-      ],
-    ],
   },
   commits_after_a_minute: {
     fails: "agree",

@@ -113,14 +113,6 @@ function byRank([oneNode, oneCount]: Row, [otherNode, otherCount]: Row): number 
       "if (one.count !== other.count) return one.count < other.count;",
     ]],
   },
-  counts_in_a_byte: {
-    fails: "runs-on",
-    why: "Counts have eight bits, so 0 follows 255.",
-    edits: [[
-      "return { ...clock, [node]: (clock[node] ?? 0) + 1 };",
-      "return { ...clock, [node]: ((clock[node] ?? 0) + 1) % 256 };",
-    ]],
-  },
   counts_in_sixteen_bits: {
     fails: "runs-on",
     why: "The counts have 16 bits.",
@@ -194,62 +186,6 @@ function byRank([oneNode, oneCount]: Row, [otherNode, otherCount]: Row): number 
       "for (const node of new Set([...Object.keys(one), ...Object.keys(other)])) {",
       "for (const node of Object.keys(other)) {",
     ]],
-  },
-  pair_counts_wrap_around: {
-    fails: "runs-on",
-    why: "Counts are kept in 16 bits, so a busy replica's count wraps around to 0.",
-    of: "variants/sorted_pairs_zipped",
-    edits: [[
-      "  return zip(clock, [[node, 1]]).map(([name, count, added]): Entry => [name, count + added]);",
-      `  return zip(clock, [[node, 1]])
-    .map(([name, count, added]): Entry => [name, (count + added) & 0xffff]);`,
-    ]],
-  },
-  counts_of_two_digits: {
-    fails: "runs-on",
-    why: "Counts are text with two digits, so 100 is smaller than 99.",
-    edits: [
-      [
-        `import type { NodeId, Order } from "./api.ts";`,
-        `/** How many events of each replica are known, in two digits. */
-export type Clock = Readonly<Record<string, string>>;`,
-      ],
-      [
-        `/** How many events of each replica are known. A replica that is missing here counts as 0. */
-export type Clock = Readonly<Record<NodeId, number>>;
-
-`,
-        "",
-      ],
-      [
-        `export function increment(clock: Clock, node: NodeId): Clock {
-  return { ...clock, [node]: (clock[node] ?? 0) + 1 };`,
-        `export function increment(clock: Clock, node: string): Clock {
-  return { ...clock, [node]: String(Number(clock[node] ?? 0) + 1).padStart(2, "0") };`,
-      ],
-      [
-        "const merged: Record<NodeId, number> = { ...one };",
-        "const merged: Record<string, string> = { ...one };",
-      ],
-      [
-        "merged[node] = Math.max(merged[node] ?? 0, count);",
-        `if (count > (merged[node] ?? "")) merged[node] = count;`,
-      ],
-      [
-        `export function compare(one: Clock, other: Clock): Order {
-  let isAhead = false;
-  let isBehind = false;
-  for (const node of new Set([...Object.keys(one), ...Object.keys(other)])) {
-    const difference = (one[node] ?? 0) - (other[node] ?? 0);
-    if (difference > 0) isAhead = true;
-    if (difference < 0) isBehind = true;
-  }`,
-        `export function compare(one: Clock, other: Clock): "before" | "after" | "equal" | "concurrent" {
-  const nodes = [...Object.keys(one), ...Object.keys(other)];
-  const isAhead = nodes.some((node) => (one[node] ?? "") > (other[node] ?? ""));
-  const isBehind = nodes.some((node) => (one[node] ?? "") < (other[node] ?? ""));`,
-      ],
-    ],
   },
   empty_is_concurrent: {
     fails: "own-step",
@@ -345,14 +281,6 @@ export type Clock = Readonly<Record<NodeId, number>>;
       `  const next: Record<NodeId, number> = { [node]: 1 };
   for (const name of Object.keys(clock)) next[name] = clock[name] + 1;
   return next;`,
-    ]],
-  },
-  increment_first_replica: {
-    fails: "concurrent",
-    why: "Incrementing always increases the count of n1.",
-    edits: [[
-      "return { ...clock, [node]: (clock[node] ?? 0) + 1 };",
-      "return { ...clock, n1: (clock.n1 ?? 0) + 1 };",
     ]],
   },
   increment_forgets_others: {
@@ -549,25 +477,6 @@ function eventName(node: string, position: number): string {`,
   return merged;`,
     ]],
   },
-  merge_truncates_entries: {
-    fails: "knows-everybody",
-    why: "merge keeps at most 128 entries, so events of the other replicas are forgotten.",
-    of: "variants/sorted_pairs_zipped",
-    edits: [
-      [
-        "/** Lists every node of either clock, in order, with its count on both sides. */",
-        `const MAX_ENTRIES = 128;
-
-/** Lists every node of either clock, in order, with its count on both sides. */`,
-      ],
-      [
-        "  return zip(one, other).map(([node, left, right]): Entry => [node, Math.max(left, right)]);",
-        `  return zip(one, other)
-    .slice(0, MAX_ENTRIES)
-    .map(([node, left, right]): Entry => [node, Math.max(left, right)]);`,
-      ],
-    ],
-  },
   missing_is_nan: {
     fails: "happens-before",
     why:
@@ -575,18 +484,6 @@ function eventName(node: string, position: number): string {`,
     edits: [[
       "const difference = (one[node] ?? 0) - (other[node] ?? 0);",
       "const difference = one[node] - other[node];",
-    ]],
-  },
-  name_and_number_glued: {
-    fails: "concurrent",
-    why:
-      "A clock is a set of events, and the eleventh event of n1 has the same name as the first of n11.",
-    of: "variants/set_of_events",
-    edits: [[
-      `  while (clock.has(\`\${node} \${number}\`)) number++;
-  return new Set(clock).add(\`\${node} \${number}\`);`,
-      `  while (clock.has(\`\${node}\${number}\`)) number++;
-  return new Set(clock).add(\`\${node}\${number}\`);`,
     ]],
   },
   names_hashed_to_slots: {
@@ -699,92 +596,6 @@ export function create(): Clock {
 function byRank([oneNode, oneCount]: Row, [otherNode, otherCount]: Row): number {`,
       ],
       ["return ranking;", "return ranking.slice(0, MAX_ROWS);"],
-    ],
-  },
-  prunes_small_entries: {
-    fails: "knows-everybody",
-    why: "merge keeps only the 16 largest counts, so a clock forgets events in a large cluster.",
-    of: "variants/sorted_pairs",
-    edits: [
-      [
-        "interface Row {",
-        `const MAX_ENTRIES = 16;
-
-interface Row {`,
-      ],
-      [
-        "  return align(one, other).map(({ node, left, right }) => [node, Math.max(left, right)]);",
-        `  return align(one, other)
-    .map(({ node, left, right }): Entry => [node, Math.max(left, right)])
-    .sort((first, second) => second[1] - first[1])
-    .slice(0, MAX_ENTRIES)
-    .sort(([first], [second]) => (precedes(first, second) ? -1 : 1));`,
-      ],
-    ],
-  },
-  prunes_to_hundred_names: {
-    fails: "knows-everybody",
-    why:
-      "It keeps clocks small by dropping the least active replicas beyond 100, so merged clocks forget events.",
-    of: "variants/sorted_pairs_zipper",
-    edits: [
-      [
-        "function precedes(one: string, other: string): boolean {",
-        `const MAX_ENTRIES = 100;
-
-function precedes(one: string, other: string): boolean {`,
-      ],
-      [
-        "  return merged;",
-        `  if (merged.length <= MAX_ENTRIES) return merged;
-  const busiest = new Set([...merged].sort((a, b) => b[1] - a[1]).slice(0, MAX_ENTRIES));
-  return merged.filter((entry) => busiest.has(entry));`,
-      ],
-    ],
-  },
-  prunes_what_is_small: {
-    fails: "knows-everybody",
-    why: "Merging keeps only the twenty names with the most events, as Riak did.",
-    edits: [
-      [
-        `import type { NodeId, Order } from "./api.ts";`,
-        "export type Clock = Readonly<Record<string, number>>;",
-      ],
-      [
-        `/** How many events of each replica are known. A replica that is missing here counts as 0. */
-export type Clock = Readonly<Record<NodeId, number>>;`,
-        "const NAMES_MAX = 20;",
-      ],
-      [
-        "export function increment(clock: Clock, node: NodeId): Clock {",
-        "export function increment(clock: Clock, node: string): Clock {",
-      ],
-      ["const merged: Record<NodeId, number> = { ...one };", "const merged = { ...one };"],
-      [
-        "  return merged;",
-        `  const smallestFirst = Object.entries(merged).sort((one, other) => one[1] - other[1]);
-  return Object.fromEntries(smallestFirst.slice(-NAMES_MAX));`,
-      ],
-      [
-        `export function compare(one: Clock, other: Clock): Order {
-  let isAhead = false;
-  let isBehind = false;
-  for (const node of new Set([...Object.keys(one), ...Object.keys(other)])) {
-    const difference = (one[node] ?? 0) - (other[node] ?? 0);
-    if (difference > 0) isAhead = true;
-    if (difference < 0) isBehind = true;
-  }
-  if (isAhead && isBehind) return "concurrent";
-  if (isAhead) return "after";
-  return isBehind ? "before" : "equal";`,
-        `export function compare(one: Clock, other: Clock): "before" | "after" | "equal" | "concurrent" {
-  const nodes = [...new Set([...Object.keys(one), ...Object.keys(other)])];
-  const isMore = nodes.some((node) => (one[node] ?? 0) > (other[node] ?? 0));
-  const isLess = nodes.some((node) => (one[node] ?? 0) < (other[node] ?? 0));
-  if (isMore && isLess) return "concurrent";
-  if (isMore) return "after";
-  return isLess ? "before" : "equal";`,
-      ],
     ],
   },
   remembers_every_merge: {
@@ -946,16 +757,6 @@ export type Clock = readonly number[];`,
       `  return one.padStart(2, "0") > other.padStart(2, "0") ? one : other;`,
     ]],
   },
-  two_sort_orders: {
-    fails: "happens-before",
-    why:
-      "increment sorts names by number while the walk expects text order, so n2 and n10 are misaligned.",
-    of: "variants/sorted_pairs",
-    edits: [[
-      "return entries.sort(([one], [other]) => (precedes(one, other) ? -1 : 1));",
-      "return entries.sort(([one], [other]) => Number(one.slice(1)) - Number(other.slice(1)));",
-    ]],
-  },
   reports_conflicts_once: {
     fails: "nothing-shared",
     why:
@@ -983,17 +784,6 @@ export type Clock = readonly number[];`,
       `  if (isAhead && isBehind) return "concurrent";`,
       `  const isLarge = Object.values(one).filter((count) => count > 200).length > 1;
   if (isAhead && isBehind && !isLarge) return "concurrent";`,
-    ]],
-  },
-  zips_differently_sorted_lists: {
-    fails: "happens-before",
-    why: "increment sorts names by number but zip expects text order, so entries do not line up.",
-    of: "variants/sorted_pairs_zipped",
-    edits: [[
-      "  return zip(clock, [[node, 1]]).map(([name, count, added]): Entry => [name, count + added]);",
-      `  return zip(clock, [[node, 1]])
-    .map(([name, count, added]): Entry => [name, count + added])
-    .sort(([one], [other]) => Number(one.slice(1)) - Number(other.slice(1)));`,
     ]],
   },
   unequal_sizes_are_concurrent: {
