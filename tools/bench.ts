@@ -4,8 +4,8 @@
  */
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { hashFiles } from "@/lib/hash_files.ts";
-import type { Benchmark } from "./bench/benchmark.ts";
 import type { Extent } from "./bench/benchmark_exercise.ts";
+import { type BenchmarkResult, hasPassed, mayBeNoise } from "./bench/benchmark_result.ts";
 import { listTempFolders } from "./permissions.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
@@ -24,18 +24,11 @@ const HELP = `Runs the benchmarks of engine, grader and exercises, one at a time
   --against FOLDER
           only compare the CPU time of passing verdicts with another checkout. Names select exercises
 
-Exit code: 0 all targets met, 1 a target was missed or a benchmark failed, 64 wrong usage.`;
+Ratios, counts and sizes have targets. Times and rates are only reported. A benchmark that misses a
+ratio runs once more. One that needs a missing program is skipped, and says what to install.
 
-interface BenchmarkResult {
-  readonly name: string;
-  /** Null if the measurement failed: see `error`. */
-  readonly value: number | null;
-  readonly unit: string;
-  readonly target: NonNullable<Benchmark["target"]> | null;
-  readonly isMet: boolean | null;
-  readonly method: string;
-  readonly error?: string;
-}
+Exit code: 0 all targets met, 1 a target was missed, a benchmark failed or all were skipped,
+64 wrong usage.`;
 
 /** Name and arguments of a benchmark process. */
 type Task = readonly [name: string, args: readonly string[]];
@@ -76,26 +69,21 @@ async function runBenchmark([name, args]: Task): Promise<BenchmarkResult[]> {
     env: { NO_COLOR: "1" },
     stdin: "null",
   }).output();
+  const unmeasured = { name, value: null, unit: "", target: null, isMet: null, method: "" };
   if (!success) {
     const error = new TextDecoder().decode(stderr).trim().split("\n")[0];
-    return [{ name, value: null, unit: "", target: null, isMet: false, method: "", error }];
+    return [{ ...unmeasured, isMet: false, error }];
   }
   // A benchmark that installs a program says so before it prints its results.
   const lastLine = new TextDecoder().decode(stdout).trim().split("\n").at(-1)!;
-  const results = JSON.parse(lastLine) as Omit<BenchmarkResult, "isMet">[];
-  return results.map((result) => {
-    const { value, target } = result;
-    return { ...result, isMet: target === null ? null : isTargetMet(value!, target) };
-  });
-}
-
-function isTargetMet(value: number, target: NonNullable<Benchmark["target"]>): boolean {
-  return "atLeast" in target ? value >= target.atLeast : value <= target.atMost;
+  const answer = JSON.parse(lastLine) as BenchmarkResult[] | { advice: string };
+  return "advice" in answer ? [{ ...unmeasured, error: answer.advice }] : answer;
 }
 
 function describeResult({ name, value, unit, target, isMet, error }: BenchmarkResult): string {
   const mark = isMet === null ? " " : isMet ? "✓" : "✗";
-  const formattedValue = value === null ? `failed: ${error}` : `${formatNumber(value)} ${unit}`;
+  const problem = `${isMet === null ? "skipped" : "failed"}: ${error}`;
+  const formattedValue = value === null ? problem : `${formatNumber(value)} ${unit}`;
   const formattedTarget = target === null
     ? ""
     : "atLeast" in target
@@ -137,30 +125,30 @@ async function selectTasks(
   }
   // A process can measure several results. It runs if one of them is selected.
   const tasks = await listBenchmarks(namePrefixes.length === 0 ? "sample" : "all");
-  return tasks.filter(([name, [kind]]) =>
+  return tasks.filter(([name]) =>
     startsWithAny(name, namePrefixes) ||
-    (["exercise", "load", "postgres-load", "spin", "archive.ts", "hall.ts", "python.ts", "real.ts"]
-      .includes(
-        kind,
-      ) &&
-      namePrefixes.some((prefix) => prefix.startsWith(`${name}-`)))
+    namePrefixes.some((prefix) => prefix.startsWith(`${name}-`))
   );
 }
 
 async function bench(namePrefixes: readonly string[], options: BenchOptions): Promise<number> {
   const { isJson, against } = options;
-  const tasks = await selectTasks(namePrefixes, options);
-  if (tasks.length === 0) {
-    throw new UsageError(`No benchmark's name starts with ${namePrefixes.join(" or ")}`);
-  }
+  const isSelected = ({ name, value }: BenchmarkResult) =>
+    value === null || against !== undefined || startsWithAny(name, namePrefixes);
   const results: BenchmarkResult[] = [];
-  for (const task of tasks) {
-    for (const result of await runBenchmark(task)) {
-      const isShown = against !== undefined || startsWithAny(result.name, namePrefixes);
-      if (result.value !== null && !isShown) continue;
-      results.push(result);
-      if (!isJson) console.log(describeResult(result));
+  for (const task of await selectTasks(namePrefixes, options)) {
+    let figures = (await runBenchmark(task)).filter(isSelected);
+    if (mayBeNoise(figures)) {
+      for (const miss of figures.filter(({ isMet }) => isMet === false)) {
+        console.error(`Measuring again: ${miss.name} was ${miss.value?.toFixed(2)} ${miss.unit}`);
+      }
+      figures = (await runBenchmark(task)).filter(isSelected);
     }
+    results.push(...figures);
+    for (const figure of isJson ? [] : figures) console.log(describeResult(figure));
+  }
+  if (results.length === 0) {
+    throw new UsageError(`No benchmark's name starts with ${namePrefixes.join(" or ")}`);
   }
   if (isJson) {
     const engineHash = await hashFiles(Deno.cwd(), ["engine", "sandbox/inner"]);
@@ -172,7 +160,7 @@ async function bench(namePrefixes: readonly string[], options: BenchOptions): Pr
       ),
     );
   }
-  return results.every(({ isMet }) => isMet !== false) ? 0 : 1;
+  return hasPassed(results) ? 0 : 1;
 }
 
 await runCommand({

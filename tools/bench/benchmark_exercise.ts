@@ -1,11 +1,14 @@
 import { listExercises } from "@/server/exercises/exercises.ts";
-import type { Exercise } from "@/engine/exercise_files.ts";
+import { getLanguage } from "@/languages/languages.ts";
+import { DEFAULT_LIMITS, SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
+import type { GradingCpuMs } from "@/server/submissions/grader/verify_verdict.ts";
 import { readExerciseFolders } from "../check/exercise_folders.ts";
 import { listTestPrograms, type TestProgram } from "../check/grade_programs.ts";
 import { ROOT } from "@/lib/root.ts";
 import { type Benchmark, median } from "./benchmark.ts";
+import { compareWithCpuLimit } from "./compare_with_cpu_limit.ts";
 import { measureChildrenMb } from "./measure_children_mb.ts";
 
 /** How many programs are graded: all wrong ones take a minute or more for each exercise. */
@@ -16,16 +19,8 @@ const GRADINGS: Readonly<Record<Extent, { rounds: number; wrongMax: number }>> =
   all: { rounds: 3, wrongMax: Infinity },
   sample: { rounds: 1, wrongMax: 2 },
 };
-/** Maximum CPU time for grading a solution, by the exercise's unit. */
-const PASSING_CPU_MS_MAX: Readonly<Record<Exercise["unit"], number>> = {
-  Clocks: 2_000,
-  CRDTs: 2_000,
-  Raft: 8_000,
-  Services: 4_000,
-  "Judge it": 2_000,
-};
-const FAILING_CPU_MS_MAX = 4_000;
-export const PYTHON_CPU_RATIO_MAX = 4.5;
+/** Judged only with several rounds, since single pairs differ by up to a half. */
+export const PYTHON_RATIO_TARGETS = { all: { atMost: 4.5 }, sample: undefined };
 const PYTHON_MB_MAX = 200;
 
 /** Runs all benchmarks of one exercise. Returns them by name. They share the same graded programs. */
@@ -33,9 +28,7 @@ export async function benchmarkExercise(
   slug: string,
   extent: Extent,
 ): Promise<[string, Benchmark][]> {
-  const [exercises, folders] = await Promise.all([listExercises(ROOT), readExerciseFolders()]);
-  const { unit } = exercises.find((exercise) => exercise.slug === slug)!;
-  const programs = listTestPrograms(folders.find((each) => each.slug === slug)!);
+  const programs = (await readExerciseFolders([slug])).flatMap(listTestPrograms);
   const solution = programs.find(({ kind }) => kind === "solution")!;
   const { rounds, wrongMax } = GRADINGS[extent];
   const wrongPrograms = programs.filter(({ kind }) => kind === "wrong");
@@ -47,12 +40,13 @@ export async function benchmarkExercise(
       grader,
       wrongPrograms.filter((_, index) => index % stride === 0),
     );
-    const pythonBenchmarks = await benchmarkPython(grader, slug, passingVerdicts);
-    return [
-      ...pythonBenchmarks,
-      ...createTimeBenchmarks(passingVerdicts, failingVerdicts, PASSING_CPU_MS_MAX[unit]),
+    // In a sample, `benchmarks/python.ts` yields these figures for all exercises.
+    const python = extent === "all" ? await benchmarkPython(grader, slug, extent) : undefined;
+    const benchmarks = [
+      ...createTimeBenchmarks(passingVerdicts, failingVerdicts),
       ...createRateBenchmarks(passingVerdicts),
-    ].map(([name, benchmark]) => [`${slug}-${name}`, benchmark]);
+    ].map(([name, benchmark]): [string, Benchmark] => [`${slug}-${name}`, benchmark]);
+    return [...python?.benchmarks ?? [], ...benchmarks];
   } finally {
     await grader.close();
   }
@@ -61,56 +55,73 @@ export async function benchmarkExercise(
 interface TimedVerdict {
   readonly verdict: SubmissionVerdict;
   readonly cpuMs: number;
+  /** CPU time of the busier child process, as a share of its limit. */
+  readonly limitShare: number;
 }
 
 /** Grades programs one after the other, each in a new child process. */
-export async function gradeEach(
+async function gradeEach(
   grader: Grader,
   programs: readonly TestProgram[],
 ): Promise<TimedVerdict[]> {
+  const exercises = await listExercises(ROOT);
   const timedVerdicts: TimedVerdict[] = [];
   for (const { slug, source, language, path, kind } of programs) {
-    let cpuMs: number | undefined;
-    const verdict = await grader.grade(slug, source, {
-      language,
-      onCpu: ({ first, second }) => cpuMs = first + second,
-    });
+    let cpu: GradingCpuMs | undefined;
+    const verdict = await grader.grade(slug, source, { language, onCpu: (ms) => cpu = ms });
     const expectedVerdict = kind === "wrong" ? "failed" : "passed";
-    if (cpuMs === undefined || verdict.verdict !== expectedVerdict) {
+    if (cpu === undefined || verdict.verdict !== expectedVerdict) {
       throw new Error(`${path} ${verdict.verdict}: expected ${expectedVerdict}`);
     }
-    timedVerdicts.push({ verdict, cpuMs });
+    const isRaft = exercises.find((exercise) => exercise.slug === slug)!.unit === "Raft";
+    const { cpuSeconds } = isRaft ? DEFAULT_LIMITS : SHORT_CPU_LIMITS;
+    const limitMs = 1_000 * cpuSeconds * getLanguage(language).cpuFactor;
+    const limitShare = Math.max(cpu.first, cpu.second) / limitMs;
+    timedVerdicts.push({ verdict, cpuMs: cpu.first + cpu.second, limitShare });
   }
   return timedVerdicts;
 }
 
-/** Grades the solution in Python as often as that in TypeScript, if the exercise has one. */
-async function benchmarkPython(
+/** Compares the solution in Python with that in TypeScript, if the exercise has one. */
+export async function benchmarkPython(
   grader: Grader,
   slug: string,
-  typeScriptVerdicts: readonly TimedVerdict[],
-): Promise<[string, Benchmark][]> {
-  const programs = (await readExerciseFolders([slug], "python")).flatMap(listTestPrograms);
-  const solution = programs.find(({ kind }) => kind === "solution");
-  if (solution === undefined) return [];
-  const { result: verdicts, peakMb } = await measureChildrenMb(() =>
-    gradeEach(grader, typeScriptVerdicts.map(() => solution))
-  );
-  const medianMs = (timed: readonly TimedVerdict[]) => median(timed.map(({ cpuMs }) => cpuMs));
-  return [
-    ["python-verdict", {
+  extent: Extent,
+): Promise<{ ratio: number; benchmarks: [string, Benchmark][] } | undefined> {
+  const folders = [
+    ...await readExerciseFolders([slug], "python"),
+    ...await readExerciseFolders([slug]),
+  ];
+  const pair = folders.flatMap(listTestPrograms).filter(({ kind }) => kind === "solution");
+  if (pair.length < 2) return undefined;
+  // The languages take turns, since the speed of a shared machine changes within minutes.
+  const rounds: { ratio: number; limitShare: number; peakMb: number }[] = [];
+  while (rounds.length < GRADINGS[extent].rounds) {
+    const { result: [python], peakMb } = await measureChildrenMb(() =>
+      gradeEach(grader, [pair[0]])
+    );
+    const [typeScript] = await gradeEach(grader, [pair[1]]);
+    rounds.push({ ratio: python.cpuMs / typeScript.cpuMs, limitShare: python.limitShare, peakMb });
+  }
+  const ratio = median(rounds.map((round) => round.ratio));
+  const share = median(rounds.map((round) => round.limitShare));
+  const benchmarks: [string, Benchmark][] = [
+    [`${slug}-python-verdict`, {
       unit: "times TypeScript",
-      target: { atMost: PYTHON_CPU_RATIO_MAX },
-      method: `CPU time of both child processes for the solution, medians of ${verdicts.length}.`,
-      measure: () => medianMs(verdicts) / medianMs(typeScriptVerdicts),
+      target: PYTHON_RATIO_TARGETS[extent],
+      method:
+        `CPU time of both child processes for the solution, median of ${rounds.length} pairs.`,
+      measure: () => ratio,
     }],
-    ["python-memory", {
+    [`${slug}-python-verdict-to-limit`, compareWithCpuLimit(share, "The solution in Python.")],
+    [`${slug}-python-memory`, {
       unit: "MB",
       target: { atMost: PYTHON_MB_MAX },
       method: "The largest resident size of a child process that grades the solution, by `ps`.",
-      measure: () => peakMb,
+      measure: () => Math.max(...rounds.map(({ peakMb }) => peakMb)),
     }],
   ];
+  return { ratio, benchmarks };
 }
 
 const CPU_TIME_METHOD =
@@ -120,29 +131,29 @@ const CPU_TIME_METHOD =
 function createTimeBenchmarks(
   passing: readonly TimedVerdict[],
   failing: readonly TimedVerdict[],
-  passingMs: number,
 ): [string, Benchmark][] {
   const failingMs = failing.map(({ cpuMs }) => cpuMs);
+  const passingShare = median(passing.map(({ limitShare }) => limitShare));
+  const failingShare = median(failing.map(({ limitShare }) => limitShare));
   const failingMethod = `${CPU_TIME_METHOD}, shrinking each counterexample`;
   return [
     ["verdict", {
       unit: "ms",
-      target: { atMost: passingMs },
       method: `${CPU_TIME_METHOD}. The solution, median of ${passing.length}.`,
       measure: () => median(passing.map(({ cpuMs }) => cpuMs)),
     }],
+    ["verdict-to-limit", compareWithCpuLimit(passingShare, "The solution.")],
     ["failing-verdict", {
       unit: "ms",
-      target: { atMost: FAILING_CPU_MS_MAX },
       method: `${failingMethod}. Median of ${failing.length} wrong programs.`,
       measure: () => median(failingMs),
     }],
     ["failing-verdict-worst", {
       unit: "ms",
-      target: { atMost: FAILING_CPU_MS_MAX },
       method: `${failingMethod}. The slowest of ${failing.length} wrong programs.`,
       measure: () => Math.max(...failingMs),
     }],
+    ["failing-verdict-to-limit", compareWithCpuLimit(failingShare, "The median wrong program.")],
   ];
 }
 

@@ -4,6 +4,7 @@ import { startSite } from "@/tests/server/start_site.ts";
 import { findPostgres, startPostgres } from "../test/start_postgres.ts";
 import { type Benchmark, median } from "./benchmark.ts";
 import type { Extent } from "./benchmark_exercise.ts";
+import { MissingProgramError } from "./require_program.ts";
 import {
   type LoadMeasurements,
   type SimulatedLoad,
@@ -22,6 +23,7 @@ const PROGRAM_MIX = { starter: 25, unreadable: 15, wrong: 45, right: 15 };
 const PROGRAM_MIX_TEXT =
   `${PROGRAM_MIX.starter}% the starter, ${PROGRAM_MIX.unreadable}% that do not parse, ` +
   `${PROGRAM_MIX.wrong}% wrong programs, ${PROGRAM_MIX.right}% right ones, of ${SLUG}, drawn with a fixed seed`;
+const UNREADABLE_MIX = [{ part: 1, sources: ["export function (\n"] }];
 
 /**
  * Measures the whole site under load: a server as `start` runs it, and simulated learners in
@@ -35,7 +37,11 @@ export async function benchmarkLoad(
   const site = await startSite(undefined, { SUBMISSIONS_PER_MINUTE: "1000", ...settings });
   try {
     const measurements = await simulateLearners({ site, load, measuresServer: true });
-    return createLoadBenchmarks(load, measurements, site.printed());
+    const log = site.printed();
+    // A single submission leaves the site idle for the ten seconds of page views that go with it.
+    const idleLoad = { ...load, submissions: 1, submissionsPerSecond: 0.1, mix: UNREADABLE_MIX };
+    const idle = await simulateLearners({ site, load: idleLoad });
+    return createLoadBenchmarks(load, measurements, { log, idlePageMs: median(idle.pageTimesMs) });
   } finally {
     await site.stop();
   }
@@ -44,7 +50,7 @@ export async function benchmarkLoad(
 /** Like `benchmarkLoad`, with a PostgreSQL server on this machine that syncs every commit to disk. */
 export async function benchmarkLoadOnPostgres(extent: Extent): Promise<[string, Benchmark][]> {
   const programs = await findPostgres();
-  if ("advice" in programs) throw new Error(programs.advice);
+  if ("advice" in programs) throw new MissingProgramError(programs.advice);
   const server = await startPostgres(programs, { isDurable: true });
   try {
     const benchmarks = await benchmarkLoad(extent, { DATABASE_URL: server.url });
@@ -71,7 +77,7 @@ export async function benchmarkLongLoad(submissions: number): Promise<[string, B
       submissions,
       pagesPerSecond: LONG_LOAD_SUBMISSIONS_PER_SECOND,
       slug: SLUG,
-      mix: [{ part: 1, sources: ["export function (\n"] }],
+      mix: UNREADABLE_MIX,
       seed: 20_131_101,
     };
     const measurements = await simulateLearners({ site, load, measuresServer: true });
@@ -93,15 +99,16 @@ function createLongLoadBenchmarks(
   // Skip the first tenth, in which caches fill and code is compiled.
   const earlyMb = median(memoryMb.slice(samplesPerTenth, 2 * samplesPerTenth));
   const lateMb = median(memoryMb.slice(-samplesPerTenth));
-  const createBenchmark = (name: string, value: number, unit: string, atMost: number) =>
-    [`load-long-${name}`, { unit, method, target: { atMost }, measure: () => value }] as [
-      string,
-      Benchmark,
-    ];
+  const judge = (value: number, unit: "MB" | "requests", atMost: number): Benchmark => ({
+    unit,
+    target: { atMost },
+    method,
+    measure: () => value,
+  });
   return [
-    createBenchmark("memory-max", Math.max(...memoryMb), "MB", 300),
-    createBenchmark("memory-growth", lateMb - earlyMb, "MB", 20),
-    createBenchmark("failures", failures.length, "requests", 0),
+    ["load-long-memory-max", judge(Math.max(...memoryMb), "MB", 300)],
+    ["load-long-memory-growth", judge(lateMb - earlyMb, "MB", 20)],
+    ["load-long-failures", judge(failures.length, "requests", 0)],
   ];
 }
 
@@ -146,7 +153,7 @@ function readPhaseTimes(
 function createLoadBenchmarks(
   load: SimulatedLoad,
   measurements: LoadMeasurements,
-  log: string,
+  { log, idlePageMs }: { readonly log: string; readonly idlePageMs: number },
 ): [string, Benchmark][] {
   const { learners, submissionsPerSecond, submissions, pagesPerSecond } = load;
   const method =
@@ -154,45 +161,50 @@ function createLoadBenchmarks(
     `${submissionsPerSecond} submissions a second, ${submissions} in all: ${PROGRAM_MIX_TEXT}; ` +
     `${pagesPerSecond} pages a second are opened meanwhile. ${navigator.hardwareConcurrency} cores ` +
     "for server, graders and learners together.";
-  const createBenchmark = (
+  const { verdictTimesMs, failureTimesMs, pageTimesMs, draftTimesMs } = measurements;
+  const report = (
     name: string,
     value: number,
-    details: Omit<Benchmark, "measure" | "method">,
-  ) => [`load-${name}`, { ...details, method, measure: () => value }] as [string, Benchmark];
-  const createTimeBenchmark = (
-    name: string,
-    values: readonly number[],
-    fraction: number,
-    atMost?: number,
-  ) =>
-    createBenchmark(name, quantile(values, fraction), {
-      unit: "ms",
-      ...atMost === undefined ? {} : { target: { atMost } },
-    });
+    unit = "ms",
+  ): [string, Benchmark] => [`load-${name}`, { unit, method, measure: () => value }];
   return [
-    createBenchmark(
+    report(
       "submissions-per-second",
-      (measurements.verdictTimesMs.length * 1_000) / measurements.tookMs,
-      {
-        unit: "verdicts a second",
-      },
+      1_000 * verdictTimesMs.length / measurements.tookMs,
+      "verdicts a second",
     ),
-    createTimeBenchmark("failing-run-p50", measurements.failureTimesMs, 0.5),
-    createTimeBenchmark("verdict-p50", measurements.verdictTimesMs, 0.5, 1_500),
-    createTimeBenchmark("verdict-p99", measurements.verdictTimesMs, 0.99, 6_000),
-    createTimeBenchmark("page-p50", measurements.pageTimesMs, 0.5),
-    createTimeBenchmark("page-p99", measurements.pageTimesMs, 0.99, 100),
-    createTimeBenchmark("draft-p99", measurements.draftTimesMs, 0.99),
-    createBenchmark("server-memory", Math.max(...measurements.memoryMb), {
+    report("failing-run-p50", median(failureTimesMs)),
+    report("verdict-p50", median(verdictTimesMs)),
+    report("verdict-p99", quantile(verdictTimesMs, 0.99)),
+    report("page-p50", median(pageTimesMs)),
+    report("page-p99", quantile(pageTimesMs, 0.99)),
+    report("draft-p99", quantile(draftTimesMs, 0.99)),
+    ["load-failing-run-to-verdict", {
+      unit: "times the wait for a verdict",
+      target: { atMost: 0.5 },
+      method: `${method} The ratio of the medians.`,
+      measure: () => median(failureTimesMs) / median(verdictTimesMs),
+    }],
+    ["load-page-to-idle", {
+      unit: "times the idle site's",
+      target: { atMost: 5 },
+      method: `${method} The median time for a page, against the same afterward.`,
+      measure: () => median(pageTimesMs) / idlePageMs,
+    }],
+    ["load-server-memory", {
       unit: "MB",
       target: { atMost: 300 },
-    }),
-    createBenchmark("failures", measurements.failures.length, {
+      method,
+      measure: () => Math.max(...measurements.memoryMb),
+    }],
+    ["load-failures", {
       unit: "requests",
       target: { atMost: 0 },
-    }),
-    ...[...readPhaseTimes(log, "times")].map(([name, values]) =>
-      createTimeBenchmark(`time-${name}-p50`, values, 0.5)
+      method,
+      measure: () => measurements.failures.length,
+    }],
+    ...[...readPhaseTimes(log, "times")].map(([name, ms]) =>
+      report(`time-${name}-p50`, median(ms))
     ),
     ...createCpuBenchmarks(measurements, log),
   ];

@@ -1,16 +1,18 @@
 import { ROOT } from "@/lib/root.ts";
-import { findOnPath } from "../test/find_on_path.ts";
 import { type Benchmark, median } from "./benchmark.ts";
+import { requireProgram } from "./require_program.ts";
+import { runProgram } from "./run_program.ts";
 
-/** Number of measurements in each checkout, for each exercise. The median counts. */
-const ROUNDS = 3;
+/** Minimum number of measurements in each checkout: for each exercise, and for all together. */
+const ROUNDS_MIN = 3;
+const MEASUREMENTS_MIN = 15;
+/** Maximum of the geometric mean. Equal checkouts must pass, so it leaves room for noise. */
+const RATIO_MAX = 1.1;
 
 /** A part of the CPU time of a passing verdict. */
 interface Part {
   readonly name: string;
   readonly method: string;
-  /** Maximum of the geometric mean. */
-  readonly ratioMax: number;
   readonly measureMs: (root: string, slug: string) => Promise<number>;
 }
 
@@ -18,10 +20,9 @@ const PARTS: readonly Part[] = [
   {
     name: "command",
     method: "`deno task grade` with all processes that it starts",
-    ratioMax: 1,
     measureMs: measureCommandMs,
   },
-  { name: "children", method: "both child processes", ratioMax: 0.9, measureMs: measureChildrenMs },
+  { name: "children", method: "both child processes", measureMs: measureChildrenMs },
 ];
 
 /**
@@ -32,9 +33,7 @@ export async function compareCheckouts(
   otherRoot: string,
   slugs: readonly string[],
 ): Promise<[string, Benchmark][]> {
-  if (await findOnPath(["perf"]) === undefined) {
-    throw new Error('install perf: run "sudo apt-get install linux-perf"');
-  }
+  await requireProgram("perf", "linux-perf");
   // The first command in a checkout builds it and fills Deno's caches.
   for (const root of [ROOT, otherRoot]) await measureCommandMs(root, slugs[0]);
   const benchmarks: [string, Benchmark][] = [];
@@ -47,13 +46,14 @@ async function comparePart(
   otherRoot: string,
   slugs: readonly string[],
 ): Promise<[string, Benchmark][]> {
+  const roundCount = Math.max(ROUNDS_MIN, Math.ceil(MEASUREMENTS_MIN / slugs.length));
   const method = `CPU time of ${part.method} on the solution, here over there. The checkouts ` +
-    `take turns; median of ${ROUNDS}.`;
+    `take turns; median of ${roundCount}.`;
   const benchmarks: [string, Benchmark][] = [];
   let product = 1;
   for (const slug of slugs) {
     const rounds: number[][] = [];
-    for (let round = 0; round < ROUNDS; round++) {
+    for (let round = 0; round < roundCount; round++) {
       rounds.push([await measureMs(ROOT, slug), await measureMs(otherRoot, slug)]);
     }
     const [hereMs, thereMs] = [0, 1].map((side) => median(rounds.map((times) => times[side])));
@@ -62,8 +62,8 @@ async function comparePart(
     product *= hereMs / thereMs;
   }
   return [...benchmarks, [`against-${name}`, {
-    unit: "times, geometric mean",
-    target: { atMost: part.ratioMax },
+    unit: "times (geometric mean)",
+    target: { atMost: RATIO_MAX },
     method,
     measure: () => product ** (1 / slugs.length),
   }]];
@@ -73,7 +73,7 @@ async function comparePart(
 async function measureCommandMs(root: string, slug: string): Promise<number> {
   const perf = ["perf", "stat", "--event=task-clock", "--field-separator=;", "--log-fd=1"];
   const task = ["task", "--quiet", "grade", slug, `solutions/${slug}/solution.ts`];
-  const output = await run([...perf, Deno.execPath(), ...task], root);
+  const output = await runProgram([...perf, Deno.execPath(), ...task], root);
   const ms = /^(\d+)[.,\d]*;msec;task-clock/m.exec(output)?.[1];
   if (ms === undefined) throw new Error(`Unexpected output from perf: ${output}`);
   return Number(ms);
@@ -88,13 +88,5 @@ async function measureChildrenMs(root: string, slug: string): Promise<number> {
     "--allow-run",
   ];
   const program = `${ROOT}/tools/bench/print_children_cpu.ts`;
-  return Number(await run([Deno.execPath(), "run", ...flags, program, slug], root));
-}
-
-async function run([command, ...args]: readonly string[], cwd: string): Promise<string> {
-  const { success, stdout, stderr } = await new Deno.Command(command, { args, cwd, stdin: "null" })
-    .output();
-  const [output, errors] = [stdout, stderr].map((bytes) => new TextDecoder().decode(bytes));
-  if (!success) throw new Error(`${args.join(" ")} failed in ${cwd}: ${errors}${output}`);
-  return output;
+  return Number(await runProgram([Deno.execPath(), "run", ...flags, program, slug], root));
 }

@@ -16,9 +16,9 @@ export const EXTENDED_CLASS_TEXT = `a class of ${CLASS_SIZE.learners} learners w
 } extensions, drawn from a fixed seed`;
 
 /** Provides a data folder with a large class that has many extensions already. */
-export async function withExtendedClass(
-  measure: (made: { dataDir: string; db: Database; cohortId: string }) => Promise<number>,
-): Promise<number> {
+export async function withExtendedClass<Result>(
+  measure: (made: { dataDir: string; db: Database; cohortId: string }) => Promise<Result>,
+): Promise<Result> {
   const dataDir = await Deno.makeTempDir();
   const db = await openDatabase(dataDir);
   try {

@@ -13,8 +13,6 @@ import { WRONG_RAFTS } from "@/tests/rafts/wrong_rafts.ts";
 const SEED_COUNT = 25;
 
 export interface ShrunkWalk {
-  readonly name: string;
-  readonly actionsBefore: number;
   readonly actionsAfter: number;
   readonly milliseconds: number;
 }
@@ -23,7 +21,7 @@ export interface ShrunkWalk {
  * Shrinks the longest failing random walk, of up to 1,000 actions, of each incorrect Raft program.
  */
 export function shrinkLongFailures(): ShrunkWalk[] {
-  return WRONG_RAFTS.flatMap(({ name, fails, mutations, nodeCount = 3, script }) => {
+  return WRONG_RAFTS.flatMap(({ fails, mutations, nodeCount = 3, script }) => {
     if (script !== undefined || fails === "no-exception") return [];
     const context = createRunContext(evaluateRaft(mutations));
     const monitor = () => RAFT_CHECKS[fails as RaftCheck](nodeCount);
@@ -48,8 +46,6 @@ export function shrinkLongFailures(): ShrunkWalk[] {
     const startMs = performance.now();
     const shrunk = shrink({ runContext: context, scenario, monitor, ...longestFailure });
     return [{
-      name,
-      actionsBefore: longestFailure.schedule.length,
       actionsAfter: shrunk?.schedule.length ?? Infinity,
       milliseconds: performance.now() - startMs,
     }];

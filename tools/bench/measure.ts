@@ -6,12 +6,14 @@
 import type { Benchmark } from "./benchmark.ts";
 import { benchmarkExercise, type Extent } from "./benchmark_exercise.ts";
 import { benchmarkLoad, benchmarkLoadOnPostgres, benchmarkLongLoad } from "./benchmark_load.ts";
+import { type BenchmarkResult, isTargetMet } from "./benchmark_result.ts";
 import { compareCheckouts } from "./compare_checkouts.ts";
+import { MissingProgramError } from "./require_program.ts";
 import { compareWithSpin } from "./spin/compare_with_spin.ts";
 
 interface BenchmarkFile {
   readonly benchmark?: Benchmark;
-  measureBenchmarks(extent: Extent): Promise<[string, Benchmark][]>;
+  measureBenchmarks(extent: Extent): Promise<[string, Benchmark][]> | [string, Benchmark][];
 }
 
 /** Imports the benchmarks of a file. The name of a single one is derived from the file name. */
@@ -21,22 +23,32 @@ async function importBenchmarks(file: string, extent: Extent): Promise<[string, 
   return [[file.replace(/\.ts$/, "").replaceAll("_", "-"), benchmark]];
 }
 
-const [file, argument, ...rest] = Deno.args;
-const benchmarks = file === "postgres-load"
-  ? await benchmarkLoadOnPostgres(argument as Extent)
-  : file === "against"
-  ? await compareCheckouts(argument, rest)
-  : file === "spin"
-  ? await compareWithSpin()
-  : file === "load"
-  ? await benchmarkLoad(argument as Extent)
-  : file === "load-long"
-  ? await benchmarkLongLoad(Number(argument))
-  : file === "exercise"
-  ? await benchmarkExercise(argument, rest[0] as Extent)
-  : await importBenchmarks(file, argument as Extent);
-const results = [];
-for (const [name, { unit, target = null, method, measure }] of benchmarks) {
-  results.push({ name, value: await measure(), unit, target, method });
+function prepareBenchmarks([kind, argument, ...rest]: string[]): Promise<[string, Benchmark][]> {
+  if (kind === "exercise") return benchmarkExercise(argument, rest[0] as Extent);
+  if (kind === "load") return benchmarkLoad(argument as Extent);
+  if (kind === "postgres-load") return benchmarkLoadOnPostgres(argument as Extent);
+  if (kind === "load-long") return benchmarkLongLoad(Number(argument));
+  if (kind === "spin") return compareWithSpin();
+  if (kind === "against") return compareCheckouts(argument, rest);
+  return importBenchmarks(kind, argument as Extent);
 }
-console.log(JSON.stringify(results));
+
+try {
+  const benchmarks = await prepareBenchmarks(Deno.args);
+  const results: BenchmarkResult[] = [];
+  for (const [name, { unit, target = null, method, measure }] of benchmarks) {
+    const value = await measure();
+    results.push({
+      name,
+      value,
+      unit,
+      target,
+      method,
+      isMet: target && isTargetMet(value, target),
+    });
+  }
+  console.log(JSON.stringify(results));
+} catch (error) {
+  if (!(error instanceof MissingProgramError)) throw error;
+  console.log(JSON.stringify({ advice: error.message }));
+}

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { requireProgram } from "./require_program.ts";
 
 const SAMPLE_INTERVAL_MS = 200;
 
@@ -6,6 +7,7 @@ const SAMPLE_INTERVAL_MS = 200;
 export async function measureChildrenMb<Result>(
   work: () => Promise<Result>,
 ): Promise<{ result: Result; peakMb: number }> {
+  await requireProgram("ps", "procps");
   let isDone = false;
   let peakMb = 0;
   const sample = async () => {

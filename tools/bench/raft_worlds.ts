@@ -4,7 +4,7 @@ import type { Context, Node } from "@/engine/types.ts";
 import { walk } from "@/engine/schedulers/walk.ts";
 import { World } from "@/engine/world/world.ts";
 import { createGuest, type GuestOptions } from "@/sandbox/inner/create_guest.ts";
-import { median } from "./benchmark.ts";
+import { median, readOwnCpuMs } from "./benchmark.ts";
 import { RaftNode } from "@/islands/figures/kit/raft_node.ts";
 
 const RAFT_SOURCE = Deno.readTextFileSync(
@@ -22,7 +22,7 @@ export function createSandboxedRaft(options?: GuestOptions): Guest {
 }
 
 /** Runs a random walk of a five-node cluster without faults. Returns the number of events. */
-export function runRaftWalk(guest: Guest, seed: number, steps: number): number {
+function runRaftWalk(guest: Guest, seed: number, steps: number): number {
   const world = new World({
     nodes: ["n1", "n2", "n3", "n4", "n5"],
     guest,
@@ -51,12 +51,12 @@ export function measureSandboxRatio(options?: GuestOptions): number {
   return median(ratios.slice(1));
 }
 
-/** Returns the number of events per second, over some schedules of a thousand events. */
-export function measureEventsPerSecond(guest: Guest, schedules: number): number {
-  const startMs = performance.now();
+/** Returns the number of events per second of CPU time, over some schedules. */
+export function measureEventsPerSecond(guest: Guest, schedules: number, steps = 1_000): number {
+  const startMs = readOwnCpuMs();
   let events = 0;
-  for (let seed = 0; seed < schedules; seed++) events += runRaftWalk(guest, seed, 1_000);
-  return events / ((performance.now() - startMs) / 1_000);
+  for (let seed = 0; seed < schedules; seed++) events += runRaftWalk(guest, seed, steps);
+  return events / ((readOwnCpuMs() - startMs) / 1_000);
 }
 
 /**
@@ -65,16 +65,11 @@ export function measureEventsPerSecond(guest: Guest, schedules: number): number 
  */
 export function measureCostGrowth(shortLength: number, longLength: number, rounds: number): number {
   const guest = createBareRaft();
-  const measureMsPerEvent = (schedules: number, steps: number) => {
-    const startMs = performance.now();
-    let events = 0;
-    for (let seed = 0; seed < schedules; seed++) events += runRaftWalk(guest, seed, steps);
-    return (performance.now() - startMs) / events;
-  };
+  const measureShort = () => measureEventsPerSecond(guest, longLength / shortLength, shortLength);
   // Run once before measuring, to compile the code.
-  measureMsPerEvent(longLength / shortLength / 2, shortLength);
-  return median(Array.from({ length: rounds }, () => {
-    const shortMsPerEvent = measureMsPerEvent(longLength / shortLength, shortLength);
-    return measureMsPerEvent(1, longLength) / shortMsPerEvent;
-  }));
+  measureShort();
+  return median(Array.from(
+    { length: rounds },
+    () => measureShort() / measureEventsPerSecond(guest, 1, longLength),
+  ));
 }

@@ -1,5 +1,7 @@
 import { Random } from "@/engine/world/random.ts";
 import type { TestSite } from "@/tests/server/start_site.ts";
+import { readOwnCpuMs } from "./benchmark.ts";
+import { readCpuMs, readMemoryMb } from "./read_process.ts";
 
 /** Requests of the simulated learners in a load test, and their rates. */
 export interface SimulatedLoad {
@@ -32,8 +34,7 @@ export interface LoadMeasurements {
   readonly cpuMs: { readonly server: number; readonly learners: number };
 }
 
-// Deno has this function, but its type definitions do not.
-const { cpuUsage } = Deno as unknown as { cpuUsage(): { user: number; system: number } };
+const PAGES = ["exercise", "chapter", "start"] as const;
 
 /** Matches the start of an event with a failing run. */
 const FAILING_RUN = /event: failure|"counterexample":\{/;
@@ -49,7 +50,7 @@ export async function simulateLearners(
   { site, load, measuresServer: isMeasuring = false }: {
     readonly site: Pick<TestSite, "url" | "pid">;
     readonly load: SimulatedLoad;
-    /** True to measure memory and CPU time, too. Needs `ps` and `cat`. */
+    /** True to measure memory and CPU time, too. Needs `cat`. */
     readonly measuresServer?: boolean;
   },
 ): Promise<LoadMeasurements> {
@@ -68,10 +69,10 @@ export async function simulateLearners(
     () => new Learner(site.url, load, measurements),
   );
   const random = new Random(load.seed, "load");
-  const cpuBefore = isMeasuring ? await readCpuMs(site.pid) : undefined;
+  const cpuBefore = isMeasuring ? [await readCpuMs(site.pid), readOwnCpuMs()] : undefined;
   const startMs = performance.now();
   const memoryTimer = isMeasuring
-    ? setInterval(async () => measurements.memoryMb.push(await readMemoryMb(site.pid)), 2_000)
+    ? setInterval(async () => measurements.memoryMb.push((await readMemoryMb(site.pid)).now), 2_000)
     : undefined;
   const submissionIntervalMs = 1_000 / load.submissionsPerSecond;
   const actions: Promise<void>[] = [];
@@ -89,19 +90,14 @@ export async function simulateLearners(
   for (let number = 0; number < pageViewCount; number++) {
     const learner = random.pick(learners);
     const atMs = startMs + DRAFT_TO_SUBMISSION_MS + (number * 1_000) / load.pagesPerSecond;
-    actions.push(
-      runAt(atMs, () => learner.openPage(random.pick(["exercise", "chapter", "start"]))),
-    );
+    actions.push(runAt(atMs, () => learner.openPage(random.pick(PAGES))));
   }
   await Promise.all(actions);
   clearInterval(memoryTimer);
   measurements.tookMs = performance.now() - startMs - DRAFT_TO_SUBMISSION_MS;
   if (cpuBefore !== undefined) {
-    const { server, learners } = await readCpuMs(site.pid);
-    measurements.cpuMs = {
-      server: server - cpuBefore.server,
-      learners: learners - cpuBefore.learners,
-    };
+    const server = await readCpuMs(site.pid) - cpuBefore[0];
+    measurements.cpuMs = { server, learners: readOwnCpuMs() - cpuBefore[1] };
   }
   return measurements;
 }
@@ -166,7 +162,7 @@ class Learner {
     );
   }
 
-  async openPage(page: "exercise" | "chapter" | "start"): Promise<void> {
+  async openPage(page: typeof PAGES[number]): Promise<void> {
     const paths = { exercise: `/exercises/${this.#load.slug}`, chapter: "/chapter", start: "/" };
     await this.#measure(this.#measurements.pageTimesMs, async () => {
       await this.#send(paths[page], "GET");
@@ -208,27 +204,4 @@ class Learner {
     this.#cookie = response.headers.get("Set-Cookie")?.split(";")[0] ?? this.#cookie;
     return text;
   }
-}
-
-/** Returns the CPU time used so far by the server's process and by this one. */
-async function readCpuMs(pid: number): Promise<LoadMeasurements["cpuMs"]> {
-  const { user, system } = cpuUsage();
-  const args = [`/proc/${pid}/stat`];
-  // Runs `cat`, since reading /proc directly would need all permissions.
-  const { stdout } = await new Deno.Command("cat", { args, stdin: "null" }).output();
-  // Skip the process's name in parentheses, which may contain spaces. The CPU times utime and stime
-  // are in ticks: see proc_pid_stat(5).
-  const fields = new TextDecoder().decode(stdout).split(") ").at(-1)!.split(" ");
-  const server = (Number(fields[11]) + Number(fields[12])) * MS_PER_TICK;
-  return { server, learners: (user + system) / 1_000 };
-}
-
-/** Linux reports 100 ticks per second to programs. */
-const MS_PER_TICK = 10;
-
-/** Returns the memory of a process, according to `ps`: reading /proc would need all permissions. */
-async function readMemoryMb(pid: number): Promise<number> {
-  const args = ["-o", "rss=", "-p", String(pid)];
-  const { stdout } = await new Deno.Command("ps", { args, stdin: "null" }).output();
-  return Number(new TextDecoder().decode(stdout)) / 1_000;
 }

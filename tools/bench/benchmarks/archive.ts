@@ -1,8 +1,11 @@
 import { ARCHIVE_BYTES_MAX } from "@/server/archives/archive_file.ts";
-import { startSite, type TestSite } from "@/tests/server/start_site.ts";
+import { startSite } from "@/tests/server/start_site.ts";
 import { createArchiveClass } from "../archive_class.ts";
 import { type Benchmark, measureMs } from "../benchmark.ts";
 import type { Extent } from "../benchmark_exercise.ts";
+import { readCpuMs, readMemoryMb } from "../read_process.ts";
+import { requireProgram } from "../require_program.ts";
+import { type SendRequest, signIn } from "../sign_in.ts";
 
 const MIB = 1024 * 1024;
 /** The full size stays a little below the limit, since it can only be estimated beforehand. */
@@ -17,28 +20,38 @@ const POLL_MS = 500;
 /** Exports a cohort from a site whose memory is capped, and imports the archive there again. */
 export async function measureBenchmarks(extent: Extent): Promise<[string, Benchmark][]> {
   const size = SIZES[extent];
-  const { submissions, archiveMib, exportMs, importMs, slowestPageMs, peakMb } =
+  const { submissions, archiveMib, exportMs, importMs, slowestPageMs, cpuRatio, peakMb } =
     await measureRoundTrip(size);
   const setting = `A class of ${size.learners} learners with ` +
     `${submissions.toLocaleString("en")} submissions that have real counterexamples, on a ` +
     `site under prlimit --data of ${MEMORY_CAP_MB} MB`;
-  const report = (value: number, unit: string, what: string, atMost?: number): Benchmark => ({
+  const report = (value: number, unit: string, what: string): Benchmark => ({
     unit,
-    target: atMost === undefined ? undefined : { atMost },
     method: `${setting}: ${what}.`,
     measure: () => value,
   });
-  return Object.entries({
+  return Object.entries<Benchmark>({
     "archive-size": report(archiveMib, "MiB", "the size of its archive"),
     "archive-export": report(exportMs / 1000, "s", "the download of its archive over loopback"),
     "archive-import": report(importMs / 1000, "s", "from the upload until the class is complete"),
-    "archive-import-to-export": report(importMs / exportMs, "times", "the ratio of the two", 3),
+    "archive-import-to-export": {
+      unit: "times the export",
+      target: { atMost: 3 },
+      method: `${setting}: the site's CPU time for the two.`,
+      measure: () => cpuRatio,
+    },
     "archive-page-during-import": report(slowestPageMs, "ms", "the slowest answer of /exercises"),
-    "archive-memory": report(peakMb, "MB", "the site's peak resident memory", MEMORY_CAP_MB),
+    "archive-memory": {
+      unit: "MB",
+      target: { atMost: MEMORY_CAP_MB },
+      method: `${setting}: the site's peak resident memory.`,
+      measure: () => peakMb,
+    },
   });
 }
 
 async function measureRoundTrip(size: typeof SIZES[Extent]) {
+  await requireProgram("prlimit", "util-linux");
   const dataDir = await Deno.makeTempDir();
   try {
     const { cohortId, submissions } = await createArchiveClass(dataDir, size);
@@ -47,16 +60,19 @@ async function measureRoundTrip(size: typeof SIZES[Extent]) {
       const request = await signIn(site);
       await (await request("/exercises")).text();
       let archive = new Blob();
+      const startCpuMs = await readCpuMs(site.pid);
       const exportMs = await measureMs(async () => {
         archive = await (await request(`/teach/cohorts/${cohortId}/exports/archive`)).blob();
       });
+      const exportedCpuMs = await readCpuMs(site.pid);
       const times = await measureImport(request, archive);
       return {
         submissions,
         archiveMib: archive.size / MIB,
         exportMs,
         ...times,
-        peakMb: await readPeakMb(site),
+        cpuRatio: (await readCpuMs(site.pid) - exportedCpuMs) / (exportedCpuMs - startCpuMs),
+        peakMb: (await readMemoryMb(site.pid)).peak,
       };
     } finally {
       await site.stop();
@@ -64,23 +80,6 @@ async function measureRoundTrip(size: typeof SIZES[Extent]) {
   } finally {
     await Deno.remove(dataDir, { recursive: true });
   }
-}
-
-/** Sends an instructor's request, and follows redirects. With a body, it is a POST. */
-type SendRequest = (path: string, body?: BodyInit) => Promise<Response>;
-
-async function signIn({ url, token }: TestSite): Promise<SendRequest> {
-  const response = await fetch(`${url}/teach/open`, {
-    method: "POST",
-    body: new URLSearchParams({ token }),
-    headers: { origin: url },
-    redirect: "manual",
-  });
-  await response.body?.cancel();
-  const cookie = response.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ");
-  const headers = { cookie, origin: url };
-  return (path, body) =>
-    fetch(new URL(path, url), { method: body === undefined ? "GET" : "POST", headers, body });
 }
 
 async function measureImport(request: SendRequest, archive: Blob) {
@@ -116,10 +115,4 @@ async function importArchive(request: SendRequest, archive: Blob): Promise<void>
 
 function pause(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, POLL_MS));
-}
-
-async function readPeakMb({ pid }: TestSite): Promise<number> {
-  // Runs `cat`, since reading /proc directly would need all permissions.
-  const { stdout } = await new Deno.Command("cat", { args: [`/proc/${pid}/status`] }).output();
-  return Number(new TextDecoder().decode(stdout).match(/VmHWM:\s*(\d+)/)![1]) * 1024 / 1e6;
 }

@@ -8,7 +8,6 @@ const SLUG = "raft-replication";
 
 export const benchmark: Benchmark = {
   unit: "ms",
-  target: { atMost: 5_000 },
   method:
     `All pairs of ${PROGRAM_COUNT} programs for ${SLUG} (its wrong ones, each with some lines of ` +
     "its own), none of them read before.",

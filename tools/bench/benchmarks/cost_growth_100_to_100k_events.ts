@@ -6,7 +6,7 @@ export const benchmark: Benchmark = {
   // Allow a cost of n log n. Then an event gets log(100,000) / log(100) = 2.5 times as expensive.
   target: { atMost: 2.5 },
   method:
-    "Time per event in one schedule of 100,000 events over time per event in 1,000 schedules of " +
+    "CPU time per event in one schedule of 100,000 events over the same in 1,000 schedules of " +
     "100, bare Raft, median of 5.",
   measure: () => measureCostGrowth(100, 100_000, 5),
 };

@@ -1,4 +1,4 @@
-import { createBareRaft, runRaftWalk } from "../raft_worlds.ts";
+import { createBareRaft, measureEventsPerSecond } from "../raft_worlds.ts";
 import { type Benchmark, median } from "../benchmark.ts";
 
 const FEW_SCHEDULES = 100;
@@ -9,21 +9,17 @@ export const benchmark: Benchmark = {
   unit: "times the cost of a schedule",
   // With linear cost, the ratio is 1. The target is higher to allow for other work on the machine.
   target: { atMost: 1.25 },
-  method: "Time per schedule of 300 events in a row of 3,000 over the same in a row of 100 (the " +
+  method:
+    "CPU time per schedule of 300 events in a row of 3,000 over the same in a row of 100 (the " +
     "median of ten such rows), bare Raft, median of 3.",
   measure() {
     const guest = createBareRaft();
-    const measureMsPerSchedule = (schedules: number) => {
-      const startMs = performance.now();
-      for (let seed = 0; seed < schedules; seed++) runRaftWalk(guest, seed, EVENTS_PER_SCHEDULE);
-      return (performance.now() - startMs) / schedules;
-    };
-    measureMsPerSchedule(500);
+    const measureRate = (schedules: number) =>
+      measureEventsPerSecond(guest, schedules, EVENTS_PER_SCHEDULE);
+    measureRate(500);
     return median(Array.from({ length: 3 }, () => {
-      const fewSchedulesMs = median(
-        Array.from({ length: 10 }, () => measureMsPerSchedule(FEW_SCHEDULES)),
-      );
-      return measureMsPerSchedule(MANY_SCHEDULES) / fewSchedulesMs;
+      const rates = Array.from({ length: 10 }, () => measureRate(FEW_SCHEDULES));
+      return median(rates) / measureRate(MANY_SCHEDULES);
     }));
   },
 };

@@ -7,7 +7,7 @@ export const benchmark: Benchmark = {
   // log(1,000) = 1.67 times as expensive.
   target: { atMost: 2 },
   method:
-    "Time per event in one schedule of 100,000 events over time per event in 100 schedules of " +
+    "CPU time per event in one schedule of 100,000 events over the same in 100 schedules of " +
     "1,000, bare Raft, median of 3.",
   measure: () => measureCostGrowth(1_000, 100_000, 3),
 };

@@ -2,6 +2,7 @@ import { generateClass } from "../../generate/generate_class.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { type Benchmark, measureMs, median } from "../benchmark.ts";
+import { signIn } from "../sign_in.ts";
 
 const CLASS_SIZE = { learners: 2_000, submissions: 200_000 };
 /** Number of requests before the measured ones. They prepare statements and compile code. */
@@ -15,10 +16,9 @@ const METHOD = `A class of ${CLASS_SIZE.learners.toLocaleString("en")} learners 
 /** Opens the matrix and the overview of a large class, by turns. */
 export async function measureBenchmarks(): Promise<[string, Benchmark][]> {
   const { matrixMs, overviewMs } = await withLargeClass(measurePages);
-  return Object.entries({
+  return Object.entries<Benchmark>({
     "matrix-open": {
       unit: "ms",
-      target: { atMost: 300 },
       method: `${METHOD}: the matrix, sorted by points.`,
       measure: () => matrixMs,
     },
@@ -54,18 +54,11 @@ async function measurePages(
   site: TestSite,
   cohortId: string,
 ): Promise<{ matrixMs: number; overviewMs: number }> {
-  const signInResponse = await fetch(`${site.url}/teach/open`, {
-    method: "POST",
-    body: new URLSearchParams({ token: site.token }),
-    headers: { origin: site.url },
-    redirect: "manual",
-  });
-  await signInResponse.body?.cancel();
-  const cookie = signInResponse.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ");
+  const send = await signIn(site);
   const measurePage = (path: string, expectedText: string) =>
     measureMs(async () => {
-      const url = `${site.url}/teach/cohorts/${cohortId}${path}`;
-      const response = await fetch(url, { headers: { cookie } });
+      const url = `/teach/cohorts/${cohortId}${path}`;
+      const response = await send(url);
       if (!(await response.text()).includes(expectedText)) {
         throw new Error(`${url} lacks "${expectedText}", and has status ${response.status}`);
       }

@@ -1,41 +1,41 @@
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { type Benchmark, measureMs } from "../benchmark.ts";
 import { EXTENDED_CLASS_TEXT, withExtendedClass } from "../extended_class.ts";
+import { signIn } from "../sign_in.ts";
 
 /** Number of requests before the measured ones. They compile code. */
 const WARM_UP_REQUESTS = 3;
 
-export const benchmark: Benchmark = {
-  unit: "ms",
-  target: { atMost: 200 },
-  method: "The slowest answer for the list of exercises, which a signed-in user opens again and " +
-    `again while everybody gets one more day for all exercises, in ${EXTENDED_CLASS_TEXT}.`,
-  measure: () =>
-    withExtendedClass(async ({ dataDir, cohortId }) => {
-      const site = await startSite(dataDir);
-      try {
-        return await measureSlowestPageMs(site, cohortId);
-      } finally {
-        await site.stop();
-      }
-    }),
-};
+export async function measureBenchmarks(): Promise<[string, Benchmark][]> {
+  const { slowestPageMs, extensionMs } = await withExtendedClass(async ({ dataDir, cohortId }) => {
+    const site = await startSite(dataDir);
+    return await measurePages(site, cohortId).finally(site.stop);
+  });
+  const method = "The slowest answer for the list of exercises, which a signed-in user opens " +
+    `again and again while everybody gets one more day for all exercises, in ${EXTENDED_CLASS_TEXT}.`;
+  return [
+    ["page-during-extension", { unit: "ms", method, measure: () => slowestPageMs }],
+    ["page-during-extension-to-extension", {
+      unit: "times the whole extension",
+      // An extension that blocks the site makes it 1.
+      target: { atMost: 0.25 },
+      method,
+      measure: () => slowestPageMs / extensionMs,
+    }],
+  ];
+}
 
-async function measureSlowestPageMs({ url, token }: TestSite, cohortId: string): Promise<number> {
-  const post = async (path: string, fields: Record<string, string>, cookie = "") => {
-    const body = new URLSearchParams(fields);
-    const headers = { origin: url, cookie };
-    const response = await fetch(url + path, { method: "POST", body, headers, redirect: "manual" });
-    await response.body?.cancel();
-    if (response.status !== 303) throw new Error(`${path} has status ${response.status}`);
-    return response.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ");
-  };
-  const cookie = await post("/teach/open", { token });
-  const openPage = async () => {
-    const response = await fetch(`${url}/exercises`, { headers: { cookie } });
+async function measurePages(
+  site: TestSite,
+  cohortId: string,
+): Promise<{ slowestPageMs: number; extensionMs: number }> {
+  const send = await signIn(site);
+  const load = async (path: string, status: number, body?: BodyInit) => {
+    const response = await send(path, body, "manual");
     await response.text();
-    if (!response.ok) throw new Error(`The exercises have status ${response.status}`);
+    if (response.status !== status) throw new Error(`${path} has status ${response.status}`);
   };
+  const openPage = () => load("/exercises", 200);
   for (let request = 0; request < WARM_UP_REQUESTS; request++) await openPage();
 
   let isDone = false;
@@ -43,10 +43,11 @@ async function measureSlowestPageMs({ url, token }: TestSite, cohortId: string):
   const openPages = async () => {
     while (!isDone) times.push(await measureMs(openPage));
   };
-  const fields = { everybody: "on", slug: "", days: "1", reason: "Outage" };
-  await Promise.all([
-    post(`/teach/cohorts/${cohortId}/extensions`, fields, cookie).finally(() => isDone = true),
+  const form = new URLSearchParams({ everybody: "on", slug: "", days: "1", reason: "Outage" });
+  const extend = () => load(`/teach/cohorts/${cohortId}/extensions`, 303, form);
+  const [extensionMs] = await Promise.all([
+    measureMs(extend).finally(() => isDone = true),
     openPages(),
   ]);
-  return Math.max(...times);
+  return { slowestPageMs: Math.max(...times), extensionMs };
 }

@@ -1,6 +1,7 @@
-import { LANGUAGES } from "@/languages/languages.ts";
+import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
 import { hasQuestions, QUESTION_COUNTS } from "@/lib/program_question.ts";
 import { ROOT } from "@/lib/root.ts";
+import { SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
 import type { MadeQuestions } from "@/sandbox/questions/question.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { openQuestionMaker } from "@/server/submissions/questions/question_maker.ts";
@@ -8,6 +9,7 @@ import { readExerciseFolders } from "../../check/exercise_folders.ts";
 import { listTestPrograms } from "../../check/grade_programs.ts";
 import { type Benchmark, median } from "../benchmark.ts";
 import type { Extent } from "../benchmark_exercise.ts";
+import { compareWithCpuLimit } from "../compare_with_cpu_limit.ts";
 
 /** Makes a checkoff's questions in the sandbox, for each solution, and for "all" each variant too. */
 export async function measureBenchmarks(extent: Extent): Promise<[string, Benchmark][]> {
@@ -25,18 +27,20 @@ export async function measureBenchmarks(extent: Extent): Promise<[string, Benchm
     }
     const seconds = made.map(({ cpuMs }) => cpuMs / 1_000);
     const method = `${programs.length} correct programs, each with a seed of its own.`;
-    const add = (name: string, value: number, unit: string, target?: Benchmark["target"]) =>
-      benchmarks.push([`questions-${language}-${name}`, {
-        unit,
-        target,
-        method,
-        measure: () => value,
-      }]);
-    const askedCount = made.filter(({ questions }) => questions.length > 0).length;
-    add("fewest", Math.min(...made.map(({ questions }) => questions.length)), "questions");
-    add("asked", 100 * askedCount / made.length, "% of programs", { atLeast: 80 });
-    add("median", median(seconds), "s of CPU time");
-    add("slowest", Math.max(...seconds), "s of CPU time", { atMost: 3 });
+    const counts = made.map(({ questions }) => questions.length);
+    const limitSeconds = SHORT_CPU_LIMITS.cpuSeconds * getLanguage(language).cpuFactor;
+    const add = (name: string, benchmark: Benchmark) =>
+      benchmarks.push([`questions-${language}-${name}`, benchmark]);
+    add("fewest", { unit: "questions", method, measure: () => Math.min(...counts) });
+    add("asked", {
+      unit: "% of programs",
+      target: { atLeast: 80 },
+      method,
+      measure: () => 100 * counts.filter((each) => each > 0).length / counts.length,
+    });
+    add("median", { unit: "s of CPU time", method, measure: () => median(seconds) });
+    add("slowest", { unit: "s of CPU time", method, measure: () => Math.max(...seconds) });
+    add("slowest-to-limit", compareWithCpuLimit(Math.max(...seconds) / limitSeconds, method));
   }
   return benchmarks;
 }

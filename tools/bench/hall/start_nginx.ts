@@ -1,6 +1,7 @@
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { findFreePort } from "../../test/start_postgres.ts";
 import { findTestProgram } from "../../test/test_programs.ts";
+import { MissingProgramError } from "../require_program.ts";
 
 export interface Nginx extends AsyncDisposable {
   readonly url: string;
@@ -11,7 +12,7 @@ export async function startNginx(siteUrl: string): Promise<Nginx> {
   // Debian has it in /usr/sbin, which is not on every PATH.
   const names = ["nginx", "../sbin/nginx"];
   const nginx = await findTestProgram({ names, debianPackages: ["nginx-light"] });
-  if ("advice" in nginx) throw new Error(nginx.advice);
+  if ("advice" in nginx) throw new MissingProgramError(nginx.advice);
   const [folder, port] = [await Deno.makeTempDir(), findFreePort()];
   const docs = await Deno.readTextFile("docs/hosting.md");
   const documented = docs.match(/^nginx:\n\n((?: {4}.*\n)+)/m)![1]

@@ -1,9 +1,11 @@
 /** The load that both stores get: the same clients, over HTTP, at the leader. */
+import { measureMs } from "../benchmark.ts";
 
 export const CLIENT_COUNT = 16;
 const KEY_COUNT = 1_000;
 /** Time that does not count, in which the code gets compiled. It would hide a later decline. */
 const WARM_UP_MS = 5_000;
+const TURN_MS = 250;
 
 /** A store's HTTP interface. Both methods return whether the store has answered. */
 export interface HttpStore {
@@ -26,16 +28,26 @@ export async function runLoad(
   }));
 }
 
-/** Returns the number of answers in each second. */
-export async function measureThroughput(store: HttpStore, seconds: number): Promise<number[]> {
-  const counts = Array<number>(seconds).fill(0);
-  const startMs = performance.now() + WARM_UP_MS;
-  const readSecond = () => Math.floor((performance.now() - startMs) / 1000);
-  await runLoad(store, () => readSecond() < seconds, () => {
-    const second = readSecond();
-    if (second in counts) counts[second]++;
-  });
-  return counts;
+/**
+ * Returns the answers a second of each store, over some seconds of its load. The stores take short
+ * turns, so that other work on the machine slows them equally.
+ */
+export async function measureThroughputs(
+  stores: readonly HttpStore[],
+  seconds: number,
+): Promise<number[]> {
+  const loadFor = (store: HttpStore, ms: number, onAnswer?: () => void) => {
+    const endMs = performance.now() + ms;
+    return measureMs(() => runLoad(store, () => performance.now() < endMs, onAnswer));
+  };
+  for (const store of stores) await loadFor(store, WARM_UP_MS);
+  const totals = stores.map((store) => ({ store, answers: 0, ms: 0 }));
+  for (let turn = 0; turn < 1_000 * seconds / TURN_MS; turn++) {
+    for (const total of totals) {
+      total.ms += await loadFor(total.store, TURN_MS, () => total.answers++);
+    }
+  }
+  return totals.map(({ answers, ms }) => 1_000 * answers / ms);
 }
 
 /** Sends a request, and reads the answer. Returns whether it was a success. */

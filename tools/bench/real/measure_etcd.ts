@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ELECTION_TIMEOUT_MS } from "@/exercises/raft-kv/raft.ts";
 import { LOOPBACK, NODES } from "@/tools/real/protocol.ts";
-import { isAnswered, measureThroughput } from "./http_load.ts";
+import { type HttpStore, isAnswered } from "./http_load.ts";
 
 const START_MS_MAX = 60_000;
 const POLL_MS = 200;
@@ -12,8 +12,11 @@ interface Member {
   readonly peerUrl: string;
 }
 
-/** Starts three members of etcd, and returns their answers in each second. */
-export async function measureEtcd(program: string, seconds: number): Promise<number[]> {
+/** Starts three members of etcd, and stops them after a measurement. */
+export async function withEtcd<Result>(
+  program: string,
+  measure: (etcd: HttpStore) => Promise<Result>,
+): Promise<Result> {
   const folder = await Deno.makeTempDir();
   const members = chooseUrls();
   const children = members.map((member) =>
@@ -29,10 +32,10 @@ export async function measureEtcd(program: string, seconds: number): Promise<num
     const url = await findLeaderUrl(members);
     const post = (path: string, body: object) =>
       isAnswered(`${url}/v3/kv/${path}`, { method: "POST", body: JSON.stringify(body) });
-    return await measureThroughput({
+    return await measure({
       get: (key) => post("range", { key: btoa(key) }),
       put: (key, value) => post("put", { key: btoa(key), value: btoa(String(value)) }),
-    }, seconds);
+    });
   } finally {
     await Promise.all(children.map((child) => child[Symbol.asyncDispose]()));
     await Deno.remove(folder, { recursive: true });

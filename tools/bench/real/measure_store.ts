@@ -6,19 +6,14 @@ import { Cluster } from "@/tools/real/cluster.ts";
 import { killLeaders } from "@/tools/real/kill_leaders.ts";
 import { LOOPBACK } from "@/tools/real/protocol.ts";
 import { OPERATIONS_MAX, serveHttp } from "@/tools/real/serve_http.ts";
-import { type HttpStore, isAnswered, measureThroughput, runLoad } from "./http_load.ts";
+import { type HttpStore, isAnswered, runLoad } from "./http_load.ts";
 
 const START_MS_MAX = 60_000;
 const POLL_MS = 20;
 
-/** Returns the answers in each second. */
-export function measureStore(seconds: number): Promise<number[]> {
-  return withStore((_, store) => measureThroughput(store, seconds));
-}
-
 /** Kills leaders under full load. Returns the milliseconds from each kill to the next write. */
 export function measureFailovers(killCount: number): Promise<number[]> {
-  return withStore(async (cluster, store) => {
+  return withStore(async (store, cluster) => {
     let isRunning = true;
     const [problem] = await Promise.all([
       killLeaders(cluster, killCount).finally(() => isRunning = false),
@@ -30,8 +25,8 @@ export function measureFailovers(killCount: number): Promise<number[]> {
 }
 
 /** @throws Error if a node fails, or the history is not found linearizable. */
-async function withStore<Result>(
-  measure: (cluster: Cluster, store: HttpStore) => Promise<Result>,
+export async function withStore<Result>(
+  measure: (store: HttpStore, cluster: Cluster) => Promise<Result>,
 ): Promise<Result> {
   const source = await Deno.readTextFile("solutions/raft-kv/solution.ts");
   const programs = { store: { source, language: "typescript" } } as const;
@@ -45,10 +40,10 @@ async function withStore<Result>(
   try {
     await cluster.start();
     await waitForLeader(cluster);
-    result = await measure(cluster, {
+    result = await measure({
       get: (key) => isAnswered(toUrl(key)),
       put: (key, value) => isAnswered(toUrl(key), { method: "PUT", body: String(value) }),
-    });
+    }, cluster);
   } finally {
     await Promise.all([cluster.stop(), http.close()]);
   }
