@@ -130,20 +130,27 @@ function Worker({ scene, node }: { scene: Scene; node: number }) {
   const { isPaused } = world.states[node];
   const { token } = findProgram<WorkerNode>(world, world.nodes[node])!;
   const verb = isPaused ? "Wake" : "Pause";
+  const { x, y } = scene.places[node];
   return (
-    <NodeDisk
-      scene={scene}
-      node={node}
-      state={`${isPaused ? "paused" : "awake"}${
-        token === undefined ? "" : `, works with ${token}`
-      }`}
-      note={verb}
-      tone={isPaused ? "muted" : token === undefined ? "ink" : "accent"}
-      isFilled={token !== undefined && !isPaused}
-      action={{ verb, onPress: () => act({ kind: isPaused ? "resume" : "pause", node }) }}
-    >
-      <TimerArc scene={scene} node={node} name="work" maxMs={WORK_MS} />
-      {isPaused && <text class="scene-aside" y={-NODE_RADIUS - 10}>z z z</text>}
-    </NodeDisk>
+    <>
+      <NodeDisk
+        scene={scene}
+        node={node}
+        state={`${isPaused ? "paused" : "awake"}${
+          token === undefined ? "" : `, works with ${token}`
+        }`}
+        note={verb}
+        tone={isPaused ? "muted" : token === undefined ? "ink" : "accent"}
+        isFilled={token !== undefined && !isPaused}
+        action={{ verb, onPress: () => act({ kind: isPaused ? "resume" : "pause", node }) }}
+      >
+        <TimerArc scene={scene} node={node} name="work" maxMs={WORK_MS} />
+      </NodeDisk>
+      {isPaused && (
+        <text class="scene-aside text-[15px]" x={x} y={y - NODE_RADIUS - 10} aria-hidden="true">
+          z z z
+        </text>
+      )}
+    </>
   );
 }

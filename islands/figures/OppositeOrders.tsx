@@ -235,7 +235,7 @@ export default function OppositeOrders() {
         <Pill
           at={{ x: 180, y: 212 }}
           text="Add a server"
-          label="Send all posts through a server"
+          label="Add a server that orders all posts"
           width={96}
           tone="accent"
           isFilled
