@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import type { Node } from "@/engine/types.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import CalmElection from "./CalmElection.tsx";
 import { readRaftState } from "./kit/raft_state.ts";
 import { createRaftClusterSetup, findLeader } from "./kit/scene/raft_cluster.ts";
 import { Simulation } from "./kit/scene/simulation.ts";
@@ -32,4 +34,13 @@ Deno.test("whenever the leader crashes, the first server to ask for votes wins",
 
     assert.deepEqual(candidates, [world.nodes[findLeader(world)!]], `crash at ${crashMs} ms`);
   }
+});
+
+Deno.test("only a crash of the leader leads to a new election", () => {
+  const figure = new FigurePlayer(CalmElection);
+  figure.reachGoal("Crash the leader");
+  figure.press(/^n3: follower/);
+  assert.match(figure.caption, /^n3 is down, but .* not the leader/);
+  figure.press(/^n3: down/, "leader in term 1");
+  figure.reachGoal("Done: A new leader", /^n[23] is the leader in term 2/);
 });

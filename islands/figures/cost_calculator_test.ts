@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import CostCalculator from "./CostCalculator.tsx";
 import { computeCost, INITIAL_INPUT_VALUES } from "./cost_calculator.ts";
 
 Deno.test("computeCost() multiplies copies, size and price, and traffic by the number of remote copies", () => {
@@ -18,4 +20,15 @@ Deno.test("in one region, storage costs the same, and there is no traffic to pay
     0,
     0.4,
   ]);
+});
+
+Deno.test("a field without a number says so, and leaves out only what depends on it", () => {
+  const figure = new FigurePlayer(CostCalculator);
+  const listCosts = () => figure.findTexts(/^(–|\$?[\d.]+( ms)?)$/).join(" | ");
+  figure.enterNumber(/^Round trip/, 200);
+  assert.equal(listCosts(), "$30.00 | $30.00 | $0.00 | $20.74 | 2 ms | 200 ms | 0.4 | 40");
+  assert.equal(figure.findTexts("Enter 0 or more.").length, 0);
+  figure.enterNumber(/^Data/, NaN);
+  assert.equal(listCosts(), "– | – | $0.00 | $20.74 | 2 ms | 200 ms | 0.4 | 40");
+  assert.equal(figure.findTexts("Enter 0 or more.").length, 1);
 });

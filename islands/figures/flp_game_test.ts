@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import FlpGame from "./FlpGame.tsx";
 import { findProgram } from "./kit/moves.ts";
 import { Simulation } from "./kit/scene/simulation.ts";
 import { INITIAL_OPINIONS, VotingNode } from "./flp_game.ts";
@@ -51,4 +53,16 @@ Deno.test("a slow link between the two that agree keeps a vote open, until one h
     simulation.advanceTo(7_000);
     assert.ok(listVoters(simulation)[0].voteNumber > voteNumber);
   }
+});
+
+Deno.test("only one of the links keeps the vote undecided, until a node tosses a coin", () => {
+  const figure = new FigurePlayer(FlpGame);
+  figure.stepUntilShown(/^decided$/);
+  assert.match(figure.caption, /^All have decided: no/);
+  figure.press("Slow down the link between n1 and n2");
+  figure.stepUntilShown("still hear each other in time");
+  figure.press("Speed up the link between n1 and n2", "Slow down the link between n2 and n3");
+  figure.reachGoal("This can go on forever", /^Nobody sees a majority/);
+  figure.press(/^n1/);
+  figure.reachGoal("A coin ended the vote");
 });

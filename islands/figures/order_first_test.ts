@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import OrderFirst from "./OrderFirst.tsx";
 import { Simulation } from "./kit/scene/simulation.ts";
 import { DIRECT_LINKS, isSplit, LAMP_AND_BULB, listResults, LOG_LINKS } from "./order_first.ts";
 
@@ -26,4 +28,14 @@ Deno.test("slow links split a sale between two customers, unless a log orders it
   assert.ok(results.some(isSplit));
   assert.deepEqual(orderedResults.filter(isSplit), []);
   assert.equal(new Set(orderedResults.map(({ lampBuyer }) => lampBuyer)).size, 2);
+});
+
+Deno.test("the reader splits a sale with one slow link, and cannot with the log", () => {
+  const figure = new FigurePlayer(OrderFirst);
+  figure.press(/^Slow down .* Ana and Bulbs/);
+  figure.reachGoal("Neither has light");
+  figure.press(/^Order first/);
+  figure.stepUntilShown("Ana and Log");
+  figure.press(/^Slow down .* Ana and Log/);
+  figure.reachGoal("both shards follow the same order");
 });

@@ -4,7 +4,7 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import { playFor } from "./frame_clock.ts";
 import { type FigurePlace, openFigure } from "./open_figure.ts";
 import { openSharedSite } from "./shared_site.ts";
-import { assertAccessible, visit } from "./visit.ts";
+import { visit } from "./visit.ts";
 
 /** Options of visits to animated figures: for `stepUntil()`, and for `playUntil()`. */
 export const IN_STEPS = { reducedMotion: "reduce" } as const;
@@ -12,28 +12,23 @@ export const IN_MOTION = { holdsFrameClock: true } as const;
 
 export interface ScenePlayer {
   /**
-   * Opens an animated figure and passes it to `body`, in which only `playUntil()` and `playFor()`
+   * Opens a figure and passes it to `body`, in which only `playUntil()` and `playFor()`
    * let its time pass. Then checks that the browser has logged no error.
    */
   byMouse(body: (figure: Locator, page: Page) => Promise<void>): Promise<void>;
-  /**
-   * Does the same with reduced motion, so that the figure advances step by step. Also checks its
-   * accessibility, and that the mouse can reach every button.
-   */
+  /** Does the same with reduced motion, so that the figure advances step by step. */
   byKeyboard(body: (figure: Locator, page: Page) => Promise<void>): Promise<void>;
 }
 
-/** Opens the shared browser for the tests of one animated figure. */
+/** Opens the shared browser for the tests of one figure. */
 export async function playScene({ section, id }: FigurePlace): Promise<ScenePlayer> {
   const { url, browser } = await openSharedSite();
   const play = async (isStill: boolean, body: (figure: Locator, page: Page) => Promise<void>) => {
     const { page, errors, close } = await visit(browser, isStill ? IN_STEPS : IN_MOTION);
     try {
       const figure = await openFigure(page, `${url}/chapter/${section}`, id);
-      if (isStill) assert.deepEqual(await listCovered(figure), []);
       await figure.evaluate((element) => element.scrollIntoView({ block: "center" }));
       await body(figure, page);
-      if (isStill) await assertAccessible(page, `#${id}`);
       assert.deepEqual(errors, []);
     } finally {
       await close();
@@ -56,26 +51,9 @@ export function locateTask(figure: Locator): Locator {
   return figure.locator(".scene-task");
 }
 
-/** Returns the last captions in order, including those that were shown only for a moment. */
-export function listCaptions(figure: Locator): Promise<string[]> {
-  return figure.locator("details ol li").allTextContents();
-}
-
-/**
- * Returns the names of buttons whose middle, or the middle of their handle, is below something
- * else. A message may cover a node or another message, but no link's button.
- */
-function listCovered(figure: Locator): Promise<string[]> {
-  return figure.getByRole("button").evaluateAll((buttons) =>
-    buttons.filter((button) => {
-      button.scrollIntoView({ block: "center" });
-      const target = button.querySelector(".handle") ?? button;
-      const { x, y, width, height } = target.getBoundingClientRect();
-      const top = document.elementFromPoint(x + width / 2, y + height / 2);
-      const isAllowed = target === button && top?.closest(".scene-message") != null;
-      return !button.contains(top) && !isAllowed;
-    }).map((button) => button.ariaLabel ?? button.textContent!)
-  );
+/** Presses buttons with the keyboard, one after the other. */
+export async function pressButtons(figure: Locator, ...names: readonly string[]): Promise<void> {
+  for (const name of names) await figure.getByRole("button", { name }).press("Enter");
 }
 
 /** Drags a node's clock with the mouse. */

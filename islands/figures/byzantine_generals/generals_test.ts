@@ -1,4 +1,7 @@
 import assert from "node:assert/strict";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import ByzantineGenerals from "../ByzantineGenerals.tsx";
+import FourGenerals from "../FourGenerals.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import { areGeneralsSplit, createCouncilSetup, findAgreement, listGenerals } from "./council.ts";
 
@@ -27,4 +30,21 @@ Deno.test("a traitor cannot split three generals", () => {
     assert.equal(findAgreement(world) !== undefined, isLie);
     assert.ok(listGenerals(world).every(({ decision }) => decision !== undefined));
   }
+});
+
+Deno.test("a traitor who sends two different orders makes the plan fail", () => {
+  const figure = new FigurePlayer(ByzantineGenerals);
+  figure.stepUntilShown("Eva: attacks");
+  figure.press(/Tell Eva to retreat$/);
+  assert.equal(figure.caption, "Now you tell Max to attack, and Eva to retreat.");
+  figure.reachGoal("the plan has failed");
+  figure.stepUntilShown("Max: attacks", "Eva: retreats");
+});
+
+Deno.test("three loyal generals follow the majority of the traitor's orders", () => {
+  const figure = new FigurePlayer(FourGenerals);
+  figure.press(/Tell Eva to retreat$/);
+  figure.reachGoal("What if you tell two", /so all attack\.$/);
+  figure.press(/Tell Tom to retreat$/);
+  figure.reachGoal("Whatever you say", /so all retreat\.$/);
 });

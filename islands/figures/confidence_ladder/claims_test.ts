@@ -9,6 +9,10 @@ Deno.test("on a bad day, only two of the claims still hold", () => {
   assert.deepEqual(CLAIMS.filter(isClaimTrue).map(({ key }) => key), ["cu", "ma"]);
 });
 
+Deno.test("on a bad day, a client reads an old value after a confirmed write", () => {
+  assert.match(JSON.stringify(CLAIMS[0].run(true).lines), /A client reads from n2 and gets “old”/);
+});
+
 Deno.test("a good day has no faults", () => {
   const faults = /crashes|pauses|cut off|breaks|disk fails|no answer/;
   for (const { text, run } of CLAIMS) {

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import DecisionWizard from "../DecisionWizard.tsx";
 import { DESIGN_KEYS } from "./designs.ts";
 import { CONTRADICTIONS, WIZARD_QUESTIONS } from "./questions.ts";
 import { describePath, followPath, listPaths } from "./wizard.ts";
@@ -60,4 +62,13 @@ Deno.test("each answer has its own letter, and followPath() rejects answers to o
   const letters = WIZARD_QUESTIONS.flatMap(({ answers }) => answers.map(({ letter }) => letter));
   assert.equal(new Set(letters).size, letters.length);
   for (const text of ["x", "ny", "oyr", "odrtbb"]) assert.equal(followPath(text), undefined, text);
+});
+
+Deno.test("a seat needs a consensus group, and contradicting answers can be changed", () => {
+  const figure = new FigurePlayer(DecisionWizard);
+  figure.press("Something that concerns one object", "No, because it", "Answer with the data");
+  assert.match(figure.task, /^Your answers to “Invariant” and “While cut off” contradict/);
+  figure.press("While cut off:", /^Refuse/, /^Crashes and lost/, /^Yes/);
+  assert.match(figure.task, /This design fits: linearizability for each object\.$/);
+  assert.match(figure.findTexts(/^(You can build|To test it)/).join(), /Raft.*Cut off the leader/);
 });

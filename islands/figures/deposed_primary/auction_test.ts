@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import DeposedPrimary from "../DeposedPrimary.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import {
   BIDDER,
@@ -72,4 +74,19 @@ Deno.test("a backup that has not received its full copy is not promoted", () => 
     view: { number: 3, primary: "Berlin", backup: "Madrid" },
     isAcknowledged: false,
   });
+});
+
+Deno.test("a replaced primary gives a stale answer, unless it has to ask its backup", () => {
+  const figure = new FigurePlayer(DeposedPrimary);
+  figure.press("Cut the link between Views and Berlin");
+  figure.reachGoal("outdated bid");
+  figure.stepUntilShown(/^€10 confirmed$/);
+  figure.press(/^Ben/);
+  figure.stepUntilShown(/^€20 confirmed$/);
+  figure.press(/^Ana/);
+  figure.reachGoal("A stale read", /^Berlin told Ana €10/);
+  figure.press("Turn it on", /^Ana/);
+  figure.stepUntilShown("€20 from Madrid");
+  figure.press(/^Mend/);
+  figure.reachGoal("Berlin is the backup now");
 });

@@ -1,5 +1,9 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import LostOrder from "../LostOrder.tsx";
+import WaitForStandby from "../WaitForStandby.tsx";
+import WrongStandby from "../WrongStandby.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import { describeDatabase } from "./describe_database.ts";
 import {
@@ -79,4 +83,34 @@ Deno.test("with two standbys, an order survives only if the one that has it is p
     assert.deepEqual(listMissingOrders(world, "Madrid"), missingOrders);
     assert.deepEqual(listMissingOrders(world, "Paris"), missingOrders);
   }
+});
+
+Deno.test("a failover loses an order that was confirmed but not copied", () => {
+  const figure = new FigurePlayer(LostOrder);
+  figure.stepUntilShown("Ana's receipts: #1 confirmed");
+  figure.press("Cut the link", /^Ana/);
+  figure.stepUntilShown("Madrid has no copy");
+  figure.press(/^Berlin.*Crash/, /^Madrid.*Promote/);
+  figure.reachGoal("lost a confirmed order", /^Ana has a receipt for order 2/);
+});
+
+Deno.test("a primary that waits for its standby confirms nothing without it", () => {
+  const figure = new FigurePlayer(WaitForStandby);
+  figure.stepUntilShown("Ana's receipts: #1 confirmed");
+  figure.press("Cut the link", /^Ana/);
+  figure.stepUntilShown(/^Berlin's disk.*#2 not confirmed/);
+  figure.press(/^Berlin.*Crash/, /^Madrid.*Promote/);
+  figure.stepUntilShown(/^Madrid's disk.*#2 not confirmed/);
+  assert.match(figure.caption, /^Madrid can't confirm order 2/);
+  figure.press(/^Berlin.*Start/, "Mend the link");
+  figure.reachGoal("Every receipt takes both servers");
+});
+
+Deno.test("promoting the standby without an order loses that order", () => {
+  const figure = new FigurePlayer(WrongStandby);
+  figure.stepUntilShown("Ana's receipts: #1 confirmed");
+  figure.press("Cut the link between Berlin and Madrid", /^Ana/);
+  figure.reachGoal("Two of three were enough");
+  figure.press(/^Berlin.*Crash/, /^Madrid.*Promote/);
+  figure.reachGoal("you promoted the third server", /^Ana has a receipt for order 2/);
 });

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { check } from "@/engine/mod.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import FindAndShrink from "../FindAndShrink.tsx";
 import { runWithoutFaults, searchAllRuns, shrinkFailure, tryRandomRuns } from "./experiments.ts";
 import { createCheckOptions } from "./payments.ts";
 
@@ -32,4 +34,14 @@ Deno.test("the bank that reads its disk passes, with as many states as check() c
   assert.equal(tryRandomRuns("disk", 1).failure, undefined);
   assert.equal(failure, undefined);
   assert.equal(count, check(createCheckOptions("disk")).states);
+});
+
+Deno.test("the reader finds a bug, shrinks its run, and finds none after the fix", () => {
+  const figure = new FigurePlayer(FindAndShrink);
+  figure.press("Run at random", "Shrink");
+  assert.equal(figure.findTexts(/^The bank charges order 1 again\.$/).length, 1);
+  figure.press("on its disk");
+  assert.equal(figure.findTexts("This bank passes the friendly run.").length, 1);
+  figure.press("Search all runs");
+  assert.match(figure.caption, /^All [\d,]+ states are fine/);
 });

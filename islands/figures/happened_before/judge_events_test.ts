@@ -32,6 +32,14 @@ async function judgeProgram(program: Program): Promise<Verdict[]> {
 Deno.test("the warm-up's solution is right, and its starter is not", () =>
   assertWarmUpWorks(HAPPENED_BEFORE_WARM_UP));
 
+Deno.test("the messages contradict the starter, and agree with the solution", async () => {
+  const { starter, solution } = HAPPENED_BEFORE_WARM_UP.code.typescript;
+  const findMistake = async (source: string) =>
+    (await judgeProgram(loadProgram(HAPPENED_BEFORE_WARM_UP, source))).find((each) => each.isWrong);
+  assert.notEqual(await findMistake(starter), undefined);
+  assert.equal(await findMistake(solution), undefined);
+});
+
 Deno.test("a whole program may store its clocks in any form", async () => {
   const inPython = await loadPythonSolution(HAPPENED_BEFORE_WARM_UP);
   for (const program of [loadClock(CLOCK_AS_LIST), inPython]) {

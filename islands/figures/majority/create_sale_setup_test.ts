@@ -18,8 +18,21 @@ function play(isEnough: IsEnough): Simulation {
 Deno.test("the warm-up's solution is right, and its starter is not", () =>
   assertWarmUpWorks(MAJORITY_WARM_UP));
 
+Deno.test("after a cut, the starter sells the lamp twice, and a majority only once", () => {
+  const outcomes = [MAJORITY_WARM_UP.runStarter, moreThanHalf].map((rule) => {
+    const simulation = new Simulation(createSaleSetup(rule, rule !== moreThanHalf));
+    simulation.act({ kind: "cut", from: 1, to: 2 });
+    for (const node of [ANA, BEN]) simulation.act({ kind: "command", node });
+    simulation.advanceTo(RUN_MS);
+    return `${simulation.caption} ${simulation.goal.text}`;
+  });
+  assert.match(outcomes[0], /^Ana has 2 of 5: sold. Ben has 3 of 5: sold. Sold twice/);
+  assert.match(outcomes[1], /^Ana has 2 of 5: no sale. Ben has 3 of 5: sold. No second sale/);
+});
+
 Deno.test("a rule that accepts half of the votes sells twice among four shops", () => {
-  const { caption } = play((votes, members) => votes >= members / 2);
+  const { caption, goal } = play((votes, members) => votes >= members / 2);
+  assert.match(goal.text, /^Sold twice!/);
   assert.equal(caption, "Ana has 2 of 4: sold. Ben has 2 of 4: sold.");
 });
 

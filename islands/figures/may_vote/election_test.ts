@@ -3,10 +3,11 @@ import { assertWarmUpWorks, loadProgram, playWithProgram } from "@/tests/support
 import { createRaceSetup } from "./election.ts";
 import { WARM_UP } from "./warm_up.ts";
 
-async function listCaptions(source: string): Promise<string> {
+/** Returns the task at the end of a race, followed by the captions. */
+async function describeRace(source: string): Promise<string> {
   const { simulation, playTo } = playWithProgram(loadProgram(WARM_UP, source), createRaceSetup);
   await playTo(400);
-  return simulation.captions.map(({ text }) => text).join("\n");
+  return [simulation.goal, ...simulation.captions].map(({ text }) => text).join("\n");
 }
 
 Deno.test("the warm-up on votes has a wrong starter and a right solution", () =>
@@ -14,13 +15,13 @@ Deno.test("the warm-up on votes has a wrong starter and a right solution", () =>
 
 Deno.test("the rule for votes decides whether a term has two leaders, one or none", async () => {
   assert.match(
-    await listCaptions(WARM_UP.code.typescript.starter),
-    /n2 and n3 each have a majority in term 1/,
+    await describeRace(WARM_UP.code.typescript.starter),
+    /^Two leaders in one term[^]*n2 and n3 each have a majority in term 1/,
   );
 
-  const captions = await listCaptions(WARM_UP.code.typescript.solution);
-  assert.match(captions, /n[23] leads in term 1\.$/);
-  assert.doesNotMatch(captions, /each have/);
+  const race = await describeRace(WARM_UP.code.typescript.solution);
+  assert.match(race, /Can you get two leaders[^]*n[23] leads in term 1\.$/);
+  assert.doesNotMatch(race, /each have/);
 
-  assert.doesNotMatch(await listCaptions("export const mayVote = () => false;"), /leads/);
+  assert.doesNotMatch(await describeRace("export const mayVote = () => false;"), /leads/);
 });

@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import AddOneServer from "../AddOneServer.tsx";
+import AddTwoServers from "../AddTwoServers.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import {
   createGrowingClusterSetup,
@@ -54,4 +57,16 @@ Deno.test("random clicks can give two leaders a majority with two new servers, b
 
   assert.ok(countWins(5) > 0);
   assert.equal(countWins(4), 0);
+});
+
+Deno.test("adding two servers at once allows two leaders in one term", () => {
+  const figure = new FigurePlayer(AddTwoServers);
+  figure.press("Split the network", /^n3.*new list/);
+  figure.reachGoal("don't have to share a server", /n1 leads term 2.*n3 leads term 2/);
+});
+
+Deno.test("adding one server leaves the second candidate a vote short", () => {
+  const figure = new FigurePlayer(AddOneServer);
+  figure.press("Split the network", /^n3.*new list/);
+  figure.reachGoal("always share a server", /^n1 leads.*n3 needs 3 of 4, but can get only 2/);
 });

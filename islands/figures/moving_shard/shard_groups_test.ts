@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import MovingShard from "../MovingShard.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import {
   GROUPS,
@@ -46,4 +48,15 @@ Deno.test("a shard that moves with its record charges every coffee once", () => 
   assert.deepEqual(bill.map(({ coffee }) => coffee), bill.map((_, index) => index + 1));
   assert.ok(bill.length >= readCustomer(world).coffee - 1);
   assert.ok(GROUPS.some((id) => readGroup(world, id).hasUsedMovedRecord));
+});
+
+Deno.test("a lost receipt and a move charge Ana twice, unless the record moves too", () => {
+  const figure = new FigurePlayer(MovingShard);
+  figure.stepUntilShown("Click the receipt");
+  figure.press(/^receipt/, "Move the shard");
+  figure.reachGoal("She paid twice");
+  figure.press("Move the record too");
+  figure.stepUntilShown("Click the receipt");
+  figure.press(/^receipt/, "Move the shard");
+  figure.reachGoal("didn't charge again");
 });

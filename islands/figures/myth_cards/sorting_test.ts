@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import MythCards from "../MythCards.tsx";
 import { findCorrectPile, MYTHS } from "./myths.ts";
 import {
   decodeSorting,
@@ -51,4 +53,16 @@ Deno.test("describeSorting() names the right answer, and counts the right ones a
     sorting = putCard({ ...sorting, cardIndex: next }, findCorrectPile(MYTHS[next]));
   }
   assert.equal(describeSorting(sorting), "Right: only if … You got 9 of 10 right.");
+});
+
+Deno.test("each answer shows the runs that test its claim, and the right ones are counted", () => {
+  const figure = new FigurePlayer(MythCards);
+  figure.press("Always");
+  assert.match(figure.findTexts("is the leader, and gets").join(), /“new”.*“old”/);
+  figure.press("Next claim", "Always");
+  assert.match(figure.task, /Right: always\.$/);
+  assert.equal(figure.findTexts("2016 pairs of majorities, 0 of them without").length, 1);
+  const answers = ["Only if", "Never", "Only if", "Only if", "Always", "Only if", "Never", "Never"];
+  for (const answer of answers) figure.press("Next claim", answer);
+  assert.equal(figure.task, "No, the answer is: only if … You got 8 of 10 right.");
 });

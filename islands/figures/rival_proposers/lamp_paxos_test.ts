@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import CalmBallot from "../CalmBallot.tsx";
+import RivalProposers from "../RivalProposers.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import { listChosenValues, PROPOSERS, readAcceptor, readProposer } from "./lamp_paxos.ts";
 import { DUEL_SCENE } from "./paxos_scene.ts";
@@ -70,4 +73,32 @@ Deno.test("of two reported values, a proposer adopts the one with the higher bal
     { ballot: 1, value: "Ana" },
     { ballot: 3, value: "Ben" },
   ]);
+});
+
+Deno.test("one ballot succeeds by itself, and the next adopts its value", () => {
+  const figure = new FigurePlayer(CalmBallot);
+  assert.throws(() => figure.press(/^Madrid/), /not among the controls/);
+  figure.reachGoal("Now click Madrid");
+  figure.press(/^Madrid/);
+  figure.reachGoal("The choice stands");
+  assert.deepEqual(figure.captions, [
+    "Phase 1: Berlin asks for promises for ballot 1.",
+    "Phase 1 is done: a majority has promised to accept no ballot below 1.",
+    "Phase 2: no promise reported a value, so Berlin is free to propose Ana.",
+    "Ana is chosen: a majority has accepted that value in the same ballot.",
+    "Phase 1: Madrid asks for promises for ballot 2.",
+    "Phase 1 is done: a majority has promised to accept no ballot below 2.",
+    "Phase 2: a promise reported Ana from ballot 1, so Madrid must propose Ana.",
+    "Ana is chosen: a majority has accepted that value in the same ballot.",
+  ]);
+});
+
+Deno.test("the shop that lost a duel replaces the value, unless it must adopt it", () => {
+  const figure = new FigurePlayer(RivalProposers);
+  figure.stepUntilShown(/^Madrid.*Stop/);
+  figure.press(/^Madrid/);
+  figure.reachGoal("losing shop");
+  assert.deepEqual(figure.findTexts(/^Chosen/), ["Chosen: Ana"]);
+  figure.press("Turn it off", /^Madrid/);
+  figure.stepUntilShown("Chosen: Ana and Ben");
 });

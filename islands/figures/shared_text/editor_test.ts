@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import CharacterIds from "../CharacterIds.tsx";
+import ShiftingPositions from "../ShiftingPositions.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import { compareCopies, createEditorsSetup, describeEditors, listEditors } from "./editor.ts";
 import { type Addressing, BY_ID, BY_POSITION, spellText } from "./text_edits.ts";
@@ -49,4 +52,22 @@ Deno.test("with IDs, a letter appears where it is typed, and the copies always c
 
     assert.equal(compareCopies(simulation.world), "same", `seed ${seed}`);
   }
+});
+
+Deno.test("edits that name positions leave the copies different", () => {
+  const figure = new FigurePlayer(ShiftingPositions);
+  figure.press("Cut the link");
+  figure.pressInGroup("Ana's copy", "Type h before a");
+  figure.pressInGroup("Ben's copy", "Type s at the end");
+  figure.press("Mend the link");
+  figure.reachGoal("two different texts", /Ana has "chast" and Ben has "chats"/);
+});
+
+Deno.test("edits that name IDs leave the copies the same, even next to a deletion", () => {
+  const figure = new FigurePlayer(CharacterIds);
+  figure.press("Cut the link");
+  for (const key of ["Type h before a", "Delete t"]) figure.pressInGroup("Ana's copy", key);
+  figure.pressInGroup("Ben's copy", "Type s at the end");
+  figure.press("Mend the link");
+  figure.reachGoal("give the same text", /both have "chas"/);
 });

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import SnapshotAudit from "../SnapshotAudit.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import { AUDIT_LINKS, AUDITED_BANK, readAuditor } from "./audit.ts";
 
@@ -27,4 +29,14 @@ Deno.test("an audit at one timestamp gets the right total, from old versions or 
 
   assert.ok(!hasSeenWrongTotal);
   assert.deepEqual(seenKinds, new Set(["newest", "older", "waited"]));
+});
+
+Deno.test("the reader's audit over slow links adds up only at one timestamp", () => {
+  const figure = new FigurePlayer(SnapshotAudit);
+  figure.press(/^Slow down .* Madrid and Audit/);
+  figure.reachGoal("make a read arrive late");
+  figure.press("Read at one timestamp");
+  figure.reachGoal("An old version answered");
+  figure.press(/^Slow down .* Bank and Berlin/);
+  figure.reachGoal("Early or late");
 });

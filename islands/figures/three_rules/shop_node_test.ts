@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import ThreeRules from "../ThreeRules.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import { CONFLICT_RULES, readRuleOutcome, ShopNode, SHOPS } from "./shop_node.ts";
 
@@ -48,4 +50,18 @@ Deno.test("shops that can ask each other sell the lamp once", () => {
     assert.equal(drawback, undefined);
     assert.deepEqual(shops.map(({ answer }) => answer).sort(), ["sold", "sold out"]);
   }));
+});
+
+Deno.test("the reader buys twice under each rule, and mends the links to see the prices", () => {
+  const figure = new FigurePlayer(ThreeRules);
+  figure.press("Ana buys");
+  assert.match(figure.caption, /^Now let Ben buy/);
+  figure.press("Ben buys");
+  figure.reachGoal("Now mend the links");
+  figure.stepUntilShown("Nobody got the lamp.");
+  figure.press(/^Mend the link .* Madrid 2/);
+  assert.match(figure.caption, /^The shops in row 3 still cannot/);
+  figure.press(/^Mend the link .* Madrid 3/);
+  figure.reachGoal("Each rule has its price");
+  assert.equal(figure.findTexts("One lamp, two owners.").length, 1);
 });

@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import BlockedShards from "../BlockedShards.tsx";
+import ImpatientShard from "../ImpatientShard.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import { describeTransfer } from "./describe_transfer.ts";
 import {
@@ -67,4 +70,21 @@ Deno.test("two participants that voted yes stay locked until the coordinator is 
   simulation.act({ kind: "restart", node: 0 });
   simulation.advanceTo(10_060);
   assert.deepEqual(listStates(simulation), ["abort", "abort"]);
+});
+
+Deno.test("money vanishes if a shard gives up after its vote", () => {
+  const figure = new FigurePlayer(ImpatientShard);
+  figure.stepUntilShown(/^Phase two/);
+  figure.press(/^Cut .* and Madrid/);
+  figure.reachGoal("broke its promise");
+  assert.deepEqual(figure.findTexts("Total"), ["Total: €90"]);
+});
+
+Deno.test("no money vanishes if the shards wait for the coordinator", () => {
+  const figure = new FigurePlayer(BlockedShards);
+  figure.press(/^Paris.*Crash/);
+  figure.reachGoal("both are stuck");
+  figure.press(/^Paris.*Start/);
+  figure.reachGoal("only the coordinator could end the wait");
+  assert.deepEqual(figure.findTexts("Total"), ["Total: €100"]);
 });

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
+import WhoIsAlive from "../WhoIsAlive.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
 import { findMember, listBelievers, MEMBERS, PERIOD_MS } from "./member_node.ts";
 import { MEMBERSHIP_SCENE } from "./membership_scene.ts";
@@ -55,4 +57,16 @@ Deno.test("both sides of a partition list the other as dead, until it heals", ()
   playPeriods(simulation, 15);
 
   assert.deepEqual(playPeriods(simulation, 5), ["alive"]);
+});
+
+Deno.test("a ping takes a detour, a suspect refutes, and a partition splits the lists", () => {
+  const figure = new FigurePlayer(WhoIsAlive);
+  figure.press("Cut the link between A and B");
+  figure.reachGoal("detour");
+  figure.press(/^C: running/);
+  figure.reachGoal("under suspicion");
+  figure.press(/^C: down/);
+  figure.reachGoal("Refuted");
+  figure.press("Cut the link between A and C", "Cut the link between A and D");
+  figure.reachGoal("written off", /lists A as dead. Both are running/);
 });

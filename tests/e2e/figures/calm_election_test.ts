@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { playFor } from "../frame_clock.ts";
 import { clickFigureButton, playScene, playUntil, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "working-cluster", id: "figure-calm-election" });
@@ -10,7 +9,6 @@ Deno.test("a reader who crashes the leader sees the election of another one", ()
     await clickFigureButton(figure, figure.getByRole("button", { name: /leader in term 1/ }));
 
     await playUntil(figure, /Done: A new leader/);
-    assert.match(await figure.getByRole("status").innerText(), /^n[23] is the leader in term 2/);
 
     // After going back to the start, the scene repeats all actions of the reader.
     await figure.getByRole("slider", { name: "Time" }).fill("0");
@@ -22,31 +20,12 @@ Deno.test("a reader who crashes the leader sees the election of another one", ()
 Deno.test("all steps work with the keyboard, and you can go back in time", () =>
   player.byKeyboard(async (figure) => {
     await stepUntil(figure, /Crash the leader/);
-    await figure.getByRole("button", { name: /^n3: follower/ }).press("Enter");
-    assert.match(
-      await figure.getByRole("status").innerText(),
-      /^n3 is down, but .* not the leader/,
-    );
-    await figure.getByRole("button", { name: /^n3: down/ }).press("Enter");
     await figure.getByRole("button", { name: /leader in term 1/ }).press("Enter");
     await stepUntil(figure, /Done: A new leader/);
 
     await figure.getByRole("slider", { name: "Time" }).press("Home");
     assert.match(await figure.getByRole("status").innerText(), /^There is no leader yet/);
     await stepUntil(figure, /Done: A new leader/);
-  }));
-
-Deno.test("the figure pauses while it is out of view", () =>
-  player.byMouse(async (figure, page) => {
-    const time = figure.getByRole("slider", { name: "Time" });
-    await playUntil(figure, /Crash the leader/);
-    await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
-    // The IntersectionObserver needs a few frames to pause the figure.
-    await playFor(page, 500);
-    const before = await time.inputValue();
-    await playFor(page, 500);
-
-    assert.equal(await time.inputValue(), before);
   }));
 
 Deno.test("after a click, a server shows its new state until the pointer returns", () =>

@@ -19,7 +19,7 @@ async function onHomePage(body: (figure: Locator, page: Page) => Promise<void>) 
   }
 }
 
-Deno.test("on a phone, the home page's first screen has a cluster that survives two crashes", () =>
+Deno.test("on a phone, the home page's first screen has a cluster whose leader you can crash", () =>
   onHomePage(async (figure, page) => {
     await page.evaluate(() => scrollTo(0, 0));
     for (const server of await figure.locator(".scene-node .disk").all()) {
@@ -27,14 +27,9 @@ Deno.test("on a phone, the home page's first screen has a cluster that survives 
       assert.ok(y + height <= PHONE.height, `A server ends at ${y + height} pixels`);
     }
     const leader = figure.getByRole("button", { name: /leader in term/ });
-    for (let crashes = 0; crashes < 3; crashes++) {
-      await playUntil(figure, leader);
-      await figure.getByRole("button", { name: "Crash the leader" }).click();
-    }
-    assert.match(await figure.getByRole("status").innerText(), /^With 2 of 5 servers, nobody/);
-
-    await figure.getByRole("button", { name: "Restart the servers" }).click();
     await playUntil(figure, leader);
+    await figure.getByRole("button", { name: "Crash the leader" }).click();
+    assert.equal(await leader.count(), 0);
     await assertAccessible(page);
   }));
 

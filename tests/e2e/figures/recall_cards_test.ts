@@ -1,17 +1,16 @@
 import assert from "node:assert/strict";
-import { driveFigure, pressButtons } from "../drive_figure.ts";
 import { scrollToFigure } from "../open_figure.ts";
+import { playScene, pressButtons } from "../play_scene.ts";
 
 const ID = "figure-recall-cards";
 
 /** Noon, since cards become due at midnight in the reader's time zone. */
 const TODAY_MS = Date.parse("2027-03-01T12:00:00");
 
-const { drive } = await driveFigure({ section: "summary", id: ID });
+const player = await playScene({ section: "summary", id: ID });
 
 Deno.test("a card that you got wrong comes back after three others, also on another day", () =>
-  drive(async (figure) => {
-    const page = figure.page();
+  player.byKeyboard(async (figure, page) => {
     await page.clock.setFixedTime(TODAY_MS);
     await page.reload();
     await scrollToFigure(page, ID);
@@ -38,8 +37,7 @@ Deno.test("a card that you got wrong comes back after three others, also on anot
   }));
 
 Deno.test("the bets from the beginning are compared with today's", () =>
-  drive(async (figure) => {
-    const page = figure.page();
+  player.byKeyboard(async (figure, page) => {
     await page.evaluate(() =>
       localStorage.setItem("truthlab:bets", JSON.stringify({ ev: { before: 90, after: 40 } }))
     );

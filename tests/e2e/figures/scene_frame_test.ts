@@ -1,13 +1,11 @@
 import assert from "node:assert/strict";
-import type { Locator } from "playwright-core";
 import { playFor } from "../frame_clock.ts";
-import { clickFigureButton, locateTask, playScene, stepUntil } from "../play_scene.ts";
+import { locateTask, playScene, playUntil, stepUntil } from "../play_scene.ts";
 
-const commands = await playScene({ section: "working-cluster", id: "figure-command-travels" });
-const shops = await playScene({ section: "split-brain", id: "figure-sell-once" });
+const player = await playScene({ section: "working-cluster", id: "figure-command-travels" });
 
 Deno.test("after the last goal, crashes put the caption first and leave committed entries so", () =>
-  commands.byKeyboard(async (figure, page) => {
+  player.byKeyboard(async (figure, page) => {
     // At this width, some of the figure's tasks need one line and others two.
     await page.setViewportSize({ width: 560, height: 900 });
     const measureHeight = async () => (await figure.boundingBox())!.height;
@@ -16,6 +14,8 @@ Deno.test("after the last goal, crashes put the caption first and leave committe
     await stepUntil(figure, /Now tap a command/);
     await stepUntil(figure, message);
     await message.press("Enter");
+    // The message is gone, so the focus has moved to the nearest button.
+    assert.equal(await figure.locator(":focus").innerText(), "Next step");
     await stepUntil(figure, /^Done: Committed anyway/);
     assert.equal(await measureHeight(), height);
 
@@ -29,33 +29,15 @@ Deno.test("after the last goal, crashes put the caption first and leave committe
     await figure.getByRole("img", { name: /^Log of n1: x=1 committed, x=2 committed/ }).waitFor();
   }));
 
-/** Returns the dots and labels of messages that reach into a link's button. */
-function listMessagesOnButtons(figure: Locator): Promise<string[]> {
-  return figure.evaluate((element) => {
-    const buttons = [...element.querySelectorAll(".handle circle")]
-      .map((button) => button.getBoundingClientRect());
-    return [...element.querySelectorAll(".scene-message > *")].filter((part) => {
-      const box = part.getBoundingClientRect();
-      return box.width > 0 && buttons.some(({ x, y, width }) => {
-        const [middleX, middleY] = [x + width / 2, y + width / 2];
-        const dx = Math.max(box.left - middleX, 0, middleX - box.right);
-        const dy = Math.max(box.top - middleY, 0, middleY - box.bottom);
-        // The box of a dot or a label is a little larger than what it paints.
-        return Math.hypot(dx, dy) < 0.75 * width / 2;
-      });
-    }).map((part) => part.outerHTML);
-  });
-}
+Deno.test("the figure pauses while it is out of view", () =>
+  player.byMouse(async (figure, page) => {
+    const time = figure.getByRole("slider", { name: "Time" });
+    await playUntil(figure, /Now tap a command/);
+    await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+    // The IntersectionObserver needs a few frames to pause the figure.
+    await playFor(page, 500);
+    const before = await time.inputValue();
+    await playFor(page, 500);
 
-Deno.test("no message covers a link's button, whether it arrives or is lost", () =>
-  shops.byMouse(async (figure, page) => {
-    const cutButton = figure.getByRole("button", { name: /^Cut the link between Berlin/ }).first();
-    await clickFigureButton(figure, cutButton.locator(".handle"));
-    let messageCount = 0;
-    for (let glance = 0; glance < 30; glance++) {
-      await playFor(page, 100);
-      assert.deepEqual(await listMessagesOnButtons(figure), []);
-      messageCount += await figure.locator(".scene-message").count();
-    }
-    assert.ok(messageCount > 0);
+    assert.equal(await time.inputValue(), before);
   }));

@@ -1,37 +1,37 @@
 import assert from "node:assert/strict";
-import { locateTask, playScene, stepUntil } from "../play_scene.ts";
+import type { Locator } from "playwright-core";
+import { playFor } from "../frame_clock.ts";
+import { clickFigureButton, playScene } from "../play_scene.ts";
 
 const player = await playScene({ section: "split-brain", id: "figure-sell-once" });
 
-Deno.test("a leader that reaches no other shop cannot sell", () =>
-  player.byKeyboard(async (figure) => {
-    for (const shop of ["Madrid", "Paris"]) {
-      const name = `Cut the link between Berlin and ${shop}`;
-      await figure.getByRole("button", { name }).press("Enter");
+/** Returns the dots and labels of messages that reach into a link's button. */
+function listMessagesOnButtons(figure: Locator): Promise<string[]> {
+  return figure.evaluate((element) => {
+    const buttons = [...element.querySelectorAll(".handle circle")]
+      .map((button) => button.getBoundingClientRect());
+    return [...element.querySelectorAll(".scene-message > *")].filter((part) => {
+      const box = part.getBoundingClientRect();
+      return box.width > 0 && buttons.some(({ x, y, width }) => {
+        const [middleX, middleY] = [x + width / 2, y + width / 2];
+        const dx = Math.max(box.left - middleX, 0, middleX - box.right);
+        const dy = Math.max(box.top - middleY, 0, middleY - box.bottom);
+        // The box of a dot or a label is a little larger than what it paints.
+        return Math.hypot(dx, dy) < 0.75 * width / 2;
+      });
+    }).map((part) => part.outerHTML);
+  });
+}
+
+Deno.test("no message covers a link's button, whether it arrives or is lost", () =>
+  player.byMouse(async (figure, page) => {
+    const cutButton = figure.getByRole("button", { name: /^Cut the link between Berlin/ }).first();
+    await clickFigureButton(figure, cutButton.locator(".handle"));
+    let messageCount = 0;
+    for (let glance = 0; glance < 30; glance++) {
+      await playFor(page, 100);
+      assert.deepEqual(await listMessagesOnButtons(figure), []);
+      messageCount += await figure.locator(".scene-message").count();
     }
-    await figure.getByRole("button", { name: /^Ana/ }).press("Enter");
-    await figure.getByRole("button", { name: /^Ben/ }).press("Enter");
-    await stepUntil(figure, /has to wait/);
-    assert.match(await figure.getByRole("status").innerText(), /^Berlin reaches no other shop/);
-
-    await figure.getByRole("button", { name: /^Mend the link/ }).first().press("Enter");
-    await stepUntil(figure, /Sold once/);
-    assert.match(await figure.getByRole("status").innerText(), /^Ana cannot buy/);
-  }));
-
-Deno.test("a single cut sells the lamp once, and the figure suggests cutting both links", () =>
-  player.byKeyboard(async (figure) => {
-    await figure.getByRole("button", { name: "Cut the link between Berlin and Madrid" })
-      .press("Enter");
-    assert.match(await figure.getByRole("status").innerText(), /^Berlin still reaches Paris/);
-    await figure.getByRole("button", { name: /^Ana/ }).press("Enter");
-    await figure.getByRole("button", { name: /^Ben/ }).press("Enter");
-    await stepUntil(figure, /Sold only once\. Start again, and cut Berlin off/);
-    assert.match(
-      await figure.getByRole("status").innerText(),
-      /cannot buy .* two shops already have/,
-    );
-
-    await figure.getByRole("button", { name: "Start again" }).press("Enter");
-    await locateTask(figure).getByText("Can you still sell the lamp twice?").waitFor();
+    assert.ok(messageCount > 0);
   }));
