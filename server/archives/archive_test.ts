@@ -245,11 +245,13 @@ Deno.test("an archive keeps the grade of a learner who deleted their data, and s
 
 /** The code of each release wrote its file in `released/`, from a cohort like that of `makeCohort`. */
 const RELEASES = [
-  { version: "1.0.0", score: 50, extensions: [] },
-  { version: "1.1.0", score: 70, extensions: [["=ada", "=ada"]] },
+  { version: "1.0.0", score: 50, grade: 80, extensions: [] },
+  { version: "1.1.0", score: 70, grade: 80, extensions: [["=ada", "=ada"]] },
+  { version: "1.2.0", score: 70, grade: 80, extensions: [["=ada", null]] },
+  { version: "1.3.0", score: 70, grade: 87.35, extensions: [["=ada", null]] },
 ];
 
-for (const { version, score, extensions } of RELEASES) {
+for (const { version, score, grade, extensions } of RELEASES) {
   Deno.test(`an archive of Truthlab ${version} is imported`, () =>
     withDatabase(async (db, scratch) => {
       const bytes = await Deno.readFile(`server/archives/released/${version}.truthlab.gz`);
@@ -258,7 +260,7 @@ for (const { version, score, extensions } of RELEASES) {
 
       assert.deepEqual((await listScores(db, id)).filter(([, , each]) => each), [
         ["=ada", "x", score],
-        ["=bob", "y", 80],
+        ["=bob", "y", grade],
       ]);
       assert.deepEqual(await listExtensionOwners(db, id), extensions);
     }));

@@ -79,7 +79,7 @@ for (const [installation, word] of [["npm", "npm install"], ["a checkout", "syst
   Deno.test(`the way back from an upgrade with ${installation} restores SQLite exactly`, async () => {
     const folder = await Deno.makeTempDir();
     const host = { folder, env: { DATA_DIR: `${folder}/data` } };
-    const packed = (await Deno.open("tests/server/released_data.tar.gz")).readable;
+    const packed = (await Deno.open("tests/releases/1.0.0.backup.tar.gz")).readable;
     await Deno.writeFile(`${folder}/old`, packed.pipeThrough(new DecompressionStream("gzip")));
     await runTask("restore", [`${folder}/old`], host.env);
     const before = readSqlite(host.env.DATA_DIR);

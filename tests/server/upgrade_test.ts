@@ -1,33 +1,97 @@
-/** A backup of the released version 1.0.0, commit 37e62d0, made by its own command. */
+/**
+ * Each release's own commands made its backup in tests/releases. Ada submitted a wrong and a right
+ * vector clock. From 1.1.0 on, she also has a draft, and `generate` has added a class. From 1.2.0 on,
+ * she has a submission and a draft in Python.
+ */
 import assert from "node:assert/strict";
+import { DatabaseSync } from "node:sqlite";
+import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import releases from "@/tools/pack/releases.json" with { type: "json" };
+import { createBrowserClient } from "./create_browser_client.ts";
 import { runTask } from "./run_task.ts";
 import { startSite } from "./start_site.ts";
 
-const BACKUP = "tests/server/released_data.tar.gz";
 const ACCOUNT = { email: "ada@example.org", password: "a few plain words" };
 
-Deno.test("an account and its verdicts survive the upgrade from the released version", async () => {
-  const folder = await Deno.makeTempDir();
-  const file = `${folder}/backup.tar`;
-  const DATA_DIR = `${folder}/data`;
-  const packed = (await Deno.open(BACKUP)).readable;
-  await Deno.writeFile(file, packed.pipeThrough(new DecompressionStream("gzip")));
-  const restored = await runTask("restore", [file], { DATA_DIR });
+/** Tables whose rows expire, or are computed again. */
+const TRANSIENT_TABLE = /^(?:kysely_.*|heartbeats|limits|sessions)$/;
+
+async function restore(version: string, folder: string): Promise<string> {
+  const packed = (await Deno.open(`tests/releases/${version}.backup.tar.gz`)).readable;
+  await Deno.writeFile(`${folder}/backup.tar`, packed.pipeThrough(new DecompressionStream("gzip")));
+  const restored = await runTask("restore", [`${folder}/backup.tar`], {
+    DATA_DIR: `${folder}/data`,
+  });
   assert.equal(restored.code, 0, restored.output);
+  return `${folder}/data`;
+}
 
-  const site = await startSite(DATA_DIR);
-  const signedIn = await fetch(`${site.url}/account/sign-in`, {
-    method: "POST",
-    body: new URLSearchParams(ACCOUNT),
-    redirect: "manual",
-  });
-  const cookie = signedIn.headers.getSetCookie().map((each) => each.split(";")[0]).join("; ");
-  const attempts = await fetch(`${site.url}/api/exercises/vector-clock/attempts`, {
-    headers: { cookie },
-  });
+function query(dataDir: string, statement: string) {
+  using db = new DatabaseSync(`${dataDir}/${DATABASE_FILE}`, { readOnly: true });
+  return db.prepare(statement).all();
+}
 
-  const verdicts = (await attempts.json()).map(({ verdict }: { verdict: unknown }) => verdict);
-  assert.deepEqual(verdicts, [{ verdict: "failed", score: 42 }, { verdict: "passed", score: 100 }]);
-  assert.equal(await site.stop(), 0);
-  await Deno.remove(folder, { recursive: true });
-});
+function countRows(dataDir: string, table: string): number {
+  return query(dataDir, `select count(*) as count from "${table}"`)[0].count;
+}
+
+/** Returns a function that reads a page, after posting a form that signs in. */
+async function signIn(url: string, path: string, fields: Record<string, string>) {
+  const request = createBrowserClient(url);
+  await (await request(url + path, { method: "POST", body: new URLSearchParams(fields) })).text();
+  return async (page: string) => {
+    const response = await request(url + page);
+    assert.equal(response.status, 200, page);
+    return await response.text();
+  };
+}
+
+async function assertLearnerWork(url: string, version: string): Promise<void> {
+  const read = await signIn(url, "/account/sign-in", ACCOUNT);
+  const attempts = JSON.parse(await read("/api/exercises/vector-clock/attempts"));
+  const readDraft = async (language: string) =>
+    JSON.parse(await read(`/api/exercises/gcounter/draft?language=${language}`)).source;
+  const [hasDraft, hasPython] = [version !== "1.0.0", !["1.0.0", "1.1.0"].includes(version)];
+
+  assert.deepEqual(attempts.map(({ verdict }) => verdict).sort((a, b) => a.score - b.score), [
+    { verdict: "failed", score: version === "1.0.0" ? 42 : 0 },
+    { verdict: "passed", score: 100 },
+    ...hasPython ? [{ verdict: "passed", score: 100 }] : [],
+  ]);
+  assert.match(await read(`/submissions/${attempts[0].id}`), /Vector clocks/i);
+  assert.equal(await readDraft("typescript"), hasDraft ? "// A draft\n" : "");
+  assert.equal(await readDraft("python"), hasPython ? "# A draft\n" : "");
+}
+
+async function assertClasses(url: string, dataDir: string): Promise<void> {
+  const { stdout: token } = await runTask("token", [], { DATA_DIR: dataDir });
+  const read = await signIn(url, "/teach/open", { token: token.trim() });
+  for (const { id } of query(dataDir, "select id from cohorts")) {
+    await read(`/teach/cohorts/${id}`);
+    const grades = await read(`/teach/cohorts/${id}/exports/grades`);
+    const members = query(dataDir, "select name from learners join memberships on learner_id = id");
+    assert.deepEqual(members.filter(({ name }) => !grades.includes(name.split(" ")[0])), []);
+  }
+}
+
+for (const version of Object.keys(releases)) {
+  Deno.test(`the backup of ${version} opens with all its rows, accounts and classes`, async () => {
+    const folder = await Deno.makeTempDir();
+    const dataDir = await restore(version, folder);
+    const rowCounts = query(dataDir, "select name from sqlite_master where type = 'table'")
+      .filter(({ name }) => !TRANSIENT_TABLE.test(name))
+      .map(({ name }) => [name, countRows(dataDir, name)])
+      .filter(([, count]) => count > 0);
+
+    const site = await startSite(dataDir, { GRADERS: "0" });
+    try {
+      await assertLearnerWork(site.url, version);
+      await assertClasses(site.url, dataDir);
+    } finally {
+      assert.equal(await site.stop(), 0);
+    }
+
+    assert.deepEqual(rowCounts.filter(([table, count]) => countRows(dataDir, table) < count), []);
+    await Deno.remove(folder, { recursive: true });
+  });
+}
