@@ -17,18 +17,23 @@ import { EXIT_USAGE } from "./terminal/usage_error.ts";
 
 const HELP = `Checks that the graders still judge the known programs correctly, in all languages.
 
-  deno task gate [SLUG...]
+  deno task gate [--thorough] [SLUG...]
 
-  SLUG  only these exercises, with all their variants. Default: all exercises
+  SLUG        only these exercises, with all their solutions and variants. Default: all exercises
+  --thorough  also check the explanation of each failure, and grade every solution in Python
 
-First, a plan must catch each wrong program by the check that it names. Then all solutions, and a
-sample of variants and wrong programs, are graded like submissions. The sample has up to
-${VARIANTS_MAX} variants of the exercises that differ from the upstream branch. If no file differs, the
+First, a plan must catch each wrong program by the check that it names. Then TypeScript's solutions,
+and a sample of the other programs, are graded like submissions. The sample has all solutions and up
+to ${VARIANTS_MAX} variants of the exercises that differ from the upstream branch. If no file differs, the
 last commit counts as the change.
 
 Exit code: 0 passed, 1 a program had the wrong verdict, ${EXIT_USAGE} wrong usage.`;
 
-async function runGate(grader: Grader, slugs: readonly string[]): Promise<number> {
+async function runGate(
+  grader: Grader,
+  slugs: readonly string[],
+  isThorough: boolean,
+): Promise<number> {
   assertKnownSlugs(slugs, grader.slugs);
   const isAll = slugs.length === 0;
   const folders = await Promise.all(
@@ -37,11 +42,13 @@ async function runGate(grader: Grader, slugs: readonly string[]): Promise<number
   const programs = folders.flat().flatMap(listTestPrograms);
   const wrong = programs.filter(({ kind }) => kind === "wrong");
   console.log(`Running ${wrong.length} wrong programs against their checks`);
-  if (!report(await catchWrongPrograms(wrong))) return 1;
+  if (!report(await catchWrongPrograms(wrong, { checksExplanation: isThorough }))) return 1;
 
   const { engine, graders } = grader.hashes;
   const shuffled = await shufflePrograms(programs, (slug) => engine + graders.get(slug));
-  const sample = isAll ? await sampleByChanges(shuffled) : chooseSample(shuffled, slugs, Infinity);
+  const sample = isAll
+    ? await sampleByChanges(shuffled, isThorough)
+    : chooseSample(shuffled, slugs, { variantsMax: Infinity });
   const count = (kind: TestProgram["kind"]): string =>
     [sample, programs].map((list) => list.filter((each) => each.kind === kind).length).join(" of ");
   console.log(
@@ -53,14 +60,21 @@ async function runGate(grader: Grader, slugs: readonly string[]): Promise<number
   return 0;
 }
 
-async function sampleByChanges(shuffled: readonly TestProgram[]): Promise<TestProgram[]> {
+async function sampleByChanges(
+  shuffled: readonly TestProgram[],
+  hasAllSolutions: boolean,
+): Promise<TestProgram[]> {
   const changes = await listChanges();
   const paths = changes?.length === 0 ? await listChangesSince("HEAD~1") : changes;
   const slugs = listChangedExercises(paths ?? []);
-  const sample = chooseSample(shuffled, slugs);
+  const sample = chooseSample(shuffled, slugs, { hasAllSolutions });
   const advice = 'To grade all variants of some exercises, run "deno task gate SLUG...".';
   if (paths === undefined) console.log(`Git cannot tell which exercises have changed. ${advice}`);
-  if (sample.length < chooseSample(shuffled, slugs, Infinity).length) {
+  if (
+    shuffled.some((each) =>
+      each.kind === "variant" && slugs.includes(each.slug) && !sample.includes(each)
+    )
+  ) {
     console.log(`The changed exercises have more variants than the sample holds. ${advice}`);
   }
   return sample;
@@ -90,10 +104,11 @@ function report(complaints: readonly string[]): boolean {
 
 await runCommand({
   help: HELP,
+  options: { thorough: { type: "boolean", default: false } },
   argumentCount: [0, Infinity],
-  async run(_, slugs) {
+  async run({ thorough }, slugs) {
     const grader = await openGrader({ root: ROOT });
-    return await runGate(grader, slugs).finally(grader.close);
+    return await runGate(grader, slugs, thorough).finally(grader.close);
   },
   exitCodeOf: (error) => error instanceof ProgramError ? 1 : undefined,
 });

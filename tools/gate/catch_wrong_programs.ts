@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { startWorkerPool } from "../check/worker_pool.ts";
-import type { CatchJob, CatchResult } from "./catch_worker.ts";
+import type { CatchJob, CatchResult } from "./catch_program.ts";
 
 const PLANS_FILE = "tools/gate/plans.json";
 
@@ -10,15 +10,19 @@ type LastPlans = Record<string, Record<string, string>>;
 
 /**
  * Checks that a plan catches each wrong program by the check that it names, and stores which plan did.
- * Returns a complaint for each other program.
+ * Returns a complaint for each other program, and for each flaw in an explanation.
  *
  * @param programs all wrong programs of some exercises.
  */
-export async function catchWrongPrograms(programs: readonly TestProgram[]): Promise<string[]> {
+export async function catchWrongPrograms(
+  programs: readonly TestProgram[],
+  { checksExplanation }: Pick<CatchJob, "checksExplanation">,
+): Promise<string[]> {
   const storedText = await Deno.readTextFile(PLANS_FILE).catch(() => "{}");
   const stored: LastPlans = JSON.parse(storedText);
   const jobs = programs.map((each) => ({
     ...each,
+    checksExplanation,
     lastPlan: stored[each.slug]?.[nameProgram(each)],
   }));
   const pool = startWorkerPool<CatchJob, CatchResult>(
@@ -26,12 +30,11 @@ export async function catchWrongPrograms(programs: readonly TestProgram[]): Prom
   );
   const results = await pool.run(jobs).finally(pool.close);
   const found: LastPlans = {};
-  const complaints: string[] = [];
   for (const [index, job] of jobs.entries()) {
-    const result = results[index];
-    if ("plan" in result) (found[job.slug] ??= {})[nameProgram(job)] = result.plan;
-    else complaints.push(result.complaint);
+    const { plan } = results[index];
+    if (plan !== undefined) (found[job.slug] ??= {})[nameProgram(job)] = plan;
   }
+  const complaints = results.flatMap((result) => result.complaints);
   const text = formatPlans({ ...stored, ...found });
   if (complaints.length === 0 && text !== storedText) {
     await Deno.writeTextFile(PLANS_FILE, text);

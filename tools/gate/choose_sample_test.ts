@@ -10,12 +10,14 @@ const folders = await Promise.all(
 const programs = folders.flat().flatMap(listTestPrograms);
 const slugs = folders[0].map(({ slug }) => slug);
 
-Deno.test("the sample has all solutions, and all variants of any one changed exercise", () => {
+Deno.test("the sample has TypeScript's solutions, and all right programs of any one changed exercise", () => {
   for (const changed of slugs) {
     const sample = chooseSample(programs, [changed]);
 
-    const required = programs.filter(({ kind, slug }) =>
-      kind === "solution" || (kind === "variant" && slug === changed)
+    const required = programs.filter(({ kind, slug, language }) =>
+      slug === changed
+        ? kind === "solution" || kind === "variant"
+        : kind === "solution" && language !== "python"
     );
     assert.deepEqual(required.filter((each) => !sample.includes(each)), []);
   }
@@ -26,6 +28,14 @@ Deno.test("the sample has every kind without a change, and is bounded after a ch
 
   assert.deepEqual([...new Set(kinds([]))], ["solution", "variant", "wrong"]);
   assert.equal(kinds(slugs).filter((kind) => kind === "variant").length, VARIANTS_MAX);
+});
+
+Deno.test("the sample has a few solutions in Python, or all on request", () => {
+  const countPorts = (limits) =>
+    chooseSample(programs, [], limits)
+      .filter(({ kind, language }) => kind === "solution" && language === "python").length;
+
+  assert.deepEqual([countPorts({}), countPorts({ hasAllSolutions: true })], [3, slugs.length]);
 });
 
 Deno.test("listChangedExercises() counts code, and no texts", () => {

@@ -1,12 +1,19 @@
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION, runSuite, type SuiteResult } from "@/engine/run_suite.ts";
 import { sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
-import type { Plan, RunContext, Suite } from "@/engine/suite.ts";
+import type { Check, Plan, PlanResult, RunContext, Suite } from "@/engine/suite.ts";
 
 export interface ExpectedFailure {
   /** Name of the check that the program must fail. */
   readonly fails?: string;
   /** Name of the plan that caught it last. It only changes the order of the plans. */
   readonly lastPlan?: string;
+}
+
+/** A plan that has caught a program, with the checks that watched it and what they found. */
+export interface Catch {
+  readonly plan: Plan;
+  readonly checks: readonly Check[];
+  readonly result: PlanResult;
 }
 
 /**
@@ -17,16 +24,31 @@ export function findCatchingPlan(
   suite: Suite,
   runContext: RunContext,
   { fails, lastPlan }: ExpectedFailure,
-): Plan | undefined {
+): Catch | undefined {
   // An exception counts in the runs of any check.
   const mustThrow = fails === NO_EXCEPTION.name;
   const checks = suite.checks.filter(({ name }) => mustThrow || name === fails);
   const plans = sortPlansByCost(checks.flatMap((check) => check.plans));
   for (const plan of new Set([...plans.filter(({ name }) => name === lastPlan), ...plans])) {
-    const monitors = checks.filter((check) => check.plans.includes(plan))
-      .map(({ monitor }) => monitor);
-    const { found, exception } = plan.survey?.(runContext, monitors) ??
-      plan.run(runContext, monitors);
-    if ((mustThrow ? exception : found[0]) !== undefined) return plan;
+    const watching = checks.filter((check) => check.plans.includes(plan));
+    const monitors = watching.map(({ monitor }) => monitor);
+    const result = plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
+    const failingRun = mustThrow ? result.exception : result.found[0];
+    if (failingRun !== undefined) return { plan, checks: watching, result };
   }
+}
+
+/** Shrinks and describes the failing runs of a catch as the grader does. No plan runs again. */
+export function describeCatch(
+  suite: Suite,
+  { guest, seed }: RunContext,
+  { plan, checks, result }: Catch,
+): SuiteResult {
+  const finishedPlan: Plan = { ...plan, survey: undefined, run: () => result };
+  const narrowSuite: Suite = {
+    ...suite,
+    scoring: undefined,
+    checks: checks.map((check) => ({ ...check, plans: [finishedPlan] })),
+  };
+  return runSuite(narrowSuite, guest, { seed });
 }

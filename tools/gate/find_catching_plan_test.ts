@@ -15,7 +15,7 @@ function search(fails: string, lastPlan?: string) {
     { name: "one", plans: [plan("misses", {}), plan("catches", { found: [{}] })] },
     { name: "other", plans: [plan("throws", { exception: {} })] },
   ];
-  return [findCatchingPlan({ checks }, {}, { fails, lastPlan })?.name, ran.join()];
+  return [findCatchingPlan({ checks }, {}, { fails, lastPlan })?.plan.name, ran.join()];
 }
 
 Deno.test("findCatchingPlan() begins with the last plan, and goes on if that is gone or misses", () => {

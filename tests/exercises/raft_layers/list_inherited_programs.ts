@@ -1,5 +1,7 @@
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms, type TestProgram } from "@/tools/check/grade_programs.ts";
+import type { ExpectedFailure } from "@/tools/gate/find_catching_plan.ts";
+import lastPlans from "@/tools/gate/plans.json" with { type: "json" };
 
 /** A later Raft exercise, which must catch the mistakes of an earlier one. */
 interface Inheritance {
@@ -31,7 +33,7 @@ const FROM_ELECTION = {
   },
 };
 
-const INHERITANCES: readonly Inheritance[] = [
+export const INHERITANCES: readonly Inheritance[] = [
   {
     ...FROM_ELECTION,
     later: "raft-replication",
@@ -75,16 +77,14 @@ const INHERITANCES: readonly Inheritance[] = [
 ];
 
 /**
- * Lists the solutions and mutants of earlier Raft exercises as programs for the later ones. A
+ * Lists the solution and the mutants of an earlier Raft exercise as programs for a later one. A
  * mutant is left out only if it is listed as harmless.
  *
  * @throws Error if a list names a mutant that does not exist
  */
-export async function listInheritedPrograms(): Promise<TestProgram[]> {
-  return (await Promise.all(INHERITANCES.map(listPrograms))).flat();
-}
-
-async function listPrograms(inheritance: Inheritance): Promise<TestProgram[]> {
+export async function listInheritedPrograms(
+  inheritance: Inheritance,
+): Promise<(TestProgram & ExpectedFailure)[]> {
   const { earlier, later, layer, checkNames = {}, otherChecks = {}, harmless = {} } = inheritance;
   const [folders] = await readExerciseFolders([earlier]);
   const harmlessNames = Object.values(harmless).flat();
@@ -103,6 +103,8 @@ async function listPrograms(inheritance: Inheritance): Promise<TestProgram[]> {
       source: source.replace("export class RaftNode", "class EarlierNode") + layerSource,
       kind,
       fails: fails && (otherChecks[name] ?? checkNames[fails] ?? fails),
+      // An inherited plan keeps its name.
+      lastPlan: lastPlans[earlier][name],
     };
   });
 }

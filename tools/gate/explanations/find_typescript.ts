@@ -19,8 +19,8 @@ import { summarizeNode } from "@/islands/trace_viewer/summarize_node.ts";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { translateResult } from "@/languages/translate_result.ts";
-import type { FailedProgram } from "@/tools/check/judge_program.ts";
 import { formatChecks } from "@/tools/grade/format_verdict.ts";
+import type { FailedProgram } from "./present_failure.ts";
 
 const TYPESCRIPT = new RegExp(
   [

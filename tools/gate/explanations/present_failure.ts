@@ -7,7 +7,9 @@ import { describeStall } from "@/components/describe_stall.ts";
 import { formatSentence } from "@/components/sentence.ts";
 import { describeWait } from "@/engine/counterexamples/kept_steps.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
-import type { Stall } from "@/engine/types.ts";
+import type { Suite } from "@/engine/suite.ts";
+import type { CheckResult, Stall } from "@/engine/types.ts";
+import type { Guest } from "@/engine/world/guest.ts";
 import { chooseRows } from "@/islands/trace_viewer/choose_rows.ts";
 import { computeClusterState, findCurrentNode } from "@/islands/trace_viewer/cluster_state.ts";
 import { collectMessages } from "@/islands/trace_viewer/collect_messages.ts";
@@ -16,10 +18,18 @@ import { findStartStep } from "@/islands/trace_viewer/find_start_step.ts";
 import { layOutRows } from "@/islands/trace_viewer/lay_out_rows.ts";
 import { selectProgramState } from "@/islands/trace_viewer/select_program_state.ts";
 import { type DiagramPlaces, usePlaces } from "@/islands/trace_viewer/use_places.ts";
-import type { FailedProgram } from "@/tools/check/judge_program.ts";
+import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { createPaint } from "@/tools/terminal/paint.ts";
 import { formatRun } from "@/tools/terminal/format_run.ts";
 import type { Presentation } from "./check_explanation.ts";
+
+/** A wrong program with a check that it has failed. */
+export interface FailedProgram {
+  readonly suite: Suite;
+  readonly program: TestProgram;
+  readonly guest: Guest;
+  readonly check: CheckResult;
+}
 
 /** Size of the diagram beside the editor, in a window of 1280 by 900 pixels. */
 const [WIDTH, HEIGHT] = [540, 200];

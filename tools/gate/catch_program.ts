@@ -1,0 +1,43 @@
+/** Judges one wrong program. Only for processes and workers after lockdown. */
+import type { Suite } from "@/engine/suite.ts";
+import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import type { TestProgram } from "../check/grade_programs.ts";
+import { loadProgram } from "../check/load_program.ts";
+import { describeCatch, type ExpectedFailure, findCatchingPlan } from "./find_catching_plan.ts";
+
+export interface CatchJob extends TestProgram, ExpectedFailure {
+  readonly checksExplanation: boolean;
+}
+
+export interface CatchResult {
+  /** Name of the plan that caught the program. */
+  readonly plan?: string;
+  readonly complaints: readonly string[];
+}
+
+/** Looks for the plan that catches a wrong program, and hands its failure to the explanation checker. */
+export async function catchProgram(program: CatchJob): Promise<CatchResult> {
+  const { slug, path, fails } = program;
+  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const complain = (reason: string): CatchResult => ({
+    complaints: [`${path} must fail ${fails}, but ${reason}`],
+  });
+  try {
+    const guest = await loadProgram(suite, program);
+    const stats = { schedules: 0, events: 0, states: 0 };
+    const runContext = { guest, seed: HIDDEN_SUITE_SEED, slug, stats };
+    const caught = findCatchingPlan(suite, runContext, program);
+    if (caught === undefined) return complain("no plan catches it: strengthen the check");
+    if (!program.checksExplanation) return { plan: caught.plan.name, complaints: [] };
+
+    // Loaded only here, since it imports the whole trace viewer.
+    const { checkFailures } = await import("./explanations/check_failures.ts");
+    const result = describeCatch(suite, runContext, caught);
+    const complaints = await checkFailures({ suite, program, guest }, result);
+    return { plan: caught.plan.name, complaints };
+  } catch (error) {
+    if (!(error instanceof GuestError || error instanceof LimitExceededError)) throw error;
+    return complain(`cannot be judged: ${error.message}`);
+  }
+}
