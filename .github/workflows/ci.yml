@@ -3,18 +3,26 @@ name: CI
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 3 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   run:
     name: ${{ matrix.part }}
+    env:
+      PART: ${{ matrix.part }}
+      # Everything runs each night, for a release's tag, and on request.
+      ALL: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag') && 'all' || '' }}
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ matrix.minutes }}
     strategy:
@@ -39,13 +47,11 @@ jobs:
 
       # docs/hosting.md explains --init and the security options. Chromium needs the shared memory.
       # The checkout is copied because git refuses a repository that belongs to another user.
-      - name: Run .ci/run ${{ matrix.part }} as root on Debian
-        env:
-          PART: ${{ matrix.part }}
+      - name: Run .ci/run ${{ env.ALL }} ${{ matrix.part }} as root on Debian
         run: |
           docker run --rm --init --shm-size 2g \
             --security-opt seccomp=unconfined \
             --security-opt systempaths=unconfined \
             --security-opt apparmor=unconfined \
-            --volume "$PWD:/checkout:ro" --env PART node:20-bookworm \
-            bash -c 'cp -R /checkout /truthlab && exec /truthlab/.ci/run "$PART"'
+            --volume "$PWD:/checkout:ro" --env ALL --env PART node:20-bookworm \
+            bash -c 'cp -R /checkout /truthlab && exec /truthlab/.ci/run $ALL "$PART"'

@@ -4,10 +4,10 @@ import { TEST_GROUPS, type TestGroup } from "./groups.ts";
 import { findReachable, type ImportGraph, readImportGraph } from "./import_graph.ts";
 import type { DenoTestResult } from "./run_deno_test.ts";
 import { type PreparedGroup, runModule } from "./run_module.ts";
-import type { TestRun } from "./select_tests.ts";
 import { findPostgres, type PostgresServer, startPostgres } from "./start_postgres.ts";
 import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test_counts.ts";
 import { findTestProgram } from "./test_programs.ts";
+import type { TestRun } from "./test_sets.ts";
 
 /**
  * Number of modules that run at the same time. Tests often wait, so it is one more than there are

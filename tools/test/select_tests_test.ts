@@ -1,51 +1,49 @@
 import assert from "node:assert/strict";
 import { UsageError } from "../terminal/usage_error.ts";
-import { isSlow, listRuns, selectTestsByChange, selectTestsByPath } from "./select_tests.ts";
+import { listFilesOfTests } from "./list_files_of_tests.ts";
+import { listRuns, listRunsOfSets, selectTestsByPath } from "./select_tests.ts";
+import { ESSENTIAL_REPEATS, findTestSet, isBelow, TEST_SETS } from "./test_sets.ts";
 
-const TESTS = [
-  "db/drafts_test.ts",
-  "engine/random_test.ts",
-  "tests/e2e/figures/calm_election_test.ts",
-  "tests/e2e/figures/clock_skew_test.ts",
-  "tests/e2e/journey_test.ts",
-  "tests/tidy/style_test.ts",
-];
-const [DRAFTS, RANDOM, CALM_ELECTION, CLOCK_SKEW, ...SITE_TESTS] = TESTS;
-const IMPORTS = new Map([
-  ["db/drafts_test.ts", ["db/drafts.ts"]],
-  ["db/drafts.ts", ["lib/hash.ts"]],
-  ["engine/random_test.ts", ["engine/random.ts"]],
-  [CLOCK_SKEW, ["lib/hash.ts"]],
-  ["islands/figures/CalmElection.tsx", ["islands/figures/kit/scene/NodeClock.tsx"]],
-]);
+const allFiles = await listFilesOfTests();
 
-Deno.test("a test of storage is quick with SQLite, and runs with PostgreSQL among the slow ones", () => {
-  const files = ["server/submissions/shares/shares_test.ts", "tests/e2e/journey_test.ts"];
+Deno.test("a test of storage runs with SQLite for every change, and with PostgreSQL each night", () => {
+  const runs = listRuns(["server/submissions/shares/shares_test.ts"]);
 
-  assert.deepEqual(listRuns(files).map((run) => [run.group.name, isSlow(run)]), [
-    ["sandbox", false],
-    ["PostgreSQL", true],
-    ["Chromium", true],
+  assert.deepEqual(runs.map((run) => [run.group.name, findTestSet(run)]), [
+    ["sandbox", "essential"],
+    ["PostgreSQL", "nightly"],
   ]);
+});
+
+Deno.test("the longest path decides a test's set, and a new folder is essential", () => {
+  const files = ["tests/routes/a_test.ts", "tests/routes/teach/a_test.ts", "new/a_test.ts"];
+
+  assert.deepEqual(files.map((file) => findTestSet({ file })), ["quick", "essential", "essential"]);
+});
+
+Deno.test("each path of a set has tests, so a renamed test cannot change its set unnoticed", () => {
+  const paths = [...Object.values(TEST_SETS).flat(), ...ESSENTIAL_REPEATS];
+
+  assert.deepEqual(paths.filter((path) => !allFiles.some((file) => isBelow(file, path))), []);
+});
+
+Deno.test("every change runs the tests that protect people", () => {
+  const files = listRunsOfSets(allFiles, ["quick", "essential"]).map(({ file }) => file);
+  const required = selectTestsByPath(allFiles, [
+    "server/archives",
+    "tests/commands/first_start_test.ts",
+    "tests/e2e/journey_test.ts",
+    "tests/hostile",
+    "tests/releases/released_graders_test.ts",
+    "tests/server/upgrade_test.ts",
+  ]);
+
+  assert.deepEqual(required.filter((file) => !files.includes(file)), []);
 });
 
 Deno.test("selectTestsByPath() takes files and folders, and rejects a path without tests", () => {
-  assert.deepEqual(selectTestsByPath(TESTS, ["db", "engine/random_test.ts"]), TESTS.slice(0, 2));
-  assert.throws(() => selectTestsByPath(TESTS, ["d"]), UsageError);
-});
+  const files = ["db/drafts_test.ts", "engine/random_test.ts", "tests/tidy/style_test.ts"];
 
-Deno.test("selectTestsByChange() returns tests that import a changed file, and tests of the whole site", () => {
-  const select = (...changed: string[]) => selectTestsByChange(TESTS, changed, IMPORTS);
-
-  assert.deepEqual(select(), []);
-  assert.deepEqual(select("README.md"), SITE_TESTS);
-  assert.deepEqual(select("lib/hash.ts"), [DRAFTS, ...SITE_TESTS]);
-  assert.deepEqual(select(CLOCK_SKEW), [CLOCK_SKEW, ...SITE_TESTS]);
-  assert.deepEqual(select("engine/random_test.ts"), [RANDOM, ...SITE_TESTS]);
-  assert.deepEqual(select("islands/figures/kit/scene/NodeClock.tsx"), [
-    CALM_ELECTION,
-    ...SITE_TESTS,
-  ]);
-  assert.deepEqual(select("islands/figures/clock_skew/Diagram.tsx"), [CLOCK_SKEW, ...SITE_TESTS]);
-  assert.deepEqual(select("islands/figures/ClockSkew.tsx"), [CLOCK_SKEW, ...SITE_TESTS]);
+  assert.deepEqual(selectTestsByPath(files, ["db", "engine/random_test.ts"]), files.slice(0, 2));
+  assert.throws(() => selectTestsByPath(files, ["d"]), UsageError);
 });

@@ -1,0 +1,83 @@
+/** Says which tests run when. No other place does. */
+import type { TestGroup } from "./groups.ts";
+
+/**
+ * - quick: `deno task test`, the README's command.
+ * - essential: `.ci/run` adds these, for every change. A fault that they miss can stay for a day.
+ * - nightly: `.ci/run all` adds these, each night and before a release.
+ */
+export type TestSet = "quick" | "essential" | "nightly";
+
+/** The folders and files of each set. If several match a test file, the longest path wins. */
+export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
+  quick: [
+    "components",
+    "engine",
+    "fresh",
+    "graders",
+    "islands",
+    "languages",
+    "lib",
+    "sandbox/inner",
+    "tests/routes",
+    "tests/server/journey_test.ts",
+    "tests/tidy",
+  ],
+  essential: [
+    "sandbox",
+    "server",
+    "tools",
+    "tests/commands",
+    "tests/e2e/journey_test.ts",
+    "tests/exercises",
+    "tests/hostile",
+    "tests/package",
+    "tests/platform",
+    "tests/postgres",
+    "tests/python",
+    "tests/rafts",
+    "tests/releases",
+    "tests/routes/teach",
+    "tests/server",
+    "tests/terms",
+  ],
+  nightly: [
+    "tests/browsers",
+    "tests/commands/checkout_test.ts",
+    "tests/commands/every_task_test.ts",
+    "tests/commands/real_test.ts",
+    "tests/e2e",
+    "tests/exercises/inherited_mutants_test.ts",
+    "tests/exercises/starters_and_variants_test.ts",
+    "tests/kill",
+    "tests/load",
+    "tests/outages",
+    "tests/releases/released_exercises_test.ts",
+  ],
+};
+
+/** Storage tests that `.ci/run` repeats with PostgreSQL. The other repeats are nightly. */
+export const ESSENTIAL_REPEATS: readonly string[] = ["server/db", "server/submissions/queue"];
+
+/** A test file, and a group in which it runs. */
+export interface TestRun {
+  readonly file: string;
+  readonly group: TestGroup;
+  readonly isRepeat: boolean;
+}
+
+/** Returns the set of a run. A test in a folder that no set names is essential, so it is not missed. */
+export function findTestSet({ file, isRepeat }: TestRun): TestSet {
+  if (isRepeat) {
+    return ESSENTIAL_REPEATS.some((path) => isBelow(file, path)) ? "essential" : "nightly";
+  }
+  const matches = Object.entries(TEST_SETS).flatMap(([set, paths]) =>
+    paths.filter((path) => isBelow(file, path)).map(({ length }) => ({ set, length }))
+  );
+  const [longest] = matches.sort((one, other) => other.length - one.length);
+  return longest === undefined ? "essential" : longest.set as TestSet;
+}
+
+export function isBelow(file: string, path: string): boolean {
+  return file === path || file.startsWith(`${path}/`);
+}
