@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import CrashTheLeader from "./CrashTheLeader.tsx";
 
@@ -8,6 +9,8 @@ Deno.test("five servers survive two crashes, but not three", () => {
     figure.press("Crash the leader");
   }
   figure.reachGoal("Done: Two.", /^With 2 of 5 servers, nobody/);
+  figure.step(20);
+  assert.deepEqual(figure.findTexts(/^n\d: leader/), []);
   figure.press("Restart the servers");
   figure.stepUntilShown(/^n\d: leader in term/);
 });

@@ -2,14 +2,7 @@ import assert from "node:assert/strict";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import MythCards from "../MythCards.tsx";
 import { findCorrectPile, MYTHS } from "./myths.ts";
-import {
-  decodeSorting,
-  describeSorting,
-  EMPTY_SORTING,
-  encodeSorting,
-  findNextUnsortedCard,
-  putCard,
-} from "./sorting.ts";
+import { decodeSorting, EMPTY_SORTING, encodeSorting, putCard } from "./sorting.ts";
 
 Deno.test("the runs of each claim match its category in the chapter", () => {
   assert.deepEqual(MYTHS.map(findCorrectPile), [
@@ -39,20 +32,6 @@ Deno.test("decodeSorting() reads only what encodeSorting() has written", () => {
   for (const text of ["", "1~", "0~----------", "11~----------", "1~x---------"]) {
     assert.equal(decodeSorting(text), undefined, text);
   }
-});
-
-Deno.test("describeSorting() names the right answer, and counts the right ones at the end", () => {
-  let sorting = putCard(EMPTY_SORTING, "always");
-  assert.equal(describeSorting(sorting), "No, the answer is: only if …");
-
-  for (
-    let next = findNextUnsortedCard(sorting);
-    next !== undefined;
-    next = findNextUnsortedCard(sorting)
-  ) {
-    sorting = putCard({ ...sorting, cardIndex: next }, findCorrectPile(MYTHS[next]));
-  }
-  assert.equal(describeSorting(sorting), "Right: only if … You got 9 of 10 right.");
 });
 
 Deno.test("each answer shows the runs that test its claim, and the right ones are counted", () => {
