@@ -1,3 +1,4 @@
+import { DEFAULT_LIMITS } from "@/sandbox/limits.ts";
 import { ARCHIVE_BYTES_MAX } from "@/server/archives/archive_file.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { createArchiveClass } from "../archive_class.ts";
@@ -13,7 +14,8 @@ const SIZES = {
   sample: { learners: 40, archiveBytes: ARCHIVE_BYTES_MAX / 16 },
   all: { learners: 600, archiveBytes: ARCHIVE_BYTES_MAX * 0.97 },
 };
-const MEMORY_CAP_MB = 1_000;
+/** The lowest limit under which the site starts, since its child processes inherit it. */
+const MEMORY_CAP_MB = DEFAULT_LIMITS.dataMb;
 /** Pause between two requests for a page during the import. */
 const POLL_MS = 500;
 
@@ -55,7 +57,7 @@ async function measureRoundTrip(size: typeof SIZES[Extent]) {
   const dataDir = await Deno.makeTempDir();
   try {
     const { cohortId, submissions } = await createArchiveClass(dataDir, size);
-    const site = await startSite(dataDir, {}, ["prlimit", `--data=${MEMORY_CAP_MB * 1e6}`]);
+    const site = await startSite(dataDir, {}, ["prlimit", `--data=${MEMORY_CAP_MB * MIB}`]);
     try {
       const request = await signIn(site);
       await (await request("/exercises")).text();
