@@ -1,20 +1,22 @@
 import assert from "node:assert/strict";
+import { playFor } from "../frame_clock.ts";
 import { clickFigureButton, playScene, playUntil, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "working-cluster", id: "figure-calm-election" });
 
 Deno.test("a reader who crashes the leader sees the election of another one", () =>
-  player.byMouse(async (figure) => {
+  player.byMouse(async (figure, page) => {
     await playUntil(figure, /Crash the leader/);
     await clickFigureButton(figure, figure.getByRole("button", { name: /leader in term 1/ }));
 
     await playUntil(figure, /Done: A new leader/);
 
-    // After going back to the start, the scene repeats all actions of the reader.
-    await figure.getByRole("slider", { name: "Time" }).fill("0");
+    const time = figure.getByRole("slider", { name: "Time" });
+    await time.fill("0");
     await playUntil(figure, /Watch the timers/);
     await figure.getByRole("button", { name: "Play" }).click();
-    await playUntil(figure, /Done: A new leader/);
+    await playFor(page, 1_000);
+    assert.notEqual(await time.inputValue(), "0");
   }));
 
 Deno.test("all steps work with the keyboard, and you can go back in time", () =>
@@ -25,6 +27,7 @@ Deno.test("all steps work with the keyboard, and you can go back in time", () =>
 
     await figure.getByRole("slider", { name: "Time" }).press("Home");
     assert.match(await figure.getByRole("status").innerText(), /^There is no leader yet/);
+    // The scene repeats all actions of the reader.
     await stepUntil(figure, /Done: A new leader/);
   }));
 

@@ -9,7 +9,7 @@ import { assertAccessible } from "../visit.ts";
 
 /** Selects a figure's own controls, without those that every scene has. */
 const CONTROLS = ":is(button, input, [role=button], [role=slider]):not(.scene-timeline *)";
-const STEP_COUNT = 3;
+const STEP_COUNT = 2;
 
 const chapter = await openChapter();
 

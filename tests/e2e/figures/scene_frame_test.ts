@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { playFor } from "../frame_clock.ts";
-import { locateTask, playScene, playUntil, stepUntil } from "../play_scene.ts";
+import { locateTask, playScene, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "working-cluster", id: "figure-command-travels" });
 
@@ -32,7 +33,10 @@ Deno.test("after the last goal, crashes put the caption first and leave committe
 Deno.test("the figure pauses while it is out of view", () =>
   player.byMouse(async (figure, page) => {
     const time = figure.getByRole("slider", { name: "Time" });
-    await playUntil(figure, /Now tap a command/);
+    await waitUntil("the scene plays", async () => {
+      await playFor(page, 200);
+      return await time.inputValue() !== "0";
+    });
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
     // The IntersectionObserver needs a few frames to pause the figure.
     await playFor(page, 500);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { playFor } from "../frame_clock.ts";
-import { clickFigureButton, playScene, playUntil } from "../play_scene.ts";
+import { clickFigureButton, playScene, stepUntil } from "../play_scene.ts";
 
 const player = await playScene({ section: "leader-reads", id: "figure-stale-read" });
 
@@ -12,5 +12,7 @@ Deno.test("the reader has ten seconds to cut the second link", () =>
     await playFor(page, 10_000);
     assert.match(await figure.getByRole("status").innerText(), /cut that link too/);
     await clickFigureButton(figure, linkTo("n3"));
-    await playUntil(figure, /An old value!/);
+    // Steps take less CPU time than frames.
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await stepUntil(figure, /An old value!/);
   }));
