@@ -17,6 +17,7 @@ import {
   type FakeSite,
   withFakeSite,
 } from "../server/with_fake_site.ts";
+import { readForms } from "../support/read_forms.ts";
 
 const PASSWORD = "a few plain words";
 const ADA = { name: "Ada", email: "ada@example.org", password: PASSWORD };
@@ -83,6 +84,24 @@ Deno.test("the header and the footer agree on whether the learner is signed in",
       assert.doesNotMatch(html, signIn, path);
       assert.doesNotMatch(html, /This browser/, path);
     }
+  }));
+
+Deno.test("plain forms are enough to sign up, out and in again", () =>
+  withFakeSite(async (site) => {
+    const browser = browse(site);
+    const read = async (path: string) => await (await browser.get(path)).text();
+    const send = async (path: string, button: string) => {
+      const { html, fields } = readForms(await read(path))
+        .find(({ html }) => html.includes(`>${button}</button>`))!;
+      const typed = Object.entries(ADA).filter(([name]) => name in fields);
+      const action = html.match(/^<form[^>]* action="([^"]+)"/)?.[1] ?? path;
+      await browser.post(action, { ...fields, ...Object.fromEntries(typed) });
+      return /Signed in as <bdi>Ada</.test(await read("/glossary"));
+    };
+
+    assert.equal(await send("/account/sign-up", "Create account"), true);
+    assert.equal(await send("/account", "Sign out"), false);
+    assert.equal(await send("/account/sign-in", "Sign in"), true);
   }));
 
 Deno.test("signing up keeps all earlier work", () =>

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { FAKE_EXERCISE, withFakeSite } from "../server/with_fake_site.ts";
+import { readFormFields } from "../support/read_forms.ts";
 
 const URL_OF_HINTS = `/api/exercises/${FAKE_EXERCISE.slug}/hints`;
 const PAGE = `/exercises/${FAKE_EXERCISE.slug}`;
@@ -27,6 +28,7 @@ Deno.test("hints are added to the page only on request, one after the other", ()
   withFakeSite(async ({ get, post, db }) => {
     const before = await (await get(PAGE)).text();
     for (const words of HINT_TEXTS) assert.doesNotMatch(before, words);
+    assert.deepEqual(readFormFields(before, `action="${URL_OF_HINTS}"`), { number: "1" });
 
     const first = await post(URL_OF_HINTS, form(1));
     assert.equal(first.status, 303);
@@ -36,6 +38,7 @@ Deno.test("hints are added to the page only on request, one after the other", ()
     assert.match(page, HINT_TEXTS[0]);
     assert.doesNotMatch(page, HINT_TEXTS[1]);
     assert.match(page, /id="hint-1"/);
+    assert.deepEqual(readFormFields(page, "Show hint 2"), { number: "2" });
 
     const skippedHint = await post(URL_OF_HINTS, json({ number: 3 }, cookie));
     assert.equal(skippedHint.status, 409);

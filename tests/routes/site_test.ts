@@ -1,5 +1,6 @@
 /** The complete site, without a socket. Requires `deno task build`. */
 import assert from "node:assert/strict";
+import { LANGUAGES } from "@/languages/languages.ts";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import type { Submission } from "@/server/submissions/grading_service.ts";
 import { FAKE_EXERCISE, withFakeSite } from "../server/with_fake_site.ts";
@@ -45,6 +46,25 @@ Deno.test("the home page links to all ways to practice", () =>
       ["Break it", "/break"],
       ["Judge it", "/exercises#judge-it"],
     ]);
+  }));
+
+Deno.test("the home page links to the grader's score, which has a table for each language", () =>
+  withFakeSite(async ({ get }) => {
+    assert.match(await (await get("/")).text(), /href="\/about\/grader"[^>]*>How the grader is/);
+    const sections = (await (await get("/about/grader")).text()).split("<section");
+
+    for (const { title } of LANGUAGES) {
+      const section = sections.find((html) => html.includes(`Known programs in ${title}`));
+      assert.match(section ?? "", /<tr.*Vector clocks/s, title);
+    }
+  }));
+
+Deno.test("an exercise has the command for the learner's own editor", () =>
+  withFakeSite(async ({ get }) => {
+    const html = await (await get("/exercises/vector-clock")).text();
+
+    const npx = "npx --yes --allow-remote=all --fetch-retries=0";
+    assert.ok(html.includes(`>${npx} http://localhost:8000/learn.tgz vector-clock<`));
   }));
 
 Deno.test("the footer says who runs the site, and where to ask for help", () =>

@@ -1,0 +1,138 @@
+/** The text of the course, as readers without JavaScript get it. Requires `deno task build`. */
+import assert from "node:assert/strict";
+import { listCorrectAnswers } from "@/components/question_texts.ts";
+import type { Stop } from "@/lib/path.ts";
+import { listSections, listTerms } from "@/server/chapter/sections.ts";
+import { listExercises, readExercise } from "@/server/exercises/exercises.ts";
+import { CORE_PARTS } from "@/server/path/path_plan.ts";
+import { withFakeSite } from "../server/with_fake_site.ts";
+import { removeIslandProps } from "../support/remove_island_props.ts";
+
+/** Runs a test with a site that has all exercises. `read` returns the text at a path. */
+function withCourse(body: (read: (path: string) => Promise<string>) => Promise<void>) {
+  return withFakeSite(async ({ get, grading }) => {
+    const exercises = await listExercises(Deno.cwd());
+    grading.exercises = () => Promise.resolve(exercises);
+    grading.exercise = (slug) => readExercise(Deno.cwd(), slug);
+    await body(async (path) => {
+      const response = await get(path);
+      assert.equal(response.status, 200, path);
+      return removeIslandProps(await response.text());
+    });
+  });
+}
+
+/** Returns the part of a page from one text up to the next occurrence of another. */
+function cut(html: string, start: string, end: string): string {
+  assert.ok(html.includes(start), `the page has no ${start}`);
+  const index = html.indexOf(start);
+  return html.slice(index, html.indexOf(end, index));
+}
+
+function listLinks(html: string): string[] {
+  return [...html.matchAll(/<a [^>]*?href="([^"]+)"/g)].map(([, href]) => href);
+}
+
+function listDeadAnchors(html: string, page: string): string[] {
+  // A fragment with "=" holds the state of a figure.
+  return listLinks(html).filter((href) => /^#[^=]+$/.test(href))
+    .filter((href) => !page.includes(` id="${decodeURIComponent(href.slice(1))}"`));
+}
+
+Deno.test("every section has its text, its anchors, and the answers to its questions", () =>
+  withCourse(async (read) => {
+    const stops: Stop[] = JSON.parse(await read("/api/path")).stops;
+    for (const { slug, headings, questions } of await listSections()) {
+      const html = await read(`/chapter/${slug}`);
+      const body = cut(html, "section-body", "</main>");
+
+      const words = body.replace(/<script.*?<\/script>|<[^>]*>/gs, " ").split(/\s+/).length;
+      assert.ok(words > 150, `${slug} has ${words} words`);
+      assert.deepEqual(listDeadAnchors(body, html), [], slug);
+      for (const { id } of headings) {
+        assert.match(body, new RegExp(`<h[2-4] id="${id}"[^>]*><a [^>]*href="#${id}"`), slug);
+      }
+      for (const { href } of stops.filter(({ href }) => href.startsWith(`/chapter/${slug}#`))) {
+        assert.ok(html.includes(` id="${href.split("#")[1]}"`), `${href} leads nowhere`);
+      }
+      for (const question of questions) {
+        const card = cut(body, `id="question-${question.key.split("/")[1]}"`, "</section>");
+        const answer = cut(card, "Show the answer</summary>", "</details>");
+        const texts = [question.model, ...listCorrectAnswers(question)];
+        assert.ok(texts.every((text) => answer.includes(text)), `${question.key}: ${answer}`);
+        assert.doesNotMatch(card, /<button/, question.key);
+      }
+    }
+  }));
+
+Deno.test("the contents list every section in order, and those outside the core link to the next", () =>
+  withCourse(async (read) => {
+    const contents = cut(await read("/chapter"), '<section aria-labelledby="part-', "Raft lab</a>");
+    const paths = listLinks(contents).filter((href) => href.startsWith("/chapter/"));
+    assert.deepEqual(paths, (await listSections()).map(({ slug }) => `/chapter/${slug}`));
+
+    const corePaths = Object.values(CORE_PARTS).flatMap(Object.keys)
+      .map((slug) => `/chapter/${slug}`);
+    for (const [index, path] of paths.entries()) {
+      const [, next] = (await read(path)).match(/<a href="([^"]+)" rel="next"/) ?? [];
+      assert.equal(next, corePaths.includes(path) ? undefined : paths[index + 1], path);
+    }
+  }));
+
+Deno.test("a section names its part: of the core, or else of the chapter", () =>
+  withCourse(async (read) => {
+    const contents = await read("/chapter");
+    const [siblings, failover] = [await read("/chapter/siblings"), await read("/chapter/failover")];
+    const cutPart = (html: string) => cut(html, 'aria-label="In this part"', "</nav>");
+
+    assert.match(contents, /href="#part-2"[^>]*><span[^>]*>What goes wrong</);
+    assert.match(contents, /id="part-2"[^>]*>What goes wrong</);
+    assert.match(siblings, /href="\/chapter#part-2"[^>]*>Go deeper</);
+    assert.equal(listLinks(cutPart(siblings)).length, 7);
+    assert.match(cutPart(siblings), /href="\/chapter\/siblings" aria-current="page"/);
+
+    assert.match(failover, /href="\/chapter#core-3"[^>]*>Part 3 of 4 of the core</);
+    assert.match(cut(contents, 'id="core-3"', "</ol>"), /Electing a leader/);
+    assert.match(cutPart(failover), /A vote after a restart/);
+  }));
+
+Deno.test("the print page has every section and describes its figures, and its links stay on it", () =>
+  withCourse(async (read) => {
+    const main = cut(await read("/chapter/print"), "<main", "</main>");
+    const sections = [...main.matchAll(/aria-labelledby="([^"]+)" class="printed-section/g)];
+    const ids = [...main.matchAll(/<\w[^<>]* id="([^"]+)"/g)].map(([, id]) => id);
+
+    assert.deepEqual(
+      sections.map(([, id]) => id),
+      [...(await listSections()).map(({ slug }) => slug), "glossary"],
+    );
+    assert.match(main, /Who could have known\?.*Ana, Ben and Cem each have a line/s);
+    assert.equal(main.match(/<(?:input|button|fieldset|svg)\b/)?.[0], undefined);
+    assert.deepEqual(ids.filter((id, index) => ids.indexOf(id) !== index), []);
+    assert.deepEqual(listDeadAnchors(main, main), []);
+    assert.deepEqual(listLinks(main).filter((href) => href.startsWith("/chapter/")), []);
+  }));
+
+Deno.test("the glossary lists all terms, each with the section that explains it", () =>
+  withCourse(async (read) => {
+    const glossary = await read("/glossary");
+
+    for (const { id, see } of await listTerms()) {
+      const entry = cut(glossary, `<div id="${id}"`, "</dd>");
+      assert.equal(listLinks(entry).at(-1), `/chapter/${see}`, id);
+    }
+  }));
+
+Deno.test("a link leads to a form that searches the course", () =>
+  withCourse(async (read) => {
+    assert.ok(listLinks(await read("/glossary")).includes("/search"));
+    assert.match(
+      await read("/search"),
+      /<form action="\/search"[^>]*><input type="search" name="q"/,
+    );
+
+    const firstHit = cut(await read("/search?q=fencing+token"), " results</p>", "</a>");
+
+    assert.match(firstHit.replace(/<[^>]*>/g, ""), /fencing token/i);
+    assert.match(listLinks(firstHit)[0], /^\/(?:chapter|glossary|exercises)\b/);
+  }));
