@@ -1,97 +1,67 @@
+/** The way from the front page to a verdict, in each language. */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { LANGUAGES } from "@/languages/languages.ts";
-import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { removeTopComments } from "@/lib/hidden_program.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
-import { appendText } from "./edit_program.ts";
-import { openSharedBrowser } from "./shared_site.ts";
-import { assertAccessible, visit } from "./visit.ts";
+import { openChapter } from "./chapter/open_chapter.ts";
+import { appendText, pasteProgram } from "./edit_program.ts";
+import { openSharedSite } from "./shared_site.ts";
+import { assertAccessible } from "./visit.ts";
 
 const SLUG = "vector-clock";
 const SOLUTION = removeTopComments(await Deno.readTextFile(`solutions/${SLUG}/solution.ts`));
 const WRONG = await readMutant(SLUG, "strictly_less_everywhere");
+const PYTHON_SOLUTION = await Deno.readTextFile(`solutions/${SLUG}/python/solution.py`);
 
-const browser = await openSharedBrowser();
-const site = await startSite();
+const { token } = await openSharedSite();
+const chapter = await openChapter();
 
-Deno.test("a learner reads, fails, fixes the program and passes, and the instructor sees both", async (t) => {
-  const { page, errors, close } = await visit(browser, { timezoneId: "Asia/Kathmandu" });
-  const step = async (name: string, run: () => Promise<void>) => {
-    // Each step continues where the previous one ended, so stop after a failure.
-    let cause: unknown;
-    const hasPassed = await t.step(name, async () => {
-      try {
-        await run();
-        assert.deepEqual(errors, []);
-      } catch (error) {
-        cause = error;
-        throw error;
-      }
-    });
-    if (!hasPassed) throw new Error(`stopped at: ${name}`, { cause });
-  };
-  try {
-    await step("the first page leads to the chapter", () => readChapter(page, site));
-    await step("the site shows how the grader is tested", () => readGrade(page, site));
-    await step("the exercise has its instructions", () => openExercise(page));
-    await step("a wrong program fails the public checks", () => runWrong(page));
-    await step("the submission fails with a counterexample", () => submitWrong(page));
-    await step("the submission has its own page", () => openSubmission(page));
-    await step("the fixed program passes", () => submitRight(page));
-    await step("after a reload, both attempts and the draft are there", () => reload(page));
-  } finally {
-    await close();
-  }
-  await step("the instructor sees both", () => teach(site));
+Deno.test("in TypeScript, a learner reads, fails and passes, and the instructor sees both", async () => {
+  await chapter.on("/", async (page) => {
+    await page.getByRole("link", { name: "Start the course" }).waitFor();
+    await page.getByRole("link", { name: "Vector clocks", exact: true }).first().click();
+    await page.getByRole("heading", { level: 1, name: "Vector clocks" }).waitFor();
+    await page.getByRole("link", { name: "Open the full workspace" }).click();
+    const task = page.getByRole("tabpanel", { name: "Task" });
+    await task.getByRole("heading", { name: "Done means" }).waitFor();
+    assert.match(await editor(page).innerText(), /export function increment/);
+    await runWrong(page);
+    await submitWrong(page);
+    await openSubmission(page);
+    await submitRight(page);
+    await reload(page);
+  }, { timezoneId: "Asia/Kathmandu" });
+  await chapter.on(`/teach/open#${token}`, teach);
 });
 
-async function readChapter(page: Page, { url }: TestSite): Promise<void> {
-  await page.goto(`${url}/`);
-  await assertAccessible(page);
-  await page.getByRole("link", { name: "Start the course" }).waitFor();
-  await page.goto(`${url}/chapter`);
-  await assertAccessible(page);
-  await page.getByRole("link", { name: /Vector clocks/ }).first().click();
-  await page.getByRole("heading", { level: 1, name: "Vector clocks" }).waitFor();
-  assert.match(await page.locator("main").innerText(), /happened before/);
-  await assertAccessible(page);
-}
+Deno.test("in Python, a learner runs the starter, and submits a program that passes", () =>
+  chapter.on("/", async (page) => {
+    const python = page.getByRole("button", { name: "Python", exact: true });
+    // The switch works once its script has loaded.
+    await waitUntil("Python is chosen", async () => {
+      await python.click();
+      return await python.getAttribute("aria-pressed") === "true";
+    });
+    await page.getByRole("link", { name: "Exercises", exact: true }).first().click();
+    await page.getByRole("link", { name: /Vector clocks/ }).first().click();
+    await editor(page).filter({ hasText: "def increment" }).waitFor();
+    await page.getByRole("button", { name: "Run", exact: true }).click();
+    await readOpenCheck(page);
 
-async function readGrade(page: Page, { url }: TestSite): Promise<void> {
-  await page.goto(`${url}/`);
-  await page.getByRole("link", { name: "How the grader is tested" }).click();
-  await page.getByRole("heading", { level: 1, name: "How the grader is tested" }).waitFor();
-  for (const { title } of LANGUAGES) {
-    const heading = page.getByRole("heading", { name: `Known programs in ${title}` });
-    const section = page.locator("section", { has: heading });
-    await section.getByRole("row", { name: /Vector clocks/ }).waitFor();
-  }
-  await assertAccessible(page);
-}
+    await pasteProgram(page, PYTHON_SOLUTION);
+    await page.getByRole("button", { name: "Submit" }).click();
 
-async function openExercise(page: Page): Promise<void> {
-  await page.goto(new URL("/exercises", page.url()).href);
-  await assertAccessible(page);
-  await page.getByRole("link", { name: /Vector clocks/ }).first().click();
-  await page.getByRole("heading", { level: 1, name: "Vector clocks" }).waitFor();
-  const instructions = page.getByRole("tabpanel", { name: "Task" });
-  await instructions.getByRole("heading", { name: "Done means" }).waitFor();
-  assert.match(await editor(page).innerText(), /export function increment/);
-  await assertAccessible(page);
-}
+    await result(page).getByText(/^Passed: all/).waitFor();
+  }));
 
-/** Replaces the program in the editor. */
-async function write(page: Page, program: string): Promise<void> {
-  await editor(page).click();
-  await page.keyboard.press("Control+a");
-  await editor(page).evaluate((node, text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    const options = { clipboardData, bubbles: true, cancelable: true };
-    node.dispatchEvent(new ClipboardEvent("paste", options));
-  }, program);
-}
+Deno.test("without JavaScript, a form submits, and the page reloads until it has the verdict", () =>
+  chapter.on(`/exercises/${SLUG}`, async (page) => {
+    await page.getByRole("heading", { name: "Done means" }).waitFor();
+    await page.locator("textarea[name=source]").fill(SOLUTION);
+    await page.getByRole("button", { name: "Submit" }).click();
+    await page.getByRole("heading", { level: 1, name: /Vector clocks:\s+passed/ }).waitFor();
+  }, { javaScriptEnabled: false }));
 
 function editor(page: Page) {
   return page.locator(".cm-content");
@@ -108,14 +78,20 @@ async function readOpenCheck(page: Page): Promise<string> {
   return await check.innerText();
 }
 
+/** Runs a wrong program by keyboard. */
 async function runWrong(page: Page): Promise<void> {
-  await write(page, WRONG);
-  await page.getByRole("button", { name: "Run" }).click();
+  await pasteProgram(page, WRONG);
+  const isInEditor = () => editor(page).evaluate((node) => node === document.activeElement);
+  await page.keyboard.press("Tab");
+  assert.equal(await isInEditor(), true, "Tab indents");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Tab");
+  assert.equal(await isInEditor(), false, "after Escape, Tab leaves the editor");
+  await page.getByRole("button", { name: "Run", exact: true }).press("Enter");
   assert.match(
     await readOpenCheck(page),
     /n\d's \w+ \(step 1\) happened before .* compare returned "concurrent"/,
   );
-  await assertAccessible(page);
 }
 
 async function submitWrong(page: Page): Promise<void> {
@@ -141,7 +117,7 @@ async function openSubmission(page: Page): Promise<void> {
 }
 
 async function submitRight(page: Page): Promise<void> {
-  await write(page, SOLUTION);
+  await pasteProgram(page, SOLUTION);
   await page.getByRole("button", { name: "Submit" }).click();
   await result(page).getByText(/^Passed: all/).waitFor();
   await page.getByRole("tab", { name: "Attempts" }).click();
@@ -150,7 +126,6 @@ async function submitRight(page: Page): Promise<void> {
 }
 
 async function reload(page: Page): Promise<void> {
-  await write(page, SOLUTION);
   await appendText(page, "// my draft");
   await page.reload();
   await editor(page).waitFor();
@@ -163,66 +138,14 @@ async function reload(page: Page): Promise<void> {
   await page.getByText("// my draft").waitFor();
 }
 
-async function teach({ url, token }: TestSite): Promise<void> {
-  const { page, errors, close } = await visit(browser);
-  try {
-    await page.goto(`${url}/teach`);
-    await assertAccessible(page);
-    await page.getByLabel("Token").fill(token);
-    await page.getByRole("button", { name: "Open" }).click();
-    await page.getByRole("link", { name: "Submissions" }).click();
-    const rows = page.locator("tbody tr");
-    await rows.nth(1).waitFor();
-    const [newest, older] = await rows.allInnerTexts();
-    assert.match(newest, /Passed/);
-    assert.match(older, /Failed/);
-    await assertAccessible(page);
-    await rows.nth(1).getByRole("link").click();
-    await page.getByRole("heading", { level: 1, name: /Vector clocks:\s+failed/ }).waitFor();
-    assert.match(await page.locator("main").innerText(), /export function compare/);
-    await assertAccessible(page);
-    assert.deepEqual(errors, []);
-  } finally {
-    await close();
-  }
+async function teach(page: Page): Promise<void> {
+  await page.getByRole("link", { name: "Submissions" }).click();
+  const rows = page.locator("tbody tr");
+  await rows.nth(1).waitFor();
+  const [newest, older] = await rows.allInnerTexts();
+  assert.match(newest, /Passed/);
+  assert.match(older, /Failed/);
+  await rows.nth(1).getByRole("link").click();
+  await page.getByRole("heading", { level: 1, name: /Vector clocks:\s+failed/ }).waitFor();
+  assert.match(await page.locator("main").innerText(), /export function compare/);
 }
-
-Deno.test("reading and submitting work without JavaScript", async () => {
-  const { page, close } = await visit(browser, { javaScriptEnabled: false });
-  try {
-    await page.goto(`${site.url}/chapter/vector-clocks`);
-    assert.match(await page.locator("main").innerText(), /happened before/);
-    await page.goto(`${site.url}/exercises/${SLUG}`);
-    await page.getByRole("heading", { name: "Done means" }).waitFor();
-    await page.locator("textarea[name=source]").fill(SOLUTION);
-    await page.getByRole("button", { name: "Submit" }).click();
-    await page.waitForURL(/\/submissions\/\w+$/);
-    await page.getByRole("heading", { level: 1, name: /Vector clocks/ }).waitFor();
-  } finally {
-    await close();
-  }
-});
-
-Deno.test("Run works by keyboard, and Escape leaves the editor", async () => {
-  const { page, close } = await visit(browser);
-  try {
-    await page.goto(`${site.url}/exercises/${SLUG}`);
-    await editor(page).waitFor();
-    await editor(page).focus();
-    const isInside = () => editor(page).evaluate((node) => node === document.activeElement);
-    await page.keyboard.press("Tab");
-    assert.equal(await isInside(), true, "Tab indents");
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("Tab");
-    assert.equal(await isInside(), false);
-    await page.getByRole("button", { name: "Run" }).focus();
-    await page.keyboard.press("Enter");
-    await readOpenCheck(page);
-  } finally {
-    await close();
-  }
-});
-
-Deno.test.afterAll(async () => {
-  assert.equal(await site.stop(), 0);
-});

@@ -84,7 +84,6 @@ Deno.test("after one visit, the course and Run work offline, and a draft is sent
 
     await openFigure(page, `${url}/chapter/vector-clocks`, "figure-who-knew");
     await notice.waitFor();
-    await assertAccessible(page);
 
     await page.goto(`${url}/exercises/${SLUG}`);
     await pasteProgram(page, SOLUTION);

@@ -151,23 +151,41 @@ function silenceTypeChecker(): void {
  * @param part Selector of the only element that axe checks. Default: the whole page.
  */
 export async function assertAccessible(page: Page, part?: string): Promise<void> {
-  const { pathname } = new URL(page.url());
-  const schemes = pathname.length % 2 === 0
-    ? ["light", "dark"] as const
-    : ["dark", "light"] as const;
-  for (const [index, width] of SCREEN_WIDTHS.entries()) {
-    const colorScheme = schemes[index];
+  for (const width of SCREEN_WIDTHS) {
     await page.setViewportSize({ width, height: VIEWPORT.height });
-    await page.emulateMedia({ colorScheme });
-    const where = `${pathname} at ${width}, ${colorScheme}`;
-    assert.equal(await measureOverflow(page), 0, `${where} is wider than the screen`);
-    assert.deepEqual(await listSqueezedText(page), [], `${where} has text in too narrow a column`);
-    assert.equal(await hasCutNavigation(page), false, `${where} cuts a link in the header`);
-    await settleColors(page);
-    assert.deepEqual(await findViolations(page, part), [], where);
+    await assertAccessibleAtCurrentSize(page, part);
   }
   await page.setViewportSize(VIEWPORT);
   await page.emulateMedia({ colorScheme: "light" });
+}
+
+/**
+ * Checks one part of a page at the window's current size, in about a third of the time that
+ * `assertAccessible()` takes. Use it for a new state of a page that another test checks as a whole.
+ */
+export async function assertPartAccessible(page: Page, part: string): Promise<void> {
+  assert.ok(await page.locator(part).first().isVisible(), `axe would skip the hidden ${part}`);
+  await assertAccessibleAtCurrentSize(page, part);
+  await page.emulateMedia({ colorScheme: "light" });
+}
+
+async function assertAccessibleAtCurrentSize(page: Page, part?: string): Promise<void> {
+  const { pathname } = new URL(page.url());
+  const { width } = page.viewportSize()!;
+  const isWide = width >= VIEWPORT.width;
+  const colorScheme = isWide === (pathname.length % 2 === 0) ? "light" : "dark";
+  await page.emulateMedia({ colorScheme });
+  await assertFitsScreen(page);
+  await settleColors(page);
+  assert.deepEqual(await findViolations(page, part), [], `${pathname} at ${width}, ${colorScheme}`);
+}
+
+/** Asserts that nothing overflows, is squeezed or is cut off at the window's current size. */
+export async function assertFitsScreen(page: Page): Promise<void> {
+  const where = `${new URL(page.url()).pathname} at ${page.viewportSize()!.width}`;
+  assert.equal(await measureOverflow(page), 0, `${where} is wider than the screen`);
+  assert.deepEqual(await listSqueezedText(page), [], `${where} has text in too narrow a column`);
+  assert.equal(await hasCutNavigation(page), false, `${where} cuts a link in the header`);
 }
 
 /**

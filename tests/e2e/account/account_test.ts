@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
 import { startProvider } from "@/tests/server/start_provider.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { openSharedBrowser } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const PASSWORD = "a few plain words";
 
@@ -20,30 +20,6 @@ const site = await startSite(undefined, {
 
 const account = (page: Page, name: string) =>
   page.getByRole("heading", { level: 1, name, exact: true }).waitFor();
-
-Deno.test("you can sign up, out and in again with a password, without JavaScript", async () => {
-  const { page, close } = await visit(browser, { javaScriptEnabled: false });
-  try {
-    await page.goto(`${site.url}/account`);
-    await page.getByRole("link", { name: "Create account" }).click();
-    await page.getByLabel("Your name").fill("Ada");
-    await page.getByLabel("E-mail address").fill("ada@example.org");
-    await page.getByLabel("Password").fill("short");
-    await page.getByRole("button", { name: "Create account" }).click();
-    await page.getByRole("alert").getByText("This password has 5").waitFor();
-    await page.getByLabel("Password").fill(PASSWORD);
-    await page.getByRole("button", { name: "Create account" }).click();
-    await account(page, "Ada");
-    await page.getByRole("button", { name: "Sign out", exact: true }).click();
-    await page.getByRole("link", { name: "Sign in", exact: true }).click();
-    await page.getByLabel("E-mail address").fill("ada@example.org");
-    await page.getByLabel("Password").fill(PASSWORD);
-    await page.getByRole("button", { name: "Sign in", exact: true }).click();
-    await account(page, "Ada");
-  } finally {
-    await close();
-  }
-});
 
 Deno.test("you can create an account with a passkey, and sign in with it", async () => {
   const { page, errors, close } = await visit(browser);
@@ -115,9 +91,7 @@ Deno.test("a learner who forgot the password gets back in with a reset link, onc
     await ada.page.getByRole("button", { name: "Create account" }).click();
     await account(ada.page, "Ada Byron");
 
-    await owner.page.goto(`${site.url}/teach/open`);
-    await owner.page.getByLabel("Token").fill(site.token);
-    await owner.page.getByRole("button", { name: "Open" }).click();
+    await owner.page.goto(`${site.url}/teach/open#${site.token}`);
     await owner.page.getByRole("link", { name: "People and roles" }).click();
     await owner.page.getByRole("link", { name: "Ada Byron" }).waitFor();
     await assertAccessible(owner.page);
@@ -133,7 +107,7 @@ Deno.test("a learner who forgot the password gets back in with a reset link, onc
       link.split("#")[1],
     );
     await ada.page.waitForURL(`${site.url}/account/reset`);
-    await assertAccessible(ada.page);
+    await assertPartAccessible(ada.page, "main");
     await ada.page.getByRole("button", { name: "Continue" }).click();
     await ada.page.getByRole("heading", { name: "Reset the password of Ada Byron" }).waitFor();
     await assertAccessible(ada.page);

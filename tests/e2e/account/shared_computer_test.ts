@@ -3,10 +3,12 @@ import assert from "node:assert/strict";
 import type { BrowserContext, Page } from "playwright-core";
 import { appendText } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "vector-clock";
 const PASSWORD = "a few plain words";
+/** Signing out leads to the front page, whose figure would play. */
+const WITHOUT_MOTION = { reducedMotion: "reduce" } as const;
 
 const site = await openSharedSite();
 
@@ -15,11 +17,9 @@ function addressOf(name: string): string {
 }
 
 async function signUp(page: Page, name: string): Promise<void> {
-  await page.goto(`${site.url}/account/sign-up`);
-  await page.getByLabel("Your name").fill(name);
-  await page.getByLabel("E-mail address").fill(addressOf(name));
-  await page.getByLabel("Password").fill(PASSWORD);
-  await page.getByRole("button", { name: "Create account" }).click();
+  const form = { name, email: addressOf(name), password: PASSWORD };
+  await page.request.post(`${site.url}/account/sign-up`, { form, maxRedirects: 0 });
+  await page.goto(`${site.url}/account`);
   await page.getByRole("heading", { level: 1, name }).waitFor();
 }
 
@@ -32,7 +32,7 @@ async function signIn(page: Page, name: string): Promise<void> {
 }
 
 async function signOut(page: Page): Promise<void> {
-  await page.goto(`${site.url}/account`);
+  if (page.url() !== `${site.url}/account`) await page.goto(`${site.url}/account`);
   await page.getByRole("button", { name: "Sign out", exact: true }).click();
   await page.waitForURL(`${site.url}/`);
 }
@@ -72,7 +72,7 @@ function waitUntilSaved(page: Page): Promise<unknown> {
 }
 
 Deno.test("a learner's open page sends nothing to the next account", async () => {
-  const { page: other, close } = await visit(site.browser);
+  const { page: other, close } = await visit(site.browser, WITHOUT_MOTION);
   try {
     await signUp(other, "Ada");
     const page = await openExercise(other.context());
@@ -87,7 +87,7 @@ Deno.test("a learner's open page sends nothing to the next account", async () =>
     await page.getByText(/^This page belongs to an account that is no longer signed in/).waitFor();
     await page.getByRole("button", { name: "Submit" }).click();
     await page.getByText("Not submitted yet").waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "body");
 
     assert.deepEqual(await readWork(other), { draft: "", attempts: [] });
     await other.goto(`${site.url}/exercises/${SLUG}`);
@@ -110,7 +110,7 @@ Deno.test("a learner's open page sends nothing to the next account", async () =>
 });
 
 Deno.test("a page whose session has ended says so, and saves once its learner signs in again", async () => {
-  const { page: other, close } = await visit(site.browser);
+  const { page: other, close } = await visit(site.browser, WITHOUT_MOTION);
   try {
     await signUp(other, "Barbara");
     const page = await openExercise(other.context());
@@ -130,7 +130,7 @@ Deno.test("a page whose session has ended says so, and saves once its learner si
 });
 
 Deno.test("a form of one account's page keeps its text, and does nothing in another account", async () => {
-  const { page: other, close } = await visit(site.browser);
+  const { page: other, close } = await visit(site.browser, WITHOUT_MOTION);
   try {
     await signUp(other, "Katherine");
     const page = await other.context().newPage();
@@ -142,7 +142,6 @@ Deno.test("a form of one account's page keeps its text, and does nothing in anot
     await name.fill("laptop");
     await page.getByRole("button", { name: "Create token" }).click();
     await page.getByText(/^Nothing was sent/).waitFor();
-    await assertAccessible(page);
     assert.equal(await name.inputValue(), "laptop");
     await other.goto(`${site.url}/account/tokens`);
     await other.getByText("None yet.").waitFor();
@@ -152,13 +151,15 @@ Deno.test("a form of one account's page keeps its text, and does nothing in anot
     await page.getByText(/^Nothing was sent/).waitFor({ state: "detached" });
     await page.getByRole("button", { name: "Create token" }).click();
     await page.getByRole("listitem").filter({ hasText: "laptop" }).waitFor();
+    await page.getByLabel("The new token", { exact: true }).waitFor();
+    await assertAccessible(page);
   } finally {
     await close();
   }
 });
 
 Deno.test("the Back button does not show a learner's page to the next one", async () => {
-  const { page, close } = await visit(site.browser);
+  const { page, close } = await visit(site.browser, WITHOUT_MOTION);
   try {
     await signUp(page, "Evelyn");
     await page.goto(`${site.url}/exercises/${SLUG}`);
@@ -179,7 +180,7 @@ Deno.test("the Back button does not show a learner's page to the next one", asyn
 });
 
 Deno.test("text that a learner wrote offline waits for that learner", async () => {
-  const { page: other, close } = await visit(site.browser);
+  const { page: other, close } = await visit(site.browser, WITHOUT_MOTION);
   const context = other.context();
   try {
     await signUp(other, "Margaret");
@@ -208,7 +209,7 @@ Deno.test("text that a learner wrote offline waits for that learner", async () =
 });
 
 Deno.test("anonymous work continues in the account that the learner signs in to", async () => {
-  const { page: other, close } = await visit(site.browser);
+  const { page: other, close } = await visit(site.browser, WITHOUT_MOTION);
   try {
     await signUp(other, "Hedy");
     await signOut(other);

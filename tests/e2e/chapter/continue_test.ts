@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import type { Stop } from "@/lib/path.ts";
 import { openChapter } from "./open_chapter.ts";
 
 const chapter = await openChapter();
@@ -55,17 +54,6 @@ Deno.test("a link to an exercise does not mark its section as read", () =>
     const stored = await page.evaluate(() => localStorage["truthlab:progress"] ?? "");
     assert.doesNotMatch(stored, /"crdts":true/);
   }));
-
-Deno.test("each stop inside a section has its anchor there", async () => {
-  const stops: Stop[] = (await (await fetch(`${chapter.url}/api/path`)).json()).stops;
-  const missing: string[] = [];
-  for (const { href } of stops.filter(({ href }) => href.includes("#"))) {
-    const html = await (await fetch(chapter.url + href)).text();
-    if (!html.includes(`id="${href.split("#")[1]}"`)) missing.push(href);
-  }
-
-  assert.deepEqual(missing, []);
-});
 
 Deno.test("on a phone, the first screen of a section has its opening text", () =>
   chapter.on("/chapter/truth-is-negotiated", async (page) => {

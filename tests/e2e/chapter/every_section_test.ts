@@ -1,11 +1,15 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { assertAccessible } from "../visit.ts";
+import { assertFitsScreen, assertPartAccessible } from "../visit.ts";
 import { collectScripts, isFigureScript } from "./collect_scripts.ts";
 import { listSectionSlugs, openChapter } from "./open_chapter.ts";
 
 /** Maximum size of a section's scripts before a figure comes into view. */
 const SCRIPT_BYTES_MAX = 30_000;
+/** A window too low to contain or approach a figure. */
+const LOW_WINDOW = { width: 1280, height: 100 };
+/** The text, tasks and sources of a section. plain_pages_test.ts checks the frame around them. */
+const OWN_PARTS = ".section-body, article > footer";
 
 const chapter = await openChapter();
 
@@ -31,6 +35,8 @@ async function measureScripts(page: Page, urls: readonly string[]): Promise<numb
 }
 
 async function checkSection(page: Page, path: string): Promise<void> {
+  await page.setViewportSize(LOW_WINDOW);
+  page.removeAllListeners("request");
   const scripts = collectScripts(page);
   await page.goto(chapter.url + path);
   // Wait for two frames, in which the page would load the scripts of figures near the window.
@@ -40,28 +46,18 @@ async function checkSection(page: Page, path: string): Promise<void> {
   assert.ok(scripts.length > 0 && !scripts.some(isFigureScript));
   const bytes = await measureScripts(page, scripts);
   assert.ok(bytes < SCRIPT_BYTES_MAX, `${bytes} bytes of script, gzipped`);
-  await assertAccessible(page);
+  await assertFitsScreen(page);
+  // On a phone, axe has more to check: tables and code scroll there.
+  await page.setViewportSize({ ...LOW_WINDOW, width: 390 });
+  await assertPartAccessible(page, OWN_PARTS);
 }
 
-/** A window too low to contain or approach a figure. */
-const LOW_WINDOW = { viewport: { width: 1280, height: 100 } };
-
-for (const slug of listSectionSlugs()) {
-  Deno.test(`${slug} loads little script at first, and passes axe`, () =>
-    chapter.on("/healthz", (page) => checkSection(page, `/chapter/${slug}`), LOW_WINDOW));
-}
-
-Deno.test("without JavaScript, every section has its text and its sources", async () => {
-  for (const slug of listSectionSlugs()) {
-    const html = await (await fetch(`${chapter.url}/chapter/${slug}`)).text();
-    const body = html.slice(html.indexOf("section-body"), html.indexOf("</main>"));
-    const words = body.replace(/<script.*?<\/script>|<[^>]*>/gs, " ").split(/\s+/).length;
-    assert.ok(words > 150, `${slug} has ${words} words`);
-    for (const [, id] of body.matchAll(/<a [^>]*href="#([^"=]+)/g)) {
-      assert.ok(html.includes(`id="${id}"`), `${slug} links to #${id}`);
+Deno.test("every section loads little script at first, and passes axe", (t) =>
+  chapter.on("/healthz", async (page) => {
+    for (const slug of listSectionSlugs()) {
+      await t.step(slug, () => checkSection(page, `/chapter/${slug}`));
     }
-  }
-});
+  }));
 
 Deno.test("a larger font size in the browser makes the text larger", () =>
   chapter.on("/chapter/vector-clocks", async (page) => {

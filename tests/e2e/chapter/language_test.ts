@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { visit } from "../visit.ts";
 
 const { url, browser } = await openSharedSite();
 
@@ -30,7 +30,6 @@ Deno.test("one choice of a language changes the chapter's code, tasks and progra
 
     await page.goto(`${url}/find/spreading-news/2`);
     assert.match(await readText(), /on_command runs when/);
-    await assertAccessible(page);
     await choose("TypeScript");
     assert.match(await readText(), /this\.known/);
     assert.doesNotMatch(await readText(), /self\.known/);

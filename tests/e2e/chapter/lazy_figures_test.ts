@@ -7,10 +7,10 @@ const LOW_WINDOW = { viewport: { width: 1280, height: 200 } };
 
 const chapter = await openChapter();
 
-Deno.test("a figure's script loads only when the figure is nearly in view", () =>
-  chapter.on("/chapter/vector-clocks", async (page) => {
+Deno.test("the script of a figure or an exercise loads only when it is nearly in view", () =>
+  chapter.on("/healthz", async (page) => {
     const scripts = collectScripts(page);
-    await page.reload({ waitUntil: "networkidle" });
+    await page.goto(`${chapter.url}/chapter/vector-clocks`, { waitUntil: "networkidle" });
     assert.equal(scripts.some(isFigureScript), false);
     const figure = page.locator("figure[data-live]").first();
     assert.equal(await figure.getAttribute("data-live"), "false");
@@ -23,6 +23,11 @@ Deno.test("a figure's script loads only when the figure is nearly in view", () =
     await page.locator('figure[data-live="true"]').first().waitFor();
     assert.ok(scripts.some(isFigureScript));
     assert.ok(await figure.getByRole("button", { name: "Start again" }).isEnabled());
+
+    assert.deepEqual(scripts.filter((script) => /Workspace|code_editor/.test(script)), []);
+    const exercise = page.locator("#exercise-vector-clock");
+    await exercise.getByRole("button", { name: "Submit" }).scrollIntoViewIfNeeded();
+    await exercise.locator(".cm-content").waitFor();
   }, LOW_WINDOW));
 
 Deno.test("a figure that gets the focus loads, even if it is far away", () =>
@@ -48,16 +53,4 @@ Deno.test("a click on a figure takes effect after its script has loaded", () =>
     loaded.resolve();
 
     await figure.getByRole("button", { name: "Mend the link between n1 and n2" }).waitFor();
-  }));
-
-Deno.test("an exercise's script loads only when the exercise is nearly in view", () =>
-  chapter.on("/chapter/vector-clocks", async (page) => {
-    const scripts = collectScripts(page);
-    await page.reload({ waitUntil: "networkidle" });
-    assert.deepEqual(scripts.filter((script) => /Workspace|code_editor/.test(script)), []);
-
-    const exercise = page.locator("#exercise-vector-clock");
-    await exercise.getByRole("button", { name: "Submit" }).scrollIntoViewIfNeeded();
-
-    await exercise.locator(".cm-content").waitFor();
   }));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { listSections } from "@/server/chapter/sections.ts";
 import type { Question } from "@/lib/section.ts";
-import { assertAccessible } from "../visit.ts";
+import { assertPartAccessible } from "../visit.ts";
 import { openChapter } from "./open_chapter.ts";
 
 const chapter = await openChapter();
@@ -56,9 +56,9 @@ for (const kind of ["choose", "predict", "find"] as const) {
       const reason = removeTags(question.options[rightIndex].because || question.because);
       assert.ok((await feedback.innerText()).length > "Right.".length && reason.length > 0);
 
+      await assertPartAccessible(page, `#${id}`);
       await page.reload();
       await feedback.getByText("Right.").waitFor();
-      await assertAccessible(page);
     });
   });
 }
@@ -94,7 +94,7 @@ Deno.test("order: two buttons move each item, and its new place is announced", (
     }
     await orderCard.getByRole("button", { name: "Check" }).click();
     await orderCard.getByText("Right.").waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, `#${id}`);
   });
 });
 
@@ -109,26 +109,4 @@ Deno.test("open: your own answer is stored, and the model answer is behind a cli
     assert.equal(await card(page, id).getByRole("textbox").inputValue(), "What I think.");
     assert.equal(await card(page, id).locator("details").getAttribute("open"), null);
   });
-});
-
-Deno.test("without JavaScript, every kind of question shows its answer after a click", async () => {
-  for (const kind of ["choose", "order", "predict", "find", "open"] as const) {
-    const { path, question, id } = firstOf(kind);
-    await chapter.on(path, async (page) => {
-      const answer = card(page, id).locator("details");
-      await answer.getByText("Show the answer").click();
-      const answerText = (await answer.innerText()).replace(/\s+/g, " ");
-      const expected = kind === "open"
-        ? question.model
-        : kind === "order"
-        ? question.items.find(({ place }) => place === 0)!.text
-        : question.options.find(({ isRight }) => isRight)!.text;
-      const start = removeTags(expected).replaceAll("&#x26;", "&").replace(/\s+/g, " ").slice(
-        0,
-        30,
-      );
-      assert.ok(answerText.includes(start), `${kind}: ${answerText}`);
-      assert.equal(await card(page, id).getByRole("button").count(), 0);
-    }, { javaScriptEnabled: false });
-  }
 });

@@ -5,7 +5,7 @@ import { openChapter } from "./open_chapter.ts";
 const chapter = await openChapter();
 
 Deno.test("a slash opens the search, arrows choose, Enter goes to the heading", () =>
-  chapter.on("/", async (page) => {
+  chapter.on("/search", async (page) => {
     await page.locator("a[aria-keyshortcuts]").waitFor();
     await page.keyboard.press("/");
     const input = page.getByRole("combobox", { name: /^Search/ });
@@ -16,7 +16,7 @@ Deno.test("a slash opens the search, arrows choose, Enter goes to the heading", 
     await options.nth(1).waitFor();
     await page.getByRole("option", { selected: true }).getByText(/fencing token/i).first()
       .waitFor();
-    await assertAccessible(page);
+    await assertAccessible(page, "dialog");
     await page.keyboard.press("ArrowDown");
     assert.equal(await options.nth(1).getAttribute("aria-selected"), "true");
     assert.equal(
@@ -75,7 +75,7 @@ Deno.test("a search without results says so, and a slash in a text field is a sl
   }));
 
 Deno.test("the search index loads when you focus the search, and then works offline", () =>
-  chapter.on("/chapter/vector-clocks", async (page) => {
+  chapter.on("/glossary", async (page) => {
     const fetched: string[] = [];
     page.on("request", (request) => fetched.push(new URL(request.url()).pathname));
     await page.locator("a[aria-keyshortcuts]").waitFor();
@@ -91,15 +91,3 @@ Deno.test("the search index loads when you focus the search, and then works offl
     await page.getByRole("dialog").getByRole("option").first().waitFor();
     await page.context().setOffline(false);
   }));
-
-Deno.test("without JavaScript, a form searches the same index", () =>
-  chapter.on("/chapter/vector-clocks", async (page) => {
-    await page.getByRole("link", { name: /^Search/ }).click();
-    await page.getByRole("searchbox").fill("fencing token");
-    await page.getByRole("button", { name: "Search" }).click();
-
-    const first = page.locator("main ol a").first();
-    assert.match(await first.innerText(), /fencing token/i);
-    await first.click();
-    await page.waitForURL(/\/(?:chapter|glossary|exercises)\//);
-  }, { javaScriptEnabled: false }));

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { assertAccessible } from "../visit.ts";
+import { assertPartAccessible } from "../visit.ts";
 import { openChapter } from "./open_chapter.ts";
 
 const chapter = await openChapter();
@@ -45,7 +45,7 @@ Deno.test("after eight days, three questions from before are asked until they ar
     await page.keyboard.press("Space");
     await page.keyboard.press("Enter");
     await cards.first().getByText(/^(?:Right|Not quite)\.$/).waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "[aria-labelledby=welcome-back]");
 
     await reviewQuestions.getByRole("button", { name: "Skip questions" }).press("Enter");
     await page.locator("p:focus", { hasText: "Skipped." }).waitFor();

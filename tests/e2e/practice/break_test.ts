@@ -6,7 +6,7 @@ import { playFor } from "../frame_clock.ts";
 import { openFigure, scrollToFigure } from "../open_figure.ts";
 import { IN_MOTION, playUntil, stepUntil } from "../play_scene.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const { url, browser } = await openSharedSite();
 
@@ -174,7 +174,7 @@ Deno.test("the task of the day runs on the server, and has its own record", asyn
     await page.getByRole("link", { name: /^Task of the day/ }).click();
     const figure = await scrollToFigure(page, "figure-raft-lab");
     await figure.getByRole("button", { name: /^n1: / }).first().waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "main");
 
     const hint = page.getByRole("button", { name: "Show the mistake" });
     await hint.evaluate((button) => button.scrollIntoView({ block: "end" }));

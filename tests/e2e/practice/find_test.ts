@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const { url, browser } = await openSharedSite();
 
@@ -15,7 +15,7 @@ Deno.test("by keyboard: a learner finds a mistake, and watches the program fail"
     await page.getByRole("button", { name: "Check my answer" }).press("Enter");
 
     await page.getByText(/^Line 16 is not the mistake. Hint: look at/).waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "main");
     await page.getByRole("radio", { name: /if \(confirmed/ }).press("Space");
     // The arrow keys move from line to line, also across empty ones.
     const isRight = page.getByRole("radio", { name: /number <= this\.expected/ });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { removeTopComments } from "@/lib/hidden_program.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit } from "../visit.ts";
 
 const SOLUTION = removeTopComments(await Deno.readTextFile("solutions/judge-election/solution.ts"));
 
@@ -12,7 +12,6 @@ Deno.test("a learner's monitor misses a second leader, then reports it, and pass
   const { page, errors, close } = await visit(browser);
   try {
     await page.goto(`${url}/break`);
-    await assertAccessible(page);
     await page.getByRole("link", { name: "Judge it" }).click();
     await page.getByRole("link", { name: /At most one leader per term/ }).click();
     await page.getByRole("button", { name: "Run", exact: true }).click();
@@ -20,12 +19,12 @@ Deno.test("a learner's monitor misses a second leader, then reports it, and pass
     const result = page.getByRole("tabpanel", { name: "Result" });
     await result.getByText(/^Missed: Term 1 has two leaders: .* Your monitor did not report it/)
       .waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "#result");
 
     await pasteProgram(page, SOLUTION);
     await page.getByRole("button", { name: "Submit" }).click();
     await result.getByText(/^Passed: all/).waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "#result");
     assert.deepEqual(errors, []);
   } finally {
     await close();

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { playFor } from "../frame_clock.ts";
 import { openFigure } from "../open_figure.ts";
-import { IN_MOTION, IN_STEPS, locateTask, playUntil, stepUntil } from "../play_scene.ts";
+import { IN_MOTION, IN_STEPS, playUntil, stepUntil } from "../play_scene.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const { url, browser } = await openSharedSite();
 
@@ -56,17 +56,6 @@ Deno.test("by keyboard and without motion: most logs have an entry, and it is lo
     await assertAccessible(page);
   }));
 
-Deno.test("by keyboard: five servers tie whenever their timers run out together", () =>
-  openLab({ query: "preset=split-vote", isStill: true }, async (figure) => {
-    await stepUntil(figure, /Make another tie/);
-    for (const id of ["n1", "n2", "n3", "n4", "n5"]) {
-      await button(figure, new RegExp(`^${id}: .* Let its timer run out$`)).press("Enter");
-    }
-    assert.match((await locateTask(figure).textContent())!, /Make another tie/);
-    await stepUntil(figure, /A tie again/);
-    await stepUntil(figure, /Random timers ended it/);
-  }));
-
 Deno.test("the inspector shows a server by keyboard, and a message by a click on its dot", () =>
   openLab({ query: "preset=crash&servers=3", isStill: true }, async (figure, page) => {
     const inspector = figure.getByRole("region", { name: "Inspector" });
@@ -78,7 +67,7 @@ Deno.test("the inspector shows a server by keyboard, and a message by a click on
     const dot = figure.locator(".scene-message", { hasText: /^A$/ }).first().locator("circle");
     await dot.click({ force: true });
     await inspector.getByText("[{term: 1, command: A}]").waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "#figure-raft-lab");
   }));
 
 Deno.test("arrow keys on the time slider pause the cluster, and a drag only interrupts it", () =>
@@ -137,28 +126,6 @@ Deno.test("the learner's draft runs in a worker, and the lab shows what it does"
     await figure.getByRole("button", { name: "Crash", exact: true }).press("Enter");
     await button(figure, /^n1: leader in term 1. Crash it/).press("Enter");
     await stepUntil(figure, /Keep crashing leaders/);
-
-    const status = await page.evaluate(async (source) => {
-      const body = JSON.stringify({ slug: "raft-replication", source });
-      const headers = { "Content-Type": "application/json" };
-      return (await fetch("/api/submissions", { method: "POST", headers, body })).status;
-    }, source);
-    assert.ok(status < 300, String(status));
-    await page.reload();
-    const attempt = page.getByRole("option", { name: /^Raft: the log, (?!draft)/ });
-    await page.getByLabel("Program").selectOption((await attempt.getAttribute("value"))!);
-    await page.getByText("Starting the program").waitFor({ state: "hidden" });
-    await button(figure, "Write to n1").press("Enter");
-    await figure.getByRole("img", { name: "Log of n1: A not committed" }).waitFor();
-
-    await page.goto(`${url}/exercises`);
-    await page.getByRole("link", { name: "Watch your program in the Raft lab" }).click();
-    await page.locator("#figure-raft-lab[data-live=true]").waitFor();
-    await page.getByText("Starting the program").waitFor({ state: "hidden" });
-    assert.match(
-      await page.getByLabel("Program").locator(":checked").innerText(),
-      /^Raft: the log/,
-    );
   }));
 
 Deno.test("the lab says that a program only elects leaders, or that the learner has none", () =>

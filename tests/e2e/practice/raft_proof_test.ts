@@ -9,7 +9,7 @@ import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "raft-election";
 const WRONG = await readMutant(SLUG, "forgets_vote_in_crash");
@@ -78,7 +78,7 @@ async function addQuestion(page: Page): Promise<void> {
   await branch.getByText("instead of step 6: n1 crashes").waitFor();
   await branch.getByText("The check passes on this branch.").waitFor();
   await page.locator(".trace-event.trace-now").getByText("crashes").waitFor();
-  await assertAccessible(page);
+  await assertPartAccessible(page, "#result");
   await branch.getByRole("button", { name: "Back to the run" }).click();
   await page.locator(".trace-event.trace-now").getByText("fails here").waitFor();
 }

@@ -5,16 +5,25 @@ import { openDraftInLab, RAFT_LAB_ID } from "../open_draft_in_lab.ts";
 import { scrollToFigure } from "../open_figure.ts";
 import { stepUntil } from "../play_scene.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const { url, browser } = await openSharedSite();
 
-/** Shares a Raft that votes for every candidate, and returns the link. */
+/** Shares the draft that runs in the lab, and returns the link. */
 async function shareDraft(page: Page): Promise<string> {
-  await openDraftInLab(page, url);
-  await page.getByText("Anyone with the link can read it.").waitFor();
   await page.getByRole("button", { name: "Let others break this program" }).press("Enter");
   return (await page.getByRole("link", { name: /\/lab\// }).getAttribute("href"))!;
+}
+
+/** Checks that the lab shows the server's reason, and no link, if sharing is not allowed. */
+async function showRefusal(page: Page): Promise<void> {
+  const json = { error: { code: "forbidden", message: "Share it after the due time." } };
+  await page.route("**/api/shares**", (route) => route.fulfill({ status: 403, json }), {
+    times: 1,
+  });
+  await page.getByRole("button", { name: "Let others break this program" }).press("Enter");
+  await page.getByText(json.error.message).waitFor();
+  assert.equal(await page.getByRole("link", { name: /\/lab\// }).count(), 0);
 }
 
 /** Lets the timers of two servers run out at once, so that both get the votes of all others. */
@@ -31,8 +40,10 @@ Deno.test("visitors break a shared program, and share the shortest run, until sh
   const visitor = await visit(browser, { reducedMotion: "reduce" });
   const friend = await visit(browser, { reducedMotion: "reduce" });
   try {
+    await openDraftInLab(owner.page, url);
+    await owner.page.getByText("Anyone with the link can read it.").waitFor();
     const link = await shareDraft(owner.page);
-    await assertAccessible(owner.page);
+    await assertPartAccessible(owner.page, "main");
 
     await visitor.page.goto(link);
     const figure = await scrollToFigure(visitor.page, RAFT_LAB_ID);
@@ -101,6 +112,8 @@ Deno.test("a shared program cannot reach the site, and an endless loop does not 
   const owner = await visit(browser, { reducedMotion: "reduce" });
   try {
     const { page } = owner;
+    await openDraftInLab(page, url);
+    await showRefusal(page);
     await page.goto(await shareDraft(page));
     const figure = await scrollToFigure(page, RAFT_LAB_ID);
     const frame = page.frames().find((each) => each.url().includes("/program_frame.html"))!;

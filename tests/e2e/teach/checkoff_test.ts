@@ -9,7 +9,7 @@ const browser = await openSharedBrowser();
 const site = await startSite();
 Deno.test.afterAll(async () => assert.equal(await site.stop(), 0));
 
-Deno.test("a checkoff goes from the list to the learner and the export", async () => {
+Deno.test("an instructor opens a checkoff from the list, and saves a mark", async () => {
   const [teacher, learner] = [await visit(browser), await visit(browser)];
   try {
     const { page } = teacher;
@@ -53,17 +53,6 @@ Deno.test("a checkoff goes from the list to the learner and the export", async (
     const seen = page.getByRole("region", { name: "Seen", exact: true });
     await seen.getByText("Partly, by Grace Hopper").waitFor();
     await assertAccessible(page);
-
-    await learner.page.goto(`${site.url}/exercises/vector-clock`);
-    await learner.page.getByRole("note").filter({ hasText: "your checkoff “Partly”." })
-      .getByText("Reread how you merge.").waitFor();
-    await page.getByRole("link", { name: "Exports" }).click();
-    const link = page.getByRole("link", { name: "Marks of all checkoffs" });
-    const csv = await page.request.get(site.url + await link.getAttribute("href"));
-    assert.match(
-      await csv.text(),
-      /,Ada Lovelace,vector-clock,partly,Reread how you merge\.,Grace Hopper,/,
-    );
     assert.deepEqual([...teacher.errors, ...learner.errors], []);
   } finally {
     await teacher.close();

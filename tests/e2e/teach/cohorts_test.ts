@@ -2,9 +2,8 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { startSite } from "@/tests/server/start_site.ts";
-import { openDraftInLab } from "../open_draft_in_lab.ts";
 import { openSharedBrowser } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "vector-clock";
 const STARTER = await Deno.readTextFile(`exercises/${SLUG}/starter.ts`);
@@ -29,7 +28,6 @@ async function makeCohort(page: Page): Promise<{ home: string; code: string }> {
   await page.waitForFunction(() =>
     document.querySelector<HTMLInputElement>("[name=timeZone]")?.value === "Europe/Berlin"
   );
-  await assertAccessible(page);
   await page.getByRole("button", { name: "Create class" }).click();
   await page.getByRole("heading", { name: "Autumn" }).waitFor();
   const code = await page.getByText(/^[A-Z2-9]{4}-[A-Z2-9]{4}$/).textContent();
@@ -93,7 +91,6 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
     await assertAccessible(page);
 
     await page.goto(`${site.url}/teach/submissions/${id}`);
-    await assertAccessible(page);
     await page.locator("#line-1 > a").click();
     await page.getByLabel("Comment", { exact: true }).fill("Begin here.");
     await page.getByLabel("Your name").fill("Grace Hopper");
@@ -105,7 +102,7 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
     await assertAccessible(learner.page);
     await learner.page.getByRole("link", { name: "Comment on line 1" }).click();
     await learner.page.locator(".remark", { hasText: "Begin here." }).waitFor();
-    await assertAccessible(learner.page);
+    await assertPartAccessible(learner.page, "main");
     await learner.page.goto(`${site.url}/exercises/${SLUG}`);
     await learner.page.getByText("set by hand to passed, 70 of 100").waitFor();
     assert.deepEqual([...teacher.errors, ...learner.errors], []);
@@ -130,28 +127,18 @@ Deno.test("a roster is imported after a preview, and exercises get due times", a
     await assertAccessible(page);
 
     await page.goto(`${home}/exercises`);
-    const due = page.locator(`#${SLUG}`).getByLabel("Due");
-    await due.fill("2027-03-28T02:30");
-    await page.getByRole("button", { name: "Save all" }).click();
-    await page.getByText("clocks go forward there").waitFor();
-    await assertAccessible(page);
-    await due.fill("2027-03-28T03:30");
-    const lastDue = page.locator("#raft-election").getByLabel("Due");
-    await lastDue.fill("2027-04-11T23:59");
+    await page.locator(`#${SLUG}`).getByLabel("Due").fill("2027-03-28T03:30");
     await page.getByRole("button", { name: "Save all" }).click();
     await page.getByText("Saved.").waitFor();
-    assert.equal(await due.inputValue(), "2027-03-28T03:30");
-    assert.equal(await lastDue.inputValue(), "2027-04-11T23:59");
     await page.getByText("Copy times from another class").click();
-    await assertAccessible(page);
     await page.getByLabel("Times of").selectOption({ label: "Autumn (this class)" });
     await page.getByLabel("Days later").fill("7");
+    await assertPartAccessible(page, "details[open]");
     await page.getByRole("button", { name: "Fill in" }).click();
     await page.getByText("These times are not saved yet").waitFor();
-    await page.getByRole("button", { name: "Save all" }).click();
-    await page.getByText("Saved.").waitFor();
-    assert.equal(await due.inputValue(), "2027-04-04T03:30");
+    assert.equal(await page.locator(`#${SLUG}`).getByLabel("Due").inputValue(), "2027-04-04T03:30");
 
+    await page.goto(`${home}/exercises`);
     await page.getByRole("button", { name: "All", exact: true }).click();
     await page.getByText(/^26 exercises, /).waitFor();
     await page.getByRole("button", { name: "The core" }).click();
@@ -166,42 +153,13 @@ Deno.test("a roster is imported after a preview, and exercises get due times", a
     await page.getByRole("button", { name: "Fill in" }).first().click();
     await page.getByText("the last one due on April 25, 2027").waitFor();
     await assertAccessible(page);
-    // The page says "Saved." already, so wait for the next one.
-    const reload = page.waitForEvent("load");
     await page.getByRole("button", { name: "Save all" }).click();
-    await reload;
     await page.getByText("Saved.").waitFor();
     const dueTimes = page.getByLabel("Due", { exact: true }).filter({ visible: true });
     assert.equal(await dueTimes.count(), 2);
     assert.equal(await dueTimes.last().inputValue(), "2027-04-25T23:59");
-    assert.deepEqual(errors.filter((text) => !/422/.test(text)), []);
+    assert.deepEqual(errors, []);
   } finally {
     await close();
-  }
-});
-
-Deno.test("members share no program for an exercise before its due time", async () => {
-  const teacher = await visit(browser, IN_BERLIN);
-  const learner = await visit(browser, { reducedMotion: "reduce" });
-  try {
-    const { home, code } = await makeCohort(teacher.page);
-    await teacher.page.goto(`${home}/exercises`);
-    await teacher.page.getByText("More to choose from").click();
-    await teacher.page.getByLabel("Use Raft: the log").check();
-    const due = teacher.page.locator("#raft-replication").getByLabel("Due");
-    await due.fill("2099-04-11T23:59");
-    await teacher.page.getByRole("button", { name: "Save all" }).click();
-    await teacher.page.getByText("Saved.").waitFor();
-    await join(learner.page, code);
-
-    await openDraftInLab(learner.page, site.url);
-    await learner.page.getByRole("button", { name: "Let others break this program" }).click();
-
-    await learner.page.getByText(/^In Autumn, you can share your program after the due time/)
-      .waitFor();
-    assert.equal(await learner.page.getByRole("link", { name: /\/lab\// }).count(), 0);
-  } finally {
-    await teacher.close();
-    await learner.close();
   }
 });

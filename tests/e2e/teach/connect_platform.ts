@@ -1,6 +1,5 @@
 import type { FrameLocator, Page } from "playwright-core";
 import type { Platform } from "@/tests/platform/create_platform.ts";
-import { assertAccessible } from "../visit.ts";
 
 /** Opens a page in the platform's frame. */
 export async function showInFrame(
@@ -22,7 +21,6 @@ export async function connectPlatform(
 ): Promise<void> {
   await page.goto(`${site.url}/teach/open#${site.token}`);
   await page.getByRole("link", { name: "Learning platforms" }).click();
-  await assertAccessible(page);
   await page.getByRole("button", { name: "Create registration link" }).click();
   const link = await page.getByText(/^http.*\/lti\/register/).textContent();
   const registration = await showInFrame(page, platform, platform.registrationUrl(link!));

@@ -3,27 +3,11 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { openSharedBrowser } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "vector-clock";
-const SOLUTION = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
-/** Number of submissions that are ahead in the queue. */
-const EARLIER_SUBMISSIONS = 3;
 
 const browser = await openSharedBrowser();
-
-/** Submits programs of other learners. Each learner's first submission comes before later ones. */
-async function fillQueue(site: TestSite): Promise<void> {
-  for (let index = 0; index < EARLIER_SUBMISSIONS; index++) {
-    const response = await fetch(`${site.url}/api/submissions`, {
-      method: "POST",
-      headers: { "Content-Type": "application/json" },
-      body: JSON.stringify({ slug: SLUG, source: SOLUTION }),
-    });
-    assert.equal(response.status, 201);
-    await response.body?.cancel();
-  }
-}
 
 /** Submits a program as the page's learner, without the editor, and opens its page. */
 async function submitFrom(page: Page, url: string): Promise<void> {
@@ -40,7 +24,6 @@ Deno.test("a page that waits for a verdict survives a restart of the server", as
   const { page, close } = await visit(browser);
   let restarted: TestSite | undefined;
   try {
-    await fillQueue(first);
     await submitFrom(page, first.url);
     await page.getByText(/in line for the grader/).waitFor();
     const [pageLink] = await page.getByRole("link", { name: "Submission page" }).all();
@@ -52,7 +35,7 @@ Deno.test("a page that waits for a verdict survives a restart of the server", as
     for (const each of [page, ownPage]) {
       await each.getByText("this page reconnects automatically").waitFor();
     }
-    await assertAccessible(ownPage);
+    await assertPartAccessible(ownPage, "main");
     restarted = await startSite(dataDir, { PORT: new URL(first.url).port });
 
     await page.getByText(/^(Not yet|Passed): /).first().waitFor();

@@ -19,6 +19,8 @@ Deno.test("an administrator connects a platform, an instructor adds an exercise,
   const { page, errors, close } = await visit(browser);
   try {
     await connectPlatform(page, platform, site);
+    await page.goto(`${site.url}/teach/platforms`);
+    await assertAccessible(page);
 
     const target = `${site.url}/exercises/vector-clock`;
     const links = await showInFrame(page, platform, moodle.deepLinkingUrl(eve));

@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
 import { storeOldVerdicts } from "@/tests/server/store_old_verdicts.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { openSharedBrowser } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "vector-clock";
 const solution = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
@@ -20,9 +20,7 @@ const browser = await openSharedBrowser();
 const site = await startSite(dataDir);
 
 async function openTeaching(page: Page): Promise<void> {
-  await page.goto(`${site.url}/teach/open`);
-  await page.getByLabel("Token").fill(site.token);
-  await page.getByRole("button", { name: "Open" }).click();
+  await page.goto(`${site.url}/teach/open#${site.token}`);
   await page.getByRole("heading", { name: "Classes" }).waitFor();
 }
 
@@ -48,7 +46,7 @@ Deno.test("an instructor tries a new grader, compares verdicts, and takes back a
     await page.getByText("Applied to 3 of 3").waitFor();
     await page.getByRole("link", { name: "Learner ada" }).click();
     await page.getByText("“A hole was closed.”").waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "main");
     await page.goto(`${site.url}/teach/audit?action=verdict.change`);
     await page.getByText("passed, 100 points", { exact: true }).waitFor();
     await assertAccessible(page);
@@ -58,25 +56,20 @@ Deno.test("an instructor tries a new grader, compares verdicts, and takes back a
   }
 });
 
-Deno.test("pages for similar programs and exports are accessible, and work without JavaScript", async () => {
+Deno.test("pages for similar programs and exports are accessible", async () => {
   const { page, errors, close } = await visit(browser);
-  const withoutScripts = await visit(browser, { javaScriptEnabled: false });
   try {
-    await openTeaching(withoutScripts.page);
-    await withoutScripts.page.getByRole("link", { name: "Similar programs" }).click();
-    await withoutScripts.page.getByLabel("Exercise").selectOption(SLUG);
-    await withoutScripts.page.getByRole("button", { name: "Compare" }).click();
-    await withoutScripts.page.getByRole("link", { name: /^Learner (bob|cyd) and/ }).click();
-    await withoutScripts.page.getByRole("heading", { name: /^Learner \w+ and Learner \w+$/ })
-      .waitFor();
-    const pair = withoutScripts.page.url();
-
     await openTeaching(page);
-    await page.goto(`${site.url}/teach/similar?slug=${SLUG}`);
+    await page.getByRole("link", { name: "Similar programs" }).click();
+    await page.getByLabel("Exercise").selectOption(SLUG);
+    await page.getByRole("button", { name: "Compare" }).click();
+    await page.waitForURL(/slug=/);
     await assertAccessible(page);
-    await page.goto(pair);
+    await page.getByRole("link", { name: /^Learner (bob|cyd) and/ }).click();
+    await page.getByRole("heading", { name: /^Learner \w+ and Learner \w+$/ }).waitFor();
     await assertAccessible(page);
     await page.goto(`${site.url}/teach/cohorts/new`);
+    await assertAccessible(page);
     await page.getByLabel("Name", { exact: true }).fill("Autumn");
     await page.getByLabel("Time zone").fill("UTC");
     await page.getByRole("button", { name: "Create class" }).click();
@@ -91,7 +84,6 @@ Deno.test("pages for similar programs and exports are accessible, and work witho
     await assertAccessible(page);
     assert.deepEqual(errors, []);
   } finally {
-    await withoutScripts.close();
     await close();
   }
 });

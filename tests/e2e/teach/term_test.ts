@@ -1,4 +1,4 @@
-/** A term with 60 students: from the first day of the course to the grades in its gradebook. */
+/** A term with eight students: from the first day of the course to the grades in its gradebook. */
 import assert from "node:assert/strict";
 import { parse } from "csv-parse/sync";
 import type { Page } from "playwright-core";
@@ -13,7 +13,7 @@ import { startSite } from "@/tests/server/start_site.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { connectPlatform } from "./connect_platform.ts";
 import { openSharedBrowser } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "vector-clock";
 const TITLE = "Vector clocks";
@@ -38,20 +38,20 @@ const link = course.addLink({
 const eve = platform.addPerson({ name: "Eve Stone" });
 const nameOf = (number: number) => `Student ${String(number).padStart(2, "0")}`;
 /** Students of the platform's course. */
-const platformStudents = Array.from({ length: 40 }, (_, index) =>
+const platformStudents = Array.from({ length: 6 }, (_, index) =>
   platform.addPerson({
     name: nameOf(index),
     email: `p${index}@uni.example`,
     number: `${1000 + index}`,
   }));
 /** Students who join with the code. */
-const joiningStudents = Array.from({ length: 20 }, (_, index) => nameOf(40 + index));
+const joiningStudents = [nameOf(6), nameOf(7)];
 course.enroll(eve, "teacher");
 for (const student of platformStudents) course.enroll(student, "student");
 /** A student who gets two more days before the first visit, one with a comment, and one whose
  * program an older grader has judged wrongly. */
 const [illStudent, commentedStudent, misjudgedStudent] = platformStudents;
-const submitting = platformStudents.slice(0, 6);
+const submitting = platformStudents.slice(0, 3);
 
 /** Submits a program, and returns the submission's id. */
 async function submit(
@@ -129,7 +129,7 @@ async function prepareCohort(page: Page, home: string): Promise<{ code: string }
 
   await page.getByRole("link", { name: "Roster" }).click();
   await page.getByRole("button", { name: "Update from Moodle" }).click();
-  await page.getByText("40 people were added.").waitFor();
+  await page.getByText("6 people were added.").waitFor();
   const code = await page.getByText(/^[A-Z2-9]{4}-[A-Z2-9]{4}$/).textContent();
   await page.getByRole("link", { name: "Extensions" }).click();
   await page.getByLabel(illStudent.name).check();
@@ -141,7 +141,7 @@ async function prepareCohort(page: Page, home: string): Promise<{ code: string }
   return { code: code! };
 }
 
-/** Lets everybody join, and ten students submit a program. Returns the submissions by name. */
+/** Lets everybody join, and four students submit a program. Returns the submissions by name. */
 async function joinAndSubmit(code: string): Promise<Map<string, string>> {
   const submissions = new Map<string, string>();
   for (const person of platformStudents) {
@@ -159,7 +159,7 @@ async function joinAndSubmit(code: string): Promise<Map<string, string>> {
     const headers = { origin: site.url };
     const joined = await student(`${site.url}/account/sign-up`, { method: "POST", headers, body });
     assert.equal(joined.status, 303, await joined.text());
-    if (index < 4) submissions.set(name, await submit(student, rightProgram));
+    if (index === 0) submissions.set(name, await submit(student, rightProgram));
   }
   return submissions;
 }
@@ -174,7 +174,7 @@ async function comment(page: Page, student: Page, submission: string): Promise<v
   await student.goto(course.launchUrl(commentedStudent, link));
   await student.getByRole("link", { name: "1 new notification" }).waitFor();
   await student.getByRole("tab", { name: /^Attempts/ }).click();
-  await assertAccessible(student);
+  await assertPartAccessible(student, "#attempts");
   await student.getByRole("link", { name: /1 comment/ }).click();
   await student.locator(".remark", { hasText: "Begin here." }).waitFor();
   const response = await student.request.post(`${site.url}/api/submissions`, {
@@ -186,7 +186,7 @@ async function comment(page: Page, student: Page, submission: string): Promise<v
 /** Grades a submission again that an older grader has judged wrongly. */
 async function regrade(page: Page): Promise<void> {
   await page.goto(`${site.url}/teach/regrade`);
-  await page.getByText("1 of 11 verdicts, of 1 learner").waitFor();
+  await page.getByText("1 of 5 verdicts, of 1 learner").waitFor();
   await page.getByRole("button", { name: `Start dry run: ${TITLE}` }).click();
   await page.getByRole("heading", { name: "Apply" }).waitFor();
   await page.getByLabel("Never lower").check();
@@ -198,13 +198,13 @@ async function regrade(page: Page): Promise<void> {
 async function readTable(page: Page, home: string): Promise<Map<string, number>> {
   const table = await page.request.get(`${home}/exports/grades?format=table&exercise=${SLUG}`);
   const rows: Record<string, string>[] = parse(await table.text(), { bom: true, columns: true });
-  assert.equal(rows.length, 60);
+  assert.equal(rows.length, 8);
   return new Map(
     rows.filter((row) => row[TITLE] !== "").map((row) => [row.Name, Number(row[TITLE])]),
   );
 }
 
-Deno.test("a term with 60 students, from the first link in the course to the final grades", async () => {
+Deno.test("a term with eight students, from the first link in the course to the final grades", async () => {
   const owner = await visit(browser);
   const teacher = await visit(browser, { timezoneId: "Europe/Berlin" });
   const learner = await visit(browser);

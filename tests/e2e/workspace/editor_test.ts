@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { appendText, pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit, type VisitOptions } from "../visit.ts";
 
 const SLUG = "raft-election";
 
@@ -12,9 +12,10 @@ function editor(page: Page) {
   return page.locator(".cm-content");
 }
 
-function test(name: string, body: (page: Page) => Promise<void>): void {
+/** Starting a type checker takes seconds of CPU time, so only tests that need one get it. */
+function test(name: string, body: (page: Page) => Promise<void>, options?: VisitOptions): void {
   Deno.test(name, async () => {
-    const { page, errors, close } = await visit(site.browser, { checksTypes: true });
+    const { page, errors, close } = await visit(site.browser, options);
     try {
       await page.goto(`${site.url}/exercises/${SLUG}`);
       await editor(page).waitFor();
@@ -26,9 +27,17 @@ function test(name: string, body: (page: Page) => Promise<void>): void {
   });
 }
 
-test("the editor reports type errors, and functions that are not available", async (page) => {
-  await page.getByText("No type errors.").waitFor();
+test("the editor reports type errors, and describes, completes and renames names", async (page) => {
+  const starter = await page.locator("textarea[name=source]").inputValue();
+  for (const check of [checkErrors, checkCompletion, checkKeys]) {
+    await pasteProgram(page, starter);
+    await page.getByText("No type errors.").waitFor();
+    await check(page);
+  }
+}, { checksTypes: true });
 
+/** Type errors and functions that are not available are listed, until they are gone. */
+async function checkErrors(page: Page): Promise<void> {
   await appendText(page, "\nexport const wrong: string = Date.now();\n");
   await page.getByRole("button", { name: "2 errors" }).click();
   const problems = page.getByRole("listbox", { name: "Diagnostics" });
@@ -41,12 +50,72 @@ test("the editor reports type errors, and functions that are not available", asy
   assert.equal(await problems.getByRole("option").count(), 2, "unused names are no errors");
   await appendText(page, "\nexport class Echo { onMessage() { return [1]; } }\n");
   await problems.getByText(/The return value of onMessage is ignored/).waitFor();
-  await assertAccessible(page);
+  await assertPartAccessible(page, "#code");
 
   await page.getByRole("button", { name: "Reset" }).click();
   await page.getByText("No type errors.").waitFor();
   await problems.waitFor({ state: "detached" });
-});
+}
+
+/** Names from the exercise's types are described and completed. */
+async function checkCompletion(page: Page): Promise<void> {
+  await editor(page).press("Control+Home");
+  // Point at the first imported name.
+  const first = page.locator(".cm-line", { hasText: /^\s*Context,$/ });
+  await first.hover({ position: { x: 40, y: 10 } });
+  await page.locator(".cm-tooltip", { hasText: "Everything that a node can use." }).waitFor();
+
+  await appendText(page, "\nexport const use = (context: Context) => context.");
+  await page.keyboard.type("setT");
+  const list = page.getByRole("listbox");
+  await list.getByRole("option", { name: /setTimer/ }).waitFor();
+  await page.getByText(/Calls `onTimer/).waitFor();
+  await assertPartAccessible(page, "#code");
+  await page.keyboard.press("Enter");
+  await page.locator(".cm-activeLine", { hasText: "context.setTimer" }).waitFor();
+}
+
+/** F12 and Ctrl-click go to definitions, F2 renames, and Tab completes or indents. */
+async function checkKeys(page: Page): Promise<void> {
+  const typeAtEnd = async (text: string) => {
+    await page.locator(".cm-content").click();
+    await page.keyboard.press("Control+End");
+    await page.keyboard.type(text);
+  };
+  await typeAtEnd("\nexport const use = (context: Context) => context.setT");
+  await page.getByRole("listbox").getByRole("option", { name: /setTimer/ }).waitFor();
+  // The list ignores keys at first, so that nobody accepts a suggestion by accident.
+  await page.waitForTimeout(200);
+  await page.keyboard.press("Tab");
+  const line = page.locator(".cm-activeLine", { hasText: "context.setTimer" });
+  await line.waitFor();
+  await page.keyboard.press("Home");
+  await page.keyboard.press("Tab");
+  assert.match(await line.innerText(), /^ {2}export const use/);
+
+  await page.keyboard.press("End");
+  await page.keyboard.press("F12");
+  const api = page.getByRole("textbox", { name: "Types of this exercise, read-only" });
+  const waitForLine = (text: string) => api.locator(".cm-line", { hasText: text }).waitFor();
+  await waitForLine("setTimer(name: string, delayMs: number)");
+  await assertPartAccessible(page, "#code");
+  await page.getByRole("button", { name: "program.ts" }).click();
+  await page.locator(".cm-content").click();
+  await page.keyboard.press("Control+Home");
+  await page.locator(".cm-line", { hasText: /^\s*Entry,$/ })
+    .click({ modifiers: ["Control"], position: { x: 40, y: 8 } });
+  await waitForLine("export interface Entry {");
+  await page.getByRole("button", { name: "program.ts" }).click();
+
+  await typeAtEnd("\nconst height = 1;\nexport const box = { height };");
+  for (let step = 0; step < 4; step++) await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("F2");
+  await page.getByLabel("New name for height").fill("depth");
+  await assertPartAccessible(page, "#code");
+  await page.keyboard.press("Enter");
+  await page.locator(".cm-line", { hasText: "const depth = 1;" }).waitFor();
+  await page.locator(".cm-line", { hasText: "{ height: depth }" }).waitFor();
+}
 
 test("the editor indents Python, checks its types and completes its names", async (page) => {
   await page.getByRole("button", { name: "Python", exact: true }).click();
@@ -72,7 +141,7 @@ test("the editor indents Python, checks its types and completes its names", asyn
   );
   await page.getByRole("button", { name: "1 error" }).click();
   await page.getByRole("option", { name: /^Line \d+: Cannot access .*"lastLogTerm"/ }).waitFor();
-});
+}, { checksTypes: true });
 
 test("selected code has the text's color, and api.ts can be copied as a whole", async (page) => {
   await editor(page).click();
@@ -94,65 +163,6 @@ test("selected code has the text's color, and api.ts can be copied as a whole", 
   assert.doesNotMatch(copied, /Submit/);
 });
 
-test("the editor completes and describes names from the exercise's types", async (page) => {
-  await page.getByText("No type errors.").waitFor();
-  // Point at the first imported name.
-  const first = page.locator(".cm-line", { hasText: /^\s*Context,$/ });
-  await first.hover({ position: { x: 40, y: 10 } });
-  await page.locator(".cm-tooltip", { hasText: "Everything that a node can use." }).waitFor();
-
-  await appendText(page, "\nexport const use = (context: Context) => context.");
-  await page.keyboard.type("setT");
-  const list = page.getByRole("listbox");
-  await list.getByRole("option", { name: /setTimer/ }).waitFor();
-  await page.getByText(/Calls `onTimer/).waitFor();
-  await assertAccessible(page);
-  await page.keyboard.press("Enter");
-  await page.locator(".cm-activeLine", { hasText: "context.setTimer" }).waitFor();
-});
-
-test("F12 and Ctrl-click go to definitions, F2 renames, and Tab completes or indents", async (page) => {
-  await page.getByText("No type errors.").waitFor();
-  const typeAtEnd = async (text: string) => {
-    await page.locator(".cm-content").click();
-    await page.keyboard.press("Control+End");
-    await page.keyboard.type(text);
-  };
-  await typeAtEnd("\nexport const use = (context: Context) => context.setT");
-  await page.getByRole("listbox").getByRole("option", { name: /setTimer/ }).waitFor();
-  // The list ignores keys at first, so that nobody accepts a suggestion by accident.
-  await page.waitForTimeout(200);
-  await page.keyboard.press("Tab");
-  const line = page.locator(".cm-activeLine", { hasText: "context.setTimer" });
-  await line.waitFor();
-  await page.keyboard.press("Home");
-  await page.keyboard.press("Tab");
-  assert.match(await line.innerText(), /^ {2}export const use/);
-
-  await page.keyboard.press("End");
-  await page.keyboard.press("F12");
-  const api = page.getByRole("textbox", { name: "Types of this exercise, read-only" });
-  const waitForLine = (text: string) => api.locator(".cm-line", { hasText: text }).waitFor();
-  await waitForLine("setTimer(name: string, delayMs: number)");
-  await assertAccessible(page);
-  await page.getByRole("button", { name: "program.ts" }).click();
-  await page.locator(".cm-content").click();
-  await page.keyboard.press("Control+Home");
-  await page.locator(".cm-line", { hasText: /^\s*Entry,$/ })
-    .click({ modifiers: ["Control"], position: { x: 40, y: 8 } });
-  await waitForLine("export interface Entry {");
-  await page.getByRole("button", { name: "program.ts" }).click();
-
-  await typeAtEnd("\nconst height = 1;\nexport const box = { height };");
-  for (let step = 0; step < 4; step++) await page.keyboard.press("ArrowLeft");
-  await page.keyboard.press("F2");
-  await page.getByLabel("New name for height").fill("depth");
-  await assertAccessible(page);
-  await page.keyboard.press("Enter");
-  await page.locator(".cm-line", { hasText: "const depth = 1;" }).waitFor();
-  await page.locator(".cm-line", { hasText: "{ height: depth }" }).waitFor();
-});
-
 test("the editor finds, edits with several cursors, and formats", async (page) => {
   await appendText(page, "\nexport const apple=1\nexport const pear={a:apple}\n");
   await page.keyboard.press("Shift+Alt+F");
@@ -161,7 +171,7 @@ test("the editor finds, edits with several cursors, and formats", async (page) =
   await page.keyboard.press("Control+f");
   await page.getByPlaceholder("Find").pressSequentially("apple");
   await page.keyboard.press("Enter");
-  await assertAccessible(page);
+  await assertPartAccessible(page, "#code");
   await page.keyboard.press("Escape");
   // Select the next occurrence too, so that typing replaces both.
   await page.keyboard.press("Control+d");
@@ -182,7 +192,6 @@ test("the editor finds, edits with several cursors, and formats", async (page) =
   await appendText(page, "\nconst = ;\n");
   await page.getByRole("button", { name: "Format" }).click();
   await page.getByText(/^Not formatted: line \d+, column \d+/).waitFor();
-  await assertAccessible(page);
 });
 
 test("changes can be undone after a reload", async (page) => {
@@ -251,7 +260,7 @@ function total(sizes: Iterable<number>): number {
 }
 
 Deno.test("an exercise's page loads little script before its editor, and no formatter", async () => {
-  const { page, close } = await visit(site.browser, { checksTypes: true });
+  const { page, close } = await visit(site.browser);
   try {
     await page.route(/code_editor/, (route) => route.abort());
     await page.goto(`${site.url}/exercises/${SLUG}`, { waitUntil: "networkidle" });

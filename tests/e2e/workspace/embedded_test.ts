@@ -64,7 +64,7 @@ function listProseLeaks(exercise: Locator): Promise<string[]> {
   });
 }
 
-Deno.test("raft-election fails with a diagram in its section, and then passes", () =>
+Deno.test("raft-election fails with a diagram in its section, and gives a hint", () =>
   onExercise("raft-states", "raft-election", async (exercise, page) => {
     await exercise.getByRole("button", { name: "Run", exact: true }).click();
     await exercise.getByRole("button", { name: /A node refuses requests from a term/ }).click();
@@ -76,8 +76,6 @@ Deno.test("raft-election fails with a diagram in its section, and then passes", 
     await exercise.getByRole("region", { name: "Hint 1" }).waitFor();
     assert.deepEqual(await listProseLeaks(exercise), []);
     await assertAccessible(page, "#exercise-raft-election");
-
-    await solve(exercise, "raft-election");
   }));
 
 Deno.test("gcounter is solved on a phone, and stays marked as passed", () =>

@@ -4,9 +4,11 @@ import type { Locator, Page } from "playwright-core";
 import { applyEdits } from "@/lib/apply_edits.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
 import { appendText, pasteProgram } from "../edit_program.ts";
+import { RAFT_LAB_ID } from "../open_draft_in_lab.ts";
+import { scrollToFigure } from "../open_figure.ts";
 import { passExercise } from "../pass_exercise.ts";
 import { stepUntil } from "../play_scene.ts";
-import { assertAccessible } from "../visit.ts";
+import { assertAccessible, assertPartAccessible } from "../visit.ts";
 
 const SOLUTION = await Deno.readTextFile("solutions/raft-election/solution.ts");
 const PYTHON_SOLUTION = await Deno.readTextFile("solutions/raft-election/python/solution.py");
@@ -36,7 +38,7 @@ async function replacePassedSource(page: Page, source: string): Promise<void> {
   await page.route(/\/api\/submissions\/[^/]+$/, (route) => route.fulfill({ json: { source } }));
 }
 
-Deno.test("one click after the pass runs the program that passed, and not a later draft", () =>
+Deno.test("one click after the pass runs the program that passed, and not a later draft", (t) =>
   chapter.on("/exercises/raft-election", async (page) => {
     await pasteProgram(page, applyEdits(SOLUTION, [["this.term++;", "this.term += 7;"]]));
     await page.getByRole("button", { name: "Submit", exact: true }).click();
@@ -58,7 +60,32 @@ Deno.test("one click after the pass runs the program that passed, and not a late
     await button.click();
     await page.getByText("Your draft is different").waitFor();
     assert.deepEqual(await replaceLeader(findFigure(page)), [first, second]);
+
+    await t.step("the lab runs it too", () => watchInLab(page));
+    await t.step("the figure says so if it throws, or cannot be loaded", () => breakProgram(page));
   }));
+
+async function watchInLab(page: Page): Promise<void> {
+  await page.goto(`${chapter.url}/exercises`);
+  await page.getByRole("link", { name: "Watch your program in the Raft lab" }).click();
+  const lab = await scrollToFigure(page, RAFT_LAB_ID);
+  await page.getByLabel("Program").locator(":checked", { hasText: ", passed, " })
+    .waitFor({ state: "attached" });
+  await stepUntil(lab, lab.getByRole("button", { name: /^n\d: leader in term 7\b/ }));
+}
+
+async function breakProgram(page: Page): Promise<void> {
+  await replacePassedSource(page, "export class {");
+  await page.goto(`${chapter.url}/progress/core`);
+  await page.getByRole("alert").getByText("Your Raft can't run right now").waitFor();
+
+  const edit = ["this.term++;", `throw new Error("<b>no luck</b>");`] as const;
+  await replacePassedSource(page, applyEdits(SOLUTION, [edit]));
+  await page.getByRole("button", { name: "Try again" }).click();
+
+  const figure = findFigure(page);
+  await stepUntil(figure, figure.getByText(/your program threw on n\d: .*<b>no luck<\/b>/));
+}
 
 Deno.test("a Raft in Python runs in its section, and on the finish page of another browser", () =>
   chapter.on("/chapter/raft-states#exercise-raft-election", async (page) => {
@@ -74,7 +101,7 @@ Deno.test("a Raft in Python runs in its section, and on the finish page of anoth
       await other.getByText("You wrote Raft's election").waitFor();
       await other.getByRole("link", { name: "your Python program that passed" }).waitFor();
       assert.deepEqual(await replaceLeader(findFigure(other)), leaders);
-      await assertAccessible(other);
+      await assertPartAccessible(other, "#figure-own-raft");
 
       await other.getByRole("button", { name: "Create a link" }).click();
       await other.getByRole("link", { name: "Open the page" }).click();
@@ -90,19 +117,4 @@ Deno.test("without a pass, the finish page runs the course's Raft, and says so",
     await replaceLeader(findFigure(page));
 
     assert.doesNotMatch(await page.locator("main").innerText(), /Your code|[Yy]ou wrote/);
-  }));
-
-Deno.test("the figure says so if the program throws, or cannot be loaded", () =>
-  chapter.on("/progress/core", async (page) => {
-    await passExercise(page, "raft-election");
-    await replacePassedSource(page, "export class {");
-    await page.reload();
-    await page.getByRole("alert").getByText("Your Raft can't run right now").waitFor();
-
-    const edit = ["this.term++;", `throw new Error("<b>no luck</b>");`] as const;
-    await replacePassedSource(page, applyEdits(SOLUTION, [edit]));
-    await page.getByRole("button", { name: "Try again" }).click();
-
-    const figure = findFigure(page);
-    await stepUntil(figure, figure.getByText(/your program threw on n\d: .*<b>no luck<\/b>/));
   }));

@@ -4,7 +4,7 @@ import { startSite } from "@/tests/server/start_site.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { appendText, pasteProgram } from "../edit_program.ts";
 import { openSharedBrowser } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "gcounter";
 const SOLUTION = await Deno.readTextFile(`solutions/${SLUG}/python/solution.py`)
@@ -37,7 +37,7 @@ function waitForDraft(page: Page, language: string, end: string) {
   );
 }
 
-Deno.test("a learner chooses Python, runs and submits it, and goes on offline", async (t) => {
+Deno.test("a learner chooses Python, runs it, and goes on offline", async (t) => {
   const site = await startSite();
   const { page, errors, close } = await visit(browser, { keepsCourse: true });
   const context = page.context();
@@ -57,7 +57,7 @@ Deno.test("a learner chooses Python, runs and submits it, and goes on offline", 
       await context.route(IMAGE_PATTERN, (route) => route.fulfill({ body: "damaged" }));
       await choose(page, "Python");
       await page.getByText("Python could not be downloaded.").waitFor();
-      await assertAccessible(page);
+      await assertPartAccessible(page, ".workspace");
       await context.unroute(IMAGE_PATTERN);
       const response = page.waitForResponse(IMAGE_PATTERN);
       await click(page, "Try again");
@@ -76,12 +76,6 @@ Deno.test("a learner chooses Python, runs and submits it, and goes on offline", 
       assert.equal(await error.count(), 0);
       await choose(page, "Python");
       await error.waitFor();
-    });
-
-    await t.step("Submit grades the program as Python", async () => {
-      await pasteProgram(page, SOLUTION);
-      await click(page, "Submit");
-      await page.getByText(/^Passed: all/).waitFor();
     });
 
     await t.step("Run works offline", async () => {

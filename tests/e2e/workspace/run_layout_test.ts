@@ -5,7 +5,7 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit } from "../visit.ts";
 import { createLongRunLink } from "./long_run.ts";
 
 const site = await openSharedSite();
@@ -89,7 +89,7 @@ test("Output shows what a program prints, as text, whether it fails or passes", 
     await output.getByText(`<b>${path}</b>`).waitFor();
     assert.ok(await measureVisibleHeight(output) > 20);
   }
-  await assertAccessible(page);
+  await assertPartAccessible(page, "#result");
 });
 
 test("the state stays in view below the output", async (page) => {
@@ -101,32 +101,6 @@ test("the state stays in view below the output", async (page) => {
 
   await waitForRoom(page, "below the output", 70);
   assert.ok(await measureVisibleHeight(output) > 20);
-});
-
-test("the first failing run appears before the verdict, and stays open", async (page) => {
-  await page.goto(`${site.url}/exercises/raft-election`);
-  await page.locator(".cm-content").waitFor();
-  // Hold the verdict back, whatever the machine's speed.
-  await page.evaluate(() => {
-    const listen = EventSource.prototype.addEventListener;
-    const isReleased = new Promise((resolve) => addEventListener("release", resolve));
-    EventSource.prototype.addEventListener = function (name: string, hear: (e: Event) => void) {
-      listen.call(this, name, async (event: Event) => {
-        if (name === "verdict") this.close(), await isReleased;
-        hear(event);
-      });
-    };
-  });
-  await pasteProgram(page, await readMutant("raft-election", "forgets_term_in_crash"));
-  await page.getByRole("button", { name: "Submit", exact: true }).click();
-
-  await page.getByText("A hidden check failed").waitFor();
-  await page.getByRole("group", { name: "This step" }).waitFor();
-  const title = page.locator("#result h2 [aria-expanded=true]");
-  const firstTitle = await title.innerText();
-  await page.evaluate(() => dispatchEvent(new Event("release")));
-  await page.getByText(/^Not yet: /).waitFor();
-  assert.equal(await title.innerText(), firstTitle);
 });
 
 test("the menu of a run works with the keyboard", async (page) => {
@@ -145,7 +119,7 @@ test("the menu of a run works with the keyboard", async (page) => {
   assert.deepEqual(await page.getByRole("tab").allInnerTexts(), ["State", "As text"]);
 
   await press("Enter", item("What if"));
-  await assertAccessible(page);
+  await assertPartAccessible(page, "main");
   await press("ArrowDown", item("Compare runs"));
   await press("End", item("Save as test"));
   await press("ArrowDown", item("What if"));

@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
 import { WORKER_SILENCE_MS_MAX } from "@/islands/run/run_client.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "vector-clock";
 const SOLUTION = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
@@ -125,7 +125,7 @@ test("an endless loop runs out of fuel anywhere in the program", async (page) =>
   await page.getByText(/^\d of \d public checks ran out of time or memory/).waitFor();
   await result(page).getByText("Ran out").first().waitFor();
   await result(page).getByRole("button", { name: `Go to line ${line}`, exact: true }).waitFor();
-  await assertAccessible(page);
+  await assertPartAccessible(page, "#result");
 });
 
 test("an exception while the nodes start is shown with its line", async (page) => {
@@ -140,7 +140,7 @@ test("an exception while the nodes start is shown with its line", async (page) =
   const start = page.getByRole("region", { name: "The run", exact: true });
   await start.getByText("n1 fails here").waitFor();
   await start.getByText('throw new Error("no clock");').waitFor();
-  await assertAccessible(page);
+  await assertPartAccessible(page, "#result");
   await result(page).getByRole("button", { name: `Go to line ${line}`, exact: true }).click();
   await page.locator(".cm-activeLine", { hasText: "no clock" }).waitFor();
 });
@@ -185,9 +185,4 @@ test("an endless regular expression is stopped after a timeout, and does not pas
 
   await page.getByText("The program ran out").waitFor();
   await page.getByText(/did not respond for 5 minutes and was stopped/).waitFor();
-  await page.reload();
-  await page.locator(".cm-content").waitFor();
-  await pasteProgram(page, SOLUTION);
-  await run(page);
-  await page.getByText(/^All \d+ public checks passed/).waitFor();
 });

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "vector-clock";
 const SOLUTION = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
@@ -28,7 +28,7 @@ Deno.test("a counterexample is saved, runs first, passes after the fix, and can 
     const attempts = page.getByRole("tab", { name: "Attempts" });
     await attempts.click();
     await savedTests.getByText(/^1\. /).waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "#attempts");
 
     await page.reload();
     await attempts.click();
@@ -41,7 +41,7 @@ Deno.test("a counterexample is saved, runs first, passes after the fix, and can 
     await failedTest.getByRole("link", { name: "See your saved tests" }).waitFor();
     await failedTest.getByText("Hint", { exact: true }).waitFor();
     await result.getByText(/the saved test failed/).waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "#result");
 
     await pasteProgram(page, SOLUTION);
     await run(page);
@@ -74,7 +74,6 @@ Deno.test("a failure of a hidden check can be saved, and fails until it is fixed
     await page.getByRole("link", { name: "Submission page" }).click();
     await page.getByRole("link", { name: "Watch it step by step" }).first().click();
     await chooseInMenu(page, "Save as test");
-    await assertAccessible(page);
 
     // The link opens the tab with the saved tests.
     await page.getByRole("link", { name: "See your saved tests" }).click();

@@ -1,6 +1,7 @@
 /** Short links to a counterexample, and saving it as a test. */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -17,24 +18,34 @@ async function run(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Run", exact: true }).click();
 }
 
-/** Runs the starter, opens the failed run, and copies its link. */
-async function copyLink(page: Page): Promise<string> {
+/** Runs the starter, and opens the failed run. */
+async function openFailedRun(page: Page): Promise<void> {
   await run(page);
-  const check = page.locator(`#check-${CHECK}`);
-  const button = check.locator("h2 button");
+  const button = page.locator(`#check-${CHECK} h2 button`);
   if (await button.getAttribute("aria-expanded") === "false") await button.click();
+}
+
+/** Copies the link to the open run, and checks it against a pattern. */
+async function copyLink(page: Page, pattern: RegExp): Promise<string> {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.evaluate(() => navigator.clipboard.writeText(""));
   await chooseInMenu(page, "Copy link");
-  await check.getByText("Copied.").waitFor();
-  return await page.evaluate(() => navigator.clipboard.readText());
+  await page.getByText("Copied.").waitFor();
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
+  const link = await waitUntil("a link is copied", async () => await readClipboard() || null);
+  assert.match(link, pattern);
+  return link;
 }
 
 Deno.test("a long run has a short link; others can save it as a test, until it is revoked", async () => {
   const owner = await visit(site.browser);
   const friend = await visit(site.browser);
   try {
-    const link = await copyLink(owner.page);
-    assert.match(link, /\/t\/[\w-]{11}$/);
+    await openFailedRun(owner.page);
+    // If the server does not answer, the link contains the whole run.
+    await owner.page.route("**/api/shares", (route) => route.abort(), { times: 1 });
+    await copyLink(owner.page, /\/theatre#[\w-]{1000,}$/);
+    const link = await copyLink(owner.page, /\/t\/[\w-]{11}$/);
 
     await friend.page.goto(link);
     await friend.page.getByText("fails here").first().waitFor();
@@ -50,22 +61,11 @@ Deno.test("a long run has a short link; others can save it as a test, until it i
     await owner.page.getByText("None yet.").waitFor();
     const answer = await friend.page.goto(link);
     assert.equal(answer?.status(), 404);
-    assert.deepEqual(owner.errors, []);
-    // The browser logs the response with status 404.
+    // The browser logs the aborted request, and the response with status 404.
+    assert.deepEqual(owner.errors.filter((error) => !error.includes("ERR_FAILED")), []);
     assert.deepEqual(friend.errors.filter((error) => !error.includes("404")), []);
   } finally {
     await owner.close();
     await friend.close();
-  }
-});
-
-Deno.test("if the server does not answer, the link contains the whole run", async () => {
-  const { page, close } = await visit(site.browser);
-  try {
-    await page.route("**/api/shares", (route) => route.abort());
-    const link = await copyLink(page);
-    assert.match(link, /\/theatre#[\w-]{1000,}$/);
-  } finally {
-    await close();
   }
 });

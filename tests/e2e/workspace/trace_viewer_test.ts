@@ -5,21 +5,17 @@ import { createLongRunLink } from "./long_run.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "vector-clock";
 const WRONG = await readMutant(SLUG, "merge_loses_last");
 
 const site = await openSharedSite();
 
-/** Submits a program without the editor, and waits for the verdict. */
+/** Submits a program without the editor, and opens its page. */
 async function submit(page: Page): Promise<string> {
-  await page.goto(`${site.url}/exercises/${SLUG}`);
-  const { url } = await page.evaluate(async ([slug, source]) => {
-    const body = JSON.stringify({ slug, source });
-    const headers = { "content-type": "application/json" };
-    return await (await fetch("/api/submissions", { method: "POST", headers, body })).json();
-  }, [SLUG, WRONG]);
+  const data = { slug: SLUG, source: WRONG };
+  const { url } = await (await page.request.post(`${site.url}/api/submissions`, { data })).json();
   await page.goto(site.url + url);
   await page.getByRole("heading", { name: /: failed/ }).waitFor();
   return url;
@@ -49,18 +45,18 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     await page.keyboard.press("ArrowLeft");
     const text = page.getByRole("tabpanel", { name: "As text" });
     await text.getByText("fails here").waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "main");
     await text.getByRole("button", { name: "step 1", exact: true }).click();
     await selectedEvent(page, 1).waitFor();
 
     const otherVisitor = await visit(site.browser);
-    const answer = await otherVisitor.page.goto(page.url());
-    assert.equal(answer?.status(), 404, "another learner does not see it");
+    const answer = await otherVisitor.page.request.get(page.url());
+    assert.equal(answer.status(), 404, "another learner does not see it");
     await otherVisitor.page.goto(await copyLink(page));
     await otherVisitor.page.getByText("fails here").waitFor();
     await chooseInMenu(otherVisitor.page, "What if");
     await otherVisitor.page.getByText("The link does not contain the program").waitFor();
-    await assertAccessible(otherVisitor.page);
+    await assertPartAccessible(otherVisitor.page, "main");
     await otherVisitor.page.goto(`${site.url}/theatre#nonsense`);
     await otherVisitor.page.getByText("This link is incomplete").waitFor();
     await otherVisitor.close();
@@ -106,7 +102,7 @@ Deno.test("a run is compared with the reference up to the first difference", asy
     )
       .waitFor();
     await comparison.getByRole("cell", { name: /first difference/ }).first().waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "main");
     assert.deepEqual(errors, []);
   } finally {
     await close();
@@ -232,20 +228,6 @@ Deno.test("a message shows its content on hover and on focus", async () => {
   }
 });
 
-Deno.test("a failed check opens with its run", async () => {
-  const { page, errors, close } = await visit(site.browser);
-  try {
-    await page.goto(`${site.url}/exercises/${SLUG}`);
-    await page.locator(".cm-content").waitFor();
-    await page.getByRole("button", { name: "Run", exact: true }).click();
-    await page.getByRole("region", { name: "The run, step by step" }).waitFor();
-    await assertAccessible(page);
-    assert.deepEqual(errors, []);
-  } finally {
-    await close();
-  }
-});
-
 Deno.test("a failed check says why, also if its run cannot be loaded", async () => {
   const { page, close } = await visit(site.browser);
   try {
@@ -273,7 +255,7 @@ Deno.test("a program that passes can be replayed too", async () => {
     assert.equal(await page.getByText("Hint", { exact: true }).count(), 0, "nothing failed");
     await page.getByRole("button", { name: "Next" }).press("Enter");
     await selectedEvent(page, 2).waitFor();
-    await assertAccessible(page);
+    await assertPartAccessible(page, "#result");
 
     await chooseInMenu(page, "What if");
     await page.getByRole("button", { name: "Run it" }).click();

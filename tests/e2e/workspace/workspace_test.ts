@@ -6,7 +6,7 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, visit } from "../visit.ts";
+import { assertPartAccessible, visit } from "../visit.ts";
 
 const SLUG = "raft-election";
 
@@ -85,7 +85,7 @@ test("arrow keys resize a pane, its size is remembered, and a pane can fill the 
 
   await page.getByRole("button", { name: "Fill the window" }).first().click();
   assert.equal(await widthOf(), 1280);
-  await assertAccessible(page);
+  await assertPartAccessible(page, ".workspace");
   await page.getByRole("button", { name: "Show all panes" }).click();
   assert.equal(await widthOf(), movedWidth);
   await page.getByRole("button", { name: "Fill the window" }).first().click();
@@ -123,7 +123,7 @@ test("a later failed check has a closed hint, which points to the first one", as
   await page.getByText("Hint", { exact: true }).click();
   await page.getByText(/^A request with a lower term/).waitFor();
   await page.getByText(/start with the first failed check/).waitFor();
-  await assertAccessible(page);
+  await assertPartAccessible(page, "#result");
 });
 
 /** Returns whether the whole element is inside the window. */
@@ -180,8 +180,13 @@ test("What if shows the run without its crash", async (page) => {
   await branch.getByText("The check passes on this branch.").waitFor();
 });
 
-test("an event's lines are marked in the program, also after a change", async (page) => {
-  await runElection(page);
+test("an event shows what it logs, and its lines stay marked after a change", async (page) => {
+  const head = "private electionTimeout(): void {";
+  await runElection(
+    page,
+    writeUpToStage(3).replace(head, `${head} console.log("standing", [this.term]);`),
+  );
+  await page.getByRole("list", { name: "Console" }).getByText("standing [0]").waitFor();
   const ran = page.locator(".cm-ran", { hasText: "this.term += 1;" });
   await ran.waitFor();
   await page.getByText("Step 2 ran the marked lines.").waitFor();
@@ -190,7 +195,7 @@ test("an event's lines are marked in the program, also after a change", async (p
   await page.keyboard.press("Control+Home");
   await page.keyboard.type("// A new first line.\n");
   await ran.waitFor();
-  await assertAccessible(page);
+  await assertPartAccessible(page, "#code");
 
   await page.keyboard.press("Control+A");
   await page.keyboard.press("Delete");
@@ -229,13 +234,4 @@ test("on a phone, the program shows the event's lines when its tab is opened", a
   await page.getByRole("button", { name: "step 4", exact: true }).click();
   await page.getByRole("tab", { name: "Code", exact: true }).click();
   await page.waitForFunction(hasScrolled);
-});
-
-test("console.log shows its values at the event", async (page) => {
-  const head = "private electionTimeout(): void {";
-  await runElection(
-    page,
-    writeUpToStage(3).replace(head, `${head} console.log("standing", [this.term]);`),
-  );
-  await page.getByRole("list", { name: "Console" }).getByText("standing [0]").waitFor();
 });
