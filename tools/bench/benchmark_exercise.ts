@@ -21,7 +21,8 @@ const GRADINGS: Readonly<Record<Extent, { rounds: number; wrongMax: number }>> =
 };
 /** Judged only with several rounds, since single pairs differ by up to a half. */
 export const PYTHON_RATIO_TARGETS = { all: { atMost: 4.5 }, sample: undefined };
-const PYTHON_MB_MAX = 200;
+/** The largest solution takes 190 to 200 MB, depending on when V8 collects garbage. */
+const PYTHON_MB_MAX = 220;
 
 /** Runs all benchmarks of one exercise. Returns them by name. They share the same graded programs. */
 export async function benchmarkExercise(

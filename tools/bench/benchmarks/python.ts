@@ -1,11 +1,10 @@
-import { getLanguage } from "@/languages/languages.ts";
 import { ROOT } from "@/lib/root.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { type Benchmark, median } from "../benchmark.ts";
 import { benchmarkPython, type Extent, PYTHON_RATIO_TARGETS } from "../benchmark_exercise.ts";
 
-/** Single pairs are too noisy for 2.7, so a sample must stay within Python's extra CPU time. */
-const MEDIAN_RATIO_MAX = { all: 2.7, sample: getLanguage("python").cpuFactor };
+/** With single pairs, the median can reach 3, so a sample finds only larger changes. */
+const MEDIAN_RATIO_MAX = { all: 2.7, sample: 3.3 };
 
 /** Compares the CPU time of each exercise's solution in Python with that in TypeScript. */
 export async function measureBenchmarks(extent: Extent): Promise<[string, Benchmark][]> {
