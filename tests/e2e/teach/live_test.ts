@@ -1,5 +1,4 @@
 /** The page of a waiting submission while the server is killed and restarted. */
-import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { openSharedBrowser } from "../shared_site.ts";
