@@ -23,7 +23,6 @@ const PROGRAM_MIX = { starter: 25, unreadable: 15, wrong: 45, right: 15 };
 const PROGRAM_MIX_TEXT =
   `${PROGRAM_MIX.starter}% the starter, ${PROGRAM_MIX.unreadable}% that do not parse, ` +
   `${PROGRAM_MIX.wrong}% wrong programs, ${PROGRAM_MIX.right}% right ones, of ${SLUG}, drawn with a fixed seed`;
-const UNREADABLE_MIX = [{ part: 1, sources: ["export function (\n"] }];
 
 /**
  * Measures the whole site under load: a server as `start` runs it, and simulated learners in
@@ -37,11 +36,7 @@ export async function benchmarkLoad(
   const site = await startSite(undefined, { SUBMISSIONS_PER_MINUTE: "1000", ...settings });
   try {
     const measurements = await simulateLearners({ site, load, measuresServer: true });
-    const log = site.printed();
-    // A single submission leaves the site idle for the ten seconds of page views that go with it.
-    const idleLoad = { ...load, submissions: 1, submissionsPerSecond: 0.1, mix: UNREADABLE_MIX };
-    const idle = await simulateLearners({ site, load: idleLoad });
-    return createLoadBenchmarks(load, measurements, { log, idlePageMs: median(idle.pageTimesMs) });
+    return createLoadBenchmarks(load, measurements, site.printed());
   } finally {
     await site.stop();
   }
@@ -77,7 +72,7 @@ export async function benchmarkLongLoad(submissions: number): Promise<[string, B
       submissions,
       pagesPerSecond: LONG_LOAD_SUBMISSIONS_PER_SECOND,
       slug: SLUG,
-      mix: UNREADABLE_MIX,
+      mix: [{ part: 1, sources: ["export function (\n"] }],
       seed: 20_131_101,
     };
     const measurements = await simulateLearners({ site, load, measuresServer: true });
@@ -153,7 +148,7 @@ function readPhaseTimes(
 function createLoadBenchmarks(
   load: SimulatedLoad,
   measurements: LoadMeasurements,
-  { log, idlePageMs }: { readonly log: string; readonly idlePageMs: number },
+  log: string,
 ): [string, Benchmark][] {
   const { learners, submissionsPerSecond, submissions, pagesPerSecond } = load;
   const method =
@@ -167,30 +162,25 @@ function createLoadBenchmarks(
     value: number,
     unit = "ms",
   ): [string, Benchmark] => [`load-${name}`, { unit, method, measure: () => value }];
+  const verdictsPerSecond = 1_000 * verdictTimesMs.length / measurements.tookMs;
+  // Pages and first failures must not wait for the queue, which forms only if grading falls behind.
+  const hasQueue = verdictsPerSecond < submissionsPerSecond / 2;
+  const compareWithVerdict = (timesMs: readonly number[], atMost: number): Benchmark => ({
+    unit: "times the wait for a verdict",
+    target: hasQueue ? { atMost } : undefined,
+    method: `${method} The ratio of the medians.`,
+    measure: () => median(timesMs) / median(verdictTimesMs),
+  });
   return [
-    report(
-      "submissions-per-second",
-      1_000 * verdictTimesMs.length / measurements.tookMs,
-      "verdicts a second",
-    ),
+    report("submissions-per-second", verdictsPerSecond, "verdicts a second"),
     report("failing-run-p50", median(failureTimesMs)),
     report("verdict-p50", median(verdictTimesMs)),
     report("verdict-p99", quantile(verdictTimesMs, 0.99)),
     report("page-p50", median(pageTimesMs)),
     report("page-p99", quantile(pageTimesMs, 0.99)),
     report("draft-p99", quantile(draftTimesMs, 0.99)),
-    ["load-failing-run-to-verdict", {
-      unit: "times the wait for a verdict",
-      target: { atMost: 0.5 },
-      method: `${method} The ratio of the medians.`,
-      measure: () => median(failureTimesMs) / median(verdictTimesMs),
-    }],
-    ["load-page-to-idle", {
-      unit: "times the idle site's",
-      target: { atMost: 5 },
-      method: `${method} The median time for a page, against the same afterward.`,
-      measure: () => median(pageTimesMs) / idlePageMs,
-    }],
+    ["load-failing-run-to-verdict", compareWithVerdict(failureTimesMs, 0.5)],
+    ["load-page-to-verdict", compareWithVerdict(pageTimesMs, 0.02)],
     ["load-server-memory", {
       unit: "MB",
       target: { atMost: 300 },
