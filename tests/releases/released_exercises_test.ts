@@ -14,16 +14,11 @@ Deno.test("the exercises of each release pass `truthlab check --quick`", () =>
     (release) => runScript(release, ["tools/check.ts", "--quick", ...release.slugs]),
   ));
 
-for (const slug of new Set(allReleases.flatMap(({ slugs }) => slugs))) {
-  Deno.test(`${slug} of each release gives its solution 100 points, and fails a wrong program`, () =>
-    testEach(allReleases.filter(({ slugs }) => slugs.includes(slug)), async (release) => {
-      const { version } = release;
-      const output = await runScript(release, ["tests/releases/grade_exercise.ts", slug]);
+for (const release of allReleases) {
+  Deno.test(`each exercise of ${release.version} passes its solution, and fails a wrong program`, async () => {
+    const output = await runScript(release, ["tests/releases/grade_exercises.ts"]);
 
-      assert.deepEqual({ version, ...JSON.parse(output) }, {
-        version,
-        solution: { verdict: "passed", score: 100 },
-        wrongProgram: "failed",
-      });
-    }));
+    const expected = { solution: { verdict: "passed", score: 100 }, wrongProgram: "failed" };
+    assert.deepEqual(JSON.parse(output), release.slugs.map((slug) => ({ slug, ...expected })));
+  });
 }
