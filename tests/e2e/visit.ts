@@ -192,7 +192,7 @@ export async function assertFitsScreen(page: Page): Promise<void> {
  * Returns all violations that axe finds, as `rule: element`. Faster than axe's package for this
  * driver, which injects axe again each time and also returns all passed rules.
  */
-async function findViolations(page: Page, part?: string): Promise<string[]> {
+export async function findViolations(page: Page, part?: string): Promise<string[]> {
   if (!await page.evaluate(() => "axe" in globalThis)) {
     await page.evaluate(await Deno.readTextFile("node_modules/axe-core/axe.min.js"));
   }

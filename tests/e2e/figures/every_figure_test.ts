@@ -1,10 +1,11 @@
-/** What only a browser can tell about each figure. Its lesson is tested beside its source. */
+/** Checks that need a browser, for each figure. Its lesson is tested beside its source. */
 import assert from "node:assert/strict";
-import type { Locator, Page } from "playwright-core";
+import type { Locator } from "playwright-core";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { listSectionSlugs, openChapter } from "../chapter/open_chapter.ts";
 import { scrollToFigure } from "../open_figure.ts";
 import { locateTask, stepUntil } from "../play_scene.ts";
+import { findViolations } from "../visit.ts";
 
 /** Selects a figure's own controls, without those that every scene has. */
 const CONTROLS = ":is(button, input, [role=button], [role=slider]):not(.scene-timeline *)";
@@ -24,7 +25,7 @@ for (const [path, names] of Map.groupBy(listFigureNames(), findPage)) {
         const { hash } = new URL(page.url());
         if (hash.startsWith(`#${id}=`)) tasksByLink.set(hash, await locateTask(figure).innerText());
       }
-      assert.deepEqual(await listViolations(page), []);
+      assert.deepEqual(await findViolations(page, "figure[data-live]"), []);
 
       for (const [hash, task] of tasksByLink) {
         await page.evaluate(() => localStorage.clear());
@@ -88,18 +89,4 @@ function listCovered(figure: Locator): Promise<string[]> {
       return !button.contains(top) && !isAllowed;
     }).map((button) => button.ariaLabel ?? button.textContent!)
   );
-}
-
-/** Runs axe on the page's figures once. `assertAccessible()` would lay the page out three times. */
-async function listViolations(page: Page): Promise<string[]> {
-  await page.evaluate(await Deno.readTextFile("node_modules/axe-core/axe.min.js"));
-  return await page.evaluate(async () => {
-    const { axe } = globalThis as unknown as { readonly axe: typeof import("axe-core") };
-    const { violations } = await axe.run("figure[data-live]", {
-      resultTypes: ["violations"],
-      selectors: false,
-      preload: false,
-    });
-    return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`);
-  });
 }
