@@ -93,7 +93,8 @@ function describeResult({ name, value, unit, target, isMet, error }: BenchmarkRe
 }
 
 function formatNumber(value: number): string {
-  return value.toLocaleString("en-US", { maximumFractionDigits: value < 100 ? 2 : 0 });
+  const digits = value < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 };
+  return value.toLocaleString("en-US", digits);
 }
 
 interface BenchOptions {
