@@ -70,12 +70,6 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     programs: SANDBOX_TOOLS,
   },
   {
-    name: "programs",
-    folders: ["tests/exercises", "tests/python"],
-    permissions: createGradingPermissions,
-    programs: SANDBOX_TOOLS,
-  },
-  {
     name: "hostile",
     folders: ["tests/hostile"],
     permissions: createBundlingPermissions,
@@ -91,6 +85,12 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     name: "releases",
     folders: ["tests/releases"],
     permissions: createBundlingPermissions,
+    programs: SANDBOX_TOOLS,
+  },
+  {
+    name: "programs",
+    folders: ["tests/exercises", "tests/python"],
+    permissions: createGradingPermissions,
     programs: SANDBOX_TOOLS,
   },
   {
