@@ -36,7 +36,8 @@ Deno.test("an exercise's task passes axe, with the command for the learner's own
 
 Deno.test("the list of submissions passes axe", () =>
   chapter.on("/healthz", async (page) => {
-    await passExercise(page, "vector-clock");
+    // Its title is the longest, and must leave room for the time on a phone.
+    await passExercise(page, "pncounter");
     await page.goto(`${url}/teach/open#${token}`);
     await page.getByRole("link", { name: "Submissions" }).click();
     await page.locator("tbody tr").first().waitFor();

@@ -96,11 +96,11 @@ export default define.page<typeof handler>(({ data, state }) => {
 function SubmissionRow({ submission, title }: { submission: Attempt; title: string }) {
   const { id, learnerName, createdAt, verdict, failed } = submission;
   return (
-    <tr class="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1 border-b border-line py-3.5 hover:bg-sunken md:table-row md:py-0">
+    <tr class="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 border-b border-line py-3.5 hover:bg-sunken md:table-row md:py-0">
       <td class="md:py-3 md:pr-6 md:align-middle">
         <VerdictLabel verdict={chooseDisplayedVerdict(submission)} />
       </td>
-      <td class="break-words text-right md:py-3 md:pr-6 md:align-middle md:text-left">
+      <td class="text-right [overflow-wrap:anywhere] md:py-3 md:pr-6 md:align-middle md:text-left">
         {learnerName}
       </td>
       <td class="md:py-3 md:pr-6 md:align-middle">
