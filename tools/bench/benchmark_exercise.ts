@@ -1,6 +1,9 @@
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import { DEFAULT_LIMITS, SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
+import {
+  chooseVerdictLength,
+  VERDICT_LIMITS,
+} from "@/server/submissions/grader/language_grader.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingCpuMs } from "@/server/submissions/grader/verify_verdict.ts";
@@ -74,8 +77,8 @@ async function gradeEach(
     if (cpu === undefined || verdict.verdict !== expectedVerdict) {
       throw new Error(`${path} ${verdict.verdict}: expected ${expectedVerdict}`);
     }
-    const isRaft = exercises.find((exercise) => exercise.slug === slug)!.unit === "Raft";
-    const { cpuSeconds } = isRaft ? DEFAULT_LIMITS : SHORT_CPU_LIMITS;
+    const { unit } = exercises.find((exercise) => exercise.slug === slug)!;
+    const { cpuSeconds } = VERDICT_LIMITS[chooseVerdictLength(unit)];
     const limitMs = 1_000 * cpuSeconds * getLanguage(language).cpuFactor;
     const limitShare = Math.max(cpu.first, cpu.second) / limitMs;
     timedVerdicts.push({ verdict, cpuMs: cpu.first + cpu.second, limitShare });

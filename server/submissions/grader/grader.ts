@@ -27,7 +27,7 @@ import { BackgroundRuns } from "./background_runs.ts";
 import type { GradingJob } from "./confirm_failures.ts";
 import { type DeepSlice, runSlice, toDeepSlice } from "./deep_check.ts";
 import { type GraderHashes, hashGraders } from "./hash_graders.ts";
-import { type LanguageGrader, openLanguageGrader } from "./language_grader.ts";
+import { chooseVerdictLength, type LanguageGrader, openLanguageGrader } from "./language_grader.ts";
 import { readSuiteSummary, selectChecks, type SuiteSummary } from "./suite_summary.ts";
 import type { FirstFailure, SubmissionVerdict } from "./verdict.ts";
 
@@ -196,7 +196,7 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     hashes,
     hashesOf: (language) => find(language).hashes,
     grade(slug, source, options = {}) {
-      const length = units.get(slug) === "Raft" ? "long" : "short";
+      const length = chooseVerdictLength(units.get(slug));
       const language = find(options.language);
       return background.makeWayFor(() =>
         gradeProgram({ slug, source, language, length, summaryOf, log }, options)

@@ -13,7 +13,15 @@ import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders
  */
 type PoolName = "short" | "long" | "background";
 
+/** The limits of a verdict's child processes, before the language's factor for CPU time. */
+export const VERDICT_LIMITS = { short: SHORT_CPU_LIMITS, long: DEFAULT_LIMITS } as const;
+
 const BACKGROUND_NICENESS = 19;
+
+/** Returns which limits apply to the exercises of a unit. */
+export function chooseVerdictLength(unit: string | undefined): keyof typeof VERDICT_LIMITS {
+  return unit === "Raft" ? "long" : "short";
+}
 
 /** The part of a grader that differs by language: limits, image, API files and hashes. */
 export interface LanguageGrader {
@@ -54,9 +62,9 @@ export async function openLanguageGrader(
     return new ChildPool(options, isDefault ? count : 0);
   };
   const pools = {
-    short: openPool(SHORT_CPU_LIMITS, warmCount),
-    long: openPool(DEFAULT_LIMITS, Math.min(1, warmCount)),
-    background: openPool(DEFAULT_LIMITS, 0, BACKGROUND_NICENESS),
+    short: openPool(VERDICT_LIMITS.short, warmCount),
+    long: openPool(VERDICT_LIMITS.long, Math.min(1, warmCount)),
+    background: openPool(VERDICT_LIMITS.long, 0, BACKGROUND_NICENESS),
   };
   const describeMissingImage = (error: unknown): string =>
     `the runtime of ${language.title} cannot be read: run \`deno task build\`. ${error}`;
