@@ -78,7 +78,11 @@ Exit code: 0 complete, 1 a program had the wrong verdict, 64 wrong usage.`,
  *
  * @type {Readonly<Record<string, readonly string[]>>}
  */
-export const CHECKOUT_OPTIONS = { mutant: ["--break"], score: ["--stale", "--write"] };
+export const CHECKOUT_OPTIONS = {
+  gate: ["--thorough"],
+  mutant: ["--break"],
+  score: ["--stale", "--write"],
+};
 
 /**
  * Finds the exercises that a command needs.
