@@ -102,7 +102,7 @@ const STEPS = {
   async "the other tasks run, as far as they can in seconds"() {
     await task("check --quick retry-twice", 64);
     await task("hunt retry-twice", 64);
-    await task("bench shrink-size");
+    await task("bench engine-bundle");
     await task("ok --help");
     await task("submit --help");
     await task("migrate:postgres", 1);

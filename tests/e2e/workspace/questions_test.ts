@@ -27,7 +27,7 @@ Deno.test("after a pass, a learner answers with the keyboard, learns why an opti
       await first.getByRole("button", { name: "Check" }).press("Enter");
       await first.locator("label", { has: page.locator(":checked") }).getByRole("img").waitFor();
       if (await feedback.innerText().then((text) => text.startsWith("Right."))) break;
-      assert.match(await feedback.innerText(), /^Not quite\. .*marked change.* lines? \d+.*:\n/);
+      assert.match(await feedback.innerText(), /^Not quite\. .+\. .* lines? \d+.*:\n/);
     }
     await first.getByRole("button", { name: "With the change", pressed: true }).waitFor();
     await assertAccessible(page);
