@@ -70,11 +70,8 @@ async function sampleByChanges(
   const sample = chooseSample(shuffled, slugs, { hasAllSolutions });
   const advice = 'To grade all variants of some exercises, run "deno task gate SLUG...".';
   if (paths === undefined) console.log(`Git cannot tell which exercises have changed. ${advice}`);
-  if (
-    shuffled.some((each) =>
-      each.kind === "variant" && slugs.includes(each.slug) && !sample.includes(each)
-    )
-  ) {
+  const variants = shuffled.filter(({ kind, slug }) => kind === "variant" && slugs.includes(slug));
+  if (!variants.every((variant) => sample.includes(variant))) {
     console.log(`The changed exercises have more variants than the sample holds. ${advice}`);
   }
   return sample;

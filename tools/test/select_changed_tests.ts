@@ -8,7 +8,8 @@ import { isBelow } from "./test_sets.ts";
  * listing a folder. A row also applies if one of its files uses a changed file.
  */
 export const INDIRECT_TESTS: readonly (readonly [files: RegExp, ...tests: string[]])[] = [
-  [/^routes\//, "tests/routes", "tests/server", "tests/e2e/journey_test.ts"],
+  [/^routes\//, "tests/routes", "tests/server"],
+  [/^routes\/.*\.tsx$/, "tests/e2e/journey_test.ts", "tests/e2e/plain_pages_test.ts"],
   [/^routes\/(?:api\/)?(?:account|owner|passkeys|path|progress|token)/, "tests/e2e/account"],
   [/^routes\/(?:api\/)?(?:break|find|lab)\//, "tests/e2e/practice"],
   [/^routes\/(?:api\/)?(?:exercises|shares|submissions|t|theatre)\b/, "tests/e2e/workspace"],
