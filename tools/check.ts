@@ -11,7 +11,7 @@ import {
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
 import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
-import { checkSearches } from "./check/check_searches.ts";
+import { checkPlans } from "./check/check_plans.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";
 
@@ -23,7 +23,7 @@ const HELP =
   SLUG     check only these exercises
   --quick  grade no programs
 
-It checks files, descriptions and types, runs every exhaustive search on the solution, and grades
+It checks files, descriptions and types, runs the searches and scripts on the solution, and grades
 every program in exercises/ and solutions/.
 
 Exit code: 0 no errors, 1 errors found, ${EXIT_USAGE} wrong usage.`;
@@ -54,7 +54,7 @@ async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promis
       complaints.push(...await importAndCheckExercise(folders, slugs));
     }
     complaints.push(...await checkProgramTypes(programs));
-    complaints.push(...await checkSearches(programs.filter(({ kind }) => kind === "solution")));
+    complaints.push(...await checkPlans(programs.filter(({ kind }) => kind === "solution")));
     const allPrograms = [...programs, ...translations.flatMap(listTestPrograms)];
     if (!isQuick) complaints.push(...await checkVerdicts(allPrograms));
   }

@@ -14,7 +14,7 @@ export const AUTHOR_HELP = {
   SLUG     check only these exercises
   --quick  grade no programs
 
-It checks files, descriptions and types, runs every exhaustive search on the solution, and grades
+It checks files, descriptions and types, runs the searches and scripts on the solution, and grades
 every program in exercises/ and solutions/.
 
 Exit code: 0 no errors, 1 errors found, 64 wrong usage.`,

@@ -1,12 +1,13 @@
 /**
- * A worker that runs the searches of a hidden suite on its solution. It is a separate worker since
- * lockdown freezes all built-in objects.
+ * A worker that runs the searches and scripts of a hidden suite on its solution. It is a separate
+ * worker since lockdown freezes all built-in objects.
  */
 import "@/sandbox/inner/lockdown.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError } from "@/engine/world/guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import { findMissedStates } from "./find_missed_states.ts";
 import { findSearchProblems } from "./find_search_problems.ts";
 import type { TestProgram } from "./grade_programs.ts";
 
@@ -19,7 +20,10 @@ workerScope.onmessage = async ({ data: { slug, source, path } }) => {
   const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
   try {
     const solution = createGuest(source, suite.exports);
-    workerScope.postMessage(findSearchProblems(suite, solution, HIDDEN_SUITE_SEED));
+    workerScope.postMessage([
+      ...findSearchProblems(suite, solution, HIDDEN_SUITE_SEED),
+      ...findMissedStates(suite, solution, HIDDEN_SUITE_SEED),
+    ]);
   } catch (error) {
     if (!(error instanceof GuestError)) throw error;
     workerScope.postMessage([`${path}: ${error.message}`]);

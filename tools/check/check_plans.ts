@@ -1,10 +1,10 @@
 import type { TestProgram } from "./grade_programs.ts";
 import { startWorkerPool } from "./worker_pool.ts";
 
-/** Runs the searches of each solution's suite: see `findSearchProblems`. */
-export async function checkSearches(solutions: readonly TestProgram[]): Promise<string[]> {
+/** Runs each suite's searches and scripts on its solution: see `plan_worker.ts`. */
+export async function checkPlans(solutions: readonly TestProgram[]): Promise<string[]> {
   const pool = startWorkerPool<TestProgram, string[]>(
-    new URL("./search_worker.ts", import.meta.url),
+    new URL("./plan_worker.ts", import.meta.url),
   );
   return (await pool.run(solutions).finally(pool.close)).flat();
 }
