@@ -64,6 +64,7 @@ export { trustedGuest } from "./world/trusted_guest.ts";
 
 // Plans
 export { deliverChosen } from "./schedulers/deliver_chosen.ts";
+export { planBatchEdges } from "./schedulers/plan_batch_edges.ts";
 export { planCrashPoints } from "./schedulers/plan_crash_points.ts";
 export { planLongHistory } from "./schedulers/plan_long_history.ts";
 export { planPct } from "./schedulers/plan_pct.ts";

@@ -126,7 +126,8 @@ function listMessages({ queue }: World): PendingEvent[] {
   );
 }
 
-class ReplyLog implements OpenCommandLog {
+/** Counts a command as done at its first reply. */
+export class ReplyLog implements OpenCommandLog {
   readonly open = new Set<string>();
 
   observe(_: Moment, observation: Observation): void {

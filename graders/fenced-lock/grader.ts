@@ -8,6 +8,7 @@ import {
   type NodeId,
   OUTAGE_MS_MAX,
   type Plan,
+  planBatchEdges,
   planCrashPoints,
   planLongHistory,
   planSwarm,
@@ -318,6 +319,20 @@ const LONG_HISTORY_PLAN = planLongHistory(
   },
 );
 
+/** Enough lines for a batch of 256, and few enough for the world's limit. */
+const BATCH_LINE_COUNT = 260;
+
+/** After the crash, n4 goes first: to n3, a token that it has had before is only a repeated grant. */
+const BATCH_EDGES_PLAN = planBatchEdges(
+  "a crash at the edge of a batch",
+  { nodes: ["n1", "n2", ...TWO_WORKERS], spawn, stepsMax: 400, settleMs: ADDED_WITHIN_MS },
+  {
+    commands: Array.from({ length: BATCH_LINE_COUNT }, (_, index) => `command n3 "${index + 1}"`),
+    waitMsMax: ADDED_WITHIN_MS,
+    ending: `pause n3\ndrop n3>n1 all?\ncommand n4 "milk"\nrun 2500ms`,
+  },
+);
+
 function createClients(context: ClientContext<SwarmSetup>): Clients {
   const { scenario, values, pickNode, commandCount } = context;
   const next = () => ({
@@ -412,6 +427,7 @@ const PLANS: readonly Plan[] = [
   ),
   LONG_HISTORY_PLAN,
   MANY_LEASES_PLAN,
+  BATCH_EDGES_PLAN,
   planSwarm(WORLD, {
     work: 125_000,
     setUp: (nodes) => ({ nodes, spawn }),

@@ -1,0 +1,109 @@
+import type { Data, Moment, NodeId, Observation } from "../types.ts";
+
+/** Steps of one shape are edges if there are at most this many for each command. */
+const EDGE_SHARE_MAX = 0.6;
+/** Maximum number of edges with the same shape. */
+const OCCURRENCES_MAX = 3;
+/** A saved object with more fields counts as a table, of which only the size matters. */
+const FIELDS_MAX = 8;
+const DEPTH_MAX = 3;
+
+/** A step in which a node does something that it does not do for every command. */
+export interface Edge {
+  readonly node: NodeId;
+  readonly step: number;
+  /** Index of the command that was running. */
+  readonly command: number;
+  /** The places for a crash inside the step, each as the number of effects before it. */
+  readonly crashPoints: number[];
+}
+
+interface Step extends Edge {
+  /** Descriptions of the effects that can outlast a crash, without direct repeats. */
+  readonly shape: string[];
+}
+
+/**
+ * Watches a run with many similar commands, and finds the steps that differ from their neighbors:
+ * those in which a program reserves a block, begins a page, syncs or compacts.
+ */
+export class EdgeFinder {
+  /** Index of the command that is running. */
+  command = 0;
+  readonly #steps: Step[] = [];
+  /** By node and key: the last value on the disk. */
+  readonly #values = new Map<string, Data>();
+  #current: Step | undefined;
+  #effectCount = 0;
+
+  observe({ node, step }: Moment, observation: Observation): undefined {
+    const { kind } = observation;
+    if (kind === "deliver" || kind === "fire" || kind === "command") {
+      this.#current = { node, step, command: this.command, crashPoints: [0], shape: [] };
+      this.#effectCount = 0;
+      return;
+    }
+    this.#effectCount++;
+    const description = this.#describeEffect(node, observation);
+    if (description === undefined || this.#current?.step !== step) return;
+    const { shape, crashPoints } = this.#current;
+    if (shape.length === 0) this.#steps.push(this.#current);
+    // Of many similar effects in a row, only the first and the last get a crash.
+    if (shape.at(-1) !== description) shape.push(description);
+    else if (crashPoints.length > shape.length + 1) crashPoints.pop();
+    crashPoints.push(this.#effectCount);
+  }
+
+  /** Returns the first edge of each shape, then the second of each, and so on. */
+  listEdges(): Edge[] {
+    // The first command differs in most programs, since it finds an empty disk.
+    const laterSteps = this.#steps.filter(({ command }) => command > 0);
+    const groups = new Map<string, Step[]>();
+    for (const step of laterSteps) {
+      const key = `${step.node} ${step.shape.join()}`;
+      if (!groups.has(key)) groups.set(key, []);
+      groups.get(key)!.push(step);
+    }
+    const rare = [...groups.values()].filter(({ length }) =>
+      length <= EDGE_SHARE_MAX * this.command
+    );
+    return Array.from(
+      { length: OCCURRENCES_MAX },
+      (_, index) => rare.flatMap((steps) => steps[index] ?? []),
+    ).flat();
+  }
+
+  #describeEffect(node: NodeId, effect: Observation): string | undefined {
+    const { kind } = effect;
+    if (kind === "sync" || kind === "send" || kind === "apply" || kind === "reply") return kind;
+    if (kind !== "save" && kind !== "write") return undefined;
+    const place = `${node} ${effect.key}`;
+    const change = describeChange(this.#values.get(place), effect.value, DEPTH_MAX);
+    this.#values.set(place, effect.value);
+    return `${kind} ${withoutNumbers(effect.key)} ${change}`;
+  }
+}
+
+/** Says which parts of a saved value have changed, grown or shrunk, but not by how much. */
+function describeChange(before: Data, after: Data, depth: number): string {
+  if (before === after) return "same";
+  if (before === undefined || before === null) return "new";
+  if (after === undefined || after === null) return "gone";
+  if (typeof before !== "object" || typeof after !== "object") return "changed";
+  const size = sizeOf(after);
+  if (size !== sizeOf(before)) return size > sizeOf(before) ? "larger" : "smaller";
+  if (depth === 0 || size > FIELDS_MAX) return "same";
+  const changes = Object.keys(after).map((field) =>
+    describeChange(Reflect.get(before, field), Reflect.get(after, field), depth - 1)
+  );
+  return changes.every((change) => change === "same") ? "same" : `{${changes.join()}}`;
+}
+
+function sizeOf(value: object): number {
+  if (Array.isArray(value)) return value.length;
+  return value instanceof Map || value instanceof Set ? value.size : Object.keys(value).length;
+}
+
+function withoutNumbers(key: string): string {
+  return key.replace(/\d+/g, "#");
+}
