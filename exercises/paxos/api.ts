@@ -107,8 +107,8 @@ export interface Context<OwnMessage = never> {
    */
   now(): number;
   /**
-   * Returns a random number from 0 up to, but not including, 1. Math.random is
-   * not available.
+   * Returns a random number from 0 up to, but not including, 1. Math.random
+   * draws from the same numbers.
    */
   random(): number;
   /** Adds a line to the trace, for you to read. */

@@ -86,8 +86,8 @@ export interface Context {
    */
   now(): number;
   /**
-   * Returns a random number from 0 up to, but not including, 1. Math.random is
-   * not available.
+   * Returns a random number from 0 up to, but not including, 1. Math.random
+   * draws from the same numbers.
    */
   random(): number;
   /** Sends a message. The network may lose, delay, duplicate or reorder it. */

@@ -108,16 +108,15 @@ Deno.test("createEditorLanguageService() rejects globals of browsers and of Deno
 });
 
 Deno.test("createEditorLanguageService() rejects language features that the compartment lacks", () => {
-  const source = "export const now = Date.now() + Math.random();\nexport const p = Promise;\n";
+  const source = "export const now = Date.now() + Math.random() + performance.now();\n" +
+    "export const p = Promise;\n";
 
   const found = diagnose(source);
 
   assert.deepEqual(found.map(({ from, to }) => source.slice(from, to)), [
-    "Date",
-    "Math.random",
     "Promise",
   ]);
-  assert.match(found[0].message, /Date is not available here: a replay could not repeat it/);
+  assert.match(found[0].message, /Promise is not available here/);
 });
 
 Deno.test("createEditorLanguageService() warns about return values of handlers, and about misspelled handlers", () => {
@@ -149,9 +148,9 @@ Deno.test("createEditorLanguageService() warns about return values of handlers, 
 });
 
 Deno.test("createEditorLanguageService() lets a program choose any names for its own declarations", () => {
-  const source = `class Date {}
+  const source = `class Proxy {}
 export type Later = Promise<number>;
-export const own = { Promise: 1, at: new Date() };
+export const own = { Promise: 1, at: new Proxy() };
 export const read = own.Promise;\n`;
 
   assert.deepEqual(diagnose(source), []);
@@ -177,7 +176,7 @@ Deno.test("createEditorLanguageService() does not suggest unavailable globals", 
     .map(({ name }) => name);
 
   assert.ok(names.includes("Map") && names.includes("structuredClone"));
-  for (const name of ["Promise", "Date", "Proxy", "eval"]) assert.ok(!names.includes(name), name);
+  for (const name of ["Promise", "Proxy", "eval"]) assert.ok(!names.includes(name), name);
 });
 
 Deno.test("createEditorLanguageService() describes a name at the pointer", () => {

@@ -3,16 +3,13 @@ import { describeUnknownName, KNOWN_GLOBALS } from "@/sandbox/inner/known_global
 import type { TypeScript } from "./create_editor_language_service.ts";
 import type { ProgramDiagnostic } from "./protocol.ts";
 
-/** Members of the sandbox's globals that throw an exception when they are called. */
-const MEMBERS_MISSING_IN_SANDBOX = new Set(["Math.random"]);
-
 /** Returns whether a global exists when the program runs. */
 export function isGlobalAvailable(name: string): boolean {
   return KNOWN_GLOBALS.has(name);
 }
 
 /**
- * Finds globals that exist in TypeScript's library but not in the sandbox, such as `Date` or
+ * Finds globals that exist in TypeScript's library but not in the sandbox, such as `Proxy` or
  * `Promise`. TypeScript does not report them, so the program would only fail when it runs.
  */
 export function findMissingGlobals(
@@ -41,15 +38,9 @@ function getMissingGlobalName(
   checker: ts.TypeChecker,
   node: ts.Node,
 ): string | undefined {
-  if (typescript.isPropertyAccessExpression(node)) {
-    const name = `${node.expression.getText()}.${node.name.text}`;
-    return MEMBERS_MISSING_IN_SANDBOX.has(name) && isDeclaredInLibrary(checker, node.expression)
-      ? name
-      : undefined;
-  }
   if (!typescript.isIdentifier(node) || isGlobalAvailable(node.text)) return undefined;
   const { parent } = node;
-  // In `x.Date` and `{ Date: 1 }`, the name does not refer to the global.
+  // In `x.Proxy` and `{ Proxy: 1 }`, the name does not refer to the global.
   if ("name" in parent && parent.name === node) return undefined;
   return isDeclaredInLibrary(checker, node) ? node.text : undefined;
 }

@@ -13,5 +13,10 @@ ${
 }
 }
 declare var console: Console;
+declare var performance: {
+  /** Returns the time on this node's clock, like \`Date.now()\`. */
+  now(): number;
+  readonly timeOrigin: number;
+};
 declare function structuredClone<T>(value: T): T;
 `;

@@ -10,6 +10,8 @@ import {
 import { KNOWN_GLOBALS } from "./known_globals.ts";
 import { LoadError } from "@/languages/load_error.ts";
 import { METER, Meter } from "./meter.ts";
+import { createNodeGlobals, type NodeSources } from "./node_globals.ts";
+import { NodeInstances } from "./node_instances.ts";
 import { prepare, type PreparedProgram } from "./prepare.ts";
 import { HAS_CALL_SITES, PROGRAM_URL } from "./stack_frames.ts";
 
@@ -61,25 +63,43 @@ export function createGuest(
   const { onLine, onLog, tracksLines = !HAS_CALL_SITES } = options;
   const prepared = prepare(source, { tellsLines: onLine !== undefined, tracksLines });
   const meter = new Meter(onLine, options.fuelTotal);
-  const evaluate = compile(prepared, meter, onLog);
-  const evaluateAndCheck = () => {
-    const evaluated = runMetered(meter, evaluate);
+  let isMuted = false;
+  const evaluate = compile(prepared, meter, (...values) => void (isMuted || onLog?.(...values)));
+  const evaluateAndCheck = (sources?: NodeSources) => {
+    const evaluated = runMetered(meter, () => evaluate(sources));
     checkExports(evaluated.exports, exports);
     return evaluated;
   };
+  const nodeInstances = new NodeInstances({
+    check: (sources) => evaluateAndCheck(sources).exports,
+    evaluate(sources) {
+      isMuted = true;
+      try {
+        return evaluate(sources).exports;
+      } finally {
+        isMuted = false;
+      }
+    },
+    findLine: () => meter.findLine(new Error()),
+  });
   let sharedExports: Exports | undefined;
   /** The value that `explain` has described last, and the line that threw it. */
   let explained: { readonly thrown?: unknown; readonly line?: number } = {};
   return {
     source,
     isCopyable: prepared.isCopyable,
-    instantiate() {
+    instantiate(random) {
+      if (prepared.usesNodeGlobals) return nodeInstances.instantiate(random);
       if (prepared.statelessNames === undefined || options.isAlwaysFresh) {
         return evaluateAndCheck().exports;
       }
       return sharedExports ??= freezeDeep(evaluateAndCheck()).exports;
     },
-    enter: () => meter.start(),
+    restart: (exports) => nodeInstances.restart(exports),
+    enter() {
+      nodeInstances.random.reset();
+      meter.start();
+    },
     leave(thrown) {
       if (thrown !== undefined) meter.rememberLine(thrown);
       meter.stop();
@@ -97,6 +117,7 @@ export function createGuest(
     withLogListener: (onLog) =>
       source.includes("console") ? createGuest(source, exports, { onLog }) : undefined,
     readPrivateFields: (instance) => meter.readPrivateFields(instance),
+    listWarnings: () => nodeInstances.listWarnings(),
   };
 }
 
@@ -107,17 +128,22 @@ interface Evaluated {
   readonly shared: readonly unknown[];
 }
 
-/** Compiles the program once. Each call of the returned function evaluates it again. */
+/**
+ * Compiles the program once. Each call of the returned function evaluates it again, with a node's
+ * clock and random numbers if it gets them.
+ */
 function compile(
   prepared: PreparedProgram,
   meter: Meter,
-  onLog: GuestOptions["onLog"] = () => undefined,
-): () => Evaluated {
+  onLog: (...values: unknown[]) => void,
+): (sources?: NodeSources) => Evaluated {
   const compartment = new Compartment({ __options__: true, globals: {} });
   const globals = compartment.globalThis;
   for (const name of Object.getOwnPropertyNames(globals)) {
     if (!KNOWN_GLOBALS.has(name)) delete globals[name];
   }
+  // SES's `Date` has no clock, but it reveals the machine's time zone.
+  delete globals.Date;
   // For the editor, `islands/language/globals.ts` has the types of structuredClone and console.
   globals.structuredClone = (value: unknown) => copyData(value);
   // A bound function does not reveal its source code.
@@ -133,7 +159,11 @@ function compile(
   const code = `(function(${METER},${names.join()}){"use strict";return function(){${prepared.code}
 ;return{exports:{${exportFields.join()}},shared:[${sharedNames.join()}]}}})\n//# sourceURL=${PROGRAM_URL}`;
   const evaluator = evaluateText(compartment, code);
-  return evaluator(meter, ...names.map((name) => globals[name])) as () => Evaluated;
+  const bind = (values: Readonly<Record<string, unknown>>) =>
+    evaluator(meter, ...names.map((name) => values[name])) as () => Evaluated;
+  const evaluate = bind(globals);
+  return (sources) =>
+    sources === undefined ? evaluate() : bind(createNodeGlobals(globals, sources))();
 }
 
 type Evaluator = (...values: unknown[]) => unknown;

@@ -234,13 +234,6 @@ const REFUSALS: readonly [name: string, body: string, expected: object][] = [
     "const a = Array(50000).fill(0); for (let i = 0; i < 1e6; i++) Math.max(...a);",
     { limit: "fuel" },
   ],
-  ["Math.random", "return Math.random();", {
-    message: /Math\.random is not available here: .* Use this\.context\.random\(\)/,
-  }],
-  ["Date", "return new Date();", {
-    message:
-      /Date is not available here: a replay could not repeat it\. Use this\.context\.now\(\)/,
-  }],
   ["setTimeout", "setTimeout(() => 1, 5);", {
     message: /setTimeout is not available here: use this\.context\.setTimer\(\)/,
   }],
@@ -379,7 +372,7 @@ Deno.test("a program that reaches a limit gets the line", () => {
 Deno.test("the global object has no unavailable names", () => {
   const names = run("export function run() { return Object.getOwnPropertyNames(globalThis); }");
 
-  assert.ok(!/Temporal|Promise|Proxy|Date|Function|Float16/.test((names as string[]).join()));
+  assert.ok(!/Temporal|Promise|Proxy|Function|Float16/.test((names as string[]).join()));
 });
 
 Deno.test("checks can read the private fields of an object and of its superclass", () => {

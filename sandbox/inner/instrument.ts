@@ -5,7 +5,6 @@ import { describeUnknownName, KNOWN_GLOBALS } from "./known_globals.ts";
 import { METER } from "./meter.ts";
 import {
   type AstNode,
-  childrenOf,
   hasOptionalChaining,
   isFunction,
   isLoop,
@@ -74,7 +73,6 @@ export function instrument(
     else if (node.type === "BinaryExpression" || node.type === "AssignmentExpression") {
       instrumentPower(node, edits);
     } else if (node.type === "Identifier") explainUnknownName(node, ancestors, declared, edits);
-    else if (isMathRandom(node, declared)) replaceWithError(node, "Math.random", edits);
   });
 }
 
@@ -271,12 +269,6 @@ function isRead(node: AstNode, ancestors: readonly AstNode[]): boolean {
     default:
       return true;
   }
-}
-
-function isMathRandom(node: AstNode, declared: ReadonlySet<string>): boolean {
-  return node.type === "MemberExpression" && nameOf(node.object) === "Math" &&
-    !declared.has("Math") && nameOf(node.property) === "random" &&
-    childrenOf(node).length === 2;
 }
 
 function replaceWithError(node: AstNode, name: string, edits: Edits): void {

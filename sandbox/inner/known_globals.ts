@@ -12,13 +12,9 @@ export const KNOWN_GLOBALS: ReadonlySet<string> = new Set(
     "BigUint64Array Boolean DataView Error AggregateError EvalError RangeError ReferenceError " +
     "SyntaxError TypeError URIError Int8Array Int16Array Int32Array Uint8Array " +
     "Uint8ClampedArray Uint16Array Uint32Array Iterator JSON Map Math Number Object Reflect " +
-    "RegExp Set String Symbol WeakMap WeakSet console structuredClone").split(" "),
+    "RegExp Set String Symbol WeakMap WeakSet console structuredClone Date performance").split(" "),
 );
 
-const TIME_HINT = "a replay could not repeat it. Use this.context.now() in a class that gets a " +
-  "context, or the time that the exercise passes to your program";
-const RANDOM_HINT =
-  "a replay could not repeat it. Use this.context.random() in a class that gets a context";
 const TIMER_HINT = "use this.context.setTimer() and onTimer() in a class that gets a context";
 const EXPORT_HINT = "write `export` before what your file offers";
 
@@ -27,10 +23,7 @@ const EXPORT_HINT = "write `export` before what your file offers";
  * clock reading, some neither.
  */
 const HINTS: Readonly<Record<string, string>> = {
-  "Math.random": RANDOM_HINT,
-  crypto: RANDOM_HINT,
-  Date: TIME_HINT,
-  performance: TIME_HINT,
+  crypto: "use Math.random(), which the simulator can repeat",
   setTimeout: TIMER_HINT,
   setInterval: TIMER_HINT,
   Promise: "handlers run to their end at once",

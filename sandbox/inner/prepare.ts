@@ -6,6 +6,7 @@ import { extractExports } from "./extract_exports.ts";
 import { instrument, type InstrumentOptions } from "./instrument.ts";
 import { findStatelessDeclarations } from "./is_stateless.ts";
 import { createSyntaxError } from "@/languages/load_error.ts";
+import { usesNodeGlobals } from "./uses_node_globals.ts";
 import { rejectUnsupportedSyntax } from "./reject_unsupported_syntax.ts";
 import { isTooDeep, type StrippedProgram, stripTypes } from "./strip_types.ts";
 import { type AstNode, walkSyntax } from "./syntax_tree.ts";
@@ -29,6 +30,8 @@ export interface PreparedProgram {
    * the top level.
    */
   readonly isCopyable: boolean;
+  /** True if it may use `Math.random`, `Date` or `performance`. Nodes then share no evaluation. */
+  readonly usesNodeGlobals: boolean;
 }
 
 /**
@@ -60,7 +63,13 @@ function prepareText(source: string, options?: InstrumentOptions): PreparedProgr
   instrument(program, edits, options);
   const stateless = findStatelessDeclarations(program);
   const isCopyable = stateless !== undefined && !hasPrivateNames(program);
-  return { code: edits.apply(), exports, statelessNames: stateless, isCopyable };
+  return {
+    code: edits.apply(),
+    exports,
+    statelessNames: stateless,
+    isCopyable,
+    usesNodeGlobals: usesNodeGlobals(program),
+  };
 }
 
 function parseProgram(stripped: StrippedProgram, onToken: Token[], onComment: Comment[]): AstNode {

@@ -787,8 +787,8 @@ export class LamportClock {`,
     ]],
   },
   wall_clock: {
-    fails: "no-exception",
-    why: "It uses the wall clock, which differs between nodes and cannot be read here.",
+    fails: "one-node",
+    why: "It uses the wall clock, which differs between nodes and stands still here.",
     edits: [["this.time += 1;", "this.time = Date.now();"]],
   },
   what_is_named_first_is_earlier: {

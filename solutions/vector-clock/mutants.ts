@@ -796,8 +796,8 @@ export type Clock = readonly number[];`,
     ]],
   },
   wall_clock: {
-    fails: "no-exception",
-    why: "It uses the wall clock, which differs between replicas and cannot be read here.",
+    fails: "own-step",
+    why: "It uses the wall clock, which differs between replicas and stands still here.",
     edits: [[
       "return { ...clock, [node]: (clock[node] ?? 0) + 1 };",
       "return { ...clock, [node]: Date.now() };",

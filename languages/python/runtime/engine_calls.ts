@@ -1,5 +1,6 @@
 import type { Data } from "@/engine/types.ts";
 import { LimitExceededError } from "@/engine/world/guest.ts";
+import { LibraryRandom } from "../../library_random.ts";
 import { translateText } from "../translate.ts";
 import type { Pointer } from "./c_api.ts";
 import { type DataReader, toObject } from "./data_reader.ts";
@@ -15,8 +16,6 @@ const CHECKED_CALLS: ReadonlySet<string> = new Set(["apply", "note", "reply"]);
 /** The places at which `inside/simulator.py` asks for a random number and the time. -1 is an error. */
 const RANDOM_PLACE = -2;
 const CLOCK_PLACE = -3;
-/** The multiples of the golden ratio spread evenly between 0 and 1. */
-const REPETITION_STEP = 0.6180339887498949;
 
 /** The object on whose behalf Python runs. */
 export interface Caller {
@@ -38,9 +37,7 @@ export function isEngineValue(value: unknown): value is object {
  * place among the values that the running object's constructor got, so it reaches no other node's.
  */
 export class EngineCalls {
-  /** The number that the running handler has drawn last, or -1. */
-  lastDraw = -1;
-  #repetitionCount = 0;
+  readonly random: LibraryRandom = new LibraryRandom();
   readonly #python: Interpreter;
   readonly #loaded: LoadedProgram;
   readonly #reader: DataReader;
@@ -73,7 +70,10 @@ export class EngineCalls {
   call({ engineValues, globals }: Caller, pointers: readonly Pointer[]): Pointer {
     const python = this.#python;
     const place = python.readSmallInt(pointers[0]) ?? -1;
-    if (place === RANDOM_PLACE) return this.#writer.write(this.#draw(engineValues[0], globals));
+    if (place === RANDOM_PLACE) {
+      const random = this.#findMethod(engineValues[0], "random") ?? globals.random;
+      return this.#writer.write(this.random.draw(random));
+    }
     if (place === CLOCK_PLACE) {
       return this.#writer.write(this.#findMethod(engineValues[0], "now")?.() ?? null);
     }
@@ -100,17 +100,6 @@ export class EngineCalls {
       return this.#raise(error as Error, (message) => translateText(message, this.#api));
     }
     return this.#writer.write(result);
-  }
-
-  /**
-   * Returns a number for Python's library. In a search, the engine's numbers are all the same. A loop
-   * that draws until it gets another one must end, so each repetition moves on by a step.
-   */
-  #draw(context: object | undefined, globals: Caller["globals"]): number {
-    const number = (this.#findMethod(context, "random") ?? globals.random)();
-    this.#repetitionCount = number === this.lastDraw ? this.#repetitionCount + 1 : 0;
-    this.lastDraw = number;
-    return (number + this.#repetitionCount * REPETITION_STEP) % 1;
   }
 
   /** Returns a method of the context, if the API lists it. */

@@ -1,5 +1,6 @@
 import { type ProgramWarning, WARNING_LENGTH_MAX, WARNINGS_MAX } from "@/engine/world/guest.ts";
 import type { Program } from "../../language.ts";
+import { NO_CLOCK_WARNING } from "../../no_clock_warning.ts";
 import { FUEL_PER_CALL } from "./errors.ts";
 import { FuelMeter } from "./fuel_meter.ts";
 import type { Image } from "./image/image_format.ts";
@@ -32,11 +33,7 @@ const NOTICED_TEXTS: ReadonlyMap<unknown, string> = new Map([
     "`hash()` of a string is the same on all nodes here, but differs between real processes. If " +
     "nodes must agree on it, use `hashlib.sha256(text.encode())`.",
   ],
-  [
-    "clock",
-    "This exercise gives your code no clock to read, so the time here is always 0. To order events, " +
-    "use only what your methods get, or count.",
-  ],
+  ["clock", NO_CLOCK_WARNING],
   [
     "drawn",
     "This line runs once for all nodes, so they all get the same random value. If they must " +

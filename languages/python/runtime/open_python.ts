@@ -1,7 +1,7 @@
 import { ForeignObject } from "@/engine/world/foreign.ts";
 import { type Exports, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
-import { Random } from "@/engine/world/random.ts";
 import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
+import { createOwnRandom } from "../../library_random.ts";
 import { PythonNotation } from "../notation.ts";
 import { findException } from "./errors.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
@@ -94,12 +94,6 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
     readPrivateFields: (instance) =>
       instance instanceof PythonObject ? [instance.readFields()] : [],
   };
-}
-
-/** Returns repeatable numbers for an instance that is not a node, such as a monitor's. */
-function createOwnRandom(): () => number {
-  let random: Random | undefined;
-  return () => (random ??= new Random(0, "instance")).unit();
 }
 
 /** By result of `createExports`: a function that gives it new variables. */

@@ -116,7 +116,7 @@ export class RunningProgram {
       );
       this.#listeners = listeners;
     }
-    this.#engineCalls.lastDraw = -1;
+    this.#engineCalls.random.reset();
     meter.start();
   }
 

@@ -38,15 +38,15 @@ test("the editor reports type errors, and describes, completes and renames names
 
 /** Type errors and functions that are not available are listed, until they are gone. */
 async function checkErrors(page: Page): Promise<void> {
-  await appendText(page, "\nexport const wrong: string = Date.now();\n");
+  await appendText(page, "\nexport const wrong: string = Proxy.length;\n");
   await page.getByRole("button", { name: "2 errors" }).click();
   const problems = page.getByRole("listbox", { name: "Diagnostics" });
   const first = problems.getByText(
     /^Line \d+: Type 'number' is not assignable to type 'string'\.$/,
   );
   await first.waitFor();
-  await page.locator(".cm-activeLine", { hasText: "Date.now()" }).waitFor();
-  await problems.getByText(/Date is not available here: a replay could not repeat it/).waitFor();
+  await page.locator(".cm-activeLine", { hasText: "Proxy.length" }).waitFor();
+  await problems.getByText(/Proxy is not available here/).waitFor();
   assert.equal(await problems.getByRole("option").count(), 2, "unused names are no errors");
   await appendText(page, "\nexport class Echo { onMessage() { return [1]; } }\n");
   await problems.getByText(/The return value of onMessage is ignored/).waitFor();

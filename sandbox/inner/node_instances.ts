@@ -1,0 +1,90 @@
+import type { Exports, ProgramWarning } from "@/engine/world/guest.ts";
+import { createOwnRandom, LibraryRandom } from "@/languages/library_random.ts";
+import { NO_CLOCK_WARNING } from "@/languages/no_clock_warning.ts";
+import type { NodeSources } from "./node_globals.ts";
+
+export interface NodeInstancesOptions {
+  /** Evaluates the file with its own meter, and checks its exports. */
+  readonly check: (sources: NodeSources) => Exports;
+  /** Evaluates the file during a call into the program, without output. */
+  readonly evaluate: (sources: NodeSources) => Exports;
+  /** Returns the line of the program that is running. */
+  readonly findLine: () => number | undefined;
+}
+
+/**
+ * Instantiates a program that uses `Math.random`, `Date` or `performance`. As in Python, they use
+ * the context that the exported class's constructor gets. An instance evaluates the file at its
+ * first call, so the top level has that context, too.
+ */
+export class NodeInstances {
+  readonly random: LibraryRandom = new LibraryRandom();
+  readonly #options: NodeInstancesOptions;
+  readonly #restarts = new WeakMap<Exports, () => void>();
+  #exportedFunctions: readonly string[] | undefined;
+  /** True if the top level draws a number or reads the clock, so it differs with each start. */
+  #isTopLevelVarying = false;
+  #warnings: readonly ProgramWarning[] | undefined;
+
+  constructor(options: NodeInstancesOptions) {
+    this.#options = options;
+  }
+
+  /** @param ownRandom serves a program without a context. */
+  instantiate(ownRandom: () => number = createOwnRandom()): Exports {
+    let context: Partial<NodeSources> = {};
+    let evaluated: Exports | undefined;
+    const sources: NodeSources = {
+      random: () => this.random.draw(context.random ?? ownRandom),
+      now: () => context.now?.() ?? this.#readMissingClock(),
+    };
+    const find = (name: string) =>
+      (evaluated ??= this.#options.evaluate(sources))[name] as () => unknown;
+    const exports: Record<string, unknown> = Object.create(null);
+    for (const name of this.#exportedFunctions ??= this.#check()) {
+      exports[name] = function (...values: unknown[]) {
+        if (new.target === undefined) return Reflect.apply(find(name), undefined, values);
+        context = readSources(values[0]);
+        return Reflect.construct(find(name), values);
+      };
+    }
+    if (this.#isTopLevelVarying) this.#restarts.set(exports, () => evaluated = undefined);
+    return exports;
+  }
+
+  /** See `Guest.restart`. */
+  restart(exports: Exports): void {
+    this.#restarts.get(exports)?.();
+  }
+
+  listWarnings(): readonly ProgramWarning[] {
+    return this.#warnings ?? [];
+  }
+
+  /** Evaluates the file once outside of any node. Returns the names of its functions and classes. */
+  #check(): string[] {
+    const read = (source: () => number) => () => {
+      this.#isTopLevelVarying = true;
+      return source();
+    };
+    const exports = this.#options.check({ random: read(createOwnRandom()), now: read(() => 0) });
+    return Object.keys(exports).filter((name) => typeof exports[name] === "function");
+  }
+
+  #readMissingClock(): number {
+    if (this.#warnings === undefined) {
+      const line = this.#options.findLine();
+      this.#warnings = line === undefined ? [] : [{ line, text: NO_CLOCK_WARNING }];
+    }
+    return 0;
+  }
+}
+
+/** Returns the clock and the random numbers of a constructor's argument, if it is a context. */
+function readSources(argument: unknown): Partial<NodeSources> {
+  const { random, now } = Object(argument);
+  return {
+    random: typeof random === "function" ? random : undefined,
+    now: typeof now === "function" ? now : undefined,
+  };
+}
