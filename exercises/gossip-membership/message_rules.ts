@@ -174,6 +174,8 @@ function hasSentAck({ sends }: Turn, ack: ExpectedAck): boolean {
 export class FewMessages implements Rule {
   readonly log = new ProbeLog();
   readonly lastPings: Instant[] = [];
+  /** By `seq`: the pings that the node has sent for others. */
+  readonly relayedPings = new Map<number, Instant & { readonly to: NodeId }>();
 
   constructor(readonly view: MemberView) {}
 
@@ -186,9 +188,13 @@ export class FewMessages implements Rule {
       const what = `asked ${to} to ping ${message.target}, ${fault}`;
       return reportTurn(this.view, turn, { what, peers: [to, message.target] });
     }
-    const pings = turn.sends.filter(({ message }) => message.type === "ping");
-    const ownCount = pings.length - Math.min(1, listPingsToTarget(turn).length);
-    for (let index = 0; index < ownCount; index++) {
+    const [relayed] = listPingsToTarget(turn);
+    if (relayed !== undefined) {
+      const { step, timeMs } = turn;
+      this.relayedPings.set(relayed.message.seq, { to: relayed.to, step, timeMs });
+    }
+    for (const sent of turn.sends) {
+      if (sent.message.type !== "ping" || this.isForAnotherNode(sent, turn)) continue;
       if (this.lastPings.push(turn) <= PINGS_PER_WINDOW_MAX) continue;
       const cause = this.lastPings.shift()!;
       if (turn.timeMs - cause.timeMs >= WINDOW_MS) continue;
@@ -196,6 +202,12 @@ export class FewMessages implements Rule {
         `${turn.timeMs - cause.timeMs} ms, counting from step ${cause.step}`;
       return reportTurn(this.view, turn, { what, peers: [], cause });
     }
+  }
+
+  /** A helper may repeat its ping for as long as the requester's probe can last. */
+  private isForAnotherNode({ to, message }: Turn["sends"][number], now: Now): boolean {
+    const first = this.relayedPings.get(message.seq);
+    return first?.to === to && countOnTimeMs(first, now) <= PROBE_MS_MAX;
   }
 
   private findFault({ target, seq }: PingRequest, now: Now): string | undefined {

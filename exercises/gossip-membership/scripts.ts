@@ -13,9 +13,14 @@ export function planCluster(name: string, nodeCount: number, script: string): Sc
   return scriptedPlan(name, createCluster(nodes), script);
 }
 
-/** Creates a plan in which n1 has two scripted peers, n2 and n3. */
+/**
+ * Creates a plan in which n1 has two scripted peers, n2 and n3. Each of their pings gets a new
+ * `seq`, since a program may take a second ping with the same one for a duplicate.
+ */
 export function planScriptedPeers(name: string, lines: readonly string[]): ScriptedPlan {
-  return scriptedPlan(name, createCluster(["n1"], ["n2", "n3"]), lines.join("\n"));
+  let seq = 0;
+  const script = lines.join("\n").replaceAll('"ping","seq":0', () => `"ping","seq":${seq++}`);
+  return scriptedPlan(name, createCluster(["n1"], ["n2", "n3"]), script);
 }
 
 /** Returns script lines in which the scripted n2 pings n1 with a piece of news. */

@@ -67,7 +67,9 @@ export function spawnWithRefusals(
 /** Returns the answer of `canCommit` that an observation shows, if any. */
 function readAnswer(observation: Observation): { id: string; isAble: boolean } | undefined {
   if (observation.kind !== "note" || observation.label !== CAN_COMMIT_LABEL) return;
-  return Object(observation.data);
+  const answer = Object(observation.data);
+  // The program's own notes may have the same label.
+  return typeof answer.isAble === "boolean" ? answer : undefined;
 }
 
 /** Creates a client's request for a transaction. */

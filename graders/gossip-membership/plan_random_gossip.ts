@@ -10,14 +10,19 @@ const MESSAGES_PER_RUN = 30;
 /**
  * Creates a plan in which scripted peers send n1 random messages. Their incarnations rise slowly,
  * so that much of the news is close to n1's opinion. Their `seq`s are small, like those of n1's pings.
+ * Like the starter, a peer never uses a number twice, and begins its news with itself.
  */
 export function planRandomGossip(name: string, peers: readonly NodeId[]): Plan {
   const commands = (random: Random): PlannedCommand[] => {
     const gapMs = random.pick([5, 30, 150]);
     const firstIncarnation = random.pick([0, 0, 7, 997]);
+    const sentCounts = new Map<NodeId, number>();
     return Array.from({ length: MESSAGES_PER_RUN }, (_, index) => {
       const from = random.pick(peers);
-      const message = drawMessage(random, { from, peers, lowest: firstIncarnation + (index >> 3) });
+      const seq = sentCounts.get(from) ?? 0;
+      sentCounts.set(from, seq + 1);
+      const lowest = firstIncarnation + (index >> 3);
+      const message = drawMessage(random, { from, peers, seq, lowest });
       const body = { to: "n1", message } as never;
       return {
         atMs: index * gapMs,
@@ -32,20 +37,22 @@ export function planRandomGossip(name: string, peers: readonly NodeId[]): Plan {
 interface MessageOptions {
   readonly from: NodeId;
   readonly peers: readonly NodeId[];
+  /** The number for a ping or a ping request. */
+  readonly seq: number;
   /** The lowest incarnation in the message. */
   readonly lowest: number;
 }
 
-function drawMessage(random: Random, { from, peers, lowest }: MessageOptions): Message {
+function drawMessage(random: Random, { from, peers, seq, lowest }: MessageOptions): Message {
   const others = peers.filter((peer) => peer !== from);
   const subjects = ["n1", ...others].filter(() => random.chance(0.5));
-  const news = random.shuffle([from, ...subjects]).map((node): News => ({
+  const news = [from, ...random.shuffle(subjects)].map((node): News => ({
     node,
     status: node === from ? "alive" : random.pick(STATUSES),
     incarnation: lowest + random.between(0, 2),
   }));
   const type = random.pick(["ping", "ping-req", "ack"] as const);
-  const seq = random.between(0, 5);
+  if (type === "ack") return { type, seq: random.between(0, 5), news };
   return type === "ping-req"
     ? { type, seq, target: random.pick(others), news }
     : { type, seq, news };

@@ -58,6 +58,29 @@ export default {
       ],
     ],
   },
+  helper_repeats_its_ping: {
+    why: "A helper repeats its ping once if the target has not answered.",
+    edits: [
+      [
+        "    this.requests.set(ownSeq, request);",
+        `    this.requests.set(ownSeq, request);
+    this.context.setTimer(\`repeat \${ownSeq}\`, ACK_TIMEOUT_MS);`,
+      ],
+      [
+        "    else this.requests.delete(Number(subject));",
+        `    else if (kind === "forget") this.requests.delete(Number(subject));
+    else if (this.requests.has(Number(subject))) {
+      const seq = Number(subject);
+      this.send(this.requests.get(seq)!.target, { type: "ping", seq });
+    }`,
+      ],
+      [
+        "    const request = this.requests.get(seq);",
+        `    const request = this.requests.get(seq);
+    if (request?.target === from) this.context.clearTimer(\`repeat \${seq}\`);`,
+      ],
+    ],
+  },
   incarnation_counts_periods: {
     why: "Raises its incarnation in every period, like a heartbeat counter, and starts at random.",
     edits: [
@@ -93,6 +116,27 @@ export default {
     this.context.report(this.opinions.get(peer)!);`,
       ],
       ["    this.context.report(news);\n", ""],
+    ],
+  },
+  skips_news_of_duplicates: {
+    why: "Its numbers start at random and it repeats nothing, so a known number means a duplicate.",
+    edits: [
+      [
+        "  private nextSeq = 0;",
+        `  private nextSeq = 0;
+  private readonly received = new Set<string>();`,
+      ],
+      [
+        "  onStart(): void {",
+        `  onStart(): void {
+    this.nextSeq = Math.floor(2 ** 40 * this.context.random());`,
+      ],
+      [
+        "    for (const news of message.news) this.hear(news);",
+        `    const key = \`\${from} \${message.type} \${message.seq}\`;
+    if (!this.received.has(key)) message.news.forEach((news) => this.hear(news));
+    if (message.type !== "ack") this.received.add(key);`,
+      ],
     ],
   },
   suspects_the_probed_incarnation: {
