@@ -15,16 +15,19 @@ class LeaderStays implements Monitor {
   readonly fairTime = new FairTime();
   /** By term: the node that started an election more than `afterMs` after the last fault. */
   readonly lateElections = new Map<number, NodeId>();
+  /** The term of the latest election. Asking again in that term is no new election. */
+  electionTerm = 0;
 
   constructor(readonly adapter: RaftAdapter, readonly afterMs: number) {}
 
   observe(moment: Moment, observation: Observation): undefined {
     this.fairTime.observe(moment, observation);
-    if (observation.kind !== "send" || this.fairTime.countFairMs(0, moment.timeMs) < this.afterMs) {
-      return;
-    }
+    if (observation.kind !== "send") return;
     const message = readRaft(this.adapter, observation.message);
-    if (message?.kind === "vote request") this.lateElections.set(message.term, moment.node);
+    if (message?.kind !== "vote request" || message.term === this.electionTerm) return;
+    this.electionTerm = message.term;
+    if (this.fairTime.countFairMs(0, moment.timeMs) < this.afterMs) return;
+    this.lateElections.set(message.term, moment.node);
   }
 
   finish(): Violation | undefined {

@@ -14,6 +14,7 @@ import {
 } from "@/engine/mod.ts";
 import { RAFT_ADAPTER, type RaftMessage, type RaftProperty, readRaft } from "@/engine/raft/mod.ts";
 import type { Entry } from "./api.ts";
+import { Dialect } from "./dialect.ts";
 import { ElectionPeer } from "./election_peer.ts";
 
 /** A cluster whose nodes start with given logs. Some nodes may be scripted peers. */
@@ -46,10 +47,14 @@ export function cluster(count: number, options: ClusterOptions = {}): ElectionSc
     scriptedPeers,
     stepsMax: 300,
     ...rest,
-    spawn: (context, program) =>
-      scriptedPeers.includes(context.id)
-        ? new ElectionPeer(context)
-        : new (program.RaftNode as RaftNodeClass)(context, createLog(terms.get(context.id)!)),
+    spawn(context, program) {
+      const RaftNode = program.RaftNode as RaftNodeClass;
+      if (!scriptedPeers.includes(context.id)) {
+        return new RaftNode(context, createLog(terms.get(context.id)!));
+      }
+      const dialect = new Dialect(context, (own) => new RaftNode(own, createLog([])));
+      return new ElectionPeer(context, dialect);
+    },
   };
 }
 

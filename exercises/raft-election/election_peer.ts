@@ -6,6 +6,7 @@ import {
   type Node,
   type NodeId,
 } from "@/engine/mod.ts";
+import type { Dialect } from "./dialect.ts";
 
 /** A script's instruction to a scripted peer. */
 export type PeerInstruction =
@@ -16,25 +17,38 @@ export type PeerInstruction =
   /** Send heartbeats in the term of the last vote request. */
   | { readonly lead: true }
   /** Keep asking for a vote in the term of the last vote request, with an equal log. */
-  | { readonly compete: true };
+  | { readonly compete: true }
+  /** Answer every AppendEntries from now on, as the learner's program would. */
+  | { readonly follow: true };
 
-/** A scripted peer, which sends only what the script says. */
+/** A scripted peer, which sends only what the script says, in the dialect of the program. */
 export class ElectionPeer implements Node {
   /** Vote requests that it has received, one for each term. */
   private readonly asked: { readonly from: NodeId; readonly term: number }[] = [];
-  #lastLog: object = {};
+  /** By term: the last vote request. */
+  readonly #voteRequests = new Map<number, Data>();
+  /** By the type of its reply: the last request. */
+  readonly #lastRequests = new Map<string, Data>();
+  readonly #dialect: Dialect;
+  #isFollowing = false;
   private repeated: { readonly to: NodeId; readonly message: Data; readonly everyMs: number }[] =
     [];
 
-  constructor(private readonly context: Context) {
+  constructor(private readonly context: Context, dialect: Dialect) {
+    this.#dialect = dialect;
     markProvided(this);
   }
 
   onMessage(from: NodeId, message: unknown): void {
-    const { type, term, lastLogIndex, lastLogTerm } = Object(message);
-    if (type !== "RequestVote" || this.asked.at(-1)?.term === term) return;
-    this.asked.push({ from, term });
-    this.#lastLog = { lastLogIndex, lastLogTerm };
+    const { type, term } = Object(message);
+    if (type === "AppendEntries") {
+      this.#lastRequests.set("AppendEntriesReply", message);
+      if (this.#isFollowing) this.follow(from, message);
+    } else if (type === "RequestVote") {
+      this.#lastRequests.set("RequestVoteReply", message);
+      this.#voteRequests.set(term, message);
+      if (this.asked.at(-1)?.term !== term) this.asked.push({ from, term });
+    }
   }
 
   onCommand(command: Command): void {
@@ -42,20 +56,35 @@ export class ElectionPeer implements Node {
     if ("vote" in instruction) this.vote(instruction.vote, instruction.termsAgo ?? 0);
     else if ("lead" in instruction) this.lead();
     else if ("compete" in instruction) this.compete();
+    else if ("follow" in instruction) this.#isFollowing = true;
     else this.send(instruction.to, instruction.message, instruction.everyMs);
   }
 
   onTimer(name: string): void {
     const { to, message, everyMs } = this.repeated[Number(name)];
-    this.context.send(to, message);
+    this.sendOnce(to, message);
     this.context.setTimer(name, everyMs);
   }
 
   private send(to: NodeId, message: Data, everyMs?: number): void {
-    this.context.send(to, message);
+    this.sendOnce(to, message);
     if (everyMs === undefined) return;
     this.repeated.push({ to, message, everyMs });
     this.context.setTimer(String(this.repeated.length - 1), everyMs);
+  }
+
+  private sendOnce(to: NodeId, message: Data, request?: Data): void {
+    const { type } = Object(message);
+    const completed = type.endsWith("Reply")
+      ? this.#dialect.completeReply(to, message, request ?? this.#lastRequests.get(type))
+      : this.#dialect.completeRequest(to, message);
+    if (completed !== undefined) this.context.send(to, completed);
+  }
+
+  private follow(leader: NodeId, append: Data): void {
+    for (const { to, message } of this.#dialect.follow(leader, append)) {
+      if (Object(message).type === "AppendEntriesReply") this.context.send(to, message);
+    }
   }
 
   private lead(): void {
@@ -70,13 +99,15 @@ export class ElectionPeer implements Node {
     const request = this.asked.at(-1);
     if (request === undefined) return;
     const ownRequest = { type: "RequestVote", term: request.term, candidateId: this.context.id };
-    this.send(request.from, { ...ownRequest, ...this.#lastLog }, 100);
+    const { lastLogIndex, lastLogTerm } = Object(this.#voteRequests.get(request.term));
+    this.send(request.from, { ...ownRequest, lastLogIndex, lastLogTerm }, 100);
   }
 
   private vote(voteGranted: boolean, termsAgo: number): void {
     const request = this.asked.at(-1 - termsAgo);
     if (request === undefined) return;
     const { from, term } = request;
-    this.context.send(from, { type: "RequestVoteReply", term, voteGranted });
+    const reply = { type: "RequestVoteReply", term, voteGranted };
+    this.sendOnce(from, reply, this.#voteRequests.get(term));
   }
 }

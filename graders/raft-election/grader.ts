@@ -134,7 +134,7 @@ const ONE_FAULT_PLANS: readonly Plan[] = [
     "three nodes of five, and the others never answer",
     cluster(5, { programs: 3 }),
     `${scriptInstruction("n5", { to: "n1", message: REFUSAL_IN_LATE_TERM })}
-    deliver n5>n1\n ${RECOVERY_SCRIPT}`,
+    deliver n5>n1 ?\n ${RECOVERY_SCRIPT}`,
   ),
   scriptedPlan(
     "a leader cut off, three times",

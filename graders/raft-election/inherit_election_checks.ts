@@ -1,6 +1,8 @@
 // hidden: truthlab-hidden-7f3a
 import {
   type Check,
+  type Context,
+  type Exports,
   type Moment,
   type Monitor,
   type NodeId,
@@ -12,9 +14,11 @@ import {
 } from "@/engine/mod.ts";
 import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
 import { cluster, readMessage } from "@/exercises/raft-election/cluster.ts";
+import { Dialect, type RequestType } from "@/exercises/raft-election/dialect.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";
 import { ELECTION_PROGRESS } from "@/exercises/raft-election/election_progress.ts";
 import { ELECTION_RESTRICTION } from "@/exercises/raft-election/election_restriction.ts";
+import type { SpawnNode } from "@/exercises/raft-election/stand_in.ts";
 import { ACCURATE_VOTE_REQUESTS } from "./accurate_vote_requests.ts";
 import { suite } from "./grader.ts";
 import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
@@ -32,6 +36,8 @@ const SCRIPTS_ONLY = [ELECTION_RESTRICTION, ACCURATE_VOTE_REQUESTS, ELECTION_PRO
 export interface ElectionHeir extends Omit<Heir, "adapt"> {
   /** Creates a node from the learner's program. */
   readonly spawn: Scenario["spawn"];
+  /** The requests that a node must understand without added fields. Default: both. */
+  readonly plainTypes?: readonly RequestType[];
 }
 
 /** Returns the checks of a later Raft exercise together with those of this one. */
@@ -40,8 +46,26 @@ export function inheritElectionChecks(own: readonly Check[], heir: ElectionHeir)
   const checks = suite.checks.filter(({ name }) => name !== LEADER_COMPLETENESS.name).map(
     adaptCheck,
   );
-  const adapt = (run: ScriptedRun) => adaptRun(run, heir.spawn);
+  const adapt = (run: ScriptedRun) => adaptRun(run, heir);
   return inheritChecks(own, { slug: suite.slug, checks }, { ...heir, adapt });
+}
+
+/**
+ * Returns the `spawn` of a later exercise's cluster in which n1 runs the program. Unlike
+ * `ScriptedPeer`, its peers send the fields that the program adds to messages.
+ */
+export function spawnAmongPeers(heir: Speaker): Scenario["spawn"] {
+  return (context, program) =>
+    context.id === "n1"
+      ? heir.spawn(context, program)
+      : new ElectionPeer(context, createDialect(context, program, heir));
+}
+
+type Speaker = Pick<ElectionHeir, "spawn" | "plainTypes">;
+
+function createDialect(context: Context, program: Exports, heir: Speaker): Dialect {
+  const { spawn, plainTypes = ["RequestVote", "AppendEntries"] } = heir;
+  return new Dialect(context, (own) => spawn(own, program), plainTypes);
 }
 
 function adaptCheck(check: Check): Check {
@@ -62,12 +86,14 @@ function adaptCheck(check: Check): Check {
  * Later nodes start with empty logs, so a scripted leader first sends n1 its initial log. That
  * cannot be done in a cluster without scripted peers.
  */
-function adaptRun(run: ScriptedRun, spawnNode: Scenario["spawn"]): ScriptedRun | undefined {
+function adaptRun(run: ScriptedRun, heir: ElectionHeir): ScriptedRun | undefined {
   const { logs, scriptedPeers, answersPreVotes } = run.scenario as PreVoteScenario;
   const spawn: Scenario["spawn"] = (context, program) => {
-    if (!scriptedPeers.includes(context.id)) return spawnNode(context, program);
-    if (!answersPreVotes) return new ElectionPeer(context);
-    return new PreVotePeer(context, (limited) => spawnNode(limited, program));
+    const spawnNode: SpawnNode = (own) => heir.spawn(own, program);
+    if (!scriptedPeers.includes(context.id)) return spawnNode(context);
+    const dialect = createDialect(context, program, heir);
+    if (!answersPreVotes) return new ElectionPeer(context, dialect);
+    return new PreVotePeer(context, spawnNode, dialect);
   };
   const scenario = { ...run.scenario, spawn };
   if ([...logs.values()].every((log) => log.length === 0)) return { ...run, scenario };

@@ -20,9 +20,16 @@ export const LEADERSHIP_AFTER_ELECTION: ElectionProperty = {
 
 const { answerMsMax, heartbeatMsMax } = RAFT_TIMING;
 
+/**
+ * Time from the start of an election in which a vote must count. Later, the candidate may have given
+ * up on the request or on the election, and its messages do not show that.
+ */
+const VOTE_DELAY_MS_MAX = 10;
+
 class LeadershipAfterElection implements Monitor {
   /** Term of the node's current election; 0 if there is none. */
   term = 0;
+  startMs = 0;
   /** Step of the node's last vote request. */
   requestStep = 0;
   /** Peers that voted for the node in this election. */
@@ -52,12 +59,9 @@ class LeadershipAfterElection implements Monitor {
     ) {
       this.elected?.silent.delete(observation.to);
     } else if (observation.kind === "send" && message.kind === "vote request") {
-      if (this.elected !== undefined && this.elected.silent.size > 0) {
-        return this.createViolation({ term: message.term, step });
-      }
-      if (message.term !== this.term) this.endElection();
-      this.term = message.term;
       this.requestStep = step;
+      // Asking again in the same term is no new election.
+      if (message.term !== this.term) return this.startElection(moment, message.term);
     } else if (observation.kind === "deliver" && message.term > this.term) this.endElection();
     else if (observation.kind === "deliver" && message.kind === "vote" && message.granted) {
       if (message.term === this.term) this.countVote(observation.from, step, timeMs);
@@ -68,7 +72,17 @@ class LeadershipAfterElection implements Monitor {
     if (this.isLate()) return this.createViolation();
   }
 
+  private startElection({ step, timeMs }: Moment, term: number): Violation | undefined {
+    if (this.elected !== undefined && this.elected.silent.size > 0) {
+      return this.createViolation({ term, step });
+    }
+    this.endElection();
+    this.term = term;
+    this.startMs = timeMs;
+  }
+
   private countVote(voter: NodeId, step: number, ms: number): void {
+    if (ms - this.startMs > VOTE_DELAY_MS_MAX) return;
     const { nodes, scriptedPeers } = this.scenario;
     // Ignore the node's vote for itself, which is always counted, even if it is sent as a message.
     if (scriptedPeers.includes(voter)) this.voters.add(voter);

@@ -15,6 +15,7 @@ import {
   scriptRepeatedMessage,
   scriptVoteRequest,
   scriptVotes,
+  START_ELECTION,
   WAIT_FOR_ELECTION,
 } from "./peer_steps.ts";
 import { preVoteCluster } from "./pre_vote_cluster.ts";
@@ -26,6 +27,7 @@ const WAIT_FOR_RETRY = "settle 1000ms";
 const USUAL_WORK_SCRIPT = [
   scriptHeartbeat("n2", 9_998),
   WAIT_FOR_ELECTION,
+  START_ELECTION,
   scriptVotes("n2"),
   "settle 400ms",
   scriptMessage("n2", { type: "AppendEntriesReply", term: 20_000, success: false }),
@@ -71,6 +73,7 @@ export const LONG_FAULT_PLANS: readonly Plan[] = [
     "nobody speaks for two minutes",
     cluster(2, { programs: 1 }),
     passSeconds("settle", 120),
+    START_ELECTION,
     scriptVotes("n2"),
     "settle 400ms",
     USUAL_WORK_SCRIPT,

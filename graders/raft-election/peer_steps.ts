@@ -33,9 +33,9 @@ export function createHeartbeat(node: NodeId, term: number) {
 }
 
 export function scriptMessage(node: NodeId, message: Record<string, unknown>): ScenarioScript {
-  return `${
-    scriptInstruction(node, { to: "n1", message })
-  }\ndeliver ${node}>n1\nawait n1 > ${node}`;
+  // A peer may leave out a reply that nobody has asked for: see `Dialect`.
+  const delivery = `deliver ${node}>n1${String(message.type).endsWith("Reply") ? " ?" : ""}`;
+  return `${scriptInstruction(node, { to: "n1", message })}\n${delivery}\nawait n1 > ${node}`;
 }
 
 /** Returns a script line in which `node` sends n1 the same message every 100 ms. */
@@ -61,6 +61,8 @@ export function scriptInstruction(node: NodeId, instruction: PeerInstruction): S
 export const WAIT_FOR_ELECTION = "settle 700ms";
 /** Longer than the election timeouts in the Raft paper. */
 export const WAIT_FOR_PAPER_TIMEOUT = "settle 310ms";
+/** Lines after which votes arrive without delay, so that even an impatient candidate counts them. */
+export const START_ELECTION = "urge n1 > n2 ?\ndeliver all";
 /** Longer than a reply may take. */
 const WAIT_FOR_REPLY = "settle 60ms";
 export const CRASH_N1 = "crash n1\nrestart n1";

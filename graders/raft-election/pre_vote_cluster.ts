@@ -2,7 +2,9 @@
 import type { Context, Node, NodeId } from "@/engine/mod.ts";
 import { RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { cluster, type ElectionScenario, readMessage } from "@/exercises/raft-election/cluster.ts";
+import { Dialect } from "@/exercises/raft-election/dialect.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";
+import type { SpawnNode } from "@/exercises/raft-election/stand_in.ts";
 
 export interface PreVoteScenario extends ElectionScenario {
   readonly answersPreVotes?: boolean;
@@ -33,8 +35,8 @@ export class PreVotePeer extends ElectionPeer {
   readonly #start: () => Node;
   #node: Node | undefined;
 
-  constructor(context: Context, spawn: (context: Context) => Node) {
-    super(context);
+  constructor(context: Context, spawn: SpawnNode, dialect = new Dialect(context, spawn)) {
+    super(context, dialect);
     this.#start = () => startLimitedNode(context, spawn);
   }
 
@@ -46,7 +48,7 @@ export class PreVotePeer extends ElectionPeer {
   }
 }
 
-function startLimitedNode(context: Context, spawn: (context: Context) => Node): Node {
+function startLimitedNode(context: Context, spawn: SpawnNode): Node {
   // A node that has just started may refuse pre-votes, so its clock skips that time.
   let skippedMs = 0;
   const node = spawn(Object.freeze({

@@ -12,6 +12,7 @@ import {
   scriptRepeatedMessage,
   scriptVoteRequest,
   scriptVotes,
+  START_ELECTION,
   WAIT_FOR_ELECTION,
   WAIT_FOR_PAPER_TIMEOUT,
 } from "./peer_steps.ts";
@@ -329,6 +330,7 @@ export const CANDIDATE_PLANS: readonly Plan[] = [
   createLateVotePlans,
   createLeaderPlans,
 ].flatMap((createPlans) => [
+  ...createPlans("at once", START_ELECTION),
   ...createPlans("soon", WAIT_FOR_PAPER_TIMEOUT),
   ...createPlans("late", WAIT_FOR_ELECTION),
 ]);
@@ -456,10 +458,14 @@ function createLateVotePlans(when: string, wait: ScenarioScript): Plan[] {
  * candidates.
  */
 function createLeaderPlans(when: string, wait: ScenarioScript): Plan[] {
+  // A leader without answers may send more and more retries, which look like a second timer.
+  const scriptFollowers = (...nodes: readonly string[]): ScenarioScript =>
+    nodes.map((node) => scriptInstruction(node, { follow: true })).join("\n");
   return [
     createPlan(
       `one vote of two others, and the other when it leads (${when})`,
       preVoteCluster(3),
+      scriptFollowers("n2", "n3"),
       wait,
       scriptVotes("n2"),
       "settle 250ms",
@@ -469,6 +475,7 @@ function createLeaderPlans(when: string, wait: ScenarioScript): Plan[] {
     createPlan(
       `two votes of four others, and two more when it leads (${when})`,
       preVoteCluster(5),
+      scriptFollowers("n2", "n3", "n4", "n5"),
       wait,
       scriptVotes("n2 n3"),
       "settle 250ms",

@@ -3,12 +3,14 @@ import {
   type Plan,
   type PlannedCommand,
   planSearch,
+  type Scenario,
   type ScriptedMessage,
   scriptedPlan,
   scriptPeerMessage,
 } from "@/engine/mod.ts";
-import { crashInHandler, singleNodeWithScriptedPeers } from "@/engine/raft/mod.ts";
+import { cluster, crashInHandler, singleNodeWithScriptedPeers } from "@/engine/raft/mod.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
+import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
 
 type Peer = "n2" | "n3";
 type LogPosition = readonly [index: number, term: number];
@@ -16,6 +18,12 @@ interface PeerMessage {
   readonly from: Peer;
   readonly message: Readonly<Record<string, unknown>>;
 }
+
+/** For scripts in which a peer sends a reply, which may need fields that the program has added. */
+const replyingPeersScenario: Scenario = {
+  ...singleNodeWithScriptedPeers,
+  spawn: spawnAmongPeers({ spawn: cluster(3).spawn }),
+};
 
 const createEntry = (term: number, body: string) => ({
   term,
@@ -89,9 +97,13 @@ export const LONGEST_LOG_PLAN = scriptedPlan(
  * Creates two plans for a script in which n1 crashes. In the second one, n1 also loses writes that
  * were not synced.
  */
-function createCrashPlans(name: string, createScript: (crash: string) => string): Plan[] {
+function createCrashPlans(
+  name: string,
+  createScript: (crash: string) => string,
+  scenario = singleNodeWithScriptedPeers,
+): Plan[] {
   return [[CRASH_N1, name], [POWER_CUT_N1, `${name}, and the power fails`]].map(([crash, title]) =>
-    scriptedPlan(title, singleNodeWithScriptedPeers, `${createScript(crash)}settle 100ms\n`)
+    scriptedPlan(title, scenario, `${createScript(crash)}settle 100ms\n`)
   );
 }
 
@@ -197,6 +209,7 @@ export const VOTE_PLANS: readonly Plan[] = [
       }) +
       scriptMessageToN1(createVoteRequest("n3", 9)) + crash +
       scriptMessageToN1(createAppendEntries("n2", 1, [1, 1])),
+    replyingPeersScenario,
   ),
   createMessageSearch(
     "three requests and crashes",

@@ -1,13 +1,16 @@
 // hidden: truthlab-hidden-7f3a
 import type { Check, Plan, Scenario } from "@/engine/mod.ts";
 import { inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
-import { spawn, withStateMachine } from "@/exercises/raft-snapshots/state_machine.ts";
+import { withStateMachine } from "@/exercises/raft-snapshots/state_machine.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
-import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";
+import {
+  inheritElectionChecks,
+  spawnAmongPeers,
+} from "@/graders/raft-election/inherit_election_checks.ts";
 import { PERSISTENCE_CHECKS } from "@/graders/raft-persistence/grader.ts";
 import { REPLICATION_CHECKS } from "@/graders/raft-replication/grader.ts";
 import { RECOVERY_PLANS, SNAPSHOT_TERM_PLANS } from "./clusters.ts";
-import { TORN_CUT_PLANS, TORN_ELECTION_PLANS } from "./one_node.ts";
+import { SPEAKER, TORN_CUT_PLANS, TORN_ELECTION_PLANS } from "./one_node.ts";
 import { UntilDeletedEntries, WithoutSnapshots } from "./without_snapshots.ts";
 
 /** Checks that compare a follower's answers with a log from which nothing is deleted. */
@@ -39,14 +42,14 @@ const NOT_INHERITED = "log-continuity";
 
 /** Returns this exercise's checks together with those of the three Raft exercises before it. */
 export function inheritEarlierChecks(own: readonly Check[], swarm: Plan): Check[] {
-  const heir = { world: WORLD, swarm, adapt: addStateMachines };
+  const heir = { world: WORLD, swarm, adapt: adaptRun };
   const persistence = {
     slug: "raft-persistence",
     checks: PERSISTENCE_CHECKS.map(adaptPersistenceCheck),
   };
   const replication = { slug: "raft-replication", checks: REPLICATION_CHECKS };
   const logChecks = inheritChecks(inheritChecks(own, persistence, heir), replication, heir);
-  return inheritElectionChecks(logChecks, { world: WORLD, swarm, spawn })
+  return inheritElectionChecks(logChecks, { world: WORLD, swarm, ...SPEAKER })
     .filter(({ name }) => name !== NOT_INHERITED).map((check) =>
       hideSnapshots(check, own.some(({ name }) => name === check.name))
     );
@@ -59,7 +62,11 @@ function adaptPersistenceCheck(check: Check): Check {
   return { ...check, plans: [...check.plans, ...TORN_CUT_PLANS] };
 }
 
-function addStateMachines({ scenario, script }: ScriptedRun): ScriptedRun {
+/** Gives the nodes state machines, and scripted candidates the fields that the program adds. */
+function adaptRun({ scenario, script }: ScriptedRun): ScriptedRun {
+  if (script.includes('"RequestVote"')) {
+    return { script, scenario: { ...scenario, spawn: spawnAmongPeers(SPEAKER) } };
+  }
   const spawn: Scenario["spawn"] = (context, program) =>
     scenario.spawn(withStateMachine(context), program);
   return { script, scenario: { ...scenario, spawn } };

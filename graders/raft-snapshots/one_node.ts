@@ -22,8 +22,16 @@ import {
   executeCommand,
   oneNodeScenario,
   readRestoredIndex,
+  spawn,
   type Variables,
 } from "@/exercises/raft-snapshots/state_machine.ts";
+import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
+
+/** The task lets a node rely on fields that it has added to RequestVote. */
+export const SPEAKER = { spawn, plainTypes: ["AppendEntries"] } as const;
+
+/** For scripts with vote requests. */
+const votingScenario = { ...oneNodeScenario, spawn: spawnAmongPeers(SPEAKER) };
 
 /** A leader's message to n1. All leaders have the same log, whose entries are of term 1. */
 export type LeaderMessage = Readonly<Record<string, Data>>;
@@ -264,7 +272,7 @@ export const VOTE_PLANS: readonly Plan[] = [
   [["", name], [CRASH_N1, `${name} and crashes`]].map(([crash, title]) =>
     scriptedPlan(
       title,
-      oneNodeScenario,
+      votingScenario,
       scriptLeaderMessage(createAppendEntries(0, 8)) + createVoteRequest("n2", 2, 8) +
         scriptLeaderMessage(message, 2) + crash +
         createVoteRequest("n3", 2, 9),
@@ -286,7 +294,7 @@ function crashInHandler(lines: string, effectCount: number, whileDown = ""): str
 export const TORN_VOTE_PLANS: readonly Plan[] = EFFECT_COUNTS.map((effectCount) =>
   scriptedPlan(
     `a crash after effect ${effectCount} of a vote`,
-    oneNodeScenario,
+    votingScenario,
     createVoteRequest("n2", 1, 1) +
       crashInHandler(createVoteRequest("n3", 2, 1), effectCount) +
       createVoteRequest("n3", 1, 1) + createVoteRequest("n2", 2, 1),
@@ -329,7 +337,7 @@ export const TORN_SNAPSHOT_PLANS: readonly Plan[] = [3, 5].flatMap((length) =>
   EFFECT_COUNTS.map((effectCount) =>
     scriptedPlan(
       `a crash after effect ${effectCount} of a snapshot that replaces ${length} other entries`,
-      oneNodeScenario,
+      votingScenario,
       scriptLeaderMessage(createAppendEntries(0, length)) +
         scriptLeaderMessage(createAppendEntries(0, 0), 2) +
         crashInHandler(

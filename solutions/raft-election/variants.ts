@@ -634,4 +634,83 @@ const ELECTION_MS = 300;`,
       ],
     ],
   },
+  candidate_gives_up: {
+    why:
+      "A candidate whose timer fires becomes a follower, and stands again after another timeout.",
+    edits: [
+      [
+        `    if (name === "election") this.stand();`,
+        `    if (name === "election" && this.role === "candidate") {
+      this.becomeFollower();
+      this.waitForLeader();
+    } else if (name === "election") this.stand();`,
+      ],
+    ],
+  },
+  calls_with_ids: {
+    why:
+      "Each request has an id, a timeout and retries. A reply counts only if it names an open request.",
+    edits: [
+      [
+        "export class RaftNode {",
+        `interface Call {
+  readonly to: NodeId;
+  readonly request: Message;
+  readonly attempt: number;
+}
+
+export class RaftNode {
+  private readonly node: Replica;
+  private readonly calls = new Map<string, Call>();
+  private servedId: string | undefined;
+
+  constructor(private readonly context: Context, log: readonly Entry[]) {
+    const send = (to: NodeId, message: unknown) => this.send(to, message as Message);
+    this.node = new Replica({ ...context, send }, log);
+  }
+
+  onStart(): void {
+    this.node.onStart();
+  }
+
+  onTimer(name: string): void {
+    const call = this.calls.get(name);
+    if (call === undefined) return this.node.onTimer(name);
+    this.calls.delete(name);
+    const { to, request, attempt } = call;
+    const isWanted = request.type === "RequestVote" || this.node.role === "leader";
+    if (attempt < 4 && isWanted && request.term === this.node.term) {
+      this.call({ to, request, attempt: attempt + 1 });
+    }
+  }
+
+  onMessage(from: NodeId, message: Message): void {
+    const { header } = message as Message & { header: { id: string; replyTo: string } };
+    if (message.type.endsWith("Reply")) {
+      const isAwaited = this.calls.delete(header.replyTo);
+      if (isAwaited) this.context.clearTimer(header.replyTo);
+      else if (message.term <= this.node.term) return;
+    } else this.servedId = header.id;
+    this.node.onMessage(from, message);
+  }
+
+  private send(to: NodeId, message: Message): void {
+    if (!message.type.endsWith("Reply")) this.call({ to, request: message, attempt: 1 });
+    else this.context.send(to, { ...message, header: { replyTo: this.servedId } });
+  }
+
+  private call(call: Call): void {
+    const id = \`call \${this.context.random()}\`;
+    this.calls.set(id, call);
+    this.context.setTimer(id, 70);
+    this.context.send(call.to, { ...call.request, header: { id } });
+  }
+}
+
+class Replica {`,
+      ],
+      ["  private role:", "  role:"],
+      ["  private term = 0;", "  term = 0;"],
+    ],
+  },
 } satisfies Variants;

@@ -90,4 +90,54 @@ class RaftNode:`,
       ["heartbeat = AppendEntries(", "heartbeat = Heartbeat("],
     ],
   },
+  votes_name_their_request: {
+    why:
+      "Each election has a ticket. A vote counts only if it repeats the ticket, and comes within 80 ms.",
+    edits: [
+      [
+        "from enum import Enum, auto",
+        `from dataclasses import dataclass
+from enum import Enum, auto`,
+      ],
+      [
+        "class RaftNode:",
+        `@dataclass(frozen=True)
+class Ask(RequestVote):
+    ticket: float = 0
+
+
+@dataclass(frozen=True)
+class Answer(RequestVoteReply):
+    reply_to: float = 0
+
+
+class RaftNode:`,
+      ],
+      [
+        "        self.term = 0",
+        `        self.term = 0
+        self.ticket = -1.0
+        self.asked_at = 0.0`,
+      ],
+      [
+        "        request = RequestVote(",
+        `        self.ticket = self.context.random()
+        self.asked_at = self.context.now()
+        request = Ask(
+            ticket=self.ticket,`,
+      ],
+      ["case RequestVote():", "case Ask():"],
+      ["request: RequestVote)", "request: Ask)"],
+      [
+        `            case RequestVoteReply(term, vote_granted=True):
+`,
+        `            case Answer(term, True, self.ticket) if self.context.now() - self.asked_at < 80:
+`,
+      ],
+      [
+        "RequestVoteReply(self.term, vote_granted)",
+        "Answer(self.term, vote_granted, request.ticket)",
+      ],
+    ],
+  },
 } satisfies Variants;
