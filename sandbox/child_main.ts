@@ -23,7 +23,7 @@ const encoder = new TextEncoder();
 const READ_BYTES = 65_536;
 const NEWLINE = 10;
 const readTimeMs = performance.now.bind(performance);
-const REASON_LENGTH_MAX = 1_000;
+const REASON_LENGTH_MAX = 8_000;
 
 /** Graders by slug, loaded only when needed. */
 export type Graders = Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>;

@@ -35,7 +35,8 @@ export interface Guest {
   leave(thrown?: unknown): void;
   /**
    * Describes a value thrown by the program, which may be anything, even a proxy or undefined. Call
-   * it after `leave`. Throws `LimitExceededError` if the value is one.
+   * it after `leave`. Throws `LimitExceededError` if the value is one, and `GuestError` if it shows
+   * that the program needs something that the sandbox does not have.
    */
   explain(thrown: unknown): string;
   /** Returns the place in the program that threw a value, if it is known. Call it after `explain`. */

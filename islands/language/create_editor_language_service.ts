@@ -12,7 +12,7 @@ import { API_FILE_PATH, createLanguageHost, PROGRAM_FILE_PATH } from "./create_l
 import { dropAnnotationErrors } from "./drop_annotation_errors.ts";
 import { explainUnknownType } from "./explain_unknown_type.ts";
 import { findIneffectiveCode } from "./find_ineffective_code.ts";
-import { findMissingGlobals, isGlobalAvailable } from "./find_missing_globals.ts";
+import { adviseOnName, findMissingGlobals, isGlobalAvailable } from "./find_missing_globals.ts";
 import { joinWrappedLines } from "./join_wrapped_lines.ts";
 
 export type TypeScript = typeof ts;
@@ -80,7 +80,10 @@ function diagnose(context: LanguageContext): readonly ProgramDiagnostic[] {
       each.reportsUnnecessary
     ),
   ];
-  const missingGlobals = findMissingGlobals(typescript, program, PROGRAM_FILE_PATH);
+  const missingGlobals = findMissingGlobals(typescript, program, {
+    path: PROGRAM_FILE_PATH,
+    hasContext: hasHandlers,
+  });
   const ineffectiveCode = hasHandlers
     ? findIneffectiveCode(typescript, program, PROGRAM_FILE_PATH)
     : [];
@@ -89,19 +92,23 @@ function diagnose(context: LanguageContext): readonly ProgramDiagnostic[] {
 }
 
 function toProblems(
-  { typescript, service }: LanguageContext,
+  { typescript, service, hasHandlers }: LanguageContext,
   diagnostics: readonly ts.Diagnostic[],
 ): ProgramDiagnostic[] {
   const program = service.getProgram()!;
   return diagnostics.map(({ start = 0, length = 0, messageText, reportsUnnecessary }) => {
     const message = typescript.flattenDiagnosticMessageText(messageText, "\n");
     const error = { path: PROGRAM_FILE_PATH, offset: start, message };
-    const explanation = explainUnknownType(typescript, program, error);
+    const [, unknownName = ""] = /^Cannot find name '(\w+)'/.exec(message) ?? [];
+    const advice = adviseOnName(unknownName, hasHandlers);
+    // TypeScript's own advice would be to install types or to change its options.
+    const text = advice === undefined ? message : `Cannot find name '${unknownName}'.`;
+    const explanation = advice ?? explainUnknownType(typescript, program, error);
     return {
       from: start,
       to: start + length,
       severity: reportsUnnecessary ? "hint" : "error",
-      message: explanation === undefined ? message : `${message}\n${explanation}`,
+      message: explanation === undefined ? text : `${text}\n${explanation}`,
     };
   });
 }

@@ -119,6 +119,13 @@ Deno.test("createEditorLanguageService() rejects language features that the comp
   assert.match(found[0].message, /Promise is not available here/);
 });
 
+Deno.test("createEditorLanguageService() says what to write instead of timers and async", () => {
+  const [async, timer] = messages("export async function wait() { setTimeout(); }\n");
+
+  assert.match(async, /^async is not available here\.\n.*this\.context\.send/s);
+  assert.match(timer, /^Cannot find name 'setTimeout'\.\n.*this\.context\.setTimer/s);
+});
+
 Deno.test("createEditorLanguageService() warns about return values of handlers, and about misspelled handlers", () => {
   const source = `export class RaftNode {
   onMessage(from: string) {

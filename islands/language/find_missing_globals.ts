@@ -1,5 +1,10 @@
 import type ts from "typescript";
-import { describeUnknownName, KNOWN_GLOBALS } from "@/sandbox/inner/known_globals.ts";
+import { advise } from "@/sandbox/inner/advice.ts";
+import {
+  describeUnknownName,
+  KNOWN_GLOBALS,
+  MISSING_GLOBALS,
+} from "@/sandbox/inner/known_globals.ts";
 import type { TypeScript } from "./create_editor_language_service.ts";
 import type { ProgramDiagnostic } from "./protocol.ts";
 
@@ -8,25 +13,35 @@ export function isGlobalAvailable(name: string): boolean {
   return KNOWN_GLOBALS.has(name);
 }
 
+/** Returns what to write instead of a name, if it is that of a global that the sandbox lacks. */
+export function adviseOnName(name: string, hasContext: boolean): string | undefined {
+  const topic = MISSING_GLOBALS.get(name);
+  return topic && advise(topic, hasContext);
+}
+
 /**
- * Finds globals that exist in TypeScript's library but not in the sandbox, such as `Proxy` or
+ * Finds `async`, and globals that exist in TypeScript's library but not in the sandbox, such as
  * `Promise`. TypeScript does not report them, so the program would only fail when it runs.
  */
 export function findMissingGlobals(
   typescript: TypeScript,
   program: ts.Program,
-  path: string,
+  { path, hasContext }: { readonly path: string; readonly hasContext: boolean },
 ): readonly ProgramDiagnostic[] {
   const file = program.getSourceFile(path)!;
   const checker = program.getTypeChecker();
   const found: ProgramDiagnostic[] = [];
+  const report = (node: ts.Node, problem: string, advice: string | undefined) => {
+    const message = advice === undefined ? problem : `${problem}.\n${advice}`;
+    found.push({ from: node.getStart(file), to: node.end, severity: "error", message });
+  };
   const visit = (node: ts.Node): void => {
     // Types do not exist at run time.
     if (typescript.isTypeNode(node) || typescript.isImportDeclaration(node)) return;
     const name = getMissingGlobalName(typescript, checker, node);
-    if (name !== undefined) {
-      const message = describeUnknownName(name);
-      found.push({ from: node.getStart(file), to: node.end, severity: "error", message });
+    if (name !== undefined) report(node, describeUnknownName(name), adviseOnName(name, hasContext));
+    else if (node.kind === typescript.SyntaxKind.AsyncKeyword) {
+      report(node, "async is not available here", advise("async", hasContext));
     } else node.forEachChild(visit);
   };
   visit(file);

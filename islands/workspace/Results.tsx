@@ -89,7 +89,7 @@ function Summary({ status, children }: { status: RunStatus; children: ComponentC
           {title !== "" && <p class="font-semibold">{title}</p>}
           {detail !== "" && <p class="min-w-0 break-words text-sm text-muted">{detail}</p>}
           {reason !== "" && (
-            <p class="mt-2 w-full whitespace-pre-line break-words font-mono text-sm leading-relaxed">
+            <p class="mt-2 w-full whitespace-pre-wrap break-words font-mono text-sm leading-relaxed">
               {reason}
             </p>
           )}

@@ -26,6 +26,8 @@ const MESSAGE_LENGTH_MAX = 300;
 const EXPORTS_SHOWN_MAX = 5;
 /** Maximum number of characters of an export's name in an error message. */
 const NAME_LENGTH_MAX = 40;
+/** The description of an error with a message of `describeUnknownName`. */
+const MISSING_GLOBAL_TEXT = /^ReferenceError: \w+ is not available here/;
 
 export interface GuestOptions {
   /**
@@ -63,10 +65,15 @@ export function createGuest(
   const { onLine, onLog, tracksLines = !HAS_CALL_SITES } = options;
   const prepared = prepare(source, { tellsLines: onLine !== undefined, tracksLines });
   const meter = new Meter(onLine, options.fuelTotal);
+  const explain: Explain = (thrown, line) => {
+    const text = explainException(meter, thrown, line);
+    if (prepared.refusal !== undefined && MISSING_GLOBAL_TEXT.test(text)) throw prepared.refusal;
+    return text;
+  };
   let isMuted = false;
   const evaluate = compile(prepared, meter, (...values) => void (isMuted || onLog?.(...values)));
   const evaluateAndCheck = (sources?: NodeSources) => {
-    const evaluated = runMetered(meter, () => evaluate(sources));
+    const evaluated = runMetered(meter, () => evaluate(sources), explain);
     checkExports(evaluated.exports, exports);
     return evaluated;
   };
@@ -106,7 +113,7 @@ export function createGuest(
     },
     explain(thrown) {
       explained = { thrown, line: meter.findLine(thrown) };
-      return explainException(meter, thrown, explained.line);
+      return explain(thrown, explained.line);
     },
     locate(thrown) {
       // Reading the line again could run the program's code again, such as a getter.
@@ -171,7 +178,7 @@ type Evaluator = (...values: unknown[]) => unknown;
 function evaluateText(compartment: InstanceType<typeof Compartment>, code: string): Evaluator {
   try {
     return compartment.evaluate(code, {
-      // SES searches the text for calls of `eval`. `rejectUnsupportedSyntax` has rejected real
+      // SES searches the text for calls of `eval`. `prepare` has rejected real
       // ones, so what SES would find is in a string or comment.
       __rejectSomeDirectEvalExpressions__: false,
     }) as Evaluator;
@@ -183,7 +190,10 @@ function evaluateText(compartment: InstanceType<typeof Compartment>, code: strin
 
 const LOG_METHODS = ["log", "info", "warn", "error", "debug"];
 
-function runMetered(meter: Meter, evaluate: () => Evaluated): Evaluated {
+/** Describes a thrown value. If it is about a missing global, throws the list of all of them. */
+type Explain = (thrown: unknown, line: number | undefined) => string;
+
+function runMetered(meter: Meter, evaluate: () => Evaluated, explain: Explain): Evaluated {
   let thrown: unknown;
   let hasThrown = false;
   let result: Evaluated | undefined;
@@ -199,7 +209,7 @@ function runMetered(meter: Meter, evaluate: () => Evaluated): Evaluated {
   if (hasThrown) {
     const line = meter.findLine(thrown);
     throw new LoadError(
-      `The file throws while it loads: ${explainException(meter, thrown, line)}`,
+      `The file throws while it loads: ${explain(thrown, line)}`,
       line === undefined ? undefined : { line },
     );
   }

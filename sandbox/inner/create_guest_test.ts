@@ -235,7 +235,7 @@ const REFUSALS: readonly [name: string, body: string, expected: object][] = [
     { limit: "fuel" },
   ],
   ["setTimeout", "setTimeout(() => 1, 5);", {
-    message: /setTimeout is not available here: use this\.context\.setTimer\(\)/,
+    message: /^Line 1: `setTimeout` is not available here/,
   }],
   ["a name that nobody knows", "return clok;", {
     message: "ReferenceError: clok is not defined (line 1)",
@@ -264,14 +264,14 @@ for (const [name, body, expected] of REFUSALS) {
 /** Files that cannot be loaded, and the message for the learner. */
 const UNLOADABLE: readonly [source: string, message: RegExp][] = [
   ["export function run() {\n  return 1 +;\n}", /^Line 2, column 13: /],
-  ["import { x } from 'y'; x();", /^Line 1, column 1: Nothing can be imported here/],
-  ["export async function run() {}", /`async` functions are not available here/],
+  ["import { x } from 'y'; x();", /^Line 1: `import` is not available here/],
+  ["export async function run() {}", /`async` is not available here/],
   ["export function run() { return eval('1'); }", /`eval` is not available here/],
-  ["export function run() { return import('x'); }", /`import` as an expression is not available/],
-  ["export * from './x.ts';", /`export \*` is not available here/],
+  ["export function run() { return import('x'); }", /`import\(\)` is not available/],
+  ["export * from './x.ts';", /`export … from` is not available here/],
   ["export function run() { using x = y; }", /`using` is not available here/],
-  ["export function run() { return $meter$.fuel; }", /Names with \$meter\$ are taken/],
-  ["export function run() { return \\u0024meter$; }", /Names with \$meter\$ are taken/],
+  ["export function run() { return $meter$.fuel; }", /A name with `\$meter\$` is not/],
+  ["export function run() { return \\u0024meter$; }", /A name with `\$meter\$` is not/],
   ["export const other = 1;", /must export a function named run/],
   ["export const run = 1;", /its run is of type number: write `export function run`\.$/],
   ["class run {}", /begin its declaration with `export function run`\. It exports nothing\.$/],
@@ -296,7 +296,7 @@ const UNLOADABLE: readonly [source: string, message: RegExp][] = [
     /throws while it loads: Error: no \(line 1\)/,
   ],
   ["with (Math) {} export function run() {}", /^Line 1, column 1: /],
-  ["export function run() {}\n  namespace Tools { f(); }", /^Line 2, column 3: `namespace` is not/],
+  ["export function run() {}\n  namespace Tools { f(); }", /^Line 2: `namespace` is not/],
 ];
 
 for (const [source, message] of UNLOADABLE) {

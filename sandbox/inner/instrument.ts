@@ -8,6 +8,7 @@ import {
   hasOptionalChaining,
   isFunction,
   isLoop,
+  isRead,
   nameOf,
   walkSyntax,
 } from "./syntax_tree.ts";
@@ -230,44 +231,6 @@ function explainUnknownName(
   const parent = ancestors.at(-1);
   if (parent?.type === "NewExpression" && parent.callee === node) {
     edits.wrap(node.start, node.end, "(", ")");
-  }
-}
-
-/**
- * Returns whether an identifier reads a variable, instead of naming a field, a label or an
- * assignment's target.
- */
-function isRead(node: AstNode, ancestors: readonly AstNode[]): boolean {
-  const parent = ancestors.at(-1);
-  switch (parent?.type) {
-    case "MemberExpression":
-      return parent.object === node || parent.computed === true;
-    case "MethodDefinition":
-    case "PropertyDefinition":
-      return parent.value === node || parent.computed === true;
-    case "Property":
-      // In `{ name }`, the name is both key and value, so it cannot be replaced.
-      return parent.shorthand !== true && (parent.value === node || parent.computed === true) &&
-        ancestors.at(-2)?.type === "ObjectExpression";
-    case "AssignmentExpression":
-    case "AssignmentPattern":
-      return parent.right === node;
-    case "ForInStatement":
-    case "ForOfStatement":
-      return parent.right === node;
-    case "UnaryExpression":
-      return parent.operator !== "typeof";
-    case "UpdateExpression":
-    case "LabeledStatement":
-    case "BreakStatement":
-    case "ContinueStatement":
-    case "ArrayPattern":
-    case "RestElement":
-    case "ExportSpecifier":
-    case "MetaProperty":
-      return false;
-    default:
-      return true;
   }
 }
 

@@ -1,3 +1,5 @@
+import type { Topic } from "./advice.ts";
+
 /**
  * Globals that programs can use. They are the same on every platform: others (Temporal,
  * Float16Array, Promise, ...) are missing on some, or allow code to run outside the simulation.
@@ -15,37 +17,27 @@ export const KNOWN_GLOBALS: ReadonlySet<string> = new Set(
     "RegExp Set String Symbol WeakMap WeakSet console structuredClone Date performance").split(" "),
 );
 
-const TIMER_HINT = "use this.context.setTimer() and onTimer() in a class that gets a context";
-const EXPORT_HINT = "write `export` before what your file offers";
-
-/**
- * Hints for unknown names. They must suit every exercise: some give programs a context, some a
- * clock reading, some neither.
- */
-const HINTS: Readonly<Record<string, string>> = {
-  crypto: "use Math.random(), which the simulator can repeat",
-  setTimeout: TIMER_HINT,
-  setInterval: TIMER_HINT,
-  Promise: "handlers run to their end at once",
-  require: "nothing can be imported, and nothing needs to be",
-  module: EXPORT_HINT,
-  exports: EXPORT_HINT,
+const MISSING_NAMES: Partial<Record<Topic, string>> = {
+  timer: "setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate",
+  async: "Promise queueMicrotask",
+  require: "require",
+  exports: "module exports",
+  code: "Function WebAssembly",
+  random: "crypto",
+  floats: "Float16Array Float32Array Float64Array",
+  host: "process Deno global window self document fetch WebSocket Worker localStorage",
+  other: "Buffer TextEncoder TextDecoder EventTarget Intl Proxy Temporal WeakRef " +
+    "FinalizationRegistry SharedArrayBuffer Atomics",
 };
 
-/** Common globals that programs cannot use in the sandbox. The error message says so. */
-const MISSING_GLOBALS = new Set([
-  ...Object.keys(HINTS),
-  ...("process Deno window self document fetch Buffer Intl Proxy Function " +
-    "Temporal WeakRef FinalizationRegistry SharedArrayBuffer Atomics queueMicrotask setImmediate " +
-    "clearTimeout clearInterval Float32Array Float64Array Float16Array WebAssembly Worker " +
-    "localStorage").split(" "),
-]);
+/** Common globals that programs cannot use in the sandbox, each with the topic of its advice. */
+export const MISSING_GLOBALS: ReadonlyMap<string, Topic> = new Map(
+  Object.entries(MISSING_NAMES).flatMap(([topic, names]) =>
+    names.split(" ").map((name) => [name, topic as Topic] as const)
+  ),
+);
 
 /** Returns the error message for an undefined name. */
 export function describeUnknownName(name: string): string {
-  if (!MISSING_GLOBALS.has(name)) return `${name} is not defined`;
-  const hint = HINTS[name];
-  return hint === undefined
-    ? `${name} is not available here`
-    : `${name} is not available here: ${hint}`;
+  return MISSING_GLOBALS.has(name) ? `${name} is not available here` : `${name} is not defined`;
 }

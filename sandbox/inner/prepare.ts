@@ -1,13 +1,14 @@
 import { type Comment, parse, type Token } from "acorn";
 import { GuestError } from "@/engine/world/guest.ts";
+import { createRefusalError } from "./create_refusal_error.ts";
 import { Edits } from "./edits.ts";
 import { escapeSesFalsePositives } from "./escape_ses_false_positives.ts";
 import { extractExports } from "./extract_exports.ts";
+import { findRefusals } from "./find_refusals.ts";
 import { instrument, type InstrumentOptions } from "./instrument.ts";
 import { findStatelessDeclarations } from "./is_stateless.ts";
-import { createSyntaxError } from "@/languages/load_error.ts";
+import { createSyntaxError, type LoadError } from "@/languages/load_error.ts";
 import { usesNodeGlobals } from "./uses_node_globals.ts";
-import { rejectUnsupportedSyntax } from "./reject_unsupported_syntax.ts";
 import { isTooDeep, type StrippedProgram, stripTypes } from "./strip_types.ts";
 import { type AstNode, walkSyntax } from "./syntax_tree.ts";
 
@@ -32,6 +33,8 @@ export interface PreparedProgram {
   readonly isCopyable: boolean;
   /** True if it may use `Math.random`, `Date` or `performance`. Nodes then share no evaluation. */
   readonly usesNodeGlobals: boolean;
+  /** If it names globals that the sandbox lacks: the error to throw once it reaches one of them. */
+  readonly refusal: LoadError | undefined;
 }
 
 /**
@@ -56,7 +59,8 @@ function prepareText(source: string, options?: InstrumentOptions): PreparedProgr
   const tokens: Token[] = [];
   const comments: Comment[] = [];
   const program = parseProgram(stripped, tokens, comments);
-  rejectUnsupportedSyntax(program, stripped);
+  const refusals = findRefusals(program, stripped);
+  if (refusals.some(({ isGlobal }) => !isGlobal)) throw createRefusalError(refusals, program);
   const edits = new Edits(stripped.code);
   const exports = extractExports(program, edits);
   escapeSesFalsePositives(stripped.code, tokens, comments, edits);
@@ -69,6 +73,7 @@ function prepareText(source: string, options?: InstrumentOptions): PreparedProgr
     statelessNames: stateless,
     isCopyable,
     usesNodeGlobals: usesNodeGlobals(program),
+    refusal: refusals.length === 0 ? undefined : createRefusalError(refusals, program),
   };
 }
 

@@ -7,6 +7,8 @@ import { createSyntaxError } from "@/languages/load_error.ts";
 /** JavaScript with a mapping to the positions in the learner's TypeScript. */
 export interface StrippedProgram {
   readonly code: string;
+  /** Sucrase treats namespaces as types, and has silently removed their code. */
+  readonly namespaces: readonly Required<SourcePosition>[];
   /** Converts a position in `code`, whose columns start at 0, to one in the learner's file. */
   locate(line: number, column: number): Required<SourcePosition>;
 }
@@ -20,13 +22,13 @@ export function stripTypes(source: string): StrippedProgram {
   refuseFences(source);
   try {
     const { code } = transform(source, SUCRASE_OPTIONS);
-    refuseNamespaces(source, code);
     return {
       code,
+      namespaces: findNamespaces(source, code),
       locate: (line, column) => findOriginalPosition(mappingsOf(source), line, column),
     };
   } catch (error) {
-    if (isTooDeep(error) || error instanceof GuestError) throw error;
+    if (isTooDeep(error)) throw error;
     throw convertSucraseError(error, source);
   }
 }
@@ -61,18 +63,14 @@ function refuseFences(source: string): void {
   );
 }
 
-/** Rejects namespaces: Sucrase treats them as types and would silently remove their code. */
-function refuseNamespaces(source: string, code: string): void {
-  if (!source.includes("namespace") && !source.includes("module")) return;
+function findNamespaces(source: string, code: string): Required<SourcePosition>[] {
+  if (!source.includes("namespace") && !source.includes("module")) return [];
   const codeLines = code.split("\n");
-  source.split("\n").forEach((line, index) => {
+  return source.split("\n").flatMap((line, index) => {
     const match = /^(\s*(?:export\s+)?)(namespace|module)\s+[\w.]+\s*\{/.exec(line);
     // The word is still in the code, so it was not a namespace, but part of a comment or a string.
-    if (match === null || codeLines[index]?.includes(match[2])) return;
-    throw createSyntaxError(
-      { line: index + 1, column: match[1].length + 1 },
-      `\`${match[2]}\` is not available here: write what is in it at the top of the file.`,
-    );
+    if (match === null || codeLines[index]?.includes(match[2])) return [];
+    return [{ line: index + 1, column: match[1].length + 1 }];
   });
 }
 

@@ -74,7 +74,8 @@ export async function watchProgram(options: WatchOptions): Promise<never> {
 
 function printProblem(kind: string, reason: string): void {
   showProgressLine("");
-  console.log(`${formatTime()}  ${kind}\n\n  ${escapeControlCharacters(reason)}\n`);
+  const text = escapeControlCharacters(reason).replace(/^(?=.)/gm, "  ");
+  console.log(`${formatTime()}  ${kind}\n\n${text}\n`);
 }
 
 function startChecks(
