@@ -6,6 +6,8 @@ const POINTS_MAX = 100;
 const POINTS_PER_CHECK = 20;
 /** Points for the basic work, before a broken safety rule halves them. */
 const BASIC_POINTS = 40;
+/** Number of failed checks after which further ones cost nothing. */
+const COSTLY_CHECKS_MAX = (POINTS_MAX - BASIC_POINTS) / POINTS_PER_CHECK;
 
 /** The results on which a score depends. */
 export interface ScoredResults {
@@ -21,17 +23,17 @@ interface ScoredCheck extends Pick<CheckResult, "name" | "verdict"> {
 /**
  * Applies the rule for points. A program gets 0 until it does the basic work. Then it gets 100, less
  * 20 for each check that fails or runs out, but at least 40. It keeps half if it breaks a main safety
- * rule, and gets 40 while one is undecided.
+ * rule. While one is undecided, it gets 20: the least that an unsafe program gets.
  *
  * The reason names no check, since a class may hide their names.
  */
 export function awardPoints(
-  { safetyRules }: Pick<Scoring, "safetyRules">,
+  scoring: Pick<Scoring, "safetyRules">,
   { checks, doesBasicWork = false }: ScoredResults,
 ): { readonly score: number; readonly scoreReason: string } {
   const open = checks.filter(({ verdict }) => verdict !== "passed");
   if (open.length === 0) return { score: POINTS_MAX, scoreReason: "Every check passed." };
-  const openRules = open.filter(({ name }) => safetyRules === "all" || safetyRules.includes(name));
+  const openRules = open.filter((check) => isSafetyRule(scoring, check));
   const costly = open.filter(({ verdict }) => verdict !== "not run");
   // If every failure on display needs a fault, the learner could not tell why basic work is missing.
   const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault);
@@ -42,19 +44,40 @@ export function awardPoints(
         "Points begin with this basic work.",
     };
   }
+  const failures = open.filter(({ verdict }) => verdict === "failed");
+  const isSettled = arePointsSettled(scoring, { checks: failures, doesBasicWork });
+  // This also holds if another rule is broken. Otherwise, fixing that one would cost points.
+  if (!isSettled && openRules.some(({ verdict }) => verdict !== "failed")) {
+    return {
+      score: BASIC_POINTS / 2,
+      scoreReason: `The basic work earns ${BASIC_POINTS} points. Grading stopped before it could ` +
+        `judge all main safety rules, which halves that to ${BASIC_POINTS / 2}.`,
+    };
+  }
   const { points, calculation } = deductPoints(Math.max(1, costly.length));
-  if (openRules.some(({ verdict }) => verdict === "failed")) {
+  if (openRules.length > 0) {
     const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
     return { score: points / 2, scoreReason };
   }
-  if (openRules.length === 0) {
-    return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
-  }
-  return {
-    score: BASIC_POINTS,
-    scoreReason: `The basic work earns ${BASIC_POINTS} points. ` +
-      "For more, all main safety rules must pass, and grading stopped before it could judge them all.",
-  };
+  return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
+}
+
+/** Returns whether these failed checks decide the points, whatever the results of the others. */
+export function arePointsSettled(
+  scoring: Pick<Scoring, "safetyRules">,
+  { checks: failures, doesBasicWork = false }: ScoredResults,
+): boolean {
+  const isUnsafe = failures.some((check) => isSafetyRule(scoring, check));
+  return doesBasicWork
+    ? isUnsafe && failures.length >= COSTLY_CHECKS_MAX
+    : isUnsafe || !failures.every(needsFault);
+}
+
+function isSafetyRule(
+  { safetyRules }: Pick<Scoring, "safetyRules">,
+  { name }: Pick<CheckResult, "name">,
+): boolean {
+  return safetyRules === "all" || safetyRules.includes(name);
 }
 
 function deductPoints(checkCount: number): { points: number; calculation: string } {

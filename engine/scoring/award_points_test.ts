@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { CheckResult } from "../types.ts";
-import { awardPoints } from "./award_points.ts";
+import { arePointsSettled, awardPoints, type ScoredResults } from "./award_points.ts";
 
 const NAMES = ["no-exception", "safe", "also-safe", "alive", "fast", "tidy"];
 
@@ -36,5 +36,44 @@ Deno.test("awardPoints() halves the points once for broken safety rules", () => 
 
 Deno.test("awardPoints() does not count an unjudged check as failed", () => {
   assert.equal(award({ alive: "failed", fast: "not run" }), award({ alive: "failed" }));
-  assert.match(award({ alive: "failed", safe: "not run" }), /^40: The basic work earns 40/);
+});
+
+Deno.test("awardPoints() gives a program whose safety is unknown the least that an unsafe one gets", () => {
+  const unsafe = award({ safe: "failed", alive: "failed", fast: "failed" });
+
+  assert.match(unsafe, /^20: /);
+  assert.match(award({ "no-exception": "failed", "safe": "not run" }), /^20: .* Grading stopped/);
+  assert.match(award({ safe: "ran out" }), /^20: /);
+  assert.match(award({ "safe": "failed", "also-safe": "not run" }), /^20: /);
+});
+
+Deno.test("arePointsSettled() holds exactly if no other result can change the points", () => {
+  const scoring = { safetyRules: ["safe", "also-safe"] };
+  const states = [
+    { verdict: "passed", counterexample: null },
+    { verdict: "not run", counterexample: null },
+    { verdict: "failed", counterexample: { schedule: [] } },
+    { verdict: "failed", counterexample: { schedule: [{ kind: "crash", node: "n1", atMs: 0 }] } },
+  ] as const;
+  const everyResult = NAMES.reduce<ScoredResults["checks"][]>(
+    (lists, name) => lists.flatMap((list) => states.map((state) => [...list, { name, ...state }])),
+    [[]],
+  );
+  const listFailures = (checks: ScoredResults["checks"]) =>
+    checks.filter(({ verdict }) => verdict === "failed");
+
+  for (const doesBasicWork of [false, true]) {
+    for (const checks of everyResult.filter((each) => listFailures(each).length > 0)) {
+      const isSettled = arePointsSettled(scoring, { checks: listFailures(checks), doesBasicWork });
+      const scores = states.map((state) => {
+        const others = checks.map((each) =>
+          each.verdict === "failed" ? each : { ...each, ...state }
+        );
+        return awardPoints(scoring, { checks: others, doesBasicWork }).score;
+      });
+
+      if (listFailures(checks).length < 4) assert.equal(new Set(scores).size === 1, isSettled);
+      else assert.ok(!isSettled || new Set(scores).size === 1);
+    }
+  }
 });

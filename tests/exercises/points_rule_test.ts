@@ -53,10 +53,10 @@ for (const suite of suites) {
       if (!doesBasicWork) return;
       // Unjudged checks never take away the points for the basic work, and no repair costs points.
       const { safetyRules } = suite.scoring!;
-      const isUnsafe = checks.some(({ name, verdict }) =>
-        verdict === "failed" && (safetyRules === "all" || safetyRules.includes(name))
+      const mayBeUnsafe = checks.some(({ name, verdict }) =>
+        verdict !== "passed" && (safetyRules === "all" || safetyRules.includes(name))
       );
-      assert.ok(scored.score >= (isUnsafe ? 20 : 40));
+      assert.ok(scored.score >= (mayBeUnsafe ? 20 : 40));
       checks.forEach((check, index) => {
         const repaired = checks.with(index, { ...check, ...PASSED });
         assert.ok(scoreResults(suite, { checks: repaired, doesBasicWork }).score >= scored.score);

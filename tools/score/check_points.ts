@@ -4,6 +4,7 @@ import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 
 const UNSAFE_POINTS_MAX = 50;
+const UNSAFE_POINTS_MIN = 20;
 const SAFE_POINTS_MIN = 40;
 
 /**
@@ -28,6 +29,11 @@ export function checkPoints(
     [
       isUnsafe && score > UNSAFE_POINTS_MAX,
       `a program that breaks a main safety rule gets at most ${UNSAFE_POINTS_MAX}`,
+    ],
+    [
+      rules.some((rule) => ["not run", "ran out"].includes(rule.verdict)) &&
+      score > UNSAFE_POINTS_MIN,
+      `a program whose safety is not judged gets at most ${UNSAFE_POINTS_MIN}`,
     ],
     [
       failsOnlyAfterFaults && score < SAFE_POINTS_MIN,
