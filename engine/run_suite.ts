@@ -3,6 +3,7 @@ import { describeCoverage } from "./counterexamples/describe_coverage.ts";
 import { EVENTS_MAX } from "./counterexamples/events_shown.ts";
 import { shrink } from "./counterexamples/shrink.ts";
 import { isRandomPlan, sortPlansByCost } from "./schedulers/sort_plans_by_cost.ts";
+import { arePointsSettled } from "./scoring/award_points.ts";
 import { doesBasicWork } from "./scoring/does_basic_work.ts";
 import { findWorstOutcome } from "./scoring/find_worst_outcome.ts";
 import { scoreResults } from "./scoring/score_results.ts";
@@ -19,6 +20,12 @@ import type {
 import { scenarioOfRun } from "./suite.ts";
 import type { CheckResult, Outcome, Stats } from "./types.ts";
 import { type Guest, LimitExceededError } from "./world/guest.ts";
+import {
+  type LimitedGuest,
+  limitWork,
+  SUITE_WORK_MAX,
+  TOO_MUCH_WORK_MESSAGE,
+} from "./world/limit_work.ts";
 import { setNotation } from "./world/notation.ts";
 
 export { summarizeResults } from "./scoring/summarize_results.ts";
@@ -36,9 +43,9 @@ export const NO_EXCEPTION = {
 const SAMPLE_EVENTS_MAX = 50_000;
 
 /**
- * After this many events, not counting searches and explanations, a program that has failed a check
- * starts no further plan. Normal programs stay far below. Only programs with endless timers or
- * messages reach it.
+ * After this many events, not counting searches and explanations, a program starts no further plan if
+ * its points are settled, or if one of its runs had to be stopped. Only programs that poll, or that
+ * have endless timers or messages, reach it.
  */
 const FAILED_EVENTS_MAX = 500_000;
 
@@ -51,14 +58,20 @@ const COUNTEREXAMPLES_BYTES_MAX = 1_800_000;
 /** Part of the message of a failure that has no counterexample. */
 const TOO_LONG_TO_SHOW = "This run is too long to show here.";
 
+const SETTLED_REASON = "grading stopped once the points were settled. Fix the failed checks first";
+
 export interface SuiteOptions {
   readonly seed: number;
   /** Names of the checks to run. Default: all. */
   readonly only?: readonly string[];
+  /** If true, judges no further check once the points can no longer change. */
+  readonly stopsWhenSettled?: boolean;
+  /** Maximum work of the program: see `countWork`. Default: `SUITE_WORK_MAX`. */
+  readonly workMax?: number;
   /** Called with each check's result as soon as it is known. */
   readonly onCheck?: (result: CheckResult) => void;
-  /** Called before each plan. */
-  readonly onPlan?: () => void;
+  /** Called before each plan, with whether a check has failed so far. */
+  readonly onPlan?: (hasFailed: boolean) => void;
   /** If set, repeats only a few runs of each plan, to confirm an earlier result. */
   readonly sample?: Sample;
   /** Factor for the budgets of swarms. Default: 1. */
@@ -107,6 +120,8 @@ class SuiteRun {
   readonly #suite: Suite;
   readonly #options: SuiteOptions;
   readonly #runContext: RunContext;
+  /** The program as the plans get it. Explanations have budgets of their own. */
+  readonly #limited: LimitedGuest;
   readonly #checks: readonly Check[];
   /** All plans, in execution order. */
   readonly #plans: readonly Plan[];
@@ -120,11 +135,13 @@ class SuiteRun {
   #eventsRun = 0;
   /** Size of all counterexamples, as JSON. */
   #counterexamplesBytes = 0;
+  #knownBasicWork: boolean | undefined;
 
   constructor(suite: Suite, guest: Guest, options: SuiteOptions) {
     this.#suite = suite;
     this.#options = options;
-    const { seed, only, sample, effort, moreRuns } = options;
+    const { seed, only, sample, effort, moreRuns, workMax = SUITE_WORK_MAX } = options;
+    this.#limited = limitWork(guest, workMax);
     const stats = { schedules: 0, events: 0, states: 0 };
     this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
     const isWanted = (plan: Plan) => moreRuns === undefined || isRandomPlan(plan);
@@ -143,12 +160,12 @@ class SuiteRun {
     this.#reportUndecided();
     const names = [NO_EXCEPTION.name, ...this.#checks.map((check) => check.name)];
     const checks = names.map((name) => this.#results.get(name)!);
-    const { guest, seed, stats } = this.#runContext;
+    const { stats } = this.#runContext;
     const asksForBasicWork = this.#suite.scoring !== undefined &&
       findWorstOutcome(checks) !== "passed";
     const results = {
       checks,
-      ...asksForBasicWork && { doesBasicWork: doesBasicWork(this.#suite, guest, seed) },
+      ...asksForBasicWork && { doesBasicWork: this.#doesBasicWork() },
     };
     const { verdict, score } = scoreResults({ ...this.#suite, checks: this.#checks }, results);
     return { verdict, score, ...results, stats };
@@ -156,16 +173,39 @@ class SuiteRun {
 
   /**
    * Returns whether the remaining plans can be skipped: when confirming an earlier result, after
-   * `SAMPLE_EVENTS_MAX` events; for a suite that can no longer pass, after `FAILED_EVENTS_MAX`.
+   * `SAMPLE_EVENTS_MAX` events; otherwise once the points are settled, or after `FAILED_EVENTS_MAX`.
    */
   #hasSeenEnough(): boolean {
     const { sample, stats } = this.#runContext;
     if (sample !== undefined) return stats.events > SAMPLE_EVENTS_MAX;
-    return (this.#hasFailed() || this.#cutOffs.size > 0) && this.#eventsRun > FAILED_EVENTS_MAX;
+    if (this.#stopsForPoints()) return true;
+    if (this.#eventsRun <= FAILED_EVENTS_MAX) return false;
+    if (this.#cutOffs.size > 0) return true;
+    return this.#suite.scoring === undefined ? this.#hasFailed() : this.#arePointsSettled();
+  }
+
+  #stopsForPoints(): boolean {
+    return this.#options.stopsWhenSettled === true && this.#arePointsSettled();
+  }
+
+  #arePointsSettled(): boolean {
+    const { scoring } = this.#suite;
+    const checks = this.#listFailures();
+    return scoring !== undefined && checks.length > 0 &&
+      arePointsSettled(scoring, { checks, doesBasicWork: this.#doesBasicWork() });
+  }
+
+  #doesBasicWork(): boolean {
+    const { guest, seed } = this.#runContext;
+    return this.#knownBasicWork ??= doesBasicWork(this.#suite, guest, seed);
+  }
+
+  #listFailures(): CheckResult[] {
+    return [...this.#results.values()].filter(({ verdict }) => verdict === "failed");
   }
 
   #hasFailed(): boolean {
-    return [...this.#results.values()].some(({ verdict }) => verdict === "failed");
+    return this.#listFailures().length > 0;
   }
 
   /** Runs a plan. Returns false if the program threw or exceeded a limit, which ends the suite. */
@@ -174,11 +214,11 @@ class SuiteRun {
       this.#needsRuns(check) && check.plans.includes(plan)
     );
     if (checks.length === 0) return true;
-    this.#options.onPlan?.();
+    this.#options.onPlan?.(this.#hasFailed());
     try {
       const result = this.#collectResult(plan, checks);
       this.#reportPlanResult(plan, checks, result);
-      return result.exception === undefined;
+      return result.exception === undefined && this.#limited.hasWorkLeft();
     } catch (error) {
       if (!(error instanceof LimitExceededError)) throw error;
       const { message, position } = error;
@@ -198,7 +238,8 @@ class SuiteRun {
   }
 
   #collectResult(plan: Plan, checks: readonly Check[]): PlanResult {
-    const suiteContext = { ...this.#runContext, hasFailed: this.#hasFailed() };
+    const { guest, hasWorkLeft } = this.#limited;
+    const suiteContext = { ...this.#runContext, guest, hasFailed: this.#hasFailed() };
     const runContext = { ...suiteContext, ...this.#options.moreRuns };
     const eventsBefore = runContext.stats.events;
     const monitors = checks.map(({ monitor }): MonitorFactory =>
@@ -208,7 +249,8 @@ class SuiteRun {
     );
     const result = plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
     if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
-    return result;
+    // Some plans skip a large run that exceeds a limit, so they may not have noticed this one.
+    return hasWorkLeft() ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
   }
 
   #reportPlanResult(plan: Plan, checks: readonly Check[], result: PlanResult): void {
@@ -219,7 +261,7 @@ class SuiteRun {
         this.#cutOffs.set(check.name, result.cutOff);
       }
       if (run !== undefined) {
-        this.#report(this.#explain(plan, check, run));
+        if (!this.#stopsForPoints()) this.#report(this.#explain(plan, check, run));
       } else if (result.exception === undefined && this.#lastPlanOf(check) === plan) {
         this.#reportPassed(check);
       }
@@ -308,15 +350,28 @@ class SuiteRun {
     const stoppingResult = [...this.#results.values()].find((result) =>
       result.name === NO_EXCEPTION.name || result.verdict === "ran out"
     );
+    const reason = this.#explainNotRun(stoppingResult);
     if (!this.#results.has(NO_EXCEPTION.name)) {
-      const verdict = stoppingResult === undefined ? "passed" : "not run";
+      const verdict = stoppingResult === undefined && !this.#stopsForPoints()
+        ? "passed"
+        : "not run";
       this.#report({ ...createEmptyResult(NO_EXCEPTION), verdict });
     }
     for (const check of this.#checks) {
       if (this.#results.has(check.name)) continue;
-      const message = `Not judged: ${explainNotRun(stoppingResult)}.`;
+      const message = `Not judged: ${reason}.`;
       this.#report({ ...createEmptyResult(check), verdict: "not run", message });
     }
+  }
+
+  #explainNotRun(stopped: CheckResult | undefined): string {
+    if (stopped?.name === NO_EXCEPTION.name) {
+      return "the program threw an exception before the check was done";
+    }
+    if (stopped !== undefined) return "the program exceeded a limit before the check was done";
+    return this.#stopsForPoints()
+      ? SETTLED_REASON
+      : "another check failed, and the program had already taken many steps";
   }
 
   #coverageOf(check: Pick<Check, "name">): readonly string[] {
@@ -337,16 +392,6 @@ function createEmptyResult(check: Pick<Check, "name" | "promise">): Omit<CheckRe
     counterexample: null,
     coverage: "",
   };
-}
-
-/** Explains why a check was not judged. */
-function explainNotRun(stopped: CheckResult | undefined): string {
-  if (stopped === undefined) {
-    return "another check failed, and the program had already taken many steps";
-  }
-  return stopped.name === NO_EXCEPTION.name
-    ? "the program threw an exception before the check was done"
-    : "the program exceeded a limit before the check was done";
 }
 
 function createRanOutResult(check: Check, message: string): CheckResult {

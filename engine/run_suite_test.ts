@@ -1,6 +1,7 @@
 import { deepEqual, equal, match, ok } from "node:assert/strict";
 import { trustedGuest } from "./world/trusted_guest.ts";
 import { callGuest } from "./world/guest.ts";
+import { TOO_MUCH_WORK_MESSAGE } from "./world/limit_work.ts";
 import { eventually } from "./monitors/eventually.ts";
 import { scriptedPlan } from "./schedulers/scripted_plan.ts";
 import { planWalks } from "./schedulers/plan_walks.ts";
@@ -177,6 +178,66 @@ Deno.test("runSuite() stops early if a program has failed a check and causes too
   );
   ok(failing.stats.events < holding.stats.events);
   equal(holding.checks[2].verdict, "passed");
+});
+
+Deno.test("runSuite() judges the safety of a busy program that has only failed another check", () => {
+  const scoring = { basicWork: { whole: "story 0" }, safetyRules: ["whole"] };
+  const suite = { ...stormySuite(true, 28), scoring };
+
+  equal(runSuite(suite, trustedGuest(() => ({})), { seed: 1 }).score, 80);
+});
+
+/** Returns a suite of five checks that all fail in the plan "tick". The third is a safety rule. */
+function failingSuite(basicPlan: string): Suite {
+  const scenario = {
+    nodes: ["n1"],
+    spawn: (context: Context) => new Ticking(context),
+    stepsMax: 9,
+  };
+  const plans = [
+    scriptedPlan("nothing", scenario, ""),
+    scriptedPlan("tick", scenario, "timeout n1"),
+  ];
+  const monitor = (): Monitor => ({
+    observe: (_, { kind }) =>
+      kind === "fire" ? { message: "n1 fired at step 1.", steps: [1] } : undefined,
+  });
+  const checks = ["a", "b", "safe", "c", "d"].map((name) => ({
+    name,
+    promise: "Calm.",
+    monitor,
+    plans,
+  }));
+  const scoring = { basicWork: { a: basicPlan }, safetyRules: ["safe"] };
+  return { slug: "test", exports: {}, checks, scoring };
+}
+
+Deno.test("runSuite() can stop once the points are settled, and gives the same points", () => {
+  const grade = (basicPlan: string, stopsWhenSettled: boolean) =>
+    runSuite(failingSuite(basicPlan), trustedGuest(() => ({})), { seed: 1, stopsWhenSettled });
+  const summarize = ({ score, checks }: ReturnType<typeof grade>) =>
+    `${score}: ${checks.map(({ verdict }) => verdict[0]).join("")}`;
+
+  equal(summarize(grade("tick", false)), "0: pfffff");
+  equal(summarize(grade("tick", true)), "0: nfnnnn");
+  equal(summarize(grade("nothing", false)), "20: pfffff");
+  equal(summarize(grade("nothing", true)), "20: nfffnn");
+  match(grade("tick", true).checks[2].message, /^Not judged: .* points were settled\. Fix /);
+});
+
+Deno.test("runSuite() ends when a program's work is used up, and never counts that as a pass", () => {
+  let work = 0;
+  const guest = { ...trustedGuest(() => ({})), leave: () => void work++, countOwnWork: () => work };
+  const suite = { ...stormySuite(false, 2), checks: [stormySuite(false, 2).checks[1]] };
+  const grade = (workMax?: number) => runSuite(suite, guest, { seed: 1, workMax });
+
+  equal(grade().verdict, "passed");
+  const needed = work;
+  equal(grade(needed).verdict, "passed");
+  for (const workMax of [10, needed - 1]) {
+    const { verdict, message } = grade(workMax).checks[1];
+    deepEqual([verdict, message], ["ran out", TOO_MUCH_WORK_MESSAGE]);
+  }
 });
 
 Deno.test("runSuite() never judges a run as complete if a limit ended it", () => {

@@ -13,7 +13,7 @@ import { ShapeError, TooLongError } from "./shapes.ts";
 
 /** Outcome of a child process's job: its result, or the reason why there is none. */
 export type JobOutcome =
-  | Exclude<ChildMessage, { kind: "accepted" | "check" }>
+  | Exclude<ChildMessage, { kind: "accepted" | "check" | "slow" }>
   /** The process exceeded one of its limits. */
   | { readonly kind: "ran out"; readonly limit: Limit; readonly reason: string }
   /** The process crashed or stalled, and no limit explains it. */
@@ -33,6 +33,8 @@ export interface ChildOptions extends ChildLaunch {
 export interface ChildHooks {
   /** Called when the child process has read its job. */
   readonly onAccepted?: () => void;
+  /** Called when a check has failed, and the verdict is not coming soon. */
+  readonly onSlow?: () => void;
   /** @param cpuMs the CPU time of the process so far. */
   readonly onCheck?: (check: CheckResult, cpuMs: number) => void;
 }
@@ -180,7 +182,7 @@ export class ChildProcess {
   #handleLine(
     line: string,
     job: ChildJob,
-    { onAccepted, onCheck }: ChildHooks,
+    { onAccepted, onCheck, onSlow }: ChildHooks,
   ): JobOutcome | undefined {
     let message: ChildMessage | undefined;
     try {
@@ -192,6 +194,7 @@ export class ChildProcess {
       return { nonce: job.nonce, kind: "our fault", reason: `An answer's ${error.message}` };
     }
     if (message?.kind === "check") onCheck?.(message.check, message.cpuMs ?? 0);
+    else if (message?.kind === "slow") onSlow?.();
     else if (message?.kind !== "accepted") return message;
     else {
       // Only the first message counts: a program that took over the process could repeat it.
@@ -251,24 +254,22 @@ function describeExit({ code, signal }: Deno.CommandStatus, stderrText: string):
 
 /**
  * Explains in one line why a process ended before it had a job. No process may exceed the hard limits
- * that it inherits, and lower ones would change verdicts.
+ * that it inherits, and less memory would change verdicts.
  */
 function explainStartFailure(
   status: Deno.CommandStatus,
   stderrText: string,
-  { dataMb, cpuSeconds }: ProcessLimits,
+  { dataMb }: ProcessLimits,
 ): string {
-  const needs: Record<string, string> = {
-    DATA: `${dataMb * 1024} KB of data memory (ulimit -d)`,
-    CPU: `${cpuSeconds + 1} seconds of CPU time (ulimit -t)`,
-  };
-  const [, resource] = stderrText.match(/failed to set the (DATA|CPU) resource limit/) ?? [];
-  if (resource === undefined) return describeExit(status, stderrText.trim().replace(/\s+/g, " "));
-  return `the sandbox needs ${needs[resource]}, which is more than this shell or service allows: ` +
-    "raise the limit, or ask your administrator to";
+  if (!stderrText.includes("failed to set the DATA resource limit")) {
+    return describeExit(status, stderrText.trim().replace(/\s+/g, " "));
+  }
+  return `the sandbox needs ${dataMb * 1024} KB of data memory (ulimit -d), which is more than ` +
+    "this shell or service allows: raise the limit, or ask your administrator to";
 }
 
-const TIME_HINT = "Look for data that grows with every step and is gone through in each.";
+const TIME_HINT =
+  "Look for a slow regular expression, or another built-in that works on very large data.";
 
 const OUTPUT_LIMIT_OUTCOME: JobOutcome = {
   kind: "ran out",

@@ -2,7 +2,7 @@ import { readPositionField } from "@/languages/load_error.ts";
 import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
 import { GuestError, LimitExceededError, readWarningsField } from "@/engine/world/guest.ts";
 import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts";
-import { NO_EXCEPTION, runSuite } from "@/engine/run_suite.ts";
+import { runSuite } from "@/engine/run_suite.ts";
 import { doesBasicWork } from "@/engine/scoring/does_basic_work.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
@@ -24,6 +24,8 @@ const READ_BYTES = 65_536;
 const NEWLINE = 10;
 const readTimeMs = performance.now.bind(performance);
 const REASON_LENGTH_MAX = 8_000;
+/** CPU time after which a verdict counts as slow, unless the job is a first look. */
+const QUICK_VERDICT_MS = 250;
 
 /** Graders by slug, loaded only when needed. */
 export type Graders = Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>;
@@ -97,20 +99,12 @@ function gradeJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
     shrinkMs += readTimeMs() - beginMs;
     return result;
   };
-  const { confirm, seed, only, firstLookMs, moreRuns } = job;
-  const stop = () => {
-    send("stopped", {});
-    exit(0);
-  };
-  const onCheck = (check: CheckResult) => {
-    send("check", { check, cpuMs: readCpuMs() });
-    const hasRun = check.counterexample !== null && check.name !== NO_EXCEPTION.name;
-    if (hasRun && firstLookMs !== undefined) stop();
-  };
-  const endCpuMs = readCpuMs() + (firstLookMs ?? Infinity);
-  const onPlan = () => endCpuMs < Infinity && readCpuMs() > endCpuMs && stop();
+  const { confirm, seed, only, moreRuns, judgesAllChecks, workMax } = job;
+  const onCheck = (check: CheckResult) => send("check", { check, cpuMs: readCpuMs() });
+  const onPlan = watchCpuTime(job, send);
+  const stopsWhenSettled = !judgesAllChecks && moreRuns === undefined;
   const options = confirm === undefined
-    ? { seed, only, moreRuns, onCheck, onPlan, timeShrinking }
+    ? { seed, only, moreRuns, stopsWhenSettled, workMax, onCheck, onPlan, timeShrinking }
     : { seed, only: confirm.passed, sample: confirm.sample };
   for (const claim of confirm?.failures ?? []) {
     onCheck(reproduceFailure(suite, guest, { seed, claim }));
@@ -125,6 +119,24 @@ function gradeJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
     cpuMs: readCpuMs(),
     times: { prepare: readyMs - startMs, run: runMs, shrink: shrinkMs },
   });
+}
+
+/**
+ * Returns a function to call before each plan. Once the verdict is slow, it says that a failure should
+ * not wait for it, and ends a first look.
+ */
+function watchCpuTime({ firstLookMs }: ChildJob, send: SendAnswer): (hasFailed: boolean) => void {
+  const endMs = readCpuMs() + (firstLookMs ?? QUICK_VERDICT_MS);
+  let planCount = 0;
+  let hasSaidSlow = false;
+  return (hasFailed) => {
+    if (planCount++ === 0 || hasSaidSlow || readCpuMs() < endMs) return;
+    hasSaidSlow = hasFailed;
+    if (hasFailed) send("slow", {});
+    if (firstLookMs === undefined) return;
+    send("stopped", {});
+    exit(0);
+  };
 }
 
 function replayJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {

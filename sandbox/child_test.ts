@@ -460,18 +460,27 @@ Deno.test("a child exits by itself after its answer, so that its wrappers leave 
   assert.deepEqual([code, signal], [0, null]);
 });
 
-Deno.test("the kernel kills a child process one second after its CPU limit", () => {
-  const osSandbox = { hasLimits: true, hasNamespaces: false };
+Deno.test({
+  name: "a child process has its CPU limits, and a session of its own with a lower priority",
+  ignore: !localSandbox.hasLimits,
+  async fn() {
+    const deno = await Deno.makeTempFile();
+    const script =
+      "ulimit -S -t; ulimit -H -t; nice; cat /proc/self/autogroup /proc/$PPID/autogroup";
+    await Deno.writeTextFile(deno, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    const osSandbox = { hasLimits: true, hasNamespaces: false };
+    const launch = { deno, bundle: "child.js", niceness: 19 };
+    const [command, args] = createChildCommand(osSandbox, limits, launch);
 
-  const [command, args] = createChildCommand(osSandbox, DEFAULT_LIMITS, {
-    deno: "deno",
-    bundle: "child.js",
-  });
+    const { stdout } = await new Deno.Command(command, { args }).output();
 
-  // SIGXCPU at the soft limit explains the reason, and SIGKILL at the hard limit ends the process.
-  assert.equal(command, "prlimit");
-  assert.ok(
-    args.includes(`--cpu=${DEFAULT_LIMITS.cpuSeconds}:${DEFAULT_LIMITS.cpuSeconds + 1}`),
-    args.join(" "),
-  );
+    await Deno.remove(deno);
+    const [soft, hard, niceness, own, parent] = new TextDecoder().decode(stdout).trim().split("\n");
+    // SIGXCPU at the soft limit explains the reason, and SIGKILL at the hard limit ends the process.
+    assert.deepEqual([soft, hard, niceness], ["2", "3", "19"]);
+    // A kernel without autogroups has no such files.
+    if (own === undefined) return;
+    assert.match(own, / nice 19$/);
+    assert.notEqual(own.split(" ")[0], parent.split(" ")[0]);
+  },
 });

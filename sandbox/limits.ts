@@ -3,7 +3,10 @@
  * are much lower: see `inner/meter.ts`.
  */
 export interface ProcessLimits {
-  /** Maximum CPU time. */
+  /**
+   * Maximum CPU time. For a verdict it is only a backstop, since counted work ends the grading first:
+   * see `SUITE_WORK_MAX`.
+   */
   readonly cpuSeconds: number;
   /** Maximum size of V8's heap. */
   readonly heapMb: number;
@@ -32,20 +35,21 @@ export interface ProcessLimits {
 }
 
 /**
- * Limits for programs of the Raft unit, which need the most CPU time. `ChildProcess` uses them by
- * default.
+ * Limits for a verdict, which `ChildProcess` uses by default. The benchmark `work-limit` checks that a
+ * machine half as fast reaches the limit on work before the one on CPU time.
  */
 export const DEFAULT_LIMITS: ProcessLimits = {
-  cpuSeconds: 30,
+  cpuSeconds: 300,
   heapMb: 256,
   dataMb: 1_024,
-  wallMs: 300_000,
+  wallMs: 1_200_000,
   outputBytes: 4 * 1024 * 1024,
   playedBytes: 16 * 1024 * 1024,
 };
 
-/**
- * Limits for programs of all other units. The CPU time is over three times what the most wasteful
- * correct program needs. It covers work that the inner sandbox does not measure.
- */
-export const SHORT_CPU_LIMITS: ProcessLimits = { ...DEFAULT_LIMITS, cpuSeconds: 20 };
+/** Limits for replays and questions, which make few runs and change no verdict. */
+export const SHORT_CPU_LIMITS: ProcessLimits = {
+  ...DEFAULT_LIMITS,
+  cpuSeconds: 20,
+  wallMs: 300_000,
+};

@@ -6,7 +6,7 @@ import type { ProcessLimits } from "./limits.ts";
  * meter, works on every machine.
  */
 export interface OsSandbox {
-  /** Limits on CPU time and memory, by `prlimit`. */
+  /** Limits on CPU time and memory, and a session with its own priority, by `prlimit` and `setsid`. */
   readonly hasLimits: boolean;
   /** Namespaces without network, files or other processes, by bubblewrap. */
   readonly hasNamespaces: boolean;
@@ -35,7 +35,7 @@ export async function detectOsSandbox(probe: typeof probeTool = probeTool): Prom
   const sandboxedCommand = [...NAMESPACE_ARGS, ...mounts, "true"];
   const tiedBwrap = ["prlimit", "--cpu=5", ...KILL_WITH_PARENT_ARGS, "bwrap"];
   const [limits, namespaces, tied] = await Promise.all([
-    probe(["prlimit", "--cpu=5", "nohup", "nice", "true"]),
+    probe(["prlimit", "--cpu=5", ...createSessionArgs(5, 0), "true"]),
     probe(["bwrap", ...sandboxedCommand]),
     probe([...tiedBwrap, ...sandboxedCommand]),
   ]);
@@ -119,7 +119,7 @@ const KILL_WITH_PARENT_ARGS = [
   "--mount-proc",
 ];
 
-const NAMESPACE_ARGS = ["--unshare-all", "--die-with-parent", "--new-session", "--cap-drop", "ALL"];
+const NAMESPACE_ARGS = ["--unshare-all", "--die-with-parent", "--cap-drop", "ALL"];
 
 /**
  * Options of bubblewrap that prevent processes from creating their own user namespace, which would
@@ -195,21 +195,44 @@ export function createChildCommand(
   command.push("--no-npm", `--v8-flags=${v8Flags.join()}`, bundle);
   if (osSandbox.hasNamespaces) {
     const userNamespaceArgs = osSandbox.blocksUserNamespaces ? NO_USER_NAMESPACES_ARGS : [];
-    command = ["bwrap", ...userNamespaceArgs, ...createNamespaceArgs(launch), ...command];
+    // With limits, the process already has a session of its own, and would lose its priority in another.
+    const sessionArgs = osSandbox.hasLimits ? [] : ["--new-session"];
+    const namespaceArgs = [...userNamespaceArgs, ...sessionArgs, ...createNamespaceArgs(launch)];
+    command = ["bwrap", ...namespaceArgs, ...command];
   }
   if (osSandbox.hasLimits) {
     const { cpuSeconds, dataMb } = limits;
-    // The second value of `--cpu` is a hard limit, in case the process ignores the signal for the
-    // first.
-    const limitFlags = [`--cpu=${cpuSeconds}:${cpuSeconds + 1}`, `--data=${dataMb * 1024 * 1024}`];
     if (osSandbox.hasNamespaces && osSandbox.diesWithParent) {
       command = [...KILL_WITH_PARENT_ARGS, ...command];
     }
-    if (niceness > 0) command = ["nice", "-n", String(niceness), ...command];
-    // A closing terminal signals all processes of a site, even if the site itself ignores that.
-    command = ["prlimit", ...limitFlags, "--core=0", "nohup", ...command];
+    const limitArgs = ["prlimit", `--data=${dataMb * 1024 * 1024}`, "--core=0"];
+    command = [...limitArgs, ...createSessionArgs(cpuSeconds, niceness), ...command];
   }
   return [command[0], command.slice(1)];
+}
+
+/**
+ * Returns arguments that run the rest of the command line in a new session, with limited CPU time and
+ * a lower priority. The session has no terminal, so it can neither type into one nor get its signals.
+ */
+function createSessionArgs(cpuSeconds: number, niceness: number): string[] {
+  const commands = [
+    // The hard limit ends a process that ignores the signal for the soft one. These fail only if the
+    // inherited limit is lower. That one then stays, and a process that reaches it has "died".
+    `ulimit -S -t ${cpuSeconds} && ulimit -H -t ${cpuSeconds + 1}`,
+    ...niceness > 0 ? [lowerSessionPriority(niceness)] : [],
+  ];
+  const script = `{ ${commands.join("; ")}; } 2>/dev/null; exec nice -n ${niceness} "$@"`;
+  return ["setsid", "sh", "-c", script, "sh"];
+}
+
+/**
+ * Returns a shell command that lowers the priority of its session. With autogroups, Linux compares
+ * sessions, and `nice` does nothing. It lets ordinary users make one such change in 100 ms.
+ */
+function lowerSessionPriority(niceness: number): string {
+  const write = `echo ${niceness} >/proc/self/autogroup`;
+  return `[ -w /proc/self/autogroup ] && for _ in 1 2 3; do ${write} && break; sleep 0.1; done`;
 }
 
 /**

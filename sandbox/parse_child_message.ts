@@ -328,6 +328,7 @@ const ANSWER_READERS = {
     check: readCheck,
     cpuMs: optionalField(readMilliseconds),
   }),
+  slow: objectReader({ nonce: readNonce, kind: choiceReader("slow") }),
   stopped: objectReader({ nonce: readNonce, kind: choiceReader("stopped") }),
   done: objectReader({
     nonce: readNonce,

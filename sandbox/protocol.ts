@@ -24,14 +24,18 @@ export interface ChildJob {
   readonly seed: number;
   /** Names of the checks to run. Default: all. */
   readonly only?: readonly string[];
+  /** If true, judges all checks. Default: stops once the points are settled. */
+  readonly judgesAllChecks?: boolean;
+  /** A lower limit on work, for tests and benchmarks: see `SuiteOptions`. */
+  readonly workMax?: number;
   /**
    * If set, the child process confirms these results of another one, instead of running the whole
    * suite.
    */
   readonly confirm?: ResultsToConfirm;
   /**
-   * If set, this is only a first look. The child process stops after the first failure that has a run
-   * and is no exception, or before a plan if the checks have taken this many milliseconds of CPU time.
+   * If set, this is only a first look. The child process starts no further plan once the checks have
+   * taken this many milliseconds of CPU time.
    */
   readonly firstLookMs?: number;
   /** If set, the child process makes these runs instead of the suite's usual ones. */
@@ -81,6 +85,8 @@ export type ChildMessage =
     /** CPU time of the process so far, in milliseconds. */
     readonly cpuMs?: number;
   }
+  /** A check has failed, and the verdict is not coming soon, so the failure should not wait for it. */
+  | { readonly nonce: string; readonly kind: "slow" }
   /** The last message of a first look that has not finished the suite. */
   | { readonly nonce: string; readonly kind: "stopped" }
   | {

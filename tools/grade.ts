@@ -23,10 +23,11 @@ import { UsageError } from "./terminal/usage_error.ts";
 
 const HELP = `Grades a file with an exercise's hidden checks, in the same sandbox as the site.
 
-  deno task grade SLUG FILE [--deep] [--format NAME] [--json] [--unfold] [--seed N]
+  deno task grade SLUG FILE [--all-checks] [--deep] [--format NAME] [--json] [--unfold] [--seed N]
 
   SLUG           the exercise, such as vector-clock
   FILE           the program: one file, in Python if it ends with .py, and otherwise in TypeScript
+  --all-checks   judge every check. Otherwise grading stops once the points are settled, as on the site
   --deep         if the program passes, go on with the deep check: up to 20 times the random runs
   --format NAME  text (the default), json, or gradescope
   --json         the same as --format json
@@ -51,6 +52,7 @@ interface GradeArguments {
   readonly path: string;
   readonly format: Format;
   readonly seed?: number;
+  readonly judgesAllChecks: boolean;
   readonly isDeep: boolean;
   readonly isUnfolded: boolean;
 }
@@ -90,7 +92,7 @@ async function findExercise(slug: string) {
 async function gradeSource(
   source: string,
   language: LanguageName,
-  { slug, seed, isDeep }: GradeArguments,
+  { slug, seed, judgesAllChecks, isDeep }: GradeArguments,
 ): Promise<DeepVerdict> {
   const grader = await openGrader({
     root: ROOT,
@@ -101,7 +103,9 @@ async function gradeSource(
   try {
     const sandboxGap = describeSandboxGap(grader);
     if (sandboxGap !== undefined) console.error(sandboxGap);
-    const verdict = await grader.grade(slug, source, { seed, language }).catch(throwCrashError);
+    const verdict = await grader.grade(slug, source, { seed, language, judgesAllChecks }).catch(
+      throwCrashError,
+    );
     if (!isDeep || verdict.verdict !== "passed") return verdict;
     const checkSlice = (slice: number) =>
       grader.checkSlice(slug, source, { slice, seed, language }).catch(throwCrashError);
@@ -173,6 +177,7 @@ function readSeed(text: string | undefined): number | undefined {
 await runCommand({
   help: HELP,
   options: {
+    "all-checks": { type: "boolean", default: false },
     deep: { type: "boolean", default: false },
     format: { type: "string" },
     json: { type: "boolean", default: false },
@@ -180,12 +185,13 @@ await runCommand({
     seed: { type: "string" },
   },
   argumentCount: [2, 2],
-  run: ({ deep, format, json, unfold, seed }, [slug, path]) =>
+  run: ({ "all-checks": judgesAllChecks, deep, format, json, unfold, seed }, [slug, path]) =>
     gradeFile({
       slug,
       path,
       format: readFormat(format, json),
       seed: readSeed(seed),
+      judgesAllChecks,
       isDeep: deep,
       isUnfolded: unfold,
     }),

@@ -2,12 +2,15 @@ import { createWorld, replayScenario } from "../schedulers/run_scenario.ts";
 import type { MonitorFactory, RunContext, Scenario } from "../suite.ts";
 import type { Action, Schedule } from "../types.ts";
 import { LimitExceededError } from "../world/guest.ts";
+import { countWork } from "../world/limit_work.ts";
 import { BacklogMeter } from "./backlog_meter.ts";
 import { createShrinkReplay, type ShrinkableAction } from "./shrink_replay.ts";
 import type { WorkBudget } from "./work_budget.ts";
 
 /** Number of actions that take as long to copy and skip as one step takes to perform. */
 const ACTIONS_PER_WORK = 8;
+/** Work of a program that each step of a replay includes. Only wasteful programs pay for more. */
+const PROGRAM_WORK_PER_STEP = 4;
 
 export interface ShrinkOptions {
   readonly runContext: RunContext;
@@ -123,6 +126,7 @@ export class FailingSchedule {
     const replay = createShrinkReplay(runContext.guest, true);
     const { recorder, perform } = replay;
     const monitors = monitor === undefined ? [] : [monitor(runContext, scenario)];
+    const countBefore = countWork(runContext.guest);
     let world;
     try {
       const settleStepsMax = this.#settleStepsMax;
@@ -140,7 +144,9 @@ export class FailingSchedule {
       if (error instanceof LimitExceededError) return undefined;
       throw error;
     } finally {
-      this.budget.spend((world?.work ?? 1) + candidate.length / ACTIONS_PER_WORK);
+      const programWork = (countWork(runContext.guest) - countBefore) / PROGRAM_WORK_PER_STEP;
+      const work = Math.max(world?.work ?? 1, programWork);
+      this.budget.spend(work + candidate.length / ACTIONS_PER_WORK);
       runContext.stats.schedules++;
       runContext.stats.events += world?.step ?? 0;
     }

@@ -1,5 +1,6 @@
 import type { Check, Plan, Suite } from "../suite.ts";
 import { type Guest, LimitExceededError } from "../world/guest.ts";
+import { limitWork, SUITE_WORK_MAX } from "../world/limit_work.ts";
 
 /**
  * Returns whether a program gets through the simplest runs of a suite: see `Scoring.basicWork`. They
@@ -7,7 +8,12 @@ import { type Guest, LimitExceededError } from "../world/guest.ts";
  */
 export function doesBasicWork(suite: Suite, guest: Guest, seed: number): boolean {
   const stats = { schedules: 0, events: 0, states: 0 };
-  const runContext = { guest, seed, slug: suite.slug, stats };
+  const runContext = {
+    guest: limitWork(guest, SUITE_WORK_MAX).guest,
+    seed,
+    slug: suite.slug,
+    stats,
+  };
   try {
     return listBasicRuns(suite).every(({ check, plan }) => {
       const { found, exception, cutOff } = plan.run(runContext, [check.monitor]);

@@ -5,6 +5,8 @@ import { mirrors } from "./foreign.ts";
 export const DATA_DEPTH_MAX = 100;
 /** Maximum number of parts of one value. A larger one is probably a mistake. */
 export const DATA_PARTS_MAX = 100_000;
+/** Copying this many parts takes about as long as one step of a world. */
+export const PARTS_PER_STEP = 32;
 
 // Saved before the program runs, so that no subclass of Map or Set can change how its content is
 // read.

@@ -34,6 +34,11 @@ export interface Guest {
    */
   leave(thrown?: unknown): void;
   /**
+   * Returns the work of all calls so far, in steps. A step is the work of a call that does next to
+   * nothing. Absent if the program has no meter.
+   */
+  countOwnWork?(): number;
+  /**
    * Describes a value thrown by the program, which may be anything, even a proxy or undefined. Call
    * it after `leave`. Throws `LimitExceededError` if the value is one, and `GuestError` if it shows
    * that the program needs something that the sandbox does not have.

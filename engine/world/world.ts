@@ -13,7 +13,7 @@ import type {
   ProvidedCode,
   Violation,
 } from "../types.ts";
-import { copyData, countCopiedParts } from "./copy_data.ts";
+import { copyData, countCopiedParts, PARTS_PER_STEP } from "./copy_data.ts";
 import { digest } from "./encode.ts";
 import { EventQueue } from "./event_queue.ts";
 import { type FaultProfile, faultsOfLink, type LinkFaults, NO_FAULTS } from "./fault_profile.ts";
@@ -48,8 +48,6 @@ const BUSY_STEPS_MAX = 75_000;
 
 /** Starting a node takes about as long as this many steps. */
 const STEPS_PER_START = 4;
-/** Copying this many parts of data takes about as long as one step. */
-const PARTS_PER_STEP = 32;
 
 /** The exceptions that a context throws for too many effects, and for too large or deep data. */
 const TOO_MUCH_DATA = /One handler may send|parts: send or save less|is nested deeper than/;

@@ -111,6 +111,7 @@ export function createGuest(
       if (thrown !== undefined) meter.rememberLine(thrown);
       meter.stop();
     },
+    countOwnWork: () => meter.work,
     explain(thrown) {
       explained = { thrown, line: meter.findLine(thrown) };
       return explain(thrown, explained.line);

@@ -386,3 +386,26 @@ Deno.test("checks can read the private fields of an object and of its superclass
   assert.deepEqual(guest.readPrivateFields!(instance), [[2], 1]);
   assert.deepEqual(guest.readPrivateFields!(Object.create(instance)), [0, 0]);
 });
+
+Deno.test("a program's work counts its calls, its loops, and what slow built-ins go through", () => {
+  const measureWork = (body: string) => {
+    const list = "const list = [Array(5000).fill(123456789)], text = `[${list}]`;";
+    const guest = createGuest(`export function run() { ${list} ${body} }`, EXPORTS);
+    run("", guest);
+    return Math.round(guest.countOwnWork!());
+  };
+  const base = measureWork("");
+
+  assert.ok(base >= 2 && base < 10, `${base}`);
+  for (
+    const body of [
+      "for (let i = 0; i < 9000; i++);",
+      "JSON.stringify(list)",
+      "JSON.parse(text)",
+      "Object.keys(list[0])",
+    ]
+  ) {
+    assert.ok(measureWork(body) > base + 50, body);
+    assert.equal(measureWork(body), measureWork(body));
+  }
+});

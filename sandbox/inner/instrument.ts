@@ -48,6 +48,11 @@ const CHARGED_BY_COUNT = new Set(
     "Int32Array Uint8Array Uint8ClampedArray Uint16Array Uint32Array asIntN asUintN").split(" "),
 );
 
+/** Built-ins that take long for each item or character of their result. */
+const COUNTED_BY_RESULT = new Set(
+  "JSON.stringify Object.keys Object.values Object.entries Map Set".split(" "),
+);
+
 /**
  * Instruments a program: counts fuel at function entries, loop iterations and expensive built-ins,
  * counts depth in functions that may be recursive, prevents the program from catching a limit
@@ -63,6 +68,9 @@ export function instrument(
   walkSyntax(program, (node, ancestors) => {
     if (tellsLines) reportLine(node, ancestors, edits);
     if (tracksLines) trackLine(node, ancestors, edits);
+    if (node.type === "CallExpression" || node.type === "NewExpression") {
+      countSlowBuiltIn(node, edits);
+    }
     if (isFunction(node)) instrumentFunction(node, edits, recursive.has(node));
     else if (isLoop(node)) instrumentLoop(node.body as AstNode, edits);
     else if (node.type === "TryStatement") instrumentTry(node, edits);
@@ -174,6 +182,19 @@ function chargeFirstArgument(node: AstNode, edits: Edits): void {
   if (name === "from") wrapInMeterCall(first, "chargeCopy", edits);
   else if (CHARGED_BY_COUNT.has(name)) wrapInMeterCall(first, "chargeCount", edits);
   else if (CHARGED_BY_ARGUMENT.has(name)) wrapInMeterCall(first, "charge", edits);
+}
+
+/** Must come before other edits of the call, since it wraps them. */
+function countSlowBuiltIn(node: AstNode, edits: Edits): void {
+  const callee = node.callee as AstNode;
+  const parts = callee.type === "MemberExpression" ? [callee.object, callee.property] : [callee];
+  const name = parts.map(nameOf).join(".");
+  const [first] = node.arguments as AstNode[];
+  if (first === undefined || first.type === "SpreadElement") return;
+  if (name === "JSON.parse") wrapInMeterCall(first, "countSize", edits);
+  else if (COUNTED_BY_RESULT.has(name) && !hasOptionalChaining(node)) {
+    wrapInMeterCall(node, "countSize", edits);
+  }
 }
 
 function instrumentSpread(node: AstNode, ancestors: readonly AstNode[], edits: Edits): void {

@@ -18,6 +18,9 @@ const FREE_SIZE = 64;
 /** Number of items that a built-in can process for one step of fuel. */
 const ITEMS_PER_STEP = 16;
 
+/** How much of each kind of work takes about as long as a call: see `Guest.countOwnWork`. */
+const AMOUNTS_PER_CALL = { fuel: 300, items: 100, characters: 800 } as const;
+
 /**
  * Measures how much work a program does, in steps of fuel. Instrumented code uses fuel at every
  * function entry and loop iteration, and pays for built-ins by the size of their data. The same
@@ -27,6 +30,8 @@ export class Meter {
   fuel = 0;
   depth = 0;
   readonly depthMax = DEPTH_MAX;
+  /** Work of all calls so far: see `Guest.countOwnWork`. */
+  work = 0;
   /** Line of the statement that is running. Stays 0 without the option `tracksLines`. */
   line = 0;
   readonly #lineByError = new WeakMap<Error, number>();
@@ -58,7 +63,9 @@ export class Meter {
    * @throws LimitExceededError if a limit was exceeded, even if the program caught the error.
    */
   stop(): void {
-    this.#remainingFuel -= FUEL_PER_CALL - this.fuel;
+    const usedFuel = FUEL_PER_CALL - this.fuel;
+    this.#remainingFuel -= usedFuel;
+    this.work += 1 + usedFuel / AMOUNTS_PER_CALL.fuel;
     const limit = this.#exceededLimit ??
       (this.fuel < 0 || this.#remainingFuel < 0 ? "fuel" : undefined);
     // Refill the fuel: the engine's own code uses none, but it may call a getter of the program.
@@ -151,6 +158,16 @@ export class Meter {
   charge<Value>(value: Value): Value {
     const size = sizeOf(value);
     if (size > FREE_SIZE) this.#useFuel(size / ITEMS_PER_STEP);
+    return value;
+  }
+
+  /**
+   * Counts the work of a slow built-in by the size of a text or collection. It uses no fuel, so it
+   * cannot end a handler. Returns the value unchanged.
+   */
+  countSize<Value>(value: Value): Value {
+    const { items, characters } = AMOUNTS_PER_CALL;
+    this.work += sizeOf(value) / (typeof value === "string" ? characters : items);
     return value;
   }
 

@@ -34,17 +34,31 @@ export function countStalledAttempts(attempts: readonly AttemptResult[]): number
 /**
  * Returns the value of `submissions.passed_checks` for the JSON of a verdict. The failed checks
  * cannot tell this: after an exception, the remaining checks have neither failed nor passed.
+ *
+ * If grading stopped early, hardly any check has passed. The list then also has the plans in which
+ * checks failed, so that getting as far as another plan counts as progress.
  */
 export function listPassedChecks(verdictJson: string): string | null {
   const { verdict, checks = [] } = parseVerdict(verdictJson);
   if (verdict === "passed") return null;
   const names = checks.filter((check) => check.verdict === "passed").map(({ name }) => name);
+  const hasStopped = checks[0]?.verdict === "not run";
+  for (const { counterexample } of hasStopped ? checks : []) {
+    if (counterexample) names.push(`reached ${counterexample.plan}`);
+  }
   return names.length === 0 ? null : JSON.stringify(names);
 }
 
 interface StoredVerdict {
   readonly verdict?: string;
-  readonly checks?: readonly { readonly name: string; readonly verdict: string }[];
+  /** The first is the check for exceptions, which watches all runs. */
+  readonly checks?: readonly StoredCheck[];
+}
+
+interface StoredCheck {
+  readonly name: string;
+  readonly verdict: string;
+  readonly counterexample?: { readonly plan: string } | null;
 }
 
 function parseVerdict(json: string): StoredVerdict {

@@ -314,7 +314,7 @@ function listLanguages(grader: Grader, slug: string): LanguageName[] {
 }
 
 /** Niceness of child processes: page requests have priority over grading. */
-const CHILD_NICENESS = 5;
+const CHILD_NICENESS = 10;
 
 /**
  * Returns the default number of workers: one per core, but at least two, since a single submission

@@ -30,3 +30,13 @@ Deno.test("grade refuses an unknown format, and one that conflicts with --json",
     assert.match(output, /^(?:There is no format "xml"|--json conflicts with)/);
   }
 });
+
+Deno.test("grade stops once the points are settled, unless it is to judge all checks", async () => {
+  const args = ["gcounter", "exercises/gcounter/starter.ts", "--json"];
+  const summarize = async (...flags: string[]) => {
+    const { score, checks } = JSON.parse((await runTask("grade", [...args, ...flags])).output);
+    return [score, checks.some(({ verdict }: { verdict: string }) => verdict === "not run")];
+  };
+
+  assert.deepEqual([await summarize(), await summarize("--all-checks")], [[0, true], [0, false]]);
+});

@@ -60,13 +60,20 @@ Deno.test({
   name: "a site whose child processes cannot get their limits is never ready",
   ignore: !hasLimits,
   async fn() {
-    const limits = { "--data=1000000000": "1048576 KB .*-d", "--cpu=90": "91 seconds .*-t" };
-    for (const [limit, need] of Object.entries(limits)) {
-      await assert.rejects(
-        startSite(undefined, {}, ["prlimit", limit]),
-        new RegExp(`said: Cannot start: No submission could be graded: .* needs ${need}\\).*\n$`),
-      );
-    }
+    await assert.rejects(
+      startSite(undefined, {}, ["prlimit", "--data=1000000000"]),
+      /said: Cannot start: No submission could be graded: .* needs 1048576 KB .*-d\).*\n$/,
+    );
+  },
+});
+
+Deno.test({
+  name: "a site grades with less CPU time than its child processes may take",
+  ignore: !hasLimits,
+  async fn() {
+    const site = await startSite(undefined, {}, ["prlimit", "--cpu=200"]);
+
+    await assertGrades(site.url).finally(site.stop);
   },
 });
 

@@ -1,9 +1,5 @@
-import { listExercises } from "@/server/exercises/exercises.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import {
-  chooseVerdictLength,
-  VERDICT_LIMITS,
-} from "@/server/submissions/grader/language_grader.ts";
+import { DEFAULT_LIMITS } from "@/sandbox/limits.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingCpuMs } from "@/server/submissions/grader/verify_verdict.ts";
@@ -68,7 +64,6 @@ async function gradeEach(
   grader: Grader,
   programs: readonly TestProgram[],
 ): Promise<TimedVerdict[]> {
-  const exercises = await listExercises(ROOT);
   const timedVerdicts: TimedVerdict[] = [];
   for (const { slug, source, language, path, kind } of programs) {
     let cpu: GradingCpuMs | undefined;
@@ -77,9 +72,7 @@ async function gradeEach(
     if (cpu === undefined || verdict.verdict !== expectedVerdict) {
       throw new Error(`${path} ${verdict.verdict}: expected ${expectedVerdict}`);
     }
-    const { unit } = exercises.find((exercise) => exercise.slug === slug)!;
-    const { cpuSeconds } = VERDICT_LIMITS[chooseVerdictLength(unit)];
-    const limitMs = 1_000 * cpuSeconds * getLanguage(language).cpuFactor;
+    const limitMs = 1_000 * DEFAULT_LIMITS.cpuSeconds * getLanguage(language).cpuFactor;
     const limitShare = Math.max(cpu.first, cpu.second) / limitMs;
     timedVerdicts.push({ verdict, cpuMs: cpu.first + cpu.second, limitShare });
   }

@@ -72,7 +72,7 @@ export interface GradedProgram {
 }
 
 /**
- * Grades programs like submissions, in parallel, one per core. A busy machine can make a child
+ * Grades programs like submissions, but with all checks, in parallel, one per core. A busy machine can make a child
  * process reach its time limit or fail to start, so those programs are graded again at the end, one
  * at a time. All other limits count steps or bytes, which do not depend on the machine.
  */
@@ -105,6 +105,7 @@ async function gradeProgram(grader: Grader, program: TestProgram): Promise<Grade
   let cpuMs: number | undefined;
   const grading = grader.grade(slug, source, {
     language,
+    judgesAllChecks: true,
     onCpu: ({ first, second }) => cpuMs = first + second,
   });
   // If a child process crashes, report that for its program and continue with the others.

@@ -10,6 +10,9 @@ import {
 import { NotCopyableError } from "@/engine/schedulers/search/graph.ts";
 import type { Interpreter } from "./interpreter.ts";
 
+/** Fuel that takes about as long as a call: see `Guest.countOwnWork`. */
+export const FUEL_PER_STEP = 400;
+
 /** Gives an interpreter its fuel, and notices when a limit has ended it. */
 export class FuelMeter {
   /** The limit that has interrupted the interpreter. It cannot run again after that. */

@@ -4,6 +4,7 @@ import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
 import { createOwnRandom } from "../../library_random.ts";
 import { PythonNotation } from "../notation.ts";
 import { findException } from "./errors.ts";
+import { FUEL_PER_STEP } from "./fuel_meter.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
 import { listClasses } from "./list_classes.ts";
 import { listSlips, selectWarnings } from "./list_warnings.ts";
@@ -38,6 +39,7 @@ export const openPython: OpenRuntime = (bytes) => {
 /** Starts a program again after it has exceeded a limit. Its old objects stay stopped. */
 class RestartingProgram {
   running: RunningProgram;
+  callCount = 0;
   /** By exported name: the class that stands for it in the engine. */
   readonly classes = new Map<string, typeof PythonObject>();
 
@@ -74,7 +76,11 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
       return createExports(program, random);
     },
     restart: (exports) => restarts.get(exports)?.(),
-    enter: () => program.ensureRunning().enter(listeners),
+    enter() {
+      program.callCount++;
+      program.ensureRunning().enter(listeners);
+    },
+    countOwnWork: () => program.callCount + program.running.meter.used / FUEL_PER_STEP,
     leave: () => program.running.leave(),
     explain(thrown) {
       if (thrown instanceof LimitExceededError) throw thrown;

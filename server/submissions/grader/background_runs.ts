@@ -16,7 +16,7 @@ export class BackgroundRuns {
 
   /** Grades a program, and ends the background jobs that are in its way. */
   async makeWayFor(grade: () => Promise<SubmissionVerdict>): Promise<SubmissionVerdict> {
-    // A low priority frees no memory, and Linux ignores it while autogroups are on.
+    // A low priority frees no memory.
     if (++this.#gradingCount >= this.#workerCount) this.#abandonJobs();
     const verdict = await grade().finally(() => this.#gradingCount--);
     // Its learner waits for the mistake's name next, and a slice can take over a minute.

@@ -22,12 +22,12 @@ import {
   type VerificationRequest,
   type VerifiedOutcome,
 } from "./verify_verdict.ts";
-import { listExercises, listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { BackgroundRuns } from "./background_runs.ts";
 import type { GradingJob } from "./confirm_failures.ts";
 import { type DeepSlice, runSlice, toDeepSlice } from "./deep_check.ts";
 import { type GraderHashes, hashGraders } from "./hash_graders.ts";
-import { chooseVerdictLength, type LanguageGrader, openLanguageGrader } from "./language_grader.ts";
+import { type LanguageGrader, openLanguageGrader } from "./language_grader.ts";
 import { readSuiteSummary, selectChecks, type SuiteSummary } from "./suite_summary.ts";
 import type { FirstFailure, SubmissionVerdict } from "./verdict.ts";
 
@@ -76,6 +76,8 @@ export interface GradeOptions {
   readonly seed?: number;
   /** Names of the checks to run. Default: all. */
   readonly only?: readonly string[];
+  /** If true, judges all checks. Default: stops once the points are settled. */
+  readonly judgesAllChecks?: boolean;
   /** Called when a check has ended, before its result is confirmed. */
   readonly onProgress?: (progress: GradingProgress) => void;
   /**
@@ -84,13 +86,13 @@ export interface GradeOptions {
    */
   readonly onCpu?: (cpuMs: GradingCpuMs) => void;
   /**
-   * Called with the first failure as soon as it is confirmed, and with the CPU time that this took.
-   * It must not reject.
+   * Called with the first failure as soon as it is confirmed, and with the CPU time that this took,
+   * unless the verdict is just as quick. It must not reject.
    */
   readonly onFirstFailure?: (failure: FirstFailure, cpuMs: GradingCpuMs) => Promise<void>;
   /**
-   * If set, grading ends with a GradingAbortedError after the first failure, or after about this much
-   * CPU time without one, unless it is done by then. A slower language gets more.
+   * If set, grading ends with a GradingAbortedError after about this much CPU time, unless it is done
+   * by then. A slower language gets more.
    */
   readonly firstLookMs?: number;
 }
@@ -177,7 +179,6 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     LANGUAGES.map(({ name }) => openLanguageGrader(name, { root, hashes, child, warmCount })),
   );
   const pools = languages.flatMap((language) => Object.values(language.pools));
-  const units = new Map((await listExercises(root)).map(({ slug, unit }) => [slug, unit]));
   const summaryOf = cacheSummaries(root);
   // Load all summaries now: an upgrade may replace the files while the grader runs, but its child
   // processes keep using the old bundle.
@@ -196,17 +197,16 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     hashes,
     hashesOf: (language) => find(language).hashes,
     grade(slug, source, options = {}) {
-      const length = chooseVerdictLength(units.get(slug));
       const language = find(options.language);
       return background.makeWayFor(() =>
-        gradeProgram({ slug, source, language, length, summaryOf, log }, options)
+        gradeProgram({ slug, source, language, summaryOf, log }, options)
       );
     },
     checkSlice(slug, source, options) {
       const language = find(options.language);
       const run = options.givesWay
         ? background.createSliceRun(language)
-        : language.run.bind(null, "long");
+        : language.run.bind(null, "verdict");
       return checkSlice({ slug, source, language, summaryOf, log }, run, options);
     },
     replay: (slug, source, play, language) =>
@@ -244,21 +244,22 @@ interface GradedProgram {
 }
 
 interface GradingContext extends GradedProgram {
-  readonly length: "short" | "long";
   readonly summaryOf: (slug: string) => Promise<SuiteSummary>;
   readonly log: NonNullable<GraderOptions["log"]>;
 }
 
 async function gradeProgram(
-  { slug, source, language, length, summaryOf, log }: GradingContext,
-  { seed = HIDDEN_SUITE_SEED, only, onProgress, onCpu, onFirstFailure, firstLookMs }: GradeOptions,
+  { slug, source, language, summaryOf, log }: GradingContext,
+  options: GradeOptions,
 ): Promise<SubmissionVerdict> {
+  const { seed = HIDDEN_SUITE_SEED, only, judgesAllChecks } = options;
+  const { onProgress, onCpu, onFirstFailure, firstLookMs } = options;
   const startMs = performance.now();
   const header = await createHeader({ slug, source, language });
   const selectedSummary = selectChecks(await summaryOf(slug), only);
   const verifiedOutcome = await gradeAndVerify({
-    run: (job, hooks) => language.run(length, job, hooks),
-    job: { slug, source, seed, only },
+    run: (job, hooks) => language.run("verdict", job, hooks),
+    job: { slug, source, seed, only, judgesAllChecks },
     firstLookMs: firstLookMs && firstLookMs * getLanguage(language.name).cpuFactor,
     summary: selectedSummary,
     onFirstFailure: onFirstFailure && ((check, cpuMs) => {
@@ -277,7 +278,7 @@ async function gradeProgram(
 }
 
 async function checkSlice(
-  { slug, source, language, summaryOf, log }: Omit<GradingContext, "length">,
+  { slug, source, language, summaryOf, log }: GradingContext,
   run: GradingJob["run"],
   { slice, seed = HIDDEN_SUITE_SEED }: SliceOptions,
 ): Promise<DeepSlice> {
@@ -331,8 +332,7 @@ async function replayProgram(
   log: NonNullable<GraderOptions["log"]>,
 ): Promise<JobOutcome> {
   const job = { slug, source, play, nonce: crypto.randomUUID(), seed: HIDDEN_SUITE_SEED };
-  // Replaying a schedule is fast for every exercise, so the short limits are enough.
-  const outcome = await language.run("short", job);
+  const outcome = await language.run("replay", job);
   if (outcome.kind === "our fault" || outcome.kind === "died") {
     log({ level: "error", event: "not-played", slug, reason: outcome.reason });
   }

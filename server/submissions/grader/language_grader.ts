@@ -8,20 +8,12 @@ import type { ChildJob } from "@/sandbox/protocol.ts";
 import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders.ts";
 
 /**
- * "short" and "long" differ in their limit of CPU time. "background" has the long limit and the
- * lowest priority, and takes none of the processes that were started in advance.
+ * "replay" has less CPU time than "verdict". "background" has a verdict's limits and the lowest
+ * priority, and takes none of the processes that were started in advance.
  */
-type PoolName = "short" | "long" | "background";
-
-/** The limits of a verdict's child processes, before the language's factor for CPU time. */
-export const VERDICT_LIMITS = { short: SHORT_CPU_LIMITS, long: DEFAULT_LIMITS } as const;
+type PoolName = "verdict" | "replay" | "background";
 
 const BACKGROUND_NICENESS = 19;
-
-/** Returns which limits apply to the exercises of a unit. */
-export function chooseVerdictLength(unit: string | undefined): keyof typeof VERDICT_LIMITS {
-  return unit === "Raft" ? "long" : "short";
-}
 
 /** The part of a grader that differs by language: limits, image, API files and hashes. */
 export interface LanguageGrader {
@@ -57,14 +49,16 @@ export async function openLanguageGrader(
   let image: Uint8Array | undefined;
   // A child process gets its limits when it starts, so each limit needs a pool.
   const openPool = (limits: ProcessLimits, count: number, niceness = child.niceness) => {
-    const cpuSeconds = limits.cpuSeconds * language.cpuFactor;
-    const options = { ...child, niceness, limits: { ...limits, cpuSeconds } };
+    const [cpuSeconds, wallMs] = [limits.cpuSeconds, limits.wallMs].map((limit) =>
+      limit * language.cpuFactor
+    );
+    const options = { ...child, niceness, limits: { ...limits, cpuSeconds, wallMs } };
     return new ChildPool(options, isDefault ? count : 0);
   };
   const pools = {
-    short: openPool(VERDICT_LIMITS.short, warmCount),
-    long: openPool(VERDICT_LIMITS.long, Math.min(1, warmCount)),
-    background: openPool(VERDICT_LIMITS.long, 0, BACKGROUND_NICENESS),
+    verdict: openPool(DEFAULT_LIMITS, warmCount),
+    replay: openPool(SHORT_CPU_LIMITS, Math.min(1, warmCount)),
+    background: openPool(DEFAULT_LIMITS, 0, BACKGROUND_NICENESS),
   };
   const describeMissingImage = (error: unknown): string =>
     `the runtime of ${language.title} cannot be read: run \`deno task build\`. ${error}`;
@@ -76,7 +70,7 @@ export async function openLanguageGrader(
       } catch (error) {
         return describeMissingImage(error);
       }
-      return await pools.long.tryStart();
+      return await pools.verdict.tryStart();
     },
     hashes: isDefault ? hashes : await addLanguageToHashes(hashes, root, language, apis),
     pools,

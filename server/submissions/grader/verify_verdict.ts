@@ -18,7 +18,7 @@ const SAMPLE_RUNS = 2;
 export interface VerificationRequest extends GradingJob {
   /** Called with each check that the first child process reports, and its result. */
   readonly onCheck?: (check: Pick<CheckResult, "name" | "verdict">) => void;
-  /** Called with the first failure as soon as it is confirmed, while the other checks go on. */
+  /** Called with the first failure once it is confirmed, if the other checks take long. */
   readonly onFirstFailure?: (check: CheckResult, cpuMs: GradingCpuMs) => Promise<void>;
   /** If set, the first child process may stop early: see `ChildJob`. */
   readonly firstLookMs?: number;
@@ -82,23 +82,21 @@ export const NO_TIMES: PhaseTimes = { start: 0, prepare: 0, run: 0, shrink: 0, c
 export async function gradeAndVerify(request: VerificationRequest): Promise<VerifiedOutcome> {
   const startMs = performance.now();
   let startupMs = 0;
-  const { run, job, onCheck, onFirstFailure, firstLookMs } = request;
+  const { run, job, onCheck, firstLookMs } = request;
   const failures: CheckResult[] = [];
+  let firstCpuMs = 0;
   let firstReport: Promise<void> | undefined;
-  const reportFirstFailure = async (failure: CheckResult, first: number) => {
-    const { checks: [check], cpuMs: second } = await confirmFailures(request, [failure]);
-    if (check !== undefined) await onFirstFailure!(check, { first, second });
-  };
   const firstOutcome = await run({ ...job, firstLookMs, nonce: crypto.randomUUID() }, {
     onAccepted: () => startupMs = performance.now() - startMs,
     onCheck(check, cpuMs) {
       onCheck?.(check);
       const isNew = failures.every(({ name }) => name !== check.name);
       if (check.verdict !== "failed" || check.counterexample === null || !isNew) return;
+      if (failures.length === 0) firstCpuMs = cpuMs;
       failures.push(check);
-      // An exception ends the suite, so its verdict is just as early.
-      if (onFirstFailure === undefined || check.name === NO_EXCEPTION.name) return;
-      firstReport ??= reportFirstFailure(check, cpuMs);
+    },
+    onSlow() {
+      if (failures.length > 0) firstReport ??= reportFirstFailure(request, failures[0], firstCpuMs);
     },
   });
   await firstReport;
@@ -115,6 +113,18 @@ export async function gradeAndVerify(request: VerificationRequest): Promise<Veri
   const error = validateResults(firstOutcome, request.summary);
   if (error !== undefined) return reportIncident(error, times);
   return await keepFailures(request, await confirmResults(request, firstOutcome, times), failures);
+}
+
+async function reportFirstFailure(
+  request: VerificationRequest,
+  failure: CheckResult,
+  firstCpuMs: number,
+): Promise<void> {
+  if (request.onFirstFailure === undefined) return;
+  const { checks: [check], cpuMs } = await confirmFailures(request, [failure]);
+  if (check !== undefined) {
+    await request.onFirstFailure(check, { first: firstCpuMs, second: cpuMs });
+  }
 }
 
 /** Adds to the outcome of a program that ran out the failures that were found before. */

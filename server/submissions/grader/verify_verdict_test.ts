@@ -287,19 +287,34 @@ Deno.test("gradeAndVerify() reports no first failure that a second child does no
       pool.run(
         job,
         job.confirm ? hooks : {
-          onCheck: (check, cpuMs) => hooks!.onCheck!({ ...check, message: "hidden data" }, cpuMs),
+          onCheck(check, cpuMs) {
+            hooks!.onCheck!({ ...check, message: "hidden data" }, cpuMs);
+            hooks!.onSlow!();
+          },
         },
       );
 
-    const { kind } = await gradeAndVerify({
+    await gradeAndVerify({
       run,
       job: { slug: SLUG, source: WRONG, seed: 7 },
       summary,
-      firstLookMs: 60_000,
       onFirstFailure: (check) => Promise.resolve(void reported.push(check)),
     });
 
-    assert.deepEqual([kind, reported], ["stopped", []]);
+    assert.deepEqual(reported, []);
+  }));
+
+Deno.test("a first look that is done in time gives the verdict, with only two child processes", () =>
+  withPool(async (pool) => {
+    const { kind } = await gradeAndVerify({
+      run: (job, hooks) => pool.run(job, hooks),
+      job: { slug: SLUG, source: WRONG, seed: 7 },
+      summary,
+      firstLookMs: 60_000,
+      onFirstFailure: () => Promise.resolve(),
+    });
+
+    assert.deepEqual([kind, pool.counts.started], ["done", 2]);
   }));
 
 Deno.test("gradeAndVerify() ends a first look without a failure when its time is up", () =>

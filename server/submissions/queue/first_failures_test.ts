@@ -51,9 +51,9 @@ Deno.test("under load, all first failures come before the verdicts, which stay t
   await withQueue(["s1", "s2"], source, async (db) => {
     const events: string[] = [];
     const hub = new SubmissionProgressHub({ db, log: () => {} });
-    // A slow machine must not end the first look before the failure.
+    // The first look then has only the first plan, in which this program fails.
     const grade: typeof grader.grade = (slug, source, options) =>
-      grader.grade(slug, source, { ...options, firstLookMs: options?.firstLookMs && 60_000 });
+      grader.grade(slug, source, { ...options, firstLookMs: options?.firstLookMs && 0.1 });
     const workers = startGradingWorkers({
       db,
       grader: { ...grader, grade },

@@ -310,3 +310,16 @@ Deno.test("enqueueSubmission() gives each of a learner's submissions its own tur
     const rows = await db.selectFrom("submissions").select("turn").orderBy("turn").execute();
     assert.deepEqual(rows.map(({ turn }) => turn), [0, 1, 2, 3]);
   }));
+
+Deno.test("the last free worker takes no second submission of a learner", () =>
+  withDatabase(async (db) => {
+    for (const id of ["a1", "a2", "a3"]) await submit(db, id);
+    const lease = async (isLastFreeWorker: boolean, nowMs = 0) =>
+      (await leaseSubmission(db, { workerId: "w", nowMs, untilMs: nowMs + 100, isLastFreeWorker }))
+        ?.id;
+
+    assert.deepEqual([await lease(true), await lease(true)], ["a1", undefined]);
+    await submit(db, "b1", "bob");
+    assert.deepEqual([await lease(true), await lease(false)], ["b1", "a2"]);
+    assert.equal(await lease(true, 101), "a1");
+  }));

@@ -49,11 +49,12 @@ export interface GradingWorkers {
 export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
   const { workerCount, hub } = options;
   const verdicts = new VerdictStore({ ...options, onStoredLate: () => hub.reportChange() });
+  const waiting = new Set<Worker>();
   const workers = Array.from({ length: workerCount }, (_, index) => {
     const isForLearners = index === 0 && workerCount > 1;
     return new Worker(
       options,
-      verdicts,
+      { verdicts, waiting },
       isForLearners ? [SUBMISSION_QUEUE] : [SUBMISSION_QUEUE, REGRADE_QUEUE],
     );
   });
@@ -70,9 +71,17 @@ export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
   };
 }
 
+/** The state that the workers of one process share. */
+interface WorkerTeam {
+  readonly verdicts: VerdictStore;
+  /** The workers that have nothing to do. */
+  readonly waiting: Set<Worker>;
+}
+
 class Worker {
   readonly #options: WorkerOptions;
   readonly #verdicts: VerdictStore;
+  readonly #waiting: Set<Worker>;
   /** Queues in order of priority. */
   readonly #queues: readonly JobQueue[];
   readonly #workerId = crypto.randomUUID();
@@ -80,9 +89,10 @@ class Worker {
   #hasWork = false;
   #endWait: () => void = () => {};
 
-  constructor(options: WorkerOptions, verdicts: VerdictStore, queues: readonly JobQueue[]) {
+  constructor(options: WorkerOptions, team: WorkerTeam, queues: readonly JobQueue[]) {
     this.#options = options;
-    this.#verdicts = verdicts;
+    this.#verdicts = team.verdicts;
+    this.#waiting = team.waiting;
     this.#queues = queues;
   }
 
@@ -121,10 +131,11 @@ class Worker {
   async #claim(queues = this.#queues): Promise<WorkerJob | undefined> {
     const { db, grader: { slugs } } = this.#options;
     if (this.#verdicts.isFull) return undefined;
+    const isLastFreeWorker = this.#waiting.size === 0;
     for (const queue of queues) {
       const nowMs = Date.now();
       const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
-      const leasedSubmission = await queue.claim(db, { ...lease, slugs });
+      const leasedSubmission = await queue.claim(db, { ...lease, slugs, isLastFreeWorker });
       if (leasedSubmission !== undefined) {
         return { ...leasedSubmission, queue, workerId: this.#workerId };
       }
@@ -133,6 +144,7 @@ class Worker {
 
   async #wait(): Promise<void> {
     if (this.#hasWork) return;
+    this.#waiting.add(this);
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, POLL_MS);
       this.#endWait = () => {
@@ -140,6 +152,7 @@ class Worker {
         resolve();
       };
     });
+    this.#waiting.delete(this);
   }
 
   async #grade(claimed: WorkerJob): Promise<void> {
