@@ -6,6 +6,7 @@ import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { hashFiles } from "@/lib/hash_files.ts";
 import type { Extent } from "./bench/benchmark_exercise.ts";
 import { type BenchmarkResult, hasPassed, mayBeNoise } from "./bench/benchmark_result.ts";
+import { COMPARISONS } from "./bench/compare_checkouts.ts";
 import { listTempFolders } from "./permissions.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
@@ -22,7 +23,8 @@ const HELP = `Runs the benchmarks of engine, grader and exercises, one at a time
   --submissions N
           only check that the server's memory stays constant over N submissions, ten per second
   --against FOLDER
-          only compare the CPU time of passing verdicts with another checkout. Names select exercises
+          only compare with another checkout: the CPU time of passing and wrong programs, and the site
+          under load. Names select exercises, and leave out the load
 
 Ratios, counts and sizes have targets. Times and rates are only reported. A benchmark that misses a
 ratio runs once more. One that needs a missing program is skipped, and says what to install.
@@ -122,7 +124,9 @@ async function selectTasks(
     const slugs = (await listExerciseSlugs(Deno.cwd()))
       .filter((slug) => otherSlugs.includes(slug) && startsWithAny(slug, namePrefixes));
     const folder = await Deno.realPath(against);
-    return slugs.length === 0 ? [] : [["against", ["against", folder, ...slugs]]];
+    return COMPARISONS
+      .filter((part) => slugs.length > 0 && (part !== "load" || namePrefixes.length === 0))
+      .map((part) => [`against-${part}`, ["against", folder, part, ...slugs]]);
   }
   // A process can measure several results. It runs if one of them is selected.
   const tasks = await listBenchmarks(namePrefixes.length === 0 ? "sample" : "all");

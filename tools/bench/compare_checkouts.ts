@@ -1,85 +1,92 @@
 import { ROOT } from "@/lib/root.ts";
+import { readExerciseFolders } from "../check/exercise_folders.ts";
+import { listTestPrograms } from "../check/grade_programs.ts";
 import { type Benchmark, median } from "./benchmark.ts";
-import { requireProgram } from "./require_program.ts";
+import type { BenchmarkResult } from "./benchmark_result.ts";
 import { runProgram } from "./run_program.ts";
 
-/** Minimum number of measurements in each checkout: for each exercise, and for all together. */
-const ROUNDS_MIN = 3;
-const MEASUREMENTS_MIN = 15;
-/** Maximum of the geometric mean. Equal checkouts must pass, so it leaves room for noise. */
+/** The parts of a comparison. Each runs in a process of its own. */
+export const COMPARISONS = ["passing", "wrong", "load"] as const;
+
+export type Comparison = (typeof COMPARISONS)[number];
+
+/** The commit that the targets refer to. */
+const BASELINE = "b3987603";
+const BASELINE_TARGETS = { passing: 0.95, wrong: 0.55, "verdict-p50": 0.4, "page-p99": 0.6 };
+/** Target for CPU time against any other checkout. Equal ones must pass, so it leaves room for noise. */
 const RATIO_MAX = 1.1;
+/** Minimum number of programs that are measured. With fewer, each is measured several times. */
+const MEASUREMENTS_MIN = 15;
 
-/** A part of the CPU time of a passing verdict. */
-interface Part {
-  readonly name: string;
-  readonly method: string;
-  readonly measureMs: (root: string, slug: string) => Promise<number>;
-}
-
-const PARTS: readonly Part[] = [
-  {
-    name: "command",
-    method: "`deno task grade` with all processes that it starts",
-    measureMs: measureCommandMs,
-  },
-  { name: "children", method: "both child processes", measureMs: measureChildrenMs },
-];
-
-/**
- * Compares the CPU time of passing verdicts in this checkout with those in another one. Returns the
- * ratio for each exercise, and their geometric mean.
- */
+/** Compares this checkout with another one. Returns ratios: here over there. */
 export async function compareCheckouts(
   otherRoot: string,
+  comparison: Comparison,
   slugs: readonly string[],
 ): Promise<[string, Benchmark][]> {
-  await requireProgram("perf", "linux-perf");
+  const commit = await runProgram(["git", "rev-parse", "HEAD"], otherRoot).catch(() => "");
+  const targets = commit.startsWith(BASELINE) ? BASELINE_TARGETS : undefined;
+  if (comparison === "load") return await compareLoad(otherRoot, targets);
   // The first command in a checkout builds it and fills Deno's caches.
-  for (const root of [ROOT, otherRoot]) await measureCommandMs(root, slugs[0]);
+  const warmUp = ["task", "--quiet", "grade", slugs[0], `solutions/${slugs[0]}/solution.ts`];
+  for (const root of [ROOT, otherRoot]) await runProgram([Deno.execPath(), ...warmUp], root);
+  const programs = await listPrograms(slugs, comparison);
+  const roundCount = Math.ceil(MEASUREMENTS_MIN / programs.length);
+  const method = "CPU time of both child processes, here over there. The checkouts take turns; " +
+    `median of ${roundCount}.`;
+  const compare = ([hereMs, thereMs]: readonly number[]) => {
+    const unit = `times (${hereMs} ms / ${thereMs} ms)` as const;
+    return { unit, method, measure: () => hereMs / thereMs };
+  };
   const benchmarks: [string, Benchmark][] = [];
-  for (const part of PARTS) benchmarks.push(...await comparePart(part, otherRoot, slugs));
-  return benchmarks;
-}
-
-async function comparePart(
-  { name, measureMs, ...part }: Part,
-  otherRoot: string,
-  slugs: readonly string[],
-): Promise<[string, Benchmark][]> {
-  const roundCount = Math.max(ROUNDS_MIN, Math.ceil(MEASUREMENTS_MIN / slugs.length));
-  const method = `CPU time of ${part.method} on the solution, here over there. The checkouts ` +
-    `take turns; median of ${roundCount}.`;
-  const benchmarks: [string, Benchmark][] = [];
-  let product = 1;
-  for (const slug of slugs) {
+  let totalsMs = [0, 0];
+  for (const program of programs) {
     const rounds: number[][] = [];
-    for (let round = 0; round < roundCount; round++) {
-      rounds.push([await measureMs(ROOT, slug), await measureMs(otherRoot, slug)]);
+    while (rounds.length < roundCount) {
+      rounds.push([await measureMs(ROOT, program), await measureMs(otherRoot, program)]);
     }
-    const [hereMs, thereMs] = [0, 1].map((side) => median(rounds.map((times) => times[side])));
-    const unit = `times (${hereMs} ms / ${thereMs} ms)`;
-    benchmarks.push([`against-${name}-${slug}`, { unit, method, measure: () => hereMs / thereMs }]);
-    product *= hereMs / thereMs;
+    const mediansMs = totalsMs.map((_, side) => median(rounds.map((times) => times[side])));
+    totalsMs = totalsMs.map((ms, side) => ms + mediansMs[side]);
+    benchmarks.push([`against-${program.slug}-${program.name}`, compare(mediansMs)]);
   }
-  return [...benchmarks, [`against-${name}`, {
-    unit: "times (geometric mean)",
-    target: { atMost: RATIO_MAX },
-    method,
-    measure: () => product ** (1 / slugs.length),
-  }]];
+  const target = { atMost: targets?.[comparison] ?? RATIO_MAX };
+  return [...benchmarks, [`against-${comparison}`, { ...compare(totalsMs), target }]];
 }
 
-/** Uses perf, since `time` misses a sandboxed process whenever bubblewrap does not wait for it. */
-async function measureCommandMs(root: string, slug: string): Promise<number> {
-  const perf = ["perf", "stat", "--event=task-clock", "--field-separator=;", "--log-fd=1"];
-  const task = ["task", "--quiet", "grade", slug, `solutions/${slug}/solution.ts`];
-  const output = await runProgram([...perf, Deno.execPath(), ...task], root);
-  const ms = /^(\d+)[.,\d]*;msec;task-clock/m.exec(output)?.[1];
-  if (ms === undefined) throw new Error(`Unexpected output from perf: ${output}`);
-  return Number(ms);
+interface ComparedProgram {
+  readonly slug: string;
+  readonly name: string;
+  readonly source: string;
 }
 
-async function measureChildrenMs(root: string, slug: string): Promise<number> {
+/** Lists each exercise's solution, or else its middle mutant and a half-finished program. */
+async function listPrograms(
+  slugs: readonly string[],
+  comparison: Exclude<Comparison, "load">,
+): Promise<ComparedProgram[]> {
+  return (await readExerciseFolders(slugs)).map(listTestPrograms).flatMap((programs) => {
+    const { slug, source } = programs.find(({ kind }) => kind === "solution")!;
+    const mutants = programs.filter(({ kind }) => kind === "wrong");
+    return comparison === "passing" ? [{ slug, name: "solution", source }] : [
+      { slug, name: "mutant", source: mutants[mutants.length >> 1].source },
+      { slug, name: "half-finished", source: emptyEverySecondFunction(source) },
+    ];
+  });
+}
+
+/** A function or method of a formatted file: its head, and its body up to the closing brace. */
+const FUNCTION =
+  /^( {0,2})(?!constructor|if |for |while |switch |(?:export )?class )([^\s/].*\): .*\{\n)[^]*?^\1\}$/gm;
+
+function emptyEverySecondFunction(solution: string): string {
+  let count = 0;
+  return solution.replace(
+    FUNCTION,
+    (whole, indent, head) => count++ % 2 === 1 ? whole : `${indent}${head}${indent}}`,
+  );
+}
+
+async function measureMs(root: string, { slug, source }: ComparedProgram): Promise<number> {
   const flags = [
     "--cached-only",
     "--config=deno.json",
@@ -87,6 +94,29 @@ async function measureChildrenMs(root: string, slug: string): Promise<number> {
     "--allow-env",
     "--allow-run",
   ];
-  const program = `${ROOT}/tools/bench/print_children_cpu.ts`;
-  return Number(await runProgram([Deno.execPath(), "run", ...flags, program, slug], root));
+  const command = [Deno.execPath(), "run", ...flags, `${ROOT}/tools/bench/print_children_cpu.ts`];
+  const { verdict, cpuMs } = JSON.parse(await runProgram([...command, slug, source], root));
+  if (cpuMs === undefined) throw new Error(`A program for ${slug} is ${verdict} in ${root}`);
+  return cpuMs;
+}
+
+/** Runs each checkout's own benchmark `load`, one after the other. */
+async function compareLoad(
+  otherRoot: string,
+  targets: typeof BASELINE_TARGETS | undefined,
+): Promise<[string, Benchmark][]> {
+  const names = ["verdict-p50", "page-p99"] as const;
+  const task = ["task", "--quiet", "bench", "--json", ...names.map((name) => `load-${name}`)];
+  const measure = async (root: string): Promise<BenchmarkResult[]> =>
+    JSON.parse(await runProgram([Deno.execPath(), ...task], root)).figures;
+  const sides = [await measure(ROOT), await measure(otherRoot)];
+  return names.map((name, index) => {
+    const [hereMs, thereMs] = sides.map((figures) => Math.round(figures[index].value!));
+    return [`against-load-${name}`, {
+      unit: `times (${hereMs} ms / ${thereMs} ms)`,
+      target: targets && { atMost: targets[name] },
+      method: `Here over there. ${sides[0][index].method}`,
+      measure: () => hereMs / thereMs,
+    }];
+  });
 }

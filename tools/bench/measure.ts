@@ -1,13 +1,13 @@
 /**
  * Runs one benchmark in its own process and prints the results as JSON, for `tools/bench.ts`.
  * Arguments: `FILE EXTENT` for a file in `benchmarks/`, `exercise SLUG EXTENT`, `load EXTENT`,
- * `postgres-load EXTENT`, `load-long SUBMISSIONS`, `spin` or `against FOLDER SLUG...`.
+ * `postgres-load EXTENT`, `load-long SUBMISSIONS`, `spin` or `against FOLDER PART SLUG...`.
  */
 import type { Benchmark } from "./benchmark.ts";
 import { benchmarkExercise, type Extent } from "./benchmark_exercise.ts";
 import { benchmarkLoad, benchmarkLoadOnPostgres, benchmarkLongLoad } from "./benchmark_load.ts";
 import { type BenchmarkResult, isTargetMet } from "./benchmark_result.ts";
-import { compareCheckouts } from "./compare_checkouts.ts";
+import { compareCheckouts, type Comparison } from "./compare_checkouts.ts";
 import { MissingProgramError } from "./require_program.ts";
 import { compareWithSpin } from "./spin/compare_with_spin.ts";
 
@@ -29,7 +29,7 @@ function prepareBenchmarks([kind, argument, ...rest]: string[]): Promise<[string
   if (kind === "postgres-load") return benchmarkLoadOnPostgres(argument as Extent);
   if (kind === "load-long") return benchmarkLongLoad(Number(argument));
   if (kind === "spin") return compareWithSpin();
-  if (kind === "against") return compareCheckouts(argument, rest);
+  if (kind === "against") return compareCheckouts(argument, rest[0] as Comparison, rest.slice(1));
   return importBenchmarks(kind, argument as Extent);
 }
 

@@ -1,6 +1,7 @@
 /**
- * Grades an exercise's solution with the checkout in the current folder, which may be another than
- * this file's. Prints the CPU time of both child processes in milliseconds. Argument: the slug.
+ * Grades a program with the checkout in the current folder, which may be another than this file's.
+ * Prints the verdict and the CPU time of both child processes, as JSON. Arguments: the
+ * slug and the program's text.
  */
 import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
@@ -8,14 +9,14 @@ import { pathToFileURL } from "node:url";
 /** The grader's place today, and in releases up to 1.1.0. */
 const GRADER_PATHS = ["server/submissions/grader/grader.ts", "grading/grader.ts"];
 
-const [slug] = Deno.args;
+const [slug, source] = Deno.args;
 const { openGrader } = await import(
   pathToFileURL(GRADER_PATHS.find(existsSync)!).href
 ) as typeof import("@/server/submissions/grader/grader.ts");
 const grader = await openGrader({ root: Deno.cwd() });
-const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
+let cpuMs: number | undefined;
 const { verdict } = await grader.grade(slug, source, {
-  onCpu: ({ first, second }) => console.log(String(first + second)),
+  onCpu: ({ first, second }) => cpuMs = first + second,
 });
 await grader.close();
-if (verdict !== "passed") throw new Error(`The solution of ${slug} is ${verdict}: expected passed`);
+console.log(JSON.stringify({ verdict, cpuMs }));
