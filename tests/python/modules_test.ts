@@ -374,9 +374,14 @@ return seen`;
   const endless = "async def serve():\n  while True: print(await pause())\n" +
     "import types\n@types.coroutine\ndef pause(): return (yield 1)";
   assert.equal(load({ top: endless, body: "return serve().send(None)" }).run(), 1);
-  const handler = "class Base:\n  async def call(self): pass";
-  assert.throws(load({ top: handler, body: "Base().call() or StopIteration" }).run, {
-    message: /async def call\(\) is not available/,
+  const named = "class Link:\n  async def send(self): pass\n  async def call(self): yield";
+  const drive = "try: Link().send().send(None)\nexcept StopIteration: return bool(Link().call())";
+  assert.equal(load({ top: named, body: drive }).run(), true);
+  const source = "class Thing:\n  async def call(self, value): StopIteration";
+  const guest = createPythonGuest({ source, exports: { Thing: "class" }, api: PROGRAM_API });
+  const Thing = guest.instantiate().Thing as new () => Thing;
+  assert.throws(() => callGuest(guest, () => new Thing().call(1)), {
+    message: /async def call\(\) is not available.*\(line 2\)$/,
   });
 });
 

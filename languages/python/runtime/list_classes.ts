@@ -14,8 +14,11 @@ export function listClasses(shapes: Shapes, source: string): PythonClasses {
       if (ofCopy !== undefined) return ofCopy;
       const shape = shapes.ofObject(object as PlainObject);
       if (shape === undefined) return undefined;
-      const key = "class" in object ? "class" : "type";
-      return shape.isOpen ? { ...describeClass(shape), constants: [key] } : describeClass(shape);
+      if (!shape.isOpen) return describeClass(shape);
+      const constants = ["class", "type"].filter((key) => Reflect.get(object, key) === shape.name);
+      // Without a constant, only one key names the class, and the other is an attribute.
+      if (shape.constants.length === 0) constants.length = 1;
+      return { ...describeClass(shape), constants };
     },
     isEnum: (name) =>
       (enumNames ??= [...source.matchAll(ENUM_PATTERN)].map((match) => match[1])).includes(name),

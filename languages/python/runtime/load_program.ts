@@ -18,6 +18,8 @@ export interface Signature {
   /** For each parameter: see `Use`. */
   readonly parameters: readonly Use[];
   readonly result: Use;
+  /** True if the program has written it with `async def`. */
+  readonly isAsync?: boolean;
 }
 
 /**

@@ -155,9 +155,10 @@ export class RunningProgram {
   }
 
   /** Calls a method of an object, or a function at the top level. */
-  call(receiver: Receiver, { name, result }: Signature, values: readonly unknown[]): unknown {
+  call(receiver: Receiver, signature: Signature, values: readonly unknown[]): unknown {
     const python = this.#python;
     const { handle, globals, engineValues } = receiver;
+    const { name, result, isAsync } = signature;
     // A node's handlers get copies that no check looks at again.
     const isNode = engineValues.length > 0 && typeof engineValues[0] === "object";
     return this.#runAs(receiver, () => {
@@ -172,6 +173,7 @@ export class RunningProgram {
       this.#mirrors.callCount++;
       const self = handle === globals ? this.#module : object;
       const pointer = python.call(self, python.name(name), pointers);
+      if (isAsync) python.run("refuse_unstarted", python.hold(pointer));
       const value = this.#readResult(handle, pointer, result);
       python.release(pointer);
       return value;

@@ -19,6 +19,7 @@ const INSIDE_MODULES = [
   "redraws",
   "shared_state",
   "shapes",
+  "namesakes",
   "sending",
   "interface",
   "outline",

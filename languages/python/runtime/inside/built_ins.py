@@ -2,6 +2,7 @@
 
 import ast
 import builtins
+import inspect
 import re
 import sys
 import types
@@ -129,21 +130,27 @@ def list_display_lines(node: ast.AST) -> range:
             return range(0)
 
 
-def refuse_async_calls(tree: ast.Module, source: str) -> ast.Module:
-    """Returns a program in which an `async def` that nothing would run raises an error.
+def has_own_loop(source: str) -> bool:
+    """There is no event loop, but a program can be its own."""
+    return re.search(OWN_LOOP, source) is not None
 
-    There is no event loop, but a program can be its own. Even then, the simulator does not await
-    the API's methods.
-    """
-    is_own_loop = re.search(OWN_LOOP, source)
-    api = vars(sys.modules["api"]).values()
-    called = {name for each in api if getattr(each, "_is_protocol", False) for name in vars(each)}
+
+def describe_async(name: str) -> str:
+    return f"async def {name}() is not available: {refusals.advise('waiting')}"
+
+
+def refuse_unstarted(result: object) -> None:
+    """Raises an error, at the line of its `def`, if the simulator would have to await a result."""
+    if inspect.iscoroutine(result) and inspect.getcoroutinestate(result) == inspect.CORO_CREATED:
+        result.throw(RuntimeError(describe_async(result.__name__)))
+
+
+def refuse_async_calls(tree: ast.Module) -> ast.Module:
+    """Returns a program in which each `async def` raises an error, since nothing would run it."""
 
     class Transformer(ast.NodeTransformer):
         def visit_AsyncFunctionDef(self, node: ast.AsyncFunctionDef) -> ast.AST:
-            if is_own_loop and node.name not in called:
-                return node
-            message = f"async def {node.name}() is not available: {refusals.advise('waiting')}"
+            message = describe_async(node.name)
             error = ast.Call(ast.Name("RuntimeError"), [ast.Constant(message)])
             fields: Any = dict(ast.iter_fields(node)) | {"body": [ast.Raise(error)]}
             return ast.copy_location(ast.FunctionDef(**fields), node)

@@ -20,6 +20,7 @@ import comparing
 import forgiven
 import interface
 import library
+import namesakes
 import parts
 import redraws
 import saving
@@ -67,6 +68,7 @@ simplify = shapes.simplify
 to_data = sending.to_data
 unpickle = saving.unpickle
 list_noticed = forgiven.list_noticed
+refuse_unstarted = built_ins.refuse_unstarted
 list_slips = slips.list_slips
 collect_garbage = gc.collect
 format_int = hex
@@ -107,8 +109,9 @@ def compile_program(source: str) -> None:
     tree = ast.parse(source, optimize=0)
     nodes = built_ins.nodes = list(ast.walk(tree))
     has_async = any(type(node) is ast.AsyncFunctionDef for node in nodes)
-    if forgiven.rewrite(source, nodes) or has_async:
-        tree = built_ins.refuse_async_calls(tree, source) if has_async else tree
+    lacks_loop = has_async and not built_ins.has_own_loop(source)
+    if forgiven.rewrite(source, nodes) or lacks_loop:
+        tree = built_ins.refuse_async_calls(tree) if lacks_loop else tree
         code = compile(tree, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
 
 
@@ -170,6 +173,7 @@ def describe_program(exports: str) -> str:
 
 def prepare_class(cls: Any) -> None:
     """Makes the changes that a class needs before it is frozen."""
+    namesakes.classify(cls, nodes)
     shapes.add_own_class(cls)
     library.hide_address(cls)
     if issubclass(cls, enum.Enum):

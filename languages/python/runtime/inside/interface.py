@@ -77,13 +77,18 @@ def describe_export(
         if not callable(vars(module).get(signature["name"])):
             name = signature["name"]
             raise ProgramError(f"Your file must have a function named {name}: write `def {name}`.")
-        return [signature]
+        return [mark_async(signature, vars(module)[signature["name"]])]
     cls = vars(module).get(key)
     if not isinstance(cls, type):
         raise ProgramError(f"Your file must have a class named {key}: write `class {key}:`.")
     for signature in signatures:
         check_method(cls, signature["name"], signature["key"])
-    return [each for each in signatures if callable(getattr(cls, each["name"], None))]
+    methods = ((each, getattr(cls, each["name"], None)) for each in signatures)
+    return [mark_async(each, method) for each, method in methods if callable(method)]
+
+
+def mark_async(signature: dict[str, Any], function: Any) -> dict[str, Any]:
+    return signature | {"isAsync": inspect.iscoroutinefunction(inspect.unwrap(function))}
 
 
 def check_method(cls: type, name: str, engine_name: str) -> None:

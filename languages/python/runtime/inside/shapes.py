@@ -18,6 +18,10 @@ from parts import list_attributes
 # The classes at the top level of the API and of the program, by name.
 api_classes: dict[str, Any] = {}
 own_classes: dict[str, Any] = {}
+# Classes of the program that have the name of a message type, but do not replace the API's class: see
+# `namesakes.py`. Checks take a twin for a message of that type, and an unrelated class for none.
+twins: list[type] = []
+unrelated: list[type] = []
 # Its functions, each with its name.
 own_functions: list[tuple[str, object]] = []
 # Words with a meaning in the labels of `sending.py`, which a program could also use as names.
@@ -62,7 +66,7 @@ def find_model(cls: Any) -> Any:
     """Returns the class of the API that a class stands for, by inheriting or by having its name."""
     name = cls.__qualname__
     namesakes = (each for each in api_classes.values() if getattr(each, "type", None) == name)
-    return find_api_base(cls) or next(namesakes, None)
+    return None if cls in unrelated else find_api_base(cls) or next(namesakes, None)
 
 
 def find_free_name(name: str, taken: Mapping[str, object]) -> str:
@@ -75,7 +79,15 @@ def find_free_name(name: str, taken: Mapping[str, object]) -> str:
 
 
 def add_own_class(cls: type) -> None:
-    own_classes[find_free_name(cls.__qualname__, own_classes)] = cls
+    taken = own_classes | ({cls.__qualname__: cls} if cls in unrelated else {})
+    own_classes[find_free_name(cls.__qualname__, taken)] = cls
+
+
+def list_known_attributes(cls: type) -> set[str]:
+    """Returns the attributes that a class declares, or that its methods assign."""
+    keys = ("__static_attributes__", "__dataclass_fields__", "_fields")
+    names = {name for base in cls.__mro__ for key in keys for name in vars(base).get(key, ())}
+    return names | parts.list_slots(cls).keys()
 
 
 def has_stored_fields(cls: Any) -> bool:
@@ -126,7 +138,8 @@ def describe(cls: Any) -> dict[str, object]:
     name = next((name for name, each in own_classes.items() if each is cls), cls.__qualname__)
     base, model, fields = find_api_base(cls), find_model(cls), list_fields(cls)
     if base is None:
-        constants = {"class" if "type" in (fields or ()) else "type": name}
+        constants = {} if fields is None else {"class" if "type" in fields else "type": name}
+        constants |= {"class": name} if cls in twins else {}
     else:
         constants = read_constants(base) | ({} if base is cls else {"class": name})
     annotations = {field.name: field.type for field in dataclasses.fields(model)} if model else {}
@@ -135,7 +148,7 @@ def describe(cls: Any) -> dict[str, object]:
     return {
         "name": name,
         "origin": "api" if base is cls else "own",
-        "constants": [] if fields is None else list(constants.items()),
+        "constants": list(constants.items()),
         "fields": [
             {
                 "name": field,
@@ -210,11 +223,15 @@ def read_attributes(instance: object) -> dict[str, object] | None:
     # An object would put names such as "10" first.
     if not all(type(name) is str and name.isidentifier() for name in attributes):
         return None
-    return {"class" if "type" in attributes else "type": cls.__qualname__} | attributes
+    keys = ["class"] if "type" in attributes else ["type", "class"] if cls in twins else ["type"]
+    return dict.fromkeys(keys, cls.__qualname__) | attributes
 
 
 def create_instance(cls: Any, attributes: dict[str, object]) -> object:
     del attributes["class" if "class" in attributes else "type"]
+    is_marked = cls in twins and attributes.get("type") == cls.__qualname__
+    if is_marked and "type" not in list_known_attributes(cls):
+        del attributes["type"]
     return parts.set_attributes(object.__new__(cls), attributes)
 
 
