@@ -57,7 +57,8 @@ class LawMonitor<Body> implements Monitor {
   }
 
   finish(): Violation | undefined {
-    const sandbox = this.#openSandbox(this.#guest.instantiate());
+    const program = this.#guest.instantiate();
+    const sandbox = this.#openSandbox(program);
     try {
       const violation = callGuest(this.#guest, () => this.#check(this.#states, sandbox));
       // The step itself did nothing wrong.
@@ -68,6 +69,8 @@ class LawMonitor<Body> implements Monitor {
       if (!(error instanceof GuestExceptionError)) throw error;
       const message = `The program threw while ${sandbox.doing}: ${error.message}.`;
       return { ...violationAbout(message, sandbox.moments), position: error.position };
+    } finally {
+      this.#guest.discard?.(program);
     }
   }
 }

@@ -25,6 +25,11 @@ export interface Guest {
    * calls it when a node starts, since it uses one instance for all starts of that node.
    */
   restart?(exports: Exports): void;
+  /**
+   * Promises that nothing from a result of `instantiate` is used again. Otherwise, a language without
+   * JavaScript's garbage collector must keep a copy of every object.
+   */
+  discard?(exports: Exports): void;
   /** Switches the fuel meter on, with enough fuel for one handler. */
   enter(): void;
   /**

@@ -359,6 +359,29 @@ Deno.test("a clock without a context shows 0 and __del__ is never called, each w
   assert.match(warnings[1].text, /always 0/);
 });
 
+Deno.test("deepcopy shares no changeable part, keeps aliases, and calls a class's own methods", () => {
+  const top = `from collections import Counter, defaultdict, namedtuple
+from copy import deepcopy
+Pair = namedtuple("Pair", "a b")
+class Box:
+  def __init__(self, part): self.part = part
+  def __eq__(self, other): return self.part == other.part
+class Own:
+  def __deepcopy__(self, memo): return "own"
+def wrap(row):
+  return [row, ((row,),), (((row,),),), Pair(1, row), {1: row}, Counter(a=row), Box(row),
+    defaultdict(list, a=row), [Pair(1, (row,))]]`;
+  const body = `row = [1]
+original = wrap(row)
+copies = [deepcopy(each) for each in original], deepcopy(original)
+row.append(2)
+were_apart = copies == (wrap([1]), wrap([1]))
+copies[1][0].append(3)
+return [were_apart, copies[1] == wrap([1, 3]), deepcopy([Own()]), copies[0][7]["new"]]`;
+
+  assert.deepEqual(load({ top, body }).run(), [true, true, ["own"], []]);
+});
+
 Deno.test("a program can drive its own coroutines and futures, but no handler is awaited", () => {
   const top = `from concurrent.futures import Future
 class Answer:

@@ -101,7 +101,7 @@ export class DataReader extends ValueReader {
       const object = this.#readInstance(pointer, shape, depth);
       return shape.isFrozen ? object : this.#finishMutable(pointer, object, depth);
     }
-    if (type === types.tuple) return addTypeLabel("tuple", this.readItems(pointer, depth) as Data);
+    if (type === types.tuple) return labelTuple(this.readItems(pointer, depth));
     let copy: unknown;
     if (type === types.list) copy = this.readItems(pointer, depth);
     else if (type === types.set) copy = toSet(this.readItems(pointer, depth));
@@ -199,6 +199,11 @@ class Refusal {
   constructor(readonly message: string, pointer: Pointer) {
     this.pointers = [pointer];
   }
+}
+
+/** The same as `addTypeLabel`. Tuples are the most common values with a label, and a literal is faster. */
+function labelTuple(items: readonly unknown[]): unknown {
+  return { "(tuple)": items };
 }
 
 /** With frozen prototypes, `new Set(items)` takes several times as long. */

@@ -15,6 +15,11 @@ const CROWDED_BYTES = MEMORY_BYTES_MAX / 2;
 /** Number of objects that are pickled together, which is much faster than one by one. */
 const BATCH_SIZE = 25;
 
+export interface Instance {
+  /** True once the engine has said that it will use none of its objects again. */
+  isDiscarded: boolean;
+}
+
 /** An object of Python that the engine refers to. */
 export class Handle {
   /** 0 while the object is only pickled. */
@@ -30,8 +35,11 @@ export class Handle {
   /** Why it has left Python's memory without being pickled. */
   loss: string | undefined;
 
-  /** @param globals the variables that the object may share parts with, if there are any. */
-  constructor(readonly globals?: Handle) {}
+  /**
+   * @param instance the result of `Guest.instantiate` that it belongs to.
+   * @param globals the variables that the object may share parts with, if there are any.
+   */
+  constructor(readonly instance: Instance, readonly globals?: Handle) {}
 }
 
 /** A pickled list of objects, and a place in it. */
@@ -43,7 +51,7 @@ export interface Pickled {
 }
 
 /**
- * Keeps Python's memory small. The engine never says that it has dropped a node, and a
+ * Keeps Python's memory small. The engine seldom says that it has dropped an object, and a
  * FinalizationRegistry does not run during a suite. So idle objects are pickled into their handles,
  * where JavaScript's garbage collector finds them. The few that are used again are loaded again.
  */
@@ -105,7 +113,8 @@ export class ObjectStore {
 
   /** Unloads the objects that were not used since the last sweep, except for one. */
   sweep(usedFuel: number, kept: Handle | undefined): void {
-    const isIdle = (handle: Handle) => !handle.isRecent && handle !== kept;
+    const isIdle = (handle: Handle) =>
+      (!handle.isRecent || handle.instance.isDiscarded) && handle !== kept;
     const idle = this.#loaded.filter(isIdle);
     this.#loaded = this.#loaded.filter((handle) => !isIdle(handle));
     // Pickling an object may add to its globals, so these come last.
@@ -124,14 +133,16 @@ export class ObjectStore {
   }
 
   #unload(handles: readonly Handle[]): void {
-    const changed = handles.filter(({ pickled, isPinned }) => pickled === undefined && !isPinned);
+    const changed = handles.filter(({ pickled, isPinned, instance }) =>
+      pickled === undefined && !isPinned && !instance.isDiscarded
+    );
     for (let start = 0; start < changed.length; start += BATCH_SIZE) {
       const batch = changed.slice(start, start + BATCH_SIZE);
       if (!this.#pickleAll(batch)) batch.forEach((handle) => this.#pickleAll([handle]));
     }
     for (const handle of handles) {
       for (const mirror of handle.mirrors.splice(0)) mirror.release(this.#python);
-      if (handle.pickled === undefined || handle.isPinned) {
+      if ((handle.pickled === undefined || handle.isPinned) && !handle.instance.isDiscarded) {
         if (handle.globals !== undefined) handle.globals.isPinned = true;
         this.#pinned.push(handle);
       } else {

@@ -9,6 +9,7 @@ import { type Image, unpackImage } from "./image/image_format.ts";
 import { listClasses } from "./list_classes.ts";
 import { listSlips, selectWarnings } from "./list_warnings.ts";
 import { describeException, type Signature } from "./load_program.ts";
+import type { Instance } from "./object_store.ts";
 import { restoreAliases } from "./restore_aliases.ts";
 import { type Globals, type Receiver, RunningProgram } from "./running_program.ts";
 
@@ -81,6 +82,10 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
       program.ensureRunning().enter(listeners);
     },
     countOwnWork: () => program.callCount + program.running.meter.used / FUEL_PER_STEP,
+    discard(exports) {
+      const instance = instances.get(exports);
+      if (instance !== undefined) instance.isDiscarded = true;
+    },
     leave: () => program.running.leave(),
     explain(thrown) {
       if (thrown instanceof LimitExceededError) throw thrown;
@@ -102,6 +107,7 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
   };
 }
 
+const instances = new WeakMap<Exports, Instance>();
 /** By result of `createExports`: a function that gives it new variables. */
 const restarts = new WeakMap<Exports, () => void>();
 
@@ -109,11 +115,15 @@ const restarts = new WeakMap<Exports, () => void>();
 function createExports(program: RestartingProgram, random: () => number): Exports {
   let owner: RunningProgram | undefined;
   let globals: Globals;
+  const instance = { isDiscarded: false };
   const findRunning = (): RunningProgram => {
-    if (owner !== program.running) globals = (owner = program.running).createGlobals(random);
+    if (owner !== program.running) {
+      globals = (owner = program.running).createGlobals(instance, random);
+    }
     return owner;
   };
   const exports: Record<string, unknown> = {};
+  instances.set(exports, instance);
   if (program.running.loaded.hasState) restarts.set(exports, () => owner = undefined);
   for (const name of Object.keys(program.program.exports)) {
     const Class = program.classes.get(name);

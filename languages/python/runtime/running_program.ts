@@ -15,7 +15,7 @@ import { isComparison, KnownAnswers } from "./known_answers.ts";
 import { listNoticed } from "./list_warnings.ts";
 import { type LoadedProgram, loadProgram, type Signature, type Use } from "./load_program.ts";
 import { Mirrors } from "./mirrors.ts";
-import { Handle, ObjectStore, type Pickled } from "./object_store.ts";
+import { Handle, type Instance, ObjectStore, type Pickled } from "./object_store.ts";
 import { Shapes } from "./shapes.ts";
 import { StateReader } from "./state_reader.ts";
 
@@ -24,8 +24,8 @@ const SWEEP_FUEL = 50 * FUEL_PER_CALL;
 
 /** The variables outside of objects, which belong to one call of `instantiate`. */
 export class Globals extends Handle {
-  constructor(readonly random: () => number) {
-    super();
+  constructor(instance: Instance, readonly random: () => number) {
+    super(instance);
   }
 }
 
@@ -91,15 +91,15 @@ export class RunningProgram {
     }
     this.#module = meter.guard(() => python.run("get_module"));
     this.#initialGlobals = meter.guard(() => {
-      const globals = new Handle();
+      const globals = new Handle({ isDiscarded: false });
       this.#store.add(globals, python.run("read_globals"));
       return this.#store.pickle(globals);
     });
   }
 
   /** Returns new variables for the outside of objects, with their first values. */
-  createGlobals(random: () => number): Globals {
-    const globals = new Globals(random);
+  createGlobals(instance: Instance, random: () => number): Globals {
+    const globals = new Globals(instance, random);
     globals.pickled = this.#initialGlobals;
     return globals;
   }
@@ -132,7 +132,7 @@ export class RunningProgram {
   construct(globals: Globals, name: string, values: readonly unknown[]): Receiver {
     const python = this.#python;
     const engineValues = values.filter(isEngineValue);
-    const handle = new Handle(this.loaded.hasState ? globals : undefined);
+    const handle = new Handle(globals.instance, this.loaded.hasState ? globals : undefined);
     const receiver = { globals, handle, engineValues };
     return this.#runAs(receiver, () => {
       const pointers = values.map((value) =>
@@ -202,10 +202,10 @@ export class RunningProgram {
     let { globals } = receiver;
     // Otherwise the copy would change what its original shares with the variables.
     if (pickled.refersToGlobals) {
-      globals = new Globals(globals.random);
+      globals = new Globals(globals.instance, globals.random);
       globals.pickled = this.meter.guard(() => this.#store.pickle(receiver.globals));
     }
-    const handle = new Handle(receiver.handle.globals && globals);
+    const handle = new Handle(globals.instance, receiver.handle.globals && globals);
     handle.pickled = pickled;
     return { globals, handle, engineValues: receiver.engineValues };
   }

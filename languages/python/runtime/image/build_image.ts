@@ -15,6 +15,7 @@ const INSIDE_MODULES = [
   "built_ins",
   "parts",
   "saving",
+  "deep_copies",
   "comparing",
   "redraws",
   "shared_state",

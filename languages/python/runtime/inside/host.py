@@ -17,6 +17,7 @@ from typing import Any
 import advice
 import built_ins
 import comparing
+import deep_copies
 import forgiven
 import interface
 import library
@@ -96,6 +97,7 @@ def load_api(source: str) -> None:
     for name, value in vars(api).items():
         if isinstance(value, type) and dataclasses.is_dataclass(value):
             shapes.api_classes[name] = value
+            deep_copies.add_class(value)
     if hasattr(api, "Context"):
         context_class = interface.define_context(api.Context, call_engine)
         saving.add_constants([context_class])
@@ -175,6 +177,7 @@ def prepare_class(cls: Any) -> None:
     """Makes the changes that a class needs before it is frozen."""
     namesakes.classify(cls, nodes)
     shapes.add_own_class(cls)
+    deep_copies.add_class(cls)
     library.hide_address(cls)
     if issubclass(cls, enum.Enum):
         library.seal_members(cls)

@@ -110,6 +110,15 @@ def has_own_hooks(cls: Any) -> bool:
     return any(is_program_function(getattr(cls, name, None)) for name in HOOKS)
 
 
+def is_plain_named_tuple(cls: Any) -> bool:
+    """Returns whether instances are nothing but their items, and the program cannot disguise them."""
+    names = (*HOOKS, "__new__", "__getnewargs__", "__iter__", "__len__", "__getattr__")
+    is_plain = not any(is_program_function(getattr(cls, name, None)) for name in names)
+    return (
+        issubclass(cls, tuple) and hasattr(cls, "_fields") and not cls.__dictoffset__ and is_plain
+    )
+
+
 def list_attributes(value: object) -> dict[str, object]:
     cls = type(value)
     attributes = dict(object.__getattribute__(value, "__dict__")) if cls.__dictoffset__ else {}
@@ -123,6 +132,9 @@ def list_attributes(value: object) -> dict[str, object]:
 
 def set_attributes(value: object, attributes: dict[str, object]) -> object:
     slots = list_slots(type(value))
+    if attributes and not slots:
+        object.__getattribute__(value, "__dict__").update(attributes)
+        return value
     for name, part in attributes.items():
         if name in slots:
             slots[name].__set__(value, part)

@@ -41,6 +41,9 @@ program_globals: dict[str, object] = {}
 plain_classes: set[type] = set()
 # Those of them whose instances are nothing but a `__dict__`.
 dict_classes: set[type] = set()
+# Named tuples that are nothing but their items.
+tuple_classes: set[type] = set()
+create_tuple = tuple.__new__
 create_empty = vars(copyreg)["__newobj__"]
 
 
@@ -80,6 +83,8 @@ class Pickler(pickle.Pickler):
         if cls in dict_classes:
             # The same as `__reduce_ex__` returns, after looking for a dozen special names.
             return create_empty, (cls,), value.__dict__
+        if cls in tuple_classes:
+            return create_tuple, (cls, (*value,))
         if cls in plain_classes or value is get_constant:
             return NotImplemented
         self.needs_trial |= may_fail_to_load(cls)
@@ -150,6 +155,9 @@ def reduce_instance(value: Any) -> Any:
         plain_classes.add(cls)
         if has_only_dict(cls):
             dict_classes.add(cls)
+    elif base is tuple and parts.is_plain_named_tuple(cls) and not may_fail_to_load(cls):
+        tuple_classes.add(cls)
+        keep(create_tuple)
     elif cls.__module__ not in ("program", "api", "collections"):
         return NotImplemented
     content, attributes = parts.read_content(value, base), parts.list_attributes(value)
@@ -160,11 +168,15 @@ def reduce_instance(value: Any) -> Any:
     return parts.create, arguments, state, None, None, parts.fill
 
 
+@functools.cache
 def is_plain(cls: Any) -> bool:
+    return is_ordinary(cls) and not may_fail_to_load(cls)
+
+
+def is_ordinary(cls: Any) -> bool:
     # `pickle` assigns to slots, but writes straight into a `__dict__`.
     names = DISTURBING_METHODS + ("__setattr__",) * bool(parts.list_slots(cls))
-    is_ordinary = all(getattr(cls, name, None) is getattr(object, name, None) for name in names)
-    return is_ordinary and not may_fail_to_load(cls)
+    return all(getattr(cls, name, None) is getattr(object, name, None) for name in names)
 
 
 def has_only_dict(cls: type) -> bool:

@@ -21,6 +21,7 @@ import functools
 import gc
 import sys
 import types
+from collections.abc import Callable
 from typing import Any
 
 import library
@@ -97,15 +98,26 @@ def find_name(value: Any) -> str | None:
     return list_names().get(id(value))
 
 
+# What `to_data` has found out: the name and the base of classes, and the data of enums' members.
+layouts: dict[type, tuple[str, Any]] = {}
+members: dict[int, tuple[str, object, bool]] = {}
+
+
 def to_data(value: Any) -> tuple[str, object, bool] | str:
     """Returns a label, the content, and whether the value's identity matters. Or else a reason."""
     try:
+        if layout := layouts.get(type(value)):
+            return split_content(value, *layout)
+        if known := members.get(id(value)):
+            return known
         if type(value) is Code:
             return *split_function(value.function), False
         if isinstance(value, type):
             return "named", name_class(value), False
         if isinstance(value, enum.Enum):
-            return name_class(type(value)), read_member(value), False
+            data = name_class(type(value)), read_member(value), False
+            # A flag's combination may be freed, and another object get its address.
+            return data if isinstance(value, enum.Flag) else members.setdefault(id(value), data)
         return split_instance(value)
     except Refusal as refusal:
         subject = value.function if type(value) is Code else value
@@ -145,6 +157,12 @@ def split_instance(value: Any) -> tuple[str, object, bool]:
     has_hooks = parts.has_own_hooks(cls) if is_own else base is object and has_any_hook(cls)
     if base is None or has_hooks:
         return f"{name} reduced", reduce(value), cls is not range and cls is not complex
+    if (is_own or not may_have_text(cls)) and not issubclass(cls, type):
+        layouts[cls] = name, base
+    return split_content(value, name, base)
+
+
+def split_content(value: Any, name: str, base: Any) -> tuple[str, object, bool]:
     content, attributes = parts.read_content(value, base), shapes.list_sent(value)
     if base in parts.EMPTY_BASES:
         return name, attributes, True
@@ -155,8 +173,10 @@ def split_instance(value: Any) -> tuple[str, object, bool]:
         optional = {"setting": mark_code(setting), "attributes": attributes or None}
         found = {key: part for key, part in optional.items() if part is not None}
         return f"{name} parts", {"items": content} | found, can_change
-    suffixes = {collections.deque: f" {setting}", collections.defaultdict: f" {word}"}
-    return name + suffixes.get(base, ""), content, can_change
+    if base is collections.deque or base is collections.defaultdict:
+        # The host remembers the text of an interned string.
+        name = sys.intern(f"{name} {setting if base is collections.deque else word}")
+    return name, content, can_change
 
 
 def has_any_hook(cls: type) -> bool:
@@ -167,10 +187,15 @@ def escape(text: str) -> str:
     return text.encode("unicode_escape").decode()
 
 
+def may_have_text(cls: Any) -> bool:
+    is_value = cls.__hash__ not in (None, object.__hash__)
+    return is_value and cls.__str__ is not object.__str__ and cls is not bytes
+
+
 def to_text(value: Any) -> str | None:
     """Returns the text that a value of the library can be parsed from, since traces show it."""
     cls = type(value)
-    if cls.__hash__ in (None, object.__hash__) or cls.__str__ is object.__str__ or cls is bytes:
+    if not may_have_text(cls):
         return None
     try:
         return str(value) if repr(parse_text(cls, str(value))) == repr(value) else None
@@ -231,37 +256,67 @@ def split_function(function: Any) -> tuple[str, object]:
 
 
 def from_data(label: str, content: Any) -> object:
+    return find_joiner(label)(content)
+
+
+@functools.cache
+def find_joiner(label: str) -> Callable[[Any], object]:
+    """Returns the function that makes a value of the content. A program has few labels."""
     match label.split(" "):
         case ["int"]:
-            return int(content, 16)
+            return lambda content: int(content, 16)
         case ["str"]:
-            return content.encode().decode("unicode_escape")
+            return lambda content: content.encode().decode("unicode_escape")
         case ["named"]:
-            return look_up(content)
+            return look_up
         case ["method"]:
-            return types.MethodType(*content)
+            return lambda content: types.MethodType(*content)
         case ["function"]:
-            return join_function(*content)
-        case [_, "reduced"] if len(content) == 1:
-            return saving.program_globals[content[0]]
+            return lambda content: join_function(*content)
         case [_, "reduced"]:
-            return parts.set_attributes(parts.rebuild(*content[:-1]), content[-1])
+            return join_reduced
         case [name, "text"]:
-            return parse_text(look_up(name), content)
+            return functools.partial(parse_text, look_up(name))
         case [name, "parts"]:
-            rest = content.get("setting"), content.get("attributes", {})
-            return join(look_up(name), content["items"], *rest)
+            return functools.partial(join_parts, look_up(name))
         case [name, word]:
             cls = look_up(name)
             if issubclass(cls, collections.deque):
-                return join(cls, content, None if word == "None" else int(word), {})
-            return join(cls, content, look_up(word) if word else None, {})
+                setting = None if word == "None" else int(word)
+            else:
+                setting = look_up(word) if word else None
+            if cls is collections.defaultdict:
+                return functools.partial(cls, setting)
+            return lambda content: join(cls, content, setting, {})
         case _:
-            cls = look_up(label)
-            if issubclass(cls, enum.Enum):
-                return cls(content) if issubclass(cls, enum.Flag) else cls.__members__[content]
-            is_empty = parts.find_base(cls) in parts.EMPTY_BASES
-            return join(cls, None, None, content) if is_empty else join(cls, content, None, {})
+            return find_class_joiner(look_up(label))
+
+
+def find_class_joiner(cls: Any) -> Callable[[Any], object]:
+    if issubclass(cls, enum.Enum):
+        return cls if issubclass(cls, enum.Flag) else cls.__members__.__getitem__
+    base = parts.find_base(cls)
+    if base in parts.EMPTY_BASES:
+        return functools.partial(join, cls, None, None)
+    if base in parts.FIXED_CONTENT:
+        return functools.partial(base.__new__, cls)
+    fill = parts.CHANGING_CONTENT[base][1]
+
+    def create(content: object) -> object:
+        fill(value := base.__new__(cls), content)
+        return value
+
+    return create
+
+
+def join_reduced(content: list[Any]) -> object:
+    if len(content) == 1:
+        return saving.program_globals[content[0]]
+    return parts.set_attributes(parts.rebuild(*content[:-1]), content[-1])
+
+
+def join_parts(cls: type, content: dict[str, Any]) -> object:
+    return join(cls, content["items"], content.get("setting"), content.get("attributes", {}))
 
 
 def join(cls: type, content: object, setting: object, attributes: dict[str, object]) -> object:

@@ -221,7 +221,7 @@ def read_attributes(instance: object) -> dict[str, object] | None:
     if "class" in attributes or own_classes.get(cls.__qualname__) is not cls:
         return None
     # An object would put names such as "10" first.
-    if not all(type(name) is str and name.isidentifier() for name in attributes):
+    if not {str}.issuperset(map(type, attributes)) or not all(map(str.isidentifier, attributes)):
         return None
     keys = ["class"] if "type" in attributes else ["type", "class"] if cls in twins else ["type"]
     return dict.fromkeys(keys, cls.__qualname__) | attributes
