@@ -359,6 +359,23 @@ Deno.test("a clock without a context shows 0 and __del__ is never called, each w
   assert.match(warnings[1].text, /always 0/);
 });
 
+Deno.test("after one refusal, the others in the source are listed", () => {
+  const top = `import time, threading as threads
+from socket import socket
+async def serve(): socket().bind(1)
+def main(): input()`;
+  const body = "time.sleep(1)\nthreads.Timer(1, print).start()\ntime.sleep(time.time())";
+  const { guest, run } = load({ top, body });
+
+  assert.throws(run, { message: /time\.sleep\(\) is not available/ });
+  const warnings = guest.listWarnings!(true);
+  assert.deepEqual(warnings.map(({ line }) => line), [3, 9, 10]);
+  assert.match(warnings[1].text, /^`time\.sleep\(\)` .*set_timer\(\)\. It is also in line 11\.$/);
+  assert.throws(() => load({ top: "import log\nfrom . import rpc", body: "open('a')" }), {
+    message: /'log'.*\(line 1\)\n\nLine 2: `import \.`.*\n\nLine 7: `open\(\)`.*context\.save/,
+  });
+});
+
 Deno.test("deepcopy shares no changeable part, keeps aliases, and calls a class's own methods", () => {
   const top = `from collections import Counter, defaultdict, namedtuple
 from copy import deepcopy

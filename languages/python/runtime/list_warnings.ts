@@ -61,10 +61,29 @@ export function listNoticed(
 
 /** Returns the slips that `inside/slips.py` finds. It starts an interpreter, but not the program. */
 export function listSlips(image: Image, { source, api = "", exports }: Program): ProgramWarning[] {
-  const python = new Interpreter(image);
   const texts = [source, api, JSON.stringify(exports)];
-  const ask = () => python.ask("list_slips", ...texts.map((text) => python.strings.write(text)));
-  return askForPairs(() => new FuelMeter(python, 0).guard(ask, ANALYSIS_FUEL))
+  return analyze(
+    image,
+    (python) => python.ask("list_slips", ...texts.map((text) => python.strings.write(text))),
+  );
+}
+
+/** Returns whether the description of an exception says that the sandbox has refused something. */
+export function isAboutRefusal(description: string): boolean {
+  return /\(\) is not available: |ModuleNotFoundError: /.test(description);
+}
+
+/** Returns what `inside/refused_uses.py` finds. It starts an interpreter, but not the program. */
+export function listRefusedUses(image: Image, { source, api = "" }: Program): ProgramWarning[] {
+  return analyze(image, (python) => {
+    python.run("load_api", python.strings.write(api));
+    return python.ask("list_refused_uses", python.strings.write(source));
+  });
+}
+
+function analyze(image: Image, ask: (python: Interpreter) => unknown): ProgramWarning[] {
+  const python = new Interpreter(image);
+  return askForPairs(() => new FuelMeter(python, 0).guard(() => ask(python), ANALYSIS_FUEL))
     .map(([line, text]) => ({
       line,
       text: String(text).slice(0, WARNING_LENGTH_MAX).toWellFormed(),

@@ -2,12 +2,13 @@ import { ForeignObject } from "@/engine/world/foreign.ts";
 import { type Exports, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
 import { createOwnRandom } from "../../library_random.ts";
+import { LoadError } from "../../load_error.ts";
 import { PythonNotation } from "../notation.ts";
 import { findException } from "./errors.ts";
 import { FUEL_PER_STEP } from "./fuel_meter.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
 import { listClasses } from "./list_classes.ts";
-import { listSlips, selectWarnings } from "./list_warnings.ts";
+import { isAboutRefusal, listRefusedUses, listSlips, selectWarnings } from "./list_warnings.ts";
 import { describeException, type Signature } from "./load_program.ts";
 import type { Instance } from "./object_store.ts";
 import { restoreAliases } from "./restore_aliases.ts";
@@ -15,6 +16,8 @@ import { type Globals, type Receiver, RunningProgram } from "./running_program.t
 
 /** Maximum number of calls of `print` that are kept from the top level of a file. */
 const TOP_LEVEL_LOGS_MAX = 1_000;
+/** Maximum number of further refusals that are listed for a file that does not load. */
+const REFUSALS_SHOWN_MAX = 15;
 
 /** A program without any of these words prints nothing in its handlers. */
 const PRINTING_WORDS = /print|logging|stdout|stderr|warnings|breakpoint/;
@@ -32,15 +35,27 @@ export const openPython: OpenRuntime = (bytes) => {
       return createGuest(started, listeners);
     } catch (error) {
       for (const text of topLevelLogs) listeners.onLog?.(text);
-      throw error;
+      throw error instanceof LoadError ? addOtherRefusals(error, image, program) : error;
     }
   };
 };
+
+/** If a refusal keeps a program from loading, lists all the others, too. */
+function addOtherRefusals(error: LoadError, image: Image, program: Program): LoadError {
+  if (!isAboutRefusal(error.message)) return error;
+  const others = listRefusedUses(image, program)
+    .filter(({ line }) => line !== error.position?.line)
+    .slice(0, REFUSALS_SHOWN_MAX)
+    .map(({ line, text }) => `Line ${line}: ${text}`);
+  return new LoadError([error.message, ...others].join("\n\n"), error.position);
+}
 
 /** Starts a program again after it has exceeded a limit. Its old objects stay stopped. */
 class RestartingProgram {
   running: RunningProgram;
   callCount = 0;
+  /** True if a run has ended because the sandbox refused a call. */
+  hasMetRefusal = false;
   /** By exported name: the class that stands for it in the engine. */
   readonly classes = new Map<string, typeof PythonObject>();
 
@@ -89,7 +104,9 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
     leave: () => program.running.leave(),
     explain(thrown) {
       if (thrown instanceof LimitExceededError) throw thrown;
-      return describeException(thrown);
+      const description = describeException(thrown);
+      program.hasMetRefusal ||= isAboutRefusal(description);
+      return description;
     },
     locate: (thrown) => findException(thrown)?.position,
     withLineListener: (onLine) => createGuest(program, { onLine }),
@@ -97,11 +114,13 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
       PRINTING_WORDS.test(program.program.source) || program.topLevelLogs.length > 0
         ? createGuest(program, { onLog })
         : undefined,
-    listWarnings: (hasFailed) =>
-      selectWarnings([
+    listWarnings(hasFailed) {
+      const search = program.hasMetRefusal ? listRefusedUses : listSlips;
+      return selectWarnings([
         ...program.running.listNoticed(hasFailed),
-        ...hasFailed ? listSlips(program.image, program.program) : [],
-      ]),
+        ...hasFailed ? search(program.image, program.program) : [],
+      ]);
+    },
     readPrivateFields: (instance) =>
       instance instanceof PythonObject ? [instance.readFields()] : [],
   };

@@ -25,6 +25,7 @@ const INSIDE_MODULES = [
   "interface",
   "outline",
   "slips",
+  "refused_uses",
   "advice",
   "forgiven",
   "timer_names",

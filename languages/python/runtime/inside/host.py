@@ -24,6 +24,7 @@ import library
 import namesakes
 import parts
 import redraws
+import refused_uses
 import saving
 import sending
 import shapes
@@ -70,6 +71,7 @@ to_data = sending.to_data
 unpickle = saving.unpickle
 list_noticed = forgiven.list_noticed
 refuse_unstarted = built_ins.refuse_unstarted
+list_refused_uses = refused_uses.list_refused_uses
 list_slips = slips.list_slips
 collect_garbage = gc.collect
 format_int = hex

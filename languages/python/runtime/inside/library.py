@@ -55,6 +55,10 @@ COMMON_MODULES = """
     __future__ abc bisect collections contextlib copy dataclasses enum functools heapq itertools
     json math operator re string typing
 """
+IMPORT_ADVICE = (
+    "a program is one file, and can import only api and the standard library, so paste the code "
+    "that you need into it"
+)
 
 working_names: list[str] = []
 modules: dict[str, ReadOnlyModule] = {}
@@ -169,8 +173,7 @@ def import_module(
         return modules[wanted]
     if package in sys.stdlib_module_names or package in TEST_FRAMEWORKS:
         return refusals.Unavailable(wanted)
-    advice = "a program is one file, and can import only api and the standard library"
-    raise ModuleNotFoundError(f"No module named {name!r}: {advice}", name=name)
+    raise ModuleNotFoundError(f"No module named {name!r}: {IMPORT_ADVICE}", name=name)
 
 
 def has_state(value: object) -> bool:

@@ -65,11 +65,15 @@ def advise(topic: str | None) -> str:
             return "a program runs in a sandbox, with only a part of the standard library"
 
 
-def refuse(name: str, topic: str | None = None) -> NoReturn:
-    """Raises the error for a call. Default topic: that of the name in `TOPICS`."""
+def find_topic(name: str) -> str | None:
     topics = {start: each for each, starts in TOPICS.items() for start in starts.split()}
     start = max((each for each in topics if f"{name}.".startswith(f"{each}.")), key=len, default="")
-    raise RuntimeError(f"{name}() is not available: {advise(topic or topics.get(start))}")
+    return topics.get(start)
+
+
+def refuse(name: str, topic: str | None = None) -> NoReturn:
+    """Raises the error for a call. Default topic: that of the name in `TOPICS`."""
+    raise RuntimeError(f"{name}() is not available: {advise(topic or find_topic(name))}")
 
 
 class UnavailableError(Exception):
