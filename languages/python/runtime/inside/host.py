@@ -11,7 +11,6 @@ import sys
 import types
 import typing
 import warnings
-from collections.abc import Callable
 from typing import Any
 
 import advice
@@ -47,7 +46,8 @@ LIBRARY_CLASSES: list[type] = []
 
 api = sys.modules["api"] = types.ModuleType("api")
 program = sys.modules["program"] = types.ModuleType("program")
-call_engine: Callable[..., object]
+# Stays None in an interpreter that only reads the source.
+call_engine: Any = None
 context_class: Any = None
 code: types.CodeType
 nodes: list[ast.AST] = []

@@ -72,13 +72,20 @@ def list_calls(nodes: list[ast.AST]) -> Iterator[tuple[int, str, str]]:
             paths |= {each.asname or each.name: f"{node.module}.{each.name}" for each in node.names}
     bound = set(list_bound_names(node for node in nodes if type(node) is not ast.alias))
     for call in (node for node in nodes if type(node) is ast.Call):
-        root, dot, rest = ast.unparse(call.func).partition(".")
+        root, dot, rest = read_path(call.func).partition(".")
         name = paths.get(root, root) + dot + rest
         if root in bound or refusals.PREPARATION.fullmatch(name):
             continue
         is_refused = root in paths and type(look_up(name)) is refusals.Unavailable
-        if is_refused and "(" not in name or name in THREADS or name in built_ins.REFUSED.split():
+        if is_refused or name in THREADS or name in built_ins.REFUSED.split():
             yield call.lineno, f"{name}()", refusals.advise(refusals.find_topic(name))
+
+
+def read_path(node: ast.expr) -> str:
+    """Returns `a.b.c` for that code. Any other start than a name is left empty."""
+    if type(node) is ast.Attribute:
+        return f"{read_path(node.value)}.{node.attr}"
+    return node.id if type(node) is ast.Name else ""
 
 
 def look_up(path: str) -> object:
