@@ -15,6 +15,7 @@ const INSIDE_MODULES = [
   "built_ins",
   "parts",
   "saving",
+  "counters",
   "deep_copies",
   "comparing",
   "redraws",

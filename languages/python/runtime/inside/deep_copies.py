@@ -15,9 +15,6 @@ from typing import Any
 import parts
 import saving
 
-# Maximum number of levels of tuples that are checked at once. They may share their parts.
-TUPLE_DEPTH_MAX = 2
-
 type Memo = dict[int, Any]
 
 copiers: dict[type, Any] = vars(copy)["_deepcopy_dispatch"]
@@ -25,15 +22,19 @@ copy_list_slowly, copy_tuple_slowly = copiers[list], copiers[tuple]
 # The classes whose instances are their own copies, and the tuples for which that can be true.
 atoms: set[type] = set(vars(copy)["_atomic_types"])
 tuples: set[type] = {tuple}
+are_atoms, are_tuples, flatten = atoms.issuperset, tuples.issuperset, chain.from_iterable
 
 
-def are_fixed(values: Collection[Any], depth: int = TUPLE_DEPTH_MAX) -> bool:
-    """Returns True only if no value needs a copy."""
-    if atoms.issuperset(map(type, values)):
+def are_fixed(values: Collection[Any]) -> bool:
+    """Returns True only if no value needs a copy. It looks no deeper than a tuple in a tuple."""
+    if are_atoms(map(type, values)):
         return True
-    if depth == 0 or not tuples.issuperset(map(type, values)):
+    if not are_tuples(map(type, values)):
         return False
-    return are_fixed([*chain.from_iterable(values)], depth - 1)
+    if are_atoms(map(type, flatten(values))):
+        return True
+    nested = [each for each in flatten(values) if type(each) not in atoms]
+    return are_tuples(map(type, nested)) and are_atoms(map(type, flatten(nested)))
 
 
 def copy_list(value: list[Any], memo: Memo) -> object:
@@ -56,9 +57,12 @@ def copy_set(value: Any, memo: Memo) -> object:
     return type(value)(items)
 
 
-def fill_dict(target: dict[Any, Any], value: dict[Any, Any], memo: Memo) -> object:
-    has_fixed_keys = are_fixed(value)
-    if has_fixed_keys and are_fixed(value.values()):
+def copy_dict(value: dict[Any, Any], memo: Memo, target: Any = None) -> object:
+    """`target` is the empty copy, if the caller has created it."""
+    if target is None:
+        target = memo[id(value)] = dict.__new__(type(value))
+    has_fixed_keys = are_atoms(map(type, value)) or are_fixed(value)
+    if has_fixed_keys and (are_atoms(map(type, value.values())) or are_fixed(value.values())):
         dict.update(target, value)
         return target
     for key, part in value.items():
@@ -66,23 +70,18 @@ def fill_dict(target: dict[Any, Any], value: dict[Any, Any], memo: Memo) -> obje
     return target
 
 
-def copy_dict(value: dict[Any, Any], memo: Memo) -> object:
-    target = memo[id(value)] = dict.__new__(type(value))
-    return fill_dict(target, value, memo)
-
-
 def copy_default_dict(value: collections.defaultdict[Any, Any], memo: Memo) -> object:
     target = memo[id(value)] = collections.defaultdict(copy.deepcopy(value.default_factory, memo))
-    return fill_dict(target, value, memo)
+    return copy_dict(value, memo, target)
 
 
 def copy_instance(value: object, memo: Memo) -> object:
     target = memo[id(value)] = object.__new__(type(value))
     attributes = value.__dict__
-    if atoms.issuperset(map(type, attributes.values())):
+    if are_atoms(map(type, attributes.values())):
         target.__dict__.update(attributes)
     else:
-        fill_dict(target.__dict__, attributes, memo)
+        copy_dict(attributes, memo, target.__dict__)
     return target
 
 

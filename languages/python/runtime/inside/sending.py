@@ -98,16 +98,16 @@ def find_name(value: Any) -> str | None:
     return list_names().get(id(value))
 
 
-# What `to_data` has found out: the name and the base of classes, and the data of enums' members.
-layouts: dict[type, tuple[str, Any]] = {}
+# What `to_data` has found out: how to split the instances of classes, and enums' members.
+splitters: dict[type, Callable[[Any], tuple[str, object, bool]]] = {}
 members: dict[int, tuple[str, object, bool]] = {}
 
 
 def to_data(value: Any) -> tuple[str, object, bool] | str:
     """Returns a label, the content, and whether the value's identity matters. Or else a reason."""
     try:
-        if layout := layouts.get(type(value)):
-            return split_content(value, *layout)
+        if split := splitters.get(type(value)):
+            return split(value)
         if known := members.get(id(value)):
             return known
         if type(value) is Code:
@@ -158,8 +158,24 @@ def split_instance(value: Any) -> tuple[str, object, bool]:
     if base is None or has_hooks:
         return f"{name} reduced", reduce(value), cls is not range and cls is not complex
     if (is_own or not may_have_text(cls)) and not issubclass(cls, type):
-        layouts[cls] = name, base
+        splitters[cls] = create_splitter(cls, name, base)
     return split_content(value, name, base)
+
+
+def create_splitter(cls: Any, name: str, base: Any) -> Callable[[Any], tuple[str, object, bool]]:
+    """Returns `split_content` for a class, with a shortcut for a library's collection."""
+    has_setting = base is collections.deque or base is collections.defaultdict
+    if has_setting or cls not in COMMON.values():
+        return lambda value: split_content(value, name, base)
+    can_change = base not in parts.FIXED_CONTENT
+    read = parts.CHANGING_CONTENT[base][0] if can_change else parts.FIXED_CONTENT[base]
+
+    def split(value: Any) -> tuple[str, object, bool]:
+        if cls.__dictoffset__ and value.__dict__:
+            return split_content(value, name, base)
+        return name, read(value), can_change
+
+    return split
 
 
 def split_content(value: Any, name: str, base: Any) -> tuple[str, object, bool]:
