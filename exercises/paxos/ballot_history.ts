@@ -20,13 +20,21 @@ export interface PromiseEvent {
 /** The known facts about one ballot. */
 export class BallotRecord {
   owner: { readonly node: NodeId; readonly step: number } | undefined;
+  /** The ballot's first value. */
   proposed: { readonly value: string; readonly step: number } | undefined;
-  /** The first promise of each node that has reached the owner. */
-  readonly promises = new Map<NodeId, PromiseEvent>();
+  /** All its values. Only `uniqueBallots` objects to a second value or a second proposer. */
+  readonly values = new Set<string>();
+  /** By proposer: the first promise of each node that has reached it. */
+  readonly promises = new Map<NodeId, Map<NodeId, PromiseEvent>>();
   /** Nodes that got the `Prepare` before they had promised a higher ballot. */
   readonly mayHavePromised = new Set<NodeId>();
   /** Nodes that had a chance to accept the ballot before they had promised a higher one. */
   readonly mayHaveAccepted = new Set<NodeId>();
+
+  addValue(value: string, step: number): void {
+    this.proposed ??= { value, step };
+    this.values.add(value);
+  }
 }
 
 /** The known facts about one acceptor. A crash changes none of them. */
@@ -81,7 +89,7 @@ export class BallotHistory {
   /** Returns the nodes whose promises a proposer may count: those that arrived, and its own. */
   listPromisers(ballot: Ballot, proposer: NodeId): NodeId[] {
     const promisers = [proposer];
-    for (const node of this.ballot(ballot).promises.keys()) {
+    for (const node of this.ballot(ballot).promises.get(proposer)?.keys() ?? []) {
       if (node !== proposer) promisers.push(node);
     }
     return promisers;
@@ -108,11 +116,12 @@ export class BallotHistory {
     if (message.type === "Accepted") return this.recordAcceptance(moment, ballot);
     const record = this.ballot(ballot);
     record.owner ??= { node, step };
+    let promises = record.promises.get(node);
+    if (promises === undefined) record.promises.set(node, promises = new Map());
     if (message.type === "Prepare") return this.recordChance(node, ballot, "mayHavePromised");
-    record.proposed ??= { value: message.value, step };
+    record.addValue(message.value, step);
     this.recordChance(node, ballot, "mayHaveAccepted");
-    const needsOwnPromise = record.promises.size === this.majority - 1 &&
-      !record.promises.has(node);
+    const needsOwnPromise = promises.size === this.majority - 1 && !promises.has(node);
     if (ballot !== LOWEST_BALLOT && needsOwnPromise) {
       this.acceptor(node).raisePromise(ballot, step, "counted its own promise for");
     }
@@ -124,7 +133,8 @@ export class BallotHistory {
     acceptor.raisePromise(ballot, step, "promised");
     if (!acceptor.promises.has(ballot)) acceptor.promises.set(ballot, { accepted, step });
     if (accepted === null || !this.mayHaveAccepted(accepted.ballot, node)) return;
-    this.ballot(accepted.ballot).proposed ??= { value: accepted.value, step };
+    const record = this.ballot(accepted.ballot);
+    if (record.proposed === undefined) record.addValue(accepted.value, step);
     this.recordAcceptance(moment, accepted.ballot);
   }
 
@@ -140,8 +150,8 @@ export class BallotHistory {
     if (message.type === "Prepare") this.recordChance(node, ballot, "mayHavePromised");
     if (message.type === "Accept") this.recordChance(node, ballot, "mayHaveAccepted");
     if (message.type !== "Promise") return;
-    const { owner, promises } = this.ballot(ballot);
-    if (owner?.node !== node) return;
+    const promises = this.ballot(ballot).promises.get(node);
+    if (promises === undefined) return;
     if (!promises.has(from)) promises.set(from, { accepted: message.accepted, step });
     // From here on, the proposer can accept its own ballot without a message.
     const promiserCount = promises.size + (promises.has(node) ? 0 : 1);

@@ -10,7 +10,7 @@ import {
 } from "@/engine/mod.ts";
 import type { Ballot, Proposal } from "./api.ts";
 import { BallotHistory, LOWEST_BALLOT } from "./ballot_history.ts";
-import { type CheckedMessage, quote, readMessage } from "./messages.ts";
+import { type CheckedMessage, isUnreadable, quote, readMessage } from "./messages.ts";
 
 /** A message that a node sends, or its answer to a client. */
 type Output = CheckedMessage | { readonly type: "reply"; readonly value: string };
@@ -24,11 +24,17 @@ export function watchRule(rule: Rule): MonitorFactory {
 
 class RuleMonitor implements Monitor {
   readonly observedKinds = selectKinds("send", "deliver", "reply");
+  /** True once the history has missed a message. Rules would then blame nodes for answering it. */
+  isIncomplete = false;
 
   constructor(readonly history: BallotHistory, readonly rule: Rule) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
+    if (this.isIncomplete) return;
     const output = readOutput(observation);
+    if (output === undefined && observation.kind === "send") {
+      this.isIncomplete = isUnreadable(observation.message);
+    }
     const violation = output && this.rule(this.history, moment, output);
     this.history.observe(moment, observation);
     return violation;
@@ -113,10 +119,10 @@ export const reportsAccepted: Rule = (history, { node, step }, output) => {
     };
   }
   if (accepted === null) return;
-  const { proposed } = history.ballot(accepted.ballot);
-  const isReal = proposed === undefined
+  const { values } = history.ballot(accepted.ballot);
+  const isReal = values.size === 0
     ? history.mayHaveAccepted(accepted.ballot, node)
-    : proposed.value === accepted.value;
+    : values.has(accepted.value);
   if (isReal) return;
   return {
     message: `${report()}, although no node had sent Accept with that ballot and value.`,
@@ -150,10 +156,10 @@ export const adoptsValue: Rule = (history, { node, step }, output) => {
     .sort((one, other) => (one.accepted?.ballot ?? 0) - (other.accepted?.ballot ?? 0))
     .at(history.majority - 1);
   if (!binding?.accepted || binding.accepted.value === value) return;
-  for (const [other, { proposed, mayHaveAccepted }] of history.ballots) {
+  for (const [other, { values, mayHaveAccepted }] of history.ballots) {
     if (other === ballot || other < binding.accepted.ballot) continue;
     // A proposer may have accepted its own ballot, and crashed before it revealed the value.
-    if (proposed === undefined ? mayHaveAccepted.size > 0 : proposed.value === value) return;
+    if (values.size === 0 ? mayHaveAccepted.size > 0 : values.has(value)) return;
   }
   const source = binding.node === node
     ? `it had itself accepted ${describeReport(binding.accepted)}, as step ${binding.step} shows`
@@ -170,12 +176,12 @@ export const adoptsValue: Rule = (history, { node, step }, output) => {
 /** Returns what each promise for a ballot reports, or must report if it is the proposer's own. */
 function listReports(history: BallotHistory, ballot: Ballot, proposer: NodeId) {
   return history.listPromisers(ballot, proposer).map((node) => {
-    const promise = history.ballot(ballot).promises.get(node);
+    const promise = history.ballot(ballot).promises.get(proposer)?.get(node);
     if (promise !== undefined) return { node, ...promise };
     const own = history.acceptor(node).findAcceptedBelow(ballot);
-    const value = own && history.ballot(own.ballot).proposed?.value;
-    if (own === undefined || value === undefined) return { node, accepted: null, step: 0 };
-    return { node, accepted: { ballot: own.ballot, value }, step: own.step };
+    const values = own === undefined ? [] : [...history.ballot(own.ballot).values];
+    if (own === undefined || values.length !== 1) return { node, accepted: null, step: 0 };
+    return { node, accepted: { ballot: own.ballot, value: values[0] }, step: own.step };
   });
 }
 
@@ -183,8 +189,8 @@ function listReports(history: BallotHistory, ballot: Ballot, proposer: NodeId) {
 export const majorityAccepted: Rule = (history, { node, step }, output) => {
   if (output.type !== "reply" || history.majority === 1) return;
   let best: { ballot: Ballot; nodes: NodeId[] } | undefined;
-  for (const [ballot, { proposed, mayHaveAccepted }] of history.ballots) {
-    if (proposed?.value !== output.value) continue;
+  for (const [ballot, { values, mayHaveAccepted }] of history.ballots) {
+    if (!values.has(output.value)) continue;
     if (mayHaveAccepted.size >= history.majority) return;
     if (mayHaveAccepted.size > (best?.nodes.length ?? 0)) {
       best = { ballot, nodes: [...mayHaveAccepted] };
@@ -192,8 +198,8 @@ export const majorityAccepted: Rule = (history, { node, step }, output) => {
   }
   const reason = best === undefined
     ? "no node had accepted that value"
-    : `no majority had accepted it. Ballot ${best.ballot} came closest, but could only have been ` +
-      `accepted by ${describeMinority(history, best.nodes)}`;
+    : `no majority had accepted it in the same ballot. Ballot ${best.ballot} came closest, but ` +
+      `could only have been accepted by ${describeMinority(history, best.nodes)}`;
   return {
     message: `At step ${step}, ${node} answered ${quote(output.value)}, although ${reason}.`,
     steps: [step],

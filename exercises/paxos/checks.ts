@@ -10,6 +10,7 @@ import {
   watchRule,
 } from "./ballot_rules.ts";
 import { ANSWER_MS, type Cluster } from "./cluster.ts";
+import { watchDuels } from "./duels.ts";
 import { MessageShape } from "./messages.ts";
 
 const PROPERTIES = {
@@ -34,7 +35,8 @@ const PROPERTIES = {
     monitor: watchRule(adoptsValue),
   },
   "keeps-promises": {
-    promise: "An acceptor never goes back to a ballot below one that it has promised.",
+    promise:
+      "An acceptor answers only ballots that it was sent, and none below one that it has promised.",
     monitor: watchRule(keepsPromises),
   },
   "majority-accepted": {
@@ -49,7 +51,7 @@ const PROPERTIES = {
   "answers": { promise: "Every client gets an answer in time.", monitor: watchClients },
   "duels-end": {
     promise: "Proposers do not interrupt each other forever.",
-    monitor: watchClients,
+    monitor: watchDuels,
   },
   "any-majority": {
     promise: "Any majority of the nodes can answer without the others.",

@@ -85,6 +85,8 @@ const OVERLAPS = [
     "drop n2>n1 all?",
     propose("n1", "Cem"),
     "exchange n1 n2",
+    // A node that already has a client may wait for its timer, and its next ballot may be too low.
+    ...Array(2).fill("urge n1 > n2?\nexchange n1 n2"),
   ]),
   planOverlap(
     "an acceptor restarts after its promise",

@@ -13,9 +13,18 @@ import type { Message, RejectMessage } from "./api.ts";
 /** The messages that checks look at. */
 export type CheckedMessage = Exclude<Message, RejectMessage>;
 
-/** Returns the message if it has one of the checked types, and all its fields are valid. */
+/** Returns the message if it has one of the checked types, and its meaning is clear. */
 export function readMessage(data: Data): CheckedMessage | undefined {
-  return hasCheckedType(data) && findInvalidField(data) === undefined ? data : undefined;
+  if (!hasCheckedType(data)) return;
+  const field = findInvalidField(data);
+  if (field === undefined) return data;
+  const reportsNothing = field === "accepted" && data.type === "Promise" && !data.accepted;
+  return reportsNothing ? { ...data, accepted: null } : undefined;
+}
+
+/** Returns whether a message has one of the checked types, but no clear meaning. */
+export function isUnreadable(data: Data): boolean {
+  return hasCheckedType(data) && readMessage(data) === undefined;
 }
 
 /** Formats a program's data for a violation's message. */
@@ -23,7 +32,7 @@ export function quote(data: Data): string {
   return formatValue(formatData(data));
 }
 
-/** Explains why a message is invalid. The other monitors skip such messages. */
+/** Explains why a message is invalid. The other monitors leave that to this one. */
 export class MessageShape implements Monitor {
   readonly observedKinds = selectKinds("send");
 

@@ -9,6 +9,7 @@ import {
   planSwarm,
   type Suite,
 } from "@/engine/mod.ts";
+import type { Message } from "@/exercises/paxos/api.ts";
 import { createCheck } from "@/exercises/paxos/checks.ts";
 import {
   ANSWER_MS,
@@ -23,6 +24,7 @@ import { readMessage } from "@/exercises/paxos/messages.ts";
 import { DELAY_MS_MAX, WORLD } from "@/exercises/paxos/world.ts";
 import { planChosenQuorums } from "./chosen_quorums.ts";
 import { planInterruptions } from "./interruptions.ts";
+import { MANY_BALLOTS_PLANS } from "./many_ballots.ts";
 import { createNestedCluster, listNestedIds } from "./nested_ids.ts";
 import { RARE_SCHEDULES } from "./rare_schedules.ts";
 
@@ -32,6 +34,15 @@ const LONG_WAIT = `linger ${OUTAGE_MS_MAX - 1_000}ms`;
 
 const restart = (node: NodeId) => `crash ${node}\nrestart ${node}`;
 
+/** Returns a comment that says which message a node has sent last: see "Scripts" in docs/engine.md. */
+function expectSent(node: NodeId, message: Partial<Message>): string {
+  return `# @expect ${node} send ${JSON.stringify({ message })}`;
+}
+
+function expectAnswer(node: NodeId, result: string): string {
+  return `# @expect ${node} reply ${JSON.stringify({ result })}`;
+}
+
 // ---- Runs in which all nodes come back ----------------------------------------------------------
 
 const ONE_CLIENT = planScript("one client", THREE_NODES, [propose("n1", "v1")]);
@@ -39,6 +50,7 @@ const ONE_CLIENT = planScript("one client", THREE_NODES, [propose("n1", "v1")]);
 const SECOND_CLIENT = planScript("a second client asks another node", THREE_NODES, [
   propose("n1", "v1"),
   "run 500ms",
+  expectAnswer("n1", "v1"),
   propose("n3", "v2"),
 ]);
 
@@ -54,6 +66,7 @@ const RESTART_PLANS = [3, 2, 1].flatMap((size) =>
         "run 500ms",
         propose("n1", "v2"),
         "run 500ms",
+        expectAnswer("n1", value),
         ...cluster.nodes.map(restart),
         propose(cluster.nodes.at(-1)!, "v3"),
       ],
@@ -72,11 +85,13 @@ const OVERLAP_PLANS = ["n1", "n2"].flatMap((proposer) =>
           "partition n1 n2 | n3",
           propose(proposer, "v1"),
           "run 300ms",
+          expectAnswer(proposer, "v1"),
           ...Array.from({ length: restarts }, () => restart("n2")),
           "heal",
           "partition n1 | n2 n3",
           propose(next, "v2"),
           "run 1000ms",
+          expectAnswer(next, "v1"),
         ],
       )
     )
@@ -123,6 +138,7 @@ const WAITING_PLANS = [
   planScript("a proposer is cut off for minutes after its promises", THREE_NODES, [
     propose("n1", "v1"),
     ...promiseWith("n1", "n2"),
+    expectSent("n1", { type: "Accept" }),
     "partition n1 | n2 n3",
     LONG_WAIT,
   ]),
@@ -226,7 +242,10 @@ const LONE_PROPOSER_PLANS = SIZES.slice(1).flatMap((size) =>
 
 /** With the fixed delay, each time ends the lost node's ballot after another phase. */
 const LOST_PROPOSER_PLANS = [["n1", "n3"], ["n3", "n1"]].flatMap(([lost, other]) =>
-  [10, 30, 50, 70].flatMap((afterMs) => {
+  ([[10, "Prepare"], [30, "Promise"], [50, "Accept"], [70, "Accepted"]] as const).flatMap((
+    [afterMs, type],
+  ) => {
+    const sender = type === "Prepare" || type === "Accept" ? lost : "n2";
     const faults = { delayMs: [DELAY_MS_MAX, DELAY_MS_MAX] } as const;
     const cluster = { ...createCluster(3, [lost]), faults };
     const lines = [propose(lost, "v1"), `run ${afterMs}ms`, `crash ${lost}`];
@@ -234,6 +253,7 @@ const LOST_PROPOSER_PLANS = [["n1", "n3"], ["n3", "n1"]].flatMap(([lost, other])
     return [
       planScript(`${name}, before ${other} proposes`, cluster, [
         ...lines,
+        expectSent(sender, { type }),
         "run 50ms",
         propose(other, "v2"),
       ]),
@@ -254,6 +274,7 @@ const HEAD_START_PLANS = [false, true].map((isAccepted) =>
       "heal n1 > n2",
       ...isAccepted ? ["heal n2 > n1"] : [],
       "run 900ms",
+      expectSent("n2", { type: isAccepted ? "Accepted" : "Promise" }),
       "crash n1",
       "run 50ms",
       propose("n3", "v2"),
@@ -280,6 +301,7 @@ const SAFETY_PLANS: readonly Plan[] = [
   ...DUEL_PLANS,
   ...MAJORITY_PLANS,
   ...RARE_SCHEDULES,
+  ...MANY_BALLOTS_PLANS,
   planChosenQuorums(3, 520),
   planChosenQuorums(4, 120),
   planChosenQuorums(5, 230),
@@ -332,11 +354,8 @@ export const suite: Suite = {
     createCheck("majority-accepted", SAFETY_PLANS),
     createCheck("validity", SAFETY_PLANS),
     createCheck("agreement", [...SAFETY_PLANS, SEARCH]),
-    // The swarm finds eager duelists too, but a small duel explains them in far fewer steps.
-    createCheck("answers", [
-      ...RECOVERING_PLANS,
-      ...DUEL_PLANS.filter(({ scenario }) => scenario.nodes.length <= 3),
-    ]),
+    // A client can also be left waiting after a duel has ended.
+    createCheck("answers", [...RECOVERING_PLANS, ...DUEL_PLANS]),
     createCheck("duels-end", DUEL_PLANS),
     createCheck("any-majority", MAJORITY_PLANS),
   ],

@@ -225,4 +225,35 @@ export default {
     attempt.acceptedBy.add(acceptor);`,
     ]],
   },
+  ballots_reserved_one_late: {
+    fails: "unique-ballots",
+    why: "The proposer saves twelve ballots at a time, but only after it has used a thirteenth.",
+    of: "variants/messages_to_itself",
+    edits: [
+      ["  private waiting:", "  private reserved = -Infinity;\n  private waiting:"],
+      [
+        SAVE_BALLOT,
+        `    if (ballot > this.reserved + nodes.length) {
+      this.reserved = ballot + 11 * nodes.length;
+      this.context.save("ballot", this.reserved);
+    }\n`,
+      ],
+    ],
+  },
+  log_emptied_before_snapshot: {
+    fails: "reports-accepted",
+    why: "The acceptor empties its full log before it saves the snapshot that replaces it.",
+    edits: [
+      [
+        `(context.load("acceptor") ??`,
+        `(context.load("log")?.at(-1) ?? context.load("acceptor") ??`,
+      ],
+      [
+        `    this.context.save("acceptor", acceptor);`,
+        `    const log = this.context.load("log") ?? [];
+    this.context.save("log", log.length < 12 ? [...log, acceptor] : []);
+    if (log.length >= 12) this.context.save("acceptor", acceptor);`,
+      ],
+    ],
+  },
 } satisfies Mutants;
