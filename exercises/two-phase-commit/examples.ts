@@ -3,6 +3,7 @@ import {
   agreement,
   createTransaction,
   DECIDED_WITHIN_MS,
+  EVERYONE_CAN_PROMISE,
   everyoneCanCommit,
   everyOutcomeKnown,
   nothingAborted,
@@ -88,7 +89,7 @@ export const suite: Suite = {
   checks: [
     {
       name: "everybody-can",
-      promise: "A transaction commits only if every participant has agreed to it.",
+      promise: EVERYONE_CAN_PROMISE,
       monitor: everyoneCanCommit,
       plans: [allCanCommitPlan, oneCannotCommitPlan, ...faultPlans, lostMessagesPlan],
     },

@@ -27,7 +27,7 @@ export function extraMsFor(openCount: number): number {
   return Math.max(0, openCount - SMALL_BACKLOG) * WORLD.deadlines.extra.ms;
 }
 
-const COORDINATOR_ID = "n1";
+export const COORDINATOR_ID = "n1";
 /** Label of the trace note that shows whether a participant can carry out a transaction. */
 const CAN_COMMIT_LABEL = "can commit";
 
@@ -123,6 +123,9 @@ class Agreement implements Monitor {
 function describeOutcome({ node, step, outcome }: NodeOutcome, id: string): string {
   return `${node} ${outcome === "commit" ? "committed" : "aborted"} ${id} at step ${step}`;
 }
+
+export const EVERYONE_CAN_PROMISE =
+  "A transaction commits only if every participant has agreed to it, and a yes is final.";
 
 /**
  * Checks that a transaction is committed only after every participant has said that it can, and that

@@ -1,12 +1,16 @@
 // hidden: truthlab-hidden-7f3a
 import {
   type Check,
+  type Context,
   type Fault,
   type FaultProfile,
+  type Moment,
   NO_FAULTS,
   type NodeId,
+  type Observation,
   OUTAGE_MS_MAX,
   type Plan,
+  planBatchEdges,
   planCrashPoints,
   planLongHistory,
   planSwarm,
@@ -17,11 +21,13 @@ import {
   scriptedPlan,
   type Suite,
 } from "@/engine/mod.ts";
+import type { Outcome } from "@/exercises/two-phase-commit/api.ts";
 import { EXPORTS } from "@/exercises/two-phase-commit/examples.ts";
 import {
   agreement,
   createTransaction,
   DECIDED_WITHIN_MS,
+  EVERYONE_CAN_PROMISE,
   everyoneCanCommit,
   everyOutcomeKnown,
   extraMsFor,
@@ -31,6 +37,7 @@ import {
   spawnWithRefusals,
 } from "@/exercises/two-phase-commit/transactions.ts";
 import { SMALL_BACKLOG, WORLD } from "@/exercises/two-phase-commit/world.ts";
+import { noCommitForgotten } from "./forgotten_commits.ts";
 
 // ---- Networks ---------------------------------------------------------------------------------
 
@@ -122,6 +129,27 @@ function createScriptedPlan(
   );
 }
 
+const EXPECT_YES = `# @expect n2 send {"message":{"state":"yes"}}`;
+
+/** Returns lines in which both participants vote, and the coordinator decides. */
+function scriptDecision(outcome: Outcome): string {
+  return `
+    deliver n1>n3?
+    deliver n1>n2?
+    deliver n3>n1?
+    deliver n2>n1?
+    # @expect n1 reply {"result":"${outcome}"}
+  `;
+}
+
+/** n2 commits, and the message that tells n3 to commit is lost. */
+const ONLY_N2_COMMITS_SCRIPT = `
+  ${scriptDecision("commit")}
+  drop n1>n3 all?
+  deliver n1>n2?
+  # @expect n2 reply {"result":"commit"}
+`;
+
 const NO_FAULT_PLANS: readonly Plan[] = [
   createScriptedPlan("two participants who can"),
   createScriptedPlan("four participants who can", "", { nodes: FIVE_NODES }),
@@ -133,31 +161,23 @@ const SCRIPTED_PLANS: readonly Plan[] = [
   createScriptedPlan("the last participant cannot", "", { refuse: ["n3"] }),
   createScriptedPlan("nobody can", "", { refuse: ["n2", "n3"] }),
   createScriptedPlan("the question gets lost", "drop n1>n2?"),
-  createScriptedPlan("an answer gets lost", "deliver n1>n2?\ndrop n2>n1?"),
+  createScriptedPlan("an answer gets lost", `deliver n1>n2?\n${EXPECT_YES}\ndrop n2>n1?`),
   createScriptedPlan(
     "an answer arrives twice",
-    "deliver n1>n2?\nduplicate n2>n1?\ndeliver n2>n1 all?",
+    `deliver n1>n2?\n${EXPECT_YES}\nduplicate n2>n1?\ndeliver n2>n1 all?`,
   ),
   createScriptedPlan("a participant is away for two seconds", "partition n1 n2 | n3\nrun 2000ms"),
   createScriptedPlan(
     "the coordinator is away after all have answered",
-    "deliver n1>n2?\ndeliver n1>n3?\npartition n1 | n2 n3\nrun 2500ms",
+    `deliver n1>n2?\ndeliver n1>n3?\n${EXPECT_YES}\npartition n1 | n2 n3\nrun 2500ms`,
   ),
   createScriptedPlan(
     "the coordinator crashes after its question",
-    "deliver n1>n2?\ncrash n1\nrun 500ms",
+    `deliver n1>n2?\n${EXPECT_YES}\ncrash n1\nrun 500ms`,
   ),
   createScriptedPlan(
     "one participant hears the outcome, and the coordinator crashes",
-    `
-    deliver n1>n2?
-    deliver n1>n3?
-    deliver n2>n1?
-    deliver n3>n1?
-    deliver n1>n2?
-    crash n1
-    run 1500ms
-    `,
+    `${ONLY_N2_COMMITS_SCRIPT}\ncrash n1\nrun 1500ms`,
   ),
 ];
 
@@ -172,6 +192,7 @@ const ASKED_AGAIN_PLAN = scriptedPlan(
   command n1 null
   duplicate n1>n2?
   deliver n1>n2?
+  ${EXPECT_YES}
   deliver n2>n1?
   crash n2
   restart n2
@@ -180,6 +201,7 @@ const ASKED_AGAIN_PLAN = scriptedPlan(
   run 500ms
   resume n2
   deliver n1>n2?
+  ${EXPECT_YES}
   drop n2>n1?
   settle ${DECIDED_WITHIN_MS}ms
   `,
@@ -194,12 +216,14 @@ const ASKED_AGAIN_TORN_PLANS: readonly Plan[] = [2, 3].map((effectCount) =>
     command n1 null
     duplicate n1>n2?
     deliver n1>n2, crash after ${effectCount}?
+    # @expect n2 crash {"isTorn":true}
     restart n2?
     deliver n2>n1?
     deliver n1>n3?
     deliver n2>n3?
     wait 500ms
     deliver n1>n2?
+    ${EXPECT_YES}
     drop n2>n1 all?
     settle ${DECIDED_WITHIN_MS}ms
     `,
@@ -213,19 +237,14 @@ const SLOW_VOTE_PLAN = createScriptedPlan(
   `pause n3\n${LONGEST_WAIT_SCRIPT}`,
 );
 
-const N3_MISSES_OUTCOME_SCRIPT = `
-  deliver n1>n3?
-  deliver n1>n2?
-  deliver n3>n1?
-  deliver n2>n1?
-  partition n1 n2 | n3
-  ${LONGEST_WAIT_SCRIPT}
-  `;
+function scriptMissedOutcome(outcome: Outcome): string {
+  return `${scriptDecision(outcome)}\npartition n1 n2 | n3\n${LONGEST_WAIT_SCRIPT}`;
+}
 
 const LONG_OUTAGE_PLANS: readonly Plan[] = [
   SLOW_VOTE_PLAN,
-  createScriptedPlan("a participant waits minutes for a commit", N3_MISSES_OUTCOME_SCRIPT),
-  createScriptedPlan("a participant waits minutes for an abort", N3_MISSES_OUTCOME_SCRIPT, {
+  createScriptedPlan("a participant waits minutes for a commit", scriptMissedOutcome("commit")),
+  createScriptedPlan("a participant waits minutes for an abort", scriptMissedOutcome("abort"), {
     refuse: ["n2"],
   }),
 ];
@@ -239,6 +258,7 @@ const IDLE_RESTART_PLANS: readonly Plan[] = [["n1"], ["n2"], THREE_NODES].flatMa
       `
       command n1 id=t1 null
       run 1000ms
+      # @expect n2 reply {"id":"t1"}
       ${nodes.map((node) => `crash ${node}\nrestart ${node}`).join("\n")}
       command n1 id=t2 null
       settle ${DECIDED_WITHIN_MS}ms
@@ -247,10 +267,41 @@ const IDLE_RESTART_PLANS: readonly Plan[] = [["n1"], ["n2"], THREE_NODES].flatMa
   )
 );
 
+/** A node restarts twice, and saves another transaction in between, which must not replace the first. */
+const HALF_COMMITTED_PLANS: readonly Plan[] = ["n1", "n3"].map((node) =>
+  createScriptedPlan(
+    `only n2 has committed, and ${node} restarts twice`,
+    `
+    ${ONLY_N2_COMMITS_SCRIPT}
+    deliver n2>n1?
+    crash ${node}
+    restart ${node}
+    command n1 null
+    drop n1>n3 all?
+    crash ${node}
+    `,
+  )
+);
+
+/**
+ * Creates participants that can carry out a transaction only the first time that they ask. A
+ * forgotten yes then shows as a no. Those in `refuse` never can.
+ */
+function spawnWithOneChance(refuse: readonly NodeId[] = []): Scenario["spawn"] {
+  // A node keeps its context when it restarts, and gets a new one in each run.
+  const askedIds = new WeakMap<Context, Set<string>>();
+  return spawnWithAnswers((id, participant) => {
+    const ids = askedIds.get(participant) ?? new Set();
+    const isFirst = !ids.has(id);
+    askedIds.set(participant, ids.add(id));
+    return isFirst && !refuse.includes(participant.id);
+  });
+}
+
 function createCrashPointPlan(name: string, refuse: readonly NodeId[]): Plan {
   return planCrashPoints(name, {
     ...createScenario(THREE_NODES, NO_FAULTS, { transactionCount: 1, commandsUntilMs: 0 }),
-    spawn: spawnWithRefusals({ t1: refuse }),
+    spawn: spawnWithOneChance(refuse),
   });
 }
 
@@ -280,6 +331,43 @@ const LONG_HISTORY_PLAN = planLongHistory(
     waitMsMax: DECIDED_WITHIN_MS,
     ending: "command n1 null\ndeliver n1>n2?\ncrash n1\ncrash n2",
     createLog: () => new OutcomeLog(["n1", "n2"]),
+  },
+);
+
+/** Lets the next transaction begin while the last one is open. */
+class OverlapLog {
+  readonly #outcomes: OutcomeLog;
+
+  constructor(nodes: readonly NodeId[]) {
+    this.#outcomes = new OutcomeLog(nodes);
+  }
+
+  get open(): { readonly size: number } {
+    return { size: Math.max(0, this.#outcomes.open.size - 1) };
+  }
+
+  observe(moment: Moment, observation: Observation): void {
+    this.#outcomes.observe(moment, observation);
+  }
+}
+
+/** Each node saves at least twice for a transaction, so this many fill a log of 256 records. */
+const OVERLAPPING_COUNT = 135;
+
+/**
+ * The next question always arrives before the last outcome. So whenever a node compacts its log, it
+ * has an open transaction to lose.
+ */
+const BATCH_EDGES_PLAN = planBatchEdges(
+  "a crash at the edge of a batch",
+  { nodes: ["n1", "n2"], spawn: spawnWithOneChance(), stepsMax: 400, settleMs: DECIDED_WITHIN_MS },
+  {
+    commands: Array(OVERLAPPING_COUNT).fill(
+      "command n1 null\ndeliver n2>n1 all?\ndeliver n1>n2 all?",
+    ),
+    waitMsMax: DECIDED_WITHIN_MS,
+    ending: "drop n1>n2 all?",
+    createLog: () => new OverlapLog(["n1", "n2"]),
   },
 );
 
@@ -320,6 +408,14 @@ const LOSSLESS_SWARM = createSwarm(
   ["duplication", "delay", "partition", "pause"],
   12_000,
 );
+
+/** The longest runs without a crash. */
+const CRASHLESS_PLANS: readonly Plan[] = [
+  LARGEST_BACKLOG_PLAN,
+  STEADY_TRANSACTIONS_PLAN,
+  ...LONG_OUTAGE_PLANS,
+  LOSSLESS_SWARM,
+];
 
 const PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
@@ -374,7 +470,9 @@ const PLANS: readonly Plan[] = [
     5,
   ),
   ...IDLE_RESTART_PLANS,
+  ...HALF_COMMITTED_PLANS,
   LONG_HISTORY_PLAN,
+  BATCH_EDGES_PLAN,
   LOSSLESS_SWARM,
   createSwarm("swarm", WORLD.faults, 90_000),
 ];
@@ -397,7 +495,7 @@ export const suite: Suite = {
       "finishes": "two participants who can",
       "agree": "the first participant cannot",
     },
-    safetyRules: ["everybody-can", "agree"],
+    safetyRules: ["everybody-can", "agree", "keeps-commits"],
   },
   // The results appear in this order, so the checks that help learners most come first.
   checks: [
@@ -407,16 +505,18 @@ export const suite: Suite = {
       monitor: nothingAborted,
       plans: [...NO_FAULT_PLANS, SLOW_VOTE_PLAN, LARGEST_BACKLOG_PLAN, LOSSLESS_SWARM],
     },
-    createCheck(
-      "everybody-can",
-      "A transaction commits only if every participant has agreed to it.",
-      everyoneCanCommit,
-    ),
+    createCheck("everybody-can", EVERYONE_CAN_PROMISE, everyoneCanCommit),
     createCheck(
       "agree",
       "All nodes reach the same outcome, and none changes its mind.",
       agreement,
     ),
+    {
+      name: "keeps-commits",
+      promise: "A crash never erases a transaction that only some nodes have committed.",
+      monitor: noCommitForgotten,
+      plans: PLANS.filter((plan) => !CRASHLESS_PLANS.includes(plan)),
+    },
     createCheck("finishes", "Every node eventually learns the outcome.", everyOutcomeKnown),
   ],
 };

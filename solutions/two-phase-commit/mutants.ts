@@ -570,4 +570,45 @@ const RETENTION_MS = 60_000;`,
       "const [watermark] = [...this.log.items.keys()].sort();",
     ]],
   },
+  first_confirmation_ends_transaction: {
+    fails: "keeps-commits",
+    why: "The coordinator deletes a transaction as soon as one participant has confirmed it.",
+    edits: [
+      [
+        "this.transactions.get(id)!;",
+        "this.transactions.get(id);\n    if (transaction === undefined) return;",
+      ],
+      [
+        "    this.transactions.set(id, transaction);",
+        `    if (transaction.done.length > 0) this.transactions.delete(id);
+    else this.transactions.set(id, transaction);`,
+      ],
+    ],
+  },
+  restart_erases_open_votes: {
+    fails: "everybody-can",
+    why: "A participant that restarts saves only its outcomes, so a second crash loses its yes.",
+    edits: [[
+      "    // The last outcome may have been saved, but not carried out.",
+      `    const finished = Object.entries(this.states).filter(([, state]) => state !== "yes");
+    this.context.save("states", Object.fromEntries(finished));`,
+    ]],
+  },
+  snapshot_lacks_open_votes: {
+    fails: "everybody-can",
+    why: "A participant replaces its full log with a snapshot that has only the outcomes.",
+    edits: [
+      [
+        `(this.context.load("states") ?? {})`,
+        `({ ...this.context.load("states"), ...Object.fromEntries(this.context.load("log") ?? []) })`,
+      ],
+      [
+        `    this.context.save("states", this.states);`,
+        `    const log = [...this.context.load("log") ?? [], [id, this.states[id]]];
+    const finished = Object.entries(this.states).filter(([, state]) => state !== "yes");
+    if (log.length === 11) this.context.save("states", Object.fromEntries(finished));
+    this.context.save("log", log.length === 11 ? [] : log);`,
+      ],
+    ],
+  },
 } satisfies Mutants;

@@ -1,0 +1,64 @@
+// hidden: truthlab-hidden-7f3a
+import {
+  allDoneWithin,
+  canonicalText,
+  type Data,
+  type Moment,
+  type MonitorFactory,
+  type NodeId,
+  type Observation,
+  type OpenTask,
+} from "@/engine/mod.ts";
+import {
+  COORDINATOR_ID,
+  DECIDED_WITHIN_MS,
+  OutcomeLog,
+} from "@/exercises/two-phase-commit/transactions.ts";
+
+/**
+ * Checks that no transaction stays half committed because a crash has erased it. A program may store
+ * a transaction in any form, so this judges only those that have missed their deadline.
+ */
+export const noCommitForgotten: MonitorFactory = (_runContext, { nodes }) =>
+  allDoneWithin(new ForgottenCommitLog(nodes), DECIDED_WITHIN_MS);
+
+class ForgottenCommitLog extends OutcomeLog {
+  /** By transaction: the first node that committed it. */
+  readonly committers = new Map<string, NodeId>();
+  readonly lastCrashSteps = new Map<NodeId, number>();
+  readonly disks = new Map(this.nodes.map((node) => [node, new Map<string, Data>()]));
+
+  override observe(moment: Moment, observation: Observation): void {
+    super.observe(moment, observation);
+    const { node, step } = moment;
+    const { kind } = observation;
+    if (kind === "save") this.disks.get(node)!.set(observation.key, observation.value);
+    else if (kind === "crash") this.lastCrashSteps.set(node, step);
+    else if (kind === "reply" && observation.result === "commit") {
+      if (!this.committers.has(observation.id)) this.committers.set(observation.id, node);
+    }
+  }
+
+  override findOpenTask(): OpenTask | undefined {
+    for (const [id, { step, missing }] of this.open) {
+      const committer = this.committers.get(id);
+      if (committer === undefined) continue;
+      const forgetter = [COORDINATOR_ID, ...missing].find((node) => this.hasLost(node, id, step));
+      if (forgetter === undefined) continue;
+      const node = missing.has(forgetter) ? forgetter : [...missing][0];
+      const words = `${forgetter} crashed, and nothing on its disk names the transaction ${id} ` +
+        `from step ${step}. ${committer} committed it, but ${node} never did`;
+      const nodes = [...new Set([forgetter, committer, node])];
+      return { words, step, nodes, label: "commit is forgotten", node };
+    }
+  }
+
+  private hasLost(node: NodeId, id: string, sinceStep: number): boolean {
+    if ((this.lastCrashSteps.get(node) ?? -1) < sinceStep) return false;
+    // The id c1 is not part of c12.
+    const mention = new RegExp(`${id}(?!\\d)`);
+    return [...this.disks.get(node)!].every(([key, value]) =>
+      value === undefined || value === null || !mention.test(`${key} ${canonicalText(value)}`)
+    );
+  }
+}
