@@ -13,7 +13,7 @@ const CHECKS = {
     monitor: watchMembers(ProbesEveryone),
   },
   "answers": {
-    promise: "A node answers pings, and passes on the acks for ping requests.",
+    promise: "A node answers pings, passes on the acks for ping requests, and sends no other acks.",
     monitor: watchMembers(Answers),
   },
   "fresh-seq": {
@@ -37,7 +37,8 @@ const CHECKS = {
     monitor: watchMembers(NewerWins),
   },
   "refutes": {
-    promise: "Every message refutes all accusations that its sender has heard.",
+    promise:
+      "Every message says that its sender is alive, and refutes all accusations that it has heard.",
     monitor: watchMembers(Refutes),
   },
   "spreads-news": {
@@ -45,7 +46,8 @@ const CHECKS = {
     monitor: watchMembers(SpreadsNews),
   },
   "few-messages": {
-    promise: "A node's load does not grow with the cluster.",
+    promise:
+      "A node's load does not grow with the cluster, and it asks for help only if an ack is overdue.",
     monitor: watchMembers(FewMessages),
   },
   "recovers": {

@@ -8,7 +8,7 @@ import {
   scriptedPlan,
   type Suite,
 } from "@/engine/mod.ts";
-import type { NodeId } from "@/exercises/gossip-membership/api.ts";
+import type { News, NodeId } from "@/exercises/gossip-membership/api.ts";
 import { CHECK_NAMES, createCheck, EXPORTS } from "@/exercises/gossip-membership/checks.ts";
 import { createCluster } from "@/exercises/gossip-membership/cluster.ts";
 import {
@@ -27,6 +27,11 @@ import { planRandomGossip } from "./plan_random_gossip.ts";
 /** Times by which a suspicion must be over, and a silent peer dead, with a margin. */
 const SUSPICION_MS = WORLD.deadlines.suspicionMax.ms + 500;
 const DETECTION_MS = WORLD.deadlines.detection.ms + 500;
+
+/** Returns a comment that says what n1 has reported last: see "Scripts" in docs/engine.md. */
+function expectOpinion(data: Partial<News>): string {
+  return `# @expect n1 note ${JSON.stringify({ data })}`;
+}
 
 // ---- Scripted peers ---------------------------------------------------------------------------
 
@@ -88,12 +93,14 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
       ...incarnation % 2 === 0 ? [] : [scriptNews("n3", "dead", incarnation)],
       scriptNews("n3", "alive", incarnation + 1),
     ]).flat(),
+    expectOpinion({ node: "n3", status: "alive", incarnation: 70 }),
     `run ${DETECTION_MS}ms`,
   ]),
   // One pause for each stage of a probe.
   ...[30, 100, 170].map((afterMs) =>
     planScriptedPeers(`the longest pause, ${afterMs} ms into a suspicion`, [
       scriptNews("n3", "suspect", 1),
+      expectOpinion({ node: "n3", status: "suspect" }),
       `run ${afterMs}ms\npause n1\nwait ${OUTAGE_MS_MAX}ms\nresume n1\nrun ${DETECTION_MS}ms`,
     ])
   ),
@@ -135,7 +142,9 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
     HELPER_CLUSTER,
     Array.from(
       { length: 6 },
-      (_, seq) => `pause n2\n${scriptRequest("n3", seq)}\nrun 88ms\nresume n2\nrun 22ms`,
+      (_, seq) =>
+        `pause n2\n${scriptRequest("n3", seq)}\nrun 88ms\nresume n2\nrun 22ms
+      # @expect n1 deliver {"from":"n2"}`,
     ).join("\n"),
   ),
   scriptedPlan(
@@ -162,11 +171,30 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
     "an ack from before the helper's restart",
     HELPER_CLUSTER,
     `${scriptRequest("n3", 1)}\ndeliver n1>n2 all\ncrash n1\nrestart n1
-    ${scriptRequest("n3", 2, "n4")}\ndeliver n2>n1 all`,
+    ${scriptRequest("n3", 2, "n4")}
+    # @expect n1 send {"to":"n4","message":{"type":"ping","seq":0}}
+    deliver n2>n1 all
+    # @expect n1 deliver {"message":{"type":"ack","seq":0}}`,
+  ),
+  // The requests from all lives of n1 reach n5 together. Some lives first help n6, so the same numbers
+  // stand for other targets. n1 runs the program, which may never use a number again.
+  scriptedPlan(
+    "a helper gets requests from before and after a restart",
+    createCluster(["n1", "n2", "n3", "n4", "n5"], ["n6"]),
+    [
+      "partition n1 | n2 n3 n4\npause n5",
+      ...[0, 0, 1, 0, 1, 0, 1, 0].flatMap((requestCount, life) => [
+        "crash n1\nrestart n1",
+        ...Array(requestCount).fill(scriptRequest("n6", life)),
+        "run 700ms",
+      ]),
+      "resume n5\ndeliver n1>n5 all?\nrun 50ms",
+    ].join("\n"),
   ),
   ...["+", "-"].map((sign) =>
     planScriptedPeers(`the clock jumps by ${sign}1 hour during a suspicion`, [
       scriptNews("n3", "suspect", 1),
+      expectOpinion({ node: "n3", status: "suspect" }),
       `skew n1 ${sign}3600000ms\nrun ${SUSPICION_MS}ms`,
     ])
   ),
@@ -174,30 +202,35 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
 
 // ---- Whole clusters ---------------------------------------------------------------------------
 
+/** Returns lines in which a node crashes, and n1 has time to report it dead. */
+function scriptDeath(node: NodeId, details: Partial<News> = {}): string {
+  const expectation = expectOpinion({ node, status: "dead", ...details });
+  return `crash ${node}\nrun ${DETECTION_MS}ms\n${expectation}`;
+}
+
 /** A bad link, and then a crash. These show whether three nodes have become slower. */
-const NEW_FAULTS =
-  `partition n1 | n3\nrun 1500ms\nheal\ncrash n3\nrun ${DETECTION_MS}ms\n${SETTLE}`;
+const NEW_FAULTS = `partition n1 | n3\nrun 1500ms\nheal\n${scriptDeath("n3")}\n${SETTLE}`;
 
 const CLUSTER_PLANS: readonly Plan[] = [
   planCluster("nothing goes wrong", 3, "settle 1500ms"),
-  planCluster("the only peer crashes", 2, `crash n2\nrun ${DETECTION_MS}ms\n${SETTLE}`),
-  planCluster("a node crashes", 3, `run 1000ms\ncrash n3\nrun ${DETECTION_MS}ms\n${SETTLE}`),
+  planCluster("the only peer crashes", 2, `${scriptDeath("n2")}\n${SETTLE}`),
+  planCluster("a node crashes", 3, `run 1000ms\n${scriptDeath("n3")}\n${SETTLE}`),
   planCluster("a bad link", 3, "cut n1 > n2\nrun 3000ms"),
   planCluster("two bad links", 4, "partition n1 | n2 n3\nrun 4000ms"),
   planCluster("two nodes need the same helper", 4, "partition n1 n2 | n3\nrun 4000ms"),
   planCluster(
     "two sides declare each other dead",
     4,
-    `partition n1 n2 | n3 n4\nrun 6000ms\n${SETTLE}`,
+    `partition n1 n2 | n3 n4\nrun 6000ms\n${expectOpinion({ status: "dead" })}\n${SETTLE}`,
   ),
   planCluster(
     "a node is buried three times, and restarts",
     2,
-    `${
-      "crash n2\nrun 4000ms\nrestart n2\nrun 1000ms\n".repeat(3)
-    }crash n2\nrun ${DETECTION_MS}ms\n${SETTLE}`,
+    `${"crash n2\nrun 4000ms\nrestart n2\nrun 1000ms\n".repeat(3)}${
+      scriptDeath("n2", { incarnation: 3 })
+    }\n${SETTLE}`,
   ),
-  planCluster("a large cluster loses a node", 9, `crash n9\nrun ${DETECTION_MS}ms\n${SETTLE}`),
+  planCluster("a large cluster loses a node", 9, `${scriptDeath("n9")}\n${SETTLE}`),
   planCluster(
     "a large cluster loses most of its nodes, and then a link",
     9,

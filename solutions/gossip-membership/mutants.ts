@@ -324,4 +324,16 @@ export default {
     else if (this.chancesLeft === 0) this.accuse(this.probe.target, "suspect");`,
     ]],
   },
+  request_outlives_restart: {
+    fails: "answers",
+    why:
+      "A helper takes a request with a known number for a copy, although its sender may have restarted.",
+    edits: [[
+      "    const ownSeq = this.ping(request.target);",
+      `    for (const open of this.requests.values()) {
+      if (open.from === request.from && open.seq === request.seq) request = open;
+    }
+    const ownSeq = this.ping(request.target);`,
+    ]],
+  },
 } satisfies Mutants;
