@@ -25,6 +25,8 @@ export interface SuspectedCause<Body> {
    * rerun.
    */
   readonly remove?: CauseRemoval<Body>;
+  /** Returns true for a wrong value that needs no reruns, since it shows its cause. */
+  readonly isEvident?: (shown: ObservedRead, known: readonly Update<Body>[]) => boolean;
 }
 
 /**
@@ -34,10 +36,11 @@ export interface SuspectedCause<Body> {
 export function causeMonitor<Body>(
   type: DataType<Body>,
   spec: Spec<Body>,
-  { evidence, remove }: SuspectedCause<Body>,
+  { evidence, remove, isEvident }: SuspectedCause<Body>,
 ): MonitorFactory {
   return (runContext) =>
     new CauseMonitor(spec, (violation, run) => {
+      if (isEvident?.(run.shown, run.known)) return violation;
       if (!new Reruns(runContext, type, spec, run).isCausedBy(remove)) return;
       return { ...violation, message: `${violation.message} ${evidence}` };
     });

@@ -16,6 +16,7 @@ export { createAmountDrawer, INVALID_AMOUNTS } from "./amount_drawer.ts";
 export { describeAmountError, drawAmount } from "./amounts.ts";
 export { createThreeReplicaScenario } from "./crdt_plans.ts";
 export { GOSSIP_FAULTS } from "./gossip_faults.ts";
+export { planBlockEdges } from "./plan_block_edges.ts";
 export { randomReplicaCommands } from "./random_replica_commands.ts";
 export { createReceiverDrawer } from "./receiver_drawer.ts";
 export { drawRepetition, type UpdateSource } from "./replica_swarm.ts";

@@ -12,7 +12,7 @@ import {
   cart,
   exactContents,
   EXPORTS,
-  noExtraContents,
+  removedAddsThatStay,
   spawn,
   withoutRemovedAdds,
 } from "./replica.ts";
@@ -144,7 +144,7 @@ export const suite: Suite = {
     {
       name: "removes-what-was-seen",
       promise: "An add that a remove had seen is gone for good.",
-      monitor: specMonitor(noExtraContents),
+      monitor: removedAddsThatStay,
       plans: [onlyEggsRemainPlan, randomChangesPlan],
     },
     {

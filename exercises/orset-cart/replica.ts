@@ -129,13 +129,25 @@ export const withoutRemovedAdds: CauseRemoval<Change> = (known) => {
   return (change, id) => validAdds.has(id) ? change : undefined;
 };
 
+const REMOVES_AS_CAUSE = {
+  evidence: "With only the adds that should stay, the contents would be right.",
+  remove: withoutRemovedAdds,
+};
+
 /**
  * Checks `noMissingAdds`, but reports missing adds only if removes cause the mistake: without the
  * removes, the contents are right.
  */
-export const addsLostToRemoves = causeMonitor(cart, noMissingAdds, {
-  evidence: "With only the adds that should stay, the contents would be right.",
-  remove: withoutRemovedAdds,
+export const addsLostToRemoves = causeMonitor(cart, noMissingAdds, REMOVES_AS_CAUSE);
+
+/** Checks `noExtraContents` in the same way, since a cart may also count an add twice. */
+export const removedAddsThatStay = causeMonitor(cart, noExtraContents, {
+  ...REMOVES_AS_CAUSE,
+  isEvident: ({ value }, known) =>
+    !isContents(value) || [...value.keys()].some((sku) => {
+      const { validAdds, removedAdds } = analyzeArticle(sku, known);
+      return validAdds.length === 0 && removedAdds.length > 0;
+    }),
 });
 
 /** Returns the adds that no remove had seen, by id. */

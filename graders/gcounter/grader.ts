@@ -15,6 +15,7 @@ import {
   INVALID_AMOUNTS,
   type ObservedRead,
   planAmbiguousIds,
+  planBlockEdges,
   planManyReplicas,
   planManyUpdates,
   violationAbout,
@@ -130,12 +131,16 @@ const lateOldStatePlan = scriptedPlan(
   deliver n1>n3
   command n3 {"update":{"add":1},"to":["n2"]}
   deliver n3>n2
+  # @expect n2 note {"data":11}
   deliver n1>n2
+  # @expect n2 deliver {"message":{"knows":["c1"]}}
   command n2 {"to":["n1","n3"]}
   deliver n2>n1
   deliver n2>n3
   `,
 );
+
+const blockEdgesPlan = planBlockEdges(threeReplicaScenario, [{ add: 1 }, { add: 5 }]);
 
 const invalidAmountsPlan = scriptedPlan(
   "strange amounts",
@@ -267,7 +272,7 @@ export const suite = crdtSuite(gcounter, {
     },
     survivesRestart(
       "A replica that restarts from its saved state keeps every increment and counts on.",
-      [crashPlan],
+      [crashPlan, blockEdgesPlan],
     ),
   ],
 });

@@ -6,6 +6,7 @@ import {
   crdtSuite,
   createThreeReplicaScenario,
   drawRepetition,
+  planBlockEdges,
   type UpdateSource,
 } from "@/engine/replicated/mod.ts";
 import {
@@ -48,6 +49,7 @@ const fastClockPlan = scriptedPlan(
   `
   command n1 {"update":{"set":"Plan","now":3600100},"to":["n2","n3"]}
   deliver n1>n2
+  # @expect n2 note {"data":"Plan"}
   command n2 {"update":{"set":"Plan B","now":100},"to":["n1","n3"]}
   deliver n2>n1
   command n1 {"update":{"set":"Plan C","now":101},"to":["n2","n3"]}
@@ -67,8 +69,9 @@ const sameMillisecondPlan = scriptedPlan(
   deliver n2>n1
   command n1 {"update":{"set":"second","now":100},"to":["n2","n3"]}
   deliver n1>n2
-  command n3 {"update":{"set":"third","now":100},"to":["n2"]}
   deliver n1>n3
+  # @expect n3 note {"data":"second"}
+  command n3 {"update":{"set":"third","now":100},"to":["n2"]}
   deliver n2>n3
   command n3 {"to":["n1","n2"]}
   deliver n3>n1
@@ -169,6 +172,7 @@ const rewrittenValuePlan = scriptedPlan(
   `
   command n1 {"update":{"set":"tea","now":100},"to":["n2"]}
   deliver n1>n2
+  # @expect n2 note {"data":"tea"}
   command n2 {"update":{"set":"tea","now":300},"to":["n3"]}
   command n3 {"update":{"set":"coffee","now":200},"to":["n2"]}
   deliver n2>n3
@@ -201,6 +205,7 @@ const deletePlan = scriptedPlan(
   command n2 {"update":{"set":null,"now":90},"to":["n3","n1"]}
   deliver n2>n3
   deliver n1>n3
+  # @expect n3 deliver {"message":{"state":{"value":"tea"}}}
   deliver n2>n1
   command n1 {"update":{"set":"coffee","now":95},"to":["n2","n3"]}
   deliver n1>n2
@@ -230,6 +235,7 @@ const crashPlan = scriptedPlan(
   deliver n1>n2
   crash n2
   restart n2
+  # @expect n2 note {"data":"ahead"}
   command n2 {"update":{"set":"after","now":100},"to":["n1"]}
   deliver n2>n1
   crash n1
@@ -240,6 +246,11 @@ const crashPlan = scriptedPlan(
   restart n1
   `,
 );
+
+const blockEdgesPlan = planBlockEdges(threeReplicaScenario, [
+  { set: "tea", now: 100 },
+  { set: "coffee", now: 100 },
+]);
 
 /** Names that differ in one digit or in length. The same write must win on every replica. */
 const SIMILAR_NODE_IDS = ["n1", "n2", "n10", "n11", "n12", "n21", "n100", "n101"];
@@ -325,6 +336,7 @@ const clockResetPlan = scriptedPlan(
   command n1 {"update":{"set":"old","now":100},"to":["n2"]}
   command n3 {"update":{"set":"new","now":1763900000000},"to":["n1","n2"]}
   deliver n3>n1
+  # @expect n1 note {"data":"new"}
   command n1 {"update":{"set":"newest","now":160},"to":["n3"]}
   deliver n1>n3
   deliver n1>n2
@@ -466,7 +478,7 @@ export const suite = crdtSuite(register, {
     },
     survivesRestart(
       "A replica that restarts from its saved state has lost no write, and its next write wins.",
-      [crashPlan],
+      [crashPlan, blockEdgesPlan],
     ),
   ],
 });

@@ -8,6 +8,7 @@ import {
   GOSSIP_FAULTS,
   INVALID_AMOUNTS,
   otherCausesMonitor,
+  planBlockEdges,
   planManyReplicas,
   randomReplicaCommands,
   type UpdateSource,
@@ -18,7 +19,7 @@ import {
   type Change,
   exactContents,
   EXPORTS,
-  noExtraContents,
+  removedAddsThatStay,
   type Sku,
   withoutRemovedAdds,
 } from "@/exercises/orset-cart/replica.ts";
@@ -77,6 +78,7 @@ const unseenAddPlan = scriptedPlan(
   command n3 {"update":{"remove":"milk"},"to":["n1","n2"]}
   deliver n2>n3
   deliver n3>n2
+  # @expect n2 deliver {"message":{"knows":["c1","c4"]}}
   deliver n3>n1
   deliver n1>n2
   command n2 {"to":["n1"]}
@@ -184,6 +186,7 @@ const mergeAfterRemovePlan = scriptedPlan(
   command n1 {"update":{"remove":"milk"}}
   command n2 {"to":["n1"]}
   deliver n2>n1
+  # @expect n1 deliver {"message":{"knows":[]}}
   command n1 {"update":{"add":"milk","quantity":2}}
   `,
 );
@@ -205,6 +208,7 @@ const lateMessagePlan = scriptedPlan(
   deliver n1>n2
   command n2 {"to":["n3","n1"]}
   deliver n2>n3
+  # @expect n3 deliver {"message":{"knows":["c1"]}}
   deliver n2>n1
   `,
 );
@@ -220,6 +224,7 @@ const manyTombstonesPlan = scriptedPlan(
   deliver n1>n3
   command n2 {"to":["n1","n3"]}
   deliver n2>n1
+  # @expect n1 deliver {"message":{"knows":["c1"]}}
   deliver n2>n3
   `,
 );
@@ -238,6 +243,11 @@ const crashAfterManyAddsPlan = scriptedPlan(
   deliver n1>n2 all
   `,
 );
+
+const blockEdgesPlan = planBlockEdges(threeReplicaScenario, [
+  { add: "tea", quantity: 1 },
+  { add: "milk", quantity: 2 },
+]);
 
 /** The largest valid quantity. */
 const largestQuantityPlan = scriptedPlan(
@@ -582,7 +592,7 @@ export const suite = crdtSuite(cart, {
     {
       name: "removes-what-was-seen",
       promise: "An add that a remove had seen is gone for good.",
-      spec: noExtraContents,
+      monitor: removedAddsThatStay,
       plans: plans.all,
     },
     {
@@ -595,7 +605,7 @@ export const suite = crdtSuite(cart, {
     survivesRestart(
       "A replica that restarts from its saved state has lost nothing, and its next add gets a " +
         "new tag.",
-      [crashAfterRemovePlan, crashAfterManyAddsPlan],
+      [crashAfterRemovePlan, crashAfterManyAddsPlan, blockEdgesPlan],
     ),
     {
       name: "names-apart",

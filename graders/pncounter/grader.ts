@@ -9,6 +9,7 @@ import {
   drawAmount,
   INVALID_AMOUNTS,
   planAmbiguousIds,
+  planBlockEdges,
   planManyReplicas,
   planManyUpdates,
 } from "@/engine/replicated/mod.ts";
@@ -91,6 +92,7 @@ const lateOldStatePlan = scriptedPlan(
   command n1 {"update":{"decrement":3},"to":["n2","n3"]}
   command n2 {"to":["n1","n3"]}
   deliver n2>n1
+  # @expect n1 deliver {"message":{"knows":["c1"]}}
   deliver n1>n3
   deliver n2>n3
   deliver n1>n2
@@ -116,6 +118,7 @@ const belowZeroPlan = scriptedPlan(
   deliver n3>n2
   command n3 {"update":{"decrement":5},"to":["n1"]}
   deliver n3>n1
+  # @expect n1 note {"data":-4}
   command n1 {"update":{"increment":2}}
   `,
 );
@@ -138,6 +141,8 @@ const crashPlan = scriptedPlan(
   deliver n1>n3
   `,
 );
+
+const blockEdgesPlan = planBlockEdges(threeReplicaScenario, [{ increment: 1 }, { increment: 5 }]);
 
 const invalidAmountsPlan = scriptedPlan(
   "strange amounts",
@@ -275,7 +280,7 @@ export const suite = crdtSuite(pncounter, {
     converges("Replicas that have seen the same updates show the same value."),
     survivesRestart(
       "A replica that restarts from its saved state keeps every update and counts on.",
-      [crashPlan],
+      [crashPlan, blockEdgesPlan],
     ),
   ],
 });

@@ -1349,4 +1349,32 @@ function keepLarger(mine: Map<string, number>, theirs: Map<string, number>): voi
       "if (added.sku === sku) this.added.delete(tag);",
     ]],
   },
+  tags_reserved_one_late: {
+    fails: "survives-restart",
+    why: "It reserves twenty tags at a time, but only after it has used a twenty-first.",
+    edits: [
+      [
+        "  constructor(",
+        `  private readonly reserved = new Map<string, number>();
+  private used: number | undefined;
+
+  constructor(`,
+      ],
+      [
+        "    const mine = [...this.added.keys()].filter((tag) => tag.startsWith(`${this.id} `)).length;",
+        `    const limit = this.reserved.get(this.id) ?? 0;
+    if (this.used === undefined || this.used > limit) this.reserved.set(this.id, limit + 20);
+    const mine = this.used ?? limit;
+    this.used = mine + 1;`,
+      ],
+      ["return { added:", "return { reserved: new Map(this.reserved), added:"],
+      [
+        "  merge(state: State): void {",
+        `  merge(state: State): void {
+    for (const [id, limit] of state.reserved) {
+      this.reserved.set(id, Math.max(limit, this.reserved.get(id) ?? 0));
+    }`,
+      ],
+    ],
+  },
 } satisfies Mutants;
