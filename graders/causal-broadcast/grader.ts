@@ -115,6 +115,7 @@ const FOUR_NODES = ["n1", "n2", "n3", "n4"];
 function createPostPlan(name: string, nodes: readonly NodeId[], lines: string): Plan {
   const scriptLines = lines.split("\n").filter((line) => line.trim() !== "").map((line) => {
     const [verb, ...rest] = line.trim().split(/\s+/);
+    if (verb === "#") return line;
     if (verb !== "post") return `${line}?`;
     const [node, id, ...text] = rest;
     // A post as JSON, for texts that contain spaces or special characters.
@@ -137,6 +138,12 @@ function scriptNewestFirst(link: string, count: number): string {
   return `duplicate ${link}\ndrop ${link}\n`.repeat(count - 1);
 }
 
+/** Returns script lines that deliver a link's next message. With the solution, it has this post. */
+function scriptArrival(link: string, id: string): string {
+  const [, receiver] = link.split(">");
+  return `deliver ${link}\n# @expect ${receiver} deliver {"message":{"post":{"id":"${id}"}}}`;
+}
+
 /** Creates a plan in which one post answers concurrent questions, and arrives before one of them. */
 function planAnswerToMany(countInWords: string, count: number, late: NodeId): Plan {
   const nodes = Array.from({ length: count + 2 }, (_, index) => `n${index + 1}`);
@@ -150,7 +157,7 @@ function planAnswerToMany(countInWords: string, count: number, late: NodeId): Pl
     ${askers.map((node) => `deliver ${node}>${author}`).join("\n")}
     post ${author} m${count + 1} all of you
     ${scriptNewestFirst(`${author}>${reader}`, count + 1)}
-    deliver ${author}>${reader}
+    ${scriptArrival(`${author}>${reader}`, `m${count + 1}`)}
     ${askers.filter((node) => node !== late).map((node) => `deliver ${node}>${reader}`).join("\n")}
     deliver ${late}>${reader}
     `,
@@ -168,7 +175,7 @@ function scriptLongSilence(lateCount: number): string {
     post n2 m9 anybody there?
     await n2 > n3
     ${scriptNewestFirst("n2>n3", lateCount + 1)}
-    deliver n2>n3
+    ${scriptArrival("n2>n3", "m9")}
     ${"timeout n3\n".repeat(3)}
   `;
 }
@@ -186,7 +193,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n1>n2
     deliver n1>n2
     post n2 m2 no
-    deliver n1>n2
+    ${scriptArrival("n1>n2", "m1")}
     deliver n2>n1
     deliver n1>n3
     `,
@@ -199,6 +206,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     post n1 m2 right
     ${scriptNewestFirst("n1>n2", 2)}
     deliver n1>n2 all
+    # @expect n2 deliver {"message":{"post":{"id":"m1"}}}
     deliver n1>n3 all
     `,
   ),
@@ -209,13 +217,11 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     post n1 m1 one
     post n1 m2 two
     post n1 m3 three
-    duplicate n1>n2
-    drop n1>n2
-    deliver n1>n2
-    duplicate n1>n2
-    drop n1>n2
-    deliver n1>n2
-    deliver n1>n2
+    ${scriptNewestFirst("n1>n2", 3)}
+    ${scriptArrival("n1>n2", "m3")}
+    ${scriptNewestFirst("n1>n2", 2)}
+    ${scriptArrival("n1>n2", "m2")}
+    ${scriptArrival("n1>n2", "m1")}
     `,
   ),
   // m2 depends on m1 but arrives first (Birman, Schiper and Stephenson, 1991, section 5).
@@ -226,7 +232,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     post n1 m1 where?
     deliver n1>n2
     post n2 m2 at the bridge
-    deliver n2>n3
+    ${scriptArrival("n2>n3", "m2")}
     deliver n1>n3
     deliver n2>n1
     `,
@@ -241,9 +247,9 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n2>n3
     deliver n1>n3
     post n3 m3 why?
-    deliver n3>n4
-    deliver n2>n4
-    deliver n1>n4
+    ${scriptArrival("n3>n4", "m3")}
+    ${scriptArrival("n2>n4", "m2")}
+    ${scriptArrival("n1>n4", "m1")}
     `,
   ),
   createPostPlan(
@@ -317,9 +323,9 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     ${Array.from({ length: 11 }, (_, index) => `post n1 m${index + 1} no`).join("\n")}
     ${"deliver n1>n2\n".repeat(9)}
     ${scriptNewestFirst("n1>n2", 2)}
-    deliver n1>n2
+    ${scriptArrival("n1>n2", "m11")}
     deliver n3>n2
-    deliver n1>n2
+    ${scriptArrival("n1>n2", "m10")}
     `,
   ),
   // A program that sends only some causes of a post may leave out the first, the last or others.
@@ -334,7 +340,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     post n2 m2 right
     await n2 > n3
     ${scriptNewestFirst("n2>n3", 2)}
-    deliver n2>n3
+    ${scriptArrival("n2>n3", "m2")}
     ${scriptLongSilence(1)}
     `,
   ),
@@ -382,6 +388,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     post n2 m3 or there
     ${scriptNewestFirst("n2>n3", 2)}
     deliver n2>n3 all
+    # @expect n3 deliver {"message":{"post":{"id":"m2"}}}
     deliver n1>n3
     `,
   ),
@@ -402,8 +409,8 @@ const LARGE_BACKLOG_PLAN = ignoreLimits(createPostPlan(
     Array.from({ length: WAITING_POSTS }, (_, index) => `post n2 m${index + 1} here\ndeliver n2>n3`)
       .join("\n")
   }
-  deliver n1>n3
-  deliver n1>n2
+  ${scriptArrival("n1>n3", "m0")}
+  ${scriptArrival("n1>n2", "m0")}
   `,
 ));
 
@@ -427,6 +434,7 @@ const BURST_PLAN = ignoreLimits(createPostPlan(
   run 300ms
   resume n3
   deliver n2>n3 all
+  # @expect n3 deliver {"message":{"post":{"id":"m0"}}}
   settle ${DELIVERED_WITHIN_MS}ms
   `,
 ));

@@ -115,24 +115,27 @@ const READ_LATER_SCRIPT = `
   deliver all
 `;
 
-/** Returns script lines in which n2 writes a post after it has seen two others. */
-const scriptTwoCauses = (first: string, second: string) => `
-  command n1 "${first}"
+/** n2 writes a post after it has seen two others. */
+const ONLY_FIRST_CAUSE_SCRIPT = `
+  command n1 "p1"
   deliver n1>n2
-  command n1 "${second}"
+  command n1 "p2"
   deliver n1>n2
   command n2 "A1"
-`;
-
-const ONLY_FIRST_CAUSE_SCRIPT = `${scriptTwoCauses("p1", "p2")}
   deliver n1>n3
   deliver n2>n3
+  # @expect n3 note {"label":"your monitor says"}
 `;
 
-const ONLY_SECOND_CAUSE_SCRIPT = `${scriptTwoCauses("p1", "p2")}
-  drop n1>n3
-  deliver n1>n3
+/** The two causes have different authors, so n3 can have the second without the first. */
+const ONLY_SECOND_CAUSE_SCRIPT = `
+  command n1 "p1"
+  deliver n1>n2
+  command n3 "p2"
+  deliver n3>n2
+  command n2 "A1"
   deliver n2>n3
+  # @expect n3 note {"label":"your monitor says"}
 `;
 
 const ANSWER_FIRST_SCRIPT = `
@@ -140,6 +143,7 @@ const ANSWER_FIRST_SCRIPT = `
   deliver n2>n1
   command n1 "A1"
   deliver n1>n3
+  # @expect n3 note {"label":"your monitor says"}
 `;
 
 /** The author of the answer gets the question again, which stays a cause. */
@@ -150,6 +154,7 @@ const QUESTION_AGAIN_SCRIPT = `
   command n1 "A1"
   deliver n2>n1
   deliver n1>n3
+  # @expect n3 note {"label":"your monitor says"}
 `;
 
 const SECOND_FIRST_SCRIPT = `
@@ -157,6 +162,7 @@ const SECOND_FIRST_SCRIPT = `
   command n2 "p2"
   drop n2>n1
   deliver n2>n1
+  # @expect n1 note {"label":"your monitor says"}
 `;
 
 /** n1 reads p2 between its own posts. n3 gets both of those, but not p2. */
@@ -166,6 +172,7 @@ const READ_BETWEEN_SCRIPT = `
   deliver n2>n1
   command n1 "p3"
   deliver n1>n3 all
+  # @expect n3 note {"label":"your monitor says"}
 `;
 
 const answerFirstPlan = createScriptedPlan(

@@ -132,6 +132,7 @@ const sameLengthPlan = createScriptedPlan(
   command n2 ${REMOVE_MILK}
   command n2 {"op":"add","item":"eggs"}
   deliver all
+  # @expect n1 note {"label":"your monitor says"}
   `,
 );
 
@@ -145,6 +146,7 @@ const laterUpdatesPlan = createScriptedPlan(
   deliver n2>n1
   command n1 {"op":"add","item":"tea"}
   deliver n1>n2
+  # @expect n2 note {"label":"your monitor says"}
   `,
 );
 
@@ -156,6 +158,7 @@ const crashPlan = createScriptedPlan(
   command n1 ${REMOVE_MILK}
   crash n1
   restart n1
+  # @expect n1 note {"label":"your monitor says"}
   `,
 );
 
@@ -173,6 +176,7 @@ const emptyAfterCrashPlan = createScriptedPlan(
   command n1 ${ADD_MILK}
   crash n1
   restart n1
+  # @expect n1 note {"label":"your monitor says"}
   `,
 );
 

@@ -71,7 +71,9 @@ const leadersChangePlan = scriptedPlan(
   restart n1
   crash n2
   timeout n1
+  timeout n1
   deliver all
+  # @expect n1 send {"message":{"type":"AppendEntries","term":3}}
   `,
 );
 
@@ -93,6 +95,8 @@ const oldLeaderPlan = scriptedPlan(
   timeout n3
   timeout n1
   timeout n3
+  # @expect n1 send {"message":{"type":"AppendEntries","term":2}}
+  # @expect n3 send {"message":{"type":"AppendEntries","term":1}}
   `,
 );
 
@@ -106,6 +110,7 @@ const splitVotePlan = scriptedPlan(
   deliver all
   timeout n2
   deliver all
+  # @expect n2 send {"message":{"type":"AppendEntries","term":2}}
   `,
 );
 
@@ -121,6 +126,8 @@ const doubleVotePlan = scriptedPlan(
   drop n3>n1
   deliver n3>n2
   timeout n2
+  # @expect n3 send {"to":"n2","message":{"voteGranted":true}}
+  # @expect n2 send {"message":{"type":"AppendEntries","term":1}}
   `,
 );
 
@@ -137,6 +144,7 @@ const forgottenVotePlan = scriptedPlan(
   timeout n2
   deliver n2>n3
   deliver n3>n2
+  # @expect n2 note {"label":"your monitor says"}
   `,
 );
 
@@ -153,6 +161,7 @@ const lateVotePlan = scriptedPlan(
   timeout n3
   deliver n3>n2 all
   deliver n2>n3 all
+  # @expect n3 note {"label":"your monitor says"}
   `,
 );
 
@@ -174,6 +183,7 @@ const powerFailurePlan = scriptedPlan(
   restart n3
   timeout n3
   deliver all
+  # @expect n3 note {"label":"your monitor says"}
   `,
 );
 
@@ -188,6 +198,7 @@ const twoHalvesPlan = scriptedPlan(
   deliver n2>n4
   deliver n3>n1
   deliver n4>n2
+  # @expect n2 note {"label":"your monitor says"}
   `,
 );
 

@@ -114,6 +114,7 @@ const LATE_REQUEST_AFTER_OTHERS_SCRIPT = `
   command n3 ${FIRST_ORDER}
   deliver n3>n1
   deliver n2>n1
+  # @expect n1 note {"label":"your monitor says"}
 `;
 
 const CRASH_SCRIPT = `
@@ -123,6 +124,7 @@ const CRASH_SCRIPT = `
   restart n1
   timeout n2
   deliver n2>n1
+  # @expect n1 note {"label":"your monitor says"}
 `;
 
 /** One order has many requests and answers before the bank crashes and gets another. */
@@ -133,6 +135,7 @@ const MANY_REPEATS_SCRIPT = `
   crash n1
   restart n1
   deliver n2>n1
+  # @expect n1 note {"label":"your monitor says"}
 `;
 
 const ONE_ORDER_EACH_SCRIPT = `

@@ -153,6 +153,7 @@ const lateWritePlan = createScriptedPlan(
   command n1 ${READ_COMMAND}
   deliver n2>n1
   command n1 ${READ_COMMAND}
+  # @expect n1 reply {"result":"Ana"}
   `,
 );
 
@@ -168,6 +169,7 @@ const sameNamePlan = createScriptedPlan(
   command n1 ${WRITE_BEN}
   deliver n3>n1
   command n1 ${READ_COMMAND}
+  # @expect n1 reply {"result":"Ana"}
   `,
 );
 
@@ -183,6 +185,7 @@ const otherOrderPlan = createScriptedPlan(
   deliver n2>n1
   command n1 ${READ_COMMAND}
   deliver all
+  # @expect n1 reply {"result":"Ana"}
   `,
 );
 
@@ -204,6 +207,7 @@ const oldValueAgainPlan = createScriptedPlan(
   command n2 ${READ_COMMAND}
   deliver n2>n3
   deliver n3>n2 all
+  # @expect n2 note {"label":"your monitor says"}
   `,
 );
 
@@ -224,6 +228,7 @@ const lostWritePlan = createScriptedPlan(
   deliver all
   command n1 ${READ_COMMAND}
   deliver all
+  # @expect n1 note {"label":"your monitor says"}
   `,
 );
 
@@ -243,6 +248,7 @@ const twoWritesPlan = createScriptedPlan(
   command n1 ${READ_COMMAND}
   deliver n2>n1 all
   command n1 ${READ_COMMAND}
+  # @expect n1 note {"label":"your monitor says"}
   `,
 );
 
@@ -261,6 +267,7 @@ const repeatedWritePlan = createScriptedPlan(
   command n1 ${READ_COMMAND}
   deliver n2>n1
   command n1 ${READ_COMMAND}
+  # @expect n1 note {"label":"your monitor says"}
   `,
 );
 

@@ -82,6 +82,12 @@ const threeNodeScenario = { ...createScenario(["n1", "n2", "n3"], 8), faults: {}
 /** Names that a program might confuse: same digits, same length, same beginning. */
 const SIMILAR_NODE_IDS = ["n1", "n2", "n12", "n21", "n10", "n100", "n3", "n30"];
 
+/** Returns comments that say which times the solution gives to n1's last message and its receipt. */
+function expectReceipt({ sent, received }: { sent: number; received: number }): string {
+  return `# @expect n1 deliver {"message":{"stamp":{"time":${sent}}}}
+    # @expect n1 note {"data":{"stamp":{"time":${received}}}}`;
+}
+
 const SCRIPTED_PLANS: readonly Plan[] = [
   scriptedPlan(
     "events of one node",
@@ -121,15 +127,15 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     threeNodeScenario,
     `
     command n3 {"op":"send","to":["n1"]}
-    command n1 {"op":"work"}
     deliver n3>n1
-    command n1 {"op":"work"}
+    ${expectReceipt({ sent: 1, received: 2 })}
+    command n2 {"op":"work"}
     command n2 {"op":"send","to":["n1"]}
     deliver n2>n1
-    command n3 {"op":"work"}
-    command n3 {"op":"work"}
+    ${expectReceipt({ sent: 2, received: 3 })}
     command n3 {"op":"send","to":["n1"]}
     deliver n3>n1
+    ${expectReceipt({ sent: 2, received: 4 })}
     `,
   ),
   scriptedPlan(
