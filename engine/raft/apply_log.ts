@@ -17,6 +17,8 @@ class ApplyLog implements Monitor {
   readonly submitted: SubmittedCommands = new Map();
   /** Indices at which some leader has sent an entry without a command. */
   readonly emptyIndices = new Set<number>();
+  /** Indices at which some leader has sent any entry. Undefined before the first AppendEntries. */
+  sentIndices: Set<number> | undefined;
   /** By node: the steps at which it applied the entries, by index from 1; 0 for a gap. */
   readonly appliedSteps = new Map<string, number[]>();
   /** By node: the step of its last restart. Empty in a search, which has no step numbers. */
@@ -37,8 +39,10 @@ class ApplyLog implements Monitor {
   private recordEmptyEntries(data: unknown): void {
     const message = readRaft(this.adapter, data);
     if (message?.kind !== "append") return;
+    const sentIndices = this.sentIndices ??= new Set();
     message.entries.forEach(({ command }, place) => {
       const index = message.previousIndex + place + 1;
+      sentIndices.add(index);
       if (!this.emptyIndices.has(index) && submittedId(this.submitted, command) === undefined) {
         this.emptyIndices.add(index);
       }
@@ -51,7 +55,9 @@ class ApplyLog implements Monitor {
     if (index <= steps.length) return reportAppliedTwice(node, step, index, steps[index - 1]);
     while (steps.length + 1 < index) {
       const missing = steps.length + 1;
-      if (!this.emptyIndices.has(missing)) {
+      // A leader that commits too early may skip an empty entry that it has not sent yet.
+      const isUnsent = this.sentIndices?.has(missing) === false;
+      if (!isUnsent && !this.emptyIndices.has(missing)) {
         const applied = `applied entry ${index} at step ${step} without entry ${missing}`;
         const restartStep = this.restartSteps.get(node);
         const message = restartStep === undefined

@@ -1,5 +1,6 @@
 import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { formatCommand, observedText } from "../monitors/canonical_text.ts";
+import { type FollowerRule, FollowerRules, type ReceivedAppend } from "./follower_rules.ts";
 import { LastCrashes } from "./last_crashes.ts";
 import { type Append, type RaftAdapter, type RaftEntry, readRaft } from "./raft_message.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
@@ -11,6 +12,8 @@ export type FollowerAspect =
    * is current.
    */
   | "answers"
+  /** A part of "answers". After a wrong answer that breaks another rule, the run proves nothing. */
+  | FollowerRule
   /** The follower applies exactly the entries that leaders have announced as committed. */
   | "applies";
 
@@ -54,12 +57,13 @@ interface UnansweredAppend {
    * correct.
    */
   readonly expected: boolean | undefined;
+  readonly isFromOldLeader: boolean;
   /** Why the other answer would be wrong, as a clause for the violation's message. */
   readonly because: string;
   /** The step to which that clause refers. */
   readonly becauseStep: number;
   /** State of the log before the request. */
-  readonly before: Pick<FollowerLog, "log" | "mustCommit">;
+  readonly before: Pick<FollowerLog, "log" | "mustCommit" | "deletedEntries">;
 }
 
 /** The highest commit index that the follower has received. */
@@ -107,6 +111,9 @@ class FollowerLog implements Monitor {
    */
   hasAmbiguousReplies = false;
   fairUntilMs = 0;
+  /** True after a mistake for another check to report, which leaves the follower's log unknown. */
+  hasOtherMistake = false;
+  readonly rules = new FollowerRules();
   readonly crashes = new LastCrashes();
   // The next fields are only used in the messages of violations. They do not change in a search,
   // which has no step numbers.
@@ -127,7 +134,7 @@ class FollowerLog implements Monitor {
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "settle") this.fairUntilMs = moment.timeMs + observation.forMs;
-    if (moment.node !== this.node) return;
+    if (moment.node !== this.node || this.hasOtherMistake) return;
     this.crashes.observe(moment, observation);
     switch (observation.kind) {
       case "deliver":
@@ -144,7 +151,7 @@ class FollowerLog implements Monitor {
   finish(): Violation | undefined {
     const { index, from, step, timeMs } = this.unansweredAppend?.before.mustCommit ??
       this.mustCommit;
-    if (this.aspect !== "applies" || this.lastApplied >= index) return;
+    if (this.aspect !== "applies" || this.hasOtherMistake || this.lastApplied >= index) return;
     if (this.fairUntilMs - timeMs < RAFT_TIMING.answerMsMax) return;
     if (step > 0 && this.wrongRefusal.step === step) {
       const { mistake } = this.wrongRefusal;
@@ -185,11 +192,14 @@ class FollowerLog implements Monitor {
         step,
         timeMs,
         expected: false,
+        isFromOldLeader: true,
         because,
         becauseStep: sent.step,
         before,
       };
     } else this.predictAnswer(moment, from, message, mayBeStale);
+    const received = this.unansweredAppend!;
+    this.rules.record(toReceivedAppend(received), received.before.log.length);
   }
 
   /**
@@ -225,6 +235,7 @@ class FollowerLog implements Monitor {
       step,
       timeMs,
       expected,
+      isFromOldLeader: false,
       because,
       becauseStep: (before ?? this.deletedEntries).step,
       before: this.captureState(),
@@ -248,7 +259,7 @@ class FollowerLog implements Monitor {
   }
 
   private captureState(): UnansweredAppend["before"] {
-    return { log: this.log, mustCommit: this.mustCommit };
+    return { log: this.log, mustCommit: this.mustCommit, deletedEntries: this.deletedEntries };
   }
 
   /** Allows both answers to a message: the follower may or may not store its entries. */
@@ -318,16 +329,31 @@ class FollowerLog implements Monitor {
       nodes: [this.node, to],
       otherSteps: [unansweredAppend.becauseStep, ...this.crashes.listLastStep(this.node)],
     };
-    if (this.aspect === "answers") return mistake;
+    return this.judgeMistake(mistake, step, unansweredAppend);
+  }
+
+  /** Returns a wrong answer if it belongs to this monitor's aspect. */
+  private judgeMistake(
+    mistake: Violation,
+    step: number,
+    answered: UnansweredAppend,
+  ): Violation | undefined {
+    if (this.aspect === "answers" || this.aspect === this.blame(answered)) return mistake;
+    const { expected, append: { previousIndex, entries }, isFromOldLeader } = answered;
+    this.hasOtherMistake = this.aspect !== "applies" || isFromOldLeader;
     if (step === 0) return;
-    if (expected) this.wrongRefusal = { step: unansweredAppend.step, mistake };
-    else if (append.entries.length > 0) {
-      this.wrongAcceptance = {
-        step,
-        lastIndex: append.previousIndex + append.entries.length,
-        mistake,
-      };
+    if (expected) this.wrongRefusal = { step: answered.step, mistake };
+    else if (entries.length > 0) {
+      this.wrongAcceptance = { step, lastIndex: previousIndex + entries.length, mistake };
     }
+  }
+
+  private blame(answered: UnansweredAppend): FollowerRule {
+    const { expected, append: { previousIndex }, before } = answered;
+    const received = toReceivedAppend(answered);
+    if (!expected) return this.rules.blameAcceptance(received, before.deletedEntries);
+    const storedStep = before.log[previousIndex - 1]?.step;
+    return this.rules.blameRefusal(received, storedStep, before.deletedEntries);
   }
 
   /**
@@ -378,6 +404,10 @@ class FollowerLog implements Monitor {
   private checkApply(step: number, index: number, command: unknown): Violation | undefined {
     this.lastApplied = Math.max(this.lastApplied, index);
     if (this.aspect !== "applies") return;
+    // An old leader's commits are real. The mistake is to listen to that leader.
+    const { isFromOldLeader, append } = this.unansweredAppend ?? {};
+    this.hasOtherMistake = isFromOldLeader === true && index <= (append?.leaderCommit ?? 0);
+    if (this.hasOtherMistake) return;
     const applied = `${this.node} applied entry ${index} at step ${step}`;
     const { wrongAcceptance: acceptance } = this;
     if (index > this.applyIndexMax && this.log.length < index && index <= acceptance.lastIndex) {
@@ -392,8 +422,8 @@ class FollowerLog implements Monitor {
     if (index > this.applyIndexMax) {
       const because = index > this.receivedCommitIndex
         ? "no leader had told it that this entry is committed"
-        : "could not know that it was committed: leaderCommit counts only if the follower accepts the " +
-          "message, and up to the last entry that the message contains or checks (prevLogIndex)";
+        : "could not know that it was committed: leaderCommit counts only in a message that " +
+          "the follower must accept, and up to the last entry that it contains or checks (prevLogIndex)";
       return { message: `${applied}, but ${because}.`, steps: [step], nodes: [this.node] };
     }
     const isAccepted = this.log[index - 1]?.isSure;
@@ -413,6 +443,7 @@ class FollowerLog implements Monitor {
   private recordCrash(): undefined {
     // Keep `applyIndexMax`: committed entries stay committed, and the node may have saved its commit
     // index.
+    this.rules.hasCrashed = true;
     this.lastApplied = 0;
     this.mustCommit = NOTHING_COMMITTED;
     this.hasAmbiguousReplies = false;
@@ -463,6 +494,12 @@ function mergeUncertainLogs(
     const isSame = before[place]?.term === after[place]?.term;
     return { ...held, isSure: held.isSure && isSame };
   });
+}
+
+function toReceivedAppend(
+  { step, append, isFromOldLeader, expected }: UnansweredAppend,
+): ReceivedAppend {
+  return { step, previousIndex: append.previousIndex, isFromOldLeader, expected };
 }
 
 function toKnownEntry({ term, command }: RaftEntry, step: number): KnownEntry {

@@ -82,6 +82,10 @@ Deno.test("applyLog() allows gaps only at entries without a command", () => {
     undefined,
   );
   assert.equal(
+    watch(applyLog(RAFT_ADAPTER), [...asked, sends("n1", "n2", { term: 1, entries: [] }), ...gap]),
+    undefined,
+  );
+  assert.equal(
     watch(applyLog(RAFT_ADAPTER), [...asked, ...gap])?.message,
     "n1 applied entry 2 at step 3 without entry 1.",
   );
@@ -517,17 +521,27 @@ Deno.test("followerLog() reports entries that should have been deleted, or that 
 Deno.test("followerLog() names the mistake that gave a follower the entry it applies", () => {
   assert.equal(
     watch(appliesOf(), [
-      hears({ term: 2, after: [1, 1] }),
-      says(2, false),
-      ["n1", { kind: "crash", losesUnsynced: false }],
-      hears({ term: 1, entries: [A] }),
+      hears({ term: 1, after: [1, 1], entries: [A] }),
       says(1, true),
-      hears({ term: 2, after: [1, 1], commit: 1 }),
+      hears({ term: 1, after: [2, 1], commit: 2 }),
       applies("n1", 1, "a"),
     ])?.message,
-    "At step 5, n1 accepted n2's AppendEntries from the beginning of the log, but it was in term 2 " +
-      "at step 2 and crashed at step 3. So at step 7, it applied entry 1, which it should not have had.",
+    "At step 2, n1 accepted n2's AppendEntries after entry 1 of term 1, but its log should not have " +
+      "an entry 1. So at step 4, it applied entry 1, which it should not have had.",
   );
+});
+
+Deno.test("followerLog() does not blame a follower that has forgotten its term for what it applies", () => {
+  const events = [
+    hears({ term: 2, after: [1, 1] }),
+    says(2, false),
+    hears({ term: 1, entries: [A], commit: 1 }),
+    applies("n1", 1, "a"),
+    says(1, true),
+  ];
+
+  assert.equal(watch(appliesOf(), events), undefined);
+  assert.ok(watch(followerLog(RAFT_ADAPTER, "n1", "old leaders"), events));
 });
 
 Deno.test("applyLog() mentions that the node has restarted", () => {

@@ -64,13 +64,14 @@ export const RAFT_PROPERTIES = {
   },
   leaderAppendOnly: {
     name: "leader-append-only",
-    promise: "A leader only appends to its log: it never changes or deletes an entry.",
+    promise:
+      "A leader only appends to its log: its messages never show a changed or deleted entry.",
     watch: () => leaderAppendOnly(RAFT_ADAPTER),
   },
   logMatching: {
     name: "log-matching",
     promise:
-      "If two logs have an entry with the same index and term, they are equal up to that entry.",
+      "Logs are in order of terms, and two that have an entry with the same index and term are equal up to it.",
     watch: () => logMatching(RAFT_ADAPTER),
   },
   logContinuity: {

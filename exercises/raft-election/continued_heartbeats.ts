@@ -9,7 +9,8 @@ import { type ElectionProperty, type ElectionScenario, readMessage } from "./clu
  */
 export const CONTINUED_HEARTBEATS: ElectionProperty = {
   name: "heartbeats-go-on",
-  promise: "A leader keeps sending AppendEntries to every other node, whether it replies or not.",
+  promise:
+    "A leader sends AppendEntries to every other node at least every 100 ms, whether it replies or not.",
   watch: (scenario) => new ContinuedHeartbeats(scenario),
 };
 

@@ -7,6 +7,7 @@ import {
   type NodeId,
 } from "@/engine/mod.ts";
 import type { Dialect } from "./dialect.ts";
+import type { SentMessage } from "./stand_in.ts";
 
 /** A script's instruction to a scripted peer. */
 export type PeerInstruction =
@@ -19,7 +20,9 @@ export type PeerInstruction =
   /** Keep asking for a vote in the term of the last vote request, with an equal log. */
   | { readonly compete: true }
   /** Answer every AppendEntries from now on, as the learner's program would. */
-  | { readonly follow: true };
+  | { readonly follow: true }
+  /** Send the last message again. */
+  | { readonly again: true };
 
 /** A scripted peer, which sends only what the script says, in the dialect of the program. */
 export class ElectionPeer implements Node {
@@ -31,6 +34,7 @@ export class ElectionPeer implements Node {
   readonly #lastRequests = new Map<string, Data>();
   readonly #dialect: Dialect;
   #isFollowing = false;
+  #lastSent: SentMessage | undefined;
   private repeated: { readonly to: NodeId; readonly message: Data; readonly everyMs: number }[] =
     [];
 
@@ -57,6 +61,7 @@ export class ElectionPeer implements Node {
     else if ("lead" in instruction) this.lead();
     else if ("compete" in instruction) this.compete();
     else if ("follow" in instruction) this.#isFollowing = true;
+    else if ("again" in instruction) this.sendAgain();
     else this.send(instruction.to, instruction.message, instruction.everyMs);
   }
 
@@ -74,11 +79,16 @@ export class ElectionPeer implements Node {
   }
 
   private sendOnce(to: NodeId, message: Data, request?: Data): void {
+    this.#lastSent = { to, message };
     const { type } = Object(message);
     const completed = type.endsWith("Reply")
       ? this.#dialect.completeReply(to, message, request ?? this.#lastRequests.get(type))
       : this.#dialect.completeRequest(to, message);
     if (completed !== undefined) this.context.send(to, completed);
+  }
+
+  private sendAgain(): void {
+    if (this.#lastSent !== undefined) this.sendOnce(this.#lastSent.to, this.#lastSent.message);
   }
 
   private follow(leader: NodeId, append: Data): void {

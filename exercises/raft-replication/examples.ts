@@ -282,7 +282,8 @@ export const suite: Suite = {
     },
     {
       name: "accepts-what-follows",
-      promise: "A follower accepts entries if its log has the entry before them, and only then.",
+      promise:
+        "A follower accepts entries exactly if they follow one that it has accepted, and that no leader has replaced.",
       monitor: () => followerLog(RAFT_ADAPTER, "n1", "answers"),
       plans: [missingEntryPlan, otherTermPlan, conflictPlan, lateMessagePlan],
     },

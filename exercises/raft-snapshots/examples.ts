@@ -198,7 +198,8 @@ export const suite: Suite = {
     },
     {
       name: "keeps-its-log",
-      promise: "A follower keeps every entry that it has confirmed, in its log or in a snapshot.",
+      promise:
+        "A follower keeps every entry that it has confirmed, in its log or in a snapshot, and applies the committed ones.",
       monitor: confirmedEntriesKept,
       plans: followerPlans,
     },

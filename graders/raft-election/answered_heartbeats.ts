@@ -10,7 +10,7 @@ import { type ElectionProperty, readMessage } from "@/exercises/raft-election/cl
  */
 export const ANSWERED_HEARTBEATS: ElectionProperty = {
   name: "answers-heartbeats",
-  promise: "A node answers the AppendEntries of its leader.",
+  promise: "A node answers the AppendEntries of its leader, and refuses none without a reason.",
   watch: () => new AnsweredHeartbeats(),
 };
 

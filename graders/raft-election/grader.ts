@@ -21,6 +21,7 @@ import { EXPECTED_VOTES } from "@/exercises/raft-election/expected_votes.ts";
 import { NO_NEEDLESS_ELECTIONS } from "@/exercises/raft-election/no_needless_elections.ts";
 import { WORLD } from "@/exercises/raft-election/world.ts";
 import { ANSWERED_HEARTBEATS } from "./answered_heartbeats.ts";
+import { planTermEdges } from "./batch_edges.ts";
 import { ACCURATE_CLOCK_SWARM, SWARM } from "./swarms.ts";
 import { RANDOM_TIMEOUTS } from "./random_timeouts.ts";
 import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
@@ -302,6 +303,7 @@ const ONE_NODE_PLANS = [
   ...RESTART_PLANS,
   ...LONG_FAULT_PLANS,
 ];
+const TERM_EDGE_PLANS = planTermEdges(cluster(3, { programs: 1 }));
 const RECOVERY_PLANS = [
   ...NO_FAULT_PLANS,
   ...ONE_FAULT_PLANS,
@@ -337,9 +339,12 @@ export const suite: Suite = {
     electionCheck(OLD_TERMS_REFUSED, PLANS_WITHOUT_SEARCHES),
     electionCheck(
       sharedProperty(RAFT_PROPERTIES.termMonotoneInTime),
-      PLANS_WITH_ACCURATE_CLOCKS,
+      [...PLANS_WITH_ACCURATE_CLOCKS, ...TERM_EDGE_PLANS],
     ),
-    electionCheck(sharedProperty(RAFT_PROPERTIES.oneVotePerTerm), ALL_PLANS),
+    electionCheck(sharedProperty(RAFT_PROPERTIES.oneVotePerTerm), [
+      ...ALL_PLANS,
+      ...TERM_EDGE_PLANS,
+    ]),
     electionCheck(sharedProperty(RAFT_PROPERTIES.leaderAuthority), PLANS_WITHOUT_SEARCHES),
     electionCheck(LEADERSHIP_AFTER_ELECTION, [...CANDIDATE_PLANS, ...LONG_FAULT_PLANS]),
     electionCheck(LATE_VOTES_IGNORED, CANDIDATE_PLANS),

@@ -53,6 +53,16 @@ export function scriptVotes(nodes: string, voteGranted = true, termsAgo = 0): Sc
   ).join("\n");
 }
 
+/** Returns script lines in which the votes of these nodes make n1 the leader. */
+export function scriptWinningVotes(nodes: string): ScenarioScript {
+  return `${scriptVotes(nodes)}\n${expectLeader("n1")}`;
+}
+
+/** Returns a comment which states that a node's last message is one that only a leader sends. */
+export function expectLeader(node: NodeId): ScenarioScript {
+  return `# @expect ${node} send {"message": {"leaderId": "${node}"}}\n`;
+}
+
 export function scriptInstruction(node: NodeId, instruction: PeerInstruction): ScenarioScript {
   return `command ${node} ${JSON.stringify(instruction)}`;
 }

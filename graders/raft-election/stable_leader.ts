@@ -16,7 +16,8 @@ import { LoneLeader } from "./lone_leader.ts";
  */
 export const STABLE_LEADER: ElectionProperty = {
   name: "keeps-leader",
-  promise: "Without faults, a leader's heartbeats keep the other nodes from starting an election.",
+  promise:
+    "Without faults, elections come to an end, and the leader's heartbeats prevent new ones.",
   watch: (scenario) => scenario.nodes.length === 1 ? new LoneLeader() : new StableLeader(scenario),
 };
 

@@ -7,7 +7,7 @@ import {
   createAdd,
   createGet,
   createPut,
-  elect,
+  elect as scriptElection,
   heartbeat,
   RETRY_AFTER_FAULTS_MS,
   scriptCommand as scriptArrival,
@@ -19,6 +19,11 @@ import { inLateTerms } from "./in_late_terms.ts";
 const threeNodeScenario = cluster(3);
 
 const lateTermScenario = inLateTerms(threeNodeScenario);
+
+/** Returns script lines in which a node becomes the leader, with a proof that it does. */
+const elect = (leader: string, ...followers: readonly string[]): string =>
+  `${scriptElection(leader, ...followers)}` +
+  `# @expect ${leader} send {"message": {"type": "AppendEntries"}}\n`;
 
 const EXCHANGE_ALL = "exchange n1 n2 n3\n";
 const EXCHANGE_N2_N3 = "exchange n2 n3\n";

@@ -4,12 +4,15 @@ import {
   cluster,
   dropInFlight,
   elect,
-  heartbeat,
-  proposeUnreplicated,
   recoveryScript,
-  replicate,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
+import {
+  electInVain,
+  heartbeat,
+  proposeUnreplicated,
+  replicate,
+} from "@/graders/raft-replication/leader_steps.ts";
 
 const threeNodeScenario = cluster(3);
 const fiveNodeScenario = cluster(5);
@@ -48,9 +51,7 @@ const FOLLOWER_CRASH_SCRIPT = `
   power off n2
   restart n2
   crash n1
-  ${elect("n3", "n2")}
-  ${elect("n3", "n2")}
-  ${replicate("n3", "n2", "b")}
+  ${electInVain("n3", "n2", "b")}
 `;
 
 /** Like `FOLLOWER_CRASH_SCRIPT`, but the leader loses the entry. */
@@ -61,9 +62,7 @@ const LEADER_CRASH_SCRIPT = `
   power off n1
   crash n2
   restart n1
-  ${elect("n3", "n1")}
-  ${elect("n3", "n1")}
-  ${replicate("n3", "n1", "b")}
+  ${electInVain("n3", "n1", "b")}
 `;
 
 /** Two candidates in the same term, and a voter that crashes between their requests. */

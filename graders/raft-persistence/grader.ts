@@ -10,7 +10,6 @@ import {
 } from "@/engine/mod.ts";
 import {
   cluster,
-  type FollowerAspect,
   followerLog,
   inheritChecks,
   RAFT_ADAPTER,
@@ -18,17 +17,33 @@ import {
   raftCheck,
   type RaftProgressOptions,
   randomCommands,
+  singleNodeWithScriptedPeers,
   watchProgress,
   withPowerFailures,
   withRecoveryPhase,
 } from "@/engine/raft/mod.ts";
 import { EXPORTS } from "@/exercises/raft-persistence/examples.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
+import { planTermEdges } from "@/graders/raft-election/batch_edges.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";
-import { FOLLOWER_PLANS, REPLICATION_CHECKS } from "@/graders/raft-replication/grader.ts";
+import {
+  createFollowerCheck,
+  FOLLOWER_PLANS,
+  REPLICATION_CHECKS,
+} from "@/graders/raft-replication/grader.ts";
 import { planLogSwarm, planSafetySwarm } from "@/graders/raft-replication/log_swarm.ts";
+import { AppliedEntriesKept } from "./applied_entries_kept.ts";
+import { planFollowerEdges, planLeaderEdges } from "./batch_edges.ts";
 import { CLUSTER_PLANS, LONG_LOG_PLAN, RECOVERY_PLANS } from "./cluster_scripts.ts";
-import { LOG_PLANS, LONGEST_LOG_PLAN, REAPPLY_PLANS, VOTE_PLANS } from "./one_node.ts";
+import { withDestroyedCommands } from "./destroyed_commands.ts";
+import {
+  EVERY_LENGTH_PLAN,
+  LOG_PLANS,
+  LONGEST_LOG_PLAN,
+  REAPPLY_PLANS,
+  replyingPeersScenario,
+  VOTE_PLANS,
+} from "./one_node.ts";
 import { SEARCH_PLANS } from "./searches.ts";
 import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 
@@ -89,17 +104,8 @@ const ALL_CLUSTER_PLANS = [
 const RESTARTED_FOLLOWER_PLANS = FOLLOWER_PLANS.flatMap(withPowerFailures);
 const ONE_NODE_PLANS = [...VOTE_PLANS, ...LOG_PLANS, ...REAPPLY_PLANS, ...RESTARTED_FOLLOWER_PLANS];
 
-const createFollowerCheck = (
-  name: string,
-  promise: string,
-  plans: readonly Plan[],
-  aspect: FollowerAspect,
-): Check => ({
-  name,
-  promise,
-  plans,
-  monitor: () => followerLog(RAFT_ADAPTER, "n1", aspect),
-});
+const TERM_EDGE_PLANS = planTermEdges(replyingPeersScenario);
+const FOLLOWER_EDGE_PLAN = planFollowerEdges(singleNodeWithScriptedPeers);
 
 /** Creates a check that commands are applied or answered after all faults have ended. */
 const createProgressCheck = (
@@ -115,20 +121,43 @@ const createProgressCheck = (
 /** The checks that this exercise adds to those of raft-replication. */
 export const PERSISTENCE_CHECKS: readonly Check[] = [
   raftCheck(P.messageShape, [...ONE_NODE_PLANS, ...ALL_CLUSTER_PLANS]),
-  raftCheck(P.oneVotePerTerm, [...VOTE_PLANS, ...ALL_CLUSTER_PLANS, LONGEST_LOG_PLAN]),
-  raftCheck(P.termMonotone, [...ONE_NODE_PLANS, ...ALL_CLUSTER_PLANS]),
-  createFollowerCheck(
-    "keeps-its-log",
-    "After a crash, a follower's log has every entry that it had accepted, and none that it had deleted.",
-    [...LOG_PLANS, ...RESTARTED_FOLLOWER_PLANS, LONGEST_LOG_PLAN],
-    "answers",
-  ),
+  raftCheck(P.oneVotePerTerm, [
+    ...VOTE_PLANS,
+    ...ALL_CLUSTER_PLANS,
+    LONGEST_LOG_PLAN,
+    ...TERM_EDGE_PLANS,
+  ]),
+  raftCheck(P.termMonotone, [
+    ...ONE_NODE_PLANS,
+    ...ALL_CLUSTER_PLANS,
+    ...TERM_EDGE_PLANS,
+    FOLLOWER_EDGE_PLAN,
+  ]),
+  {
+    name: "keeps-its-log",
+    promise:
+      "After a crash, a node's log has every entry that it had accepted, and none that it had deleted.",
+    plans: [
+      ...LOG_PLANS,
+      ...RESTARTED_FOLLOWER_PLANS,
+      EVERY_LENGTH_PLAN,
+      LONGEST_LOG_PLAN,
+      FOLLOWER_EDGE_PLAN,
+      planLeaderEdges(cluster(2)),
+    ],
+    monitor: (_, { nodes }) =>
+      nodes.length === 2 ? new AppliedEntriesKept() : followerLog(RAFT_ADAPTER, "n1", "crashes"),
+  },
   createFollowerCheck(
     "rebuilds-what-is-committed",
     "A restarted node applies the entries that its leader has committed, and no others.",
-    [...REAPPLY_PLANS, ...LOG_PLANS, ...RESTARTED_FOLLOWER_PLANS],
     "applies",
+    [...REAPPLY_PLANS, ...LOG_PLANS, ...RESTARTED_FOLLOWER_PLANS, FOLLOWER_EDGE_PLAN],
   ),
+  // A restart may also make a node accept what it must refuse.
+  ...REPLICATION_CHECKS
+    .filter(({ name }) => name === "consistency-check" || name === "rejects-old-leaders")
+    .map((check) => ({ ...check, plans: RESTARTED_FOLLOWER_PLANS })),
   raftCheck(P.electionSafety, ALL_CLUSTER_PLANS),
   raftCheck(P.leaderAuthority, ALL_CLUSTER_PLANS),
   raftCheck(P.leaderAppendOnly, ALL_CLUSTER_PLANS),
@@ -137,10 +166,10 @@ export const PERSISTENCE_CHECKS: readonly Check[] = [
   raftCheck(P.leaderCompleteness, [...ALL_CLUSTER_PLANS, LONG_LOG_PLAN]),
   raftCheck(P.commitByMajority, ALL_CLUSTER_PLANS),
   raftCheck(P.stateMachineSafety, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS, LONG_LOG_PLAN]),
-  raftCheck(P.applyInOrder, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS]),
+  raftCheck(P.applyInOrder, [...REAPPLY_PLANS, ...ALL_CLUSTER_PLANS, FOLLOWER_EDGE_PLAN]),
   raftCheck(P.applyWhatWasAsked, ALL_CLUSTER_PLANS),
   raftCheck(P.answerAfterApply, ALL_CLUSTER_PLANS),
-  raftCheck(P.answeredStays, [...ALL_CLUSTER_PLANS, LONG_LOG_PLAN]),
+  withDestroyedCommands(raftCheck(P.answeredStays, [...ALL_CLUSTER_PLANS, LONG_LOG_PLAN])),
   createProgressCheck(
     {
       name: "goes-on",

@@ -10,6 +10,7 @@ import {
 } from "@/engine/mod.ts";
 import { cluster, crashInHandler, singleNodeWithScriptedPeers } from "@/engine/raft/mod.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
+import { HISTORY_LENGTH } from "@/graders/raft-election/batch_edges.ts";
 import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
 
 type Peer = "n2" | "n3";
@@ -20,7 +21,7 @@ interface PeerMessage {
 }
 
 /** For scripts in which a peer sends a reply, which may need fields that the program has added. */
-const replyingPeersScenario: Scenario = {
+export const replyingPeersScenario: Scenario = {
   ...singleNodeWithScriptedPeers,
   spawn: spawnAmongPeers({ spawn: cluster(3).spawn }),
 };
@@ -67,6 +68,8 @@ const [x, y] = ["x", "y"].map((body) => createEntry(2, body));
 const CRASH_N1 = "crash n1\nrestart n1\n";
 const POWER_CUT_N1 = "power off n1\nrestart n1\n";
 
+const ACCEPTED = '# @expect n1 send {"message": {"success": true}}\n';
+
 const scriptMessageToN1 = ({ from, message }: PeerMessage) =>
   scriptPeerMessage(from, "n1", message);
 
@@ -74,11 +77,11 @@ const scriptMessageToN1 = ({ from, message }: PeerMessage) =>
  * n1 gets as many entries as a run may have, one by one. A program that compacts what it has saved
  * does so several times.
  */
-const LONGEST_LOG_SCRIPT = Array.from({ length: WORLD.commands.countMax }, (_, index) => {
+const LONGEST_LOG_SCRIPTS = Array.from({ length: WORLD.commands.countMax }, (_, index) => {
   const position: LogPosition = index === 0 ? START_OF_LOG : [index, 1];
   const entries = [createEntry(1, `${index + 1}`)];
   return scriptMessageToN1(createAppendEntries("n2", 1, position, entries));
-}).join("");
+});
 
 /**
  * n1 votes for n2 and gets a long log from it. After a crash, it must still know both. List it after
@@ -87,10 +90,17 @@ const LONGEST_LOG_SCRIPT = Array.from({ length: WORLD.commands.countMax }, (_, i
 export const LONGEST_LOG_PLAN = scriptedPlan(
   "a vote, hundreds of entries, and the power fails",
   singleNodeWithScriptedPeers,
-  scriptMessageToN1(createVoteRequest("n2", 1)) + LONGEST_LOG_SCRIPT + POWER_CUT_N1 +
+  scriptMessageToN1(createVoteRequest("n2", 1)) + LONGEST_LOG_SCRIPTS.join("") + POWER_CUT_N1 +
     scriptMessageToN1(createVoteRequest("n3", 1, [WORLD.commands.countMax, 1])) +
     scriptMessageToN1(createAppendEntries("n2", 1, [WORLD.commands.countMax, 1], [], 3)) +
     "settle 100ms",
+);
+
+/** n1 restarts with a log of each length, since it may load its entries in batches. */
+export const EVERY_LENGTH_PLAN = scriptedPlan(
+  "the power fails after each of many entries",
+  singleNodeWithScriptedPeers,
+  LONGEST_LOG_SCRIPTS.slice(0, HISTORY_LENGTH).join(POWER_CUT_N1) + ACCEPTED,
 );
 
 /**
@@ -111,9 +121,9 @@ function createCrashPlans(
 const APPEND_EFFECTS_MAX = 10;
 
 /**
- * Creates a plan for each point at which n1 can crash while it handles the last of some messages.
- * Unlike in a search, it keeps the disk's cache. The probes follow. Then the message comes again,
- * the power fails, and the probes follow once more.
+ * Creates two plans for each point at which n1 can crash while it handles the last of some messages.
+ * Unlike in a search, it keeps the disk's cache. In one plan the probes follow, and in the other the
+ * message comes again. Then the power fails, and the probes show what is left.
  */
 function createTornPlans(
   name: string,
@@ -124,13 +134,17 @@ function createTornPlans(
   const before = messages.map(scriptMessageToN1);
   const last = before.pop()!;
   const probing = probes.map(scriptMessageToN1).join("");
-  return Array.from({ length: APPEND_EFFECTS_MAX }, (_, index) =>
-    scriptedPlan(
-      `${name}, and a crash after effect ${index + 1}`,
-      scenario,
-      before.join("") + crashInHandler(last, index + 1) + probing + last + POWER_CUT_N1 + probing +
-        "settle 100ms",
-    ));
+  // The message cannot follow the probes, since one of a later term would make it stale.
+  const sequels = Object.entries({ "": probing, ", and the message comes again": last + ACCEPTED });
+  return sequels.flatMap(([suffix, sequel]) =>
+    Array.from({ length: APPEND_EFFECTS_MAX }, (_, index) =>
+      scriptedPlan(
+        `${name}, and a crash after effect ${index + 1}${suffix}`,
+        scenario,
+        before.join("") + crashInHandler(last, index + 1) + sequel + POWER_CUT_N1 + probing +
+          "settle 100ms",
+      ))
+  );
 }
 
 /** Searches all orders in which messages can reach n1, and all moments at which it can crash. */

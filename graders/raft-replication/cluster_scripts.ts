@@ -4,13 +4,11 @@ import {
   cluster,
   dropInFlight,
   elect,
-  heartbeat,
   passSeconds,
-  proposeUnreplicated,
   recoveryScript,
-  replicate,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
+import { heartbeat, proposeUnreplicated, replicate } from "./leader_steps.ts";
 
 const twoNodeScenario = cluster(2);
 const threeNodeScenario = cluster(3);
@@ -165,8 +163,9 @@ const LONGER_FOLLOWER_LOG_SCRIPT = `
 `;
 
 /**
- * n1 and n2 have two entries, which are committed. n1 leads next, and has told n3 about the first
- * one only. So n3 must not become leader: its log has the same last term as n2's, but is shorter.
+ * n1 and n2 have two entries, which are committed. n1 leads next, and repairs n3's log. If it sends
+ * one entry at a time, n3 may have only the first. Then n3 must not become leader: its log has the
+ * same last term as n2's, but is shorter.
  */
 const SHORTER_LOG_SCRIPT = `
   ${elect("n2", "n3")}
@@ -292,6 +291,12 @@ const UNEQUAL_LOG_PLANS: readonly Plan[] = [
     fiveNodeScenario,
     scriptManyOverwrittenEntries("exchange n1 n2", ""),
   ),
+  scriptedPlan(
+    "a follower had five more entries, and its leader has led twice before",
+    fiveNodeScenario,
+    (elect("n1", "n2", "n3", "n4", "n5") + elect("n3", "n1", "n2", "n4", "n5")).repeat(2) +
+      scriptManyOverwrittenEntries("exchange n1 n2", ""),
+  ),
   scriptedPlan("a longer log of an old term", threeNodeScenario, LONGER_OLD_LOG_SCRIPT),
   scriptedPlan("twenty entries of an old term", threeNodeScenario, scriptManyOldEntries(20)),
   scriptedPlan("waiting clients lose their entries", threeNodeScenario, REPLACED_COMMANDS_SCRIPT),
@@ -411,6 +416,20 @@ export const REPAIR_PLANS: readonly Plan[] = [
     command n1 "b"
     ${dropInFlight("n1", "n3")}
     exchange n1 n2
+    `,
+  ),
+  // n1 must not go on waiting for n3's answer from its first term.
+  createRepairPlan(
+    "a leader returns, and a follower still lacks its entry",
+    `
+    ${elect("n1", "n2", "n3")}
+    ${replicate("n1", "n2", "a")}
+    ${elect("n2", "n1")}
+    ${replicate("n2", "n1", "b")}
+    ${dropInFlight("n1", "n3")}
+    ${dropInFlight("n2", "n3")}
+    ${elect("n1", "n2")}
+    ${heartbeat("n1", "n2")}
     `,
   ),
   // n2 has a higher term but a shorter log. Unless the old leader n1 starts another election, there

@@ -13,7 +13,7 @@ const createEntry = (term: number, body: string): Entry => ({
   command: { id: `id of ${body}`, client: "client", body },
 });
 
-/** Returns script lines in which a leader sends n1 AppendEntries. */
+/** Returns script lines in which a leader sends n1 AppendEntries, and n1 answers in that term. */
 function scriptAppendEntries(
   leader: "n2" | "n3",
   term: number,
@@ -29,7 +29,12 @@ function scriptAppendEntries(
     prevLogTerm,
     entries,
     leaderCommit,
-  });
+  }) + `# @expect n1 send {"message": {"term": ${term}}}\n`;
+}
+
+/** Changes the lines of an AppendEntries for a leader whose term is over. */
+function asOldLeader(lines: string): string {
+  return lines.replace(/\{"term": \d+\}/, '{"success": false}');
 }
 
 /**
@@ -46,6 +51,18 @@ const WAIT_FOR_APPLY = "settle 100ms\n";
 
 const START_OF_LOG = [0, 0] as const;
 
+/**
+ * Returns script lines in which n2 sends n1 its first entries, and tests the consistency check on
+ * them: n1 must accept, refuse, and accept again. A program that fails this test is not blamed for
+ * what the script tests next.
+ */
+function scriptFirstEntries(term: number, entries: readonly Entry[]): string {
+  const { length, [length - 1]: last } = entries;
+  const heartbeat = scriptAppendEntries("n2", term, [length, last.term]);
+  const gap = scriptAppendEntries("n2", term, [length + 1, last.term]);
+  return scriptAppendEntries("n2", term, START_OF_LOG, entries) + heartbeat + gap + heartbeat;
+}
+
 function createPlan(name: string, ...lines: readonly string[]): Plan {
   return scriptedPlan(name, singleNodeWithScriptedPeers, lines.join("") + WAIT_FOR_APPLY);
 }
@@ -59,23 +76,23 @@ const [a, b, c, d, e] = ["a", "b", "c", "d", "e"].map((body) => createEntry(1, b
 export const CONSISTENCY_CHECK_PLANS: readonly Plan[] = [
   createPlan(
     "from the beginning",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    scriptFirstEntries(1, [a, b]),
     scriptAppendEntries("n2", 1, [2, 1], [c]),
   ),
   createPlan(
     "a gap",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a]),
+    scriptFirstEntries(1, [a]),
     scriptAppendEntries("n2", 1, [2, 1], [c]),
     scriptAppendEntries("n2", 1, [1, 1]),
   ),
   createPlan(
     "a heartbeat over a gap",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a]),
+    scriptFirstEntries(1, [a]),
     scriptAppendEntries("n2", 1, [3, 1]),
   ),
   createPlan(
     "an entry of a term before its leader's",
-    scriptAppendEntries("n2", 2, START_OF_LOG, [a]),
+    scriptFirstEntries(2, [a]),
     scriptAppendEntries("n3", 3, [1, 2]),
     scriptAppendEntries("n3", 3, [1, 1]),
   ),
@@ -86,7 +103,7 @@ export const CONSISTENCY_CHECK_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "another term before",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    scriptFirstEntries(1, [a, b]),
     scriptAppendEntries("n3", 3, [2, 2]),
     scriptAppendEntries("n3", 3, [2, 2], [createEntry(3, "x")]),
     scriptAppendEntries("n3", 3, [1, 1], [createEntry(2, "y"), createEntry(3, "x")]),
@@ -100,7 +117,7 @@ export const CONSISTENCY_CHECK_PLANS: readonly Plan[] = [
 export const KEPT_ENTRY_PLANS: readonly Plan[] = [
   createPlan(
     "a doubled message",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    scriptFirstEntries(1, [a, b]),
     scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
     scriptAppendEntries("n2", 1, [2, 1], [c]),
     scriptAppendEntries("n2", 1, [3, 1], [d]),
@@ -108,27 +125,27 @@ export const KEPT_ENTRY_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "an overtaken message",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    scriptFirstEntries(1, [a, b]),
     scriptAppendEntries("n2", 1, START_OF_LOG, [a]),
     scriptAppendEntries("n2", 1, [2, 1]),
   ),
   createPlan(
     "an overtaken heartbeat",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c]),
+    scriptFirstEntries(1, [a, b, c]),
     scriptAppendEntries("n2", 1, START_OF_LOG),
     scriptAppendEntries("n2", 1, [1, 1]),
     scriptAppendEntries("n2", 1, [3, 1]),
   ),
   createPlan(
     "overtaken, from an earlier place",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    scriptFirstEntries(1, [a, b]),
     scriptAppendEntries("n2", 1, [2, 1], [c, d]),
     scriptAppendEntries("n2", 1, [1, 1], [b, c]),
     scriptAppendEntries("n2", 1, [4, 1], [e]),
   ),
   createPlan(
     "entries of two terms",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    scriptFirstEntries(1, [a, b]),
     scriptAppendEntries("n3", 2, [2, 1], [createEntry(2, "x")]),
     scriptAppendEntries("n3", 2, START_OF_LOG, [a]),
     scriptAppendEntries("n3", 2, [3, 2]),
@@ -142,13 +159,13 @@ export const KEPT_ENTRY_PLANS: readonly Plan[] = [
 export const CONFLICTING_ENTRY_PLANS: readonly Plan[] = [
   createPlan(
     "the last entry differs",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    scriptFirstEntries(1, [a, b]),
     scriptAppendEntries("n3", 2, [1, 1], [createEntry(2, "x")]),
     scriptAppendEntries("n3", 2, [2, 2]),
   ),
   createPlan(
     "the leader's log is shorter",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c, d]),
+    scriptFirstEntries(1, [a, b, c, d]),
     scriptAppendEntries("n3", 2, [1, 1], [createEntry(2, "x")]),
     scriptAppendEntries("n3", 3, [4, 1]),
     scriptAppendEntries("n3", 3, [2, 2], [createEntry(3, "y")]),
@@ -156,33 +173,33 @@ export const CONFLICTING_ENTRY_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "the difference is in the middle of a message",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c]),
+    scriptFirstEntries(1, [a, b, c]),
     scriptAppendEntries("n3", 2, START_OF_LOG, [a, createEntry(2, "x")]),
     scriptAppendEntries("n3", 3, [3, 1]),
     scriptAppendEntries("n3", 3, [2, 2]),
   ),
   createPlan(
     "everything differs",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c]),
+    scriptFirstEntries(1, [a, b, c]),
     scriptAppendEntries("n3", 2, START_OF_LOG, [createEntry(2, "x")]),
     scriptAppendEntries("n3", 2, [1, 2]),
     scriptAppendEntries("n3", 3, [2, 1]),
   ),
   createPlan(
     "the first entries of two leaders, for no client",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, { term: 1, command: null }]),
+    scriptFirstEntries(1, [a, { term: 1, command: null }]),
     scriptAppendEntries("n3", 2, [1, 1], [{ term: 2, command: null }]),
     scriptAppendEntries("n3", 2, [2, 2]),
   ),
   createPlan(
     "the leader's entry has an earlier term",
-    scriptAppendEntries("n2", 2, START_OF_LOG, [createEntry(2, "x")]),
+    scriptFirstEntries(2, [createEntry(2, "x")]),
     scriptAppendEntries("n3", 3, START_OF_LOG, [a, createEntry(3, "y")]),
     scriptAppendEntries("n3", 3, [1, 1]),
   ),
   createPlan(
     "terms around a thousand",
-    scriptAppendEntries("n2", 1_000, START_OF_LOG, createLog([999, 1_000, 1_000])),
+    scriptFirstEntries(1_000, createLog([999, 1_000, 1_000])),
     scriptAppendEntries("n2", 1_000, START_OF_LOG, createLog([999])),
     scriptAppendEntries("n2", 1_000, [3, 1_000]),
     scriptAppendEntries("n3", 1_256, [1, 999], [createEntry(1_256, "x")]),
@@ -190,7 +207,7 @@ export const CONFLICTING_ENTRY_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "cut twice",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c]),
+    scriptFirstEntries(1, [a, b, c]),
     scriptAppendEntries("n3", 2, [1, 1], [
       createEntry(2, "x"),
       createEntry(2, "y"),
@@ -210,26 +227,27 @@ export const CONFLICTING_ENTRY_PLANS: readonly Plan[] = [
 export const OLD_LEADER_PLANS: readonly Plan[] = [
   createPlan(
     "an old leader's entry",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a]),
+    scriptFirstEntries(1, [a]),
     scriptAppendEntries("n3", 2, [1, 1], [createEntry(2, "x")]),
-    scriptAppendEntries("n2", 1, [1, 1], [b]),
+    asOldLeader(scriptAppendEntries("n2", 1, [1, 1], [b])),
     scriptAppendEntries("n3", 2, [2, 2]),
   ),
   createPlan(
     "an old leader's heartbeat",
     scriptAppendEntries("n3", 2, START_OF_LOG),
-    scriptAppendEntries("n2", 1, START_OF_LOG),
+    asOldLeader(scriptAppendEntries("n2", 1, START_OF_LOG)),
   ),
   createPlan(
     "an old leader cannot cut",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a]),
+    scriptFirstEntries(1, [a]),
     scriptAppendEntries("n3", 2, START_OF_LOG, [createEntry(2, "x"), createEntry(2, "y")], 1),
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    scriptAppendEntries("n3", 2, [2, 2]),
+    asOldLeader(scriptAppendEntries("n2", 1, START_OF_LOG, [a, b])),
     scriptAppendEntries("n3", 2, [2, 2], [], 2),
   ),
   createPlan(
     "what the leader itself sent in a term before",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a]),
+    scriptFirstEntries(1, [a]),
     scriptReversedDelivery(
       scriptAppendEntries("n2", 1, [1, 1], [b]),
       scriptAppendEntries("n2", 3, [1, 1], [createEntry(3, "x")]),
@@ -238,7 +256,7 @@ export const OLD_LEADER_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "what a candidate sent when it led, before it was given the vote",
-    scriptAppendEntries("n2", 1, START_OF_LOG, [a]),
+    scriptFirstEntries(1, [a]),
     scriptReversedDelivery(
       scriptAppendEntries("n2", 1, [1, 1], [b]),
       scriptPeerMessage("n2", "n1", {
@@ -287,6 +305,16 @@ export const LEADER_COMMIT_PLANS: readonly Plan[] = [
     scriptAppendEntries("n3", 3, [1, 1], [], 3),
     scriptAppendEntries("n3", 3, [1, 1], [createEntry(2, "x"), createEntry(3, "y")], 3),
   ),
+  // n1 may or may not hear of term 2, in which n3 has replaced two of n2's entries.
+  ...["", scriptAppendEntries("n3", 2, [1, 1])].map((between) =>
+    createPlan(
+      `the same leader has other entries two terms later${between && ", after another leader"}`,
+      scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c]),
+      between,
+      scriptAppendEntries("n2", 3, [1, 1], [], 3),
+      scriptAppendEntries("n2", 3, [1, 1], [createEntry(2, "x"), createEntry(3, "y")], 3),
+    )
+  ),
   createPlan(
     "an old message says less",
     scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
@@ -316,7 +344,7 @@ function createFigure7Plans(): Plan[] {
   };
   return Object.entries(followers).map(([letter, terms]) => {
     const log = createLog(terms);
-    const lines = [scriptAppendEntries("n2", terms.at(-1)!, START_OF_LOG, log)];
+    const lines = [scriptFirstEntries(terms.at(-1)!, log)];
     // The leader goes back one entry at a time, until the two logs match.
     let index = leader.length;
     for (; index > 0 && log[index - 1]?.term !== leader[index - 1].term; index--) {

@@ -60,13 +60,15 @@ import {
 } from "./follower_scripts.ts";
 import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 
-export const FOLLOWER_PLANS = [
+/** Any of these plans may show a wrong answer of any kind. */
+const ANSWER_PLANS = [
   ...CONSISTENCY_CHECK_PLANS,
   ...KEPT_ENTRY_PLANS,
   ...CONFLICTING_ENTRY_PLANS,
   ...OLD_LEADER_PLANS,
-  ...LEADER_COMMIT_PLANS,
 ];
+
+export const FOLLOWER_PLANS = [...ANSWER_PLANS, ...LEADER_COMMIT_PLANS];
 
 const threeNodeScenario: Scenario = { ...cluster(3), commands: randomCommands(30, 3_000) };
 const fiveNodeScenario: Scenario = { ...cluster(5), commands: randomCommands(30, 3_000) };
@@ -112,11 +114,11 @@ const ALL_CLUSTER_PLANS = [
   ...SEARCH_PLANS,
 ];
 
-const createFollowerCheck = (
+export const createFollowerCheck = (
   name: string,
   promise: string,
-  plans: readonly Plan[],
-  aspect: FollowerAspect = "answers",
+  aspect: FollowerAspect,
+  plans: readonly Plan[] = ANSWER_PLANS,
 ): Check => ({
   name,
   promise,
@@ -148,28 +150,28 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   createFollowerCheck(
     "consistency-check",
     "A follower accepts entries if its log has the entry before them, and only then.",
-    CONSISTENCY_CHECK_PLANS,
+    "consistency",
   ),
   createFollowerCheck(
     "keeps-what-agrees",
-    "An old or duplicate message never removes an entry.",
-    KEPT_ENTRY_PLANS,
+    "A follower keeps the entries that agree with the leader's, even if a message is old or comes twice.",
+    "kept entries",
   ),
   createFollowerCheck(
     "cuts-conflicts",
-    "A follower deletes an entry that conflicts with the leader's, and all entries after it.",
-    CONFLICTING_ENTRY_PLANS,
+    "A follower replaces an entry that conflicts with the leader's, and deletes all entries after it.",
+    "conflicts",
   ),
   createFollowerCheck(
     "rejects-old-leaders",
     "A follower refuses the leader of an older term.",
-    OLD_LEADER_PLANS,
+    "old leaders",
   ),
   createFollowerCheck(
     "commits-what-it-knows",
     "A follower applies the entries that its leader has committed, and no others.",
-    LEADER_COMMIT_PLANS,
     "applies",
+    LEADER_COMMIT_PLANS,
   ),
   raftCheck(P.electionSafety, ALL_CLUSTER_PLANS),
   raftCheck(P.oneVotePerTerm, ALL_CLUSTER_PLANS),
@@ -188,7 +190,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   {
     name: "keeps-leader",
     promise:
-      "Without faults, a leader's heartbeats keep the other nodes from starting an election.",
+      "Without faults, elections come to an end, and the leader's heartbeats prevent new ones.",
     plans: [EQUAL_LOGS_PLAN, ...HARD_PROGRESS_PLANS, SWARM],
     monitor: () => leaderStays(RAFT_ADAPTER, RECOVERY_MS),
   },
@@ -209,7 +211,8 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   ),
   {
     name: "sends-again",
-    promise: "A leader resends an entry until every node has it.",
+    promise:
+      "Even if messages are lost, every node gets the entries of a leader that stays, and applies them.",
     plans: [...LOST_MESSAGE_PLANS, LONG_WAIT_PLAN, ...LONG_FAULT_PLANS],
     monitor: (_, { nodes }) => leaderRetries(RAFT_ADAPTER, nodes, RAFT_TIMING.progressMsMax),
   },

@@ -13,11 +13,10 @@ import {
   DONE_WITHIN_MS,
   dropInFlight,
   elect,
-  heartbeat,
   RECOVERY_MS,
   recoveryScript,
-  replicate,
 } from "@/engine/raft/mod.ts";
+import { heartbeat, replicate } from "./leader_steps.ts";
 import { ODD_BODIES } from "./log_swarm.ts";
 
 const threeNodeScenario = cluster(3);

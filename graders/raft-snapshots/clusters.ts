@@ -8,7 +8,8 @@ import {
   PROFILES,
   scriptedPlan,
 } from "@/engine/mod.ts";
-import { elect, heartbeat, planRaftSwarm, RECOVERY_MS } from "@/engine/raft/mod.ts";
+import { elect, planRaftSwarm, RECOVERY_MS } from "@/engine/raft/mod.ts";
+import { heartbeat } from "@/graders/raft-replication/leader_steps.ts";
 import {
   cluster,
   createAssignment,
@@ -107,6 +108,13 @@ const PLAN_PAIRS: readonly PlanPair[] = [
       ${elect("n1", "n2")}urge n3 > n2\ndrop n3>n1 all?\ndrop n3>n2 all?
       deliver n1>n3?\ndrop n1>n3 all?\nawait n3 > n1\ndeliver n3>n1 all?`,
     )
+  ),
+  // n1 does not crash, so it may remember a transfer from its first term. Its snapshot is newer now.
+  createPlanPair(
+    "the snapshot is never confirmed, and its sender leads again",
+    `${ISOLATE_N3_SCRIPT}${heartbeat("n1", "n2")}
+    ${elect("n2", "n1")}${scriptManyCommands("n2", "n1", 12)}${elect("n1", "n2")}
+    drop n1>n3 all?\ndrop n2>n3 all?\nheal\n${heartbeat("n1", "n3").repeat(2)}`,
   ),
   createPlanPair(
     "n3 crashes after the snapshot",
@@ -248,10 +256,28 @@ export const SWARM_PLAN: Plan = planRaftSwarm(
 
 const SCRIPTED_PLANS: readonly Plan[] = PLAN_PAIRS.map(({ scriptPlan: plan }) => plan);
 
+/** n3 is back, and the first message that n1 sends it is a snapshot. */
+const FIRST_SNAPSHOT_SCRIPT = `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\nurge n1 > n3
+  # @expect n1 send {"to": "n3", "message": {"type": "InstallSnapshot"}}\n`;
+
+/** `PLAN_PAIRS` has these cases for leaders that send a snapshot only after a refusal. */
+const FIRST_SNAPSHOT_PLANS: readonly Plan[] = Object.entries({
+  "gets lost": "drop n1>n3 all?\n",
+  "arrives twice": "duplicate n1>n3?\nexchange n1 n3\n",
+  "arrives after more commands": scriptManyCommands("n1", "n2", 12, 7),
+}).map(([fate, lines]) =>
+  scriptedPlan(
+    `the leader's first snapshot ${fate}`,
+    threeNodeScenario,
+    `${FIRST_SNAPSHOT_SCRIPT}${lines}${scriptManyCommands("n1", "n2 n3", 19, 2)}run 200ms`,
+  )
+);
+
 const withoutRecovery = { settleMs: 0 };
 
 export const CLUSTER_PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
+  ...FIRST_SNAPSHOT_PLANS,
   scriptedPlan(
     "a candidate crashes after it has won",
     threeNodeScenario,

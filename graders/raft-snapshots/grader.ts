@@ -9,9 +9,12 @@ import {
   messageShape,
   recoveryAfterFaults,
 } from "@/exercises/raft-snapshots/monitors.ts";
-import { oneNodeScenario } from "@/exercises/raft-snapshots/state_machine.ts";
+import { cluster, oneNodeScenario } from "@/exercises/raft-snapshots/state_machine.ts";
 import { APPLIED_COMMANDS_MAX, shortLogs } from "@/exercises/raft-snapshots/short_logs.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
+import { ACCURATE_VOTE_REQUESTS } from "@/graders/raft-election/accurate_vote_requests.ts";
+import { AppliedEntriesKept } from "@/graders/raft-persistence/applied_entries_kept.ts";
+import { planFollowerEdges, planLeaderEdges } from "@/graders/raft-persistence/batch_edges.ts";
 import {
   CLUSTER_PLANS,
   IDLE_LEADER_PLAN,
@@ -24,6 +27,8 @@ import {
   OLD_LEADER_PLAN,
   OldSnapshotsRefused,
   ONE_NODE_PLANS,
+  REPEATED_SNAPSHOT_PLANS,
+  TERM_EDGE_PLANS,
   TORN_COMPACTION_PLANS,
   TORN_SNAPSHOT_PLANS,
   TORN_VOTE_PLANS,
@@ -34,6 +39,9 @@ import { STALE_TAIL_PLANS, trustScriptedLeader } from "./stale_tails.ts";
 import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 
 const ALL_PLANS: readonly Plan[] = [...ONE_NODE_PLANS, ...CLUSTER_PLANS];
+const EDGE_PLANS = [planFollowerEdges(oneNodeScenario), planLeaderEdges(cluster(2))];
+/** Plans in which n1 restores what a crash has left on its disk. */
+const RESTORING_PLANS = [...ALL_PLANS, ...REPEATED_SNAPSHOT_PLANS, ...EDGE_PLANS];
 
 const createCheck = (
   name: string,
@@ -60,19 +68,19 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
     "apply-in-order",
     "Each node applies every entry once, in order, after the snapshot that it restored.",
     appliedInOrder,
-    ALL_PLANS,
+    RESTORING_PLANS,
   ),
   createCheck(
     "snapshot-fits",
     "A snapshot has exactly the state after its last entry, and that entry's term.",
     (_, scenario) => correctSnapshots(scenario.nodes === oneNodeScenario.nodes),
-    ALL_PLANS,
+    RESTORING_PLANS,
   ),
   createCheck(
     "keeps-its-log",
-    "A follower keeps every entry that it has confirmed, in its log or in a snapshot.",
-    confirmedEntriesKept,
-    [...ONE_NODE_PLANS, ...TORN_COMPACTION_PLANS],
+    "A node keeps exactly the entries that it has confirmed and no leader has replaced, in its log or in a snapshot, and applies the committed ones.",
+    (_, { nodes }) => nodes.length === 2 ? new AppliedEntriesKept() : confirmedEntriesKept(),
+    [...ONE_NODE_PLANS, ...TORN_COMPACTION_PLANS, ...REPEATED_SNAPSHOT_PLANS, ...EDGE_PLANS],
   ),
   createCheck(
     "rejects-old-leaders",
@@ -83,10 +91,21 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
   createCheck(
     "up-to-date",
     "A node votes only for a candidate whose log is at least as up to date as its own.",
-    () => new SnapshotCountsInElections(),
+    () => new SnapshotCountsInElections("RequestVoteReply"),
     TORN_SNAPSHOT_PLANS,
   ),
-  raftCheck(P.oneVotePerTerm, [...VOTE_PLANS, ...TORN_VOTE_PLANS, ...CLUSTER_PLANS]),
+  createCheck(
+    ACCURATE_VOTE_REQUESTS.name,
+    ACCURATE_VOTE_REQUESTS.promise,
+    () => new SnapshotCountsInElections("RequestVote"),
+    TORN_SNAPSHOT_PLANS,
+  ),
+  raftCheck(P.oneVotePerTerm, [
+    ...VOTE_PLANS,
+    ...TORN_VOTE_PLANS,
+    ...CLUSTER_PLANS,
+    ...TERM_EDGE_PLANS,
+  ]),
   raftCheck(P.electionSafety, CLUSTER_PLANS),
   raftCheck(P.logMatching, CLUSTER_PLANS),
   raftCheck(P.leaderCompleteness, CLUSTER_PLANS),

@@ -25,6 +25,7 @@ import {
   spawn,
   type Variables,
 } from "@/exercises/raft-snapshots/state_machine.ts";
+import { planTermEdges } from "@/graders/raft-election/batch_edges.ts";
 import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
 
 /** The task lets a node rely on fields that it has added to RequestVote. */
@@ -280,6 +281,8 @@ export const VOTE_PLANS: readonly Plan[] = [
   )
 );
 
+export const TERM_EDGE_PLANS: readonly Plan[] = planTermEdges(votingScenario);
+
 const EFFECT_COUNTS = [1, 2, 3, 4, 5, 6];
 
 const TORN_RESTARTS = "restart n1, crash after 1\nrestart n1, crash after 2\n";
@@ -364,6 +367,26 @@ export const TORN_COMPACTION_PLANS: readonly Plan[] = [
         crashInHandler(scriptLeaderMessage(message), place + 1, TORN_RESTARTS) +
         scriptLeaderMessage(createAppendEntries(7, 1, 8)) + "settle 100ms",
     ))
+);
+
+/**
+ * n1 crashes while it installs a snapshot, and keeps the disk's cache. It confirms the snapshot when
+ * that comes again, so it must still have it when the power fails, and the entry after it.
+ */
+export const REPEATED_SNAPSHOT_PLANS: readonly Plan[] = [3, 7].flatMap((length) =>
+  Array.from({ length: 8 }, (_, place) => {
+    const snapshot = scriptLeaderMessage(createInstallSnapshot(5));
+    const lastIndex = Math.max(5, length);
+    const scriptEntryAfter = (index: number): string =>
+      POWER_CUT_N1 + scriptLeaderMessage(createAppendEntries(index, 1, index)) +
+      '# @expect n1 send {"message": {"success": true}}\n';
+    return scriptedPlan(
+      `${length} entries, a crash after effect ${place + 1} of a snapshot, and it comes again`,
+      { ...oneNodeScenario, faults: { tornKeepsCache: true } },
+      scriptLeaderMessage(createAppendEntries(0, length)) + crashInHandler(snapshot, place + 1) +
+        snapshot + scriptEntryAfter(lastIndex) + scriptEntryAfter(lastIndex + 1) + "settle 100ms",
+    );
+  })
 );
 
 /**

@@ -14,6 +14,9 @@ export class SnapshotCountsInElections implements Monitor {
   /** By candidate: its last request. */
   readonly requests = new Map<NodeId, RequestVote>();
 
+  /** @param judged the type of n1's messages that the check is about. */
+  constructor(readonly judged: "RequestVote" | "RequestVoteReply") {}
+
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (node !== "n1") return;
     if (observation.kind === "crash") this.restoredStep = 0;
@@ -23,7 +26,8 @@ export class SnapshotCountsInElections implements Monitor {
     if (observation.kind === "deliver") {
       if (message.type === "InstallSnapshot") this.snapshot = message;
       if (message.type === "RequestVote") this.requests.set(observation.from, message);
-    } else if (message.type === "RequestVote") {
+    } else if (message.type !== this.judged) return;
+    else if (message.type === "RequestVote") {
       return this.checkLog(message, step, "asked for votes with a log that");
     } else if (message.type === "RequestVoteReply" && message.voteGranted) {
       const { to } = observation;

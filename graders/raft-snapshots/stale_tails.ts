@@ -1,6 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import { type Check, type Plan, scriptedPlan, scriptPeerMessage } from "@/engine/mod.ts";
-import { dropInFlight, heartbeat } from "@/engine/raft/mod.ts";
+import { dropInFlight } from "@/engine/raft/mod.ts";
+import { heartbeat } from "@/graders/raft-replication/leader_steps.ts";
 import { cluster, scriptCommands } from "@/exercises/raft-snapshots/state_machine.ts";
 import { createAppendEntries, type LeaderMessage } from "./one_node.ts";
 

@@ -11,3 +11,9 @@ export const PYTHON_REPLICATION_HINTS = {
   "no-exception":
     "Can `next_index` fall below 1, or the commit index pass the end of the log? For index 0, `log[index - 1]` fails on an empty log, and is the last entry of any other. An entry whose command is `None` has no client.",
 };
+
+/** Python sorts numbers as numbers. The exercise about snapshots has its own hint for this check. */
+export const PYTHON_COMMIT_HINTS = {
+  "commit-by-majority":
+    "If a follower applied too early, look at what it does with `leaderCommit`. If the leader did, compare its `matchIndex` with the followers' real logs: it starts at 0 in each term, and grows only as far as a successful reply of this term confirms. Counting copies commits only an entry of the leader's own term.",
+};

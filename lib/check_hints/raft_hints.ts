@@ -55,15 +55,15 @@ export const REPLICATION_HINTS: CheckHints = {
   "state-machine-safety":
     "Compare the two nodes' logs at this index. If they differ, one node applied an entry before it was committed, or kept one that conflicts with the leader's. If they agree, check the index and the command that each passes to `context.apply`.",
   "commit-by-majority":
-    "If a follower applied too early, look at what it does with `leaderCommit`. If the leader did, compare its `matchIndex` with the followers' real logs: it starts at 0 in each term, and grows only as far as a successful reply of this term confirms. Counting copies commits only an entry of the leader's own term.",
+    "If a follower applied too early, look at what it does with `leaderCommit`. If the leader did, first check how it finds the majority's index: `sort()` without a comparison sorts numbers as text, so 10 comes before 9. Then compare its `matchIndex` with the followers' real logs: it starts at 0 in each term, and grows only as far as a successful reply of this term confirms. Counting copies commits only an entry of the leader's own term.",
   "answer-after-apply":
     'Reply `{ ok: true }` only after `context.apply` has got this very command. Another leader may have replaced the entry, so its index alone does not identify the client. A body such as 0, `false` or `""` is a command, too.',
   "leader-completeness":
     "If the new leader never had the entry, check how voters compare logs: last terms first, then last indices, at the moment of the vote. If it had the entry, find the step that deleted or changed it.",
   "consistency-check":
-    "A follower accepts a message, even a heartbeat, exactly if its entry at `prevLogIndex` has the term `prevLogTerm`; index 0 always matches. The entries belong right after that index, where some may already be. A refusal must not delete earlier entries.",
+    "A follower accepts a message, even a heartbeat, exactly if its entry at `prevLogIndex` has the term `prevLogTerm`; index 0 always matches. The entries belong right after that index, where some may already be.",
   "keeps-what-agrees":
-    "An old message may have fewer entries than the follower's log. Delete only from the first entry whose term differs from the message's, and never because the message ends.",
+    "An old message may have fewer entries than the follower's log. Delete only from the first entry whose term differs from the message's, and never because the message ends. A refusal must not delete earlier entries.",
   "cuts-conflicts":
     "Two entries conflict if they have the same index and different terms, whichever term is later. The follower then deletes its own entry and all after it, however long its log is.",
   "rejects-old-leaders":
@@ -85,7 +85,7 @@ export const REPLICATION_HINTS: CheckHints = {
   "catches-up":
     "Look at the node that is behind. If it keeps refusing entries, `nextIndex` must go back until the logs agree, and the leader must send everything from there. If it has the entries, check that the leader commits them, and that heartbeats pass on `leaderCommit`.",
   "sends-again":
-    "Any `AppendEntries` or reply may get lost. Does each heartbeat carry the entries that the follower has not confirmed, and does the follower also answer a message that it has seen before?",
+    "Any `AppendEntries` or reply may get lost. Does each heartbeat carry the entries that the follower has not confirmed, and does the follower also answer a message that it has seen before? If every node has the entry, check that the leader commits it, and that heartbeats pass on `leaderCommit`.",
   "answers-clients":
     "Follow the command: is it appended, committed and applied? After applying it, the leader must call `context.reply` with the command's id and `{ ok: true }`. A command that a follower has passed on needs that answer, too.",
   "ignores-no-command":

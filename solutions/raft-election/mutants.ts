@@ -1520,4 +1520,23 @@ const UNANSWERED_MAX = 2;`,
       ["term: this.term, success }", "term: this.term, success: success && wasFollower }"],
     ],
   },
+  clears_its_disk_now_and_then: {
+    fails: "one-vote-per-term",
+    why:
+      "Before each twelfth save, a node deletes what it has saved. A crash right then loses term and vote.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private saveCount = 0;`,
+      ],
+      [
+        `  private save(): void {
+`,
+        `  private save(): void {
+    if (++this.saveCount % 12 === 0) this.context.save("state", undefined);
+`,
+      ],
+    ],
+  },
 } satisfies Mutants;

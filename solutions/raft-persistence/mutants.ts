@@ -1151,4 +1151,87 @@ export default {
       ["  private flush(): void {", "  private flush(): void {\n    this.isPlanned = false;"],
     ],
   },
+  deletes_from_the_front: {
+    fails: "keeps-its-log",
+    why:
+      "Each entry has a key, and a cut clears them from the front. After a crash in between, the new entry\nfills the hole, and the next restart loads the old entries behind it.",
+    edits: [
+      [
+        "    this.log = saved.log;",
+        `    for (let entry; (entry = context.load(\`entry \${this.log.length + 1}\`));) {
+      this.log.push(entry as Entry);
+    }`,
+      ],
+      [
+        `    this.log.push({ term: this.term, command });
+    this.persist();`,
+        "    this.store({ term: this.term, command });",
+      ],
+      [
+        `      this.log.length = index - 1;
+      this.log.push(entry);
+`,
+        `      for (let stale = index; stale <= this.log.length; stale++) {
+        this.context.save(\`entry \${stale}\`, undefined);
+      }
+      this.log.length = index - 1;
+      this.store(entry);
+`,
+      ],
+      [
+        `    this.context.save("state", { term: this.term, votedFor: this.votedFor, log: this.log });`,
+        `    this.context.save("state", { term: this.term, votedFor: this.votedFor });
+  }
+
+  private store(entry: Entry): void {
+    this.log.push(entry);
+    this.context.save(\`entry \${this.log.length}\`, entry);`,
+      ],
+    ],
+  },
+  leader_skips_eighth_save: {
+    fails: "keeps-its-log",
+    why: "A leader saves every command at once, except each eighth, which waits for the next save.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private commandCount = 0;`,
+      ],
+      [
+        `    this.persist();
+    this.sendAppends();`,
+        `    if (++this.commandCount % 8 !== 0) this.persist();
+    this.sendAppends();`,
+      ],
+    ],
+  },
+  saves_only_its_length: {
+    fails: "answered-stays",
+    why:
+      "Saves only the length of its log. A node that finds entries missing after a restart does nothing.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private isDamaged = false;`,
+      ],
+      ["    this.log = saved.log;", "    this.isDamaged = saved.log.length > 0;"],
+      [
+        `  onStart(): void {
+`,
+        `  onStart(): void {
+    if (this.isDamaged) return;
+`,
+      ],
+      [
+        `  onMessage(from: NodeId, message: Message): void {
+`,
+        `  onMessage(from: NodeId, message: Message): void {
+    if (this.isDamaged) return;
+`,
+      ],
+      ["log: this.log });", "log: this.log.map(() => 0) });"],
+    ],
+  },
 } satisfies Mutants;

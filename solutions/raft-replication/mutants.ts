@@ -133,8 +133,8 @@ export default {
     ]],
   },
   appends_twice: {
-    fails: "consistency-check",
-    why: "It appends the entries of a duplicated message a second time.",
+    fails: "cuts-conflicts",
+    why: "It appends every entry that it gets, even if it already has one at that index.",
     edits: [[
       `    entries.forEach((entry, offset) => {
       const index = prevLogIndex + offset + 1;
@@ -573,7 +573,7 @@ export default {
     ]],
   },
   cuts_one_too_many: {
-    fails: "consistency-check",
+    fails: "keeps-what-agrees",
     why: "If the entry at prevLogIndex conflicts, a follower also deletes the one before it.",
     edits: [[
       "      } else matchIndex = this.log.length;",
@@ -1382,7 +1382,7 @@ export default {
     edits: [["matches.sort((one, other) => other - one);", "matches.sort().reverse();"]],
   },
   starts_over_on_mismatch: {
-    fails: "consistency-check",
+    fails: "keeps-what-agrees",
     why: "If the entry at prevLogIndex conflicts, a follower deletes its whole log.",
     edits: [[
       "      } else matchIndex = this.log.length;",
@@ -1639,6 +1639,23 @@ export default {
       [
         "    const matchIndex = message.matchIndex as number;",
         "    this.unanswered--;\n    const matchIndex = message.matchIndex as number;",
+      ],
+    ],
+  },
+  trusts_a_returning_leader: {
+    fails: "commits-what-it-knows",
+    why:
+      "A follower remembers how far its log has matched each leader's, even in that leader's later terms.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private matched: Record<NodeId, number> = {};`,
+      ],
+      [
+        "        this.commit(Math.min(leaderCommit, matchIndex));",
+        `        this.matched[from] = Math.max(this.matched[from] ?? 0, matchIndex);
+        this.commit(Math.min(leaderCommit, this.matched[from], this.log.length));`,
       ],
     ],
   },

@@ -662,4 +662,61 @@ export default {
       ["COMPACTION_DELAY_MS = 40", "COMPACTION_DELAY_MS = 5"],
     ],
   },
+  waits_for_an_old_transfer: {
+    fails: "catches-up",
+    why:
+      "A leader that returns still waits for the answer to a snapshot of its earlier term, and sends only\nheartbeats to that follower.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private transferTerms = new Map<NodeId, number>();`,
+      ],
+      [
+        `  private sendSnapshot(peer: NodeId): void {
+`,
+        `  private sendSnapshot(peer: NodeId): void {
+    if ((this.transferTerms.get(peer) ?? this.term) < this.term) {
+      const start = { prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+      const { term, context } = this;
+      return context.send(peer, { type: "AppendEntries", term, leaderId: context.id, ...start });
+    }
+    this.transferTerms.set(peer, this.term);
+`,
+      ],
+      [
+        "    this.match(from, message.matchIndex as number);",
+        `    this.transferTerms.delete(from);
+    this.match(from, message.matchIndex as number);`,
+      ],
+    ],
+  },
+  tears_every_third_snapshot: {
+    fails: "keeps-its-log",
+    why: "For each third snapshot, a node first saves its shortened log with the old snapshot.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private snapshotCount = 0;`,
+      ],
+      [
+        "    this.snapshot = snapshot;",
+        `    if (++this.snapshotCount % 3 === 0) this.persist();
+    this.snapshot = snapshot;`,
+      ],
+    ],
+  },
+  trusts_the_cache_after_restart: {
+    fails: "keeps-its-log",
+    why:
+      "Writes and then syncs, but not after a restart. It confirms a snapshot that is only in the cache.",
+    edits: [
+      [
+        `    this.context.save("state", { term, votedFor, log, snapshot });`,
+        `    this.context.write("state", { term, votedFor, log, snapshot });
+    this.context.sync();`,
+      ],
+    ],
+  },
 } satisfies Mutants;

@@ -1143,6 +1143,12 @@ export class RaftNode {`,
     why: "Writes the parts of its state one by one, and syncs them together.",
     edits: [
       [
+        "    if (saved === undefined) return;",
+        `    if (saved === undefined) return;
+    // A crash may have left this value in the cache.
+    context.sync();`,
+      ],
+      [
         `    this.term = saved.term;
     this.votedFor = saved.votedFor;
     this.log = saved.log;

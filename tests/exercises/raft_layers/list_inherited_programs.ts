@@ -42,6 +42,7 @@ export const INHERITANCES: readonly Inheritance[] = [
       "Nodes do not crash.": [
         "answers_then_saves",
         "candidacy_not_saved",
+        "clears_its_disk_now_and_then",
         "forgets_term_in_crash",
         "forgets_vote_in_crash",
         "higher_term_not_saved",
