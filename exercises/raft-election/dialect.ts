@@ -1,6 +1,6 @@
 import type { Context, Data, NodeId } from "@/engine/mod.ts";
 import { RAFT_TIMING } from "@/engine/raft/mod.ts";
-import { type SentMessage, type SpawnNode, StandIn } from "./stand_in.ts";
+import { type SentMessage, type SpawnNode, type Stage, StandIn } from "./stand_in.ts";
 
 export type RequestType = "RequestVote" | "AppendEntries";
 
@@ -18,8 +18,8 @@ const PLAIN_FIELDS: Readonly<Record<RequestType, readonly string[]>> = {
   ],
 };
 
-/** Maximum number of round trips until a stand-in sends a request: enough for two pre-votes. */
-const ROUND_TRIPS_MAX = 6;
+/** Maximum number of round trips until a stand-in sends a request: enough to lose one election. */
+const ROUND_TRIPS_MAX = 12;
 
 const { candidateMsMax, electionMsMax } = RAFT_TIMING;
 
@@ -27,6 +27,9 @@ const { candidateMsMax, electionMsMax } = RAFT_TIMING;
  * Gives a scripted peer's messages the fields that the learner's program adds to its own, such as
  * the id of a request. A script cannot know them, so stand-ins of the program write each message
  * first. The script's fields then replace theirs.
+ *
+ * If a program adds fields and its stand-ins do not show which, the result is undefined: the peer
+ * must stay silent, and leave the program to the runs with its own nodes.
  */
 export class Dialect {
   readonly #context: Context;
@@ -36,6 +39,7 @@ export class Dialect {
   /** Sends all requests, so that their ids differ. */
   #sender: StandIn | undefined;
   #follower: StandIn | undefined;
+  readonly #stage: Stage = {};
 
   /** @param plainTypes the requests that the task wants understood without added fields. */
   constructor(context: Context, spawn: SpawnNode, plainTypes: readonly RequestType[] = []) {
@@ -49,12 +53,14 @@ export class Dialect {
     if (!Object.hasOwn(PLAIN_FIELDS, type) || this.#plainTypes.has(type)) return request;
     const sample = attempt(() => this.#drawRequest(type, to));
     if (hasAddedFields(sample)) return Object.assign(Object(sample), request);
+    const other = sample ?? attempt(() => this.#drawRequest("RequestVote", to));
+    if (hasAddedFields(other)) return undefined;
     this.#plainTypes.add(type);
     return request;
   }
 
   /**
-   * Returns undefined if there is no `request` to answer, and the program adds fields to such
+   * Also returns undefined if there is no `request` to answer, and the program adds fields to such
    * requests. It may then rely on getting only the replies that it has asked for.
    */
   completeReply(to: NodeId, reply: Data, request: Data): Data {
@@ -64,6 +70,7 @@ export class Dialect {
     if (request === undefined && hasAddedFields(asked)) return undefined;
     const answers = attempt(() => this.#answer(this.#context.id, to, asked)) ?? [];
     const sample = answers.find(({ message }) => Object(message).type === type)?.message;
+    if (sample === undefined && hasAddedFields(asked)) return undefined;
     return Object.assign(Object(sample), reply);
   }
 
@@ -99,14 +106,15 @@ export class Dialect {
     node.skip(electionMsMax);
     const answers = node.receive(from, message);
     if (answers.length > 0) return answers;
-    node.wait(electionMsMax);
-    return node.receive(from, message);
+    const laterNode = this.#createStandIn(id);
+    laterNode.wait(electionMsMax);
+    return laterNode.receive(from, message);
   }
 
   #createStandIn(id: NodeId): StandIn {
     const { id: ownId, peers, random } = this.#context;
     const others = [ownId, ...peers].filter((node) => node !== id).sort();
-    return new StandIn({ id, peers: others, random }, this.#spawn);
+    return new StandIn({ id, peers: others, random }, this.#spawn, this.#stage);
   }
 }
 

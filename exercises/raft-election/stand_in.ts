@@ -12,6 +12,14 @@ export interface SentMessage {
 /** Maximum number of handlers in one wait: enough for a timer that fires every millisecond. */
 const HANDLERS_MAX = 1_000;
 
+/**
+ * Knows which stand-in of a peer is running. They share one instance of the program, whose `Date`
+ * reads the clock of just one context.
+ */
+export interface Stage {
+  running?: StandIn;
+}
+
 interface Wakeup {
   readonly atMs: number;
   readonly run: () => void;
@@ -26,10 +34,13 @@ export class StandIn {
   /** Timers by name, and the node's messages to itself by a key of their own. */
   readonly #wakeups = new Map<string | symbol, Wakeup>();
   readonly #outbox: SentMessage[] = [];
+  readonly #stage: Stage;
   #nowMs = 0;
   #skippedMs = 0;
 
-  constructor(cluster: Pick<Context, "id" | "peers" | "random">, spawn: SpawnNode) {
+  constructor(cluster: Pick<Context, "id" | "peers" | "random">, spawn: SpawnNode, stage: Stage) {
+    this.#stage = stage;
+    stage.running = this;
     this.#node = spawn(this.#createContext(cluster));
     this.#node.onStart?.();
   }
@@ -41,6 +52,8 @@ export class StandIn {
 
   /** Delivers a message, and returns what the node sends in the time for an answer. */
   receive(from: NodeId, message: Data): SentMessage[] {
+    this.#stage.running = this;
+    // What the node has sent at its start is no answer.
     this.#outbox.length = 0;
     this.#node.onMessage?.(from, copyData(message) as never);
     return this.wait(RAFT_TIMING.answerMsMax);
@@ -48,6 +61,7 @@ export class StandIn {
 
   /** Runs the node until it sends something, for at most `forMs`, and returns what it has sent. */
   wait(forMs: number): SentMessage[] {
+    this.#stage.running = this;
     const untilMs = this.#nowMs + forMs;
     for (let count = 0; count < HANDLERS_MAX && this.#outbox.length === 0; count++) {
       const [next] = [...this.#wakeups].sort(([, one], [, other]) => one.atMs - other.atMs);
@@ -68,7 +82,7 @@ export class StandIn {
       id,
       peers: Object.freeze(peers),
       random,
-      now: () => this.#nowMs + this.#skippedMs,
+      now: () => this.#stage.running!.#readClock(),
       send: (to, data) => {
         const message = copyData(data);
         if (to !== id) this.#outbox.push({ to, message });
@@ -84,6 +98,10 @@ export class StandIn {
       reply: ignore,
       note: ignore,
     });
+  }
+
+  #readClock(): number {
+    return this.#nowMs + this.#skippedMs;
   }
 
   #schedule(key: string | symbol, delayMs: number, run: () => void): void {
