@@ -1,4 +1,6 @@
-import type { Data, Moment, NodeId, Observation } from "../types.ts";
+import { findType } from "../counterexamples/message_type.ts";
+import type { Data, Moment, NodeId, Observation, ProvidedCode } from "../types.ts";
+import { isProvidedKey, isProvidedMessage, runsProgram } from "../world/provided_code.ts";
 
 /** Steps of one shape are edges if there are at most this many for each command. */
 const EDGE_SHARE_MAX = 0.6;
@@ -35,6 +37,8 @@ export class EdgeFinder {
   readonly #values = new Map<string, Data>();
   #current: Step | undefined;
   #effectCount = 0;
+  /** By node: the exercise's code, whose effects don't count. */
+  readonly provided = new Map<NodeId, ProvidedCode | undefined>();
 
   observe({ node, step }: Moment, observation: Observation): undefined {
     const { kind } = observation;
@@ -75,8 +79,15 @@ export class EdgeFinder {
 
   #describeEffect(node: NodeId, effect: Observation): string | undefined {
     const { kind } = effect;
-    if (kind === "sync" || kind === "send" || kind === "apply" || kind === "reply") return kind;
-    if (kind !== "save" && kind !== "write") return undefined;
+    const code = this.provided.get(node);
+    if (!runsProgram(code)) return undefined;
+    if (kind === "sync" || kind === "apply" || kind === "reply") return kind;
+    if (kind === "send") {
+      const { to, message } = effect;
+      if (isProvidedMessage(code, to, message)) return undefined;
+      return typeof message === "object" ? `send ${withoutNumbers(findType(message))}` : "send";
+    }
+    if ((kind !== "save" && kind !== "write") || isProvidedKey(code, effect.key)) return undefined;
     const place = `${node} ${effect.key}`;
     const change = describeChange(this.#values.get(place), effect.value, DEPTH_MAX);
     this.#values.set(place, effect.value);
@@ -91,12 +102,21 @@ function describeChange(before: Data, after: Data, depth: number): string {
   if (after === undefined || after === null) return "gone";
   if (typeof before !== "object" || typeof after !== "object") return "changed";
   const size = sizeOf(after);
-  if (size !== sizeOf(before)) return size > sizeOf(before) ? "larger" : "smaller";
-  if (depth === 0 || size > FIELDS_MAX) return "same";
-  const changes = Object.keys(after).map((field) =>
-    describeChange(Reflect.get(before, field), Reflect.get(after, field), depth - 1)
-  );
-  return changes.every((change) => change === "same") ? "same" : `{${changes.join()}}`;
+  const growth = Math.sign(size - sizeOf(before));
+  // The items of a list move when it shrinks.
+  const hasFields = depth > 0 && size <= FIELDS_MAX && (growth === 0 || !Array.isArray(after));
+  const changes = (hasFields ? Object.keys(after) : [])
+    .filter((field) => Object.hasOwn(before, field))
+    .flatMap((field) => {
+      const change = describeChange(
+        Reflect.get(before, field),
+        Reflect.get(after, field),
+        depth - 1,
+      );
+      return change === "same" ? [] : `${withoutNumbers(field)} ${change}`;
+    });
+  if (growth !== 0) changes.push(growth > 0 ? "larger" : "smaller");
+  return changes.length === 0 ? "same" : `{${changes.join()}}`;
 }
 
 function sizeOf(value: object): number {
@@ -104,6 +124,6 @@ function sizeOf(value: object): number {
   return value instanceof Map || value instanceof Set ? value.size : Object.keys(value).length;
 }
 
-function withoutNumbers(key: string): string {
-  return key.replace(/\d+/g, "#");
+function withoutNumbers(name: string): string {
+  return name.replace(/\d+/g, "#");
 }

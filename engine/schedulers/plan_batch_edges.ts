@@ -97,6 +97,7 @@ class EdgeSweep {
     };
     const crashRuns: CrashRun[] = [];
     this.#watch((world, recorder) => {
+      world.nodes.forEach((node, index) => finder.provided.set(node, world.states[index].provided));
       const commandEnds: number[] = [];
       for (const [index, command] of commands.entries()) {
         if (world.isOver || world.work >= HISTORY_WORK_MAX || log.open.size > 0) break;
@@ -108,9 +109,7 @@ class EdgeSweep {
         commandEnds.push(recorder.schedule.length);
       }
       for (const edge of finder.listEdges()) {
-        const { provided } = world.states[world.indexOf(edge.node)];
-        const runsProgram = provided === undefined || provided.field !== undefined;
-        if (runsProgram) crashRuns.push(...listCrashRuns(edge, recorder, commandEnds));
+        crashRuns.push(...listCrashRuns(edge, recorder, commandEnds));
       }
     }, observer);
     return crashRuns;
