@@ -1,9 +1,7 @@
 import { planWalks, PROFILES, type Scenario, scriptedPlan, type Suite } from "@/engine/mod.ts";
-import { LOCK_SERVICE_ID, STORAGE_ID } from "./answers.ts";
 import { ADDED_WITHIN_MS, everyLineAdded, noLinesLost, oldTokensRefused } from "./file_checks.ts";
 import { largerTokens, oneHolder } from "./lease_checks.ts";
-import { withIdleCheck } from "./with_idle_check.ts";
-import { createLineCommand, spawn } from "./workers.ts";
+import { createLineCommand, expectAnswer, spawn } from "./workers.ts";
 import { WORLD } from "./world.ts";
 
 export const EXPORTS = { LockService: "class", Storage: "class" } as const;
@@ -50,11 +48,14 @@ const lateWorkerPlan = createScriptedPlan(
   pause n3
   command n4 "milk"
   run 1100ms
+  # @expect n4 reply
   `,
 );
 
-const N3_GETS_LOCK = `command n3 "tea"\ndeliver n3>n1?\ndeliver n1>n3?`;
-const N3_ADDS_LINE = `${N3_GETS_LOCK}\nexchange n2 n3`;
+const N3_GETS_LOCK = `command n3 "tea"\ndeliver n3>n1?\ndeliver n1>n3?\n${
+  expectAnswer("granted", "n3")
+}`;
+const N3_ADDS_LINE = `${N3_GETS_LOCK}\nexchange n2 n3\n# @expect n3 reply`;
 
 /** n3's write is on its way when its lease ends, and n4 reads the file. */
 const N4_READS_FIRST = `
@@ -67,7 +68,8 @@ const N4_READS_FIRST = `
   command n4 "milk"
   deliver n4>n1?
   deliver n1>n4?
-  deliver n4>n2?`;
+  deliver n4>n2?
+  ${expectAnswer("content", "n4")}`;
 
 const lockRestartPlan = createScriptedPlan(
   "the lock service restarts during a lease",
@@ -93,7 +95,7 @@ const faultPlans = [
   ),
   createScriptedPlan(
     "a late write between a read and its write",
-    `${N4_READS_FIRST}\ndeliver n3>n2?`,
+    `${N4_READS_FIRST}\ndeliver n3>n2?\n${expectAnswer("refused", "n3")}`,
   ),
   lockRestartPlan,
   createScriptedPlan(
@@ -102,7 +104,7 @@ const faultPlans = [
   ),
   createScriptedPlan(
     "the storage restarts after a read",
-    `${N4_READS_FIRST}\ncrash n2\nrestart n2\ndeliver n3>n2?`,
+    `${N4_READS_FIRST}\ncrash n2\nrestart n2\ndeliver n3>n2?\n${expectAnswer("refused", "n3")}`,
   ),
 ];
 
@@ -125,31 +127,31 @@ export const suite: Suite = {
     {
       name: "one-holder",
       promise: "While a worker's lease lasts, no other worker gets the lock.",
-      monitor: withIdleCheck(LOCK_SERVICE_ID, oneHolder),
+      monitor: oneHolder,
       plans: [concurrentWorkersPlan, ...faultPlans, lostMessagesPlan],
     },
     {
       name: "larger-tokens",
-      promise: "Each lease has a larger token than all leases before it.",
-      monitor: withIdleCheck(LOCK_SERVICE_ID, largerTokens),
+      promise: "Each lease has a positive token, larger than those of all leases before it.",
+      monitor: largerTokens,
       plans: [concurrentWorkersPlan, lostMessagesPlan],
     },
     {
       name: "fenced",
       promise: "The storage carries out no write after it has answered a larger token.",
-      monitor: withIdleCheck(STORAGE_ID, oldTokensRefused),
+      monitor: oldTokensRefused,
       plans: [lateWorkerPlan, ...faultPlans, lostMessagesPlan],
     },
     {
       name: "nothing-lost",
       promise: "The file contains only written lines, and no confirmed line disappears.",
-      monitor: withIdleCheck(STORAGE_ID, noLinesLost),
+      monitor: noLinesLost,
       plans: [concurrentWorkersPlan, lateWorkerPlan, ...faultPlans, lostMessagesPlan],
     },
     {
       name: "survives-crashes",
-      promise: "Tokens get larger even if the lock service crashes.",
-      monitor: withIdleCheck(LOCK_SERVICE_ID, largerTokens),
+      promise: "Tokens are positive and get larger, even if the lock service crashes.",
+      monitor: largerTokens,
       plans: [lockRestartPlan, crashesPlan],
     },
   ],

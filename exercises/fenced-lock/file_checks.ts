@@ -1,6 +1,7 @@
 import {
   allDoneWithin,
   canonicalText,
+  type Data,
   formatValue,
   type Moment,
   type Monitor,
@@ -58,11 +59,20 @@ class RequestLog {
     observation: Observation,
   ): { arrival: Arrival; answer: StorageAnswer } | undefined {
     if (node !== STORAGE_ID || observation.kind !== "send") return;
-    const answer = readAnswer(node, observation.message) as StorageAnswer | undefined;
+    const answer = readAnswer(node, addMissingFile(observation.message)) as
+      | StorageAnswer
+      | undefined;
     const type = answer?.type === "content" ? "read" : "write";
     const arrival = this.arrivals.get(`${observation.to} ${type} ${answer?.token}`);
     return arrival && { arrival, answer: answer! };
   }
+}
+
+/** Workers ignore an answer to a read that has no file. For the checks, it has lost all lines. */
+function addMissingFile(message: Data): Data {
+  const fields = Object(message);
+  const isMissing = "lines" in fields && (fields.lines === undefined || fields.lines === null);
+  return isMissing && fields.type === "content" ? { ...fields, lines: [] } : message;
 }
 
 /**

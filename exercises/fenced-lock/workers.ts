@@ -1,5 +1,6 @@
-import type { Command, Context, Node, Scenario } from "@/engine/mod.ts";
+import type { Command, Context, Node, NodeId, Scenario } from "@/engine/mod.ts";
 import { LOCK_SERVICE_ID, STORAGE_ID } from "./answers.ts";
+import type { Granted, StorageAnswer } from "./api.ts";
 import { Worker } from "./worker.ts";
 
 type NodeClass = new (context: Context) => Node;
@@ -13,4 +14,10 @@ export const spawn: Scenario["spawn"] = (context, { LockService, Storage }) => {
 /** Creates a client's command to add a line to the file. */
 export function createLineCommand(number: number): Command {
   return { id: `c${number}`, client: "client", body: `line ${number}` as never };
+}
+
+/** Returns a comment for a script, which says that a service has just sent a worker this answer. */
+export function expectAnswer(type: (Granted | StorageAnswer)["type"], worker: NodeId): string {
+  const service = type === "granted" ? LOCK_SERVICE_ID : STORAGE_ID;
+  return `# @expect ${service} send ${JSON.stringify({ to: worker, message: { type } })}`;
 }

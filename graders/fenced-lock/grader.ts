@@ -27,7 +27,7 @@ import {
   oldTokensRefused,
 } from "@/exercises/fenced-lock/file_checks.ts";
 import { largerTokens, oneHolder } from "@/exercises/fenced-lock/lease_checks.ts";
-import { createLineCommand, spawn } from "@/exercises/fenced-lock/workers.ts";
+import { createLineCommand, expectAnswer, spawn } from "@/exercises/fenced-lock/workers.ts";
 import { WORLD } from "@/exercises/fenced-lock/world.ts";
 
 // ---- Networks ---------------------------------------------------------------------------------
@@ -120,9 +120,24 @@ function createScriptedPlan(name: string, lines: string, workers = TWO_WORKERS):
 }
 
 /** n3 gets the lock, and its first request to the storage is under way. */
-const LOCK_SCRIPT = `command n3 "tea"\ndeliver n3>n1?\ndeliver n1>n3?`;
+const LOCK_SCRIPT = `command n3 "tea"\ndeliver n3>n1?\ndeliver n1>n3?\n${
+  expectAnswer("granted", "n3")
+}`;
 /** n3 also gets the file, and its write is under way. */
-const LOCK_AND_READ_SCRIPT = `${LOCK_SCRIPT}\ndeliver n3>n2?\ndeliver n2>n3?`;
+const LOCK_AND_READ_SCRIPT = `${LOCK_SCRIPT}\ndeliver n3>n2?\ndeliver n2>n3?\n${
+  expectAnswer("content", "n3")
+}`;
+
+/** n3 and then n4 read the file. n3's write comes after that. */
+const TWO_READS_SCRIPT = `${scriptReadAndPause("n3", "tea")}${expectAnswer("content", "n3")}
+  ${scriptReadAndPause("n4", "milk")}${expectAnswer("content", "n4")}\n`;
+
+/** n3 continues, and its old write reaches the storage. */
+const LATE_WRITE_SCRIPT = `resume n3
+  deliver n2>n3?
+  deliver n3>n2?
+  ${expectAnswer("refused", "n3")}
+  run 300ms`;
 
 /**
  * Returns lines in which a worker gets the lock, and pauses just before the file reaches it. They
@@ -168,9 +183,11 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n4>n1?
     deliver n1>n4?
     deliver n4>n2?
+    ${expectAnswer("content", "n4")}
     resume n3
     deliver n2>n3?
     deliver n3>n2?
+    ${expectAnswer("refused", "n3")}
     `,
   ),
   ...[
@@ -180,8 +197,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
   ].map((what, restartCount) =>
     createScriptedPlan(
       `${what} between the next worker's read and a late write`,
-      scriptReadAndPause("n3", "tea") + scriptReadAndPause("n4", "milk") +
-        `${"crash n2\nrestart n2\n".repeat(restartCount)}resume n3\nrun 300ms`,
+      TWO_READS_SCRIPT + "crash n2\nrestart n2\n".repeat(restartCount) + LATE_WRITE_SCRIPT,
     )
   ),
   ...[1, 2, 3].map((effectCount) =>
@@ -189,16 +205,22 @@ const SCRIPTED_PLANS: readonly Plan[] = [
       `the storage crashes after call ${effectCount} for the next worker's read`,
       scriptReadAndPause("n3", "tea") +
         scriptReadAndPause("n4", "milk", `deliver n4>n2, crash after ${effectCount}?`) +
-        "restart n2?\nresume n3\nrun 300ms",
+        `# @expect n2 crash\nrestart n2?\n${LATE_WRITE_SCRIPT}`,
     )
   ),
   createScriptedPlan(
     "a write arrives minutes after the next worker is done",
-    `${scriptReadAndPause("n3", "tea")}command n4 "milk"\nlinger ${OUTAGE_MS_MAX - 200}ms`,
+    `${scriptReadAndPause("n3", "tea")}command n4 "milk"
+    linger ${OUTAGE_MS_MAX - 200}ms
+    # @expect n4 reply
+    ${LATE_WRITE_SCRIPT}`,
   ),
   createScriptedPlan(
     "a write arrives after the next worker is done",
-    `${LOCK_AND_READ_SCRIPT}\npause n3\nrun 0ms\ncommand n4 "milk"\nrun 1500ms\nresume n3`,
+    `${scriptReadAndPause("n3", "tea")}command n4 "milk"
+    run 2500ms
+    # @expect n4 reply
+    ${LATE_WRITE_SCRIPT}`,
   ),
   createScriptedPlan(
     "the lock service crashes while n3 has the lock",
@@ -207,6 +229,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
   createScriptedPlan(
     "the lock service crashes between two leases",
     `command n3 "tea"\nrun 300ms
+    # @expect n3 reply
     crash n1\nrestart n1\ncommand n4 "milk"`,
   ),
   createScriptedPlan(
@@ -222,7 +245,9 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n2>n4?
     deliver n4>n2?
     deliver n2>n4?
+    # @expect n4 reply
     deliver n3>n2 all?
+    ${expectAnswer("refused", "n3")}
     command n4 "rice"
     `,
   ),
@@ -246,7 +271,9 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n3>n1?
     command n4 "milk"
     deliver n4>n1?
+    ${expectAnswer("granted", "n4")}
     deliver n3>n1?
+    # @expect n1 deliver {"message": {"type": "release"}}
     command n5 "rice"
     deliver n5>n1?
     `,
@@ -256,14 +283,19 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     "the storage restarts with unusual lines in its file",
     [
       ...WORLD.values.line.unusual.map((line) => `command n3 ${JSON.stringify(line)}`),
-      `run 3000ms\ncrash n2\nrestart n2\ncommand n4 "milk"`,
+      `run 3000ms\n# @expect n3 reply {"id": "c${WORLD.values.line.unusual.length}"}\ncrash n2\nrestart n2\ncommand n4 "milk"`,
     ].join("\n"),
   ),
   // A home-made file format may fail only for a line that comes first, last or alone.
   ...WORLD.values.line.unusual.map((line, index) =>
     createScriptedPlan(
       `the storage restarts with only unusual line ${index + 1} in its file`,
-      `command n3 ${JSON.stringify(line)}\nrun 2500ms\ncrash n2\nrestart n2\ncommand n4 "milk"`,
+      `command n3 ${JSON.stringify(line)}
+      run 2500ms
+      # @expect n3 reply
+      crash n2
+      restart n2
+      command n4 "milk"`,
     )
   ),
   // Workers release the lock early. Waiting for the end of every lease would take too long.
@@ -277,6 +309,13 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     FIVE_WORKERS,
   ),
 ];
+
+const LONG_SCENARIO: Scenario = {
+  nodes: ["n1", "n2", ...TWO_WORKERS],
+  spawn,
+  stepsMax: 400,
+  settleMs: ADDED_WITHIN_MS,
+};
 
 const LEASE_COUNT = 1_010;
 
@@ -297,7 +336,7 @@ function scriptLease(index: number): string {
  */
 const MANY_LEASES_PLAN = planLongHistory(
   "the lock service crashes after a thousand leases",
-  { nodes: ["n1", "n2", ...TWO_WORKERS], spawn, stepsMax: 400, settleMs: ADDED_WITHIN_MS },
+  LONG_SCENARIO,
   {
     commands: Array.from({ length: LEASE_COUNT }, (_, index) => scriptLease(index)),
     waitMsMax: ADDED_WITHIN_MS,
@@ -308,7 +347,7 @@ const MANY_LEASES_PLAN = planLongHistory(
 
 const LONG_HISTORY_PLAN = planLongHistory(
   "the lock service and the storage crash after many lines",
-  { nodes: ["n1", "n2", ...TWO_WORKERS], spawn, stepsMax: 400, settleMs: ADDED_WITHIN_MS },
+  LONG_SCENARIO,
   {
     commands: Array.from(
       { length: WORLD.commands.countMax - 1 },
@@ -319,19 +358,27 @@ const LONG_HISTORY_PLAN = planLongHistory(
   },
 );
 
-/** Enough lines for a batch of 256, and few enough for the world's limit. */
-const BATCH_LINE_COUNT = 260;
+/** Enough lines for a batch of 128. Longer files take long to copy. */
+const BATCH_LINES = Array.from({ length: 132 }, (_, index) => `command n3 "${index + 1}"`);
+
+const BATCH_PLANS: readonly Plan[] = [
+  planEdges("a crash at the edge of a batch", BATCH_LINES),
+  planEdges(
+    "a crash at the edge of a block of tokens",
+    Array.from({ length: 260 }, (_, index) => scriptLease(index)),
+  ),
+  planLongHistory("the lock service and the storage restart after each line", LONG_SCENARIO, {
+    commands: BATCH_LINES.map((line) => `crash n1\nrestart n1\ncrash n2\nrestart n2\n${line}`),
+    waitMsMax: ADDED_WITHIN_MS,
+    ending: `command n4 "milk"`,
+  }),
+];
 
 /** After the crash, n4 goes first: to n3, a token that it has had before is only a repeated grant. */
-const BATCH_EDGES_PLAN = planBatchEdges(
-  "a crash at the edge of a batch",
-  { nodes: ["n1", "n2", ...TWO_WORKERS], spawn, stepsMax: 400, settleMs: ADDED_WITHIN_MS },
-  {
-    commands: Array.from({ length: BATCH_LINE_COUNT }, (_, index) => `command n3 "${index + 1}"`),
-    waitMsMax: ADDED_WITHIN_MS,
-    ending: `pause n3\ndrop n3>n1 all?\ncommand n4 "milk"\nrun 2500ms`,
-  },
-);
+function planEdges(name: string, commands: readonly string[]): Plan {
+  const ending = `pause n3\ndrop n3>n1 all?\ncommand n4 "milk"\nrun 2500ms`;
+  return planBatchEdges(name, LONG_SCENARIO, { commands, waitMsMax: ADDED_WITHIN_MS, ending });
+}
 
 function createClients(context: ClientContext<SwarmSetup>): Clients {
   const { scenario, values, pickNode, commandCount } = context;
@@ -427,7 +474,7 @@ const PLANS: readonly Plan[] = [
   ),
   LONG_HISTORY_PLAN,
   MANY_LEASES_PLAN,
-  BATCH_EDGES_PLAN,
+  ...BATCH_PLANS,
   planSwarm(WORLD, {
     work: 125_000,
     setUp: (nodes) => ({ nodes, spawn }),
@@ -486,7 +533,7 @@ export const suite: Suite = {
     ),
     createCheck(
       "larger-tokens",
-      "Each lease has a larger token than all leases before it.",
+      "Each lease has a positive token, larger than those of all leases before it.",
       largerTokens,
     ),
     createCheck(

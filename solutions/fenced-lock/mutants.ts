@@ -549,4 +549,31 @@ export default {
       [`save("file", this.file);`, `save("file", [token, lines.join("\\n")]);`],
     ],
   },
+  block_is_reserved_late: {
+    fails: "larger-tokens",
+    why:
+      "It saves a limit for the next 12 tokens, but only after it has gone one past the old limit. A crash right then repeats that token.",
+    edits: [
+      [
+        "  private lease: Lease = { token: 0 };\n",
+        "  private lease: Lease = { token: 0 };\n  private limit = 0;\n",
+      ],
+      [
+        "    // Nobody knows how much",
+        "    this.limit = this.lease.token + 12;\n    // Nobody knows how much",
+      ],
+      [
+        '    this.context.save("lease", lease);\n',
+        `    if (lease.token > this.limit + 1) this.limit += 12;
+    this.context.save("lease", { ...lease, token: this.limit });
+`,
+      ],
+    ],
+  },
+  answers_without_a_file: {
+    fails: "nothing-lost",
+    why:
+      "The storage saves only the token. After a restart its answers have no lines at all, so the workers wait forever.",
+    edits: [['this.context.save("file", this.file);', 'this.context.save("file", { token });']],
+  },
 } satisfies Mutants;
