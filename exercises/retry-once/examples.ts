@@ -53,6 +53,7 @@ const lostReplyPlan = createScriptedPlan(
   `
   command n2 {"number":"A1","cents":350}
   deliver n2>n1?
+  # @expect n1 apply
   drop n1>n2?
   `,
 );
@@ -93,7 +94,7 @@ export const suite: Suite = {
     },
     {
       name: "survives-crashes",
-      promise: "No order is forgotten after a crash.",
+      promise: "Every order is charged, even if nodes crash.",
       monitor: everyOrderCharged,
       plans: [crashesPlan],
     },

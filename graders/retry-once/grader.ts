@@ -6,6 +6,7 @@ import {
   type NodeId,
   OUTAGE_MS_MAX,
   type Plan,
+  planBatchEdges,
   planCrashPoints,
   planLongHistory,
   planSwarm,
@@ -102,14 +103,18 @@ function createScriptedPlan(name: string, lines: string): Plan {
 
 const PAY_ORDER_A1 = `command n2 {"number":"A1","cents":350}`;
 const PAY_ORDER_A2 = `command n2 {"number":"A2","cents":350}`;
+/** The first request is under way, even if the shop sends it from a short timer. */
+const REQUEST_A1 = `${PAY_ORDER_A1}\nawait n2 > n1\n# @expect n2 send`;
+/** The bank has charged the order, and its answer is under way. */
+const CHARGE_A1 = `${REQUEST_A1}\ndeliver n2>n1?\nawait n1 > n2\n# @expect n1 apply`;
 
 const SCRIPTED_PLANS: readonly Plan[] = [
   createScriptedPlan("one payment", PAY_ORDER_A1),
-  createScriptedPlan("the request gets lost", `${PAY_ORDER_A1}\ndrop n2>n1?`),
-  createScriptedPlan("the answer gets lost", `${PAY_ORDER_A1}\ndeliver n2>n1?\ndrop n1>n2?`),
+  createScriptedPlan("the request gets lost", `${REQUEST_A1}\ndrop n2>n1?`),
+  createScriptedPlan("the answer gets lost", `${CHARGE_A1}\ndrop n1>n2?`),
   createScriptedPlan(
     "the request arrives twice",
-    `${PAY_ORDER_A1}\nduplicate n2>n1?\ndeliver n2>n1 all?`,
+    `${REQUEST_A1}\nduplicate n2>n1?\ndeliver n2>n1 all?`,
   ),
   createScriptedPlan("two customers pay the same amount", `${PAY_ORDER_A1}\n${PAY_ORDER_A2}`),
   createScriptedPlan(
@@ -123,22 +128,28 @@ const SCRIPTED_PLANS: readonly Plan[] = [
   // After the restart, there are no new customers, so the shop must continue by itself.
   createScriptedPlan(
     "the shop crashes before the answer arrives",
-    `${PAY_ORDER_A1}\ndeliver n2>n1?\ncrash n2\nrun 50ms\nrestart n2\nrun 300ms`,
+    `${CHARGE_A1}\ncrash n2\nrun 50ms\nrestart n2\nrun 300ms`,
   ),
   createScriptedPlan(
     "the bank crashes after its answer got lost",
-    `${PAY_ORDER_A1}\ndeliver n2>n1?\ndrop n1>n2?\ncrash n1\nrestart n1\n${PAY_ORDER_A2}`,
+    `${CHARGE_A1}\ndrop n1>n2?\ncrash n1\nrestart n1\n${PAY_ORDER_A2}`,
   ),
   createScriptedPlan(
     "an old request arrives after a newer order",
     `
-    ${PAY_ORDER_A1}
+    ${REQUEST_A1}
     duplicate n2>n1?
     deliver n2>n1?
+    await n1 > n2
     deliver n1>n2?
+    # @expect n2 reply
     ${PAY_ORDER_A2}
-    run 90ms
-    deliver n2>n1 all?
+    await n2 > n1
+    deliver n2>n1#3?
+    await n1 > n2
+    # @expect n1 apply {"command": {"number": "A2"}}
+    deliver n2>n1#2?
+    # @expect n1 deliver {"message": {"number": "A1"}}
     `,
   ),
   createScriptedPlan("the bank is away for two seconds", `crash n1\n${PAY_ORDER_A1}\nrun 2000ms`),
@@ -153,6 +164,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     cut n1 > n2
     ${PAY_ORDER_A1}
     run 200ms
+    # @expect n1 apply
     crash n2
     linger ${OUTAGE_MS_MAX - 400}ms
     command n3 {"number":"A2","cents":350}
@@ -190,18 +202,44 @@ const STEADY_ORDERS_PLAN = createScriptedPlan(
   ].join("\n"),
 );
 
+const LONG_SCENARIO: Scenario = {
+  nodes: ["n1", "n2"],
+  spawn,
+  stepsMax: 400,
+  settleMs: CONFIRMED_WITHIN_MS,
+};
+
+function listPayments(length: number): string[] {
+  return Array.from({ length }, (_, index) => `command n2 {"number":"A${index + 1}","cents":350}`);
+}
+
+const PAY_ORDER_B1 = `command n2 {"number":"B1","cents":350}`;
+
 const LONG_HISTORY_PLAN = planLongHistory(
   "the first request arrives again after many orders",
-  { nodes: ["n1", "n2"], spawn, stepsMax: 400, settleMs: CONFIRMED_WITHIN_MS },
+  LONG_SCENARIO,
   {
-    commands: Array.from(
-      { length: WORLD.commands.countMax - 1 },
-      (_, index) => `command n2 {"number":"A${index + 1}","cents":350}`,
-    ),
+    commands: listPayments(WORLD.commands.countMax - 1),
     waitMsMax: CONFIRMED_WITHIN_MS,
-    ending: `command n2 {"number":"B1","cents":350}\ncrash n1\ncrash n2`,
+    ending: `${PAY_ORDER_B1}\ncrash n1\ncrash n2`,
   },
 );
+
+/** Their lengths are enough for batches of 256 and 128. */
+const BATCH_PLANS: readonly Plan[] = [
+  planBatchEdges("a crash at the edge of a batch", LONG_SCENARIO, {
+    commands: listPayments(260),
+    waitMsMax: CONFIRMED_WITHIN_MS,
+    ending: `${PAY_ORDER_B1}\nrun 500ms`,
+  }),
+  planLongHistory("both nodes restart after each order", LONG_SCENARIO, {
+    commands: listPayments(130).map((line) =>
+      `crash n1\nrestart n1\ncrash n2\nrestart n2\n${line}`
+    ),
+    waitMsMax: CONFIRMED_WITHIN_MS,
+    ending: PAY_ORDER_B1,
+  }),
+];
 
 const PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
@@ -257,6 +295,7 @@ const PLANS: readonly Plan[] = [
     10,
   ),
   LONG_HISTORY_PLAN,
+  ...BATCH_PLANS,
   planSwarm(WORLD, {
     work: 135_000,
     setUp: (nodes) => ({ nodes, spawn }),

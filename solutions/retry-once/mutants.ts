@@ -500,4 +500,24 @@ const MAX_NODES = 9;`,
       "this.context.apply(1_000 + Math.floor(1e9 * this.context.random()), paid.body);",
     ], ["  load(key: string): unknown;", "  load(key: string): unknown;\n  random(): number;"]],
   },
+  journal_is_cleared_first: {
+    fails: "right-lines",
+    why:
+      "After every eight orders, the bank moves its journal into an archive. It clears the journal first, so a crash in between loses them.",
+    edits: [
+      [
+        '    this.charged = (this.context.load("charged") ?? []) as Order[];\n',
+        `    const parts = ["archive", "journal"].map((key) => this.context.load(key) ?? []);
+    this.charged = parts.flat() as Order[];
+`,
+      ],
+      [
+        '      this.context.save("charged", this.charged);\n',
+        `      const { length } = this.charged;
+      this.context.save("journal", this.charged.slice(length - length % 8));
+      if (length % 8 === 0) this.context.save("archive", this.charged);
+`,
+      ],
+    ],
+  },
 } satisfies Mutants;
