@@ -74,9 +74,12 @@ const lateWritePlan = scriptedPlan(
   `
   command n1 {"op":"write","value":"Ana"}
   exchange n1 n2
+  # @expect n1 reply
   command n2 {"op":"write","value":"Ben"}
   exchange n2 n3
+  # @expect n2 reply
   exchange n1 n3
+  # @expect n3 deliver {"message": {"store": {"value": "Ana"}}}
   command n3 {"op":"read"}
   exchange n1 n3
   `,
@@ -87,8 +90,10 @@ const TWO_READS_SCRIPT = `
   deliver all
   command n2 {"op":"read"}
   exchange n2 n3
+  # @expect n2 reply
   command n3 {"op":"read"}
   exchange n2 n3
+  # @expect n3 reply
 `;
 
 /** Both writes find the same version. Ben is the first to reach n2, and Ana the first to reach n3. */
@@ -102,7 +107,9 @@ const twoWritersPlan = scriptedPlan(
   deliver n2>n3?
   deliver n3>n2?
   exchange n2
+  # @expect n2 send {"message": {"store": {"number": 1}}}
   exchange n1 n3
+  # @expect n1 send {"message": {"store": {"number": 1}}}
   ${TWO_READS_SCRIPT}`,
 );
 
@@ -117,6 +124,7 @@ const busyWriterPlan = scriptedPlan(
   deliver n1>n2 all?
   deliver n2>n1 all?
   deliver n1>n2#4?
+  # @expect n2 deliver {"message": {"store": {"value": "Ben"}}}
   ${TWO_READS_SCRIPT}`,
 );
 
@@ -177,8 +185,10 @@ const unfinishedWritePlan = scriptedPlan(
   drop n1>n3 all?
   command n2 {"op":"read"}
   exchange n1 n2
+  # @expect n2 reply {"result": "Ana"}
   command n3 {"op":"read"}
   exchange n2 n3
+  # @expect n3 reply
   `,
 );
 

@@ -121,6 +121,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     `
     command n1 {"op":"write","value":"Ana"}
     run 300ms
+    # @expect n1 reply
     command n3 {"op":"read"}
     `,
   ),
@@ -131,6 +132,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     partition n1 n2 | n3
     command n1 {"op":"write","value":"Ana"}
     run 600ms
+    # @expect n1 reply
     heal
     command n3 {"op":"read"}
     `,
@@ -143,11 +145,14 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     partition n1 n2 | n3
     command n1 {"op":"write","value":"Ana"}
     run 600ms
+    # @expect n1 reply
     command n2 {"op":"write","value":"Ben"}
     run 600ms
+    # @expect n2 reply
     heal
     command n3 {"op":"write","value":"Cem"}
     run 600ms
+    # @expect n3 reply
     command n1 {"op":"read"}
     `,
   ),
@@ -171,6 +176,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     command n1 {"op":"write","value":"Ana"}
     command n1 {"op":"write","value":"Ben"}
     run 300ms
+    # @expect n1 reply
     command n2 {"op":"read"}
     run 300ms
     command n3 {"op":"read"}
@@ -187,9 +193,35 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     await n1 > n2?
     command n1 {"op":"write","value":"Ana"}
     ${"await n1 > n3?\nexchange n1 n3?\n".repeat(2)}
+    # @expect n1 reply
     command n2 {"op":"read"}
     deliver n1>n2?
+    # @expect n2 deliver {"message": {"copy": {"value": null}}}
     drop n1>n2 all?
+    `,
+  ),
+  // n1 may repeat its second round. If it starts over, Ana gets a new version and replaces Ben.
+  createScriptedPlan(
+    "a write is replaced while its node is cut off",
+    THREE_NODES,
+    `
+    command n1 {"op":"write","value":"Ana"}
+    await n1
+    exchange n1
+    deliver n1>n2 all?
+    await n2 > n1
+    deliver n2>n1 all?
+    exchange n1
+    deliver n1>n2 all?
+    partition n1 | n2 n3
+    command n2 {"op":"read"}
+    run 600ms
+    # @expect n2 reply {"result": "Ana"}
+    command n2 {"op":"write","value":"Ben"}
+    run 5000ms
+    # @expect n2 reply {"result": "Ben"}
+    settle ${ANSWERED_WITHIN_MS}ms
+    command n3 {"op":"read"}
     `,
   ),
   // A script cannot wait for answers, so all its commands must fit into the backlog.
@@ -207,6 +239,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
       `
       command n1 {"op":"write","value":"Ana"}
       run 300ms
+      # @expect n1 reply
       command n1 {"op":"write","value":${JSON.stringify(value)}}
       run 300ms
       command n2 {"op":"read"}
@@ -322,6 +355,9 @@ const OVERTAKEN_WRITE_SCENARIO: Scenario = {
     })),
   ],
 };
+
+/** Their links stay slow after the faults have ended, so they prove nothing about progress. */
+const SLOW_SCENARIOS = [SLOW_WRITES_SCENARIO, OVERTAKEN_WRITE_SCENARIO];
 
 /** More than nine versions, one after another: as text, "10" is less than "9". */
 const MANY_VERSIONS_SCENARIO: Scenario = {
@@ -455,7 +491,8 @@ const createCheck = (
 function watchAnswers({ withSilentNodes }: { withSilentNodes: boolean }): Check["monitor"] {
   return (_, scenario) => {
     const { silentNodes = [] } = scenario as Partial<Cluster>;
-    const isJudged = silentNodes.length > 0 === withSilentNodes;
+    const isJudged = silentNodes.length > 0 === withSilentNodes &&
+      !SLOW_SCENARIOS.includes(scenario);
     return isJudged ? everyCommandAnswered() : { observe: () => undefined };
   };
 }

@@ -423,7 +423,7 @@ export default {
     ]],
   },
   timeout_restarts_batch: {
-    fails: "answers",
+    fails: "latest-write",
     why:
       "A timeout starts the batch over, so a write gets a second timestamp and takes effect twice.",
     of: "variants/one_batch_at_a_time",
