@@ -227,7 +227,8 @@ function findRepeatedPut(answer: Answer, writes: Writes): Violation | undefined 
 
 /** Finds a write that the answer must show, since no `put` can have come after it, and does not. */
 function findMissedWrite({ call, value }: Answer, writes: Writes): Call<Write> | undefined {
-  if (typeof value !== "string") return;
+  // An answer such as "OK" is wrong, but says nothing about the key's value.
+  if (typeof value !== "string" || (value !== "" && !value.includes("+"))) return;
   const { distinctParts } = splitValue(value);
   const puts = writes.filter(({ command }) => command.op === "put");
   // The cheapest test comes first: the last put excuses most writes.

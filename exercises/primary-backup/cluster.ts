@@ -40,6 +40,27 @@ export const RECOVER = `settle ${RECOVERED_WITHIN_MS}ms`;
 /** Gives the servers all the time that they may take to answer. */
 export const AWAIT_ANSWERS = `settle ${ANSWERED_WITHIN_MS}ms`;
 
+/** The first lines of most scripts: both servers have a confirmed write. */
+export const FIRST_WRITE = `run 500ms
+  ${append("n2", "c1", "+1")}
+  run 500ms
+  # @expect n2 reply {"id": "c1"}`;
+
+/** Returns a comment which says that the view service has just made a server the primary. */
+export function expectPrimary(server: NodeId): string {
+  return `# @expect n1 save {"value": {"view": {"primary": "${server}"}}}`;
+}
+
+/** Returns lines in which a primary crashes, and its backup has time to take over. */
+export function failOver(primary: NodeId, backup: NodeId): string {
+  return `crash ${primary}\nrun 1000ms\n${expectPrimary(backup)}`;
+}
+
+/** Returns lines in which a server gets a read, and has time to answer it. */
+export function read(server: NodeId, id: string): string {
+  return `${get(server, id)}\nrun 500ms\n# @expect ${server} reply {"id": "${id}"}`;
+}
+
 export function get(server: NodeId, id: string, key = "cart"): string {
   return request(server, { id, op: "get", key });
 }

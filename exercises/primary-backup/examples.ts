@@ -1,6 +1,16 @@
 import { scriptedPlan, type Suite } from "@/engine/mod.ts";
 import { CHECKS, EXPORTS } from "./checks.ts";
-import { append, AWAIT_ANSWERS, cluster, get, put, RECOVER } from "./cluster.ts";
+import {
+  append,
+  AWAIT_ANSWERS,
+  cluster,
+  expectPrimary,
+  failOver,
+  get,
+  put,
+  read,
+  RECOVER,
+} from "./cluster.ts";
 import { WORLD } from "./world.ts";
 
 export const HEALTHY_PLAN = scriptedPlan(
@@ -30,10 +40,8 @@ export const FAILOVER_PLAN = scriptedPlan(
   `run 500ms
   ${append("n2", "c1", "+tea")}
   run 500ms
-  crash n2
-  run 1000ms
-  ${get("n3", "c2")}
-  run 500ms`,
+  ${failOver("n2", "n3")}
+  ${read("n3", "c2")}`,
 );
 
 /** n4 gets the write, and the record of it, only as a part of the whole state. */
@@ -43,14 +51,11 @@ const twoFailoversPlan = scriptedPlan(
   `run 500ms
   ${append("n2", "c1", "+tea")}
   run 500ms
-  crash n2
-  run 1000ms
+  ${failOver("n2", "n3")}
   ${append("n3", "c2", "+milk")}
   run 500ms
-  crash n3
-  run 1000ms
-  ${get("n4", "c3")}
-  run 500ms
+  ${failOver("n3", "n4")}
+  ${read("n4", "c3")}
   ${append("n4", "c1", "+tea")}
   run 500ms`,
 );
@@ -61,6 +66,7 @@ const oldPrimaryPlan = scriptedPlan(
   `run 500ms
   partition n1 | n2
   run 1000ms
+  ${expectPrimary("n3")}
   ${append("n3", "c1", "+tea")}
   run 500ms
   ${get("n2", "c2")}
@@ -93,10 +99,8 @@ const gapPlan = scriptedPlan(
   drop n2>n3 all?
   ${append("n2", "c2", "+milk")}
   run 500ms
-  crash n2
-  run 1000ms
-  ${get("n3", "c3")}
-  run 500ms`,
+  ${failOver("n2", "n3")}
+  ${read("n3", "c3")}`,
 );
 
 const restartedBackupPlan = scriptedPlan(
@@ -108,10 +112,8 @@ const restartedBackupPlan = scriptedPlan(
   crash n3
   restart n3
   run 1000ms
-  crash n2
-  run 1000ms
-  ${get("n3", "c2")}
-  run 500ms`,
+  ${failOver("n2", "n3")}
+  ${read("n3", "c2")}`,
 );
 
 /** The scripts that the hidden suite runs, too. */
@@ -150,6 +152,7 @@ const STAGE_PLANS = [
     run 250ms
     crash n2
     run 350ms
+    ${expectPrimary("n3")}
     ${get("n3", "c2")}
     ${append("n3", "c1", "+tea")}
     run 60ms`,
@@ -179,9 +182,12 @@ const STAGE_PLANS = [
     ${append("n2", "c1", "+tea")}
     deliver n2>n3#3?
     deliver n3>n2 all?
+    # @expect n2 reply {"id": "c1"}
     run 60ms
+    # @expect n3 deliver {"message": {"type": "state"}}
     crash n2
     run 350ms
+    ${expectPrimary("n3")}
     ${get("n3", "c2")}
     run 60ms`,
   ),

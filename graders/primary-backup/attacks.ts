@@ -21,6 +21,7 @@ import {
   work,
 } from "./moves.ts";
 import { repeatExchange } from "./repeated_exchange.ts";
+import { bringBackOldState } from "./returning_server.ts";
 
 // ---- Mistakes that need a rare order of events --------------------------------------------------
 
@@ -238,6 +239,7 @@ export const SAFETY_PLANS: readonly Plan[] = [
   planAttack("many views", 3, 8, changeViewsOften),
   planMoves("two servers change roles", 2, 200, audit),
   planMoves("three servers change roles", 3, 120, audit),
+  planAttack("a server returns with old state", 3, 120, bringBackOldState),
   planAttack("a larger state is barely copied", 2, 16, (run) => failAfterTransfer(run, [35, 75])),
   planAttack("a large state is barely copied", 2, 12, (run) => failAfterTransfer(run, [130, 270])),
   planAttack("old messages keep arriving", 2, 1, repeatOldMessages),

@@ -4,14 +4,16 @@ import { CHECKS, EXPORTS } from "@/exercises/primary-backup/checks.ts";
 import { FAILOVER_PLAN, HEALTHY_PLAN, PUBLIC_PLANS } from "@/exercises/primary-backup/examples.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
 import { RECOVERY_PLANS, SAFETY_PLANS } from "./attacks.ts";
+import { BATCH_PLANS } from "./batch_edges.ts";
 import { OUTAGE_PLANS } from "./long_outages.ts";
 import { HISTORY_PLAN, SCRIPTED_PLANS } from "./scripts.ts";
 import { STEADY_LOAD_PLANS } from "./steady_load.ts";
 import { SWARM_PLAN } from "./swarm.ts";
+import { EMPTY_BACKUP_PLAN, nothingLostOrVanished } from "./vanished_write.ts";
 
 const commonPlans = [...PUBLIC_PLANS, ...SCRIPTED_PLANS, SWARM_PLAN];
 const progressPlans = [...commonPlans, ...RECOVERY_PLANS, ...STEADY_LOAD_PLANS, ...OUTAGE_PLANS];
-const safetyPlans = [...commonPlans, ...SAFETY_PLANS, HISTORY_PLAN];
+const safetyPlans = [...commonPlans, ...SAFETY_PLANS, ...BATCH_PLANS, HISTORY_PLAN];
 
 export const suite: Suite = {
   slug: "primary-backup",
@@ -29,7 +31,11 @@ export const suite: Suite = {
   checks: [
     { ...CHECKS.acknowledges, plans: progressPlans },
     { ...CHECKS.answers, plans: progressPlans },
-    { ...CHECKS.nothingLost, plans: safetyPlans },
+    {
+      ...CHECKS.nothingLost,
+      monitor: nothingLostOrVanished,
+      plans: [...safetyPlans, EMPTY_BACKUP_PLAN],
+    },
     { ...CHECKS.freshReads, plans: safetyPlans },
     { ...CHECKS.once, plans: safetyPlans },
     { ...CHECKS.oneCopy, plans: safetyPlans },

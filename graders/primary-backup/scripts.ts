@@ -4,8 +4,12 @@ import {
   append,
   AWAIT_ANSWERS,
   cluster,
+  expectPrimary,
+  failOver,
+  FIRST_WRITE,
   get,
   put,
+  read,
   RECOVER,
   request,
 } from "@/exercises/primary-backup/cluster.ts";
@@ -23,23 +27,11 @@ const READ_IN_TIME = `${RECOVER}
   ${get("n2", "c3")}
   ${AWAIT_ANSWERS}`;
 
-/** The first lines of most scripts: both servers have a confirmed write. */
-const FIRST_WRITE = `run 500ms
-  ${append("n2", "c1", "+1")}
-  run 500ms`;
-
-/** Returns lines in which a primary crashes, and its backup has time to take over. */
-function failOver(primary: NodeId): string {
-  return `crash ${primary}\nrun 1000ms`;
-}
-
-function read(server: NodeId, id: string): string {
-  return `${get(server, id)}\nrun 500ms`;
-}
-
 /** Returns lines that send these commands to n2, n3 and n4 in turn, as each becomes the primary. */
 function repeatAfterFailovers(lines: (primary: NodeId) => string): string {
-  return [lines("n2"), failOver("n2"), lines("n3"), failOver("n3"), lines("n4")].join("\n");
+  return [lines("n2"), failOver("n2", "n3"), lines("n3"), failOver("n3", "n4"), lines("n4")].join(
+    "\n",
+  );
 }
 
 /** Each pair is a key and the id of its write. In a plain object, some of them already exist. */
@@ -83,6 +75,7 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     `${FIRST_WRITE}
     partition n1 | n2
     run 1000ms
+    ${expectPrimary("n3")}
     ${append("n3", "c2", "+2")}
     run 500ms
     ${put("n2", "c3", "+1")}
@@ -109,14 +102,14 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     cluster(3),
     `${FIRST_WRITE}
     cut n3 > n4
-    ${failOver("n2")}
+    ${failOver("n2", "n3")}
     drop n3>n4 all?
     heal
     ${request("n3", { id: "c2", op: "append", key: "list", value: "+2" })}
     await n3
     exchange n1 n3 n4
     drop n3>n4 all?
-    ${failOver("n3")}
+    ${failOver("n3", "n4")}
     ${read("n4", "c3")}`,
   ),
   scriptedPlan(
@@ -130,7 +123,7 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     run 500ms
     ${append("n2", "c1", "+1")}
     run 500ms
-    ${failOver("n2")}
+    ${failOver("n2", "n3")}
     ${append("n3", "c1", "+1")}
     ${read("n3", "c3")}
     cut n3 > n2
@@ -141,7 +134,10 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     ${AWAIT_ANSWERS}`,
   ),
   ...OUTAGES_MS.flatMap((ms) => planOutages(`for ${ms} ms`, `linger ${ms}ms\n${READ_IN_TIME}`)),
-  ...planOutages("before a failover", `${LONG_OUTAGE}\n${failOver("n2")}\n${read("n3", "c3")}`),
+  ...planOutages(
+    "before a failover",
+    `${LONG_OUTAGE}\ncrash n2\nrun 1000ms\n${get("n3", "c3")}\nrun 500ms`,
+  ),
   scriptedPlan(
     "clocks jump back while messages are lost",
     cluster(2),
@@ -176,17 +172,21 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     `${FIRST_WRITE}
     partition n1 | n2
     run 1000ms
+    ${expectPrimary("n3")}
     ${append("n3", "c2", "+2")}
     ${read("n3", "c3")}
-    ${read("n2", "c4")}
+    ${get("n2", "c4")}
+    run 500ms
     ${RECOVER}
     ${append("n3", "c5", "+5")}
     ${AWAIT_ANSWERS}
     partition n1 | n3
     run 1000ms
+    ${expectPrimary("n2")}
     ${append("n2", "c6", "+6")}
     run 500ms
-    ${read("n3", "c7")}
+    ${get("n3", "c7")}
+    run 500ms
     ${RECOVER}
     ${get("n2", "c8")}
     ${AWAIT_ANSWERS}`,
@@ -197,7 +197,7 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     `${RECOVER}
     ${listLines(WORLD.commands.backlogMax, (number) => append("n2", `c${number}`, `+${number}`))}
     ${AWAIT_ANSWERS}
-    ${failOver("n2")}
+    ${failOver("n2", "n3")}
     ${read("n3", "c0")}`,
   ),
 ];

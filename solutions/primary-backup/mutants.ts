@@ -340,4 +340,27 @@ export default {
       "if (view !== this.view?.number || view > 256) return;",
     ]],
   },
+  keeps_state_that_looks_current: {
+    fails: "nothing-lost",
+    why:
+      "A returning backup keeps its own state if that has as many writes as the primary's. One of them may never have been confirmed.",
+    edits: [["      else {\n", "      else if (message.answers.size !== this.answers.size) {\n"]],
+  },
+  empty_primary_stays_silent: {
+    fails: "nothing-lost",
+    why:
+      "It acknowledges a view before the backup has the state. A backup that takes over without it refuses all commands.",
+    edits: [
+      ["  private next = 0;\n", "  private next = 0;\n  private hasState = false;\n"],
+      [
+        "    this.next = 0;\n",
+        "    this.next = 0;\n    this.hasState ||= view.number === 1;\n    this.context.acknowledge(view.number);\n",
+      ],
+      ["    // Even a get goes", "    if (!this.hasState) return;\n    // Even a get goes"],
+      [
+        "        this.values = message.values;\n",
+        "        this.hasState = true;\n        this.values = message.values;\n",
+      ],
+    ],
+  },
 } satisfies Mutants;
