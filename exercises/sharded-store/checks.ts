@@ -1,4 +1,5 @@
 import type { Check } from "@/engine/mod.ts";
+import { noShardLost } from "./loss_monitor.ts";
 import { onlyOwnerAnswers } from "./owner_monitor.ts";
 import { ownersAnswer, ownersKeepServing } from "./progress_monitor.ts";
 import { linearizableStore, noRepeatedWrites, noStaleReads } from "./read_monitors.ts";
@@ -7,6 +8,11 @@ export const EXPORTS = { Group: "class" } as const;
 
 /** The checks of both suites, without their plans. */
 export const CHECKS = {
+  nothingLost: {
+    name: "nothing-lost",
+    promise: "A shard with confirmed writes never disappears from all groups.",
+    monitor: noShardLost,
+  },
   answers: {
     name: "answers",
     promise: "After the faults, every shard reaches its owner, which answers every command.",

@@ -11,19 +11,25 @@ export const ANSWERED_WITHIN_MS = WORLD.deadlines.answered.ms;
 export interface Cluster extends Scenario {
   readonly groups: readonly GroupId[];
   readonly firstConfig: Config;
+  /** By group: the server that was created last. Read its group only with `callGuest`. */
+  readonly lastSpawned: ReadonlyMap<GroupId, GroupServer>;
 }
 
 /** Creates a cluster in which the shards begin at these owners. */
 export function createCluster(groups: readonly GroupId[], owners: readonly GroupId[]): Cluster {
   const firstConfig = { number: 0, owners };
+  const lastSpawned = new Map<GroupId, GroupServer>();
   return {
     groups,
     firstConfig,
+    lastSpawned,
     nodes: [CONTROLLER, ...groups],
-    spawn: (context, { Group }) =>
-      context.id === CONTROLLER
-        ? new Controller(context, firstConfig)
-        : new GroupServer(context, firstConfig, Group as GroupClass),
+    spawn(context, { Group }) {
+      if (context.id === CONTROLLER) return new Controller(context, firstConfig);
+      const server = new GroupServer(context, firstConfig, Group as GroupClass);
+      lastSpawned.set(context.id, server);
+      return server;
+    },
     stepsMax: 0,
   };
 }
@@ -60,6 +66,11 @@ export function send(group: GroupId, ...commands: readonly Command[]): string {
 /** Like `send`, and gives the group time to answer. */
 export function ask(group: GroupId, ...commands: readonly Command[]): string {
   return `${send(group, ...commands)}run 150ms\n`;
+}
+
+/** Like `ask`, where a script needs the answer to reach its state. */
+export function complete(group: GroupId, command: Command): string {
+  return `${ask(group, command)}# @expect ${group} reply {"id": "${command.id}"}\n`;
 }
 
 /** Like `send`, and waits without faults until the answers are due. */

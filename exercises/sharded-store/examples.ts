@@ -4,6 +4,7 @@ import {
   ask,
   AWAIT_SHARDS,
   changeLeaders,
+  complete,
   createAdd,
   createGet,
   createPut,
@@ -22,7 +23,7 @@ const SELL = createAdd("a", 1);
 const calmPlan = scriptedPlan(
   "no shard moves",
   TWO_GROUPS,
-  ask("n2", SELL) + ask("n3", createPut("b", 5, 1), createGet("c")) +
+  complete("n2", SELL) + ask("n3", createPut("b", 5, 1), createGet("c")) +
     demand("n2", SELL, createGet("d")),
 );
 
@@ -30,35 +31,37 @@ const calmPlan = scriptedPlan(
 const earlyReadPlan = scriptedPlan(
   "a read before its shard has arrived",
   TWO_GROUPS,
-  `${ask("n2", SELL)}${publish({ 0: "n3" })}deliver n1>n3\n` +
+  `${complete("n2", SELL)}${publish({ 0: "n3" })}deliver n1>n3\nexchange n3\n` +
     `${send("n3", createGet("b"))}exchange n3\n`,
 );
 
 const movePlan = scriptedPlan(
   "a shard moves",
   TWO_GROUPS,
-  ask("n2", SELL) + move({ 0: "n3" }) + ask("n3", createGet("b")) + AWAIT_SHARDS +
+  complete("n2", SELL) + move({ 0: "n3" }) + ask("n3", createGet("b")) + AWAIT_SHARDS +
     demand("n3", SELL, createGet("c")),
 );
 
 const retryPlan = scriptedPlan(
   "a retry at the new owner",
   TWO_GROUPS,
-  ask("n2", SELL) + move({ 0: "n3" }) + ask("n3", SELL) + ask("n3", createGet("b")),
+  complete("n2", SELL) + move({ 0: "n3" }) + complete("n3", SELL) + ask("n3", createGet("b")),
 );
 
 /** n2 appends a command right after it hears of the move, and commits it after the handover. */
 const lateEntryPlan = scriptedPlan(
   "a command arrives as its shard leaves",
   TWO_GROUPS,
-  `${publish({ 0: "n3" })}deliver n1>n2\n${send("n2", SELL)}run 600ms\n` +
+  `${publish({ 0: "n3" })}deliver n1>n2\n${send("n2", SELL)}deliver n2>n2?\n` +
+    `# @expect n2 send {"to": "n3"}\nrun 600ms\n` +
     ask("n3", createGet("b")) + ask("n2", createGet("c")),
 );
 
 const newLeadersPlan = scriptedPlan(
   "new leaders after a move",
   TWO_GROUPS,
-  ask("n2", SELL) + move({ 0: "n3" }) + ask("n3", createAdd("b", 2)) + changeLeaders("n2", "n3") +
+  complete("n2", SELL) + move({ 0: "n3" }) + complete("n3", createAdd("b", 2)) +
+    changeLeaders("n2", "n3") +
     ask("n2", createGet("c")) + ask("n3", createGet("d")) + AWAIT_SHARDS +
     demand("n3", createGet("e")),
 );
@@ -66,14 +69,16 @@ const newLeadersPlan = scriptedPlan(
 const lostMessagesPlan = scriptedPlan(
   "two groups swap shards, and lose messages",
   TWO_GROUPS,
-  `${ask("n2", SELL)}partition n2 | n3\n${move({ 0: "n3", 1: "n2" })}${changeLeaders("n2")}` +
+  `${complete("n2", SELL)}partition n2 | n3\n${move({ 0: "n3", 1: "n2" })}${changeLeaders("n2")}` +
     AWAIT_SHARDS + send("n2", createGet("b", 1)) + demand("n3", createGet("c")),
 );
 
 const missedConfigsPlan = scriptedPlan(
   "a group misses a configuration",
   THREE_GROUPS,
-  `${ask("n2", SELL)}crash n3\n${move({ 0: "n3" })}${move({ 0: "n4" })}restart n3\nrun 900ms\n` +
+  `${complete("n2", SELL)}crash n3\n${move({ 0: "n3" })}${
+    move({ 0: "n4" })
+  }restart n3\nrun 900ms\n` +
     ask("n4", createGet("b")) + AWAIT_SHARDS + demand("n4", createGet("c")),
 );
 
@@ -81,23 +86,25 @@ const missedConfigsPlan = scriptedPlan(
 const hastyConfigsPlan = scriptedPlan(
   "configurations come faster than shards",
   THREE_GROUPS,
-  `${ask("n2", SELL)}pause n2\n${move({ 0: "n3" })}${move({ 0: "n4" })}resume n2\n` +
+  `${complete("n2", SELL)}pause n2\n${move({ 0: "n3" })}${move({ 0: "n4" })}resume n2\n` +
     AWAIT_SHARDS + demand("n4", createGet("b")),
 );
 
 const returnPlan = scriptedPlan(
   "a shard moves away and back",
   TWO_GROUPS,
-  ask("n2", createPut("a", 5)) + move({ 0: "n3" }) + ask("n3", createPut("b", 7)) +
+  complete("n2", createPut("a", 5)) + move({ 0: "n3" }) + complete("n3", createPut("b", 7)) +
     publish({ 0: "n2" }) + `deliver n1>n2\nexchange n2\n${send("n2", createGet("c"))}run 600ms\n` +
-    ask("n2", createPut("a", 5)) + ask("n2", createGet("d")),
+    complete("n2", createPut("a", 5)) + ask("n2", createGet("d")),
 );
 
 /** The old owner hears nothing back, so it repeats the handover after the new owner has written. */
 const lateHandoverPlan = scriptedPlan(
   "a handover arrives twice",
   TWO_GROUPS,
-  `${ask("n2", SELL)}cut n3 > n2\n${move({ 0: "n3" })}${ask("n3", createAdd("b", 2))}run 300ms\n` +
+  `${complete("n2", SELL)}cut n3 > n2\n${move({ 0: "n3" })}${
+    complete("n3", createAdd("b", 2))
+  }run 300ms\n` +
     ask("n3", createGet("c")),
 );
 
@@ -105,8 +112,8 @@ const lateHandoverPlan = scriptedPlan(
 const oldHandoverPlan = scriptedPlan(
   "an old handover arrives after its shard has left",
   THREE_GROUPS,
-  `${ask("n2", SELL)}cut n3 > n2\n${move({ 0: "n3" })}${move({ 0: "n4" })}` +
-    ask("n4", createAdd("b", 2)) + ask("n3", createGet("c")) +
+  `${complete("n2", SELL)}cut n3 > n2\n${move({ 0: "n3" })}${move({ 0: "n4" })}` +
+    complete("n4", createAdd("b", 2)) + ask("n3", createGet("c")) +
     `cut n4 > n3\n${move({ 0: "n3" })}${ask("n3", createGet("d"))}`,
 );
 
@@ -119,7 +126,8 @@ const stuckMovePlan = scriptedPlan(
 const retiredOwnerPlan = scriptedPlan(
   "the old owner is shut down",
   TWO_GROUPS,
-  ask("n2", SELL) + publish({ 0: "n3" }) + AWAIT_SHARDS + shutDown("n2") + changeLeaders("n3") +
+  complete("n2", SELL) + publish({ 0: "n3" }) + AWAIT_SHARDS + demand("n3", createGet("c")) +
+    shutDown("n2") + changeLeaders("n3") +
     demand("n3", createGet("b")),
 );
 

@@ -9,6 +9,8 @@ export default {
   points: 30,
   needs: ["raft-kv"],
   checkHints: {
+    "nothing-lost":
+      "The old owner may delete its copy of a shard only once the new owner has taken it. Look at the entry that deletes it. If it is a receipt, was it for this shard and this configuration, and did its sender really keep the shard? A group must not confirm a handover that it ignores, or leave a configuration while one of its shards is missing.",
     "answers":
       "If the groups were still working through earlier moves, they are too slow: do they start the next one at once, or wait for a timer? If a move stopped, ask who should have retried it, and whether new commands postpone that retry: every entry and every message can get lost. A group must hand over its shards without waiting for its own, and answer a repeated request even in a later configuration. Retries must stay frequent after minutes of outage. After a crash, a group knows only its log.",
     "fresh-reads":

@@ -4,6 +4,7 @@ import {
   type Monitor,
   type MonitorFactory,
   type Observation,
+  selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import type { Command, Config, GroupId } from "./api.ts";
@@ -20,7 +21,10 @@ export const ownersAnswer: MonitorFactory = (_, scenario) =>
 export const ownersKeepServing: MonitorFactory = (_, scenario) =>
   new ProgressMonitor([(scenario as Cluster).firstConfig], "in motion");
 
-/** "at rest" if all groups run, and all shards have had time to arrive. */
+/**
+ * "at rest" if all shards have had time to arrive, and all groups run. After a shutdown, that includes
+ * a shard that its new owner has never served, since it may never have arrived.
+ */
 type Phase = "at rest" | "in motion";
 
 /** A command that its group must answer, unless a fault or a move comes first. */
@@ -39,6 +43,18 @@ interface Calm {
 }
 
 class ProgressMonitor implements Monitor {
+  /** The first observation of every step, and two kinds of effects. */
+  readonly observedKinds = selectKinds(
+    "start",
+    "crash",
+    "skew",
+    "settle",
+    "deliver",
+    "fire",
+    "command",
+    "reply",
+    "save",
+  );
   /** In the order in which they were sent. */
   requests: Request[] = [];
   calm: Calm = { fromMs: 0, untilMs: 0 };
@@ -49,6 +65,8 @@ class ProgressMonitor implements Monitor {
   lastStep = 0;
   /** True once a command was not answered at rest. Its shard may never have arrived. */
   isStuck = false;
+  /** The shards that have moved, and have not been served since. */
+  readonly unservedShards = new Set<number>();
 
   constructor(readonly configs: Config[], readonly judgedPhase: Phase) {}
 
@@ -67,18 +85,13 @@ class ProgressMonitor implements Monitor {
     }
     if (kind === "settle") this.calm.untilMs = timeMs + observation.forMs;
     else if (kind === "command") this.recordCommand(moment, observation);
-    else if (kind === "reply") {
-      this.dismiss(({ command }) => command.id === observation.id);
-    } else if (kind === "save" && observation.key === SHUT_DOWN.op) {
+    else if (kind === "reply") this.recordAnswer(node, observation.id);
+    else if (kind === "save" && observation.key === SHUT_DOWN.op) {
       this.shutDownSteps.set(node, step);
       this.dismiss(({ group }) => group === node);
     }
     const config = readPublishedConfig(node, observation);
-    if (config !== undefined) {
-      this.configs.push(config);
-      this.publishedMs = timeMs;
-      this.dismiss(({ command, group }) => config.owners[command.shard] !== group);
-    }
+    if (config !== undefined) this.recordConfig(config, timeMs);
     return violation;
   }
 
@@ -107,10 +120,28 @@ class ProgressMonitor implements Monitor {
     if (command === undefined || this.shutDownSteps.has(node) || this.isStuck) return;
     const configs = this.configs.slice(this.arrivedNumber);
     if (configs.some(({ owners }) => owners[command.shard] !== node)) return;
-    const isAtRest = configs.length === 1 && this.shutDownSteps.size === 0;
+    const isUnserved = this.unservedShards.has(command.shard);
+    if (isUnserved && configs.length > 1) return;
+    const isAtRest = configs.length === 1 && (this.shutDownSteps.size === 0 || isUnserved);
     if (!isAtRest && this.judgedPhase === "at rest") return;
     const phase = isAtRest ? "at rest" : "in motion";
     this.requests.push({ command, group: node, step, sentMs: timeMs, phase });
+  }
+
+  private recordAnswer(node: GroupId, id: string): void {
+    const request = this.requests.find(({ command }) => command.id === id);
+    if (request === undefined) return;
+    if (request.group === node) this.unservedShards.delete(request.command.shard);
+    this.dismiss(({ command }) => command.id === id);
+  }
+
+  private recordConfig(config: Config, timeMs: number): void {
+    for (const [shard, owner] of this.configs.at(-1)!.owners.entries()) {
+      if (config.owners[shard] !== owner) this.unservedShards.add(shard);
+    }
+    this.configs.push(config);
+    this.publishedMs = timeMs;
+    this.dismiss(({ command, group }) => config.owners[command.shard] !== group);
   }
 
   private dismiss(isOver: (request: Request) => boolean): void {

@@ -44,9 +44,11 @@ export const suite: Suite = {
   world: WORLD,
   scoring: {
     basicWork: { "answers": "a shard moves", "fresh-reads": "a shard moves" },
-    safetyRules: ["fresh-reads", "once", "only-owner", "one-copy"],
+    safetyRules: ["nothing-lost", "fresh-reads", "once", "only-owner", "one-copy"],
   },
   checks: [
+    // A lost shard also stalls, so its cause comes first.
+    { ...CHECKS.nothingLost, plans: PLANS },
     { ...CHECKS.answers, plans: [...PLANS, ...STALL_PLANS, ...HEAVY_PLANS] },
     { ...CHECKS.freshReads, plans: [...PLANS, ...LONG_PLANS, ...HEAVY_PLANS] },
     { ...CHECKS.once, plans: [...PLANS, ...LONG_PLANS, ...HEAVY_PLANS] },

@@ -5,6 +5,7 @@ import {
   AWAIT_SHARDS,
   changeLeaders,
   type Cluster,
+  complete,
   createAdd,
   createCluster,
   createGet,
@@ -22,6 +23,7 @@ import { CONFIGS_MAX, SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.
 
 const SELL = createAdd("a", 1);
 const LINGER = `linger ${OUTAGE_MS_MAX - 3_000}ms\n`;
+const READ_AT_N3 = AWAIT_SHARDS + demand("n3", createGet("b"));
 
 export const repeat = (length: number, write: (index: number) => string): string =>
   Array.from({ length }, (_, index) => write(index)).join("");
@@ -46,22 +48,41 @@ export const EVERY_SHARD = [...MANY_SHARDS.firstConfig.owners.keys()];
 export const giveAllTo = (group: string) => ({ ...EVERY_SHARD.map(() => group) });
 
 const TWO_GROUP_SCRIPTS: Readonly<Record<string, string>> = {
-  "a shard moves": ask("n2", SELL) + move({ 0: "n3" }) + ask("n3", createGet("b")) + AWAIT_SHARDS +
+  "a shard moves": complete("n2", SELL) + move({ 0: "n3" }) + ask("n3", createGet("b")) +
+    AWAIT_SHARDS +
     demand("n3", createGet("c")),
 
-  "retries at both owners": ask("n2", SELL) + ask("n3", createAdd("b", 1, 1)) + move({ 0: "n3" }) +
+  "retries at both owners": complete("n2", SELL) + complete("n3", createAdd("b", 1, 1)) +
+    move({ 0: "n3" }) +
     ask("n3", SELL, createAdd("b", 1, 1)) + ask("n3", createGet("c"), createGet("d", 1)) +
     ask("n2", createGet("e")) + ask("n3", createGet("c")) + AWAIT_SHARDS +
     demand("n3", SELL, createGet("c")),
 
-  "a put is retried after its shard returns": ask("n2", createPut("a", 5)) + move({ 0: "n3" }) +
-    ask("n3", createPut("b", 7)) + move({ 0: "n2" }) + ask("n2", createGet("c")) +
-    ask("n2", createPut("d", 9)) + ask("n2", createPut("b", 7)) + ask("n2", createGet("e")),
+  "a put is retried after its shard returns": complete("n2", createPut("a", 5)) +
+    move({ 0: "n3" }) +
+    complete("n3", createPut("b", 7)) + move({ 0: "n2" }) + ask("n2", createGet("c")) +
+    complete("n2", createPut("d", 9)) + complete("n2", createPut("b", 7)) +
+    ask("n2", createGet("e")),
 
-  "a shard returns with a zero": ask("n2", createPut("a", 5)) + move({ 0: "n3" }) +
-    ask("n3", createPut("b", 0)) + move({ 0: "n2" }) + ask("n2", createGet("c")),
+  "a shard returns with a zero": complete("n2", createPut("a", 5)) + move({ 0: "n3" }) +
+    complete("n3", createPut("b", 0)) + move({ 0: "n2" }) + ask("n2", createGet("c")),
 
   "the entry of a command is lost": `${send("n2", SELL)}drop n2>n2 all?\n${demand("n2", SELL)}`,
+
+  "a handover arrives before its configuration": `${complete("n2", SELL)}cut n1 > n3\n` +
+    `${move({ 0: "n3" })}# @expect n3 deliver {"from": "n3"}\n${READ_AT_N3}`,
+
+  "the entry of a handover is lost": `${complete("n2", SELL)}pause n3
+    ${move({ 0: "n3" })}resume n3
+    deliver n1>n3 all
+    exchange n3
+    deliver n2>n3 all?
+    # @expect n3 send {"message": {"type": "log:install"}}
+    drop n3>n3 all?
+    ${READ_AT_N3}`,
+
+  "both groups get new leaders after a move": complete("n2", SELL) + move({ 0: "n3" }) +
+    changeLeaders("n2", "n3") + READ_AT_N3,
 
   "two groups swap empty shards": publish({ 0: "n3", 1: "n2" }) + AWAIT_SHARDS +
     send("n2", createGet("a", 1)) + demand("n3", createGet("b")),
@@ -84,57 +105,98 @@ const TWO_GROUP_SCRIPTS: Readonly<Record<string, string>> = {
     demand("n3", createAdd("a", 1, 1)) + move({}) + changeLeaders("n3") +
     demand("n3", createGet("b", 1)),
 
-  "the old owner is shut down": ask("n2", SELL) + publish({ 0: "n3" }) + AWAIT_SHARDS +
+  "the old owner is shut down": complete("n2", SELL) + publish({ 0: "n3" }) + AWAIT_SHARDS +
     shutDown("n2") + demand("n3", createGet("b")) + changeLeaders("n3") +
     demand("n3", SELL, createGet("c")),
 
   "a shard goes back and forth": repeat(
     CONFIGS_MAX,
     (index) => move(alternate(index)) + ask(alternate(index)[0], createAdd(`a${index}`, 1)),
-  ) + ask("n2", createAdd("a0", 1)) + ask("n2", createGet("b")) + AWAIT_SHARDS +
+  ) + complete("n2", createAdd("a0", 1)) + ask("n2", createGet("b")) + AWAIT_SHARDS +
     demand("n2", createGet("c")),
 
   ...Object.fromEntries(["n2", "n3"].flatMap((group) => [
     [
       `${group} misses all configurations`,
-      `${ask("n2", SELL)}crash ${group}\n` +
+      `${complete("n2", SELL)}crash ${group}\n` +
       repeat(CONFIGS_MAX, (index) => `${publish(alternateToEnd(index))}run 250ms\n`) +
       AWAIT_SHARDS +
       demand("n2", createGet("b"), createGet("c", 1)),
     ],
     [
       `${group} is down for minutes during a move`,
-      `${ask("n2", SELL)}cut n2 > n3\n${move({ 0: "n3" })}crash ${group}\n${LINGER}` +
+      `${complete("n2", SELL)}cut n2 > n3\n${move({ 0: "n3" })}crash ${group}\n${LINGER}` +
       send(group === "n2" ? "n3" : "n2", createGet("b")) + AWAIT_SHARDS +
       demand("n3", createGet("c")) + MORE_MOVES,
     ],
   ])),
 
-  "a shard is due back from a group that is down": `${ask("n2", SELL)}cut n3 > n2\n` +
-    `${move({ 0: "n3" })}${ask("n3", createAdd("b", 2))}crash n3\n${move({ 0: "n2" })}${LINGER}` +
+  "a shard is due back from a group that is down": `${complete("n2", SELL)}cut n3 > n2\n` +
+    `${move({ 0: "n3" })}${complete("n3", createAdd("b", 2))}crash n3\n${
+      move({ 0: "n2" })
+    }${LINGER}` +
     ask("n2", createGet("c")) + AWAIT_SHARDS + demand("n2", createGet("d")),
 
-  "a retry comes minutes after the move": ask("n2", SELL) + move({ 0: "n3" }) + LINGER +
-    ask("n3", SELL) + ask("n3", createGet("b")) + MORE_MOVES,
+  "a retry comes minutes after the move": complete("n2", SELL) + move({ 0: "n3" }) + LINGER +
+    complete("n3", SELL) + ask("n3", createGet("b")) + MORE_MOVES,
 };
 
+/**
+ * Shard 0 reaches n3, but n2 never learns that, and may keep its copy. n3's first messages get
+ * through, since it may have to ask for the shard.
+ */
+const UNCONFIRMED_MOVE = `${complete("n2", SELL)}pause n2\n${move({ 0: "n3" })}resume n2
+  deliver n1>n2 all
+  exchange n2
+  deliver n3>n2 all?
+  cut n3 > n2
+  run 600ms
+  ${complete("n3", createAdd("b", 2))}`;
+
+/** The ways on which shard 0 returns to n2, without any news of the first move. */
+const WAYS_BACK: Readonly<Record<string, string>> = {
+  "from n3": `cut n2 > n3\nrun 100ms\nheal n3 > n2\n${move({ 0: "n2" })}`,
+  "through n4": move({ 0: "n4" }) + complete("n4", createAdd("c", 4)) + move({ 0: "n2" }),
+};
+
+/** n2 must prefer the shard that returns to its old copy, and send the right one when it leaves. */
+function writeReturn(wayBack: string): string {
+  const audit = (group: string, name: string) =>
+    complete(group, createGet(`${name}1`)) + complete(group, createAdd("b", 2)) +
+    complete(group, createAdd(`${name}2`, 8)) + complete(group, createGet(`${name}3`));
+  return `${wayBack}${audit("n2", "d")}cut n2 > n3\nheal n3 > n2\n${move({ 0: "n3" })}` +
+    `heal\nrun 600ms\n${audit("n3", "e")}`;
+}
+
 const THREE_GROUP_SCRIPTS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(
+    Object.entries(WAYS_BACK).flatMap(([way, lines]) => [
+      [`a shard returns ${way} to its old copy`, UNCONFIRMED_MOVE + writeReturn(lines)],
+      [
+        `a shard returns ${way} to a new leader`,
+        UNCONFIRMED_MOVE + writeReturn(changeLeaders("n2") + lines),
+      ],
+    ]),
+  ),
+
   "three shards move in a ring": publish({ 0: "n3", 1: "n4", 2: "n2" }) + AWAIT_SHARDS +
     send("n2", createGet("a", 2)) + send("n3", createGet("b")) + demand("n4", createGet("c", 1)),
 
-  "a retry two owners later": ask("n2", SELL) + move({ 0: "n3" }) + move({ 0: "n4" }) +
-    ask("n4", SELL) + ask("n4", createGet("b")),
+  "a retry two owners later": complete("n2", SELL) + move({ 0: "n3" }) + move({ 0: "n4" }) +
+    complete("n4", SELL) + ask("n4", createGet("b")),
 
-  "a shard passes through a group that is down": `${ask("n2", SELL)}crash n3\n` +
+  "a shard passes through a group that is down": `${complete("n2", SELL)}crash n3\n` +
     move({ 0: "n3" }) + move({ 0: "n4" }) + ask("n4", createGet("b")) + AWAIT_SHARDS +
     demand("n4", createGet("c")),
 
-  "a shard is due to leave a group that is down": `${ask("n2", SELL)}cut n3 > n2\n` +
-    `${move({ 0: "n3" })}${ask("n3", createAdd("b", 2))}crash n3\n${move({ 0: "n4" })}${LINGER}` +
+  "a shard is due to leave a group that is down": `${complete("n2", SELL)}cut n3 > n2\n` +
+    `${move({ 0: "n3" })}${complete("n3", createAdd("b", 2))}crash n3\n${
+      move({ 0: "n4" })
+    }${LINGER}` +
     ask("n4", createGet("c")) + ask("n2", createGet("d")) + AWAIT_SHARDS +
     demand("n4", createGet("e")),
 
-  "shards come from two groups": ask("n2", SELL) + ask("n3", createAdd("b", 1, 1)) +
+  "shards come from two groups": complete("n2", SELL) + complete("n3", createAdd("b", 1, 1)) +
     `crash n3\n${move({ 0: "n4", 1: "n4" })}${ask("n4", createGet("c", 1))}restart n3\n` +
     `run 900ms\n${ask("n4", SELL, createAdd("b", 1, 1))}` +
     ask("n4", createGet("d"), createGet("e", 1)),
@@ -146,13 +208,16 @@ const MANY_SHARD_SCRIPTS: Readonly<Record<string, string>> = {
 
   ...Object.fromEntries([["n2", "n3"], ["n3", "n2"]].map(([stays, stops]) => [
     `configurations pile up while ${stops} is shut down`,
-    publish({ 0: "n3" }) + AWAIT_SHARDS + shutDown(stops) +
+    publish({ 0: "n3" }) + READ_AT_N3 +
+    shutDown(stops) +
     repeat(CONFIGS_MAX - 1, (index) => `${publish({ [index % 10 + 2]: "n3" })}run 250ms\n`) +
     LINGER + demand(stays, createAdd("a", 1, stays === "n2" ? 1 : 0)),
   ])),
 
-  "one of two handovers is lost": `${publish({ 0: "n3", 1: "n3" })}deliver n1>n2\n` +
-    `deliver n1>n3\nexchange n2\nexchange n3\ndrop n2>n3?\ndeliver all\n${AWAIT_SHARDS}` +
+  "one of two handovers is lost":
+    `${complete("n2", createAdd("c", 1))}${publish({ 0: "n3", 1: "n3" })}deliver n1>n2\n` +
+    `deliver n1>n3\nexchange n2\nexchange n3\ndrop n2>n3?\ndeliver all\n` +
+    `# @expect n3 send {"to": "n2", "message": {"shard": 1}}\n${AWAIT_SHARDS}` +
     demand("n3", createGet("a"), createGet("b", 1)),
 
   "many shards move at once": ask("n2", ...EVERY_SHARD.map((at) => createAdd(`a${at}`, 1, at))) +
@@ -181,8 +246,8 @@ export const LONG_PLANS: readonly Plan[] = [20, 130, WORLD.commands.countMax - 2
   scriptedPlan(
     `a retry after ${count} commands`,
     TWO_GROUPS,
-    ask("n2", SELL) +
+    complete("n2", SELL) +
       repeat(count, (index) => `${send("n2", createAdd(`c${index}`, 1))}run 10ms\n`) +
-      `run 150ms\n${move({ 0: "n3" })}${ask("n3", SELL)}${ask("n3", createGet("b"))}`,
+      `run 150ms\n${move({ 0: "n3" })}${complete("n3", SELL)}${ask("n3", createGet("b"))}`,
   )
 );

@@ -344,4 +344,20 @@ export default {
     this.context.setTimer("retry", this.waitMs);`,
     ]],
   },
+  early_handover_is_confirmed: {
+    fails: "nothing-lost",
+    why:
+      "It confirms a handover that comes too early to be taken, so the old owner deletes the shard.",
+    edits: [["    if (number > this.config.number) return;\n", ""]],
+  },
+  unconfirmed_copy_is_preferred: {
+    fails: "fresh-reads",
+    why:
+      "If a shard returns through a third group, it takes the old copy that is still in its outbox.",
+    edits: [[
+      INSTALL,
+      `    const old = this.outbox.find((each) => each.shard === shard && each.to !== from);
+${INSTALL.replace("shard, data)", "shard, old?.data ?? data)")}`,
+    ]],
+  },
 } satisfies Mutants;

@@ -26,4 +26,10 @@ export default {
     why: "It removes shards from the dict that it loops over, which raises a RuntimeError.",
     edits: [["in list(self.shards):", "in self.shards:"]],
   },
+  early_handover_is_confirmed: {
+    fails: "nothing-lost",
+    why:
+      "It confirms a handover that comes too early to be taken, so the old owner deletes the shard.",
+    edits: [["        if number > self.config.number:\n            return\n", ""]],
+  },
 } satisfies Mutants;
