@@ -54,6 +54,9 @@ const FAILED_EVENTS_MAX = 500_000;
  * gets none. A child process may print 4 MiB, and prints each counterexample twice.
  */
 const COUNTEREXAMPLES_BYTES_MAX = 1_800_000;
+/** Part of that size which large counterexamples leave for later, small ones. */
+const RESERVED_BYTES = 300_000;
+const SMALL_COUNTEREXAMPLE_BYTES_MAX = 100_000;
 
 /** Part of the message of a failure that has no counterexample. */
 const TOO_LONG_TO_SHOW = "This run is too long to show here.";
@@ -314,8 +317,9 @@ class SuiteRun {
   #fitIn(failure: CheckResult): CheckResult {
     const { culprit, schedule } = failure.counterexample!;
     const bytes = new TextEncoder().encode(JSON.stringify(failure.counterexample)).length;
+    const reservedBytes = bytes > SMALL_COUNTEREXAMPLE_BYTES_MAX ? RESERVED_BYTES : 0;
     const isTooLong = Math.max(culprit, schedule.length) > EVENTS_MAX ||
-      this.#counterexamplesBytes + bytes > COUNTEREXAMPLES_BYTES_MAX;
+      this.#counterexamplesBytes + bytes + reservedBytes > COUNTEREXAMPLES_BYTES_MAX;
     if (isTooLong) {
       const { message, promise } = failure;
       const observation = message.slice(0, message.length - promise.length);

@@ -298,6 +298,8 @@ Deno.test("runSuite() shows only some failures if their counterexamples are very
   equal(result.checks.at(-1)!.counterexample, null);
   match(result.checks.at(-1)!.message, /^Noise at step 1\. This run is too long to show/);
   equal(result.checks.at(-1)!.isTooLongToShow, true);
+  const sizes = result.checks.map(({ counterexample }) => JSON.stringify(counterexample).length);
+  ok(sizes.reduce((sum, size) => sum + size) < 1_500_000, "they leave room for short ones");
 });
 
 Deno.test("runSuite() shows the nodes that a lost message connects, and no others", () => {
