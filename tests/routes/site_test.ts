@@ -57,6 +57,8 @@ Deno.test("the home page links to the grader's score, which has a table for each
       const section = sections.find((html) => html.includes(`Known programs in ${title}`));
       assert.match(section ?? "", /<tr.*Vector clocks/s, title);
     }
+    const people = sections.find((html) => html.includes("Programs that people wrote"));
+    assert.match(people ?? "", /Programs<\/th><td[^>]*>25<\/td><td[^>]*>12</);
   }));
 
 Deno.test("an exercise has the command for the learner's own editor", () =>

@@ -57,3 +57,19 @@ export const UNSEEN_ROUNDS_OF_LATER_EXERCISES: readonly UnseenRound[] = [
     note: "Without gossip, whose grader had judged all programs of round 2 correctly.",
   },
 ];
+
+/** The first verdicts on public programs that people wrote. Each is in one of the first three groups. */
+export interface PeopleRound {
+  readonly passed: number;
+  readonly hadBugs: number;
+  /** Programs that failed only because they assume something other than the task. */
+  readonly assumedOtherwise: number;
+  /** Programs that failed, and also failed a check whose promise they keep. */
+  readonly hadFalseAlarm: number;
+}
+
+/** Oldest first. */
+export const PEOPLE_ROUNDS: readonly PeopleRound[] = [
+  { passed: 6, hadBugs: 13, assumedOtherwise: 6, hadFalseAlarm: 5 },
+  { passed: 4, hadBugs: 5, assumedOtherwise: 3, hadFalseAlarm: 7 },
+];
