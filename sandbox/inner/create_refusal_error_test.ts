@@ -42,7 +42,7 @@ export class Node extends Log {
     "Line 6: `Promise`",
   ]);
   assert.match(message!, /Paste the code of your other files.*no packages/s);
-  assert.equal(message!.match(/^ {4}this\.context\.(setTimer|send)\(/gm)!.length, 2);
+  assert.equal(message!.match(/^ {2}this\.context\.(setTimer|send)\(/gm)!.length, 2);
 });
 
 Deno.test("missing globals stop a program only if it reaches one, and then all are reported", () => {
