@@ -70,8 +70,7 @@ export function createGuest(
     if (prepared.refusal !== undefined && MISSING_GLOBAL_TEXT.test(text)) throw prepared.refusal;
     return text;
   };
-  let isMuted = false;
-  const evaluate = compile(prepared, meter, (...values) => void (isMuted || onLog?.(...values)));
+  const evaluate = compile(prepared, meter, onLog);
   const evaluateAndCheck = (sources?: NodeSources) => {
     const evaluated = runMetered(meter, () => evaluate(sources), explain);
     checkExports(evaluated.exports, exports);
@@ -79,14 +78,7 @@ export function createGuest(
   };
   const nodeInstances = new NodeInstances({
     check: (sources) => evaluateAndCheck(sources).exports,
-    evaluate(sources) {
-      isMuted = true;
-      try {
-        return evaluate(sources).exports;
-      } finally {
-        isMuted = false;
-      }
-    },
+    evaluate: (sources) => evaluate(sources, { isMuted: true }).exports,
     findLine: () => meter.findLine(new Error()),
   });
   let sharedExports: Exports | undefined;
@@ -143,8 +135,10 @@ interface Evaluated {
 function compile(
   prepared: PreparedProgram,
   meter: Meter,
-  onLog: (...values: unknown[]) => void,
-): (sources?: NodeSources) => Evaluated {
+  onLog: GuestOptions["onLog"],
+): (sources?: NodeSources, options?: { readonly isMuted: boolean }) => Evaluated {
+  let isMuted = false;
+  const log = (...values: unknown[]) => void (isMuted || onLog?.(...values));
   const compartment = new Compartment({ __options__: true, globals: {} });
   const globals = compartment.globalThis;
   for (const name of Object.getOwnPropertyNames(globals)) {
@@ -155,7 +149,7 @@ function compile(
   // For the editor, `islands/language/globals.ts` has the types of structuredClone and console.
   globals.structuredClone = (value: unknown) => copyData(value);
   // A bound function does not reveal its source code.
-  globals.console = Object.fromEntries(LOG_METHODS.map((name) => [name, onLog.bind(undefined)]));
+  globals.console = Object.fromEntries(LOG_METHODS.map((name) => [name, log.bind(undefined)]));
   freezeDeep(globals);
   // Pass globals as parameters: a lookup through SES's scope object is a hundred times slower.
   const names = [...KNOWN_GLOBALS].filter((name) => name !== "undefined");
@@ -170,8 +164,14 @@ function compile(
   const bind = (values: Readonly<Record<string, unknown>>) =>
     evaluator(meter, ...names.map((name) => values[name])) as () => Evaluated;
   const evaluate = bind(globals);
-  return (sources) =>
-    sources === undefined ? evaluate() : bind(createNodeGlobals(globals, sources))();
+  return (sources, options) => {
+    isMuted = options?.isMuted ?? false;
+    try {
+      return sources === undefined ? evaluate() : bind(createNodeGlobals(globals, sources))();
+    } finally {
+      isMuted = false;
+    }
+  };
 }
 
 type Evaluator = (...values: unknown[]) => unknown;

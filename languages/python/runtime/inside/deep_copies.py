@@ -104,7 +104,7 @@ def add_class(cls: Any) -> None:
         copiers[cls] = copy_instance
 
 
-vars(copy)["_keep_alive"] = keep_alive
+copy.__dict__["_keep_alive"] = keep_alive
 copiers.update({list: copy_list, tuple: copy_tuple, set: copy_set, frozenset: copy_set})
 copiers.update({dict: copy_dict, collections.Counter: copy_dict})
 copiers[collections.defaultdict] = copy_default_dict

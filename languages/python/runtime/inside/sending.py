@@ -301,8 +301,8 @@ def find_joiner(label: str) -> Callable[[Any], object]:
                 setting = None if word == "None" else int(word)
             else:
                 setting = look_up(word) if word else None
-            if cls is collections.defaultdict:
-                return functools.partial(cls, setting)
+            if cls is collections.defaultdict and word:
+                return functools.partial(collections.defaultdict, look_up(word))
             return lambda content: join(cls, content, setting, {})
         case _:
             return find_class_joiner(look_up(label))
