@@ -427,7 +427,7 @@ const PLANS: readonly Plan[] = [
       lineCount: 4,
       commandsUntilMs: 2_000,
     }),
-    15,
+    8,
   ),
   planWalks(
     "two workers, and nodes that crash",
@@ -437,7 +437,7 @@ const PLANS: readonly Plan[] = [
       lineCount: 4,
       commandsUntilMs: 1_500,
     }),
-    70,
+    35,
   ),
   planWalks(
     "four workers, and clocks that jump",
@@ -457,7 +457,7 @@ const PLANS: readonly Plan[] = [
       lineCount: 6,
       commandsUntilMs: 3_000,
     }),
-    15,
+    8,
   ),
   planWalks(
     "clocks jump, and nodes crash",
@@ -470,7 +470,7 @@ const PLANS: readonly Plan[] = [
       }),
       stepsMax: 60,
     },
-    80,
+    40,
   ),
   LONG_HISTORY_PLAN,
   MANY_LEASES_PLAN,

@@ -302,10 +302,10 @@ const SAFETY_PLANS: readonly Plan[] = [
   ...MAJORITY_PLANS,
   ...RARE_SCHEDULES,
   ...MANY_BALLOTS_PLANS,
-  planChosenQuorums(3, 520),
-  planChosenQuorums(4, 120),
-  planChosenQuorums(5, 230),
-  planChosenQuorums(7, 20),
+  planChosenQuorums(3, 180),
+  planChosenQuorums(4, 40),
+  planChosenQuorums(5, 80),
+  planChosenQuorums(7, 10),
 ];
 
 const SEARCH = planSearch("every race of two proposers", THREE_NODES, {

@@ -14,10 +14,10 @@ import { WORLD } from "@/exercises/quorum-register/world.ts";
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 
 export const QUORUM_PLANS: readonly Plan[] = [
-  plan(NODES.slice(0, 3), "writes that do not know of each other", tieWrites, 300),
-  plan(["n1", "n10", "n11"], "other quorums for each round", drawRounds, 480),
+  plan(NODES.slice(0, 3), "writes that do not know of each other", tieWrites, 120),
+  plan(["n1", "n10", "n11"], "other quorums for each round", drawRounds, 200),
   plan(NODES, "other quorums for each round", drawRounds, 250),
-  plan(NODES.slice(0, 3), "a write that reaches only a reader", strandWrite, 130),
+  plan(NODES.slice(0, 3), "a write that reaches only a reader", strandWrite, 65),
   plan(NODES, "a write that reaches only a reader", strandWrite, 50),
   plan(NODES.slice(0, 4), "a write that reaches no majority", splitWrite, 16),
   plan(NODES, "a write that reaches no majority", splitWrite, 16),

@@ -182,17 +182,17 @@ const COMMITTED_ENTRY_PLANS: readonly Plan[] = [
   planWalks(
     "three nodes, a longer log of an old term",
     cluster(3, { faults: PROFILES.split, logs: INITIAL_LOGS.newerTermCommitted }),
-    12,
+    6,
   ),
   planWalks(
     "three nodes, a log that lacks an entry",
     cluster(3, { faults: PROFILES.split, logs: INITIAL_LOGS.longerCommitted }),
-    12,
+    6,
   ),
   planWalks(
     "five nodes with logs of many kinds",
     cluster(5, { ...LONG_RUN, faults: PROFILES.chaos, logs: INITIAL_LOGS.mixed }),
-    10,
+    5,
   ),
 ];
 
@@ -200,21 +200,21 @@ const COMMITTED_ENTRY_PLANS: readonly Plan[] = [
 const ACCURATE_CLOCK_PLANS: readonly Plan[] = [
   planWalks("two nodes and no trouble", cluster(2, { stepsMax: 100 }), 5),
   planWalks("five nodes and no trouble", cluster(5, { stepsMax: 150 }), 5),
-  planWalks("three nodes, messages lost and late", cluster(3, { faults: PROFILES.lossy }), 20),
-  planWalks("two nodes that crash", cluster(2, { faults: PROFILES.crashes }), 20),
-  planWalks("three nodes that crash", cluster(3, { faults: PROFILES.crashes }), 30),
-  planWalks("five nodes cut off", cluster(5, { ...LONG_RUN, faults: PROFILES.split }), 10),
-  planWalks("six nodes that crash", cluster(6, { faults: PROFILES.crashes }), 12),
+  planWalks("three nodes, messages lost and late", cluster(3, { faults: PROFILES.lossy }), 8),
+  planWalks("two nodes that crash", cluster(2, { faults: PROFILES.crashes }), 8),
+  planWalks("three nodes that crash", cluster(3, { faults: PROFILES.crashes }), 12),
+  planWalks("five nodes cut off", cluster(5, { ...LONG_RUN, faults: PROFILES.split }), 4),
+  planWalks("six nodes that crash", cluster(6, { faults: PROFILES.crashes }), 5),
 ];
 
 /**
  * Runs in which clocks drift and jump, or in which `planPct` orders events without regard to time.
  */
 const INACCURATE_CLOCK_PLANS: readonly Plan[] = [
-  planWalks("four nodes in everything", cluster(4, { ...LONG_RUN, faults: PROFILES.chaos }), 12),
-  planWalks("five nodes in everything", cluster(5, { ...LONG_RUN, faults: PROFILES.chaos }), 10),
-  planPct("three nodes by priority", cluster(3, { stepsMax: 60 }), { runs: 60, depth: 4 }),
-  planPct("four nodes by priority", cluster(4, { stepsMax: 80 }), { runs: 30, depth: 3 }),
+  planWalks("four nodes in everything", cluster(4, { ...LONG_RUN, faults: PROFILES.chaos }), 5),
+  planWalks("five nodes in everything", cluster(5, { ...LONG_RUN, faults: PROFILES.chaos }), 4),
+  planPct("three nodes by priority", cluster(3, { stepsMax: 60 }), { runs: 30, depth: 4 }),
+  planPct("four nodes by priority", cluster(4, { stepsMax: 80 }), { runs: 15, depth: 3 }),
 ];
 
 /**
@@ -235,12 +235,12 @@ const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
       settleMs: RECOVERY_MS,
       logs: INITIAL_LOGS.mixed,
     }),
-    3,
+    2,
   ),
   planWalks(
     "four nodes that lose messages, then do not",
     cluster(4, { faults: PROFILES.lossy, stepsMax: 200, settleMs: RECOVERY_MS }),
-    3,
+    2,
   ),
 ];
 

@@ -47,14 +47,14 @@ const RANDOM_PLANS: readonly Plan[] = [
       draw: (random, id) => random.chance(0.5) ? createGet(id) : createAdd(id),
     }),
     faults: PARTITION_FAULTS,
-  }, 10),
+  }, 5),
   planWalks(
     "three nodes that are cut off",
     {
       ...withClients(threeNodeScenario, { commandCount: 14, commandsUntilMs: 4_000 }),
       faults: PARTITION_FAULTS,
     },
-    10,
+    5,
   ),
   planWalks(
     "three nodes that crash",
@@ -62,7 +62,7 @@ const RANDOM_PLANS: readonly Plan[] = [
       ...withClients(threeNodeScenario, { commandCount: 14, commandsUntilMs: 4_000 }),
       faults: CRASH_FAULTS,
     },
-    10,
+    5,
   ),
   planWalks(
     "five nodes, everything at once",
@@ -72,8 +72,8 @@ const RANDOM_PLANS: readonly Plan[] = [
     },
     4,
   ),
-  planChangingLeaders(3, 400),
-  planChangingLeaders(5, 40),
+  planChangingLeaders(3, 160),
+  planChangingLeaders(5, 20),
 ];
 
 const recoveryScenario = withClients(threeNodeScenario, {

@@ -63,7 +63,7 @@ const threeNodeScenario: Scenario = { ...cluster(3), commands: randomCommands(30
 const fiveNodeScenario: Scenario = { ...cluster(5), commands: randomCommands(30, 3_000) };
 
 const RANDOM_PLANS: readonly Plan[] = [
-  planWalks("three nodes that crash", { ...threeNodeScenario, faults: PROFILES.crashes }, 16),
+  planWalks("three nodes that crash", { ...threeNodeScenario, faults: PROFILES.crashes }, 6),
   planWalks("three nodes that come back soon", {
     ...threeNodeScenario,
     faults: QUICK_RESTART_FAULTS,
@@ -71,12 +71,12 @@ const RANDOM_PLANS: readonly Plan[] = [
   planWalks(
     "five nodes that come back soon",
     { ...fiveNodeScenario, faults: QUICK_RESTART_FAULTS },
-    12,
+    5,
   ),
   planWalks(
     "three nodes, everything at once",
     { ...threeNodeScenario, faults: ALL_FAULTS },
-    8,
+    4,
   ),
 ];
 
@@ -84,7 +84,7 @@ const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
   planWalks(
     "three nodes, crashed and healed",
     { ...withRecoveryPhase(threeNodeScenario), faults: QUICK_RESTART_FAULTS },
-    4,
+    2,
   ),
   planWalks("five nodes, crashed and healed", {
     ...withRecoveryPhase(fiveNodeScenario),

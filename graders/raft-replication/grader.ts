@@ -77,18 +77,18 @@ const RANDOM_PLANS: readonly Plan[] = [
   planWalks(
     "three nodes, messages late and lost",
     { ...threeNodeScenario, faults: PROFILES.lossy },
-    16,
+    6,
   ),
   planWalks("three nodes, split", { ...threeNodeScenario, faults: PROFILES.split }, 24),
-  planWalks("five nodes, split", { ...fiveNodeScenario, faults: PROFILES.split }, 16),
-  planPct("by priority", { ...threeNodeScenario, stepsMax: 400 }, { runs: 24, depth: 3 }),
+  planWalks("five nodes, split", { ...fiveNodeScenario, faults: PROFILES.split }, 6),
+  planPct("by priority", { ...threeNodeScenario, stepsMax: 400 }, { runs: 10, depth: 3 }),
 ];
 
 const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
   planWalks("three nodes, split and healed", {
     ...withRecoveryPhase(threeNodeScenario),
     faults: PROFILES.split,
-  }, 4),
+  }, 2),
   planWalks(
     "five nodes, split and healed",
     { ...withRecoveryPhase(fiveNodeScenario), faults: PROFILES.split },

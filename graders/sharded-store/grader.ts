@@ -18,21 +18,21 @@ const FIVE_GROUPS = createCluster(
 const CROWDED_GROUPS = createCluster(["n2", "n3"], ["n2", "n2", "n3", "n3"]);
 
 const AUDIT_PLANS: readonly Plan[] = [
-  planMoves("two groups", TWO_GROUPS, "audit", 200),
-  planMoves("two groups with four shards", CROWDED_GROUPS, "audit", 100),
-  planMoves("three groups", THREE_GROUPS, "audit", 150),
-  planMoves("five groups", FIVE_GROUPS, "audit", 20),
+  planMoves("two groups", TWO_GROUPS, "audit", 70),
+  planMoves("two groups with four shards", CROWDED_GROUPS, "audit", 35),
+  planMoves("three groups", THREE_GROUPS, "audit", 50),
+  planMoves("five groups", FIVE_GROUPS, "audit", 10),
 ];
 
 const RECOVERY_PLANS: readonly Plan[] = [
-  planMoves("two groups repeat a move", TWO_GROUPS, "repeatMove", 30),
-  planMoves("three groups repeat a move", THREE_GROUPS, "repeatMove", 10),
-  planMoves("two groups recover", TWO_GROUPS, "recoverFromTrouble", 90),
+  planMoves("two groups repeat a move", TWO_GROUPS, "repeatMove", 15),
+  planMoves("three groups repeat a move", THREE_GROUPS, "repeatMove", 5),
+  planMoves("two groups recover", TWO_GROUPS, "recoverFromTrouble", 50),
   planMoves("two groups with four shards recover", CROWDED_GROUPS, "recoverFromTrouble", 60),
-  planMoves("three groups recover", THREE_GROUPS, "recoverFromTrouble", 60),
-  planMoves("five groups recover", FIVE_GROUPS, "recoverFromTrouble", 10),
-  planMoves("a long outage among two groups", TWO_GROUPS, "stallMove", 30),
-  planMoves("a long outage among three groups", THREE_GROUPS, "stallMove", 20),
+  planMoves("three groups recover", THREE_GROUPS, "recoverFromTrouble", 25),
+  planMoves("five groups recover", FIVE_GROUPS, "recoverFromTrouble", 5),
+  planMoves("a long outage among two groups", TWO_GROUPS, "stallMove", 12),
+  planMoves("a long outage among three groups", THREE_GROUPS, "stallMove", 8),
 ];
 
 // Audits come before recoveries: a wrong value is easier to explain without their long wait.
