@@ -86,6 +86,7 @@ export { ValueDraws } from "./schedulers/swarm/value_draws.ts";
 export type { PlannedCommand } from "./schedulers/walk.ts";
 export { ADVERSARIAL_NODE_IDS } from "./world/adversarial_node_ids.ts";
 export { type FaultProfile, NO_FAULTS, PROFILES, type Range } from "./world/fault_profile.ts";
+export { instantiateAgain } from "./world/fresh_instance.ts";
 export { markProvided } from "./world/provided_code.ts";
 export { Random } from "./world/random.ts";
 export { type ScriptedMessage, ScriptedPeer, scriptPeerMessage } from "./world/scripted_peer.ts";

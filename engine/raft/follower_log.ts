@@ -379,15 +379,22 @@ class FollowerLog implements Monitor {
       const message = `${refusalText}, although it had accepted that entry at step ${held.step}.`;
       return { message, steps: [held.step, step], nodes: [this.node, from] };
     }
-    const rule = this.crashes.crashes.get(this.node)?.step === held.step
-      ? "a follower saves an entry before it accepts it."
-      : "after a crash, a follower must still have it, with its term.";
+    const shorter = this.rules.findShorterAppend(append.previousIndex, held.step);
+    const rule = shorter === undefined
+      ? this.describeCrashRule(held.step)
+      : `neither the crash nor the shorter AppendEntries at step ${shorter.step} may remove it.`;
     return {
       message: `${refusalText}. It had accepted that entry at step ${held.step}${crash}: ${rule}`,
       steps: [held.step, step],
       nodes: [this.node, from],
-      otherSteps: this.crashes.listLastStep(this.node),
+      otherSteps: [...this.crashes.listLastStep(this.node), ...shorter ? [shorter.step] : []],
     };
+  }
+
+  private describeCrashRule(acceptedStep: number): string {
+    return this.crashes.crashes.get(this.node)?.step === acceptedStep
+      ? "a follower saves an entry before it accepts it."
+      : "after a crash, a follower must still have it, with its term.";
   }
 
   /**
@@ -499,7 +506,9 @@ function mergeUncertainLogs(
 function toReceivedAppend(
   { step, append, isFromOldLeader, expected }: UnansweredAppend,
 ): ReceivedAppend {
-  return { step, previousIndex: append.previousIndex, isFromOldLeader, expected };
+  const { previousIndex, entries } = append;
+  const lastIndex = previousIndex + entries.length;
+  return { step, previousIndex, lastIndex, isFromOldLeader, expected };
 }
 
 function toKnownEntry({ term, command }: RaftEntry, step: number): KnownEntry {

@@ -15,6 +15,8 @@ export type FollowerRule =
 export interface ReceivedAppend {
   readonly step: number;
   readonly previousIndex: number;
+  /** Index of the last entry that it contains or checks. */
+  readonly lastIndex: number;
   /** True if the follower had already sent a later term. */
   readonly isFromOldLeader: boolean;
   /** False if the follower had to refuse it. Undefined if it had the choice. */
@@ -45,6 +47,13 @@ export class FollowerRules {
   record(append: ReceivedAppend, logLength: number): void {
     this.lastIndexMax = Math.max(this.lastIndexMax, logLength);
     if (append.step > 0) this.appends.push(append);
+  }
+
+  /** Returns the last message after `storedStep` that a follower had to accept without entry `index`. */
+  findShorterAppend(index: number, storedStep: number): ReceivedAppend | undefined {
+    return this.appends.findLast(({ step, lastIndex, expected }) =>
+      step > storedStep && lastIndex < index && expected === true
+    );
   }
 
   /** Returns the rule that forbids accepting a message. */

@@ -363,6 +363,26 @@ Deno.test("raftProgress() wants every late command applied or its client answere
   assert.equal(judge(applies("n1", 2, "do b")), undefined);
 });
 
+Deno.test("raftProgress() blames a command that is stuck in the leader's log on the commit", () => {
+  const seen = [
+    starts("n1"),
+    starts("n2"),
+    settles(1_000, 0),
+    sends("n1", "n2", { term: 1 }),
+    asks("n1", "a", 1_000),
+    asks("n2", "b", 1_000),
+    settles(500, 1_000),
+    sends("n1", "n2", { term: 1, entries: [[1, command("a")], [1, command("b")]] }),
+  ];
+  const applyOnly = (id: string) => [applies("n1", 1, `do ${id}`), applies("n2", 1, `do ${id}`)];
+
+  for (const [applied, stuck] of [["a", "b"], ["b", "a"]]) {
+    const run = [...seen, ...applyOnly(applied)];
+    assert.equal(watch(goesOn("none ignored"), run), undefined);
+    assert.ok(watch(goesOn("applied everywhere"), run)!.message.includes(`"do ${stuck}"`));
+  }
+});
+
 Deno.test("raftProgress() does not judge a run without a timely command to every node", () => {
   for (const asked of [[asks("n1", "a", 1_000)], [asks("n1", "a", 999), asks("n2", "b", 1_000)]]) {
     assert.equal(

@@ -18,7 +18,7 @@ export interface RaftProgressOptions {
   /**
    * The kind of progress to check after all faults have ended. "applied everywhere": every node
    * applies the late commands. "answered": their clients learn that they are done. "none ignored":
-   * each late command is applied by a node, or its client gets an answer, which may be a refusal.
+   * each late command reaches a leader, or its client gets an answer, which may be a refusal.
    */
   readonly aspect: "applied everywhere" | "answered" | "none ignored";
   /** Time that the cluster gets to recover before clients send commands. */
@@ -57,8 +57,8 @@ interface LateCommand extends Moment {
   readonly isAtLeader: boolean;
   /** Nodes that have applied it, or another command with the same body. */
   readonly holders: Set<NodeId>;
-  /** True if a node has applied an entry that can only be this command. */
-  isSurelyApplied: boolean;
+  /** True if a leader has sent, or a node has applied, an entry that can only be this command. */
+  isSurelyLogged: boolean;
   answer?: "done" | "refused";
 }
 
@@ -67,6 +67,8 @@ class RaftProgress implements Monitor {
   /** Has only the late commands. */
   readonly submitted: SubmittedCommands = new Map();
   readonly lateCommands = new Map<string, LateCommand>();
+  /** Late commands that followers have not answered, and that no leader has sent as an entry. */
+  readonly idsAtFollowers = new Set<string>();
   /** The last node that sent AppendEntries since all faults ended. */
   leader: NodeId = "";
   /** Terms in which a node has started an election since all faults ended. */
@@ -76,18 +78,19 @@ class RaftProgress implements Monitor {
   constructor(readonly options: RaftProgressOptions) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    const { node, timeMs } = moment;
+    const { timeMs } = moment;
     this.fairTime.observe(moment, observation);
     if (timeMs > this.fairTime.endMs) return;
     switch (observation.kind) {
       case "send":
       case "deliver":
-        return this.observeMessage(node, observation);
+        return this.observeMessage(moment, observation);
       case "command":
         return this.recordLateCommand(moment, observation.command);
       case "apply":
         return this.recordApply(moment, observation.command);
       case "reply": {
+        this.idsAtFollowers.delete(observation.id);
         const command = this.findInTime(observation.id, timeMs);
         if (command === undefined || command.answer === "done") return;
         command.answer = isDone(observation.result) ? "done" : "refused";
@@ -132,8 +135,9 @@ class RaftProgress implements Monitor {
       timeMs,
       isAtLeader,
       holders,
-      isSurelyApplied: false,
+      isSurelyLogged: false,
     });
+    if (!isAtLeader) this.idsAtFollowers.add(id);
   }
 
   private recordApply({ node, timeMs }: Moment, entry: Data): undefined {
@@ -141,8 +145,17 @@ class RaftProgress implements Monitor {
     const ids = submittedIds(this.submitted, entry);
     for (const command of ids.flatMap((id) => this.findInTime(id, timeMs) ?? [])) {
       command.holders.add(node);
-      command.isSurelyApplied ||= ids.length === 1;
+      command.isSurelyLogged ||= ids.length === 1;
     }
+  }
+
+  private recordEntry(entry: Data, timeMs: number): void {
+    if (this.idsAtFollowers.size === 0) return;
+    const ids = submittedIds(this.submitted, entry);
+    const command = ids.length === 1 ? this.findInTime(ids[0], timeMs) : undefined;
+    if (command === undefined) return;
+    command.isSurelyLogged = true;
+    this.idsAtFollowers.delete(command.id);
   }
 
   /** Returns the late command with this id, unless its deadline has passed. */
@@ -152,12 +165,15 @@ class RaftProgress implements Monitor {
   }
 
   private observeMessage(
-    node: NodeId,
+    { node, timeMs }: Moment,
     observation: Extract<Observation, { kind: "send" | "deliver" }>,
   ): Violation | undefined {
     const raftMessage = readRaft(RAFT_ADAPTER, observation.message);
     if (raftMessage?.kind === "vote request") this.electionTerms.add(raftMessage.term);
-    if (raftMessage?.kind === "append" && observation.kind === "send") this.leader = node;
+    if (raftMessage?.kind === "append" && observation.kind === "send") {
+      this.leader = node;
+      for (const { command } of raftMessage.entries) this.recordEntry(command, timeMs);
+    }
     if (this.options.aspect !== "applied everywhere") return;
     const words = this.endlessRefusal.observe(node, observation);
     if (words === undefined) return;
@@ -212,7 +228,9 @@ class RaftProgress implements Monitor {
         idleNodes: applied.map(({ node }) => node),
       };
     }
-    const ignored = round.find(({ answer, holders }) => answer === undefined && holders.size === 0);
+    const ignored = round.find(({ isAtLeader, isSurelyLogged, answer, holders }) =>
+      !isAtLeader && !isSurelyLogged && answer === undefined && holders.size === 0
+    );
     return ignored && {
       words: `no node had applied ${ignored.node}'s command, and its client had no answer`,
       label: "command ignored",
@@ -222,9 +240,9 @@ class RaftProgress implements Monitor {
 
   /** Judges a command that went to the leader, or that a follower has passed on. */
   private judgeCommand(command: LateCommand): Problem | undefined {
-    const { node, isAtLeader, isSurelyApplied, holders, answer } = command;
+    const { node, isAtLeader, isSurelyLogged, holders, answer } = command;
     const { aspect } = this.options;
-    if (!isAtLeader && (!isSurelyApplied || answer === "refused")) return undefined;
+    if (!isAtLeader && (!isSurelyLogged || answer === "refused")) return undefined;
     if (aspect === "applied everywhere") {
       return this.describeUnapplied(command, "it", "it, although");
     }

@@ -17,6 +17,7 @@ import { copyData, countCopiedParts, PARTS_PER_STEP } from "./copy_data.ts";
 import { digest } from "./encode.ts";
 import { EventQueue } from "./event_queue.ts";
 import { type FaultProfile, faultsOfLink, type LinkFaults, NO_FAULTS } from "./fault_profile.ts";
+import { instantiateForNode } from "./fresh_instance.ts";
 import { type Exports, type Guest, GuestExceptionError, LimitExceededError } from "./guest.ts";
 import { MessagesInFlight } from "./messages_in_flight.ts";
 import { setNotation } from "./notation.ts";
@@ -477,7 +478,7 @@ export class World {
   #startNode(node: number, restarted: boolean, torn?: number | CrashChooser): void {
     const state = this.states[node];
     const { guest, spawn } = this.#options;
-    const program = guest.instantiate(state.process.context.random);
+    const program = instantiateForNode(guest, state.process.context.random);
     state.process.isRunning = true;
     this.#startCount++;
     if (restarted) state.restarts++;

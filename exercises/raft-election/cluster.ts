@@ -2,6 +2,7 @@ import {
   type Check,
   type Context,
   type Data,
+  type Exports,
   type Moment,
   type Monitor,
   type Node,
@@ -48,17 +49,23 @@ export function cluster(count: number, options: ClusterOptions = {}): ElectionSc
     stepsMax: 300,
     ...rest,
     spawn(context, program) {
-      const RaftNode = program.RaftNode as RaftNodeClass;
       if (!scriptedPeers.includes(context.id)) {
-        return new RaftNode(context, createLog(terms.get(context.id)!));
+        return createNode(context, program, terms.get(context.id)!);
       }
-      const dialect = new Dialect(context, (own) => new RaftNode(own, createLog([])));
+      const dialect = new Dialect(context, {
+        program,
+        spawn: (own, copy) => createNode(own, copy, []),
+      });
       return new ElectionPeer(context, dialect);
     },
   };
 }
 
 type RaftNodeClass = new (context: Context, log: readonly Entry[]) => Node;
+
+function createNode(context: Context, program: Exports, terms: readonly number[]): Node {
+  return new (program.RaftNode as RaftNodeClass)(context, createLog(terms));
+}
 
 /** Returns a log with entries of these terms. It is frozen, since it never changes. */
 function createLog(terms: readonly number[]): readonly Entry[] {

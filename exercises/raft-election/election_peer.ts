@@ -24,14 +24,18 @@ export type PeerInstruction =
   /** Send the last message again. */
   | { readonly again: true };
 
-/** A scripted peer, which sends only what the script says, in the dialect of the program. */
+/**
+ * A scripted peer, which sends only what the script says, in the dialect of the program. Like a real
+ * node, it sends a reply only if it has received a request for it.
+ */
 export class ElectionPeer implements Node {
   /** Vote requests that it has received, one for each term. */
   private readonly asked: { readonly from: NodeId; readonly term: number }[] = [];
-  /** By term: the last vote request. */
-  readonly #voteRequests = new Map<number, Data>();
-  /** By the type of its reply: the last request. */
-  readonly #lastRequests = new Map<string, Data>();
+  /** By the type of its reply, and by term: the last request. */
+  readonly #requests: Readonly<Record<string, Map<number, Data>>> = {
+    RequestVoteReply: new Map(),
+    AppendEntriesReply: new Map(),
+  };
   readonly #dialect: Dialect;
   #isFollowing = false;
   #lastSent: SentMessage | undefined;
@@ -46,11 +50,10 @@ export class ElectionPeer implements Node {
   onMessage(from: NodeId, message: unknown): void {
     const { type, term } = Object(message);
     if (type === "AppendEntries") {
-      this.#lastRequests.set("AppendEntriesReply", message);
-      if (this.#isFollowing) this.follow(from, message);
+      this.#requests.AppendEntriesReply.set(term, message);
+      if (this.#isFollowing) this.answer(from, message);
     } else if (type === "RequestVote") {
-      this.#lastRequests.set("RequestVoteReply", message);
-      this.#voteRequests.set(term, message);
+      this.#requests.RequestVoteReply.set(term, message);
       if (this.asked.at(-1)?.term !== term) this.asked.push({ from, term });
     }
   }
@@ -71,6 +74,11 @@ export class ElectionPeer implements Node {
     this.context.setTimer(name, everyMs);
   }
 
+  /** Answers a message as the learner's program would. */
+  protected answer(from: NodeId, message: Data): void {
+    for (const answer of this.#dialect.answer(from, message)) this.context.send(from, answer);
+  }
+
   private send(to: NodeId, message: Data, everyMs?: number): void {
     this.sendOnce(to, message);
     if (everyMs === undefined) return;
@@ -78,23 +86,23 @@ export class ElectionPeer implements Node {
     this.context.setTimer(String(this.repeated.length - 1), everyMs);
   }
 
-  private sendOnce(to: NodeId, message: Data, request?: Data): void {
+  private sendOnce(to: NodeId, message: Data): void {
     this.#lastSent = { to, message };
-    const { type } = Object(message);
-    const completed = type.endsWith("Reply")
-      ? this.#dialect.completeReply(to, message, request ?? this.#lastRequests.get(type))
+    const completed = Object(message).type.endsWith("Reply")
+      ? this.completeReply(to, message)
       : this.#dialect.completeRequest(to, message);
     if (completed !== undefined) this.context.send(to, completed);
   }
 
-  private sendAgain(): void {
-    if (this.#lastSent !== undefined) this.sendOnce(this.#lastSent.to, this.#lastSent.message);
+  /** Answers the latest request that the reply fits: a reply never has the lower term. */
+  private completeReply(to: NodeId, reply: Data): Data {
+    const { type, term } = Object(reply);
+    const [, request] = [...this.#requests[type]].findLast(([asked]) => asked <= term) ?? [];
+    return request === undefined ? undefined : this.#dialect.completeReply(to, reply, request);
   }
 
-  private follow(leader: NodeId, append: Data): void {
-    for (const { to, message } of this.#dialect.follow(leader, append)) {
-      if (Object(message).type === "AppendEntriesReply") this.context.send(to, message);
-    }
+  private sendAgain(): void {
+    if (this.#lastSent !== undefined) this.sendOnce(this.#lastSent.to, this.#lastSent.message);
   }
 
   private lead(): void {
@@ -109,15 +117,13 @@ export class ElectionPeer implements Node {
     const request = this.asked.at(-1);
     if (request === undefined) return;
     const ownRequest = { type: "RequestVote", term: request.term, candidateId: this.context.id };
-    const { lastLogIndex, lastLogTerm } = Object(this.#voteRequests.get(request.term));
+    const { lastLogIndex, lastLogTerm } = Object(this.#requests.RequestVoteReply.get(request.term));
     this.send(request.from, { ...ownRequest, lastLogIndex, lastLogTerm }, 100);
   }
 
   private vote(voteGranted: boolean, termsAgo: number): void {
     const request = this.asked.at(-1 - termsAgo);
     if (request === undefined) return;
-    const { from, term } = request;
-    const reply = { type: "RequestVoteReply", term, voteGranted };
-    this.sendOnce(from, reply, this.#voteRequests.get(term));
+    this.sendOnce(request.from, { type: "RequestVoteReply", term: request.term, voteGranted });
   }
 }

@@ -1,24 +1,30 @@
-import { type Context, copyData, type Data, type Node, type NodeId } from "@/engine/mod.ts";
+import {
+  type Context,
+  copyData,
+  type Data,
+  type Exports,
+  instantiateAgain,
+  type Node,
+  type NodeId,
+  type Scenario,
+} from "@/engine/mod.ts";
 import { RAFT_TIMING } from "@/engine/raft/mod.ts";
 
-/** Creates a node from the learner's program. */
-export type SpawnNode = (context: Context) => Node;
+/** The learner's program, and the exercise's way to create a node from it. */
+export interface NodeSource {
+  readonly program: Exports;
+  readonly spawn: Scenario["spawn"];
+}
 
 export interface SentMessage {
   readonly to: NodeId;
   readonly message: Data;
 }
 
+type MessageFilter = (sent: SentMessage) => boolean;
+
 /** Maximum number of handlers in one wait: enough for a timer that fires every millisecond. */
 const HANDLERS_MAX = 1_000;
-
-/**
- * Knows which stand-in of a peer is running. They share one instance of the program, whose `Date`
- * reads the clock of just one context.
- */
-export interface Stage {
-  running?: StandIn;
-}
 
 interface Wakeup {
   readonly atMs: number;
@@ -26,22 +32,20 @@ interface Wakeup {
 }
 
 /**
- * A node of the learner's program that runs outside the cluster, with its own clock and disk. It
- * shows a scripted peer what the program would send in its place. No check sees it.
+ * A node of the learner's program that runs outside the cluster, with its own variables, clock and
+ * disk. It shows a scripted peer what the program would send in its place. No check sees it.
  */
 export class StandIn {
   readonly #node: Node;
   /** Timers by name, and the node's messages to itself by a key of their own. */
   readonly #wakeups = new Map<string | symbol, Wakeup>();
   readonly #outbox: SentMessage[] = [];
-  readonly #stage: Stage;
   #nowMs = 0;
   #skippedMs = 0;
 
-  constructor(cluster: Pick<Context, "id" | "peers" | "random">, spawn: SpawnNode, stage: Stage) {
-    this.#stage = stage;
-    stage.running = this;
-    this.#node = spawn(this.#createContext(cluster));
+  constructor(cluster: Pick<Context, "id" | "peers" | "random">, source: NodeSource) {
+    const program = instantiateAgain(source.program, cluster.random);
+    this.#node = source.spawn(this.#createContext(cluster), program);
     this.#node.onStart?.();
   }
 
@@ -51,19 +55,17 @@ export class StandIn {
   }
 
   /** Delivers a message, and returns what the node sends in the time for an answer. */
-  receive(from: NodeId, message: Data): SentMessage[] {
-    this.#stage.running = this;
+  receive(from: NodeId, message: Data, isWanted?: MessageFilter): SentMessage[] {
     // What the node has sent at its start is no answer.
     this.#outbox.length = 0;
     this.#node.onMessage?.(from, copyData(message) as never);
-    return this.wait(RAFT_TIMING.answerMsMax);
+    return this.wait(RAFT_TIMING.answerMsMax, isWanted);
   }
 
-  /** Runs the node until it sends something, for at most `forMs`, and returns what it has sent. */
-  wait(forMs: number): SentMessage[] {
-    this.#stage.running = this;
+  /** Runs the node for at most `forMs`, until it sends wanted messages, and returns those. */
+  wait(forMs: number, isWanted: MessageFilter = () => true): SentMessage[] {
     const untilMs = this.#nowMs + forMs;
-    for (let count = 0; count < HANDLERS_MAX && this.#outbox.length === 0; count++) {
+    for (let count = 0; count < HANDLERS_MAX && !this.#outbox.some(isWanted); count++) {
       const [next] = [...this.#wakeups].sort(([, one], [, other]) => one.atMs - other.atMs);
       if (next === undefined || next[1].atMs > untilMs) break;
       const [key, { atMs, run }] = next;
@@ -71,7 +73,7 @@ export class StandIn {
       this.#nowMs = atMs;
       run();
     }
-    return this.#outbox.splice(0);
+    return this.#outbox.splice(0).filter(isWanted);
   }
 
   #createContext({ id, peers, random }: Pick<Context, "id" | "peers" | "random">): Context {
@@ -82,7 +84,7 @@ export class StandIn {
       id,
       peers: Object.freeze(peers),
       random,
-      now: () => this.#stage.running!.#readClock(),
+      now: () => this.#nowMs + this.#skippedMs,
       send: (to, data) => {
         const message = copyData(data);
         if (to !== id) this.#outbox.push({ to, message });
@@ -98,10 +100,6 @@ export class StandIn {
       reply: ignore,
       note: ignore,
     });
-  }
-
-  #readClock(): number {
-    return this.#nowMs + this.#skippedMs;
   }
 
   #schedule(key: string | symbol, delayMs: number, run: () => void): void {

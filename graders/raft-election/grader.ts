@@ -134,7 +134,8 @@ const ONE_FAULT_PLANS: readonly Plan[] = [
   scriptedPlan(
     "three nodes of five, and the others never answer",
     cluster(5, { programs: 3 }),
-    `${scriptInstruction("n5", { to: "n1", message: REFUSAL_IN_LATE_TERM })}
+    `urge n1 > n5\n deliver n1>n5
+    ${scriptInstruction("n5", { to: "n1", message: REFUSAL_IN_LATE_TERM })}
     deliver n5>n1 ?\n ${RECOVERY_SCRIPT}`,
   ),
   scriptedPlan(

@@ -14,11 +14,11 @@ import {
 } from "@/engine/mod.ts";
 import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
 import { cluster, readMessage } from "@/exercises/raft-election/cluster.ts";
-import { Dialect, type RequestType } from "@/exercises/raft-election/dialect.ts";
+import { Dialect } from "@/exercises/raft-election/dialect.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";
 import { ELECTION_PROGRESS } from "@/exercises/raft-election/election_progress.ts";
 import { ELECTION_RESTRICTION } from "@/exercises/raft-election/election_restriction.ts";
-import type { SpawnNode } from "@/exercises/raft-election/stand_in.ts";
+import type { RequestType } from "@/exercises/raft-election/stand_in_cluster.ts";
 import { ACCURATE_VOTE_REQUESTS } from "./accurate_vote_requests.ts";
 import { suite } from "./grader.ts";
 import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
@@ -65,7 +65,7 @@ type Speaker = Pick<ElectionHeir, "spawn" | "plainTypes">;
 
 function createDialect(context: Context, program: Exports, heir: Speaker): Dialect {
   const { spawn, plainTypes = ["RequestVote", "AppendEntries"] } = heir;
-  return new Dialect(context, (own) => spawn(own, program), plainTypes);
+  return new Dialect(context, { program, spawn }, plainTypes);
 }
 
 function adaptCheck(check: Check): Check {
@@ -88,13 +88,11 @@ function adaptCheck(check: Check): Check {
  */
 function adaptRun(run: ScriptedRun, heir: ElectionHeir): ScriptedRun | undefined {
   const { logs, scriptedPeers, answersPreVotes } = run.scenario as PreVoteScenario;
-  const spawn: Scenario["spawn"] = (context, program) => {
-    const spawnNode: SpawnNode = (own) => heir.spawn(own, program);
-    if (!scriptedPeers.includes(context.id)) return spawnNode(context);
-    const dialect = createDialect(context, program, heir);
-    if (!answersPreVotes) return new ElectionPeer(context, dialect);
-    return new PreVotePeer(context, spawnNode, dialect);
-  };
+  const Peer = answersPreVotes ? PreVotePeer : ElectionPeer;
+  const spawn: Scenario["spawn"] = (context, program) =>
+    scriptedPeers.includes(context.id)
+      ? new Peer(context, createDialect(context, program, heir))
+      : heir.spawn(context, program);
   const scenario = { ...run.scenario, spawn };
   if ([...logs.values()].every((log) => log.length === 0)) return { ...run, scenario };
   if (!scriptedPeers.includes("n2")) return undefined;

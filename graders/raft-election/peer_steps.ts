@@ -9,6 +9,8 @@ import {
 } from "@/engine/mod.ts";
 import type { PeerInstruction } from "@/exercises/raft-election/election_peer.ts";
 
+type LogEnd = readonly [index: number, term: number];
+
 /**
  * Returns script lines in which `node` asks n1 for its vote. The candidate's log ends with this
  * index and term.
@@ -23,17 +25,22 @@ export function scriptVoteRequest(
 }
 
 /** Returns script lines in which `node` sends n1 a heartbeat. */
-export function scriptHeartbeat(node: NodeId, term: number): ScenarioScript {
-  return scriptMessage(node, createHeartbeat(node, term));
+export function scriptHeartbeat(node: NodeId, term: number, logEnd?: LogEnd): ScenarioScript {
+  return scriptMessage(node, createHeartbeat(node, term, logEnd));
 }
 
-export function createHeartbeat(node: NodeId, term: number) {
-  const log = { prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+/**
+ * @param logEnd the end of n1's initial log. A later exercise's program may wrongly cut its log at
+ * `prevLogIndex`, and the checks of elections would then assume the wrong log.
+ */
+export function createHeartbeat(node: NodeId, term: number, logEnd: LogEnd = [0, 0]) {
+  const [prevLogIndex, prevLogTerm] = logEnd;
+  const log = { prevLogIndex, prevLogTerm, entries: [], leaderCommit: 0 };
   return { type: "AppendEntries", term, leaderId: node, ...log };
 }
 
 export function scriptMessage(node: NodeId, message: Record<string, unknown>): ScenarioScript {
-  // A peer may leave out a reply that nobody has asked for: see `Dialect`.
+  // A peer leaves out a reply that n1 has not asked for.
   const delivery = `deliver ${node}>n1${String(message.type).endsWith("Reply") ? " ?" : ""}`;
   return `${scriptInstruction(node, { to: "n1", message })}\n${delivery}\nawait n1 > ${node}`;
 }
@@ -75,6 +82,8 @@ export const WAIT_FOR_PAPER_TIMEOUT = "settle 310ms";
 export const START_ELECTION = "urge n1 > n2 ?\ndeliver all";
 /** Longer than a reply may take. */
 const WAIT_FOR_REPLY = "settle 60ms";
+/** Lines in which n1 leads a cluster of three, so that its peers have both requests to answer. */
+export const LEAD_FIRST = `${START_ELECTION}\n${scriptWinningVotes("n2")}${WAIT_FOR_REPLY}`;
 export const CRASH_N1 = "crash n1\nrestart n1";
 /** A crash that also loses writes that were not synced. */
 export const POWER_CUT_N1 = "power off n1\nrestart n1";

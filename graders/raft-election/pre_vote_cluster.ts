@@ -1,10 +1,8 @@
 // hidden: truthlab-hidden-7f3a
-import type { Context, Node, NodeId } from "@/engine/mod.ts";
-import { RAFT_TIMING } from "@/engine/raft/mod.ts";
+import type { NodeId } from "@/engine/mod.ts";
 import { cluster, type ElectionScenario, readMessage } from "@/exercises/raft-election/cluster.ts";
 import { Dialect } from "@/exercises/raft-election/dialect.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";
-import type { SpawnNode } from "@/exercises/raft-election/stand_in.ts";
 
 export interface PreVoteScenario extends ElectionScenario {
   readonly answersPreVotes?: boolean;
@@ -23,43 +21,14 @@ export function preVoteCluster(count: number, log: readonly number[] = []): PreV
     spawn: (context, program) =>
       context.id === "n1"
         ? scenario.spawn(context, program)
-        : new PreVotePeer(context, (limited) => spawn(limited, program)),
+        : new PreVotePeer(context, new Dialect(context, { program, spawn })),
   };
 }
 
-/**
- * A scripted peer that lets the learner's program answer the message types that the program has
- * added. The program gets no other messages, and its timers never fire.
- */
+/** A scripted peer that lets the learner's program answer the message types that it has added. */
 export class PreVotePeer extends ElectionPeer {
-  readonly #start: () => Node;
-  #node: Node | undefined;
-
-  constructor(context: Context, spawn: SpawnNode, dialect = new Dialect(context, spawn)) {
-    super(context, dialect);
-    this.#start = () => startLimitedNode(context, spawn);
-  }
-
   override onMessage(from: NodeId, message: unknown): void {
-    if (readMessage(message) !== undefined) return super.onMessage(from, message);
-    if (from !== "n1") return;
-    this.#node ??= this.#start();
-    this.#node.onMessage?.(from, message as never);
+    if (readMessage(message) === undefined) this.answer(from, message);
+    else super.onMessage(from, message);
   }
-}
-
-function startLimitedNode(context: Context, spawn: SpawnNode): Node {
-  // A node that has just started may refuse pre-votes, so its clock skips that time.
-  let skippedMs = 0;
-  const node = spawn(Object.freeze({
-    ...context,
-    now: () => context.now() + skippedMs,
-    setTimer: () => {},
-    send(to: NodeId, message: unknown) {
-      if (to === "n1" && readMessage(message) === undefined) context.send(to, message);
-    },
-  }));
-  node.onStart?.();
-  skippedMs = RAFT_TIMING.electionMsMax;
-  return node;
 }

@@ -5,6 +5,7 @@ import { cluster } from "@/exercises/raft-election/cluster.ts";
 import {
   CRASH_N1,
   createPlan,
+  LEAD_FIRST,
   POWER_CUT_N1,
   scriptHeartbeat,
   scriptMessage,
@@ -17,11 +18,12 @@ type TermScript = (term: number) => ScenarioScript;
 const nodeWithLogScenario = cluster(3, { programs: 1, logs: [[1]] });
 
 const askN1 = (candidate: string, term: number) => scriptVoteRequest(candidate, term, [1, 1]);
+const leadN1 = (term: number) => scriptHeartbeat("n2", term, [1, 1]);
 
 /** The ways in which n1 can learn of a term without voting in it. */
 const TERM_SOURCES: Readonly<Record<string, TermScript>> = {
   "a refused candidate": (term) => scriptVoteRequest("n3", term),
-  "a heartbeat": (term) => scriptHeartbeat("n2", term),
+  "a heartbeat": leadN1,
   "a refused vote": (term) =>
     scriptMessage("n3", { type: "RequestVoteReply", term, voteGranted: false }),
   "an answer to a heartbeat": (term) =>
@@ -34,9 +36,9 @@ const TERM_SOURCES: Readonly<Record<string, TermScript>> = {
  */
 const ANSWERS: readonly TermScript[] = [
   (term) => askN1("n2", term),
-  (term) => scriptHeartbeat("n2", term),
+  leadN1,
   (term) => `${CRASH_N1}\n${askN1("n2", term)}`,
-  (term) => `${CRASH_N1}\n${scriptHeartbeat("n2", term)}`,
+  (term) => `${CRASH_N1}\n${leadN1(term)}`,
 ];
 
 /**
@@ -47,7 +49,7 @@ const POWER_FAILURE_PLANS: readonly Plan[] = Object.entries(TERM_SOURCES).map(([
   createPlan(
     `a term from ${name}, and the power fails`,
     nodeWithLogScenario,
-    WAIT_FOR_ELECTION,
+    name === "an answer to a heartbeat" ? LEAD_FIRST : WAIT_FOR_ELECTION,
     ...ANSWERS.flatMap((answer, index) => {
       const term = 10 ** (index + 1);
       const before = [askN1("n3", term - 1), learn(term), answer(term)];

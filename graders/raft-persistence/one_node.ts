@@ -12,6 +12,7 @@ import { cluster, crashInHandler, singleNodeWithScriptedPeers } from "@/engine/r
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
 import { HISTORY_LENGTH } from "@/graders/raft-election/batch_edges.ts";
 import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
+import { LEAD_FIRST, scriptMessage } from "@/graders/raft-election/peer_steps.ts";
 
 type Peer = "n2" | "n3";
 type LogPosition = readonly [index: number, term: number];
@@ -216,13 +217,11 @@ export const VOTE_PLANS: readonly Plan[] = [
   ...createCrashPlans(
     "a term learned from an answer, and a crash",
     (crash) =>
-      scriptMessageToN1(createAppendEntries("n2", 1, START_OF_LOG, [a])) +
-      scriptMessageToN1({
-        from: "n3",
-        message: { type: "AppendEntriesReply", term: 9, success: false },
-      }) +
+      `${LEAD_FIRST}\n` +
+      scriptMessageToN1(createAppendEntries("n2", 2, START_OF_LOG, [x])) +
+      `${scriptMessage("n3", { type: "AppendEntriesReply", term: 9, success: false })}\n` +
       scriptMessageToN1(createVoteRequest("n3", 9)) + crash +
-      scriptMessageToN1(createAppendEntries("n2", 1, [1, 1])),
+      scriptMessageToN1(createAppendEntries("n2", 2, [1, 2])),
     replyingPeersScenario,
   ),
   createMessageSearch(

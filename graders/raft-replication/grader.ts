@@ -227,7 +227,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   createProgressCheck(
     {
       name: "ignores-no-command",
-      promise: "A node that does not lead refuses a command or passes it on.",
+      promise: "A node that does not lead refuses a command, or gets it into the leader's log.",
     },
     "none ignored",
     [...RANDOM_RECOVERY_PLANS, CUT_OFF_IN_TURN_PLAN, ...HARD_PROGRESS_PLANS, SWARM],

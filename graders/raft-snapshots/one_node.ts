@@ -298,9 +298,9 @@ export const TORN_VOTE_PLANS: readonly Plan[] = EFFECT_COUNTS.map((effectCount) 
   scriptedPlan(
     `a crash after effect ${effectCount} of a vote`,
     votingScenario,
-    createVoteRequest("n2", 1, 1) +
-      crashInHandler(createVoteRequest("n3", 2, 1), effectCount) +
-      createVoteRequest("n3", 1, 1) + createVoteRequest("n2", 2, 1),
+    createVoteRequest("n2", 2, 1) +
+      crashInHandler(createVoteRequest("n3", 3, 1), effectCount) +
+      createVoteRequest("n3", 2, 1) + createVoteRequest("n2", 3, 1),
   )
 );
 

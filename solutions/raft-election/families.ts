@@ -37,7 +37,7 @@ export default {
   },
   own_vote_not_recorded: {
     does: "votes for another candidate after it has voted for itself",
-    mutants: ["own_vote_not_taken"],
+    mutants: ["candidate_keeps_earlier_vote", "own_vote_not_taken"],
   },
   clears_vote_in_term: {
     does: "clears its vote even though the term has not changed",

@@ -923,6 +923,12 @@ const UNANSWERED_MAX = 2;`,
       "A candidate counts its own vote without setting votedFor, so it can also vote for another node.",
     edits: [["this.votedFor = this.context.id;", "this.votedFor = null;"]],
   },
+  candidate_keeps_earlier_vote: {
+    fails: "one-vote-per-term",
+    why:
+      "A candidate keeps its vote of the term before, so it can vote for that node again as well as for itself.",
+    edits: [["this.votedFor = this.context.id;", "this.votedFor ??= this.context.id;"]],
+  },
   poll_forgets_the_vote: {
     fails: "one-vote-per-term",
     why:

@@ -713,4 +713,41 @@ class Replica {`,
       ["  private term = 0;", "  term = 0;"],
     ],
   },
+  numbers_its_messages: {
+    why:
+      "Messages get serial numbers from top-level variables, and a reply with a known number is dropped.",
+    edits: [
+      [
+        "export class RaftNode {",
+        `let network: Context;
+let epoch = 0;
+let serial = 0;
+const seen = new Set<string>();
+
+function post(to: NodeId, message: object): void {
+  network.send(to, { ...message, tag: \`\${network.id} \${epoch} \${++serial}\` });
+}
+
+export class RaftNode {`,
+      ],
+      [
+        "    const saved =",
+        `    network = context;
+    epoch = (context.load("epoch") as number | undefined ?? 0) + 1;
+    context.save("epoch", epoch);
+    const saved =`,
+      ],
+      [
+        "    if (message.term > this.term)",
+        `    const { tag } = message as Message & { tag: string };
+    if (seen.has(tag) && message.type.endsWith("Reply")) return;
+    seen.add(tag);
+    if (message.term > this.term)`,
+      ],
+      ['this.context.send(peer, {\n        type: "Req', 'post(peer, {\n        type: "Req'],
+      ['this.context.send(peer, {\n        type: "App', 'post(peer, {\n        type: "App'],
+      ['this.context.send(from, { type: "Req', 'post(from, { type: "Req'],
+      ['this.context.send(from, { type: "App', 'post(from, { type: "App'],
+    ],
+  },
 } satisfies Variants;

@@ -71,6 +71,7 @@ export default {
       "applies_one_behind",
       "commit_only_with_entries",
       "followers_never_commit",
+      "forwarded_command_waits",
       "never_sends_commit_index",
     ],
   },

@@ -790,6 +790,20 @@ export default {
     why: "A follower neither rejects a client's command nor passes it on.",
     edits: [["      this.context.reply(command.id, { ok: false });\n", ""]],
   },
+  forwarded_command_waits: {
+    fails: "catches-up",
+    why:
+      "The leader commits a command that a follower has passed on only along with a later one of its own.",
+    of: "variants/forwards",
+    edits: [
+      ["  private commitIndex = 0;", "  private commitIndex = 0;\n  private lastOwnIndex = 0;"],
+      [
+        `if (this.role === "leader") this.log.push({ term: this.term, command });`,
+        `if (this.role === "leader") this.lastOwnIndex = this.log.push({ term: this.term, command });`,
+      ],
+      ["this.commit(index);", "this.commit(Math.min(index, this.lastOwnIndex));"],
+    ],
+  },
   ignores_higher_terms_in_replies: {
     fails: "term-monotone",
     why: "A leader does not step down when a reply has a higher term.",

@@ -1029,4 +1029,19 @@ const BATCH_SIZE = 4;`,
       ],
     ],
   },
+  expects_no_unasked_reply: {
+    why: "Throws on a reply to a kind of request that it has never sent. No real node sends one.",
+    edits: [
+      [
+        "        return this.onVote(from, message);",
+        `        if (this.votes.length === 0) throw new Error("This node has never been a candidate");
+        return this.onVote(from, message);`,
+      ],
+      [
+        "        return this.onAppended(from, message);",
+        `        if (!(from in this.nextIndex)) throw new Error("This node has never been the leader");
+        return this.onAppended(from, message);`,
+      ],
+    ],
+  },
 } satisfies Variants;
