@@ -61,8 +61,6 @@ const SMALL_COUNTEREXAMPLE_BYTES_MAX = 100_000;
 /** Part of the message of a failure that has no counterexample. */
 const TOO_LONG_TO_SHOW = "This run is too long to show here.";
 
-const SETTLED_REASON = "grading stopped once the points were settled. Fix the failed checks first";
-
 export interface SuiteOptions {
   readonly seed: number;
   /** Names of the checks to run. Default: all. */
@@ -193,9 +191,15 @@ class SuiteRun {
 
   #arePointsSettled(): boolean {
     const { scoring } = this.#suite;
-    const checks = this.#listFailures();
-    return scoring !== undefined && checks.length > 0 &&
-      arePointsSettled(scoring, { checks, doesBasicWork: this.#doesBasicWork() });
+    if (scoring === undefined || !this.#hasFailed()) return false;
+    // A check with a stopped run gets no more runs now, so it stays undecided.
+    const stopped = this.#checks
+      .filter(({ name }) => this.#cutOffs.has(name) && !this.#results.has(name))
+      .map((check) => createRanOutResult(check, ""));
+    const checks = [...this.#results.values(), ...stopped].filter(({ verdict }) =>
+      verdict !== "passed"
+    );
+    return arePointsSettled(scoring, { checks, doesBasicWork: this.#doesBasicWork() });
   }
 
   #doesBasicWork(): boolean {
@@ -203,12 +207,8 @@ class SuiteRun {
     return this.#knownBasicWork ??= doesBasicWork(this.#suite, guest, seed);
   }
 
-  #listFailures(): CheckResult[] {
-    return [...this.#results.values()].filter(({ verdict }) => verdict === "failed");
-  }
-
   #hasFailed(): boolean {
-    return this.#listFailures().length > 0;
+    return [...this.#results.values()].some(({ verdict }) => verdict === "failed");
   }
 
   /** Runs a plan. Returns false if the program threw or exceeded a limit, which ends the suite. */
@@ -374,7 +374,7 @@ class SuiteRun {
     }
     if (stopped !== undefined) return "the program exceeded a limit before the check was done";
     return this.#stopsForPoints()
-      ? SETTLED_REASON
+      ? "grading stopped early. Fix the failed checks first"
       : "another check failed, and the program had already taken many steps";
   }
 

@@ -222,7 +222,7 @@ Deno.test("runSuite() can stop once the points are settled, and gives the same p
   equal(summarize(grade("tick", true)), "0: nfnnnn");
   equal(summarize(grade("nothing", false)), "20: pfffff");
   equal(summarize(grade("nothing", true)), "20: nfffnn");
-  match(grade("tick", true).checks[2].message, /^Not judged: .* points were settled\. Fix /);
+  match(grade("tick", true).checks[2].message, /^Not judged: grading stopped early\. Fix /);
 });
 
 Deno.test("runSuite() ends when a program's work is used up, and never counts that as a pass", () => {

@@ -62,12 +62,18 @@ export function awardPoints(
   return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
 }
 
-/** Returns whether these failed checks decide the points, whatever the results of the others. */
+/**
+ * Returns whether some checks that have failed or run out decide the points, whatever the results of
+ * the others.
+ */
 export function arePointsSettled(
   scoring: Pick<Scoring, "safetyRules">,
-  { checks: failures, doesBasicWork = false }: ScoredResults,
+  { checks, doesBasicWork = false }: ScoredResults,
 ): boolean {
-  const isUnsafe = failures.some((check) => isSafetyRule(scoring, check));
+  const rules = checks.filter((check) => isSafetyRule(scoring, check));
+  if (rules.some(({ verdict }) => verdict === "ran out")) return true;
+  const failures = checks.filter(({ verdict }) => verdict === "failed");
+  const isUnsafe = rules.length > 0;
   return doesBasicWork
     ? isUnsafe && failures.length >= COSTLY_CHECKS_MAX
     : isUnsafe || !failures.every(needsFault);

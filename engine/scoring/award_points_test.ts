@@ -55,6 +55,8 @@ Deno.test("arePointsSettled() holds exactly if no other result can change the po
     { verdict: "failed", counterexample: { schedule: [] } },
     { verdict: "failed", counterexample: { schedule: [{ kind: "crash", node: "n1", atMs: 0 }] } },
   ] as const;
+  const stopped = [{ name: "safe", verdict: "ran out", counterexample: null }] as const;
+  assert.ok(arePointsSettled(scoring, { checks: stopped, doesBasicWork: true }));
   const everyResult = NAMES.reduce<ScoredResults["checks"][]>(
     (lists, name) => lists.flatMap((list) => states.map((state) => [...list, { name, ...state }])),
     [[]],
