@@ -105,10 +105,15 @@ function formatHeadline(verdict: SubmissionVerdict, title: string, paint: Paint)
   return `${paint(title, "bold")}: ${paint(verdict.verdict, color)}${points}`;
 }
 
-/** Counts the checks that did not pass, and says how the points came about. */
-function formatSummary({ verdict, checks, scoreReason = "" }: SubmissionVerdict): string {
+/** Counts the checks that did not pass, and says why some are undecided and how the points came about. */
+function formatSummary({ verdict, reason, checks, scoreReason }: SubmissionVerdict): string {
   if (verdict === "passed" || checks.length === 0) return "";
-  return indentText(`${describeResults("checks", checks)}.\n${scoreReason}`.trim(), "  ");
+  const causes = ["ran out", "not run"].map((undecided) =>
+    checks.find((check) => check.verdict === undecided && check.message !== "")?.message
+  );
+  const lines = [`${describeResults("checks", checks)}.`, ...causes, scoreReason];
+  const text = lines.filter((line) => line !== undefined && line !== reason).join("\n");
+  return indentText(escapeControlCharacters(text), "  ");
 }
 
 function formatCheckList(checks: readonly CheckResult[], paint: Paint): string {

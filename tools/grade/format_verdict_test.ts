@@ -87,6 +87,15 @@ Deno.test("formatVerdict() counts unjudged checks apart, and explains the points
   );
 });
 
+Deno.test("formatVerdict() says once why checks ran out or were not judged, also after a failure", () => {
+  const stopped = { ...passed, verdict: "ran out", message: "A loop in line 7." } as const;
+  const unjudged = { ...passed, verdict: "not run", message: "Not judged: a limit." } as const;
+
+  const text = formatVerdict(verdictWith([failed, stopped, stopped, unjudged, unjudged]), options);
+
+  assert.match(text, /2 not judged\.\n {2}A loop in line 7\.\n {2}Not judged: a limit\.\n\n/);
+});
+
 Deno.test("formatVerdict() escapes control characters of programs", () => {
   const text = formatVerdict(verdictWith([failed], "Line 1\x1b[2J\u202e"), options);
 
