@@ -65,11 +65,7 @@ export function createGuest(
   const { onLine, onLog, tracksLines = !HAS_CALL_SITES } = options;
   const prepared = prepare(source, { tellsLines: onLine !== undefined, tracksLines });
   const meter = new Meter(onLine, options.fuelTotal);
-  const explain: Explain = (thrown, line) => {
-    const text = explainException(meter, thrown, line);
-    if (prepared.refusal !== undefined && MISSING_GLOBAL_TEXT.test(text)) throw prepared.refusal;
-    return text;
-  };
+  const explain = createExplain(meter, prepared);
   const evaluate = compile(prepared, meter, onLog);
   const evaluateAndCheck = (sources?: NodeSources) => {
     const evaluated = runMetered(meter, () => evaluate(sources), explain);
@@ -118,6 +114,15 @@ export function createGuest(
       source.includes("console") ? createGuest(source, exports, { onLog }) : undefined,
     readPrivateFields: (instance) => meter.readPrivateFields(instance),
     listWarnings: () => nodeInstances.listWarnings(),
+  };
+}
+
+/** Returns a function that describes an exception, or throws the refusal if a global was missing. */
+function createExplain(meter: Meter, { refusal }: PreparedProgram): Explain {
+  return (thrown, line) => {
+    const text = explainException(meter, thrown, line);
+    if (refusal !== undefined && MISSING_GLOBAL_TEXT.test(text)) throw refusal;
+    return text;
   };
 }
 
