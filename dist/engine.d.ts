@@ -1044,6 +1044,11 @@ export interface Guest {
 	 * calls it when a node starts, since it uses one instance for all starts of that node.
 	 */
 	restart?(exports: Exports): void;
+	/**
+	 * Promises that nothing from a result of `instantiate` is used again. Otherwise, a language without
+	 * JavaScript's garbage collector must keep a copy of every object.
+	 */
+	discard?(exports: Exports): void;
 	/** Switches the fuel meter on, with enough fuel for one handler. */
 	enter(): void;
 	/**
@@ -1053,8 +1058,14 @@ export interface Guest {
 	 */
 	leave(thrown?: unknown): void;
 	/**
+	 * Returns the work of all calls so far, in steps. A step is the work of a call that does next to
+	 * nothing. Absent if the program has no meter.
+	 */
+	countOwnWork?(): number;
+	/**
 	 * Describes a value thrown by the program, which may be anything, even a proxy or undefined. Call
-	 * it after `leave`. Throws `LimitExceededError` if the value is one.
+	 * it after `leave`. Throws `LimitExceededError` if the value is one, and `GuestError` if it shows
+	 * that the program needs something that the sandbox does not have.
 	 */
 	explain(thrown: unknown): string;
 	/** Returns the place in the program that threw a value, if it is known. Call it after `explain`. */
@@ -1645,10 +1656,14 @@ interface SuiteOptions {
 	readonly seed: number;
 	/** Names of the checks to run. Default: all. */
 	readonly only?: readonly string[];
+	/** If true, judges no further check once the points can no longer change. */
+	readonly stopsWhenSettled?: boolean;
+	/** Maximum work of the program: see `countWork`. Default: `SUITE_WORK_MAX`. */
+	readonly workMax?: number;
 	/** Called with each check's result as soon as it is known. */
 	readonly onCheck?: (result: CheckResult) => void;
-	/** Called before each plan. */
-	readonly onPlan?: () => void;
+	/** Called before each plan, with whether a check has failed so far. */
+	readonly onPlan?: (hasFailed: boolean) => void;
 	/** If set, repeats only a few runs of each plan, to confirm an earlier result. */
 	readonly sample?: Sample;
 	/** Factor for the budgets of swarms. Default: 1. */
@@ -1707,14 +1722,6 @@ interface MessageChoice {
  * flight, and so do the answers. Takes no notice of cut links and pauses.
  */
 export declare function deliverChosen(world: World, { from, to, isChosen }: MessageChoice): number[];
-/**
- * Creates a plan that repeats one run of a scenario without faults, each time with a crash at
- * another point: before or after each call that saves, sends, applies or replies. The scenario's
- * `settleMs` follow. Each point is also tried with a second crash right after the restart, and
- * with late copies of all earlier messages. If the restart changes the disk, the second crash is
- * also tried at each point inside it.
- */
-export declare function planCrashPoints(name: string, scenario: Scenario): Plan;
 /**
  * A script that describes a run, with one event per line. `#` starts a comment.
  *
@@ -1780,6 +1787,24 @@ interface LongHistory {
  * first command's messages arrive after the last command, and again after the faults.
  */
 export declare function planLongHistory(name: string, scenario: Scenario, history: LongHistory): Plan;
+/**
+ * Creates a plan for programs that reserve, save, sync or compact in batches. It runs a history
+ * without faults, and looks for steps whose effects differ from those of their neighbors. Then it
+ * repeats the history up to each such edge, and the node loses power: inside the step, after its
+ * command, or after the next command. The node restarts at once. `ending` follows, then copies of
+ * the last messages that the node got, and the scenario's `settleMs`.
+ *
+ * A program without edges costs one run. The commands should be alike, so that they cause none.
+ */
+export declare function planBatchEdges(name: string, cluster: Scenario, history: LongHistory): Plan;
+/**
+ * Creates a plan that repeats one run of a scenario without faults, each time with a crash at
+ * another point: before or after each call that saves, sends, applies or replies. The scenario's
+ * `settleMs` follow. Each point is also tried with a second crash right after the restart, and
+ * with late copies of all earlier messages. If the restart changes the disk, the second crash is
+ * also tried at each point inside it.
+ */
+export declare function planCrashPoints(name: string, scenario: Scenario): Plan;
 interface PctFaults {
 	/** A node crashes, possibly losing writes that were not synced, and restarts. */
 	readonly crashes?: number;
@@ -1977,6 +2002,11 @@ export declare function drawByMagnitude(random: Random, min: number, max: number
  * would run out of fuel.
  */
 export declare const ADVERSARIAL_NODE_IDS: readonly (readonly string[])[];
+/**
+ * Returns another instance of a node's program, with top-level variables of its own. It is for nodes
+ * that run several copies. Outside a world, as in a search, it returns the same instance.
+ */
+export declare function instantiateAgain(program: Exports, random: () => number): Exports;
 /**
  * Declares that a node is the exercise's code, such as a client or a wrapper around the learner's
  * object. Call it when the node is created. All other nodes count as the learner's.

@@ -780,6 +780,7 @@ function describeEffect(world, effect, { code, sent }) {
 // engine/world/copy_data.ts
 var DATA_DEPTH_MAX = 100;
 var DATA_PARTS_MAX = 1e5;
+var PARTS_PER_STEP = 32;
 var forEachOfMap = Map.prototype.forEach;
 var forEachOfSet = Set.prototype.forEach;
 var partsLeftToCopy = DATA_PARTS_MAX;
@@ -1079,6 +1080,17 @@ function faultsOfLink(faults, from, to) {
   return overrides === void 0 ? faults : { ...faults, ...overrides };
 }
 
+// engine/world/fresh_instance.ts
+var guests = /* @__PURE__ */ new WeakMap();
+function instantiateForNode(guest, random) {
+  const program = guest.instantiate(random);
+  guests.set(program, guest);
+  return program;
+}
+function instantiateAgain(program, random) {
+  return guests.get(program)?.instantiate(random) ?? program;
+}
+
 // engine/world/messages_in_flight.ts
 var GONE_MESSAGES_MIN = 32;
 var MessagesInFlight = class {
@@ -1312,7 +1324,6 @@ var TOO_MANY_MESSAGES_REASON = `Your nodes send more than they receive: over ${I
 var SETTLE_STEPS_MAX = 15e4;
 var BUSY_STEPS_MAX = 75e3;
 var STEPS_PER_START = 4;
-var PARTS_PER_STEP = 32;
 var TOO_MUCH_DATA = /One handler may send|parts: send or save less|is nested deeper than/;
 var World = class {
   nodes;
@@ -1611,7 +1622,7 @@ var World = class {
   #startNode(node, restarted, torn) {
     const state = this.states[node];
     const { guest, spawn } = this.#options;
-    const program = guest.instantiate(state.process.context.random);
+    const program = instantiateForNode(guest, state.process.context.random);
     state.process.isRunning = true;
     this.#startCount++;
     if (restarted) state.restarts++;
@@ -3120,6 +3131,23 @@ function wrapText(text, width) {
   return [...lines, remainingText];
 }
 
+// engine/world/limit_work.ts
+var SUITE_WORK_MAX = 16e6;
+var TOO_MUCH_WORK_MESSAGE = `Your program ran out of work: all runs together took more than ${SUITE_WORK_MAX / 1e6} million steps. Most often a timer fires very often, and its handler goes through or copies data that keeps growing.`;
+function countWork(guest) {
+  return (guest.countOwnWork?.() ?? 0) + countCopiedParts() / PARTS_PER_STEP;
+}
+function limitWork(guest, workMax) {
+  if (guest.countOwnWork === void 0) return { guest, hasWorkLeft: () => true };
+  const end = countWork(guest) + workMax;
+  const hasWorkLeft = () => countWork(guest) <= end;
+  const enter = () => {
+    if (!hasWorkLeft()) throw new LimitExceededError("fuel", TOO_MUCH_WORK_MESSAGE);
+    guest.enter();
+  };
+  return { guest: { ...guest, enter }, hasWorkLeft };
+}
+
 // engine/counterexamples/backlog_meter.ts
 var BacklogMeter = class {
   peak = 0;
@@ -3248,6 +3276,7 @@ function involvesNode(action, node) {
 
 // engine/counterexamples/failing_schedule.ts
 var ACTIONS_PER_WORK = 8;
+var PROGRAM_WORK_PER_STEP = 4;
 var FailingSchedule = class _FailingSchedule {
   options;
   budget;
@@ -3327,6 +3356,7 @@ var FailingSchedule = class _FailingSchedule {
     const replay2 = createShrinkReplay(runContext.guest, true);
     const { recorder, perform: perform2 } = replay2;
     const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
+    const countBefore = countWork(runContext.guest);
     let world;
     try {
       const settleStepsMax = this.#settleStepsMax;
@@ -3343,7 +3373,9 @@ var FailingSchedule = class _FailingSchedule {
       if (error instanceof LimitExceededError) return void 0;
       throw error;
     } finally {
-      this.budget.spend((world?.work ?? 1) + candidate.length / ACTIONS_PER_WORK);
+      const programWork = (countWork(runContext.guest) - countBefore) / PROGRAM_WORK_PER_STEP;
+      const work = Math.max(world?.work ?? 1, programWork);
+      this.budget.spend(work + candidate.length / ACTIONS_PER_WORK);
       runContext.stats.schedules++;
       runContext.stats.events += world?.step ?? 0;
     }
@@ -8561,10 +8593,77 @@ function formatRandomRuns(counts) {
   return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
 }
 
+// engine/scoring/award_points.ts
+var POINTS_MAX = 100;
+var POINTS_PER_CHECK = 20;
+var BASIC_POINTS = 40;
+var COSTLY_CHECKS_MAX = (POINTS_MAX - BASIC_POINTS) / POINTS_PER_CHECK;
+function awardPoints(scoring, { checks, doesBasicWork: doesBasicWork2 = false }) {
+  const open = checks.filter(({ verdict }) => verdict !== "passed");
+  if (open.length === 0) return { score: POINTS_MAX, scoreReason: "Every check passed." };
+  const openRules = open.filter((check2) => isSafetyRule(scoring, check2));
+  const costly = open.filter(({ verdict }) => verdict !== "not run");
+  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault);
+  if (!doesBasicWork2 && !failsOnlyAfterFaults) {
+    return {
+      score: 0,
+      scoreReason: "The program does not get through the simplest runs yet. Points begin with this basic work."
+    };
+  }
+  const failures = open.filter(({ verdict }) => verdict === "failed");
+  const isSettled = arePointsSettled(scoring, { checks: failures, doesBasicWork: doesBasicWork2 });
+  if (!isSettled && openRules.some(({ verdict }) => verdict !== "failed")) {
+    return {
+      score: BASIC_POINTS / 2,
+      scoreReason: `The basic work earns ${BASIC_POINTS} points. Grading stopped before it could judge all main safety rules, which halves that to ${BASIC_POINTS / 2}.`
+    };
+  }
+  const { points, calculation } = deductPoints(Math.max(1, costly.length));
+  if (openRules.length > 0) {
+    const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
+    return { score: points / 2, scoreReason };
+  }
+  return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
+}
+function arePointsSettled(scoring, { checks, doesBasicWork: doesBasicWork2 = false }) {
+  const rules = checks.filter((check2) => isSafetyRule(scoring, check2));
+  if (rules.some(({ verdict }) => verdict === "ran out")) return true;
+  const failures = checks.filter(({ verdict }) => verdict === "failed");
+  const isUnsafe = rules.length > 0;
+  return doesBasicWork2 ? isUnsafe && failures.length >= COSTLY_CHECKS_MAX : isUnsafe || !failures.every(needsFault);
+}
+function isSafetyRule({ safetyRules }, { name }) {
+  return safetyRules === "all" || safetyRules.includes(name);
+}
+function deductPoints(checkCount) {
+  const points = POINTS_MAX - POINTS_PER_CHECK * checkCount;
+  const checks = checkCount === 1 ? "1 check costs" : `${checkCount} checks cost`;
+  const cost = `${checks} ${POINTS_PER_CHECK} points${checkCount === 1 ? "" : " each"}`;
+  return points < BASIC_POINTS ? { points: BASIC_POINTS, calculation: `${cost}, but the basic work keeps ${BASIC_POINTS}.` } : { points, calculation: `${cost}, which leaves ${points}.` };
+}
+var FAULT_KINDS2 = [
+  "drop",
+  "duplicate",
+  "crash",
+  "pause",
+  "cut",
+  "skew"
+];
+function needsFault({ counterexample }) {
+  return counterexample?.schedule.some(
+    (action) => FAULT_KINDS2.includes(action.kind) || "torn" in action && action.torn !== void 0
+  ) ?? false;
+}
+
 // engine/scoring/does_basic_work.ts
 function doesBasicWork(suite, guest, seed) {
   const stats = { schedules: 0, events: 0, states: 0 };
-  const runContext = { guest, seed, slug: suite.slug, stats };
+  const runContext = {
+    guest: limitWork(guest, SUITE_WORK_MAX).guest,
+    seed,
+    slug: suite.slug,
+    stats
+  };
   try {
     return listBasicRuns(suite).every(({ check: check2, plan }) => {
       const { found, exception, cutOff } = plan.run(runContext, [check2.monitor]);
@@ -8592,55 +8691,6 @@ function listBasicRuns({ slug, checks, scoring }) {
 function findWorstOutcome(results) {
   if (results.some(({ verdict }) => verdict === "failed")) return "failed";
   return results.some(({ verdict }) => verdict === "ran out") ? "ran out" : "passed";
-}
-
-// engine/scoring/award_points.ts
-var POINTS_MAX = 100;
-var POINTS_PER_CHECK = 20;
-var BASIC_POINTS = 40;
-function awardPoints({ safetyRules }, { checks, doesBasicWork: doesBasicWork2 = false }) {
-  const open = checks.filter(({ verdict }) => verdict !== "passed");
-  if (open.length === 0) return { score: POINTS_MAX, scoreReason: "Every check passed." };
-  const openRules = open.filter(({ name }) => safetyRules === "all" || safetyRules.includes(name));
-  const costly = open.filter(({ verdict }) => verdict !== "not run");
-  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault);
-  if (!doesBasicWork2 && !failsOnlyAfterFaults) {
-    return {
-      score: 0,
-      scoreReason: "The program does not get through the simplest runs yet. Points begin with this basic work."
-    };
-  }
-  const { points, calculation } = deductPoints(Math.max(1, costly.length));
-  if (openRules.some(({ verdict }) => verdict === "failed")) {
-    const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
-    return { score: points / 2, scoreReason };
-  }
-  if (openRules.length === 0) {
-    return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
-  }
-  return {
-    score: BASIC_POINTS,
-    scoreReason: `The basic work earns ${BASIC_POINTS} points. For more, all main safety rules must pass, and grading stopped before it could judge them all.`
-  };
-}
-function deductPoints(checkCount) {
-  const points = POINTS_MAX - POINTS_PER_CHECK * checkCount;
-  const checks = checkCount === 1 ? "1 check costs" : `${checkCount} checks cost`;
-  const cost = `${checks} ${POINTS_PER_CHECK} points${checkCount === 1 ? "" : " each"}`;
-  return points < BASIC_POINTS ? { points: BASIC_POINTS, calculation: `${cost}, but the basic work keeps ${BASIC_POINTS}.` } : { points, calculation: `${cost}, which leaves ${points}.` };
-}
-var FAULT_KINDS2 = [
-  "drop",
-  "duplicate",
-  "crash",
-  "pause",
-  "cut",
-  "skew"
-];
-function needsFault({ counterexample }) {
-  return counterexample?.schedule.some(
-    (action) => FAULT_KINDS2.includes(action.kind) || "torn" in action && action.torn !== void 0
-  ) ?? false;
 }
 
 // engine/scoring/summarize_results.ts
@@ -8684,6 +8734,8 @@ var NO_EXCEPTION = {
 var SAMPLE_EVENTS_MAX = 5e4;
 var FAILED_EVENTS_MAX = 5e5;
 var COUNTEREXAMPLES_BYTES_MAX = 18e5;
+var RESERVED_BYTES = 3e5;
+var SMALL_COUNTEREXAMPLE_BYTES_MAX = 1e5;
 var TOO_LONG_TO_SHOW = "This run is too long to show here.";
 function runSuite(suite, guest, options) {
   setNotation(guest.notation);
@@ -8693,6 +8745,8 @@ var SuiteRun = class {
   #suite;
   #options;
   #runContext;
+  /** The program as the plans get it. Explanations have budgets of their own. */
+  #limited;
   #checks;
   /** All plans, in execution order. */
   #plans;
@@ -8706,10 +8760,12 @@ var SuiteRun = class {
   #eventsRun = 0;
   /** Size of all counterexamples, as JSON. */
   #counterexamplesBytes = 0;
+  #knownBasicWork;
   constructor(suite, guest, options) {
     this.#suite = suite;
     this.#options = options;
-    const { seed, only, sample, effort, moreRuns } = options;
+    const { seed, only, sample, effort, moreRuns, workMax = SUITE_WORK_MAX } = options;
+    this.#limited = limitWork(guest, workMax);
     const stats = { schedules: 0, events: 0, states: 0 };
     this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
     const isWanted = (plan) => moreRuns === void 0 || isRandomPlan(plan);
@@ -8726,23 +8782,42 @@ var SuiteRun = class {
     this.#reportUndecided();
     const names = [NO_EXCEPTION.name, ...this.#checks.map((check2) => check2.name)];
     const checks = names.map((name) => this.#results.get(name));
-    const { guest, seed, stats } = this.#runContext;
+    const { stats } = this.#runContext;
     const asksForBasicWork = this.#suite.scoring !== void 0 && findWorstOutcome(checks) !== "passed";
     const results = {
       checks,
-      ...asksForBasicWork && { doesBasicWork: doesBasicWork(this.#suite, guest, seed) }
+      ...asksForBasicWork && { doesBasicWork: this.#doesBasicWork() }
     };
     const { verdict, score } = scoreResults({ ...this.#suite, checks: this.#checks }, results);
     return { verdict, score, ...results, stats };
   }
   /**
    * Returns whether the remaining plans can be skipped: when confirming an earlier result, after
-   * `SAMPLE_EVENTS_MAX` events; for a suite that can no longer pass, after `FAILED_EVENTS_MAX`.
+   * `SAMPLE_EVENTS_MAX` events; otherwise once the points are settled, or after `FAILED_EVENTS_MAX`.
    */
   #hasSeenEnough() {
     const { sample, stats } = this.#runContext;
     if (sample !== void 0) return stats.events > SAMPLE_EVENTS_MAX;
-    return (this.#hasFailed() || this.#cutOffs.size > 0) && this.#eventsRun > FAILED_EVENTS_MAX;
+    if (this.#stopsForPoints()) return true;
+    if (this.#eventsRun <= FAILED_EVENTS_MAX) return false;
+    if (this.#cutOffs.size > 0) return true;
+    return this.#suite.scoring === void 0 ? this.#hasFailed() : this.#arePointsSettled();
+  }
+  #stopsForPoints() {
+    return this.#options.stopsWhenSettled === true && this.#arePointsSettled();
+  }
+  #arePointsSettled() {
+    const { scoring } = this.#suite;
+    if (scoring === void 0 || !this.#hasFailed()) return false;
+    const stopped = this.#checks.filter(({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)).map((check2) => createRanOutResult(check2, ""));
+    const checks = [...this.#results.values(), ...stopped].filter(
+      ({ verdict }) => verdict !== "passed"
+    );
+    return arePointsSettled(scoring, { checks, doesBasicWork: this.#doesBasicWork() });
+  }
+  #doesBasicWork() {
+    const { guest, seed } = this.#runContext;
+    return this.#knownBasicWork ??= doesBasicWork(this.#suite, guest, seed);
   }
   #hasFailed() {
     return [...this.#results.values()].some(({ verdict }) => verdict === "failed");
@@ -8753,11 +8828,11 @@ var SuiteRun = class {
       (check2) => this.#needsRuns(check2) && check2.plans.includes(plan)
     );
     if (checks.length === 0) return true;
-    this.#options.onPlan?.();
+    this.#options.onPlan?.(this.#hasFailed());
     try {
       const result = this.#collectResult(plan, checks);
       this.#reportPlanResult(plan, checks, result);
-      return result.exception === void 0;
+      return result.exception === void 0 && this.#limited.hasWorkLeft();
     } catch (error) {
       if (!(error instanceof LimitExceededError)) throw error;
       const { message, position } = error;
@@ -8775,7 +8850,8 @@ var SuiteRun = class {
     return !this.#results.has(name) && !(this.#cutOffs.has(name) && this.#hasFailed());
   }
   #collectResult(plan, checks) {
-    const suiteContext = { ...this.#runContext, hasFailed: this.#hasFailed() };
+    const { guest, hasWorkLeft } = this.#limited;
+    const suiteContext = { ...this.#runContext, guest, hasFailed: this.#hasFailed() };
     const runContext = { ...suiteContext, ...this.#options.moreRuns };
     const eventsBefore = runContext.stats.events;
     const monitors = checks.map(
@@ -8783,7 +8859,7 @@ var SuiteRun = class {
     );
     const result = plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
     if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
-    return result;
+    return hasWorkLeft() ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
   }
   #reportPlanResult(plan, checks, result) {
     checks.forEach((check2, index) => {
@@ -8793,7 +8869,7 @@ var SuiteRun = class {
         this.#cutOffs.set(check2.name, result.cutOff);
       }
       if (run !== void 0) {
-        this.#report(this.#explain(plan, check2, run));
+        if (!this.#stopsForPoints()) this.#report(this.#explain(plan, check2, run));
       } else if (result.exception === void 0 && this.#lastPlanOf(check2) === plan) {
         this.#reportPassed(check2);
       }
@@ -8838,7 +8914,8 @@ var SuiteRun = class {
   #fitIn(failure) {
     const { culprit, schedule } = failure.counterexample;
     const bytes = new TextEncoder().encode(JSON.stringify(failure.counterexample)).length;
-    const isTooLong = Math.max(culprit, schedule.length) > EVENTS_MAX || this.#counterexamplesBytes + bytes > COUNTEREXAMPLES_BYTES_MAX;
+    const reservedBytes = bytes > SMALL_COUNTEREXAMPLE_BYTES_MAX ? RESERVED_BYTES : 0;
+    const isTooLong = Math.max(culprit, schedule.length) > EVENTS_MAX || this.#counterexamplesBytes + bytes + reservedBytes > COUNTEREXAMPLES_BYTES_MAX;
     if (isTooLong) {
       const { message, promise } = failure;
       const observation = message.slice(0, message.length - promise.length);
@@ -8868,15 +8945,23 @@ var SuiteRun = class {
     const stoppingResult = [...this.#results.values()].find(
       (result) => result.name === NO_EXCEPTION.name || result.verdict === "ran out"
     );
+    const reason = this.#explainNotRun(stoppingResult);
     if (!this.#results.has(NO_EXCEPTION.name)) {
-      const verdict = stoppingResult === void 0 ? "passed" : "not run";
+      const verdict = stoppingResult === void 0 && !this.#stopsForPoints() ? "passed" : "not run";
       this.#report({ ...createEmptyResult(NO_EXCEPTION), verdict });
     }
     for (const check2 of this.#checks) {
       if (this.#results.has(check2.name)) continue;
-      const message = `Not judged: ${explainNotRun(stoppingResult)}.`;
+      const message = `Not judged: ${reason}.`;
       this.#report({ ...createEmptyResult(check2), verdict: "not run", message });
     }
+  }
+  #explainNotRun(stopped) {
+    if (stopped?.name === NO_EXCEPTION.name) {
+      return "the program threw an exception before the check was done";
+    }
+    if (stopped !== void 0) return "the program exceeded a limit before the check was done";
+    return this.#stopsForPoints() ? "grading stopped early. Fix the failed checks first" : "another check failed, and the program had already taken many steps";
   }
   #coverageOf(check2) {
     return this.#coverage.get(check2.name) ?? [];
@@ -8894,12 +8979,6 @@ function createEmptyResult(check2) {
     counterexample: null,
     coverage: ""
   };
-}
-function explainNotRun(stopped) {
-  if (stopped === void 0) {
-    return "another check failed, and the program had already taken many steps";
-  }
-  return stopped.name === NO_EXCEPTION.name ? "the program threw an exception before the check was done" : "the program exceeded a limit before the check was done";
 }
 function createRanOutResult(check2, message) {
   return { ...createEmptyResult(check2), verdict: "ran out", message };
@@ -8932,97 +9011,97 @@ function deliverChosen(world, { from, to, isChosen }) {
   return steps;
 }
 
-// engine/schedulers/plan_crash_points.ts
-var CRASH_POINTS_MAX = 60;
-var SCHEDULES_MAX = 4 * CRASH_POINTS_MAX;
-function planCrashPoints(name, scenario) {
-  return {
-    kind: "walks",
-    name,
-    scenario,
-    run(runContext, monitors) {
-      const { seed, stats, sample } = runContext;
-      const found = monitors.map(() => void 0);
-      let end;
-      let runCount = 0;
-      const schedules = listSchedules(runContext, scenario);
-      const runsMax = Math.min(sample?.runs ?? Infinity, SCHEDULES_MAX);
-      for (const schedule of schedules) {
-        if (end !== void 0 || !found.includes(void 0) || runCount >= runsMax) break;
-        const created = monitors.map((monitor) => monitor(runContext, scenario));
-        const observer = new RestartLog();
-        const world = createWorld({ runContext, scenario, seed, monitors: created, observer });
-        replay(world, schedule);
-        schedules.push(...tearRestart(schedule, observer));
-        runCount++;
-        stats.events += world.step;
-        world.violations.forEach((violation, index) => {
-          found[index] ??= violation && { seed, schedule };
-        });
-        if (world.exception !== void 0) end = { exception: { seed, schedule } };
-        else if (world.cutOff !== void 0) end = { cutOff: world.cutOff };
-      }
-      stats.schedules += runCount;
-      return { found, ...end, coverage: `${runCount} schedules with crashes` };
-    }
-  };
-}
-function listSchedules(runContext, scenario) {
-  const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
-  const counter = new CrashPointCounter();
-  const calmScenario = { ...scenario, settleMs: 0 };
-  const { seed } = runContext;
-  walkScenario({ runContext, scenario: calmScenario, seed, monitors: [counter], recorder });
-  const { schedule } = recorder;
-  return counter.points.slice(0, CRASH_POINTS_MAX).flatMap(({ node, step, torn }) => {
-    const before = schedule.slice(0, step - 1);
-    const crash = { ...schedule[step - 1], torn };
-    const { atMs } = crash;
-    const again = [{ kind: "restart", node, atMs }, { kind: "crash", node, atMs }];
-    const settle = { kind: "settle", forMs: scenario.settleMs ?? 0, atMs };
-    return [[...before, crash, settle], [...before.flatMap(addCopy), crash, ...again, settle]];
-  });
-}
-function tearRestart(schedule, { node, effects }) {
-  if (schedule.some(({ kind }) => kind === "restart")) return [];
-  const { atMs } = schedule.at(-1);
-  return listRecoveryCrashPoints(effects).map(
-    (torn) => schedule.toSpliced(-1, 0, { kind: "restart", node, atMs, torn })
-  );
-}
-var RestartLog = class {
-  node = "";
-  effects = [];
-  #step = -1;
+// engine/schedulers/batch_edges.ts
+var EDGE_SHARE_MAX = 0.6;
+var OCCURRENCES_MAX = 3;
+var FIELDS_MAX2 = 8;
+var DEPTH_MAX3 = 3;
+var EdgeFinder = class {
+  /** Index of the command that is running. */
+  command = 0;
+  #steps = [];
+  /** By node and key: the last value on the disk. */
+  #values = /* @__PURE__ */ new Map();
+  #current;
+  #effectCount = 0;
+  /** By node: the exercise's code, whose effects don't count. */
+  provided = /* @__PURE__ */ new Map();
   observe({ node, step }, observation) {
-    if (step === this.#step) this.effects.push(observation);
-    else if (observation.kind === "start" && observation.restarted) {
-      this.node = node;
-      this.effects = [];
-      this.#step = step;
+    const { kind } = observation;
+    if (kind === "deliver" || kind === "fire" || kind === "command") {
+      this.#current = { node, step, command: this.command, crashPoints: [0], shape: [] };
+      this.#effectCount = 0;
+      return;
     }
+    this.#effectCount++;
+    const description = this.#describeEffect(node, observation);
+    if (description === void 0 || this.#current?.step !== step) return;
+    const { shape, crashPoints } = this.#current;
+    if (shape.length === 0) this.#steps.push(this.#current);
+    if (shape.at(-1) !== description) shape.push(description);
+    else if (crashPoints.length > shape.length + 1) crashPoints.pop();
+    crashPoints.push(this.#effectCount);
+  }
+  /** Returns the first edge of each shape, then the second of each, and so on. */
+  listEdges() {
+    const laterSteps = this.#steps.filter(({ command }) => command > 0);
+    const groups = /* @__PURE__ */ new Map();
+    for (const step of laterSteps) {
+      const key = `${step.node} ${step.shape.join()}`;
+      if (!groups.has(key)) groups.set(key, []);
+      groups.get(key).push(step);
+    }
+    const rare = [...groups.values()].filter(
+      ({ length }) => length <= EDGE_SHARE_MAX * this.command
+    );
+    return Array.from(
+      { length: OCCURRENCES_MAX },
+      (_, index) => rare.flatMap((steps) => steps[index] ?? [])
+    ).flat();
+  }
+  #describeEffect(node, effect) {
+    const { kind } = effect;
+    const code = this.provided.get(node);
+    if (!runsProgram(code)) return void 0;
+    if (kind === "sync" || kind === "apply" || kind === "reply") return kind;
+    if (kind === "send") {
+      const { to, message } = effect;
+      if (isProvidedMessage(code, to, message)) return void 0;
+      return typeof message === "object" ? `send ${withoutNumbers(findType(message))}` : "send";
+    }
+    if (kind !== "save" && kind !== "write" || isProvidedKey(code, effect.key)) return void 0;
+    const place = `${node} ${effect.key}`;
+    const change = describeChange(this.#values.get(place), effect.value, DEPTH_MAX3);
+    this.#values.set(place, effect.value);
+    return `${kind} ${withoutNumbers(effect.key)} ${change}`;
   }
 };
-function addCopy(action) {
-  return action.kind === "deliver" ? [{ ...action, kind: "duplicate" }, action] : [action];
+function describeChange(before, after, depth) {
+  if (before === after) return "same";
+  if (before === void 0 || before === null) return "new";
+  if (after === void 0 || after === null) return "gone";
+  if (typeof before !== "object" || typeof after !== "object") return "changed";
+  const size = sizeOf(after);
+  const growth = Math.sign(size - sizeOf(before));
+  const hasFields = depth > 0 && size <= FIELDS_MAX2 && (growth === 0 || !Array.isArray(after));
+  const changes = (hasFields ? Object.keys(after) : []).filter((field) => Object.hasOwn(before, field)).flatMap((field) => {
+    const change = describeChange(
+      Reflect.get(before, field),
+      Reflect.get(after, field),
+      depth - 1
+    );
+    return change === "same" ? [] : `${withoutNumbers(field)} ${change}`;
+  });
+  if (growth !== 0) changes.push(growth > 0 ? "larger" : "smaller");
+  return changes.length === 0 ? "same" : `{${changes.join()}}`;
 }
-var CrashPointCounter = class {
-  /** A step, and the number of its effects that happen before the crash. */
-  points = [];
-  /** Number of effects of the current handler so far; undefined while the nodes start. */
-  effectCount;
-  observe({ node, step }, { kind }) {
-    if (kind === "deliver" || kind === "fire" || kind === "command") this.effectCount = 0;
-    else if (this.effectCount !== void 0) {
-      this.effectCount++;
-      if (kind === "setTimer" || kind === "clearTimer" || kind === "note") return;
-      if (this.points.at(-1)?.step !== step) {
-        this.points.push({ node, step, torn: this.effectCount - 1 });
-      }
-      this.points.push({ node, step, torn: this.effectCount });
-    }
-  }
-};
+function sizeOf(value) {
+  if (Array.isArray(value)) return value.length;
+  return value instanceof Map || value instanceof Set ? value.size : Object.keys(value).length;
+}
+function withoutNumbers(name) {
+  return name.replace(/\d+/g, "#");
+}
 
 // engine/schedulers/script.ts
 var EXCHANGED_MESSAGES_MAX = 300;
@@ -9419,6 +9498,223 @@ var ReplyLog = class {
   }
 };
 
+// engine/schedulers/plan_batch_edges.ts
+var HISTORY_WORK_MAX = 2e4;
+var CRASH_STEPS_MAX = 12e3;
+var STEP_MS2 = 10;
+var COPIED_MESSAGES_MAX2 = 4;
+function planBatchEdges(name, cluster, history) {
+  const scenario = { ...cluster, faults: { ...cluster.faults, delayMs: [1, 1] } };
+  return {
+    kind: "walks",
+    name,
+    scenario,
+    run: (runContext, factories) => new EdgeSweep({ runContext, scenario, factories, history }).run()
+  };
+}
+var EdgeSweep = class {
+  #options;
+  #found;
+  #exception;
+  #runCount = 0;
+  constructor(options) {
+    this.#options = options;
+    this.#found = options.factories.map(() => void 0);
+  }
+  run() {
+    const { stats, sample } = this.#options.runContext;
+    const crashRuns = this.#runHistory();
+    const eventsMax = stats.events + CRASH_STEPS_MAX;
+    for (const crashRun of crashRuns.slice(0, sample?.runs)) {
+      const isDecided = this.#exception !== void 0 || !this.#found.includes(void 0);
+      if (isDecided || stats.events >= eventsMax) break;
+      this.#watch((world) => this.#runWithCrash(world, crashRun));
+    }
+    const coverage = `${this.#runCount} schedules with crashes`;
+    return { found: this.#found, exception: this.#exception, coverage };
+  }
+  /** Runs the commands without faults, and returns the runs to try. */
+  #runHistory() {
+    const { commands, waitMsMax, createLog } = this.#options.history;
+    const log = createLog?.() ?? new ReplyLog();
+    const finder = new EdgeFinder();
+    const observer = {
+      observe(moment, observation) {
+        log.observe(moment, observation);
+        return finder.observe(moment, observation);
+      }
+    };
+    const crashRuns = [];
+    this.#watch((world, recorder) => {
+      world.nodes.forEach((node, index) => finder.provided.set(node, world.states[index].provided));
+      const commandEnds = [];
+      for (const [index, command] of commands.entries()) {
+        if (world.isOver || world.work >= HISTORY_WORK_MAX || log.open.size > 0) break;
+        finder.command = index;
+        runScript(world, command);
+        for (let ms = 0; log.open.size > 0 && ms < waitMsMax && !world.isOver; ms += STEP_MS2) {
+          runScript(world, `run ${STEP_MS2}ms`);
+        }
+        commandEnds.push(recorder.schedule.length);
+      }
+      for (const edge of finder.listEdges()) {
+        crashRuns.push(...listCrashRuns(edge, recorder, commandEnds));
+      }
+    }, observer);
+    return crashRuns;
+  }
+  #runWithCrash(world, { node, before, crash }) {
+    const { history, scenario } = this.#options;
+    const copies = [];
+    const actions = [...before, crash];
+    const copied = actions.filter((action) => action.kind === "deliver" && action.message.to === node).slice(-COPIED_MESSAGES_MAX2);
+    for (const action of actions) {
+      if (world.isOver) return;
+      const message = "message" in action && copied.includes(action) && findMessage(world, action.message);
+      if (message) {
+        copies.push(world.duplicate(message));
+        world.queue.remove(copies.at(-1));
+      }
+      perform(world, action);
+    }
+    runScript(world, `restart ${node}?
+${history.ending}`);
+    for (const copy of copies) world.queue.push(copy);
+    runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
+  }
+  /** Judges one run. One that exceeds a limit finds nothing: a correct program may be that wasteful. */
+  #watch(run, observer) {
+    const { runContext, scenario, factories } = this.#options;
+    const { seed, stats, guest } = runContext;
+    const recorder = new Recorder(guest, { eventsMax: 0 });
+    const monitors = factories.map((factory) => factory(runContext, scenario));
+    const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
+    try {
+      run(world, recorder);
+      world.finish();
+    } catch (error) {
+      if (error instanceof LimitExceededError) return;
+      throw error;
+    } finally {
+      this.#runCount++;
+      stats.schedules++;
+      stats.events += world.step;
+    }
+    if (world.isTooLarge) return;
+    const failingRun = { seed, schedule: recorder.schedule };
+    world.violations.forEach((violation, index) => this.#found[index] ??= violation && failingRun);
+    this.#exception ??= world.exception && failingRun;
+  }
+};
+function listCrashRuns({ node, step, command, crashPoints }, { schedule, steps }, commandEnds) {
+  const index = steps.indexOf(step);
+  const inside = index < 0 ? [] : crashPoints.map((torn) => {
+    return { node, before: schedule.slice(0, index), crash: { ...schedule[index], torn } };
+  });
+  const after = commandEnds.slice(command, command + 2).map((end) => {
+    const crash = {
+      kind: "crash",
+      node,
+      losesUnsynced: true,
+      atMs: schedule[end - 1].atMs
+    };
+    return { node, before: schedule.slice(0, end), crash };
+  });
+  return [...inside, ...after];
+}
+
+// engine/schedulers/plan_crash_points.ts
+var CRASH_POINTS_MAX = 60;
+var SCHEDULES_MAX = 4 * CRASH_POINTS_MAX;
+function planCrashPoints(name, scenario) {
+  return {
+    kind: "walks",
+    name,
+    scenario,
+    run(runContext, monitors) {
+      const { seed, stats, sample } = runContext;
+      const found = monitors.map(() => void 0);
+      let end;
+      let runCount = 0;
+      const schedules = listSchedules(runContext, scenario);
+      const runsMax = Math.min(sample?.runs ?? Infinity, SCHEDULES_MAX);
+      for (const schedule of schedules) {
+        if (end !== void 0 || !found.includes(void 0) || runCount >= runsMax) break;
+        const created = monitors.map((monitor) => monitor(runContext, scenario));
+        const observer = new RestartLog();
+        const world = createWorld({ runContext, scenario, seed, monitors: created, observer });
+        replay(world, schedule);
+        schedules.push(...tearRestart(schedule, observer));
+        runCount++;
+        stats.events += world.step;
+        world.violations.forEach((violation, index) => {
+          found[index] ??= violation && { seed, schedule };
+        });
+        if (world.exception !== void 0) end = { exception: { seed, schedule } };
+        else if (world.cutOff !== void 0) end = { cutOff: world.cutOff };
+      }
+      stats.schedules += runCount;
+      return { found, ...end, coverage: `${runCount} schedules with crashes` };
+    }
+  };
+}
+function listSchedules(runContext, scenario) {
+  const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
+  const counter = new CrashPointCounter();
+  const calmScenario = { ...scenario, settleMs: 0 };
+  const { seed } = runContext;
+  walkScenario({ runContext, scenario: calmScenario, seed, monitors: [counter], recorder });
+  const { schedule } = recorder;
+  return counter.points.slice(0, CRASH_POINTS_MAX).flatMap(({ node, step, torn }) => {
+    const before = schedule.slice(0, step - 1);
+    const crash = { ...schedule[step - 1], torn };
+    const { atMs } = crash;
+    const again = [{ kind: "restart", node, atMs }, { kind: "crash", node, atMs }];
+    const settle = { kind: "settle", forMs: scenario.settleMs ?? 0, atMs };
+    return [[...before, crash, settle], [...before.flatMap(addCopy), crash, ...again, settle]];
+  });
+}
+function tearRestart(schedule, { node, effects }) {
+  if (schedule.some(({ kind }) => kind === "restart")) return [];
+  const { atMs } = schedule.at(-1);
+  return listRecoveryCrashPoints(effects).map(
+    (torn) => schedule.toSpliced(-1, 0, { kind: "restart", node, atMs, torn })
+  );
+}
+var RestartLog = class {
+  node = "";
+  effects = [];
+  #step = -1;
+  observe({ node, step }, observation) {
+    if (step === this.#step) this.effects.push(observation);
+    else if (observation.kind === "start" && observation.restarted) {
+      this.node = node;
+      this.effects = [];
+      this.#step = step;
+    }
+  }
+};
+function addCopy(action) {
+  return action.kind === "deliver" ? [{ ...action, kind: "duplicate" }, action] : [action];
+}
+var CrashPointCounter = class {
+  /** A step, and the number of its effects that happen before the crash. */
+  points = [];
+  /** Number of effects of the current handler so far; undefined while the nodes start. */
+  effectCount;
+  observe({ node, step }, { kind }) {
+    if (kind === "deliver" || kind === "fire" || kind === "command") this.effectCount = 0;
+    else if (this.effectCount !== void 0) {
+      this.effectCount++;
+      if (kind === "setTimer" || kind === "clearTimer" || kind === "note") return;
+      if (this.points.at(-1)?.step !== step) {
+        this.points.push({ node, step, torn: this.effectCount - 1 });
+      }
+      this.points.push({ node, step, torn: this.effectCount });
+    }
+  }
+};
+
 // engine/schedulers/pct_run.ts
 var DELIVERIES_PER_TIMER = 2;
 function countFaultChoices(nodes, faults) {
@@ -9738,7 +10034,7 @@ var PctPlanRuns = class {
 
 // engine/schedulers/search/is_violation_inevitable.ts
 var STATES_MAX = 1e3;
-var DEPTH_MAX3 = 60;
+var DEPTH_MAX4 = 60;
 function isViolationInevitable(options) {
   try {
     return exploreInFastestMode(
@@ -9785,7 +10081,7 @@ var EscapeSearch = class {
     const key = row.join();
     const isOnPath = this.#isOnPath.get(key);
     if (isOnPath !== void 0) return !isOnPath;
-    if (depth >= DEPTH_MAX3 || this.#isOnPath.size >= STATES_MAX) return false;
+    if (depth >= DEPTH_MAX4 || this.#isOnPath.size >= STATES_MAX) return false;
     this.#isOnPath.set(key, true);
     this.#successorRows = [];
     this.#successorCount = 0;
@@ -12155,12 +12451,14 @@ export {
   formatData,
   formatMs,
   formatValue,
+  instantiateAgain,
   keyValueModel,
   linearizable,
   listOperationSteps,
   markProvided,
   monotonicReads,
   performOnMessage,
+  planBatchEdges,
   planCrashPoints,
   planLongHistory,
   planPct,
