@@ -14,7 +14,7 @@ import type { PendingEvent, World } from "../world/world.ts";
 import { type Edge, EdgeFinder } from "./batch_edges.ts";
 import { type LongHistory, ReplyLog } from "./plan_long_history.ts";
 import { createWorld } from "./run_scenario.ts";
-import { runScript } from "./script.ts";
+import { runScript, ScriptError } from "./script.ts";
 
 /** Work after which the history ends early, since a correct program may be wasteful. */
 const HISTORY_WORK_MAX = 20_000;
@@ -149,7 +149,8 @@ class EdgeSweep {
       world.finish();
     } catch (error) {
       if (error instanceof LimitExceededError) return;
-      throw error;
+      // The program did not do what a script expects. What the monitors have seen still counts.
+      if (!(error instanceof ScriptError)) throw error;
     } finally {
       this.#runCount++;
       stats.schedules++;

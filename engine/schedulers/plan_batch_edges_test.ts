@@ -5,7 +5,10 @@ import { trustedGuest } from "../world/trusted_guest.ts";
 import { planBatchEdges } from "./plan_batch_edges.ts";
 
 /** Runs the plan on a node that must answer each command with a larger number. */
-function sweep(spawn: Scenario["spawn"]): { isCaught: boolean; runCount: number } {
+function sweep(
+  spawn: Scenario["spawn"],
+  line = "command n1 null",
+): { isCaught: boolean; runCount: number } {
   const createMonitor = (): Monitor => {
     let largest = 0;
     return {
@@ -18,7 +21,7 @@ function sweep(spawn: Scenario["spawn"]): { isCaught: boolean; runCount: number 
   };
   const stats = { schedules: 0, events: 0, states: 0 };
   const { found } = planBatchEdges("edges", { nodes: ["n1"], stepsMax: 50, spawn }, {
-    commands: Array.from({ length: 300 }, () => "command n1 null"),
+    commands: Array.from({ length: 300 }, () => line),
     waitMsMax: 100,
     ending: "command n1 null",
   }).run({ guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats }, [createMonitor]);
@@ -73,4 +76,11 @@ Deno.test("an edge is found if only a part of a saved value shows it", () => {
   });
 
   ok(isCaught);
+});
+
+Deno.test("planBatchEdges() ends a run at a line that cannot happen", () => {
+  const { isCaught, runCount } = sweep(() => ({}), "timeout n1");
+
+  ok(!isCaught);
+  equal(runCount, 1);
 });
