@@ -15,5 +15,5 @@ export const PYTHON_REPLICATION_HINTS = {
 /** Python sorts numbers as numbers. The exercise about snapshots has its own hint for this check. */
 export const PYTHON_COMMIT_HINTS = {
   "commit-by-majority":
-    "If a follower applied too early, look at what it does with `leaderCommit`. If the leader did, compare its `matchIndex` with the followers' real logs: it starts at 0 in each term, and grows only as far as a successful reply of this term confirms. Counting copies commits only an entry of the leader's own term.",
+    "If a follower applied too early, look at what it does with `leader_commit`. If the leader did, compare its `match_index` with the followers' real logs: it starts at 0 in each term, and grows only as far as a successful reply of this term confirms. Counting copies commits only an entry of the leader's own term.",
 };
