@@ -10,7 +10,7 @@ const PORTS_SAMPLE_SIZE = 3;
 /**
  * Maximum number of variants after a change to exercises. All variants of any one exercise fit.
  */
-export const VARIANTS_MAX = 35;
+export const VARIANTS_MAX = 40;
 
 /** Returns the exercises whose checks or programs are among some changed files. */
 export function listChangedExercises(paths: readonly string[]): string[] {
