@@ -9594,7 +9594,7 @@ ${history.ending}`);
       world.finish();
     } catch (error) {
       if (error instanceof LimitExceededError) return;
-      throw error;
+      if (!(error instanceof ScriptError)) throw error;
     } finally {
       this.#runCount++;
       stats.schedules++;
