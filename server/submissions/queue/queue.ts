@@ -1,10 +1,10 @@
-import { type Selectable, type SelectQueryBuilder, sql } from "kysely";
+import { type Selectable, sql } from "kysely";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { listPassedChecks } from "@/server/db/attempt_progress.ts";
-import type { Database, Schema, SubmissionTable } from "@/server/db/schema.ts";
+import type { Database, SubmissionTable } from "@/server/db/schema.ts";
 import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshDeepChecks } from "../deep_checks/refresh_deep_checks.ts";
@@ -99,10 +99,10 @@ export interface LeaseOptions extends Lease {
    */
   readonly slugs?: readonly string[];
   /**
-   * If true, skips learners whose submission is being graded. A program can keep a worker busy for
-   * minutes, so no learner may have them all.
+   * Workers whose learners are skipped. A program can keep a worker busy for minutes, so no learner
+   * may have them all.
    */
-  readonly isLastFreeWorker?: boolean;
+  readonly busyWorkerIds?: readonly string[];
 }
 
 /**
@@ -113,7 +113,11 @@ export async function leaseSubmission(
   db: Database,
   options: LeaseOptions,
 ): Promise<LeasedSubmission | undefined> {
-  const { workerId, nowMs, untilMs, slugs, isLastFreeWorker = false } = options;
+  const { workerId, nowMs, untilMs, slugs, busyWorkerIds = [] } = options;
+  const busyLearners = db.selectFrom("submissions")
+    .where("state", "<>", DONE_STATE)
+    .where("lease_owner", "in", busyWorkerIds)
+    .select("learner_id");
   return await db.updateTable("submissions")
     .set({
       state: "running",
@@ -133,31 +137,18 @@ export async function leaseSubmission(
               each("waiting.lease_until_ms", "<", nowMs),
             ])
           )
-          .$if(isLastFreeWorker, (rows) =>
-            rows.where("waiting.learner_id", "not in", selectLearnersBeingGraded(db, nowMs)))
-          .$if(slugs !== undefined, (rows) =>
-            rows.where(UNINDEXED_SLUG, "in", slugs!))
+          .$if(busyWorkerIds.length > 0, (rows) => rows.where("learner_id", "not in", busyLearners))
+          .$if(slugs !== undefined, (rows) => rows.where(UNINDEXED_SLUG, "in", slugs!))
           .orderBy(rankPostponed("waiting", nowMs))
           .orderBy("waiting.turn")
           .orderBy("waiting.id")
           .limit(1)
           .select("waiting.id")
           // Skip rows that another process is leasing at the same time. SQLite has a single writer.
-          .$if(isPostgres(db), (rows) =>
-            rows.forUpdate().skipLocked()),
+          .$if(isPostgres(db), (rows) => rows.forUpdate().skipLocked()),
     )
     .returning(["id", "slug", "language", "source", "deaths"])
     .executeTakeFirst();
-}
-
-function selectLearnersBeingGraded(
-  db: Database,
-  nowMs: number,
-): SelectQueryBuilder<Schema, "submissions", { learner_id: string }> {
-  return db.selectFrom("submissions")
-    .where("state", "<>", DONE_STATE)
-    .where("lease_until_ms", ">=", nowMs)
-    .select("learner_id");
 }
 
 /** Extends a lease. Returns false if another grader has taken over. */

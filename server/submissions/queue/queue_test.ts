@@ -311,15 +311,13 @@ Deno.test("enqueueSubmission() gives each of a learner's submissions its own tur
     assert.deepEqual(rows.map(({ turn }) => turn), [0, 1, 2, 3]);
   }));
 
-Deno.test("the last free worker takes no second submission of a learner", () =>
+Deno.test("a worker can skip the learners whom other workers are busy with", () =>
   withDatabase(async (db) => {
-    for (const id of ["a1", "a2", "a3"]) await submit(db, id);
-    const lease = async (isLastFreeWorker: boolean, nowMs = 0) =>
-      (await leaseSubmission(db, { workerId: "w", nowMs, untilMs: nowMs + 100, isLastFreeWorker }))
-        ?.id;
+    for (const id of ["a1", "a2"]) await submit(db, id);
+    const lease = async (workerId: string, busyWorkerIds: string[]) =>
+      (await leaseSubmission(db, { workerId, nowMs: 0, untilMs: 100, busyWorkerIds }))?.id;
 
-    assert.deepEqual([await lease(true), await lease(true)], ["a1", undefined]);
+    assert.deepEqual([await lease("w1", []), await lease("w2", ["w1"])], ["a1", undefined]);
     await submit(db, "b1", "bob");
-    assert.deepEqual([await lease(true), await lease(false)], ["b1", "a2"]);
-    assert.equal(await lease(true, 101), "a1");
+    assert.deepEqual([await lease("w2", ["w1"]), await lease("w3", ["w2"])], ["b1", "a2"]);
   }));

@@ -49,12 +49,12 @@ export interface GradingWorkers {
 export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
   const { workerCount, hub } = options;
   const verdicts = new VerdictStore({ ...options, onStoredLate: () => hub.reportChange() });
-  const waiting = new Set<Worker>();
+  const team = { verdicts, busyIds: new Set<string>() };
   const workers = Array.from({ length: workerCount }, (_, index) => {
     const isForLearners = index === 0 && workerCount > 1;
     return new Worker(
       options,
-      { verdicts, waiting },
+      team,
       isForLearners ? [SUBMISSION_QUEUE] : [SUBMISSION_QUEUE, REGRADE_QUEUE],
     );
   });
@@ -74,14 +74,14 @@ export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
 /** The state that the workers of one process share. */
 interface WorkerTeam {
   readonly verdicts: VerdictStore;
-  /** The workers that have nothing to do. */
-  readonly waiting: Set<Worker>;
+  /** Ids of the workers that are claiming or grading a job. */
+  readonly busyIds: Set<string>;
 }
 
 class Worker {
   readonly #options: WorkerOptions;
   readonly #verdicts: VerdictStore;
-  readonly #waiting: Set<Worker>;
+  readonly #busyIds: Set<string>;
   /** Queues in order of priority. */
   readonly #queues: readonly JobQueue[];
   readonly #workerId = crypto.randomUUID();
@@ -92,7 +92,7 @@ class Worker {
   constructor(options: WorkerOptions, team: WorkerTeam, queues: readonly JobQueue[]) {
     this.#options = options;
     this.#verdicts = team.verdicts;
-    this.#waiting = team.waiting;
+    this.#busyIds = team.busyIds;
     this.#queues = queues;
   }
 
@@ -129,13 +129,15 @@ class Worker {
   }
 
   async #claim(queues = this.#queues): Promise<WorkerJob | undefined> {
-    const { db, grader: { slugs } } = this.#options;
+    const { db, grader: { slugs }, workerCount } = this.#options;
     if (this.#verdicts.isFull) return undefined;
-    const isLastFreeWorker = this.#waiting.size === 0;
+    this.#busyIds.add(this.#workerId);
+    const isLastFree = this.#busyIds.size === workerCount;
+    const busyWorkerIds = [...this.#busyIds].filter((id) => isLastFree && id !== this.#workerId);
     for (const queue of queues) {
       const nowMs = Date.now();
       const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
-      const leasedSubmission = await queue.claim(db, { ...lease, slugs, isLastFreeWorker });
+      const leasedSubmission = await queue.claim(db, { ...lease, slugs, busyWorkerIds });
       if (leasedSubmission !== undefined) {
         return { ...leasedSubmission, queue, workerId: this.#workerId };
       }
@@ -143,8 +145,8 @@ class Worker {
   }
 
   async #wait(): Promise<void> {
+    this.#busyIds.delete(this.#workerId);
     if (this.#hasWork) return;
-    this.#waiting.add(this);
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, POLL_MS);
       this.#endWait = () => {
@@ -152,7 +154,6 @@ class Worker {
         resolve();
       };
     });
-    this.#waiting.delete(this);
   }
 
   async #grade(claimed: WorkerJob): Promise<void> {

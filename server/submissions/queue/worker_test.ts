@@ -18,7 +18,7 @@ type Line = Record<string, unknown>;
 /** A queue with a fake grader, and the log of its workers. */
 interface WorkerTest {
   readonly db: Database;
-  submit(id: string): Promise<void>;
+  submit(id: string, learnerId?: string): Promise<void>;
   start(grade: Grader["grade"], count?: number, checkSlice?: Grader["checkSlice"]): GradingWorkers;
   /** Resolves with the first log line about an event, or the given number of them. */
   logged(event: string, count?: number): Promise<Line>;
@@ -66,10 +66,10 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
     };
     return workers = startGradingWorkers({ db, grader, hub, workerCount: count, log });
   };
-  const submit = (id: string) =>
+  const submit = (id: string, learnerId = "ada") =>
     enqueueSubmission(db, {
       id,
-      learnerId: "ada",
+      learnerId,
       learnerName: "Ada",
       slug: "x",
       source: id,
@@ -312,4 +312,30 @@ Deno.test("a submission whose verdicts are all rejected is graded once, and hold
     await waitUntil("the process is healthy", async () => (await check()).ok);
     assert.equal((await findSubmission(db, "s1"))?.state, "done");
     assert.deepEqual(graded, ["s1", "s2"]);
+  }));
+
+Deno.test("a learner's slow programs leave a worker for everybody else", () =>
+  withWorkers(async ({ submit, start, logged }) => {
+    const slow = Promise.withResolvers<void>();
+    const started: string[] = [];
+    await submit("a1");
+    const workers = start(async (slug, source) => {
+      started.push(source);
+      if (source !== "b1") await slow.promise;
+      return verdictOf(slug, "passed");
+    }, 2);
+    await waitUntil("the first is being graded", () => started.length === 1);
+
+    await submit("a2");
+    await submit("b1", "bob");
+    workers.wake();
+    await logged("graded");
+    await submit("b2", "bob");
+    workers.wake();
+    await waitUntil("another is being graded", () => started.length === 3);
+
+    const order = [...started];
+    slow.resolve();
+    assert.deepEqual(order, ["a1", "b1", "b2"]);
+    await logged("graded", 4);
   }));
