@@ -8656,14 +8656,10 @@ function needsFault({ counterexample }) {
 }
 
 // engine/scoring/does_basic_work.ts
+var WORK_SHARE = 1 / 8;
 function doesBasicWork(suite, guest, seed) {
   const stats = { schedules: 0, events: 0, states: 0 };
-  const runContext = {
-    guest: limitWork(guest, SUITE_WORK_MAX).guest,
-    seed,
-    slug: suite.slug,
-    stats
-  };
+  const runContext = { guest, seed, slug: suite.slug, stats };
   try {
     return listBasicRuns(suite).every(({ check: check2, plan }) => {
       const { found, exception, cutOff } = plan.run(runContext, [check2.monitor]);
@@ -8673,6 +8669,9 @@ function doesBasicWork(suite, guest, seed) {
     if (error instanceof LimitExceededError) return false;
     throw error;
   }
+}
+function doesBasicWorkWithinLimit(suite, guest, { seed, workMax = SUITE_WORK_MAX }) {
+  return doesBasicWork(suite, limitWork(guest, WORK_SHARE * workMax).guest, seed);
 }
 function listBasicRuns({ slug, checks, scoring }) {
   return Object.entries(scoring?.basicWork ?? {}).map(([checkName, planName]) => {
@@ -8816,8 +8815,8 @@ var SuiteRun = class {
     return arePointsSettled(scoring, { checks, doesBasicWork: this.#doesBasicWork() });
   }
   #doesBasicWork() {
-    const { guest, seed } = this.#runContext;
-    return this.#knownBasicWork ??= doesBasicWork(this.#suite, guest, seed);
+    const { guest } = this.#runContext;
+    return this.#knownBasicWork ??= doesBasicWorkWithinLimit(this.#suite, guest, this.#options);
   }
   #hasFailed() {
     return [...this.#results.values()].some(({ verdict }) => verdict === "failed");

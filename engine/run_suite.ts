@@ -4,7 +4,7 @@ import { EVENTS_MAX } from "./counterexamples/events_shown.ts";
 import { shrink } from "./counterexamples/shrink.ts";
 import { isRandomPlan, sortPlansByCost } from "./schedulers/sort_plans_by_cost.ts";
 import { arePointsSettled } from "./scoring/award_points.ts";
-import { doesBasicWork } from "./scoring/does_basic_work.ts";
+import { doesBasicWorkWithinLimit } from "./scoring/does_basic_work.ts";
 import { findWorstOutcome } from "./scoring/find_worst_outcome.ts";
 import { scoreResults } from "./scoring/score_results.ts";
 import type {
@@ -203,8 +203,8 @@ class SuiteRun {
   }
 
   #doesBasicWork(): boolean {
-    const { guest, seed } = this.#runContext;
-    return this.#knownBasicWork ??= doesBasicWork(this.#suite, guest, seed);
+    const { guest } = this.#runContext;
+    return this.#knownBasicWork ??= doesBasicWorkWithinLimit(this.#suite, guest, this.#options);
   }
 
   #hasFailed(): boolean {

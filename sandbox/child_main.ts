@@ -3,7 +3,7 @@ import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts"
 import { GuestError, LimitExceededError, readWarningsField } from "@/engine/world/guest.ts";
 import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import { runSuite } from "@/engine/run_suite.ts";
-import { doesBasicWork } from "@/engine/scoring/does_basic_work.ts";
+import { doesBasicWorkWithinLimit } from "@/engine/scoring/does_basic_work.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
@@ -110,7 +110,8 @@ function gradeJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
     onCheck(reproduceFailure(suite, guest, { seed, claim }));
   }
   const result = runSuite(suite, guest, options);
-  const basicWork = confirm?.doesBasicWork && { doesBasicWork: doesBasicWork(suite, guest, seed) };
+  const basicWork = confirm?.doesBasicWork &&
+    { doesBasicWork: doesBasicWorkWithinLimit(suite, guest, job) };
   const runMs = readTimeMs() - readyMs - shrinkMs;
   send("done", {
     ...result,

@@ -39,10 +39,10 @@ export interface ProcessLimits {
  * machine half as fast reaches the limit on work before the one on CPU time.
  */
 export const DEFAULT_LIMITS: ProcessLimits = {
-  cpuSeconds: 300,
+  cpuSeconds: 480,
   heapMb: 256,
   dataMb: 1_024,
-  wallMs: 1_200_000,
+  wallMs: 1_800_000,
   outputBytes: 4 * 1024 * 1024,
   playedBytes: 16 * 1024 * 1024,
 };

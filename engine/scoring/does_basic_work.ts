@@ -2,18 +2,16 @@ import type { Check, Plan, Suite } from "../suite.ts";
 import { type Guest, LimitExceededError } from "../world/guest.ts";
 import { limitWork, SUITE_WORK_MAX } from "../world/limit_work.ts";
 
+/** The simplest runs get this share of a suite's work on top of it. They are a far smaller part. */
+const WORK_SHARE = 1 / 8;
+
 /**
  * Returns whether a program gets through the simplest runs of a suite: see `Scoring.basicWork`. They
  * run on their own, since an exception or a limit may end the suite before it reaches them.
  */
 export function doesBasicWork(suite: Suite, guest: Guest, seed: number): boolean {
   const stats = { schedules: 0, events: 0, states: 0 };
-  const runContext = {
-    guest: limitWork(guest, SUITE_WORK_MAX).guest,
-    seed,
-    slug: suite.slug,
-    stats,
-  };
+  const runContext = { guest, seed, slug: suite.slug, stats };
   try {
     return listBasicRuns(suite).every(({ check, plan }) => {
       const { found, exception, cutOff } = plan.run(runContext, [check.monitor]);
@@ -23,6 +21,15 @@ export function doesBasicWork(suite: Suite, guest: Guest, seed: number): boolean
     if (error instanceof LimitExceededError) return false;
     throw error;
   }
+}
+
+/** Like `doesBasicWork`, for a program that has a limit on its work: see `SuiteOptions.workMax`. */
+export function doesBasicWorkWithinLimit(
+  suite: Suite,
+  guest: Guest,
+  { seed, workMax = SUITE_WORK_MAX }: { readonly seed: number; readonly workMax?: number },
+): boolean {
+  return doesBasicWork(suite, limitWork(guest, WORK_SHARE * workMax).guest, seed);
 }
 
 /** Looks up the checks and plans that a suite names as its basic work. */

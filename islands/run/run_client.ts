@@ -48,8 +48,8 @@ type FailedOutcome = Exclude<RunOutcome, { kind: "done" }> | StoppedOutcome;
 
 /**
  * Maximum time without a message from the worker, also while it loads. Fuel stops endless loops, so
- * this only ends work that fuel does not count, such as a regular expression. It is as long as the
- * grader's CPU time, so that a slow or busy machine does not fail a right program.
+ * this only ends work that fuel does not count, such as a regular expression. It is generous, so
+ * that a slow or busy machine does not fail a right program.
  */
 export const WORKER_SILENCE_MS_MAX = 300_000;
 
