@@ -166,10 +166,10 @@ function createLoadBenchmarks(
   // Pages and first failures must not wait for the queue, which forms only if grading falls behind.
   const hasQueue = verdictsPerSecond < submissionsPerSecond / 2;
   const compareWithVerdict = (timesMs: readonly number[], atMost: number): Benchmark => ({
-    unit: "times the wait for a verdict",
+    unit: "times the wait for the slowest verdicts",
     target: hasQueue ? { atMost } : undefined,
-    method: `${method} The ratio of the medians.`,
-    measure: () => median(timesMs) / median(verdictTimesMs),
+    method: `${method} The median, against the 99th percentile of verdicts.`,
+    measure: () => median(timesMs) / quantile(verdictTimesMs, 0.99),
   });
   return [
     report("submissions-per-second", verdictsPerSecond, "verdicts a second"),
@@ -179,8 +179,8 @@ function createLoadBenchmarks(
     report("page-p50", median(pageTimesMs)),
     report("page-p99", quantile(pageTimesMs, 0.99)),
     report("draft-p99", quantile(draftTimesMs, 0.99)),
-    ["load-failing-run-to-verdict", compareWithVerdict(failureTimesMs, 0.5)],
-    ["load-page-to-verdict", compareWithVerdict(pageTimesMs, 0.02)],
+    ["load-failing-run-to-verdict", compareWithVerdict(failureTimesMs, 0.25)],
+    ["load-page-to-verdict", compareWithVerdict(pageTimesMs, 0.01)],
     ["load-server-memory", {
       unit: "MB",
       target: { atMost: 300 },

@@ -107,8 +107,11 @@ async function compareLoad(
 ): Promise<[string, Benchmark][]> {
   const names = ["verdict-p50", "page-p99"] as const;
   const task = ["task", "--quiet", "bench", "--json", ...names.map((name) => `load-${name}`)];
-  const measure = async (root: string): Promise<BenchmarkResult[]> =>
-    JSON.parse(await runProgram([Deno.execPath(), ...task], root)).figures;
+  const measure = async (cwd: string): Promise<BenchmarkResult[]> => {
+    // Older checkouts have targets for these times, so the exit code says nothing.
+    const command = new Deno.Command(Deno.execPath(), { args: task, cwd, stderr: "inherit" });
+    return JSON.parse(new TextDecoder().decode((await command.output()).stdout)).figures;
+  };
   const sides = [await measure(ROOT), await measure(otherRoot)];
   return names.map((name, index) => {
     const [hereMs, thereMs] = sides.map((figures) => Math.round(figures[index].value!));
