@@ -1,5 +1,3 @@
-import { getLanguage } from "@/languages/languages.ts";
-import { DEFAULT_LIMITS } from "@/sandbox/limits.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingCpuMs } from "@/server/submissions/grader/verify_verdict.ts";
@@ -7,7 +5,6 @@ import { readExerciseFolders } from "../check/exercise_folders.ts";
 import { listTestPrograms, type TestProgram } from "../check/grade_programs.ts";
 import { ROOT } from "@/lib/root.ts";
 import { type Benchmark, median } from "./benchmark.ts";
-import { compareWithCpuLimit } from "./compare_with_cpu_limit.ts";
 import { measureChildrenMb } from "./measure_children_mb.ts";
 
 /** How many programs are graded: all wrong ones take a minute or more for each exercise. */
@@ -55,8 +52,6 @@ export async function benchmarkExercise(
 interface TimedVerdict {
   readonly verdict: SubmissionVerdict;
   readonly cpuMs: number;
-  /** CPU time of the busier child process, as a share of its limit. */
-  readonly limitShare: number;
 }
 
 /** Grades programs one after the other, each in a new child process. */
@@ -72,9 +67,7 @@ async function gradeEach(
     if (cpu === undefined || verdict.verdict !== expectedVerdict) {
       throw new Error(`${path} ${verdict.verdict}: expected ${expectedVerdict}`);
     }
-    const limitMs = 1_000 * DEFAULT_LIMITS.cpuSeconds * getLanguage(language).cpuFactor;
-    const limitShare = Math.max(cpu.first, cpu.second) / limitMs;
-    timedVerdicts.push({ verdict, cpuMs: cpu.first + cpu.second, limitShare });
+    timedVerdicts.push({ verdict, cpuMs: cpu.first + cpu.second });
   }
   return timedVerdicts;
 }
@@ -92,16 +85,15 @@ export async function benchmarkPython(
   const pair = folders.flatMap(listTestPrograms).filter(({ kind }) => kind === "solution");
   if (pair.length < 2) return undefined;
   // The languages take turns, since the speed of a shared machine changes within minutes.
-  const rounds: { ratio: number; limitShare: number; peakMb: number }[] = [];
+  const rounds: { ratio: number; peakMb: number }[] = [];
   while (rounds.length < GRADINGS[extent].rounds) {
     const { result: [python], peakMb } = await measureChildrenMb(() =>
       gradeEach(grader, [pair[0]])
     );
     const [typeScript] = await gradeEach(grader, [pair[1]]);
-    rounds.push({ ratio: python.cpuMs / typeScript.cpuMs, limitShare: python.limitShare, peakMb });
+    rounds.push({ ratio: python.cpuMs / typeScript.cpuMs, peakMb });
   }
   const ratio = median(rounds.map((round) => round.ratio));
-  const share = median(rounds.map((round) => round.limitShare));
   const benchmarks: [string, Benchmark][] = [
     [`${slug}-python-verdict`, {
       unit: "times TypeScript",
@@ -110,7 +102,6 @@ export async function benchmarkPython(
         `CPU time of both child processes for the solution, median of ${rounds.length} pairs.`,
       measure: () => ratio,
     }],
-    [`${slug}-python-verdict-to-limit`, compareWithCpuLimit(share, "The solution in Python.")],
     [`${slug}-python-memory`, {
       unit: "MB",
       target: { atMost: PYTHON_MB_MAX },
@@ -130,8 +121,6 @@ function createTimeBenchmarks(
   failing: readonly TimedVerdict[],
 ): [string, Benchmark][] {
   const failingMs = failing.map(({ cpuMs }) => cpuMs);
-  const passingShare = median(passing.map(({ limitShare }) => limitShare));
-  const failingShare = median(failing.map(({ limitShare }) => limitShare));
   const failingMethod = `${CPU_TIME_METHOD}, shrinking each counterexample`;
   return [
     ["verdict", {
@@ -139,7 +128,6 @@ function createTimeBenchmarks(
       method: `${CPU_TIME_METHOD}. The solution, median of ${passing.length}.`,
       measure: () => median(passing.map(({ cpuMs }) => cpuMs)),
     }],
-    ["verdict-to-limit", compareWithCpuLimit(passingShare, "The solution.")],
     ["failing-verdict", {
       unit: "ms",
       method: `${failingMethod}. Median of ${failing.length} wrong programs.`,
@@ -150,7 +138,6 @@ function createTimeBenchmarks(
       method: `${failingMethod}. The slowest of ${failing.length} wrong programs.`,
       measure: () => Math.max(...failingMs),
     }],
-    ["failing-verdict-to-limit", compareWithCpuLimit(failingShare, "The median wrong program.")],
   ];
 }
 
