@@ -68,7 +68,8 @@ const STEPS = {
 
   async "real keeps its nodes' files in the temporary folder"() {
     const cluster = start(formatTask("real --store solutions/raft-kv/solution.ts"));
-    await cluster.see(/[1-9]\d+ operations answered/);
+    // Lines run together here, so a smaller count could begin with a digit of the line before.
+    await cluster.see(/\d,\d{3} operations answered/);
 
     assert.match((await cluster.quit("q")).screen, /Linearizable/);
   },
