@@ -8735,7 +8735,7 @@ var FAILED_EVENTS_MAX = 5e5;
 var COUNTEREXAMPLES_BYTES_MAX = 18e5;
 var RESERVED_BYTES = 3e5;
 var SMALL_COUNTEREXAMPLE_BYTES_MAX = 1e5;
-var TOO_LONG_TO_SHOW = "This run is too long to show here.";
+var TOO_LONG_TO_SHOW = "This run is too large to show here.";
 function runSuite(suite, guest, options) {
   setNotation(guest.notation);
   return new SuiteRun(suite, guest, options).run();

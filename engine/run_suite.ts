@@ -59,7 +59,7 @@ const RESERVED_BYTES = 300_000;
 const SMALL_COUNTEREXAMPLE_BYTES_MAX = 100_000;
 
 /** Part of the message of a failure that has no counterexample. */
-const TOO_LONG_TO_SHOW = "This run is too long to show here.";
+const TOO_LONG_TO_SHOW = "This run is too large to show here.";
 
 export interface SuiteOptions {
   readonly seed: number;

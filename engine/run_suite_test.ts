@@ -296,7 +296,7 @@ Deno.test("runSuite() shows only some failures if their counterexamples are very
   const verdicts = result.checks.map(({ verdict }) => verdict);
   deepEqual([verdicts[1], verdicts.at(-1)], ["failed", "failed"]);
   equal(result.checks.at(-1)!.counterexample, null);
-  match(result.checks.at(-1)!.message, /^Noise at step 1\. This run is too long to show/);
+  match(result.checks.at(-1)!.message, /^Noise at step 1\. This run is too large to show/);
   equal(result.checks.at(-1)!.isTooLongToShow, true);
   const sizes = result.checks.map(({ counterexample }) => JSON.stringify(counterexample).length);
   ok(sizes.reduce((sum, size) => sum + size) < 1_500_000, "they leave room for short ones");
