@@ -3,7 +3,8 @@ import { type Guest, LimitExceededError } from "./guest.ts";
 
 /**
  * Maximum work of a program in one suite: see `countWork`. It is the same on every machine, and
- * decides long before the limit on CPU time in `sandbox/limits.ts`. The solutions need under 3% of it.
+ * decides long before the limit on CPU time in `sandbox/limits.ts`. Our Rafts need 2% of it, and one
+ * that polls every millisecond about 40%.
  */
 export const SUITE_WORK_MAX = 16_000_000;
 
