@@ -85,7 +85,7 @@ Deno.test("a failure with too many events for a counterexample still counts, and
   const { verdict, checks } = runSuite(createSuite(EVENTS_MAX + 1), guest, { seed: 1 });
 
   deepEqual([verdict, checks[1].verdict, checks[1].counterexample], ["failed", "failed", null]);
-  match(checks[1].message, /^n1 gave up at step 5001\. This run is too long .* never give up\.$/);
+  match(checks[1].message, /^n1 gave up at step 5001\. This run is too large .* never give up\.$/);
 });
 
 /** Returns a run in which n1 gets and sends a small message at each step, and counts them. */
