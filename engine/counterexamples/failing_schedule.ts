@@ -9,7 +9,7 @@ import type { WorkBudget } from "./work_budget.ts";
 
 /** Number of actions that take as long to copy and skip as one step takes to perform. */
 const ACTIONS_PER_WORK = 8;
-/** Work of a program that each step of a replay includes. Only wasteful programs pay for more. */
+/** Work that a program may do in each step of a replay before it costs extra budget. */
 const PROGRAM_WORK_PER_STEP = 4;
 
 export interface ShrinkOptions {

@@ -6,7 +6,7 @@ import { isProvidedKey, isProvidedMessage, runsProgram } from "../world/provided
 const EDGE_SHARE_MAX = 0.6;
 /** Maximum number of edges with the same shape. */
 const OCCURRENCES_MAX = 3;
-/** A saved object with more fields counts as a table, of which only the size matters. */
+/** A saved object with more fields is treated as a table: only its size matters. */
 const FIELDS_MAX = 8;
 const DEPTH_MAX = 3;
 
@@ -52,7 +52,7 @@ export class EdgeFinder {
     if (description === undefined || this.#current?.step !== step) return;
     const { shape, crashPoints } = this.#current;
     if (shape.length === 0) this.#steps.push(this.#current);
-    // Of many similar effects in a row, only the first and the last get a crash.
+    // In a series of similar effects, only the first and the last get a crash.
     if (shape.at(-1) !== description) shape.push(description);
     else if (crashPoints.length > shape.length + 1) crashPoints.pop();
     crashPoints.push(this.#effectCount);

@@ -2,7 +2,7 @@ import type { Check, Plan, Suite } from "../suite.ts";
 import { type Guest, LimitExceededError } from "../world/guest.ts";
 import { limitWork, SUITE_WORK_MAX } from "../world/limit_work.ts";
 
-/** The simplest runs get this share of a suite's work on top of it. They are a far smaller part. */
+/** Extra work for the simplest runs, as a share of the suite's limit. They usually need far less. */
 const WORK_SHARE = 1 / 8;
 
 /**

@@ -153,7 +153,7 @@ const UNCONFIRMED_MOVE = `${complete("n2", SELL)}pause n2\n${move({ 0: "n3" })}r
   run 600ms
   ${complete("n3", createAdd("b", 2))}`;
 
-/** The ways on which shard 0 returns to n2, without any news of the first move. */
+/** The routes by which shard 0 returns to n2, without any news of the first move. */
 const WAYS_BACK: Readonly<Record<string, string>> = {
   "from n3": `cut n2 > n3\nrun 100ms\nheal n3 > n2\n${move({ 0: "n2" })}`,
   "through n4": move({ 0: "n4" }) + complete("n4", createAdd("c", 4)) + move({ 0: "n2" }),

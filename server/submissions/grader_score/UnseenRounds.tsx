@@ -49,7 +49,7 @@ const PEOPLE_ROWS: readonly [string, (round: PeopleRound) => number][] = [
   ["Programs", ({ passed, hadBugs, assumedOtherwise }) => passed + hadBugs + assumedOtherwise],
   ["Passed, and we found no bug", ({ passed }) => passed],
   ["Failed with real bugs", ({ hadBugs }) => hadBugs],
-  ["Failed only by assuming other rules", ({ assumedOtherwise }) => assumedOtherwise],
+  ["Failed only because they assume different rules", ({ assumedOtherwise }) => assumedOtherwise],
   ["Failed, with a false alarm in some check", ({ hadFalseAlarm }) => hadFalseAlarm],
 ];
 
@@ -58,11 +58,11 @@ function PeopleRounds() {
     <>
       <h3 class="mt-10 text-lg font-semibold">Programs that people wrote</h3>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        People have other habits than a model. So we also graded public code, half of it Raft or
-        Paxos, through adapters that translate its messages and timers. A model read each program
-        beside its first verdict, so the judgements are model-labelled. No program that its task
-        allows was rejected. But single checks raised false alarms, which we fixed after each round.
-        Few of the programs are by beginners.
+        People don't write code the way a model does. So we also graded public code, about half of
+        it Raft or Paxos, through adapters that translate its messages and timers. A model read each
+        program beside its first verdict, so the judgements are model-labelled. No program that its
+        task allows was rejected. But some checks raised false alarms, and we have fixed most of
+        them. Few of the programs are by beginners.
       </p>
       <table class="mt-6 w-full text-left text-[0.9375rem] tabular-nums">
         <thead class="border-b-2 border-ink align-bottom text-sm">
