@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { MEMORY_BYTES_MAX } from "@/languages/python/runtime/machine.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { ChildProcess, type JobOutcome } from "./child.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
 import {
@@ -460,27 +461,43 @@ Deno.test("a child exits by itself after its answer, so that its wrappers leave 
   assert.deepEqual([code, signal], [0, null]);
 });
 
-Deno.test({
-  name: "a child process has its CPU limits, and a session of its own with a lower priority",
-  ignore: !localSandbox.hasLimits,
-  async fn() {
-    const deno = await Deno.makeTempFile();
-    const script =
-      "ulimit -S -t; ulimit -H -t; nice; cat /proc/self/autogroup /proc/$PPID/autogroup";
+/** Runs a shell script in place of a child process, at the lowest priority, and returns its lines. */
+async function runShellAsChild(script: string): Promise<string[]> {
+  const deno = await Deno.makeTempFile();
+  try {
     await Deno.writeTextFile(deno, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     const osSandbox = { hasLimits: true, hasNamespaces: false };
     const launch = { deno, bundle: "child.js", niceness: 19 };
     const [command, args] = createChildCommand(osSandbox, limits, launch);
-
     const { stdout } = await new Deno.Command(command, { args }).output();
-
+    return new TextDecoder().decode(stdout).trim().split("\n");
+  } finally {
     await Deno.remove(deno);
-    const [soft, hard, niceness, own, parent] = new TextDecoder().decode(stdout).trim().split("\n");
+  }
+}
+
+Deno.test({
+  name: "a child process has its CPU limits, a lower priority and a session of its own",
+  ignore: !localSandbox.hasLimits,
+  async fn() {
+    const [soft, hard, niceness, pid, session] = await runShellAsChild(
+      "ulimit -S -t; ulimit -H -t; nice; echo $$; cut -d ' ' -f 6 /proc/self/stat",
+    );
+
     // SIGXCPU at the soft limit explains the reason, and SIGKILL at the hard limit ends the process.
     assert.deepEqual([soft, hard, niceness], ["2", "3", "19"]);
-    // A kernel without autogroups has no such files.
-    if (own === undefined) return;
-    assert.match(own, / nice 19$/);
-    assert.notEqual(own.split(" ")[0], parent.split(" ")[0]);
+    assert.equal(session, pid);
+  },
+});
+
+Deno.test({
+  name: "a child's session has a lower priority, if the kernel has autogroups",
+  ignore: !localSandbox.hasLimits,
+  async fn() {
+    // Linux limits the rate of these changes for the whole machine, and other tests make them too.
+    await waitUntil("a child's session has the lowest priority", async () => {
+      const [group] = await runShellAsChild("cat /proc/self/autogroup || echo none");
+      return group === "none" || group.endsWith(" nice 19");
+    });
   },
 });
