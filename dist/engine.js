@@ -9454,7 +9454,7 @@ ${history.ending}`);
     world.finish();
   } catch (error) {
     if (error instanceof LimitExceededError) return nothing;
-    throw error;
+    if (!(error instanceof ScriptError)) throw error;
   }
   const { violations, exception, step } = world;
   stats.schedules++;

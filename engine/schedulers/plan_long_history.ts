@@ -4,7 +4,7 @@ import { LimitExceededError } from "../world/guest.ts";
 import { Recorder } from "../world/recorder.ts";
 import type { PendingEvent, World } from "../world/world.ts";
 import { createWorld } from "./run_scenario.ts";
-import { runScript, type ScenarioScript } from "./script.ts";
+import { runScript, type ScenarioScript, ScriptError } from "./script.ts";
 
 /** Work after which the history ends early, since a correct program may be wasteful. */
 const WORK_MAX = 60_000;
@@ -87,7 +87,8 @@ function runOnce(
     world.finish();
   } catch (error) {
     if (error instanceof LimitExceededError) return nothing;
-    throw error;
+    // The program did not do what a script expects. What the monitors have seen still counts.
+    if (!(error instanceof ScriptError)) throw error;
   }
   const { violations, exception, step } = world;
   stats.schedules++;

@@ -5,7 +5,7 @@ import { trustedGuest } from "../world/trusted_guest.ts";
 import { planLongHistory } from "./plan_long_history.ts";
 
 /** Returns what happens to a node that replies to each command after this delay. */
-function listEvents(delayMs: number): string[] {
+function listEvents(delayMs: number, ending = "crash n1"): string[] {
   const scenario: Scenario = {
     nodes: ["n1"],
     stepsMax: 50,
@@ -23,7 +23,7 @@ function listEvents(delayMs: number): string[] {
   };
   const commands = ["command n1 1", "command n1 2"];
   const stats = { schedules: 0, events: 0, states: 0 };
-  planLongHistory("history", scenario, { commands, waitMsMax: 500, ending: "crash n1" })
+  planLongHistory("history", scenario, { commands, waitMsMax: 500, ending })
     .run({ guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats }, [() => monitor]);
   return events;
 }
@@ -34,4 +34,8 @@ Deno.test("each command of a long history waits for the one before it", () => {
 
 Deno.test("a long history goes on to its faults if a command takes too long", () => {
   deepEqual(listEvents(600), ["command", "crash"]);
+});
+
+Deno.test("a long history ends at a line that cannot happen", () => {
+  deepEqual(listEvents(300, "timeout n1\ncrash n1"), ["command", "reply", "command", "reply"]);
 });
