@@ -88,6 +88,18 @@ const STEPS = {
     copyFiles([SOLUTION], own);
   },
 
+  async "check reports a public script that misses its state"() {
+    const examples = `exercises/${SLUG}/examples.ts`;
+    const text = await Deno.readTextFile(examples);
+    const changed = text.replace(/^ +command /m, "# @expect n1 crash\n$&");
+    await Deno.writeTextFile(`${own}/${examples}`, changed);
+
+    const { errors } = await truthlab(`check --quick ${SLUG}`, 1);
+
+    assert.match(errors, new RegExp(`^exercises/${SLUG}: .* n1 has no new crash`, "m"));
+    copyFiles([examples], own);
+  },
+
   async "a syntax error takes one line, and a new workspace removes only unused ones"() {
     const unused = `${home}/truthlab/workspaces/earlier-version`;
     await Deno.mkdir(unused);

@@ -18,9 +18,8 @@ export function findMissedStates(suite: Suite, solution: Guest, seed: number): s
   const plans = new Set(checks.flatMap((check) => check.plans as readonly ScriptedPlan[]));
   return [...plans].filter(({ script }) => script?.includes("@expect")).flatMap((plan) => {
     const problem = findMissedState(plan, runContext);
-    return problem === undefined ? [] : [
-      `graders/${slug}: with the solution, the script "${plan.name}" ${problem}. Fix the script`,
-    ];
+    if (problem === undefined) return [];
+    return [`with the solution, the script "${plan.name}" ${problem}. Fix the script`];
   });
 }
 

@@ -28,7 +28,7 @@ Deno.test("a script that reaches its states is accepted", () => {
 Deno.test("only a node's last observation of a kind counts, and only once", () => {
   match(
     findMissed("command n1 1", "command n1 2", expectNote(1)),
-    /^graders\/toy: .* "notes" stops at line 3, .*the last is .*"body":2/,
+    /"notes" stops at line 3, .*the last is .*"body":2/,
   );
   match(findMissed("command n1 1", expectNote(1), expectNote(1)), /line 3, .* n1 has no new send/);
   match(findMissed("command n1 [1, 2]", expectNote([1])), /line 2/);

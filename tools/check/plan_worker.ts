@@ -1,10 +1,11 @@
 /**
- * A worker that runs the searches and scripts of a hidden suite on its solution. It is a separate
+ * A worker that runs the searches and scripts of an exercise on its solution. It is a separate
  * worker since lockdown freezes all built-in objects.
  */
 import "@/sandbox/inner/lockdown.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError } from "@/engine/world/guest.ts";
+import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { findMissedStates } from "./find_missed_states.ts";
@@ -18,11 +19,15 @@ const workerScope = self as unknown as {
 
 workerScope.onmessage = async ({ data: { slug, source, path } }) => {
   const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const examples = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
   try {
     const solution = createGuest(source, suite.exports);
     workerScope.postMessage([
       ...findSearchProblems(suite, solution, HIDDEN_SUITE_SEED),
-      ...findMissedStates(suite, solution, HIDDEN_SUITE_SEED),
+      ...findMissedStates(suite, solution, HIDDEN_SUITE_SEED)
+        .map((problem) => `graders/${slug}: ${problem}`),
+      ...findMissedStates(examples.suite, solution, PUBLIC_CHECK_SEED)
+        .map((problem) => `exercises/${slug}: ${problem}`),
     ]);
   } catch (error) {
     if (!(error instanceof GuestError)) throw error;
