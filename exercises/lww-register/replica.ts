@@ -129,7 +129,7 @@ export const correctWinner: Spec<Write> = (shown: ObservedRead, known) =>
 type Writes = readonly Update<Write>[];
 
 /** Returns the writes that no other known write had seen. */
-const findNewestWrites = shareResult((known: Writes): Writes => {
+export const findNewestWrites = shareResult((known: Writes): Writes => {
   const lastWrites = listLastUpdates(known);
   const pasts = lastWrites.map(({ past }) => past);
   return lastWrites.filter(({ id }) => !pasts.some((past) => past.includes(id)));
@@ -170,7 +170,13 @@ const findLatestTimestamps = shareResult((known: Writes): ReadonlyMap<string, nu
   return latestTimestamps;
 });
 
+/** Number of characters that a message shows of each end of a long text. */
+const END_LENGTH = 15;
+
 function formatValue(value: Data): string {
   if (value === null) return "nothing";
-  return typeof value === "string" ? JSON.stringify(value.slice(0, 30)) : `a ${typeof value}`;
+  if (typeof value !== "string") return `a ${typeof value}`;
+  if (value.length <= 2 * END_LENGTH) return JSON.stringify(value);
+  const ends = `${value.slice(0, END_LENGTH)}…${value.slice(-END_LENGTH)}`;
+  return `${JSON.stringify(ends)} (${value.length} characters)`;
 }

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { ADVERSARIAL_NODE_IDS, type Random, scriptedPlan } from "@/engine/mod.ts";
+import { ADVERSARIAL_NODE_IDS, type Plan, type Random, scriptedPlan } from "@/engine/mod.ts";
 import {
   causeMonitor,
   type CauseRemoval,
@@ -13,11 +13,11 @@ import {
   correctWinner,
   EXPORTS,
   laterTimestampWins,
-  newestWins,
   register,
   type Write,
 } from "@/exercises/lww-register/replica.ts";
 import { WORLD } from "@/exercises/lww-register/world.ts";
+import { newestWinsAmongKeptTexts, textsKept } from "./changed_texts.ts";
 import { PROBES } from "./probes.ts";
 
 // ---- Scripts ----------------------------------------------------------------------------------
@@ -346,15 +346,8 @@ const clockResetPlan = scriptedPlan(
 
 // ---- Checks -----------------------------------------------------------------------------------
 
-/** Replaces each written text by a short one: v1, v2, ... */
-const withPlainValues: CauseRemoval<Write> = () => {
-  const plainValues = new Map<string, string>();
-  return (write) => {
-    if (write.set === null) return write;
-    if (!plainValues.has(write.set)) plainValues.set(write.set, `v${plainValues.size + 1}`);
-    return { ...write, set: plainValues.get(write.set)! };
-  };
-};
+/** The walks and searches write only plain texts, such as "v1". */
+const mayHaveUnusualTexts = ({ kind }: Plan): boolean => kind === "script" || kind === "swarm";
 
 const withoutDeletes: CauseRemoval<Write> = () => (write) => ({ ...write, set: write.set ?? "v0" });
 
@@ -390,6 +383,7 @@ export const suite = crdtSuite(register, {
   probes: PROBES,
   scoring: {
     basicWork: {
+      "values-kept": "a clock that is an hour fast",
       "overwrites-what-was-seen": "a clock that is an hour fast",
     },
     safetyRules: [
@@ -448,17 +442,14 @@ export const suite = crdtSuite(register, {
     {
       name: "values-kept",
       promise: "A value stays unchanged on every replica, whatever text it is.",
-      monitor: causeMonitor(register, correctWinner, {
-        evidence: 'With plain texts such as "v1", it would be right.',
-        remove: withPlainValues,
-      }),
-      plans: [strangeValuesPlan],
+      monitor: textsKept,
+      plans: [strangeValuesPlan, ...plans.all.filter(mayHaveUnusualTexts)],
     },
     {
       name: "overwrites-what-was-seen",
       promise: "A write wins over every write that its replica had seen, whatever the clocks show.",
-      spec: newestWins,
-      plans: plans.all,
+      monitor: newestWinsAmongKeptTexts,
+      plans: [...plans.all, strangeValuesPlan],
     },
     {
       name: "later-wins",

@@ -58,6 +58,22 @@ const MISTAKES: readonly Mistake[] = [
     fails: "quantities-add-up",
     keeps: ["removes-what-was-seen"],
   },
+  {
+    slug: "lww-register",
+    does: "trims its values",
+    edits: [["this.write(value, now);", "this.write(value.trim(), now);"]],
+    plan: "similar values at the same time",
+    fails: "values-kept",
+    keeps: ["overwrites-what-was-seen"],
+  },
+  {
+    slug: "lww-register",
+    does: "ignores a write if its clock is behind",
+    edits: [["this.write(value, now);", "if (now > this.written.time) this.write(value, now);"]],
+    plan: "a clock that is an hour fast",
+    fails: "overwrites-what-was-seen",
+    keeps: ["values-kept"],
+  },
 ];
 
 for (const mistake of MISTAKES) {
