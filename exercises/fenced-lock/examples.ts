@@ -47,7 +47,7 @@ const lateWorkerPlan = createScriptedPlan(
   deliver n3>n2?
   pause n3
   command n4 "milk"
-  run 1100ms
+  run 1300ms
   # @expect n4 reply
   `,
 );
