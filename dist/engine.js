@@ -8732,8 +8732,8 @@ var NO_EXCEPTION = {
 };
 var SAMPLE_EVENTS_MAX = 5e4;
 var FAILED_EVENTS_MAX = 5e5;
-var COUNTEREXAMPLES_BYTES_MAX = 18e5;
-var RESERVED_BYTES = 3e5;
+var COUNTEREXAMPLES_BYTES_MAX = 195e4;
+var RESERVED_BYTES = 15e4;
 var SMALL_COUNTEREXAMPLE_BYTES_MAX = 1e5;
 var TOO_LONG_TO_SHOW = "This run is too large to show here.";
 function runSuite(suite, guest, options) {

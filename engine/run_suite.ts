@@ -53,9 +53,9 @@ const FAILED_EVENTS_MAX = 500_000;
  * Maximum size of all counterexamples together, as JSON. A failure whose counterexample does not fit
  * gets none. A child process may print 4 MiB, and prints each counterexample twice.
  */
-const COUNTEREXAMPLES_BYTES_MAX = 1_800_000;
+const COUNTEREXAMPLES_BYTES_MAX = 1_950_000;
 /** Part of that size which large counterexamples leave for later, small ones. */
-const RESERVED_BYTES = 300_000;
+const RESERVED_BYTES = 150_000;
 const SMALL_COUNTEREXAMPLE_BYTES_MAX = 100_000;
 
 /** Part of the message of a failure that has no counterexample. */

@@ -268,23 +268,22 @@ Deno.test("runSuite() never judges a run as complete if a limit ended it", () =>
   equal(result.verdict, "failed");
 });
 
-Deno.test("runSuite() shows only some failures if their counterexamples are very long", () => {
+Deno.test("runSuite() leaves out a large counterexample that would crowd out a small one", () => {
   const spawn = ({ note }: Context): Node => ({
-    onCommand: () => {
-      for (let line = 0; line < 900; line++) note("long", "x".repeat(1_000));
+    onCommand: ({ body }) => {
+      for (let line = 0; line < Number(body); line++) note("long", "x".repeat(1_000));
     },
   });
-  const plans = [
-    scriptedPlan("a command", { nodes: ["n1"], spawn, stepsMax: 100 }, "command n1 {}"),
-  ];
-  const checks = Array.from({ length: 9 }, (_, index) => ({
+  const scenario = { nodes: ["n1"], spawn, stepsMax: 100 };
+  // 900 notes take 400 kB.
+  const checks = [900, 900, 900, 900, 740, 150].map((noteCount, index) => ({
     name: `quiet ${index}`,
     promise: "Nodes are quiet.",
     monitor: (): Monitor => ({
       observe: ({ step }, { kind }) =>
         kind === "note" ? { message: `Noise at step ${step}.`, steps: [step] } : undefined,
     }),
-    plans,
+    plans: [scriptedPlan(`notes ${index}`, scenario, `command n1 ${noteCount}`)],
   }));
 
   const result = runSuite({ slug: "test", exports: {}, checks }, trustedGuest(() => ({})), {
@@ -293,13 +292,11 @@ Deno.test("runSuite() shows only some failures if their counterexamples are very
 
   equal(result.verdict, "failed");
   ok(JSON.stringify(result.checks).length < 2_000_000);
-  const verdicts = result.checks.map(({ verdict }) => verdict);
-  deepEqual([verdicts[1], verdicts.at(-1)], ["failed", "failed"]);
-  equal(result.checks.at(-1)!.counterexample, null);
-  match(result.checks.at(-1)!.message, /^Noise at step 1\. This run is too large to show/);
-  equal(result.checks.at(-1)!.isTooLongToShow, true);
-  const sizes = result.checks.map(({ counterexample }) => JSON.stringify(counterexample).length);
-  ok(sizes.reduce((sum, size) => sum + size) < 1_500_000, "they leave room for short ones");
+  const failures = result.checks.filter(({ verdict }) => verdict === "failed");
+  const areShown = failures.map(({ counterexample }) => counterexample !== null);
+  deepEqual(areShown, [true, true, true, true, false, true]);
+  match(failures[4].message, /^Noise at step 1\. This run is too large to show/);
+  equal(failures[4].isTooLongToShow, true);
 });
 
 Deno.test("runSuite() shows the nodes that a lost message connects, and no others", () => {
