@@ -1,5 +1,5 @@
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
-import { chooseHint, type Failure } from "./choose_hint.ts";
+import { chooseHint, type Failure } from "@/explanations/hints/choose_hint.ts";
 
 export interface CheckHintProps {
   readonly checkHints: CheckHints | undefined;

@@ -4,10 +4,10 @@ import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { CheckHint } from "./CheckHint.tsx";
 import { Chevron } from "./Chevron.tsx";
 import { CounterexampleSteps } from "./CounterexampleSteps.tsx";
-import { describeCoverage } from "./describe_coverage.ts";
-import { describeFailure } from "./describe_failure.ts";
+import { describeCoverage } from "@/explanations/results/describe_coverage.ts";
+import { describeFailure } from "@/explanations/results/describe_failure.ts";
 import { ProgramOutput } from "./ProgramOutput.tsx";
-import { sortChecks } from "./sort_checks.ts";
+import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { VerdictIcon } from "./VerdictLabel.tsx";
 
 export interface CheckListProps {

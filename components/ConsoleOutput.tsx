@@ -1,4 +1,4 @@
-import { formatDataBriefly } from "./format_trace_data.ts";
+import { formatDataBriefly } from "@/explanations/format_trace_data.ts";
 
 /** Console output of the program in a step, with a line for each call of `console.log`. */
 export function ConsoleOutput({ logs }: { logs: readonly (readonly unknown[])[] }) {

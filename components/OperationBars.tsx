@@ -1,7 +1,11 @@
 import { describeOperationSteps } from "@/engine/linearizability/client_operations.ts";
 import type { ClientOperation } from "@/engine/types.ts";
 import { CulpritMark } from "./CulpritMark.tsx";
-import { layOutOperations, type OperationBar, UNEXPLAINED_TEXT } from "./lay_out_operations.ts";
+import {
+  layOutOperations,
+  type OperationBar,
+  UNEXPLAINED_TEXT,
+} from "@/explanations/results/lay_out_operations.ts";
 
 /** A history that is not linearizable: a lane for each client, and a bar for each operation. */
 export function OperationBars({ operations }: { operations: readonly ClientOperation[] }) {

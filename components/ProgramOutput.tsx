@@ -1,5 +1,5 @@
 import type { Output } from "@/engine/types.ts";
-import { listOutputRows } from "./list_output_rows.ts";
+import { listOutputRows } from "@/explanations/results/list_output_rows.ts";
 
 /** The one place on a page for what a program has printed. */
 export function ProgramOutput({ output, about, class: className = "" }: {

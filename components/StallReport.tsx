@@ -2,9 +2,9 @@ import type { ComponentChildren } from "preact";
 import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
 import type { Counterexample, StepMention } from "@/engine/types.ts";
 import { DataText } from "./DataText.tsx";
-import { describeStall } from "./describe_stall.ts";
-import type { HandlerLines } from "./list_handler_lines.ts";
-import type { Sentence } from "./sentence.ts";
+import { describeStall } from "@/explanations/story/describe_stall.ts";
+import type { HandlerLines } from "@/explanations/story/list_handler_lines.ts";
+import type { Sentence } from "@/explanations/sentence.ts";
 
 /** For a failure of progress: the messages, and the state and lines of the nodes that should have acted. */
 export function StallReport({ counterexample }: { counterexample: Counterexample }) {
@@ -47,6 +47,8 @@ export function SentenceText(
           ? part
           : "step" in part
           ? renderStep(part)
+          : "actor" in part
+          ? <b key={index}>{part.text}</b>
           : (
             <code key={index} class="text-[0.86em]">
               <DataText text={part.code} />

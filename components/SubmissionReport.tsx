@@ -11,7 +11,7 @@ import {
 import { ButtonLink } from "./Button.tsx";
 import { CheckList, type CheckListProps } from "./CheckList.tsx";
 import { DataLanguage } from "./DataText.tsx";
-import { describeResults } from "./describe_results.ts";
+import { describeResults } from "@/explanations/results/describe_results.ts";
 import { type PastVerdict, PastVerdicts } from "./PastVerdicts.tsx";
 import { ProgramWarnings } from "./ProgramWarnings.tsx";
 import { type CommentFormState, SourceCode, type SourceComment } from "./SourceCode.tsx";

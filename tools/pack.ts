@@ -45,6 +45,7 @@ const PACKAGE_FILES = [
 const SOURCE_FILES = [
   "components",
   "content",
+  "explanations",
   "fresh",
   "islands",
   "main.ts",

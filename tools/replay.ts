@@ -2,7 +2,7 @@
  * Prints counterexamples as space-time diagrams, replays them, and checks that the result is
  * identical. See `deno task replay --help`.
  */
-import { describeFailedEvent } from "@/components/describe_failed_event.ts";
+import { describeFailedEvent } from "@/explanations/story/describe_failed_event.ts";
 import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import { replayScenario } from "@/engine/schedulers/run_scenario.ts";

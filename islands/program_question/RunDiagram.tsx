@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from "preact/hooks";
-import { describeEventFully } from "@/components/describe_event.ts";
+import { describeEventFully } from "@/explanations/story/describe_event.ts";
 import { PhraseText } from "@/components/PhraseText.tsx";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";

@@ -1,6 +1,6 @@
 /** The words of a question about a learner's program. */
-import { isUndefined, type Phrase } from "@/components/describe_event.ts";
-import { formatData, unwrapFields } from "@/components/format_trace_data.ts";
+import { isUndefined, type Phrase } from "@/explanations/story/describe_event.ts";
+import { formatData, unwrapFields } from "@/explanations/format_trace_data.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace } from "@/engine/types.ts";
 import type { Change } from "@/languages/changes.ts";

@@ -1,4 +1,4 @@
-import { formatData } from "@/components/format_trace_data.ts";
+import { formatData } from "@/explanations/format_trace_data.ts";
 import { type Json, toJson } from "@/engine/world/to_json.ts";
 import type { PendingEvent } from "@/engine/world/world.ts";
 import type { LanguageName } from "@/languages/languages.ts";

@@ -1,6 +1,6 @@
-import { describeFailureInParts } from "@/components/describe_failure.ts";
-import { describeFirstNaN } from "@/components/describe_first_nan.ts";
-import { describeStall } from "@/components/describe_stall.ts";
+import { describeFailureInParts } from "@/explanations/results/describe_failure.ts";
+import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
+import { describeStall } from "@/explanations/story/describe_stall.ts";
 import { SentenceText } from "@/components/StallReport.tsx";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { DataText } from "@/components/DataText.tsx";
-import { formatDataBriefly } from "@/components/format_trace_data.ts";
+import { formatDataBriefly } from "@/explanations/format_trace_data.ts";
 import type { DataTypes, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import type { MessagePath } from "./collect_messages.ts";

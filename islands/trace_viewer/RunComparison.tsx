@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { DataText } from "@/components/DataText.tsx";
-import { describeEvent } from "@/components/describe_event.ts";
-import { isReactionMissing } from "@/components/describe_failed_event.ts";
+import { describeEvent } from "@/explanations/story/describe_event.ts";
+import { isReactionMissing } from "@/explanations/story/describe_failed_event.ts";
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";

@@ -1,6 +1,6 @@
 import { ConsoleOutput } from "@/components/ConsoleOutput.tsx";
 import { CounterexampleSteps } from "@/components/CounterexampleSteps.tsx";
-import { describeEvent } from "@/components/describe_event.ts";
+import { describeEvent } from "@/explanations/story/describe_event.ts";
 import { OperationBars } from "@/components/OperationBars.tsx";
 import { PhraseText } from "@/components/PhraseText.tsx";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";

@@ -8,7 +8,7 @@ import { HiddenEventsRow, NetworkEvent, RowBackground, StartOutput } from "./Dia
 import { EventMark } from "./EventMark.tsx";
 import type { LaneGrid } from "./lane_grid.ts";
 import { labelNetworkEvent } from "./label_event.ts";
-import { readEngineFields } from "./engine_names.ts";
+import { readEngineFields } from "@/explanations/engine_names.ts";
 import { assignFamilyColors, labelMessage } from "./label_message.ts";
 import type { DiagramLayout, DiagramRow } from "./lay_out_rows.ts";
 import { MessageArrow, type MessageArrowProps } from "./MessageArrow.tsx";

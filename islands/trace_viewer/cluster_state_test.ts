@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import type { Action, TraceEvent } from "@/engine/types.ts";
 import { computeClusterState, findCurrentNode, hasLateTimer } from "./cluster_state.ts";
-import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 
 const change = (path: string, before: unknown, after: unknown) => ({ path, before, after });
 

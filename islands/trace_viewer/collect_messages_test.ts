@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import type { TraceEvent } from "@/engine/types.ts";
 import { collectMessages } from "./collect_messages.ts";
-import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 
 const SEND = { kind: "send", message: "n1>n2#1", to: "n2", payload: "hello" } as const;
 

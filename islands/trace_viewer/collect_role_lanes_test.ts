@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { collectRoleLanes } from "./collect_role_lanes.ts";
-import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 
 const change = (path: string, after: unknown) => ({ path, before: null, after });
 

@@ -1,4 +1,4 @@
-import { describeEvent, isNumberedTimer } from "@/components/describe_event.ts";
+import { describeEvent, isNumberedTimer } from "@/explanations/story/describe_event.ts";
 import type { BranchRequest } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Action, Counterexample, Roles, Trace, TraceEvent } from "@/engine/types.ts";

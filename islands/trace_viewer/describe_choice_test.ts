@@ -3,7 +3,10 @@ import type { Action } from "@/engine/types.ts";
 import { collectMessages } from "./collect_messages.ts";
 import { describeBranch, describeChoice, describeFault } from "./describe_choice.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";
-import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 
 const request = { type: "RequestVote", term: 3 };
 const sendingEvent = createTestEvent(1, {

@@ -1,4 +1,4 @@
-import { formatDataBriefly } from "@/components/format_trace_data.ts";
+import { formatDataBriefly } from "@/explanations/format_trace_data.ts";
 import type { Counterexample, TraceEffect } from "@/engine/types.ts";
 import { computeClusterState } from "./cluster_state.ts";
 

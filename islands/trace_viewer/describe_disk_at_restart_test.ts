@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import type { TraceEffect } from "@/engine/types.ts";
-import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 import { describeDiskAtRestart } from "./describe_disk_at_restart.ts";
 
 /** n1 runs a step with these effects, crashes, restarts, and runs two more steps. */

@@ -1,5 +1,5 @@
-import { describeEvent } from "@/components/describe_event.ts";
-import { formatDataBriefly } from "@/components/format_trace_data.ts";
+import { describeEvent } from "@/explanations/story/describe_event.ts";
+import { formatDataBriefly } from "@/explanations/format_trace_data.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace, TraceEvent } from "@/engine/types.ts";
 import type { MessagePath } from "./collect_messages.ts";

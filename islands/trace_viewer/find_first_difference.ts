@@ -1,4 +1,4 @@
-import { describeEvent } from "@/components/describe_event.ts";
+import { describeEvent } from "@/explanations/story/describe_event.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
 import { canonicalText } from "@/engine/monitors/canonical_text.ts";
 import type { Data, TraceEffect, TraceEvent } from "@/engine/types.ts";

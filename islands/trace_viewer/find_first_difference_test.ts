@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { describeSameRuns, type FailedRun, findFirstDifference } from "./find_first_difference.ts";
-import { createTestEvent } from "./create_test_events.ts";
+import { createTestEvent } from "@/explanations/story/create_test_events.ts";
 
 /** n2 answers a vote request. */
 const asked = (granted: boolean, rest: Partial<TraceEvent> = {}) =>

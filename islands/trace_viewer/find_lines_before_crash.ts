@@ -1,5 +1,5 @@
 import type { TraceEffect } from "@/engine/types.ts";
-import { toEngineName } from "./engine_names.ts";
+import { toEngineName } from "@/explanations/engine_names.ts";
 
 /**
  * Matches a call of a `context` method that has an effect, and its first argument if that is a

@@ -1,4 +1,4 @@
-import { isOrder, listPrevented } from "@/components/describe_crash.ts";
+import { isOrder, listPrevented } from "@/explanations/story/describe_crash.ts";
 import {
   describeCanCommit,
   describeEvent,
@@ -11,20 +11,20 @@ import {
   readCommandTypes,
   readLinkEnds,
   readNoteData,
-} from "@/components/describe_event.ts";
+} from "@/explanations/story/describe_event.ts";
 import {
   formatData,
   formatDataBriefly,
   listShownFields,
   nameMessageType,
-} from "@/components/format_trace_data.ts";
+} from "@/explanations/format_trace_data.ts";
 import { formatLoggedValues } from "@/components/ConsoleOutput.tsx";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import type { DataTypes, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { toSnakeCase } from "@/languages/python/spell_data.ts";
 import { REPORT_LABEL } from "@/lib/judging/watch_run.ts";
-import { isFault } from "@/components/is_fault.ts";
+import { isFault } from "@/explanations/story/is_fault.ts";
 
 /**
  * Returns short lines for an event's mark: what happened, and how the node reacted. They omit the

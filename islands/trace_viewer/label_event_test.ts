@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { TraceEvent } from "@/engine/types.ts";
 import { formatOutput, labelEvent, labelNetworkEvent } from "./label_event.ts";
-import { createTestEvent } from "./create_test_events.ts";
+import { createTestEvent } from "@/explanations/story/create_test_events.ts";
 
 const change = (path: string, after: unknown) => ({ path, before: null, after });
 const label = (rest: Partial<TraceEvent>) => labelEvent(createTestEvent(1, rest));

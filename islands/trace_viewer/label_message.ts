@@ -1,11 +1,11 @@
-import { isOrder } from "@/components/describe_crash.ts";
-import { isUndefined } from "@/components/describe_event.ts";
-import { listShownFields, nameMessageType } from "@/components/format_trace_data.ts";
+import { isOrder } from "@/explanations/story/describe_crash.ts";
+import { isUndefined } from "@/explanations/story/describe_event.ts";
+import { listShownFields, nameMessageType } from "@/explanations/format_trace_data.ts";
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import type { DataTypes } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { spellKey, toSnakeCase } from "@/languages/python/spell_data.ts";
-import { readEngineFields, toEngineName } from "./engine_names.ts";
+import { readEngineFields, toEngineName } from "@/explanations/engine_names.ts";
 import { formatShort } from "./label_event.ts";
 
 /** Label of a message: a short text, and a family that requests share with their replies. */

@@ -1,5 +1,5 @@
 import type { Action, NodeId, Trace, TraceEvent } from "@/engine/types.ts";
-import { isFault } from "@/components/is_fault.ts";
+import { isFault } from "@/explanations/story/is_fault.ts";
 
 /**
  * The choice that nothing happens. It is an action of a node that does not exist: a replay skips

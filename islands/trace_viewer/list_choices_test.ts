@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import type { Action, TraceEvent } from "@/engine/types.ts";
-import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 import { listChoices, listFaults, matchesRecordedAction, NOTHING_HAPPENS } from "./list_choices.ts";
 
 const deliver: Action = {

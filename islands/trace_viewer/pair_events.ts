@@ -1,4 +1,4 @@
-import { isNumberedTimer } from "@/components/describe_event.ts";
+import { isNumberedTimer } from "@/explanations/story/describe_event.ts";
 import { isOmitted } from "@/engine/counterexamples/abridge_events.ts";
 import { canonicalText } from "@/engine/monitors/canonical_text.ts";
 import type { Data, NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";

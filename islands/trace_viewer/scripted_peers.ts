@@ -1,4 +1,4 @@
-import { isPeerInstruction } from "@/components/describe_event.ts";
+import { isPeerInstruction } from "@/explanations/story/describe_event.ts";
 import type { InitialNodeState } from "@/engine/counterexamples/replay_request.ts";
 import type { NodeId, TraceEvent } from "@/engine/types.ts";
 

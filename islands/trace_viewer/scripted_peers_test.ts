@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { TraceEvent } from "@/engine/types.ts";
 import { findScriptedPeers } from "./scripted_peers.ts";
-import { createTestEvent } from "./create_test_events.ts";
+import { createTestEvent } from "@/explanations/story/create_test_events.ts";
 
 function command(node: string, body: unknown): TraceEvent {
   const payload = { id: "c1", client: "story", body };

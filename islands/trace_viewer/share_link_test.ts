@@ -4,7 +4,10 @@ import { TRACE_VERSION } from "@/engine/types.ts";
 import { check, CheckError } from "@/engine/mod.ts";
 import { Starter } from "@/tests/support/check_in_both_modes.ts";
 import { decodeSharedRun, encodeSharedRun } from "./share_link.ts";
-import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 
 const COUNTEREXAMPLE = createTestCounterexample([
   createTestEvent(1, {

@@ -1,6 +1,6 @@
 import { useMemo } from "preact/hooks";
 import type { Point } from "@/components/Arrow.tsx";
-import { describeEvent, isStayingDown } from "@/components/describe_event.ts";
+import { describeEvent, isStayingDown } from "@/explanations/story/describe_event.ts";
 import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import { describeWait, listExplainedSteps } from "@/engine/counterexamples/kept_steps.ts";
 import type { Counterexample, NodeId, Trace, TraceEvent } from "@/engine/types.ts";

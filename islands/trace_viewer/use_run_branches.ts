@@ -10,7 +10,7 @@ import type {
 import type { Counterexample } from "@/engine/types.ts";
 import { collectMessages } from "./collect_messages.ts";
 import { describeBranch } from "./describe_choice.ts";
-import { findStartStep } from "./find_start_step.ts";
+import { findStartStep } from "@/explanations/story/find_start_step.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";
 import { listShownNodes } from "./list_shown_nodes.ts";
 import type { SharedRun } from "./share_link.ts";

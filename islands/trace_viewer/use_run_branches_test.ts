@@ -2,7 +2,10 @@ import assert from "node:assert/strict";
 import type { Continuation } from "@/engine/counterexamples/replay_request.ts";
 import type { TraceEffect } from "@/engine/types.ts";
 import { explainEarlyEnd } from "./use_run_branches.ts";
-import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 
 /** Explains the end of a branch with `count` events, in place of a step of a run with three. */
 function explain(

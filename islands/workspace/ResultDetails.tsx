@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { ProgramWarnings } from "@/components/ProgramWarnings.tsx";
-import { sortChecks } from "@/components/sort_checks.ts";
+import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import type { Output, SourcePosition } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { describeDeepCheck, describeFindingEffect } from "@/lib/deep_check_state.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { describeFailure } from "@/components/describe_failure.ts";
+import { describeFailure } from "@/explanations/results/describe_failure.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { createSavedTests, SAVED_TESTS_EVENT, type SavedTest } from "./saved_tests.ts";

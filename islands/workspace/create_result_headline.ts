@@ -1,4 +1,4 @@
-import { describeResults, UNPASSED_TEXTS } from "@/components/describe_results.ts";
+import { describeResults, UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import type { Verdict } from "@/components/VerdictLabel.tsx";
 import type { CheckResult, Stats } from "@/engine/types.ts";
 import { describeGradingStatus } from "../live/describe_grading_status.ts";

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { describeFailure } from "@/components/describe_failure.ts";
+import { describeFailure } from "@/explanations/results/describe_failure.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { suite } from "@/exercises/judge-payments/examples.ts";

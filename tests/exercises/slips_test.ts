@@ -1,13 +1,13 @@
 /** The slips of beginners and the output of their programs, with real runs in both languages. */
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
-import { chooseHint } from "@/components/choose_hint.ts";
-import { describeFirstNaN } from "@/components/describe_first_nan.ts";
-import { formatSentence } from "@/components/sentence.ts";
+import { chooseHint } from "@/explanations/hints/choose_hint.ts";
+import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
 import { recordSampleOutput } from "@/engine/counterexamples/record_output.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { findStartStep } from "@/islands/trace_viewer/find_start_step.ts";
+import { findStartStep } from "@/explanations/story/find_start_step.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
 import { formatChecks } from "@/tools/grade/format_verdict.ts";

@@ -1,7 +1,7 @@
 /** A learner who writes Python sees their data as Python: in steps, state tables and sentences. */
 import assert from "node:assert/strict";
-import { describeEventFully } from "@/components/describe_event.ts";
-import { formatData as formatTraceData } from "@/components/format_trace_data.ts";
+import { describeEventFully } from "@/explanations/story/describe_event.ts";
+import { formatData as formatTraceData } from "@/explanations/format_trace_data.ts";
 import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
 import { canonicalText, formatValue } from "@/engine/monitors/canonical_text.ts";
 import type { Counterexample, Data, Node, Trace } from "@/engine/types.ts";

@@ -4,7 +4,7 @@ import { resolveCheckName } from "@/server/submissions/public_submission.ts";
 import {
   createTestCounterexample,
   createTestEvent,
-} from "@/islands/trace_viewer/create_test_events.ts";
+} from "@/explanations/story/create_test_events.ts";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import type { HiddenNamesRule } from "@/server/db/schema.ts";

@@ -12,7 +12,7 @@ import { removeIslandProps } from "@/tests/support/remove_island_props.ts";
 import {
   createTestCounterexample,
   createTestEvent,
-} from "@/islands/trace_viewer/create_test_events.ts";
+} from "@/explanations/story/create_test_events.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import { joinClass } from "../support/storage/join_class.ts";
 

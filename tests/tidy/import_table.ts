@@ -19,6 +19,7 @@ const SITE_FOLDERS = [
   "content",
   "engine",
   "exercises",
+  "explanations",
   "fresh",
   "islands",
   "languages",
@@ -153,8 +154,14 @@ const RULES: Readonly<Record<string, Rule>> = {
     because: "the compartment runs in the browser too",
   },
   fresh: { may: ["lib"], because: "it stands in for a library" },
+  explanations: {
+    may: ["engine", "lib", "languages/python/spell_data.ts"],
+    packages: [],
+    because: "pages, the terminal and Gradescope share its words, so it knows no DOM",
+  },
   components: {
     may: [
+      "explanations",
       "lib",
       "fresh",
       "languages/languages.ts",
@@ -177,6 +184,7 @@ const RULES: Readonly<Record<string, Rule>> = {
       "components",
       "engine",
       "exercises",
+      "explanations",
       "languages",
       "lib",
       "fresh",

@@ -34,6 +34,7 @@ export const bundleIslands: BuildStep = {
     "components",
     "engine",
     "exercises",
+    "explanations",
     "languages",
     "lib",
     "sandbox/inner",

@@ -14,6 +14,7 @@ export const bundleSite: BuildStep = {
     "components",
     "engine",
     "exercises",
+    "explanations",
     "fresh",
     "graders",
     "islands",

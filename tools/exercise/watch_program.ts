@@ -1,5 +1,5 @@
 import process from "node:process";
-import { describeResults } from "@/components/describe_results.ts";
+import { describeResults } from "@/explanations/results/describe_results.ts";
 import type { Stats } from "@/engine/types.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";

@@ -1,10 +1,10 @@
-import { describeFirstNaN } from "@/components/describe_first_nan.ts";
-import { describeResults } from "@/components/describe_results.ts";
-import { formatSentence } from "@/components/sentence.ts";
+import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
+import { describeResults } from "@/explanations/results/describe_results.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
-import { chooseHint } from "@/components/choose_hint.ts";
+import { chooseHint } from "@/explanations/hints/choose_hint.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { formatOperations } from "../terminal/format_operations.ts";

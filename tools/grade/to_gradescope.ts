@@ -2,7 +2,7 @@
  * Converts a verdict to the results.json of a Gradescope autograder:
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
-import { UNPASSED_TEXTS } from "@/components/describe_results.ts";
+import { UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";

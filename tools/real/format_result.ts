@@ -1,5 +1,5 @@
 /** The text with which a run ends. */
-import { UNEXPLAINED_TEXT } from "@/components/lay_out_operations.ts";
+import { UNEXPLAINED_TEXT } from "@/explanations/results/lay_out_operations.ts";
 import { type HistoryVerdict, OPERATIONS_PER_KEY_MAX, type Proof } from "./check_history.ts";
 import { ANSWER_MS_MAX, type Call } from "./client.ts";
 import type { Kill, Outage } from "./cluster.ts";

@@ -1,5 +1,5 @@
-import { describeCanCommit } from "@/components/describe_event.ts";
-import { formatData } from "@/components/format_trace_data.ts";
+import { describeCanCommit } from "@/explanations/story/describe_event.ts";
+import { formatData } from "@/explanations/format_trace_data.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
 import { formatTrace } from "@/engine/counterexamples/format_trace.ts";
 import type { Counterexample } from "@/engine/types.ts";

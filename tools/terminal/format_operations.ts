@@ -2,7 +2,7 @@ import {
   layOutOperations,
   type OperationBar,
   UNEXPLAINED_TEXT,
-} from "@/components/lay_out_operations.ts";
+} from "@/explanations/results/lay_out_operations.ts";
 import type { ClientOperation } from "@/engine/types.ts";
 import { escapeControlCharacters } from "./escape_control_characters.ts";
 

@@ -1,6 +1,10 @@
-import { describeEvent, describeEventFully, type Phrase } from "@/components/describe_event.ts";
-import { describeFailedEvent } from "@/components/describe_failed_event.ts";
-import { listOutputRows, type OutputRow } from "@/components/list_output_rows.ts";
+import {
+  describeEvent,
+  describeEventFully,
+  type Phrase,
+} from "@/explanations/story/describe_event.ts";
+import { describeFailedEvent } from "@/explanations/story/describe_failed_event.ts";
+import { listOutputRows, type OutputRow } from "@/explanations/results/list_output_rows.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
 import { describeWait, findLateMessages } from "@/engine/counterexamples/kept_steps.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";

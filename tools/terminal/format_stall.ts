@@ -1,5 +1,5 @@
-import { describeStall } from "@/components/describe_stall.ts";
-import { formatSentence } from "@/components/sentence.ts";
+import { describeStall } from "@/explanations/story/describe_stall.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { escapeControlCharacters } from "./escape_control_characters.ts";
 

@@ -24,7 +24,7 @@ const CHANGES = [
   ["server/db/migrations/0042_deep_checks.ts", "tests/server/upgrade_test.ts", "tests/python"],
   // Through the routes that import them.
   ["server/lti/admit_lti_launch.ts", "tests/terms/terms_test.ts", "tests/e2e/chapter"],
-  ["islands/trace_viewer/choose_rows.ts", "tests/e2e/workspace/run_test.ts", "tests/kill"],
+  ["islands/trace_viewer/use_steps.ts", "tests/e2e/workspace/run_test.ts", "tests/kill"],
   // A test follows this page's instructions.
   ["docs/hosting.md", "tests/outages/way_back_test.ts", "tests/e2e"],
   ["tests/kill/kill_test.ts", "tests/kill/kill_test.ts", "tests/kill/regrade_kill_test.ts"],

@@ -13,6 +13,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
   quick: [
     "components",
     "engine",
+    "explanations",
     "fresh",
     "graders",
     "islands",

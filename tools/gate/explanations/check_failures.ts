@@ -1,4 +1,4 @@
-import { chooseHint } from "@/components/choose_hint.ts";
+import { chooseHint } from "@/explanations/hints/choose_hint.ts";
 import { findPlan } from "@/engine/counterexamples/find_plan.ts";
 import { replayFailure } from "@/engine/counterexamples/replay_failure.ts";
 import {

@@ -1,10 +1,10 @@
 /** Looks for TypeScript in everything that a learner sees of the failure of a program in Python. */
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
-import { describeEventFully } from "@/components/describe_event.ts";
-import { describeFailure } from "@/components/describe_failure.ts";
-import { describeStall } from "@/components/describe_stall.ts";
-import { formatSentence } from "@/components/sentence.ts";
+import { describeEventFully } from "@/explanations/story/describe_event.ts";
+import { describeFailure } from "@/explanations/results/describe_failure.ts";
+import { describeStall } from "@/explanations/story/describe_stall.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
 import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";

@@ -1,20 +1,20 @@
 /** Collects what the viewer and the terminal show of a failure when it opens. */
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
-import { describeFailure } from "@/components/describe_failure.ts";
-import { describeFirstNaN } from "@/components/describe_first_nan.ts";
-import { describeStall } from "@/components/describe_stall.ts";
-import { formatSentence } from "@/components/sentence.ts";
+import { describeFailure } from "@/explanations/results/describe_failure.ts";
+import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
+import { describeStall } from "@/explanations/story/describe_stall.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
 import { describeWait } from "@/engine/counterexamples/kept_steps.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult, Stall } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
-import { chooseRows } from "@/islands/trace_viewer/choose_rows.ts";
+import { chooseRows } from "@/explanations/story/choose_rows.ts";
 import { computeClusterState, findCurrentNode } from "@/islands/trace_viewer/cluster_state.ts";
 import { collectMessages } from "@/islands/trace_viewer/collect_messages.ts";
 import { collectRoleLanes } from "@/islands/trace_viewer/collect_role_lanes.ts";
-import { findStartStep } from "@/islands/trace_viewer/find_start_step.ts";
+import { findStartStep } from "@/explanations/story/find_start_step.ts";
 import { layOutRows } from "@/islands/trace_viewer/lay_out_rows.ts";
 import { selectProgramState } from "@/islands/trace_viewer/select_program_state.ts";
 import { type DiagramPlaces, usePlaces } from "@/islands/trace_viewer/use_places.ts";

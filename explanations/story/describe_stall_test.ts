@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { TraceEvent } from "@/engine/types.ts";
 import { describeStall } from "./describe_stall.ts";
-import { formatSentence } from "./sentence.ts";
+import { formatSentence } from "../sentence.ts";
 
 /** Returns the title of the lines that ran in a run's only event. */
 function describeLines(event: Pick<TraceEvent, "kind" | "from" | "payload">): string | undefined {

@@ -1,7 +1,7 @@
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { StalledNode, Trace, TraceEvent } from "@/engine/types.ts";
 import { isNumberedTimer } from "./describe_event.ts";
-import { formatDataBriefly, nameMessageType } from "./format_trace_data.ts";
+import { formatDataBriefly, nameMessageType } from "../format_trace_data.ts";
 
 /** The program's lines that ran in one step. */
 export interface HandlerLines {

@@ -12,9 +12,9 @@ import type {
 } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { describeExchange, describeLoss, describeRepeat } from "./describe_messages.ts";
-import { formatDataBriefly } from "./format_trace_data.ts";
+import { formatDataBriefly } from "../format_trace_data.ts";
 import { type HandlerLines, listHandlerLines } from "./list_handler_lines.ts";
-import { formatSentence, joinSentences, mentionStep, type Sentence } from "./sentence.ts";
+import { formatSentence, joinSentences, mentionStep, type Sentence } from "../sentence.ts";
 
 export interface StallDescription {
   /** The paragraphs that stand above the run: the main messages, and the most likely node. */

@@ -3,8 +3,8 @@ import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Exchange, LostMessage, RepeatedEvent, TalliedMessages } from "@/engine/types.ts";
 import type { DataTypes, NodeId, Trace } from "@/engine/types.ts";
-import { formatDataBriefly, nameMessageType, unwrapFields } from "./format_trace_data.ts";
-import { joinSentences, mentionStep, type Sentence } from "./sentence.ts";
+import { formatDataBriefly, nameMessageType, unwrapFields } from "../format_trace_data.ts";
+import { joinSentences, mentionStep, type Sentence } from "../sentence.ts";
 
 /** "n2 sent `Copy {view: 1}` to n3. It was lost at step 2, and never sent again." */
 export function describeLoss(loss: LostMessage, trace: Trace): Sentence {

@@ -4,7 +4,7 @@ import type { DataTypes, NodeId, Trace, TraceEffect, TraceEvent } from "@/engine
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { describeCrash, isOrder } from "./describe_crash.ts";
-import { formatData, formatDataBriefly } from "./format_trace_data.ts";
+import { formatData, formatDataBriefly } from "../format_trace_data.ts";
 import { isFault } from "./is_fault.ts";
 
 /** A part of an event's description: a short text, followed by data. Either may be empty. */

@@ -1,6 +1,6 @@
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Counterexample, FirstNaN } from "@/engine/types.ts";
-import { mentionStep, type Sentence } from "./sentence.ts";
+import { mentionStep, type Sentence } from "../sentence.ts";
 
 const PLACE_TEXTS: Readonly<Record<FirstNaN["place"], string>> = {
   field: "the state of",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { TraceEvent } from "@/engine/types.ts";
 import { describeEvent } from "./describe_event.ts";
-import { formatDataBriefly } from "./format_trace_data.ts";
+import { formatDataBriefly } from "../format_trace_data.ts";
 
 const EVENT: TraceEvent = {
   step: 3,

@@ -1,0 +1,58 @@
+import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
+import type { NodeId, StepMention } from "@/engine/types.ts";
+
+/** Data or a name from the program. */
+export interface Code {
+  readonly code: string;
+}
+
+/** The node that acts in a sentence. Pages make it bold. */
+export interface Actor {
+  readonly actor: NodeId;
+  /** "n1", or "Worker n1". */
+  readonly text: string;
+}
+
+/** Text, with the program's data and names as code, and the steps that it names. */
+export type Sentence = readonly (string | StepMention | Code | Actor)[];
+
+/** Returns a sentence as plain text, with its code in backticks. */
+export function formatSentence(sentence: Sentence): string {
+  return sentence.map((part) => {
+    if (typeof part === "string" || "step" in part) return joinSentence([part]);
+    return "code" in part ? `\`${part.code}\`` : part.text;
+  }).join("");
+}
+
+/** Fills a template with words, numbers and parts: words`asks ${name} for ${code}`. */
+export function words(
+  texts: TemplateStringsArray,
+  ...values: readonly (Sentence | Sentence[number] | number)[]
+): Sentence {
+  return texts.flatMap((text, index) => [text, values[index] ?? ""].flat())
+    .map((part) => typeof part === "number" ? String(part) : part)
+    .filter((part) => part !== "");
+}
+
+/** Puts a space between the sentences that are not empty. */
+export function joinSentences(sentences: readonly Sentence[]): Sentence {
+  return sentences.filter(({ length }) => length > 0)
+    .flatMap((sentence, index) => index === 0 ? sentence : [" ", ...sentence]);
+}
+
+/** Joins the clauses that are not empty: "a", "a, and b", "a, b, and c". */
+export function joinClauses(clauses: readonly Sentence[]): Sentence {
+  return clauses.filter(({ length }) => length > 0).flatMap((clause, index, { length }) =>
+    index === 0 ? clause : [index === length - 1 ? ", and " : ", ", ...clause]
+  );
+}
+
+/** Joins names: "n1, n2 and n3". */
+export function joinNames(names: readonly string[]): string {
+  return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+}
+
+/** @param after punctuation that follows the number. */
+export function mentionStep(step: number, after?: string): StepMention {
+  return { step, text: `step ${step}`, ...after && { after } };
+}
