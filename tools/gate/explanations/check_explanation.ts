@@ -3,28 +3,19 @@ import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts"
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult, TraceEvent } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
-import { findFalseClaims, findFalseSentence, readMs, shows, typeOf } from "./check_sentences.ts";
+import { findFalseClaims, typeOf } from "./check_sentences.ts";
 import { type RawRun, recordRawRun } from "./raw_run.ts";
 
 /** A failure as a learner sees it. */
 export interface Presentation {
   readonly message: string;
   readonly firstNaN: string;
-  /** The description of a stall. */
-  readonly paragraphs: readonly string[];
   readonly startStep: number;
-  /** The first node in the panel "State", unless it is down. */
+  /** The node of that step, unless it is down. */
   readonly state?: { readonly node: string; readonly fields: object };
-  /** The rows of the diagram. `text` describes a fold, or the wait before an event. */
-  readonly rows: readonly {
-    firstStep: number;
-    lastStep: number;
-    isFolded: boolean;
-    text: string;
-  }[];
-  /** Names of the messages that have an arrow with a label. */
-  readonly labeledMessages: readonly string[];
-  readonly terminal: string;
+  readonly stepCount: number;
+  /** The steps that have a row of their own. */
+  readonly shownSteps: readonly number[];
 }
 
 export interface ExplainedFailure {
@@ -42,7 +33,7 @@ export function checkExplanation(failure: ExplainedFailure): Record<string, stri
   const { suite, guest, check, shown, readme } = failure;
   const counterexample = check.counterexample!;
   const run = recordRawRun(suite, guest, counterexample, shown.startStep);
-  const text = [shown.message, shown.firstNaN, ...shown.paragraphs].join(" ")
+  const text = [shown.message, shown.firstNaN].join(" ")
     .replace(/`[^`]*`|"[^"]*"|From step \d+ on/g, "");
   const mentions = [...text.matchAll(/\bsteps? (\d+(?:(?:, | and )\d+\b(?! (?:ms|sec)))*)/gi)];
   const namedSteps = [
@@ -50,14 +41,11 @@ export function checkExplanation(failure: ExplainedFailure): Record<string, stri
     ...mentions.flatMap(([, numbers]) => numbers.match(/\d+/g)!.map(Number)),
   ].filter((step) => step > 0);
   return {
-    "says something false": [
-      ...check.name === "no-exception" ? [] : findFalseClaims(shown.message, run, readme),
-      ...shown.paragraphs.flatMap((paragraph) => findFalseSentence(paragraph, run) ?? []),
-    ],
-    "lets two numbers collide": [shown.message, shown.firstNaN, ...shown.paragraphs]
+    "says something false": check.name === "no-exception"
+      ? []
+      : findFalseClaims(shown.message, run, readme),
+    "lets two numbers collide": [shown.message, shown.firstNaN]
       .flatMap((paragraph) => paragraph.match(/\S*\d[.!?] \d\S*/g) ?? []),
-    "does not draw and label": namedSteps.flatMap((step) => run.events[step - 1]?.effects ?? [])
-      .flatMap(({ message }) => message && !shown.labeledMessages.includes(message) ? message : []),
     "folds away": findFoldedSteps(shown, run, namedSteps),
     "is not about the learner's code": findForeignParts(shown, run),
     "has a run that the solution fails": replaySolution(failure),
@@ -65,11 +53,8 @@ export function checkExplanation(failure: ExplainedFailure): Record<string, stri
 }
 
 function findFoldedSteps(shown: Presentation, run: RawRun, namedSteps: number[]): string[] {
-  const { rows, terminal } = shown;
-  const events = run.events.slice(0, rows.at(-1)?.lastStep ?? 0);
-  const isShown = (step: number) =>
-    rows.some((row) => !row.isFolded && row.firstStep === step) &&
-    new RegExp(`^[ ▸]+${step}  `, "m").test(terminal);
+  const events = run.events.slice(0, shown.stepCount);
+  const isShown = (step: number) => shown.shownSteps.includes(step);
   const timeOf = (step: number) => run.events[step - 1]?.timeMs ?? 0;
   const lateSteps = new Set(
     run.messages.flatMap(({ step, arrivals }) =>
@@ -90,12 +75,6 @@ function findFoldedSteps(shown: Presentation, run: RawRun, namedSteps: number[])
     return isShown(event.step) ||
       (similar.length > 3 && shownSteps[0] < event.step && shownSteps.at(-1)! > event.step);
   };
-  const hiddenWaits = rows.filter(({ firstStep, lastStep, text }) => {
-    const waitMs = timeOf(lastStep) - timeOf(firstStep - 1);
-    const [duration] = /[\d.]+ s\b/.exec(text) ?? [];
-    const endsRun = /The run goes on/.test(text);
-    return waitMs >= 1_000 && !endsRun && !(duration && Math.abs(readMs(duration) - waitMs) <= 50);
-  });
   return [
     ...namedSteps.filter((step) => !isShown(step)).map((step) => `named step ${step}`),
     ...events.filter((event) => isOutage(event) && !isShown(event.step))
@@ -103,40 +82,21 @@ function findFoldedSteps(shown: Presentation, run: RawRun, namedSteps: number[])
     ...disturbed.filter((event) => !hasRow(event)).map(({ kind, step }) =>
       `${kind} at step ${step}`
     ),
-    ...hiddenWaits.map(({ firstStep }) => `the wait before step ${firstStep}`),
   ];
 }
 
-function findForeignParts(
-  { startStep, state, paragraphs, rows }: Presentation,
-  run: RawRun,
-): string[] {
-  const { events, ownNodes, fieldsAtStep, fieldsAtEnd } = run;
-  const hasOwnStep = events.slice(0, rows.at(-1)?.lastStep ?? 0)
-    .some(({ node }) => ownNodes.has(node!));
-  const states = paragraphs.flatMap((paragraph) => [
-    ...paragraph.matchAll(/In the end, (?:[A-Z][a-z ]+)?(n\d+)(?: holds `([^`]*)`)?/g),
-  ]);
-  const realFields = state && state.node === events[startStep - 1]?.node
-    ? fieldsAtStep.get(state.node)
-    : undefined;
+function findForeignParts({ startStep, stepCount, state }: Presentation, run: RawRun): string[] {
+  const { events, ownNodes, fieldsAtStep } = run;
+  const hasOwnStep = events.slice(0, stepCount).some(({ node }) => ownNodes.has(node!));
+  const realFields = state && fieldsAtStep.get(state.node);
   const start = events[startStep - 1];
-  const isNamedLoss = start?.kind === "drop" &&
-    new RegExp(`was lost at step ${startStep}\\b`).test(paragraphs.join(" "));
-  const actor = isNamedLoss ? start.from : start?.node;
+  const actor = start?.kind === "drop" ? start.from : start?.node;
   const nameFields = (fields: unknown) => Object.keys(Object(fields)).sort().join();
   return [
     ...hasOwnStep && !ownNodes.has(actor!) ? [`opens on step ${startStep}`] : [],
     ...realFields && nameFields(realFields) !== nameFields(state!.fields)
       ? [`shows the fields ${nameFields(state!.fields)} for ${nameFields(realFields)}`]
       : [],
-    ...states.filter(([, node]) => !fieldsAtEnd.has(node)).map(([, node]) => `describes ${node}`),
-    ...states.flatMap(([, node, fields = ""]) =>
-      Object.keys(Object(fieldsAtEnd.get(node))).filter((name) => !fields.includes(`${name}: `))
-        .map((name) => `omits ${node}'s ${name}`)
-    ),
-    ...states.filter(([, node, fields = ""]) => !shows(`{${fields}}`, fieldsAtEnd.get(node) ?? {}))
-      .map(([, node]) => `gives ${node} other fields`),
   ];
 }
 

@@ -3,19 +3,13 @@ import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { describeEventFully } from "@/explanations/story/describe_event.ts";
 import { describeFailure } from "@/explanations/results/describe_failure.ts";
-import { describeStall } from "@/explanations/story/describe_stall.ts";
+import { tellStory } from "@/explanations/story/tell_story.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { computeClusterState, findCurrentNode } from "@/islands/trace_viewer/cluster_state.ts";
-import { collectMessages } from "@/islands/trace_viewer/collect_messages.ts";
-import { describeMessage } from "@/islands/trace_viewer/describe_step.ts";
-import { labelEvent } from "@/islands/trace_viewer/label_event.ts";
-import { labelMessage } from "@/islands/trace_viewer/label_message.ts";
 import { NodeStates } from "@/islands/trace_viewer/NodeStates.tsx";
-import { selectProgramChanges } from "@/islands/trace_viewer/select_program_state.ts";
-import { summarizeNode } from "@/islands/trace_viewer/summarize_node.ts";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { translateResult } from "@/languages/translate_result.ts";
@@ -45,7 +39,7 @@ export function findTypeScriptInFailure(failed: FailedProgram): string[] {
   const check = translateResult(failed.check, PYTHON, api);
   const texts = [
     ...listVerdictTexts(check),
-    ...listDiagramTexts(check.counterexample!),
+    ...listStoryTexts(check.counterexample!),
     ...listStateTexts(check.counterexample!, translateResult(replay, PYTHON, api).start),
   ];
   const places = texts.flatMap((text) => text.split("\n")).flatMap((line) => {
@@ -69,25 +63,19 @@ function listVerdictTexts(check: CheckResult): string[] {
     joinSentence(sentence),
     label,
     ...operations.map((operation) => operation.label),
-    ...describeStall(counterexample)?.summary.map(formatSentence) ?? [],
   ];
 }
 
-function listDiagramTexts({ trace }: Counterexample): string[] {
+function listStoryTexts(counterexample: Counterexample): string[] {
+  const { trace } = counterexample;
+  const { rows, tellStep } = tellStory(counterexample);
+  const allRows = [...rows, ...trace.events.map(({ step }) => tellStep(step))];
   return [
+    ...allRows.map(({ sentence }) => formatSentence(sentence)),
     ...trace.events.flatMap((event) => {
-      const provided = trace.provided?.[event.node!];
-      const changes = selectProgramChanges({ provided }, event.changes);
       const { action, effects } = describeEventFully(event, trace);
-      return [
-        ...[action, ...effects].map(({ text, data }) => `${text} ${data}`),
-        ...labelEvent({ ...event, changes }),
-      ];
+      return [action, ...effects].map(({ text, data }) => `${text} ${data}`);
     }),
-    ...collectMessages(trace).flatMap((message) => [
-      labelMessage(message.payload, message.types).text,
-      describeMessage(message, trace),
-    ]),
   ];
 }
 
@@ -101,9 +89,6 @@ function listStateTexts(
     const currentNode = findCurrentNode(state, events, row);
     const props = { event, state, currentNode, inFlight: [], children: null };
     const table = renderToString(h(NodeStates, props));
-    return [
-      table.replace(/<[^>]*>/g, "\n").replaceAll("&quot;", '"'),
-      ...state.nodes.map((node) => summarizeNode(node).value ?? ""),
-    ];
+    return table.replace(/<[^>]*>/g, "\n").replaceAll("&quot;", '"');
   });
 }

@@ -4,6 +4,7 @@ import { replay } from "@/engine/counterexamples/replay.ts";
 import { createWorld } from "@/engine/schedulers/run_scenario.ts";
 import { type Scenario, scenarioOfRun, type Suite } from "@/engine/suite.ts";
 import type { Counterexample, Effect, TraceEvent, Violation } from "@/engine/types.ts";
+import { instantiateForNode } from "@/engine/world/fresh_instance.ts";
 import { callGuest, type Exports, type Guest } from "@/engine/world/guest.ts";
 import { Recorder } from "@/engine/world/recorder.ts";
 import { toJson } from "@/engine/world/to_json.ts";
@@ -93,7 +94,8 @@ export function recordRawRun(
     const onCreated = (object: object) => {
       if (isSpawning) ownNodes.add(context.id) && objects.set(context.id, object);
     };
-    const node = original.spawn(context, watchClasses(suite, program, onCreated));
+    const watched = watchClasses(suite, program, onCreated);
+    const node = original.spawn(context, withOwnStandIns(watched, guest));
     isSpawning = false;
     // One monitor watches all nodes, and clocks that are plain data have no class.
     if (suite.exports.Monitor || !Object.values(suite.exports).includes("class")) {
@@ -135,4 +137,11 @@ function watchClasses(
       },
     ]),
   );
+}
+
+/** Lets `instantiateAgain` give each stand-in its own top-level variables, as in the graded run. */
+function withOwnStandIns(program: Exports, guest: Guest): Exports {
+  const unused = [program];
+  const instantiate: Guest["instantiate"] = (random) => unused.pop() ?? guest.instantiate(random);
+  return instantiateForNode({ ...guest, instantiate }, () => 0);
 }
