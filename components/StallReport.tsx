@@ -1,10 +1,9 @@
-import type { ComponentChildren } from "preact";
-import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
-import type { Counterexample, StepMention } from "@/engine/types.ts";
-import { DataText } from "./DataText.tsx";
+import type { Counterexample } from "@/engine/types.ts";
 import { describeStall } from "@/explanations/story/describe_stall.ts";
 import type { HandlerLines } from "@/explanations/story/list_handler_lines.ts";
-import type { Sentence } from "@/explanations/sentence.ts";
+import { SentenceText } from "./story/SentenceText.tsx";
+
+export { SentenceText };
 
 /** For a failure of progress: the messages, and the state and lines of the nodes that should have acted. */
 export function StallReport({ counterexample }: { counterexample: Counterexample }) {
@@ -31,31 +30,6 @@ export function StallReport({ counterexample }: { counterexample: Counterexample
         </div>
       ))}
     </section>
-  );
-}
-
-export function SentenceText(
-  { sentence, renderStep = (mention) => joinSentence([mention]) }: {
-    sentence: Sentence;
-    renderStep?: (mention: StepMention) => ComponentChildren;
-  },
-) {
-  return (
-    <>
-      {sentence.map((part, index) =>
-        typeof part === "string"
-          ? part
-          : "step" in part
-          ? renderStep(part)
-          : "actor" in part
-          ? <b key={index}>{part.text}</b>
-          : (
-            <code key={index} class="text-[0.86em]">
-              <DataText text={part.code} />
-            </code>
-          )
-      )}
-    </>
   );
 }
 

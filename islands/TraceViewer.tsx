@@ -11,7 +11,7 @@ import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { getLearnerStorage } from "./owner/get_learner_storage.ts";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
 import { chooseRows } from "@/explanations/story/choose_rows.ts";
-import { collectMessages } from "./trace_viewer/collect_messages.ts";
+import { collectMessages } from "@/components/story/collect_messages.ts";
 import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
 import { describeStep } from "./trace_viewer/describe_step.ts";
 import { FailureCause } from "./trace_viewer/FailureCause.tsx";

@@ -5,7 +5,7 @@ import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";
 import type { Outcome, ProgramQuestion } from "@/sandbox/questions/question.ts";
 import { computeClusterState } from "../trace_viewer/cluster_state.ts";
-import { collectMessages } from "../trace_viewer/collect_messages.ts";
+import { collectMessages } from "@/components/story/collect_messages.ts";
 import { collectRoleLanes } from "../trace_viewer/collect_role_lanes.ts";
 import { layOutRows } from "../trace_viewer/lay_out_rows.ts";
 import { SpaceTimeDiagram } from "../trace_viewer/SpaceTimeDiagram.tsx";

@@ -1,6 +1,6 @@
 import { DataText, useDataText } from "@/components/DataText.tsx";
 import { Arrow, controlPointOf } from "@/components/Arrow.tsx";
-import type { MessagePath } from "./collect_messages.ts";
+import type { MessagePath } from "@/components/story/collect_messages.ts";
 import { labelMessage } from "./label_message.ts";
 import type { PlacedArrow } from "./place_arrows.ts";
 import type { PlacedLabel } from "./place_labels.ts";

@@ -3,7 +3,7 @@ import { DataText } from "@/components/DataText.tsx";
 import { formatDataBriefly } from "@/explanations/format_trace_data.ts";
 import type { DataTypes, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
-import type { MessagePath } from "./collect_messages.ts";
+import type { MessagePath } from "@/components/story/collect_messages.ts";
 import { formatShort } from "./label_event.ts";
 import { type ClusterState, hasLateTimer, isTimerLate, type NodeView } from "./cluster_state.ts";
 import { selectProgramChanges, selectProgramState } from "./select_program_state.ts";
@@ -36,9 +36,9 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
   );
   return (
     <>
-      {hasStates && current !== undefined && <div class="trace-states">{toSection(current)}</div>}
+      {hasStates && current !== undefined && <div class="story-states">{toSection(current)}</div>}
       {children}
-      {hasStates && others.length > 0 && <div class="trace-states">{others.map(toSection)}</div>}
+      {hasStates && others.length > 0 && <div class="story-states">{others.map(toSection)}</div>}
       {peers.length > 0 && (
         <p class="text-sm text-muted">
           {new Intl.ListFormat("en-US").format(peers)} {peers.length === 1 ? "is" : "are"}{" "}

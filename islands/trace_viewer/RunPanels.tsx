@@ -7,7 +7,7 @@ import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace, TraceEvent } from "@/engine/types.ts";
 import { CheckStrip } from "./CheckStrip.tsx";
-import type { MessagePath } from "./collect_messages.ts";
+import type { MessagePath } from "@/components/story/collect_messages.ts";
 import { RunComparison } from "./RunComparison.tsx";
 import { NodeStates } from "./NodeStates.tsx";
 import { SourceLines } from "./SourceLines.tsx";

@@ -2,7 +2,7 @@ import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { DataText } from "@/components/DataText.tsx";
 import { describeWait } from "@/engine/counterexamples/kept_steps.ts";
-import type { MessagePath } from "./collect_messages.ts";
+import type { MessagePath } from "@/components/story/collect_messages.ts";
 import { describeMessage, describeStep } from "./describe_step.ts";
 import { HiddenEventsRow, NetworkEvent, RowBackground, StartOutput } from "./DiagramRows.tsx";
 import { EventMark } from "./EventMark.tsx";

@@ -4,7 +4,7 @@ import { Button } from "@/components/Button.tsx";
 import type { Continuation } from "@/engine/counterexamples/replay_request.ts";
 import type { BranchPoint } from "@/engine/counterexamples/split_schedule.ts";
 import type { Action, TraceEvent } from "@/engine/types.ts";
-import { collectMessages } from "./collect_messages.ts";
+import { collectMessages } from "@/components/story/collect_messages.ts";
 import { CHOICE_GROUPS, describeChoice, describeFault } from "./describe_choice.ts";
 import { listChoices, listFaults, NOTHING_HAPPENS } from "./list_choices.ts";
 import { findScriptedPeers } from "./scripted_peers.ts";

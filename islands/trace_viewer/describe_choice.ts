@@ -2,7 +2,7 @@ import { describeEvent, isNumberedTimer } from "@/explanations/story/describe_ev
 import type { BranchRequest } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Action, Counterexample, Roles, Trace, TraceEvent } from "@/engine/types.ts";
-import { collectMessages, type MessagePath } from "./collect_messages.ts";
+import { collectMessages, type MessagePath } from "@/components/story/collect_messages.ts";
 import { labelMessage, shortenLabel } from "./label_message.ts";
 import { matchesRecordedAction, NOTHING_HAPPENS } from "./list_choices.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Action } from "@/engine/types.ts";
-import { collectMessages } from "./collect_messages.ts";
+import { collectMessages } from "@/components/story/collect_messages.ts";
 import { describeBranch, describeChoice, describeFault } from "./describe_choice.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";
 import {

@@ -2,7 +2,7 @@ import { describeEvent } from "@/explanations/story/describe_event.ts";
 import { formatDataBriefly } from "@/explanations/format_trace_data.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace, TraceEvent } from "@/engine/types.ts";
-import type { MessagePath } from "./collect_messages.ts";
+import type { MessagePath } from "@/components/story/collect_messages.ts";
 
 /** Describes an event in one line, for screen readers. */
 export function describeStep(event: TraceEvent, trace: Trace): string {

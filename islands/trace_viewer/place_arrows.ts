@@ -1,7 +1,7 @@
 import type { Point } from "@/components/Arrow.tsx";
 import type { NodeId, TraceEvent } from "@/engine/types.ts";
 import { chooseBend, type LaneMarks } from "./choose_bend.ts";
-import type { MessagePath } from "./collect_messages.ts";
+import type { MessagePath } from "@/components/story/collect_messages.ts";
 import type { LaneGrid } from "./lane_grid.ts";
 import { labelMessage } from "./label_message.ts";
 import type { DiagramLayout } from "./lay_out_rows.ts";

@@ -5,7 +5,7 @@ import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
 import { describeWait, listExplainedSteps } from "@/engine/counterexamples/kept_steps.ts";
 import type { Counterexample, NodeId, Trace, TraceEvent } from "@/engine/types.ts";
 import type { NodeView } from "./cluster_state.ts";
-import type { MessagePath } from "./collect_messages.ts";
+import type { MessagePath } from "@/components/story/collect_messages.ts";
 import type { RoleLanes } from "./collect_role_lanes.ts";
 import { formatOutput, labelEvent, labelNetworkEvent } from "./label_event.ts";
 import { createLaneGrid, type LaneGrid, STEP_COLUMN_WIDTH } from "./lane_grid.ts";

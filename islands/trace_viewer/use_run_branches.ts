@@ -8,7 +8,7 @@ import type {
   ReplayedRun,
 } from "@/engine/counterexamples/replay_request.ts";
 import type { Counterexample } from "@/engine/types.ts";
-import { collectMessages } from "./collect_messages.ts";
+import { collectMessages } from "@/components/story/collect_messages.ts";
 import { describeBranch } from "./describe_choice.ts";
 import { findStartStep } from "@/explanations/story/find_start_step.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";

@@ -5,7 +5,7 @@ import { EditorView, keymap, lineNumbers } from "@codemirror/view";
 import { minimalSetup } from "codemirror";
 import type { LanguageName } from "@/languages/languages.ts";
 import { drawnSelectionTheme, editorTheme } from "../workspace/editor_theme.ts";
-import { readNonce } from "../workspace/read_nonce.ts";
+import { readNonce } from "@/components/read_nonce.ts";
 import { syntaxExtension } from "../workspace/syntax_extension.ts";
 import { typeOverSelection } from "../workspace/type_over_selection.ts";
 import { wrapLines } from "../workspace/wrap_lines.ts";

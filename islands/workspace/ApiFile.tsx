@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import type { Definition } from "../language/protocol.ts";
 import type { ApiFileView } from "./create_api_file_view.ts";
-import { readNonce } from "./read_nonce.ts";
+import { readNonce } from "@/components/read_nonce.ts";
 
 /** The exercise's API file, read-only. */
 export function ApiFile({ language, text, definition }: {

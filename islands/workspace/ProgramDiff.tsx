@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { LanguageName } from "@/languages/languages.ts";
 import { useElementId } from "./id_prefix.ts";
-import { readNonce } from "./read_nonce.ts";
+import { readNonce } from "@/components/read_nonce.ts";
 
 /** A program with which the learner's program can be compared. */
 export interface ComparableProgram {

@@ -8,7 +8,7 @@ import type { CodeEditor, EditorOptions } from "./code_editor.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { createDrafts, type Drafts } from "./drafts.ts";
 import { useElementId } from "./id_prefix.ts";
-import { readNonce } from "./read_nonce.ts";
+import { readNonce } from "@/components/read_nonce.ts";
 import { useDraft } from "./use_draft.ts";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 

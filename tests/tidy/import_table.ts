@@ -174,6 +174,7 @@ const RULES: Readonly<Record<string, Rule>> = {
       "engine/counterexamples/split_sentence.ts",
       "engine/linearizability/client_operations.ts",
       "engine/world/data_types.ts",
+      "engine/world/provided_code.ts",
       "engine/world/to_json.ts",
       "languages/python/spell_data.ts",
     ],
