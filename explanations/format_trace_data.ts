@@ -16,12 +16,18 @@ import {
 const DATA_CHARS_MAX = 160;
 /** Maximum length of a list or object that is never shortened, as JSON. */
 const SMALL_CHARS_MAX = 28;
+/** Number of levels that a summary of long data keeps at most. */
+const SUMMARY_DEPTH_MAX = 3;
+/** Maximum number of an object's own fields that a summary always shows. */
+const SUMMARY_FIELDS_MAX = 8;
 
 /** How much of a value's lists and objects to show. Its own fields are always shown. */
 interface Detail {
   /** Number of levels whose parts are shown. */
   readonly depth: number;
   readonly itemCount: number;
+  /** True to show the size of a deeper list or object, in place of "…". */
+  readonly showsSizes?: boolean;
 }
 
 const FULL_DETAIL: Detail = { depth: Infinity, itemCount: Infinity };
@@ -57,6 +63,30 @@ export function formatDataBriefly(
   return text.length <= charsMax ? text : `${text.slice(0, charsMax - 1)}…`;
 }
 
+/**
+ * Like `formatData`, but gives only the sizes of the innermost lists and objects of long data:
+ * `{term: 2, log: [12 items]}`. It cuts nothing off, so the result can exceed `charsMax`.
+ */
+export function summarizeData(
+  data: unknown,
+  types: DataTypes | undefined,
+  charsMax: number,
+): string {
+  let text = formatData(data, types);
+  for (let depth = SUMMARY_DEPTH_MAX; depth >= 0 && text.length > charsMax; depth--) {
+    text = formatValue(data, types, { depth, itemCount: Infinity, showsSizes: true });
+  }
+  return text;
+}
+
+/** Returns the size of a list or object, with the parts that its trace has left out. */
+export function countParts(value: object): number {
+  const parts = Object.values(value);
+  const [, missing] = /^… (\d+) more$/.exec(typeof parts.at(-1) === "string" ? parts.at(-1) : "") ??
+    [];
+  return missing === undefined ? parts.length : parts.length - 1 + Number(missing);
+}
+
 /** Returns the name of a message or command as its program writes it: `Put` for the op "put". */
 export function nameMessageType(message: unknown, types?: DataTypes): string | undefined {
   return types?.kind === "instance" ? types.name : splitMessage(message).type;
@@ -78,12 +108,12 @@ function formatValue(
   detail: Detail & { readonly level?: number },
 ): string {
   if (typeof value !== "object" || value === null) return formatPrimitive(value, types);
-  const shortForm = findShortForm(value);
-  if (shortForm !== undefined) return shortForm;
   const { level = 0 } = detail;
   const isList = Array.isArray(value);
   const fields = listShownFields(value).filter(([name]) => !types?.constants?.includes(name));
-  const isWhole = (level === 0 && !isList) || JSON.stringify(value).length <= SMALL_CHARS_MAX;
+  const isRecord = !isList && !(detail.showsSizes && fields.length > SUMMARY_FIELDS_MAX);
+  const isWhole = (level === 0 && isRecord) || JSON.stringify(value).length <= SMALL_CHARS_MAX;
+  if (detail.showsSizes && !isWhole && level >= detail.depth) return formatSize(value, types);
   const count = isWhole ? Infinity : level >= detail.depth ? 0 : detail.itemCount;
   // The end of a list has its newest items.
   const shown = isList ? fields.slice(Math.max(0, fields.length - count)) : fields.slice(0, count);
@@ -103,6 +133,15 @@ function formatValue(
   return spellContainer(all, isList ? types : { kind: "dict", ...types });
 }
 
+function formatSize(value: object, types: DataTypes | undefined): string {
+  const isList = Array.isArray(value);
+  const count = countParts(value) - (types?.constants?.length ?? 0);
+  const isCut = Object.values(value).at(-1) === "…";
+  const size = `${count}${isCut ? "+" : ""} ${isList ? "item" : "field"}${count === 1 ? "" : "s"}`;
+  if (types?.kind === "instance") return `${types.name}(${size})`;
+  return isList ? `[${size}]` : `{${size}}`;
+}
+
 function formatPrimitive(value: unknown, types: DataTypes | undefined): string {
   const isText = typeof value === "string" && types?.kind !== "string";
   if (isText && NON_JSON_VALUE_PATTERN.test(value)) return types ? spellConstant(value) : value;
@@ -114,16 +153,4 @@ function formatPrimitive(value: unknown, types: DataTypes | undefined): string {
 function formatKey(key: string, types: DataTypes | undefined): string {
   if (types !== undefined) return spellKey(key, types);
   return `${/^[A-Za-z_][\w-]*$/.test(key) ? key : JSON.stringify(key)}: `;
-}
-
-/** Formats gossip's news as `n3 suspect@2`, and the move of a shard as `move shard 0 to n3`. */
-function findShortForm(value: object): string | undefined {
-  const { node, status, incarnation, op, to } = Object(value);
-  const fieldCount = Object.keys(value).length;
-  const isNews = typeof node === "string" && typeof status === "string" &&
-    typeof incarnation === "number";
-  if (isNews && fieldCount === 3) return `${node} ${status}@${incarnation}`;
-  if (op !== "move" || fieldCount !== 2 || typeof to !== "object" || to === null) return undefined;
-  const moves = Object.entries(to).map(([shard, group]) => `shard ${shard} to ${group}`);
-  return `move ${moves.join(", ") || "no shard"}`;
 }

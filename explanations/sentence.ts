@@ -47,9 +47,26 @@ export function joinClauses(clauses: readonly Sentence[]): Sentence {
   );
 }
 
+/** Joins the items of a list: "a, b and c". */
+export function joinItems(items: readonly Sentence[]): Sentence {
+  return items.flatMap((item, index) =>
+    index === 0 ? item : [index === items.length - 1 ? " and " : ", ", ...item]
+  );
+}
+
 /** Joins names: "n1, n2 and n3". */
 export function joinNames(names: readonly string[]): string {
-  return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+  return formatSentence(joinItems(names.map((name) => [name])));
+}
+
+/** Returns "1 message" or "3 messages". */
+export function countOf(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+/** Returns "once" or "3 times". */
+export function countTimes(count: number): string {
+  return count === 1 ? "once" : `${count} times`;
 }
 
 /** @param after punctuation that follows the number. */

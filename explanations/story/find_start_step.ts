@@ -1,9 +1,9 @@
-import type { Counterexample, Stall } from "@/engine/types.ts";
+import type { Counterexample, Stall, TraceEvent } from "@/engine/types.ts";
 import { isWrapperTimer, runsProgram } from "@/engine/world/provided_code.ts";
 
 /**
  * Returns the step at which a run opens, if possible one of the learner's program: the first NaN,
- * the first step that a stall's summary tells of, or else the failure. Returns 1 if nothing failed.
+ * a timer that a stalled node ignores, the first step of a stall's tallies, or else the failure. Returns 1 if nothing failed.
  */
 export function findStartStep({ trace, culprit, stall, firstNaN }: Counterexample): number {
   const { events, provided = {} } = trace;
@@ -17,11 +17,25 @@ export function findStartStep({ trace, culprit, stall, firstNaN }: Counterexampl
   const steps = events.map(({ step }) => step);
   const candidates = [
     ...firstNaN ? [firstNaN.step] : [],
+    ...stall ? listIgnoredTimers(events, stall) : [],
     ...stall ? listStallSteps(stall) : [],
     ...steps.slice(0, culprit).reverse(),
     ...culprit > 0 ? steps.slice(culprit) : [],
   ];
   return candidates.find(isOwn) ?? Math.min(events.length, Math.max(1, culprit));
+}
+
+/** Returns the steps at which a timer of a stalled node fires, if no node ever reacts to that timer. */
+function listIgnoredTimers(events: readonly TraceEvent[], { nodes }: Stall): number[] {
+  const firings = Map.groupBy(
+    events.filter(({ kind }) => kind === "fire"),
+    ({ payload }) => payload,
+  );
+  return [...firings.values()]
+    .filter((group) =>
+      group.every((each) => !each.torn && each.effects.length + each.changes.length === 0)
+    )
+    .flat().filter(({ node }) => node === nodes[0]?.node).map(({ step }) => step);
 }
 
 function listStallSteps({ losses = [], exchanges = [], nodes }: Stall): number[] {

@@ -11,6 +11,6 @@ const FAULT_KINDS: readonly TraceEvent["kind"][] = [
 ];
 
 /** Returns whether an event is a fault, or the node crashed while it handled the event. */
-export function isFault({ kind, torn }: TraceEvent): boolean {
+export function isFault({ kind, torn }: Pick<TraceEvent, "kind" | "torn">): boolean {
   return torn === true || FAULT_KINDS.includes(kind);
 }

@@ -1,52 +1,77 @@
-import { nameNode } from "@/engine/counterexamples/name_node.ts";
-import type { Counterexample, TraceEvent } from "@/engine/types.ts";
-import { runsProgram } from "@/engine/world/provided_code.ts";
-import { joinClauses, joinNames, type Sentence, words } from "../sentence.ts";
-import { chooseRows } from "./choose_rows.ts";
-import { describeEvent } from "./describe_event.ts";
+import { listExplainedSteps } from "@/engine/counterexamples/kept_steps.ts";
+import type { Counterexample } from "@/engine/types.ts";
+import { chooseSteps } from "./choose_steps.ts";
 import { describeFailedEvent } from "./describe_failed_event.ts";
 import { findStartStep } from "./find_start_step.ts";
-import type { FoldRow, StepRow, Story, StoryOptions, StoryRow } from "./story.ts";
+import { IndexedRun } from "./indexed_run.ts";
+import type { EndRow, FoldRow, StepRow, Story, StoryOptions } from "./story.ts";
+import { tellCast } from "./tell_cast.ts";
+import { tellEnding } from "./tell_ending.ts";
+import { type Emphasis, tellEvent } from "./tell_event.ts";
+import { tellFoldedEvents } from "./tell_fold.ts";
 
 /** Tells a run in plain sentences. */
-export function tellStory(run: Counterexample, { message = "" }: StoryOptions = {}): Story {
-  const { trace: { events, nodes, provided = {} }, culprit, stall } = run;
-  const failureLabel = describeFailedEvent({ counterexample: run });
+export function tellStory(counterexample: Counterexample, options: StoryOptions = {}): Story {
+  const { message = "", rowsMax = Infinity, isOthers = false } = options;
+  const { trace: { events }, culprit, stall } = counterexample;
+  const run = new IndexedRun(counterexample);
+  const startStep = findStartStep(counterexample);
+  const endRows = listEndRows(run);
+  const required = new Set(
+    [startStep, ...listExplainedSteps(counterexample, message)].filter((step) => events[step - 1]),
+  );
+  const shown = chooseSteps(run, { required, message, rowsMax: rowsMax - endRows.length });
+  const emphasis = { ...findEvidence(run, required), shown };
   const tellStep = (step: number): StepRow => ({
     kind: "step",
     step,
     timeMs: events[step - 1].timeMs,
-    sentence: tellEvent(events[step - 1], run),
-    ...step === culprit && !stall && { failureLabel },
+    sentence: tellEvent(events[step - 1], run, emphasis),
+    ...step === culprit && !stall && { failureLabel: describeFailedEvent({ counterexample }) },
   });
   const tellFold = (firstStep: number, lastStep: number): FoldRow => ({
     kind: "fold",
     firstStep,
     lastStep,
     timeMs: events[lastStep - 1].timeMs,
-    sentence: words`${lastStep - firstStep + 1} more steps`,
+    sentence: firstStep === lastStep
+      ? tellStep(firstStep).sentence
+      : tellFoldedEvents(events.slice(firstStep - 1, lastStep), run),
   });
-  const startStep = findStartStep(run);
-  const shown = new Set([...chooseRows(run, message).keyRows.map((row) => row + 1), startStep]);
-  const rows: StoryRow[] = [];
-  for (const { step } of events) {
-    const last = rows.at(-1);
-    if (shown.has(step)) rows.push(tellStep(step));
-    else if (last?.kind === "fold") rows[rows.length - 1] = tellFold(last.firstStep, step);
-    else rows.push(tellFold(step, step));
-  }
-  if (stall) {
-    rows.push({ kind: "end", timeMs: stall.endMs, sentence: ["Time is up"], failureLabel });
-  }
-  const own = nodes.filter((id) => runsProgram(provided[id]));
-  return { cast: words`Your code runs on ${joinNames(own)}.`, rows, startStep, tellStep, tellFold };
+  const firstSteps = events.map((_, index) => index + 1)
+    .filter((step) => step === 1 || shown.has(step) || shown.has(step - 1));
+  const rows = firstSteps.map((step, index) =>
+    shown.has(step)
+      ? tellStep(step)
+      : tellFold(step, (firstSteps[index + 1] ?? events.length + 1) - 1)
+  );
+  return {
+    cast: tellCast(run, isOthers),
+    rows: [...rows, ...endRows],
+    startStep,
+    tellStep,
+    tellFold,
+  };
 }
 
-function tellEvent(event: TraceEvent, { trace }: Counterexample): Sentence {
-  const { action, effects } = describeEvent(event, trace);
-  const clauses = joinClauses(
-    [action, ...effects].map(({ text, data }) => data ? words`${text} ${{ code: data }}` : [text]),
-  );
-  if (event.node === null) return clauses;
-  return words`${{ actor: event.node, text: nameNode(trace, event.node) }} ${clauses}`;
+/** A failure rests on the steps that it names, and on those that sent their messages or set their timers. */
+function findEvidence(run: IndexedRun, namedSteps: ReadonlySet<number>): Omit<Emphasis, "shown"> {
+  const { culprit, stall } = run.counterexample;
+  const named = culprit > 0 ? [...namedSteps].map((step) => run.events[step - 1]) : [];
+  const origins = named.flatMap((event) => run.findSend(event) ?? run.findTimerStart(event) ?? []);
+  return {
+    evidence: new Set([...named, ...origins].map(({ step }) => step)),
+    isAboutTime: stall !== undefined || run.events[culprit - 1]?.kind === "fire",
+  };
+}
+
+function listEndRows(run: IndexedRun): EndRow[] {
+  const { stall, label = "fails here" } = run.counterexample;
+  if (stall === undefined) return [];
+  return tellEnding(stall, run).map((sentence, index, { length }) => ({
+    kind: "end",
+    sentence,
+    timeMs: stall.endMs,
+    ...index === length - 1 && { failureLabel: label },
+  }));
 }

@@ -1,0 +1,121 @@
+/** Chooses the steps that get rows of their own. The steps between two of them share a fold. */
+import { foldFailingRun, isFaultOrRepair } from "@/engine/counterexamples/fold_events.ts";
+import { listKeptSteps } from "@/engine/counterexamples/kept_steps.ts";
+import { findType } from "@/engine/counterexamples/message_type.ts";
+import type { TraceEvent } from "@/engine/types.ts";
+import { isWrapperMessage, isWrapperTimer } from "@/engine/world/provided_code.ts";
+import { type IndexedRun, readLink } from "./indexed_run.ts";
+import { listEndedFaults } from "./tell_faults.ts";
+
+/** Maximum number of steps of a run that has no folds. */
+export const UNFOLDED_STEPS_MAX = 12;
+/** Minimum number of causes that explain a failure. Something that never happens has only one. */
+const CAUSES_MIN = 3;
+/** Maximum number of changes of a field that are news. Beyond that, it is a counter or a time. */
+const CHANGES_PER_FIELD_MAX = 12;
+
+export interface StepChoice {
+  /** The steps that are never folded. */
+  readonly required: ReadonlySet<number>;
+  readonly message: string;
+  readonly rowsMax: number;
+}
+
+export function chooseSteps(
+  run: IndexedRun,
+  { required, message, rowsMax }: StepChoice,
+): Set<number> {
+  const { events, counterexample } = run;
+  const kept = counterexample.culprit > 0 ? listKeptSteps(counterexample, message) : new Set();
+  const notable = listNotableEvents(run, message);
+  const candidates = events.filter((event) =>
+    events.length <= UNFOLDED_STEPS_MAX || notable.has(event) || kept.has(event.step)
+  );
+  const shown = new Set([...required, ...candidates.map(({ step }) => step)]);
+  const optional = candidates.filter(({ step }) => !required.has(step))
+    .map((event) => ({
+      step: event.step,
+      weight: weigh(event, run) + Number(kept.has(event.step)),
+    }))
+    .sort((one, other) => one.weight - other.weight);
+  const isFolded = (step: number) => step >= 1 && step <= events.length && !shown.has(step);
+  let rowCount = events.filter(({ step }) => !isFolded(step) || !isFolded(step - 1)).length;
+  for (const { step } of optional) {
+    if (rowCount <= rowsMax) break;
+    shown.delete(step);
+    rowCount -= [step - 1, step + 1].filter(isFolded).length;
+  }
+  // A fold of one step would save no row.
+  const single = events.filter(({ step }) => !isFolded(step - 1) && !isFolded(step + 1));
+  return shown.union(new Set(single.map(({ step }) => step)));
+}
+
+/** Returns the faults, and those causes of the failure that bring news. */
+function listNotableEvents(run: IndexedRun, message: string): Set<TraceEvent> {
+  const { events, counterexample } = run;
+  const { slice, culprit } = counterexample;
+  const unfolded = foldFailingRun(counterexample, message)?.filter((row) => row.kind !== "fold");
+  // A learner's monitor watches all nodes, so any event can cause its mistake.
+  if (culprit > 0 && events.some(({ node }) => run.findProvided(node)?.isShared)) {
+    return new Set(unfolded ?? events);
+  }
+  const causes = new Set(slice);
+  const relevant = unfolded ??
+    events.filter((event) =>
+      causes.size < CAUSES_MIN || causes.has(event.step) || isFaultOrRepair(event)
+    );
+  const isNews = createNewsFilter();
+  return new Set(relevant.filter((event) => {
+    if (event.kind === "settle") return listEndedFaults(event, run).length > 0;
+    return isNews(event) && !isBackground(event, run);
+  }));
+}
+
+/** Returns a filter that accepts only the first of many heartbeats to a node. It has a state. */
+function createNewsFilter(): (event: TraceEvent) => boolean {
+  const counts = new Map<string, number>();
+  const count = (...parts: unknown[]) => {
+    const key = JSON.stringify(parts);
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+    return counts.get(key)!;
+  };
+  return (event) => {
+    const { node, kind, message, payload, effects, changes, threw, torn } = event;
+    if (!["deliver", "fire", "drop"].includes(kind) || threw !== undefined || torn) return true;
+    const sent = effects.filter(({ to }) => to).map((effect) => describeKind(effect.payload));
+    const isFirst = count(node, kind, readLink(message), describeKind(payload), sent) === 1;
+    const news = changes.filter(({ path }) => count(node, path) <= CHANGES_PER_FIELD_MAX);
+    return isFirst || hasResult(event) || news.length > 0;
+  };
+}
+
+/** Tells messages apart by their types, and by fields such as `success`. */
+function describeKind(data: unknown): unknown {
+  if (typeof data !== "object") return data;
+  return [findType(data), Object.values(Object(data)).filter((part) => typeof part === "boolean")];
+}
+
+/** Returns whether only the exercise's own machinery works in a step, such as Raft under a store. */
+function isBackground(event: TraceEvent, run: IndexedRun): boolean {
+  const { node, kind, from = "", payload, effects, changes } = event;
+  const code = run.findProvided(node);
+  if (code === undefined || event.torn || hasResult(event) || run.vocabulary.change?.(event)) {
+    return false;
+  }
+  if (!run.runsProgram(node)) return kind === "deliver" && effects.every(({ to }) => !to);
+  const isWrappers = kind === "fire"
+    ? typeof payload === "string" && isWrapperTimer(code, payload)
+    : kind === "deliver" && code.types !== undefined && isWrapperMessage(code, from, payload);
+  return isWrappers && !changes.some(({ path }) => path.startsWith(`${code.field}.`));
+}
+
+/** Returns how much a story loses without a step. Among equals, the earlier ones fold first. */
+function weigh(event: TraceEvent, run: IndexedRun): number {
+  if (isFaultOrRepair(event) && event.kind !== "settle") return 3;
+  if (event.kind === "command" || hasResult(event) || run.vocabulary.change?.(event)) return 2;
+  return Number(event.effects.some(({ kind }) => kind === "send"));
+}
+
+function hasResult({ effects }: TraceEvent): boolean {
+  return effects.some(({ kind }) => kind === "apply" || kind === "reply" || kind === "note");
+}

@@ -1,0 +1,100 @@
+import type {
+  Counterexample,
+  NodeId,
+  ProvidedCode,
+  TraceEffect,
+  TraceEvent,
+} from "@/engine/types.ts";
+import { runsProgram } from "@/engine/world/provided_code.ts";
+import { nameNode } from "@/engine/counterexamples/name_node.ts";
+import type { Actor } from "../sentence.ts";
+import { findVocabulary } from "../vocabularies/find_vocabulary.ts";
+import type { Vocabulary } from "../vocabularies/vocabulary.ts";
+
+/** A run, with the connections between its steps that sentences need. */
+export class IndexedRun {
+  readonly events: readonly TraceEvent[];
+  readonly vocabulary: Vocabulary;
+  /** By the name of a message: the event that sent it. */
+  readonly #sends = new Map<string, TraceEvent>();
+  readonly #arrivals = new Map<string, TraceEvent>();
+  readonly #eventsByNode: ReadonlyMap<NodeId | null, TraceEvent[]>;
+  /** Older traces do not list the test's nodes, but its instructions give some of them away. */
+  readonly #instructedNodes = new Set<NodeId | null>();
+
+  constructor(readonly counterexample: Counterexample) {
+    const { events, slug, provided } = counterexample.trace;
+    this.events = events;
+    this.vocabulary = findVocabulary(slug);
+    this.#eventsByNode = Map.groupBy(events, ({ node }) => node);
+    const mayHavePeers = provided === undefined && this.vocabulary.hasScriptedPeers;
+    for (const event of events) {
+      for (const { message } of event.effects) if (message) this.#sends.set(message, event);
+      if (event.kind === "deliver" && event.message) this.#arrivals.set(event.message, event);
+      if (mayHavePeers && isInstruction(event)) this.#instructedNodes.add(event.node);
+    }
+  }
+
+  nameActor(node: NodeId): Actor {
+    return { actor: node, text: nameNode(this.counterexample.trace, node) };
+  }
+
+  /** Returns the exercise's code at a node, if it has any. */
+  findProvided(node: NodeId | null): ProvidedCode | undefined {
+    const { provided = {} } = this.counterexample.trace;
+    if (node !== null && Object.hasOwn(provided, node)) return provided[node];
+    return this.#instructedNodes.has(node) ? {} : undefined;
+  }
+
+  runsProgram(node: NodeId | null): boolean {
+    return node !== null && runsProgram(this.findProvided(node));
+  }
+
+  /** Returns whether a command is no client's, but tells a node of the test what to send. */
+  isScripted(event: TraceEvent): boolean {
+    return event.kind === "command" && !this.runsProgram(event.node) &&
+      (this.vocabulary.hasScriptedPeers || isInstruction(event));
+  }
+
+  /** Returns the earlier events at an event's node. */
+  listEarlier({ node, step }: TraceEvent): TraceEvent[] {
+    return this.#eventsByNode.get(node)?.filter((each) => each.step < step) ?? [];
+  }
+
+  /** Returns the event that sent an event's message. There is none for a node's first start. */
+  findSend({ message, from, node, causes }: TraceEvent): TraceEvent | undefined {
+    if (message === undefined) return undefined;
+    // No effect names a duplicate, but the step that sent its original is among its causes.
+    return this.#sends.get(message) ?? causes.map((step) => this.events[step - 1])
+      .find((cause) => from !== node && cause?.node === from);
+  }
+
+  /** Returns the event that last set the timer which fires in an event. */
+  findTimerStart(event: TraceEvent): TraceEvent | undefined {
+    if (event.kind !== "fire") return undefined;
+    return this.listEarlier(event).findLast(({ effects }) =>
+      effects.some(({ kind, name }) => kind === "setTimer" && name === event.payload)
+    );
+  }
+
+  findArrival({ message }: TraceEffect): TraceEvent | undefined {
+    return this.#arrivals.get(message ?? "");
+  }
+
+  /** The simulator restarts every node, so it runs an empty one in place of a node that stays down. */
+  isStayingDown(event: TraceEvent): boolean {
+    return this.findProvided(event.node)?.staysDown === true &&
+      [...this.listEarlier(event), event].some(({ kind }) => kind === "restart");
+  }
+}
+
+function isInstruction({ kind, payload }: TraceEvent): boolean {
+  const body = Object(Object(payload).body);
+  return kind === "command" && ["message", "vote", "lead"].some((key) => body[key] !== undefined);
+}
+
+/** Returns the sender and the receiver in the name of a message, such as `n1>n2#3`. */
+export function readLink(message: string | null | undefined): { from: NodeId; to: NodeId } {
+  const [from = "", to = ""] = (message ?? "").split(/[>#]/);
+  return { from, to };
+}

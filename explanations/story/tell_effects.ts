@@ -1,0 +1,172 @@
+/** Tells what a handler did. Writes to the disk keep their place, since a crash can come between. */
+import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { isProvidedKey, isWrapperTimer } from "@/engine/world/provided_code.ts";
+import { countOf, formatSentence, joinItems, type Sentence, words } from "../sentence.ts";
+import { TraceValue } from "../trace_value.ts";
+import type { IndexedRun } from "./indexed_run.ts";
+import { nameReceivers, tellMessage } from "./told_message.ts";
+
+/** Maximum number of similar effects that a sentence tells one by one. It counts more. */
+const LISTED_MAX = { ordinary: 3, evidence: 12 };
+/** Length from which saved data is summarized. A node often saves its whole state. */
+const SAVED_CHARS_MAX = { ordinary: 50, evidence: 160 };
+
+export interface ToldStep {
+  readonly run: IndexedRun;
+  readonly event: TraceEvent;
+  /** True if the failure rests on this step. */
+  readonly isEvidence: boolean;
+}
+
+/** Returns a clause for each group of similar effects, except for timers. */
+export function tellEffects(step: ToldStep): Sentence[] {
+  const effects = step.event.effects.filter((effect) => isWorthTelling(effect, step));
+  return groupEffects(effects).flatMap((group) => tellGroup(group, step))
+    .filter(({ length }) => length > 0);
+}
+
+/** Tells the last thing that the program did with each of its timers. */
+export function tellTimers({ run, event }: ToldStep): Sentence[] {
+  const own = event.effects.filter(({ kind, name = "" }) =>
+    kind.endsWith("Timer") && !isWrapperTimer(run.findProvided(event.node), name)
+  );
+  const last = keepLastByName(own);
+  if (last.length > LISTED_MAX.ordinary) return [words`changes ${last.length} timers`];
+  return last.map(({ kind, name = "", payload }) => {
+    const isFiring = event.kind === "fire" && event.payload === name;
+    const timer = isFiring ? words`that timer` : words`its timer ${{ code: name }}`;
+    if (kind === "clearTimer") return words`clears ${timer}`;
+    const delay = typeof payload === "number" ? ` to ${Math.round(payload)} ms` : "";
+    return words`sets ${timer}${delay}`;
+  });
+}
+
+/** Returns whether a step sends so few different messages that its sentence does not count them. */
+export function tellsEachMessage({ effects }: TraceEvent): boolean {
+  const sends = effects.filter(({ kind }) => kind === "send");
+  return new Set(sends.map(({ payload }) => JSON.stringify(payload))).size <= LISTED_MAX.ordinary;
+}
+
+export function isDiskEffect({ kind }: TraceEffect): boolean {
+  return kind === "save" || kind === "write" || kind === "sync";
+}
+
+function isWorthTelling(effect: TraceEffect, { run, event }: ToldStep): boolean {
+  const { kind, name = "" } = effect;
+  if (!isDiskEffect(effect)) return !kind.endsWith("Timer");
+  return !isProvidedKey(run.findProvided(event.node), name) &&
+    !run.vocabulary.providedKeys?.test(name);
+}
+
+/** Groups effects by kind, but never across an effect on the disk. */
+function groupEffects(effects: readonly TraceEffect[]): TraceEffect[][] {
+  let section = 0;
+  const groups = Map.groupBy(effects, (effect, index) => {
+    const previous = effects[index - 1] ?? effect;
+    if (previous.kind !== effect.kind && [previous, effect].some(isDiskEffect)) section++;
+    return `${section} ${effect.kind}`;
+  });
+  return [...groups.values()];
+}
+
+function tellGroup(group: readonly TraceEffect[], step: ToldStep): Sentence[] {
+  const listedMax = LISTED_MAX[step.isEvidence ? "evidence" : "ordinary"];
+  const listOrCount = (clauses: Sentence[], summary: Sentence) =>
+    clauses.length <= listedMax ? clauses : [summary];
+  switch (group[0].kind) {
+    case "send": {
+      const to = nameReceivers(step.event.node, group.map(({ to = "" }) => to));
+      return listOrCount(tellSends(group, step), words`sends ${group.length} messages to ${to}`);
+    }
+    case "reply": {
+      const replies = group.map((effect) => tellReply(effect, step));
+      return listOrCount(replies, words`gives clients ${group.length} answers`);
+    }
+    case "note":
+      return listOrCount(
+        group.map((note) => tellNote(note, step)),
+        words`writes ${group.length} notes`,
+      );
+    case "apply":
+      return [tellApplied(group, step)];
+    case "sync":
+      return [words`syncs its disk`];
+    default:
+      return [tellWrites(keepLastByName(group), step)];
+  }
+}
+
+function tellSends(
+  sends: readonly TraceEffect[],
+  { run, event, isEvidence }: ToldStep,
+): Sentence[] {
+  const messages = sends.map((send) => ({
+    to: send.to ?? "",
+    message: tellMessage(TraceValue.of(send, isEvidence), run.vocabulary),
+  }));
+  const alike = Map.groupBy(messages, ({ message }) => formatSentence(message.sends("")));
+  return [...alike.values()].map((group) => {
+    const [{ message }] = group;
+    const receivers = group.map(({ to }) => to);
+    const goesBack = event.kind === "deliver" && receivers.every((to) => to === event.from);
+    const clause = (goesBack ? message.replies(TraceValue.of(event)) : undefined) ??
+      message.sends(nameReceivers(event.node, receivers));
+    const isRepeated = new Set(receivers).size < receivers.length;
+    return isRepeated ? words`${clause} (${receivers.length} messages)` : clause;
+  });
+}
+
+function tellReply(effect: TraceEffect, { run, event, isEvidence }: ToldStep): Sentence {
+  const { name: id = "" } = effect;
+  const result = TraceValue.of(effect, isEvidence);
+  const command = run.events.findLast((each) =>
+    each.step <= event.step && each.kind === "command" && readCommandId(each) === id
+  );
+  const body = TraceValue.of(command ?? {}, isEvidence).field("body");
+  return run.vocabulary.reply?.(result, id, body) ??
+    words`answers command ${id}${result.isUndefined ? "" : words` with ${result.quote()}`}`;
+}
+
+/** Returns the id under which a command is answered. The clients of a store choose their own. */
+export function readCommandId({ payload }: TraceEvent): string {
+  const { id, body } = Object(payload);
+  const ids = [Object(body).op && Object(body).id, id];
+  return ids.find((each) => typeof each === "string") ?? "";
+}
+
+function tellNote(effect: TraceEffect, { run, event, isEvidence }: ToldStep): Sentence {
+  const { name: label = "" } = effect;
+  const data = TraceValue.of(effect, isEvidence);
+  const known = run.vocabulary.note?.(label, data);
+  if (known !== undefined) return known;
+  // The other notes of the course's own nodes repeat what their messages say.
+  if (!run.runsProgram(event.node) && run.vocabulary.messages) return [];
+  return words`notes ${{ code: label }}${data.isUndefined ? "" : words` with ${data.quote()}`}`;
+}
+
+function tellApplied(group: readonly TraceEffect[], { run, isEvidence }: ToldStep): Sentence {
+  const applied = group.map((effect) => ({
+    index: Number(effect.name),
+    value: TraceValue.of(effect, isEvidence),
+  }));
+  const items = applied.map(({ index, value }) => words`${value.quote()} at index ${index}`);
+  const isListed = isEvidence || items.length <= LISTED_MAX.ordinary;
+  return run.vocabulary.apply?.(applied) ??
+    words`applies ${isListed ? joinItems(items) : countOf(items.length, "command")}`;
+}
+
+function tellWrites(writes: readonly TraceEffect[], { isEvidence }: ToldStep): Sentence {
+  const weight = isEvidence ? "evidence" : "ordinary";
+  const values = writes.map((write) => {
+    const { code } = TraceValue.of(write).quote(SAVED_CHARS_MAX[weight]);
+    return [{ code: `${write.name}: ${code}` }];
+  });
+  const what = values.length <= LISTED_MAX[weight] ? joinItems(values) : `${values.length} keys`;
+  return writes[0].kind === "save"
+    ? words`saves ${what}`
+    : words`writes ${what} to the disk's cache`;
+}
+
+function keepLastByName(effects: readonly TraceEffect[]): TraceEffect[] {
+  return [...Map.groupBy(effects, ({ name }) => name).values()].map((group) => group.at(-1)!);
+}

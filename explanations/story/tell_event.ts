@@ -1,0 +1,154 @@
+/** Tells one step in one sentence: what happens to a node, and what it does. */
+import { formatDuration, LONG_MS_MIN } from "@/engine/counterexamples/kept_steps.ts";
+import type { TraceEvent } from "@/engine/types.ts";
+import { isWrapperTimer } from "@/engine/world/provided_code.ts";
+import { tellCalls } from "../calls/tell_calls.ts";
+import { joinClauses, mentionStep, type Sentence, words } from "../sentence.ts";
+import { TraceValue } from "../trace_value.ts";
+import { type IndexedRun, readLink } from "./indexed_run.ts";
+import {
+  readCommandId,
+  tellEffects,
+  tellsEachMessage,
+  tellTimers,
+  type ToldStep,
+} from "./tell_effects.ts";
+import { tellCrash, tellNetworkEvent } from "./tell_faults.ts";
+import { tellChanges, tellRestart } from "./tell_fields.ts";
+import { nameReceivers, tellMessage } from "./told_message.ts";
+
+/** Maximum number of clauses about a handler's effects. */
+const CLAUSES_MAX = { ordinary: 5, evidence: 16 };
+/** Maximum number of steps for which a reader remembers the content of a message. */
+const REMEMBERED_STEPS_MAX = 4;
+
+/** The parts of the story around a step that decide how much its sentence says. */
+export interface Emphasis {
+  /** The steps on which the failure rests. */
+  readonly evidence: ReadonlySet<number>;
+  /** The steps that have rows of their own. */
+  readonly shown: ReadonlySet<number>;
+  /** True if the failure is about time, so that the timers in its evidence matter. */
+  readonly isAboutTime: boolean;
+}
+
+export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis): Sentence {
+  const step = { run, event, isEvidence: emphasis.evidence.has(event.step) };
+  const isKnown = isMessageKnown(step, emphasis);
+  if (event.node === null) return tellNetworkEvent(step, isKnown);
+  const actor = run.nameActor(event.node);
+  if (run.isStayingDown(event)) return words`${actor} ${tellStayingDown(step)}`;
+  const endings = [
+    event.threw === undefined ? [] : words`fails with ${{ code: event.threw }}`,
+    event.torn ? tellCrash(event, run) : [],
+  ];
+  const calls = tellCalls(event, run.counterexample.trace);
+  if (calls !== undefined) {
+    const ending = joinClauses(endings);
+    return ending.length === 0 ? calls : words`${calls}, and ${event.node} ${ending}`;
+  }
+  const deeds = [...tellDeeds(step, emphasis), ...endings].filter(({ length }) => length > 0);
+  const trigger = tellTrigger(step, { isKnown, hasDeeds: deeds.length > 0 });
+  if (trigger !== undefined) return words`${actor} ${joinClauses([trigger, ...deeds])}`;
+  const timer = words`${actor}'s timer ${{ code: readTimerName(event) }} fires`;
+  return deeds.length === 0 ? timer : words`${timer}: it ${joinClauses(deeds)}`;
+}
+
+/** Tells what starts a step. Empty if the deeds say enough; undefined for a timer without words. */
+function tellTrigger(
+  step: ToldStep,
+  { isKnown, hasDeeds }: { readonly isKnown: boolean; readonly hasDeeds: boolean },
+): Sentence | undefined {
+  const { run, event } = step;
+  switch (event.kind) {
+    case "deliver":
+      return tellArrival(step, isKnown);
+    case "command":
+      return tellCommand(step, hasDeeds);
+    case "fire": {
+      const name = readTimerName(event);
+      const isOwn = run.runsProgram(event.node) &&
+        !isWrapperTimer(run.findProvided(event.node), name);
+      return run.vocabulary.timer?.(name, event) ?? (isOwn ? undefined : hasDeeds ? [] : ["waits"]);
+    }
+    case "crash":
+      return tellCrash(event, run);
+    case "restart":
+      return tellRestart(step);
+    case "skew": {
+      const byMs = Number(event.payload);
+      return words`sees its clock jump ${formatDuration(Math.abs(byMs))} ${
+        byMs < 0 ? "back" : "ahead"
+      }`;
+    }
+    case "pause":
+      return words`is paused`;
+    default:
+      return words`${event.kind}s`;
+  }
+}
+
+/** Tells the effects. If the program has none that others can see, it tells what else happens. */
+function tellDeeds(step: ToldStep, { isAboutTime }: Emphasis): Sentence[] {
+  const { run, event, isEvidence } = step;
+  const newState = run.vocabulary.change?.(event);
+  const effects = [...newState ? [newState] : [], ...tellEffects(step)];
+  const clausesMax = CLAUSES_MAX[isEvidence ? "evidence" : "ordinary"];
+  if (effects.length > clausesMax) return [...effects.slice(0, clausesMax - 1), words`does more`];
+  if (!run.runsProgram(event.node) || event.torn || event.threw !== undefined) return effects;
+  const isHandler = ["deliver", "fire", "command"].includes(event.kind);
+  if (effects.length > 0 || !isHandler) {
+    return [...effects, ...isEvidence && isAboutTime ? tellTimers(step) : []];
+  }
+  const isIdle = event.effects.length + event.changes.length === 0;
+  if (isIdle) return isEvidence || event.kind !== "deliver" ? [words`does nothing`] : [];
+  return [tellChanges(step), ...tellTimers(step)];
+}
+
+function tellArrival({ run, event, isEvidence }: ToldStep, isKnown: boolean): Sentence {
+  const message = tellMessage(TraceValue.of(event, isEvidence), run.vocabulary);
+  const arrival = message.gets(nameReceivers(event.node, [event.from ?? ""]), isKnown);
+  const send = run.findSend(event);
+  if (send === undefined) return arrival;
+  const isOvertaken = run.listEarlier(event).some((each) =>
+    each.from === event.from && (run.findSend(each)?.step ?? 0) > send.step
+  );
+  const isLate = isOvertaken || event.timeMs - send.timeMs >= LONG_MS_MIN;
+  return isLate ? words`${arrival}, delayed since ${mentionStep(send.step)}` : arrival;
+}
+
+function tellCommand({ run, event, isEvidence }: ToldStep, hasDeeds: boolean): Sentence {
+  if (run.isScripted(event)) return hasDeeds ? [] : words`sends nothing`;
+  const body = TraceValue.of(event, isEvidence).field("body");
+  const id = readCommandId(event);
+  return run.vocabulary.command?.(body, id) ??
+    words`gets command ${id}${
+      body.data === null || body.isUndefined ? "" : words` (${body.quote()})`
+    }`;
+}
+
+function tellStayingDown({ run, event }: ToldStep): Sentence {
+  if (event.kind !== "deliver") return words`stays down`;
+  const noun = tellMessage(TraceValue.of(event), run.vocabulary).noun(1);
+  return words`is down, and misses ${event.from ?? ""}'s ${noun}`;
+}
+
+/** Returns whether a row just above tells the content of this step's message, and of no other like it. */
+function isMessageKnown(
+  { run, event, isEvidence }: ToldStep,
+  { shown, evidence }: Emphasis,
+): boolean {
+  const send = run.findSend(event);
+  if (send === undefined || !shown.has(send.step) || (isEvidence && !evidence.has(send.step))) {
+    return false;
+  }
+  if (event.step - send.step > REMEMBERED_STEPS_MAX || !tellsEachMessage(send)) return false;
+  const { from, to } = readLink(event.message);
+  const onLink = run.events.slice(send.step - 1, event.step - 1).filter(({ node }) => node === from)
+    .flatMap(({ effects }) => effects).filter((effect) => effect.to === to);
+  return onLink.length === 1;
+}
+
+function readTimerName({ payload }: TraceEvent): string {
+  return typeof payload === "string" ? payload : "";
+}

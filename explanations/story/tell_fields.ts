@@ -1,0 +1,80 @@
+/** Tells how the fields of the learner's object change, where messages do not show it. */
+import type { TraceEvent } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
+import { joinItems, type Sentence, words } from "../sentence.ts";
+import { TraceValue } from "../trace_value.ts";
+import { isDiskEffect, type ToldStep } from "./tell_effects.ts";
+
+/** Maximum number of fields that a sentence names. */
+const FIELDS_MAX = 3;
+/** Length from which a field's value is summarized. */
+const VALUE_CHARS_MAX = 40;
+
+type Change = TraceEvent["changes"][number];
+
+/** "sets `commitIndex: 2`", or "changes `votes`". Empty if no field of the program changes. */
+export function tellChanges(step: ToldStep): Sentence {
+  const prefix = findPrefix(step);
+  const changes = step.event.changes.filter(({ path }) => path.startsWith(prefix));
+  if (changes.length === 0) return [];
+  const isPlain = ({ path, after, isRemoved }: Change) =>
+    !isRemoved && after !== "…" && !/\.\d+(\.|$)/.test(path);
+  if (changes.length <= FIELDS_MAX && changes.every(isPlain)) {
+    return words`now has ${joinItems(changes.map((change) => quoteField(change, step)))}`;
+  }
+  const names = [...new Set(changes.map(({ path }) => path.slice(prefix.length).split(".")[0]))];
+  if (names.length > FIELDS_MAX) return words`changes ${names.length} fields`;
+  return words`changes ${joinItems(names.map((code) => [{ code }]))}`;
+}
+
+/** Tells a restart by what the node has forgotten, first of all among the things that it saves. */
+export function tellRestart(step: ToldStep): Sentence {
+  const { run, event } = step;
+  if (event.torn) return words`begins to restart`;
+  const earlier = run.listEarlier(event);
+  const history = earlier.flatMap(({ changes }) => changes);
+  const forgotten = listFields(step).filter((field) => differsFromBefore(field, history));
+  const savedNames = new Set(
+    earlier.flatMap(({ effects }) => effects.filter(isDiskEffect))
+      .flatMap(({ name, payload }) => [name, ...Object.keys(Object(payload))]),
+  );
+  const saved = forgotten.filter(({ path }) => savedNames.has(path));
+  const shown = (saved.length > 0 ? saved : forgotten).slice(0, FIELDS_MAX);
+  if (shown.length === 0 || !run.runsProgram(event.node)) return words`restarts`;
+  return words`restarts with ${joinItems(shown.map((field) => quoteField(field, step)))}`;
+}
+
+/** Returns the beginning of the paths to the program's fields, which a wrapper keeps in one of its own. */
+function findPrefix({ run, event }: ToldStep): string {
+  const { field } = run.findProvided(event.node) ?? {};
+  return field === undefined ? "" : `${field}.`;
+}
+
+/** The changes of a restart contain all fields. */
+function listFields(step: ToldStep): readonly Change[] {
+  const [prefix, { changes }] = [findPrefix(step), step.event];
+  if (prefix === "") return changes;
+  const fields = Object(changes.find(({ path }) => `${path}.` === prefix)?.after);
+  return Object.entries(fields).map(([name, after]) => ({
+    path: prefix + name,
+    before: null,
+    after,
+  }));
+}
+
+/** Returns whether a field lacks the result of its last change. */
+function differsFromBefore(field: Change, history: readonly Change[]): boolean {
+  const last = history.findLast(({ path }) => `${path}.`.startsWith(`${field.path}.`));
+  if (last === undefined) return false;
+  const keys = last.path.slice(field.path.length).split(".").slice(1);
+  const part = keys.reduce((value, key) => Object(value)[key], field.after);
+  return JSON.stringify(part ?? null) !== JSON.stringify(last.after);
+}
+
+function quoteField({ path, after }: Change, step: ToldStep): Sentence {
+  const { run, event } = step;
+  const { fieldTypes = event.types && {} } =
+    [...run.listEarlier(event), event].findLast((each) => each.fieldTypes) ?? {};
+  const value = new TraceValue(after, selectTypes(fieldTypes, ...path.split(".")));
+  return [{ code: `${path.slice(findPrefix(step).length)}: ${value.quote(VALUE_CHARS_MAX).code}` }];
+}

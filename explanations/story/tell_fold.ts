@@ -1,0 +1,164 @@
+/** Tells many steps in one sentence, by counting: "n1 sends 40 more heartbeats, all accepted". */
+import { findType } from "@/engine/counterexamples/message_type.ts";
+import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { countOf, countTimes, formatSentence, joinItems, joinNames } from "../sentence.ts";
+import { type Sentence, words } from "../sentence.ts";
+import { TraceValue } from "../trace_value.ts";
+import type { IndexedRun } from "./indexed_run.ts";
+import { isPowerFailure } from "./tell_faults.ts";
+import { findMessageWords, tellMessage, type ToldMessage } from "./told_message.ts";
+
+/** Maximum number of types of messages that a fold names. */
+const TYPES_MAX = 2;
+/** Maximum number of nodes that a fold names. */
+const NODES_MAX = 3;
+
+/** The other faults and repairs that a fold counts. */
+const NOUNS: Partial<Record<TraceEvent["kind"], string>> = {
+  drop: "lost message",
+  duplicate: "duplicate",
+  cut: "cut",
+  heal: "repair",
+  restart: "restart",
+  pause: "pause",
+  skew: "clock jump",
+};
+
+/** A message that a node sends or gets. */
+interface Passage {
+  readonly node: NodeId | null;
+  readonly message: ToldMessage;
+  readonly arrival: TraceEvent | undefined;
+}
+
+export function tellFoldedEvents(events: readonly TraceEvent[], run: IndexedRun): Sentence {
+  const commands = events.filter((event) => event.kind === "command" && !run.isScripted(event));
+  const traffic = tellTraffic(events, run);
+  const clauses = [
+    ...commands.length === 0
+      ? []
+      : [words`${tellWho(commands, "get")} ${countOf(commands.length, "command")}`],
+    ...traffic.length > 0 ? traffic : tellFirings(events),
+  ];
+  const told = clauses.flatMap((clause, index) => index === 0 ? clause : words`; ${clause}`);
+  const faults = countFaults(events, run);
+  if (faults.length === 0) return told.length > 0 ? told : ["The test lets the nodes run"];
+  return told.length > 0
+    ? words`${told}, amid ${joinNames(faults)}`
+    : words`The test causes ${joinNames(faults)}`;
+}
+
+/** Counts the messages that are sent and are no answers, or else those that arrive. */
+function tellTraffic(events: readonly TraceEvent[], run: IndexedRun): Sentence[] {
+  const sent = events.flatMap((event) =>
+    event.effects.filter((effect) => effect.kind === "send" && effect !== findAnswer(event, run))
+      .map((effect): Passage => ({
+        node: event.node,
+        message: tellMessage(TraceValue.of(effect), run.vocabulary),
+        arrival: run.findArrival(effect),
+      }))
+  );
+  const received = events.filter((event) => event.kind === "deliver" && !run.isStayingDown(event))
+    .map((event): Passage => ({
+      node: event.node,
+      message: tellMessage(TraceValue.of(event), run.vocabulary),
+      arrival: event,
+    }));
+  const [passages, verb] = sent.length > 0 ? [sent, "send"] : [received, "get"];
+  const groups = [...Map.groupBy(passages, ({ message }) => nameType(message)).values()];
+  if (groups.length > TYPES_MAX) {
+    const [most] = groups.toSorted((one, other) => other.length - one.length);
+    const others = words`${passages.length - most.length} other messages`;
+    return [words`${tellWho(passages, verb)} ${most.length} ${nameGroup(most)} and ${others}`];
+  }
+  return groups.map((group) => {
+    const more = verb === "send" && isSentBefore(group, events[0], run) ? " more" : "";
+    const what = words`${group.length}${more} ${nameGroup(group)}`;
+    return words`${tellWho(group, verb)} ${what}${tellOutcomes(group, run)}`;
+  });
+}
+
+/** Returns the message with which a step answers the one that it gets. */
+function findAnswer(event: TraceEvent, run: IndexedRun): TraceEffect | undefined {
+  if (event.kind !== "deliver") return undefined;
+  const sends = event.effects.filter(({ kind }) => kind === "send");
+  return sends.find(({ to, payload }) => {
+    if (to !== event.from) return false;
+    const declared = findMessageWords(payload, run.vocabulary);
+    return declared ? declared.answers?.includes(findType(event.payload)) : sends.length === 1;
+  });
+}
+
+/** ", all accepted", or ", 3 accepted and 2 refused". */
+function tellOutcomes(group: readonly Passage[], run: IndexedRun): Sentence {
+  const outcomes = group.flatMap(({ arrival }) => {
+    const answer = arrival && findAnswer(arrival, run);
+    return answer ? [tellMessage(TraceValue.of(answer), run.vocabulary).outcome] : [];
+  });
+  const tallies = [...Map.groupBy(outcomes, formatSentence).values()]
+    .map((same) => ({ outcome: same[0], count: same.length }));
+  return tellTallies(tallies, group.length);
+}
+
+/** Tells how many of `total` messages had each outcome. */
+export function tellTallies(
+  tallies: readonly { readonly outcome: Sentence; readonly count: number }[],
+  total: number,
+): Sentence {
+  if (tallies.length === 0) return [];
+  const [{ outcome, count }] = tallies;
+  if (count === total) return words`, ${["which is", "both"][total - 1] ?? "all"} ${outcome}`;
+  return words`, ${joinItems(tallies.map(({ outcome, count }) => words`${count} ${outcome}`))}`;
+}
+
+function nameType(message: ToldMessage): string {
+  return formatSentence(message.typeNoun(1));
+}
+
+function nameGroup(group: readonly Passage[]): Sentence {
+  const nouns = new Set(group.map(({ message }) => formatSentence(message.noun(1))));
+  const [{ message }] = group;
+  return nouns.size === 1 ? message.noun(group.length) : message.typeNoun(group.length);
+}
+
+function isSentBefore(
+  [{ node, message }]: readonly Passage[],
+  first: TraceEvent,
+  run: IndexedRun,
+): boolean {
+  const noun = formatSentence(message.noun(1));
+  return run.listEarlier({ ...first, node }).some(({ effects }) =>
+    effects.some((effect) =>
+      effect.kind === "send" &&
+      formatSentence(tellMessage(TraceValue.of(effect), run.vocabulary).noun(1)) === noun
+    )
+  );
+}
+
+function tellFirings(events: readonly TraceEvent[]): Sentence[] {
+  const firings = events.filter(({ kind }) => kind === "fire");
+  if (firings.length === 0) return [];
+  const [name, ...others] = new Set(firings.map(({ payload }) => payload));
+  const timer = others.length === 0 && typeof name === "string"
+    ? words`the timer ${{ code: name }}`
+    : "timers";
+  return [words`${tellWho(firings, "handle")} ${timer} ${countTimes(firings.length)}`];
+}
+
+function countFaults(events: readonly TraceEvent[], run: IndexedRun): string[] {
+  const nouns = events.filter((event) => !run.isStayingDown(event)).flatMap((event) => {
+    if (event.kind === "crash") return isPowerFailure(event, run) ? "power failure" : "crash";
+    return event.torn ? "crash" : NOUNS[event.kind] ?? [];
+  });
+  return [...Map.groupBy(nouns, String)].map(([noun, { length }]) =>
+    noun === "crash" && length > 1 ? `${length} crashes` : countOf(length, noun)
+  );
+}
+
+/** Returns "n1 sends", "n1 and n2 send" or "5 nodes send". */
+function tellWho(items: readonly { readonly node: NodeId | null }[], verb: string): string {
+  const nodes = [...new Set(items.flatMap(({ node }) => node ?? []))]
+    .sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
+  if (nodes.length === 1) return `${nodes[0]} ${verb}s`;
+  return `${nodes.length > NODES_MAX ? `${nodes.length} nodes` : joinNames(nodes)} ${verb}`;
+}

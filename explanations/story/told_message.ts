@@ -1,0 +1,111 @@
+import { findType } from "@/engine/counterexamples/message_type.ts";
+import type { NodeId } from "@/engine/types.ts";
+import { nameMessageType } from "../format_trace_data.ts";
+import { joinNames, joinSentences, type Sentence, words } from "../sentence.ts";
+import type { TraceValue } from "../trace_value.ts";
+import { type MessageWords, type Noun, readFields } from "../vocabularies/vocabulary.ts";
+import type { Fields, Shape, Vocabulary } from "../vocabularies/vocabulary.ts";
+
+/** The phrases for one message: in its protocol's words if it fits them, and otherwise quoted. */
+export interface ToldMessage {
+  readonly value: TraceValue;
+  /** "heartbeat", or for several "heartbeats". */
+  noun(count: number): Sentence;
+  /** The same, but true of every message of this type. */
+  typeNoun(count: number): Sentence;
+  /** "heartbeat in term 2" */
+  readonly content: Sentence;
+  /** For an answer: "accepted". */
+  readonly outcome: Sentence;
+  sends(to: string): Sentence;
+  /** Tells it as the answer to a message that has just arrived. Undefined if it is none. */
+  replies(request: TraceValue): Sentence | undefined;
+  /** @param isKnown true if the reader has just seen its content. */
+  gets(from: string, isKnown: boolean): Sentence;
+}
+
+export function tellMessage(value: TraceValue, vocabulary: Vocabulary): ToldMessage {
+  const messageWords = findMessageWords(value.data, vocabulary);
+  const fields = messageWords && readFields(value, messageWords.shape);
+  if (messageWords && fields && !isAbridged(value)) return wordMessage(messageWords, fields);
+  const quoted = quoteMessage(value);
+  if (messageWords === undefined || !isAbridged(value)) return quoted;
+  const noun = (count: number) => [inflect(messageWords.noun, count)];
+  return { ...quoted, noun, typeNoun: noun };
+}
+
+export function findMessageWords(
+  message: unknown,
+  { messages = {} }: Vocabulary,
+): MessageWords | undefined {
+  const key = findType(message).replace(/:.*/s, ":");
+  return Object.hasOwn(messages, key) ? messages[key] : undefined;
+}
+
+/** Returns "n2, n3 and itself". */
+export function nameReceivers(from: NodeId | null, to: readonly NodeId[]): string {
+  const others = [...new Set(to)].filter((node) => node !== from);
+  return joinNames([...others, ...to.some((node) => node === from) ? ["itself"] : []]);
+}
+
+function wordMessage(declared: MessageWords, fields: Fields<Shape>): ToldMessage {
+  const value = fields.whole;
+  const noun = declared.kind?.(fields) ?? declared.noun;
+  const ownFields = value.quoteOtherFields(["type", ...Object.keys(declared.shape)]);
+  const extra = ownFields ? words` with ${ownFields}` : [];
+  const name = inflect(noun, 1);
+  const content = words`${joinSentences([[name], declared.details?.(fields) ?? []])}${extra}`;
+  const addExtra = (clause?: Sentence) => clause && words`${clause}${extra}`;
+  return {
+    value,
+    content,
+    noun: (count) => [inflect(noun, count)],
+    typeNoun: (count) => [inflect(declared.noun, count)],
+    outcome: [declared.outcome?.(fields) ?? "answered"],
+    sends: (to) =>
+      addExtra(declared.sends?.(fields, to)) ??
+        words`sends ${to} ${/^[aeiou]/.test(name) ? "an" : "a"} ${content}`,
+    replies: (request) =>
+      declared.answers?.includes(findType(request.data))
+        ? addExtra(declared.replies?.(fields, request))
+        : undefined,
+    gets: (from, isKnown) =>
+      addExtra(declared.gets?.(fields, from)) ??
+        words`gets ${toPossessive(from)} ${isKnown ? name : content}`,
+  };
+}
+
+function quoteMessage(value: TraceValue): ToldMessage {
+  const type = nameMessageType(value.data, value.types);
+  const typeCode = type === undefined ? [] : [{ code: type }];
+  const noun = (count: number) => joinSentences([typeCode, [inflect("message", count)]]);
+  return {
+    value,
+    get content() {
+      return [value.quoteMessage()];
+    },
+    noun,
+    typeNoun: noun,
+    outcome: type === undefined ? ["answered"] : words`answered with ${typeCode}`,
+    sends: (to) => words`sends ${value.quoteMessage()} to ${to}`,
+    replies: () => words`sends back ${value.quoteMessage()}`,
+    gets: (from, isKnown) =>
+      isKnown && typeof value.data === "object"
+        ? words`gets ${toPossessive(from)} ${type === undefined ? "message" : typeCode}`
+        : words`gets ${value.quoteMessage()} from ${from}`,
+  };
+}
+
+/** Long runs and the tallies of stalls have "…" in place of a field, or at the end of its list. */
+function isAbridged({ data }: TraceValue): boolean {
+  return Object.values(Object(data)).some((part) => [part].flat().at(-1) === "…");
+}
+
+function inflect(noun: Noun, count: number): string {
+  const [singular, plural] = typeof noun === "string" ? [noun, `${noun}s`] : noun;
+  return count === 1 ? singular : plural;
+}
+
+function toPossessive(name: string): string {
+  return name === "itself" ? "its own" : `${name}'s`;
+}

@@ -1,0 +1,189 @@
+import type { TraceEvent } from "@/engine/types.ts";
+import { countParts } from "../format_trace_data.ts";
+import { joinItems, type Sentence, words } from "../sentence.ts";
+import type { TraceValue } from "../trace_value.ts";
+import { type Applied, defineMessage, type Fields, type Vocabulary } from "./vocabulary.ts";
+
+/** Maximum number of entries whose commands a sentence lists, unless they are evidence. */
+const LISTED_ENTRIES_MAX = 6;
+
+const RequestVote = defineMessage({
+  shape: { term: "number", candidateId: "any", lastLogIndex: "number", lastLogTerm: "number" },
+  noun: "vote request",
+  details: (request) => words`for term ${request.term}${tellLogEnd(request)}`,
+  sends: (request, to) =>
+    words`asks ${to} for a vote in term ${request.term}${tellLogEnd(request)}`,
+});
+
+const RequestVoteReply = defineMessage({
+  shape: { term: "number", voteGranted: "boolean" },
+  noun: ["answer to a vote request", "answers to vote requests"],
+  kind: ({ voteGranted }) => voteGranted ? "vote" : ["refusal to vote", "refusals to vote"],
+  details: ({ term }) => words`in term ${term}`,
+  sends: ({ term, voteGranted }, to) =>
+    words`says ${voteGranted ? "yes" : "no"} to ${to} in term ${term}`,
+  answers: ["RequestVote"],
+  replies: ({ term, voteGranted }, request) =>
+    words`says ${voteGranted ? "yes" : "no"}${tellOtherTerm(term, request)}`,
+  outcome: ({ voteGranted }) => voteGranted ? "granted" : "refused",
+});
+
+const APPEND_SHAPE = {
+  term: "number",
+  leaderId: "any",
+  prevLogIndex: "number",
+  prevLogTerm: "number",
+  entries: "list",
+  leaderCommit: "number",
+} as const;
+
+const AppendEntries = defineMessage({
+  shape: APPEND_SHAPE,
+  noun: "append request",
+  kind: ({ entries }) => entries.length === 0 ? "heartbeat" : undefined,
+  details: (request) =>
+    request.entries.length === 0
+      ? tellPlace(request)
+      : words`with ${tellEntries(request)} ${tellPlace(request)}`,
+  sends(request, to) {
+    const content = request.entries.length === 0 ? "a heartbeat" : tellEntries(request);
+    return words`sends ${content} to ${to} ${tellPlace(request)}`;
+  },
+});
+
+const AppendEntriesReply = defineMessage({
+  shape: { term: "number", success: "boolean" },
+  noun: ["answer to an append request", "answers to append requests"],
+  kind: ({ success }) => success ? "confirmation" : "refusal",
+  details: ({ term }) => words`in term ${term}`,
+  answers: ["AppendEntries", "InstallSnapshot"],
+  replies: ({ term, success }, request) =>
+    words`${success ? "accepts" : "refuses"} it${tellOtherTerm(term, request)}`,
+  outcome: ({ success }) => success ? "accepted" : "refused",
+});
+
+const InstallSnapshot = defineMessage({
+  shape: {
+    term: "number",
+    leaderId: "any",
+    lastIncludedIndex: "number",
+    lastIncludedTerm: "number",
+    data: "any",
+  },
+  noun: "snapshot",
+  details: ({ term, lastIncludedIndex: index, lastIncludedTerm, data }) =>
+    words`in term ${term} (${data.quote()}, up to entry ${index} of term ${lastIncludedTerm})`,
+});
+
+const InstallSnapshotReply = defineMessage({
+  shape: { term: "number" },
+  noun: ["answer to a snapshot", "answers to snapshots"],
+  details: ({ term }) => words`in term ${term}`,
+  answers: ["InstallSnapshot"],
+  replies: ({ term }, request) => words`answers${tellOtherTerm(term, request)}`,
+  outcome: () => "answered",
+});
+
+export const RAFT: Vocabulary = {
+  messages: {
+    RequestVote,
+    RequestVoteReply,
+    AppendEntries,
+    AppendEntriesReply,
+    InstallSnapshot,
+    InstallSnapshotReply,
+  },
+  hasScriptedPeers: true,
+  command: (body) => words`gets the command ${body.quote()}`,
+  reply(result, _id, body) {
+    const { data: isOk } = result.field("ok");
+    if (typeof isOk !== "boolean" || body.isUndefined) return undefined;
+    return isOk
+      ? words`tells the client that ${body.quote()} is committed`
+      : words`turns down ${body.quote()}`;
+  },
+  apply: tellApplied,
+  note(label, state) {
+    return /^restores the state after entry /.test(label)
+      ? words`${label} (${state.quote()})`
+      : undefined;
+  },
+  timer(_name, { effects }) {
+    const asksForVotes = effects.some(({ payload }) => Object(payload).type === "RequestVote");
+    return asksForVotes ? words`times out` : undefined;
+  },
+  change: tellNewRole,
+};
+
+function tellLogEnd(request: { lastLogIndex: number; lastLogTerm: number }): string {
+  const { lastLogIndex, lastLogTerm } = request;
+  if (lastLogIndex === 0 && lastLogTerm === 0) return "";
+  return ` (log up to entry ${lastLogIndex} of term ${lastLogTerm})`;
+}
+
+function tellOtherTerm(term: number, request: TraceValue): string {
+  return term === request.field("term").data ? "" : ` in term ${term}`;
+}
+
+/** "in term 2 (after entry 3 of term 1, committed up to 2)" */
+function tellPlace(request: Fields<typeof APPEND_SHAPE>): Sentence {
+  const { term, prevLogIndex, prevLogTerm, leaderCommit } = request;
+  const facts = [
+    ...prevLogIndex || prevLogTerm ? [`after entry ${prevLogIndex} of term ${prevLogTerm}`] : [],
+    ...leaderCommit ? [`committed up to ${leaderCommit}`] : [],
+  ];
+  return words`in term ${term}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}`;
+}
+
+/** Lists the commands, each with its term unless all have that of the message. */
+function tellEntries(
+  { whole, term, prevLogIndex, entries }: Fields<typeof APPEND_SHAPE>,
+): Sentence {
+  const count = countParts(entries.map(({ data }) => data));
+  const range = nameEntries(prevLogIndex + 1, prevLogIndex + count);
+  if (count > entries.length || (count > LISTED_ENTRIES_MAX && !whole.isEvidence)) return [range];
+  const terms = entries.map((entry) => entry.field("term").data);
+  if (!terms.every((each) => typeof each === "number")) {
+    return words`${range} (${whole.field("entries").quote()})`;
+  }
+  const isCurrent = terms.every((each) => each === term);
+  const commands = entries.flatMap((entry, index) => {
+    const isLastOfTerm = !isCurrent && terms[index] !== terms[index + 1];
+    const ofTerm = isLastOfTerm ? ` of term ${terms[index]}` : "";
+    return words`${index === 0 ? "" : ", "}${quoteCommand(entry.field("command"))}${ofTerm}`;
+  });
+  return words`${range} (${commands})`;
+}
+
+function tellApplied(applied: readonly Applied[]): Sentence {
+  const [{ index: first, value }] = applied;
+  if (applied.some(({ index }, place) => index !== first + place)) {
+    const entries = applied.map((each) => words`entry ${each.index} (${quoteCommand(each.value)})`);
+    return words`applies ${joinItems(entries)}`;
+  }
+  const range = nameEntries(first, first + applied.length - 1);
+  if (applied.length > LISTED_ENTRIES_MAX && !value.isEvidence) return words`applies ${range}`;
+  return words`applies ${range} (${joinItems(applied.map(({ value }) => quoteCommand(value)))})`;
+}
+
+function nameEntries(first: number, last: number): string {
+  if (first === last) return `entry ${first}`;
+  return `entries ${first} ${last === first + 1 ? "and" : "to"} ${last}`;
+}
+
+/** An entry has either the client's whole command, or only its body. */
+function quoteCommand(command: TraceValue): Sentence {
+  const body = command.field("body");
+  return [(body.isUndefined ? command : body).quote()];
+}
+
+/** Finds the role in any field, also as a member of an enum. A crash undoes the change. */
+function tellNewRole({ kind, changes, torn }: TraceEvent): Sentence | undefined {
+  if (torn || kind === "restart") return undefined;
+  const becomes = (role: RegExp) =>
+    changes.some(({ before, after }) =>
+      typeof before === "string" && typeof after === "string" && role.test(after)
+    );
+  if (becomes(/^(\w+\.)?leader$/i)) return words`becomes leader`;
+  return becomes(/^(\w+\.)?follower$/i) ? words`becomes a follower` : undefined;
+}

@@ -1,0 +1,98 @@
+/**
+ * The words of one protocol. Each function returns a clause whose subject is the node that acts, such
+ * as "asks n2 for its vote". Where it returns undefined or is missing, the story quotes the data.
+ */
+import type { TraceEvent } from "@/engine/types.ts";
+import type { Sentence } from "../sentence.ts";
+import type { TraceValue } from "../trace_value.ts";
+
+export interface Vocabulary {
+  /** By type. A key that ends with ":" stands for all types that begin with it. */
+  readonly messages?: Readonly<Record<string, MessageWords>>;
+  /** Tells the arrival of a client's command. */
+  command?(body: TraceValue, id: string): Sentence | undefined;
+  /** @param body that of the command which is answered. Its data is undefined if there is none. */
+  reply?(result: TraceValue, id: string, body: TraceValue): Sentence | undefined;
+  /** Tells the calls of `apply` in one step. An empty clause leaves them out. */
+  apply?(applied: readonly Applied[]): Sentence | undefined;
+  /** Tells a note of the exercise's code. */
+  note?(label: string, data: TraceValue): Sentence | undefined;
+  /** Tells why a timer fires. An empty clause leaves that out. */
+  timer?(name: string, event: TraceEvent): Sentence | undefined;
+  /** Tells a change of the node's state that its messages do not show, such as a new role. */
+  change?(event: TraceEvent): Sentence | undefined;
+  /** True if a command to a node of the test only tells it what to send. */
+  readonly hasScriptedPeers?: boolean;
+  /** Matches keys of the disk that the exercise's code writes, and `ProvidedCode` does not list. */
+  readonly providedKeys?: RegExp;
+}
+
+export interface Applied {
+  readonly index: number;
+  readonly value: TraceValue;
+}
+
+/** The kind of each field. */
+export type Shape = Readonly<Record<string, keyof Kinds>>;
+
+interface Kinds {
+  number: number;
+  boolean: boolean;
+  string: string;
+  list: TraceValue[];
+  /** Any value, or none. */
+  any: TraceValue;
+}
+
+export type Fields<Of extends Shape> =
+  & { readonly [Name in keyof Of]: Kinds[Of[Name]] }
+  & { readonly whole: TraceValue };
+
+/** A noun in the singular, if its plural only adds an "s", or else in both forms. */
+export type Noun = string | readonly [string, string];
+
+export interface MessageWords<Of extends Shape = Shape> {
+  /**
+   * The fields that the words stand for. A message in which one has another kind is quoted, since
+   * that may be the mistake. Fields that the learner has added are quoted after the words.
+   */
+  readonly shape: Of;
+  /** Fits all messages of this type: "vote request". */
+  readonly noun: Noun;
+  /** A better noun for this one: "heartbeat". */
+  kind?(fields: Fields<Of>): Noun | undefined;
+  /** Follows the noun: "for term 5". */
+  details?(fields: Fields<Of>): Sentence;
+  /** Default: "sends n2 a NOUN DETAILS". */
+  sends?(fields: Fields<Of>, to: string): Sentence;
+  /** Default: "gets n1's NOUN DETAILS". */
+  gets?(fields: Fields<Of>, from: string): Sentence;
+  /** The types that this one answers. */
+  readonly answers?: readonly string[];
+  /** Replaces `sends` right after the arrival of such a request: "says yes". */
+  replies?(fields: Fields<Of>, request: TraceValue): Sentence | undefined;
+  /** What this answer means for its request: "accepted". It may depend only on boolean fields. */
+  outcome?(fields: Fields<Of>): string;
+}
+
+/** Gives the functions of a message's words the types of its shape. */
+export function defineMessage<const Of extends Shape>(words: MessageWords<Of>): MessageWords {
+  return words as unknown as MessageWords;
+}
+
+/** Returns the fields of a value, or undefined if one of them is not of its kind. */
+export function readFields<const Of extends Shape>(
+  whole: TraceValue,
+  shape: Of,
+): Fields<Of> | undefined {
+  const fields = Object.entries(shape).map(([name, kind]) => [name, read(whole.field(name), kind)]);
+  if (fields.some(([, value]) => value === undefined)) return undefined;
+  return { ...Object.fromEntries(fields), whole };
+}
+
+function read(value: TraceValue, kind: keyof Kinds): Kinds[keyof Kinds] | undefined {
+  if (kind === "any") return value;
+  if (kind === "list") return Array.isArray(value.data) ? value.items() : undefined;
+  const actualKind: string = typeof value.data;
+  return actualKind === kind && !value.isUndefined ? value.data as string : undefined;
+}
