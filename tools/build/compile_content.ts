@@ -4,6 +4,7 @@ import MiniSearch from "minisearch";
 import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { DEFAULT_LANGUAGE, getLanguage } from "@/languages/languages.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
+import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import { listFiles, sha256 } from "@/lib/hash_files.ts";
 import { INDEX_OPTIONS, type Passage } from "@/lib/search.ts";
 import type { SectionQuestions } from "@/lib/section.ts";
@@ -31,7 +32,8 @@ type WriteFile = (path: string, text: string) => Promise<void>;
  * Compiles the chapter and the exercises' texts to modules below `_fresh/content/`.
  *
  * - `content/<slug>.mdx` becomes `chapter/<slug>.js`, and `print/<slug>.js` for the printed page.
- * - `exercises/<slug>/README.md` becomes `exercises/<slug>/readme.js`.
+ * - `exercises/<slug>/README.md` becomes `exercises/<slug>/readme.js`, and `rules.json` with the
+ *   rules that failed checks quote.
  * - `exercises/<slug>/hints.md` becomes `hint_1.js`, `hint_2.js` and so on.
  * - The same texts in another language go to its subfolder, such as `exercises/<slug>/python/`.
  * - `docs/engine.md` becomes `guides/engine.js`.
@@ -43,6 +45,7 @@ export const compileContent: BuildStep = {
   sources: [
     "content",
     "exercises",
+    "explanations/rules",
     "languages",
     "lib",
     ENGINE_GUIDE_PATH,
@@ -151,6 +154,8 @@ async function compileExercises(
       };
       // Hints are not searchable: learners open them one by one.
       for (const [index, hint] of hints.entries()) await compileFile(`hint_${index + 1}`, hint);
+      const rules = JSON.stringify(parseTaskRules(task));
+      await write(`exercises/${slug}/${language.subfolder}rules.json`, rules);
       if (task === "") continue;
       const text = await compileFile("readme", task);
       if (!isDefault) continue;

@@ -7,6 +7,7 @@ import {
   type TextValues,
 } from "@/engine/declared_world.ts";
 import type { Suite } from "@/engine/suite.ts";
+import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import { listNamedChecks } from "@/lib/stages/parse_stages.ts";
 
 /**
@@ -37,6 +38,7 @@ function checkLimits(readme: string, world: DeclaredWorld): string[] {
 
 function checkRules(readme: string, examples: Suite, grader: Suite): string[] {
   const named = listNamedChecks(readme);
+  const quoting = parseTaskRules(readme).flatMap(({ checks }) => checks);
   const names = grader.checks.map(({ name }) => name);
   const knownNames = [...names, ...examples.checks.map(({ name }) => name)];
   const rules = readme.split("## Done means")[1]?.split(/^- /m).slice(1) ?? [];
@@ -44,7 +46,7 @@ function checkRules(readme: string, examples: Suite, grader: Suite): string[] {
     ...names.filter((name) => !named.includes(name)).map((name) =>
       `no rule has the check ${name}: write <!-- checks: ${name} --> after the rule that it checks`
     ),
-    ...named.filter((name) => !knownNames.includes(name)).map((name) =>
+    ...[...named, ...quoting].filter((name) => !knownNames.includes(name)).map((name) =>
       `there is no hidden check "${name}": choose one of ${names.join(", ")}`
     ),
     ...rules.filter((rule) => listNamedChecks(rule).length === 0).map((rule) =>

@@ -1,0 +1,15 @@
+import type { TaskRule } from "@/explanations/rules/task_rules.ts";
+import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { ROOT } from "@/lib/root.ts";
+
+/** Reads the rules that an exercise's failed checks quote, as compiled by the build. */
+export async function readTaskRules(slug: string, language: LanguageName): Promise<TaskRule[]> {
+  const folder = `${ROOT}/_fresh/content/exercises/${slug}/${getLanguage(language).subfolder}`;
+  try {
+    return JSON.parse(await Deno.readTextFile(`${folder}rules.json`));
+  } catch (error) {
+    // A submission can outlive its exercise.
+    if (error instanceof Deno.errors.NotFound) return [];
+    throw error;
+  }
+}
