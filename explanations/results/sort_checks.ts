@@ -1,16 +1,50 @@
 import type { CheckResult } from "@/engine/types.ts";
+import { runsProgram } from "@/engine/world/provided_code.ts";
+import { EXCEPTION_CHECK } from "@/lib/check_hints/check_hints.ts";
+import { isFault } from "../story/is_fault.ts";
 import { describeFailure } from "./describe_failure.ts";
 
-const VERDICT_ORDER: readonly CheckResult["verdict"][] = ["failed", "ran out", "not run", "passed"];
+/** Kinds of results, from the likeliest cause to the likeliest symptom. */
+const RESULT_ORDER = [
+  // It names its line, and keeps other checks from being judged.
+  "exception",
+  // One node goes wrong by itself, without any fault.
+  "local failure",
+  "broken rule",
+  // Almost any mistake can keep a cluster from making progress.
+  "stalled cluster",
+  "failure without a run",
+  "ran out",
+  "not run",
+  "passed",
+] as const;
 
 /**
- * Sorts the checks of a result for a list: failed ones first, passed ones last. Adds to the
- * messages how each result relates to the other checks.
+ * Sorts checks so that the first is the most useful to fix. Results of one kind keep the order of
+ * their suite, which lists a rule before the properties that rest on it. Adds to the messages how
+ * each result relates to the other checks.
  */
 export function sortChecks(checks: readonly CheckResult[]): CheckResult[] {
-  return addSharedCauseCounts(checks).map(addLimitNote).toSorted((one, other) =>
-    VERDICT_ORDER.indexOf(one.verdict) - VERDICT_ORDER.indexOf(other.verdict)
+  const rank = (check: CheckResult) => RESULT_ORDER.indexOf(classifyResult(check));
+  return addSharedCauseCounts(checks).map(addLimitNote)
+    .toSorted((one, other) => rank(one) - rank(other));
+}
+
+function classifyResult(
+  { name, verdict, counterexample: run }: CheckResult,
+): typeof RESULT_ORDER[number] {
+  if (verdict !== "failed") return verdict;
+  // A class can hide the names of checks.
+  if (name === EXCEPTION_CHECK || run?.exception || run?.position) return "exception";
+  if (run === null) return "failure without a run";
+  const { nodes, events, provided } = run.trace;
+  const actors = nodes.filter((id) =>
+    runsProgram(provided?.[id]) && events.some(({ node }) => node === id)
   );
+  if (actors.length > 1) return run.stall ? "stalled cluster" : "broken rule";
+  // A learner's monitor watches all nodes, so none of its mistakes belongs to one of them.
+  const isMonitor = actors.some((id) => provided?.[id]?.isShared);
+  return isMonitor || events.some(isFault) ? "broken rule" : "local failure";
 }
 
 /** Says that a limit belongs to no check: the grader reports it for those that happened to run. */

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { runSuite } from "@/engine/run_suite.ts";
+import type { CheckResult, Counterexample, TraceEvent } from "@/engine/types.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import type { Event } from "@/exercises/judge-payments/api.ts";
 import { suite } from "@/exercises/judge-payments/examples.ts";
+import { createTestCounterexample, createTestEvent } from "../story/create_test_events.ts";
 import { describeFailure } from "./describe_failure.ts";
 import { sortChecks } from "./sort_checks.ts";
 
@@ -20,6 +22,39 @@ function judge(observe: (event: Event, charged: Set<string>) => string | undefin
     .filter(({ verdict }) => verdict === "failed")
     .map(describeFailure);
 }
+
+function fail(
+  name: string,
+  steps: readonly Partial<TraceEvent>[],
+  rest: Partial<Counterexample> = {},
+): CheckResult {
+  const events = steps.map((event, index) => createTestEvent(index + 1, event));
+  const counterexample = createTestCounterexample(events, rest);
+  return { name, promise: "", verdict: "failed", message: "", coverage: "", counterexample };
+}
+
+Deno.test("a likely cause comes before its symptoms, and equals keep the suite's order", () => {
+  const cluster = [{ node: "n1" }, { node: "n2" }];
+  const stall = { lastStep: 2, endMs: 9, repeats: [], nodes: [] };
+
+  const sorted = sortChecks([
+    { ...fail("too large to show", []), counterexample: null },
+    fail("no leader", cluster, { stall }),
+    fail("two leaders", cluster),
+    fail("forgets in a crash", [{ kind: "crash" }]),
+    fail("gives no vote", [{ node: "n1" }], { stall }),
+    fail("throws", cluster, { exception: { node: "n1", text: "TypeError" } }),
+  ]);
+
+  assert.deepEqual(sorted.map(({ name }) => name), [
+    "throws",
+    "gives no vote",
+    "two leaders",
+    "forgets in a crash",
+    "no leader",
+    "too large to show",
+  ]);
+});
 
 Deno.test("failed checks say how many others probably fail for the same reason", () => {
   const messages = judge(({ kind }) => kind === "request" ? "Charged again!" : undefined);
