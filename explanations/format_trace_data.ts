@@ -81,9 +81,10 @@ export function summarizeData(
 
 /** Returns the size of a list or object, with the parts that its trace has left out. */
 export function countParts(value: object): number {
-  const parts = Object.values(value);
-  const [, missing] = /^… (\d+) more$/.exec(typeof parts.at(-1) === "string" ? parts.at(-1) : "") ??
-    [];
+  const parts = Object.entries(value);
+  const [key, last] = parts.at(-1) ?? [];
+  const mark = typeof last !== "string" ? "" : key === "…" ? `… ${last}` : last;
+  const [, missing] = /^… (\d+) more$/.exec(mark) ?? [];
   return missing === undefined ? parts.length : parts.length - 1 + Number(missing);
 }
 
@@ -112,8 +113,10 @@ function formatValue(
   const isList = Array.isArray(value);
   const fields = listShownFields(value).filter(([name]) => !types?.constants?.includes(name));
   const isRecord = !isList && !(detail.showsSizes && fields.length > SUMMARY_FIELDS_MAX);
-  const isWhole = (level === 0 && isRecord) || JSON.stringify(value).length <= SMALL_CHARS_MAX;
-  if (detail.showsSizes && !isWhole && level >= detail.depth) return formatSize(value, types);
+  const isWhole = (level === 0 && isRecord) || isSmall(value);
+  // The sizes of a list's items would say less than the size of the list.
+  const isTooDeep = level + Number(isList && !value.every(isSmall)) >= detail.depth;
+  if (detail.showsSizes && !isWhole && isTooDeep) return formatSize(value, types);
   const count = isWhole ? Infinity : level >= detail.depth ? 0 : detail.itemCount;
   // The end of a list has its newest items.
   const shown = isList ? fields.slice(Math.max(0, fields.length - count)) : fields.slice(0, count);
@@ -131,6 +134,10 @@ function formatValue(
   const all = isList ? [...cut, ...parts] : [...parts, ...cut];
   if (types === undefined) return isList ? `[${all.join(", ")}]` : `{${all.join(", ")}}`;
   return spellContainer(all, isList ? types : { kind: "dict", ...types });
+}
+
+function isSmall(value: unknown): boolean {
+  return typeof value !== "object" || JSON.stringify(value).length <= SMALL_CHARS_MAX;
 }
 
 function formatSize(value: object, types: DataTypes | undefined): string {

@@ -54,6 +54,18 @@ export function joinItems(items: readonly Sentence[]): Sentence {
   );
 }
 
+/** Makes one clause of several that differ in a single part: "commits t1 and t2". */
+export function mergeClauses(clauses: readonly Sentence[]): readonly Sentence[] {
+  const [first] = clauses;
+  if (clauses.length < 2 || clauses.some(({ length }) => length !== first.length)) return clauses;
+  const places = [...first.keys()].filter((place) =>
+    new Set(clauses.map((clause) => formatSentence([clause[place]]))).size > 1
+  );
+  if (places.length !== 1) return clauses;
+  const [place] = places;
+  return [first.toSpliced(place, 1, ...joinItems(clauses.map((clause) => [clause[place]])))];
+}
+
 /** Joins names: "n1, n2 and n3". */
 export function joinNames(names: readonly string[]): string {
   return formatSentence(joinItems(names.map((name) => [name])));

@@ -40,6 +40,10 @@ export class TraceValue {
     return new TraceValue(part, selectTypes(this.types, key), this.isEvidence);
   }
 
+  equals(other: TraceValue): boolean {
+    return formatCanonically(this.data) === formatCanonically(other.data);
+  }
+
   items(): TraceValue[] {
     return (Array.isArray(this.data) ? this.data : []).map((item, index) =>
       new TraceValue(item, selectTypes(this.types, String(index)), this.isEvidence)
@@ -60,13 +64,22 @@ export class TraceValue {
   }
 
   /** Quotes the fields except those with these names, without brackets. Undefined if none is left. */
-  quoteOtherFields(names: readonly string[]): Code | undefined {
+  quoteOtherFields(names: readonly string[], charsMax?: number): Code | undefined {
     const fields = listShownFields(this.isRecord ? Object(this.data) : {}).filter(([key]) =>
       !names.includes(toEngineName(key)) && !this.types?.constants?.includes(key)
     );
     if (fields.length === 0) return undefined;
-    const { code } = new TraceValue(Object.fromEntries(fields), this.types, this.isEvidence)
-      .quote();
+    const { code } = new TraceValue(Object.fromEntries(fields), this.types, this.isEvidence).quote(
+      charsMax,
+    );
     return { code: unwrapFields(code, this.types) };
   }
+}
+
+/** Python's classes have their own order of fields. */
+function formatCanonically(data: unknown): string {
+  const isObject = typeof data === "object" && data !== null;
+  return JSON.stringify(
+    isObject ? Object.keys(data).sort().map((key) => [key, Object(data)[key]]) : data,
+  );
 }

@@ -47,7 +47,7 @@ export function chooseSteps(
   }
   // A fold of one step would save no row.
   const single = events.filter(({ step }) => !isFolded(step - 1) && !isFolded(step + 1));
-  return shown.union(new Set(single.map(({ step }) => step)));
+  return new Set([...shown, ...single.map(({ step }) => step)]);
 }
 
 /** Returns the faults, and those causes of the failure that bring news. */
@@ -56,19 +56,23 @@ function listNotableEvents(run: IndexedRun, message: string): Set<TraceEvent> {
   const { slice, culprit } = counterexample;
   const unfolded = foldFailingRun(counterexample, message)?.filter((row) => row.kind !== "fold");
   // A learner's monitor watches all nodes, so any event can cause its mistake.
-  if (culprit > 0 && events.some(({ node }) => run.findProvided(node)?.isShared)) {
+  if (culprit > 0 && run.isWatched) {
     return new Set(unfolded ?? events);
   }
   const causes = new Set(slice);
   const relevant = unfolded ??
     events.filter((event) =>
-      causes.size < CAUSES_MIN || causes.has(event.step) || isFaultOrRepair(event)
+      causes.size < CAUSES_MIN || causes.has(event.step) || isFaultOrRepair(event) ||
+      hasResult(event)
     );
   const isNews = createNewsFilter();
-  return new Set(relevant.filter((event) => {
+  const notable = relevant.filter((event) => {
     if (event.kind === "settle") return listEndedFaults(event, run).length > 0;
-    return isNews(event) && !isBackground(event, run);
-  }));
+    return isNews(event) && !isBackground(event, run) && !isInsideSeries(event, run);
+  });
+  // Without the last new role, a reader would wonder why that node leads.
+  const newRoles = events.slice(0, culprit).filter((event) => run.vocabulary.change?.(event));
+  return new Set([...notable, ...newRoles.slice(-1)]);
 }
 
 /** Returns a filter that accepts only the first of many heartbeats to a node. It has a state. */
@@ -87,6 +91,15 @@ function createNewsFilter(): (event: TraceEvent) => boolean {
     const news = changes.filter(({ path }) => count(node, path) <= CHANGES_PER_FIELD_MAX);
     return isFirst || hasResult(event) || news.length > 0;
   };
+}
+
+/** Returns whether a client's command follows two of its type at its node, and is not the last one. */
+function isInsideSeries(event: TraceEvent, run: IndexedRun): boolean {
+  const readType = ({ payload }: TraceEvent) => findType(Object(payload).body);
+  return !run.isScripted(event) && !event.torn &&
+    [-2, -1, 0, 1].map((offset) => run.events[event.step - 1 + offset]).every((each) =>
+      each?.kind === "command" && each.node === event.node && readType(each) === readType(event)
+    );
 }
 
 /** Tells messages apart by their types, and by fields such as `success`. */

@@ -17,7 +17,7 @@ export function findStartStep({ trace, culprit, stall, firstNaN }: Counterexampl
   const steps = events.map(({ step }) => step);
   const candidates = [
     ...firstNaN ? [firstNaN.step] : [],
-    ...stall ? listIgnoredTimers(events, stall) : [],
+    ...stall ? listIgnoredTimers(events, culprit) : [],
     ...stall ? listStallSteps(stall) : [],
     ...steps.slice(0, culprit).reverse(),
     ...culprit > 0 ? steps.slice(culprit) : [],
@@ -25,17 +25,21 @@ export function findStartStep({ trace, culprit, stall, firstNaN }: Counterexampl
   return candidates.find(isOwn) ?? Math.min(events.length, Math.max(1, culprit));
 }
 
-/** Returns the steps at which a timer of a stalled node fires, if no node ever reacts to that timer. */
-function listIgnoredTimers(events: readonly TraceEvent[], { nodes }: Stall): number[] {
-  const firings = Map.groupBy(
-    events.filter(({ kind }) => kind === "fire"),
-    ({ payload }) => payload,
-  );
-  return [...firings.values()]
-    .filter((group) =>
-      group.every((each) => !each.torn && each.effects.length + each.changes.length === 0)
+/**
+ * Returns the steps at which a timer fires without any effect, if the stall begins where it was set,
+ * or if no node ever acts. Elsewhere that is normal: a retry finds nothing left to do.
+ */
+function listIgnoredTimers(events: readonly TraceEvent[], culprit: number): number[] {
+  const isSilent = events.every(({ effects }) => effects.length === 0);
+  const { node, effects = [] } = events[culprit - 1] ?? {};
+  const isSetThere = (event: TraceEvent) =>
+    event.node === node &&
+    effects.some(({ kind, name }) => kind === "setTimer" && name === event.payload);
+  return events.slice(culprit)
+    .filter(({ kind, effects, changes }) =>
+      kind === "fire" && effects.length + changes.length === 0
     )
-    .flat().filter(({ node }) => node === nodes[0]?.node).map(({ step }) => step);
+    .filter((event) => isSilent || isSetThere(event)).map(({ step }) => step);
 }
 
 function listStallSteps({ losses = [], exchanges = [], nodes }: Stall): number[] {

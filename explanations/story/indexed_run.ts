@@ -35,6 +35,12 @@ export class IndexedRun {
     }
   }
 
+  /** True if the learner's program is a monitor, which only watches the exercise's nodes. */
+  get isWatched(): boolean {
+    const { slug, provided = {} } = this.counterexample.trace;
+    return slug.startsWith("judge-") || Object.values(provided).some(({ isShared }) => isShared);
+  }
+
   nameActor(node: NodeId): Actor {
     return { actor: node, text: nameNode(this.counterexample.trace, node) };
   }

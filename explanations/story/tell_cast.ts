@@ -4,22 +4,38 @@ import { isFault } from "./is_fault.ts";
 
 /** Says which nodes run the program, and which belong to the test. */
 export function tellCast(run: IndexedRun, isOthers: boolean): Sentence {
-  const { trace: { nodes, provided }, sentence, culprit } = run.counterexample;
-  if (nodes.some((node) => run.findProvided(node)?.isShared)) {
+  const { nodes } = run.counterexample.trace;
+  if (run.isWatched) {
     return words`${isOthers ? "The" : "Your"} monitor watches ${joinNames(nodes)}.`;
   }
   const own = nodes.filter((node) => run.runsProgram(node));
   const played = nodes.filter((node) => !own.includes(node));
   const code = isOthers ? "the program" : "your code";
-  // An older failure does not say whose code a node runs.
-  const isUnknown = provided === undefined && sentence === undefined && culprit > 0;
+
   return joinSentences([
-    isUnknown || own.length === 0
+    mayHideTestNodes(run) || own.length === 0
       ? []
       : words`${joinNames(own)} ${own.length === 1 ? "runs" : "run"} ${code}.`,
     played.length === 0 ? [] : words`The test plays ${joinNames(played)}.`,
     played.length === 0 && isCalmStall(run) ? words`Nothing crashes or gets lost.` : [],
   ]);
+}
+
+/** An older trace does not list the test's nodes, just like a newer one that has none. */
+function mayHideTestNodes(run: IndexedRun): boolean {
+  const { events, vocabulary, counterexample: { trace, stall } } = run;
+  if (trace.provided !== undefined || stall?.exchanges !== undefined) return false;
+  // Where the course fixes the messages between roles, the test plays one of the roles.
+  if (trace.roles !== undefined) return vocabulary.messages !== undefined;
+  const active = new Set(
+    events.filter(({ effects, threw, torn }) => effects.length > 0 || threw || torn).map((
+      { node },
+    ) => node),
+  );
+  return vocabulary.hasScriptedPeers === true &&
+    events.some((event) =>
+      run.isScripted(event) || (event.kind === "deliver" && !active.has(event.node))
+    );
 }
 
 /** The schedule also covers the steps after the end of the trace. */

@@ -1,7 +1,14 @@
 /** Tells what a handler did. Writes to the disk keep their place, since a crash can come between. */
 import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { isProvidedKey, isWrapperTimer } from "@/engine/world/provided_code.ts";
-import { countOf, formatSentence, joinItems, type Sentence, words } from "../sentence.ts";
+import {
+  countOf,
+  formatSentence,
+  joinItems,
+  mergeClauses,
+  type Sentence,
+  words,
+} from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { nameReceivers, tellMessage } from "./told_message.ts";
@@ -21,8 +28,18 @@ export interface ToldStep {
 /** Returns a clause for each group of similar effects, except for timers. */
 export function tellEffects(step: ToldStep): Sentence[] {
   const effects = step.event.effects.filter((effect) => isWorthTelling(effect, step));
-  return groupEffects(effects).flatMap((group) => tellGroup(group, step))
-    .filter(({ length }) => length > 0);
+  const skipsDisk = !doesDiskMatter(step) && !effects.every(isDiskEffect);
+  return groupEffects(effects.filter((effect) => !skipsDisk || !isDiskEffect(effect)))
+    .flatMap((group) => tellGroup(group, step)).filter(({ length }) => length > 0);
+}
+
+/** What a node saves matters if it crashes later, and in the step that fails. */
+function doesDiskMatter({ run, event }: ToldStep): boolean {
+  const { culprit } = run.counterexample;
+  return culprit === 0 || culprit === event.step ||
+    run.events.slice(event.step - 1).some(({ node, kind, torn }) =>
+      node === event.node && (kind === "crash" || torn)
+    );
 }
 
 /** Tells the last thing that the program did with each of its timers. */
@@ -30,11 +47,12 @@ export function tellTimers({ run, event }: ToldStep): Sentence[] {
   const own = event.effects.filter(({ kind, name = "" }) =>
     kind.endsWith("Timer") && !isWrapperTimer(run.findProvided(event.node), name)
   );
-  const last = keepLastByName(own);
+  // Many programs clear a timer just in case, so that counts only if no other is set.
+  const started = keepLastByName(own).filter(({ kind }) => kind === "setTimer");
+  const last = started.length > 0 ? started : keepLastByName(own);
   if (last.length > LISTED_MAX.ordinary) return [words`changes ${last.length} timers`];
   return last.map(({ kind, name = "", payload }) => {
-    const isFiring = event.kind === "fire" && event.payload === name;
-    const timer = isFiring ? words`that timer` : words`its timer ${{ code: name }}`;
+    const timer = words`its timer ${{ code: name }}`;
     if (kind === "clearTimer") return words`clears ${timer}`;
     const delay = typeof payload === "number" ? ` to ${Math.round(payload)} ms` : "";
     return words`sets ${timer}${delay}`;
@@ -69,7 +87,7 @@ function groupEffects(effects: readonly TraceEffect[]): TraceEffect[][] {
   return [...groups.values()];
 }
 
-function tellGroup(group: readonly TraceEffect[], step: ToldStep): Sentence[] {
+function tellGroup(group: readonly TraceEffect[], step: ToldStep): readonly Sentence[] {
   const listedMax = LISTED_MAX[step.isEvidence ? "evidence" : "ordinary"];
   const listOrCount = (clauses: Sentence[], summary: Sentence) =>
     clauses.length <= listedMax ? clauses : [summary];
@@ -80,7 +98,7 @@ function tellGroup(group: readonly TraceEffect[], step: ToldStep): Sentence[] {
     }
     case "reply": {
       const replies = group.map((effect) => tellReply(effect, step));
-      return listOrCount(replies, words`gives clients ${group.length} answers`);
+      return mergeClauses(listOrCount(replies, words`gives clients ${group.length} answers`));
     }
     case "note":
       return listOrCount(
@@ -104,13 +122,15 @@ function tellSends(
     to: send.to ?? "",
     message: tellMessage(TraceValue.of(send, isEvidence), run.vocabulary),
   }));
+  const input = TraceValue.of(event);
+  const received = event.kind === "command" ? input.field("body") : input;
   const alike = Map.groupBy(messages, ({ message }) => formatSentence(message.sends("")));
   return [...alike.values()].map((group) => {
     const [{ message }] = group;
     const receivers = group.map(({ to }) => to);
     const goesBack = event.kind === "deliver" && receivers.every((to) => to === event.from);
-    const clause = (goesBack ? message.replies(TraceValue.of(event)) : undefined) ??
-      message.sends(nameReceivers(event.node, receivers));
+    const clause = (goesBack ? message.replies(received) : undefined) ??
+      message.sends(nameReceivers(event.node, receivers), received);
     const isRepeated = new Set(receivers).size < receivers.length;
     return isRepeated ? words`${clause} (${receivers.length} messages)` : clause;
   });
@@ -155,11 +175,15 @@ function tellApplied(group: readonly TraceEffect[], { run, isEvidence }: ToldSte
     words`applies ${isListed ? joinItems(items) : countOf(items.length, "command")}`;
 }
 
-function tellWrites(writes: readonly TraceEffect[], { isEvidence }: ToldStep): Sentence {
+function tellWrites(writes: readonly TraceEffect[], { run, isEvidence }: ToldStep): Sentence {
   const weight = isEvidence ? "evidence" : "ordinary";
+  const hasOneKey = run.events.every(({ effects }) =>
+    effects.filter(isDiskEffect).every(({ name = writes[0].name }) => name === writes[0].name)
+  );
   const values = writes.map((write) => {
-    const { code } = TraceValue.of(write).quote(SAVED_CHARS_MAX[weight]);
-    return [{ code: `${write.name}: ${code}` }];
+    const [value, charsMax] = [TraceValue.of(write), SAVED_CHARS_MAX[weight]];
+    const fields = hasOneKey ? value.quoteOtherFields([], charsMax) : undefined;
+    return [fields ?? { code: `${write.name}: ${value.quote(charsMax).code}` }];
   });
   const what = values.length <= LISTED_MAX[weight] ? joinItems(values) : `${values.length} keys`;
   return writes[0].kind === "save"

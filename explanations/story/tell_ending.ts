@@ -1,11 +1,11 @@
 /** Tells how a stalled run goes on after its trace. It counts and quotes, and names no cause. */
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import type { Exchange, LostMessage, RepeatedEvent, Stall } from "@/engine/types.ts";
-import { formatSentence, joinNames, mentionStep, type Sentence, words } from "../sentence.ts";
+import { joinNames, mentionStep, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
-import { tellTallies } from "./tell_fold.ts";
-import { nameReceivers, tellMessage } from "./told_message.ts";
+import { isFault } from "./is_fault.ts";
+import { nameReceivers, tellMessage, tellOutcomes } from "./told_message.ts";
 
 /** Maximum number of sentences before the last one. */
 const FACTS_MAX = 3;
@@ -45,29 +45,25 @@ function tellLoss(loss: LostMessage, run: IndexedRun): Sentence {
   }${others}`;
 }
 
-/** "n1 sends 20 vote requests each to n2 and n3, with 20 values of `term`, all refused" */
+/** "n1 sends 40 vote requests to n2 and n3, with a new `term` each time, all refused" */
 function tellExchange(exchange: Exchange, run: IndexedRun): Sentence {
   const { from, to, count, areEqual, varying } = exchange;
   const message = tellMessage(TraceValue.of(exchange), run.vocabulary);
   const receivers = nameReceivers(from, to);
   const noun = areEqual ? words`identical ${message.noun(count)}` : message.typeNoun(count);
-  const variety = varying ? words`, with ${varying.count} values of ${{ code: varying.name }}` : "";
-  const sends = count === 1
-    ? words`${message.sends(receivers)} once`
-    : words`sends ${count} ${noun}${to.length > 1 ? " each" : ""} to ${receivers}${variety}`;
-  return words`${run.nameActor(from)} ${sends}${tellAnswers(exchange, run)}`;
+  const variety = varying?.count === count
+    ? words`, with a new ${{ code: varying.name }} each time`
+    : "";
+  const sends = words`sends ${count * to.length} ${count === 1 ? message.noun(to.length) : noun}`;
+  return words`${run.nameActor(from)} ${sends} to ${receivers}${variety}${
+    tellAnswers(exchange, run)
+  }`;
 }
 
 function tellAnswers({ to, count, answers, silence }: Exchange, run: IndexedRun): Sentence {
   if (silence === "to the end") return words`, and hears nothing back`;
   if (silence === "on arrival") return words`, and gets no direct answer`;
-  const outcomes = answers.map((answer) => ({
-    outcome: tellMessage(TraceValue.of(answer), run.vocabulary).outcome,
-    count: answer.count,
-  }));
-  const tallies = [...Map.groupBy(outcomes, ({ outcome }) => formatSentence(outcome)).values()]
-    .map((same) => ({ ...same[0], count: same.reduce((sum, each) => sum + each.count, 0) }));
-  return tellTallies(tallies, count * to.length);
+  return tellOutcomes(answers, count * to.length, run.vocabulary);
 }
 
 /** Older stalls have no exchanges, but count the events that repeat. */
@@ -94,11 +90,18 @@ function tellIdleTimers(stall: Stall, run: IndexedRun): Sentence[] {
   });
 }
 
-function tellEnd({ endMs, nodes }: Stall, run: IndexedRun): Sentence {
+function tellEnd(stall: Stall, run: IndexedRun): Sentence {
   const { culprit } = run.counterexample;
-  const waitMs = endMs - (run.events[culprit - 1]?.timeMs ?? endMs);
+  const waitMs = stall.endMs - (run.events[culprit - 1]?.timeMs ?? stall.endMs);
   const when = waitMs > 0 ? words` ${formatDuration(waitMs)} after ${mentionStep(culprit)}` : "";
-  const asleep = nodes.filter(({ timers }) => timers.length === 0).map(({ node }) => node);
-  const timers = asleep.length === 0 ? "" : `, with no timer set at ${joinNames(asleep)}`;
-  return words`The run ends${when}${timers}`;
+  return words`The run ends${when}${tellMissingTimers(stall, run)}`;
+}
+
+/** Only a timer can wake a node up after a fault, or in a protocol that is driven by timers. */
+function tellMissingTimers({ nodes }: Stall, run: IndexedRun): string {
+  const asleep = nodes.filter(({ timers }) => timers.length === 0).map(({ node }) => node).sort();
+  const isWorthTelling = run.vocabulary.isDrivenByTimers || run.events.some(isFault);
+  if (asleep.length === 0 || !isWorthTelling) return "";
+  const whose = run.findProvided(asleep[0])?.timers ? " of the program" : "";
+  return `, with no timer${whose} set at ${joinNames(asleep)}`;
 }

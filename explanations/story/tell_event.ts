@@ -3,7 +3,7 @@ import { formatDuration, LONG_MS_MIN } from "@/engine/counterexamples/kept_steps
 import type { TraceEvent } from "@/engine/types.ts";
 import { isWrapperTimer } from "@/engine/world/provided_code.ts";
 import { tellCalls } from "../calls/tell_calls.ts";
-import { joinClauses, mentionStep, type Sentence, words } from "../sentence.ts";
+import { formatSentence, joinClauses, mentionStep, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { type IndexedRun, readLink } from "./indexed_run.ts";
 import {
@@ -28,8 +28,8 @@ export interface Emphasis {
   readonly evidence: ReadonlySet<number>;
   /** The steps that have rows of their own. */
   readonly shown: ReadonlySet<number>;
-  /** True if the failure is about time, so that the timers in its evidence matter. */
-  readonly isAboutTime: boolean;
+  /** The steps whose timers matter to the failure. */
+  readonly timed: ReadonlySet<number>;
 }
 
 export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis): Sentence {
@@ -51,7 +51,8 @@ export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis
   const trigger = tellTrigger(step, { isKnown, hasDeeds: deeds.length > 0 });
   if (trigger !== undefined) return words`${actor} ${joinClauses([trigger, ...deeds])}`;
   const timer = words`${actor}'s timer ${{ code: readTimerName(event) }} fires`;
-  return deeds.length === 0 ? timer : words`${timer}: it ${joinClauses(deeds)}`;
+  if (deeds.length === 0) return timer;
+  return words`${timer}${deeds.length === 1 ? ", and" : ":"} it ${joinClauses(deeds)}`;
 }
 
 /** Tells what starts a step. Empty if the deeds say enough; undefined for a timer without words. */
@@ -89,7 +90,7 @@ function tellTrigger(
 }
 
 /** Tells the effects. If the program has none that others can see, it tells what else happens. */
-function tellDeeds(step: ToldStep, { isAboutTime }: Emphasis): Sentence[] {
+function tellDeeds(step: ToldStep, { timed }: Emphasis): Sentence[] {
   const { run, event, isEvidence } = step;
   const newState = run.vocabulary.change?.(event);
   const effects = [...newState ? [newState] : [], ...tellEffects(step)];
@@ -98,7 +99,7 @@ function tellDeeds(step: ToldStep, { isAboutTime }: Emphasis): Sentence[] {
   if (!run.runsProgram(event.node) || event.torn || event.threw !== undefined) return effects;
   const isHandler = ["deliver", "fire", "command"].includes(event.kind);
   if (effects.length > 0 || !isHandler) {
-    return [...effects, ...isEvidence && isAboutTime ? tellTimers(step) : []];
+    return [...effects, ...timed.has(event.step) ? tellTimers(step) : []];
   }
   const isIdle = event.effects.length + event.changes.length === 0;
   if (isIdle) return isEvidence || event.kind !== "deliver" ? [words`does nothing`] : [];
@@ -139,9 +140,12 @@ function isMessageKnown(
   { shown, evidence }: Emphasis,
 ): boolean {
   const send = run.findSend(event);
-  if (send === undefined || !shown.has(send.step) || (isEvidence && !evidence.has(send.step))) {
-    return false;
-  }
+  if (send === undefined || !shown.has(send.step)) return false;
+  const [told, needed] = [evidence.has(send.step), isEvidence]
+    .map((isWhole) =>
+      formatSentence(tellMessage(TraceValue.of(event, isWhole), run.vocabulary).content)
+    );
+  if (told.length < needed.length) return false;
   if (event.step - send.step > REMEMBERED_STEPS_MAX || !tellsEachMessage(send)) return false;
   const { from, to } = readLink(event.message);
   const onLink = run.events.slice(send.step - 1, event.step - 1).filter(({ node }) => node === from)

@@ -8,17 +8,16 @@ import { isDiskEffect, type ToldStep } from "./tell_effects.ts";
 /** Maximum number of fields that a sentence names. */
 const FIELDS_MAX = 3;
 /** Length from which a field's value is summarized. */
-const VALUE_CHARS_MAX = 40;
+const VALUE_CHARS_MAX = 50;
 
 type Change = TraceEvent["changes"][number];
 
-/** "sets `commitIndex: 2`", or "changes `votes`". Empty if no field of the program changes. */
+/** "now has `commitIndex: 2`", or "changes `votes`". Empty if no field of the program changes. */
 export function tellChanges(step: ToldStep): Sentence {
   const prefix = findPrefix(step);
   const changes = step.event.changes.filter(({ path }) => path.startsWith(prefix));
   if (changes.length === 0) return [];
-  const isPlain = ({ path, after, isRemoved }: Change) =>
-    !isRemoved && after !== "…" && !/\.\d+(\.|$)/.test(path);
+
   if (changes.length <= FIELDS_MAX && changes.every(isPlain)) {
     return words`now has ${joinItems(changes.map((change) => quoteField(change, step)))}`;
   }
@@ -33,7 +32,9 @@ export function tellRestart(step: ToldStep): Sentence {
   if (event.torn) return words`begins to restart`;
   const earlier = run.listEarlier(event);
   const history = earlier.flatMap(({ changes }) => changes);
-  const forgotten = listFields(step).filter((field) => differsFromBefore(field, history));
+  const forgotten = listFields(step).filter((field) =>
+    isPlain(field) && differsFromBefore(field, history)
+  );
   const savedNames = new Set(
     earlier.flatMap(({ effects }) => effects.filter(isDiskEffect))
       .flatMap(({ name, payload }) => [name, ...Object.keys(Object(payload))]),
@@ -42,6 +43,11 @@ export function tellRestart(step: ToldStep): Sentence {
   const shown = (saved.length > 0 ? saved : forgotten).slice(0, FIELDS_MAX);
   if (shown.length === 0 || !run.runsProgram(event.node)) return words`restarts`;
   return words`restarts with ${joinItems(shown.map((field) => quoteField(field, step)))}`;
+}
+
+/** Returns whether a change reads well as a field with a value. An item of a list does not. */
+function isPlain({ path, after, isRemoved }: Change): boolean {
+  return !isRemoved && after !== "…" && !/\.\d+(\.|$)/.test(path);
 }
 
 /** Returns the beginning of the paths to the program's fields, which a wrapper keeps in one of its own. */

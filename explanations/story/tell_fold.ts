@@ -1,12 +1,12 @@
 /** Tells many steps in one sentence, by counting: "n1 sends 40 more heartbeats, all accepted". */
 import { findType } from "@/engine/counterexamples/message_type.ts";
 import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
-import { countOf, countTimes, formatSentence, joinItems, joinNames } from "../sentence.ts";
+import { countOf, countTimes, formatSentence, joinNames } from "../sentence.ts";
 import { type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { isPowerFailure } from "./tell_faults.ts";
-import { findMessageWords, tellMessage, type ToldMessage } from "./told_message.ts";
+import { findMessageWords, tellMessage, tellOutcomes, type ToldMessage } from "./told_message.ts";
 
 /** Maximum number of types of messages that a fold names. */
 const TYPES_MAX = 2;
@@ -74,7 +74,7 @@ function tellTraffic(events: readonly TraceEvent[], run: IndexedRun): Sentence[]
   return groups.map((group) => {
     const more = verb === "send" && isSentBefore(group, events[0], run) ? " more" : "";
     const what = words`${group.length}${more} ${nameGroup(group)}`;
-    return words`${tellWho(group, verb)} ${what}${tellOutcomes(group, run)}`;
+    return words`${tellWho(group, verb)} ${what}${tellAnswers(group, run)}`;
   });
 }
 
@@ -89,26 +89,12 @@ function findAnswer(event: TraceEvent, run: IndexedRun): TraceEffect | undefined
   });
 }
 
-/** ", all accepted", or ", 3 accepted and 2 refused". */
-function tellOutcomes(group: readonly Passage[], run: IndexedRun): Sentence {
-  const outcomes = group.flatMap(({ arrival }) => {
+function tellAnswers(group: readonly Passage[], run: IndexedRun): Sentence {
+  const answers = group.flatMap(({ arrival }) => {
     const answer = arrival && findAnswer(arrival, run);
-    return answer ? [tellMessage(TraceValue.of(answer), run.vocabulary).outcome] : [];
+    return answer ? [{ ...answer, count: 1 }] : [];
   });
-  const tallies = [...Map.groupBy(outcomes, formatSentence).values()]
-    .map((same) => ({ outcome: same[0], count: same.length }));
-  return tellTallies(tallies, group.length);
-}
-
-/** Tells how many of `total` messages had each outcome. */
-export function tellTallies(
-  tallies: readonly { readonly outcome: Sentence; readonly count: number }[],
-  total: number,
-): Sentence {
-  if (tallies.length === 0) return [];
-  const [{ outcome, count }] = tallies;
-  if (count === total) return words`, ${["which is", "both"][total - 1] ?? "all"} ${outcome}`;
-  return words`, ${joinItems(tallies.map(({ outcome, count }) => words`${count} ${outcome}`))}`;
+  return tellOutcomes(answers, group.length, run.vocabulary);
 }
 
 function nameType(message: ToldMessage): string {

@@ -21,7 +21,7 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
     [startStep, ...listExplainedSteps(counterexample, message)].filter((step) => events[step - 1]),
   );
   const shown = chooseSteps(run, { required, message, rowsMax: rowsMax - endRows.length });
-  const emphasis = { ...findEvidence(run, required), shown };
+  const emphasis = { ...findEvidence(run, required, startStep), shown };
   const tellStep = (step: number): StepRow => ({
     kind: "step",
     step,
@@ -54,14 +54,20 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
   };
 }
 
-/** A failure rests on the steps that it names, and on those that sent their messages or set their timers. */
-function findEvidence(run: IndexedRun, namedSteps: ReadonlySet<number>): Omit<Emphasis, "shown"> {
+/** A failure rests on the steps that it names, and on those that sent their messages. */
+function findEvidence(
+  run: IndexedRun,
+  namedSteps: ReadonlySet<number>,
+  startStep: number,
+): Omit<Emphasis, "shown"> {
   const { culprit, stall } = run.counterexample;
   const named = culprit > 0 ? [...namedSteps].map((step) => run.events[step - 1]) : [];
-  const origins = named.flatMap((event) => run.findSend(event) ?? run.findTimerStart(event) ?? []);
+  const sends = named.flatMap((event) => run.findSend(event) ?? []);
+  const timerStarts = named.filter(({ step }) => step === culprit || step === startStep)
+    .flatMap((event) => run.findTimerStart(event)?.step ?? []);
   return {
-    evidence: new Set([...named, ...origins].map(({ step }) => step)),
-    isAboutTime: stall !== undefined || run.events[culprit - 1]?.kind === "fire",
+    evidence: new Set([...named, ...sends].map(({ step }) => step)),
+    timed: new Set([...timerStarts, ...stall ? [culprit, startStep] : []]),
   };
 }
 

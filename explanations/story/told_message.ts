@@ -1,14 +1,20 @@
 import { findType } from "@/engine/counterexamples/message_type.ts";
-import type { NodeId } from "@/engine/types.ts";
+import type { DataTypes, NodeId } from "@/engine/types.ts";
 import { nameMessageType } from "../format_trace_data.ts";
-import { joinNames, joinSentences, type Sentence, words } from "../sentence.ts";
-import type { TraceValue } from "../trace_value.ts";
+import {
+  formatSentence,
+  joinItems,
+  joinNames,
+  joinSentences,
+  type Sentence,
+  words,
+} from "../sentence.ts";
+import { TraceValue } from "../trace_value.ts";
 import { type MessageWords, type Noun, readFields } from "../vocabularies/vocabulary.ts";
 import type { Fields, Shape, Vocabulary } from "../vocabularies/vocabulary.ts";
 
 /** The phrases for one message: in its protocol's words if it fits them, and otherwise quoted. */
 export interface ToldMessage {
-  readonly value: TraceValue;
   /** "heartbeat", or for several "heartbeats". */
   noun(count: number): Sentence;
   /** The same, but true of every message of this type. */
@@ -17,7 +23,7 @@ export interface ToldMessage {
   readonly content: Sentence;
   /** For an answer: "accepted". */
   readonly outcome: Sentence;
-  sends(to: string): Sentence;
+  sends(to: string, received?: TraceValue): Sentence;
   /** Tells it as the answer to a message that has just arrived. Undefined if it is none. */
   replies(request: TraceValue): Sentence | undefined;
   /** @param isKnown true if the reader has just seen its content. */
@@ -25,13 +31,13 @@ export interface ToldMessage {
 }
 
 export function tellMessage(value: TraceValue, vocabulary: Vocabulary): ToldMessage {
-  const messageWords = findMessageWords(value.data, vocabulary);
-  const fields = messageWords && readFields(value, messageWords.shape);
-  if (messageWords && fields && !isAbridged(value)) return wordMessage(messageWords, fields);
-  const quoted = quoteMessage(value);
-  if (messageWords === undefined || !isAbridged(value)) return quoted;
-  const noun = (count: number) => [inflect(messageWords.noun, count)];
-  return { ...quoted, noun, typeNoun: noun };
+  const declared = findMessageWords(value.data, vocabulary);
+  if (declared === undefined) return quoteMessage(value);
+  if (isAbridged(value)) {
+    return wordMessage({ shape: {}, noun: declared.noun }, { whole: new TraceValue({}) });
+  }
+  const fields = readFields(value, declared.shape);
+  return fields ? wordMessage(declared, fields) : quoteMessage(value);
 }
 
 export function findMessageWords(
@@ -48,6 +54,29 @@ export function nameReceivers(from: NodeId | null, to: readonly NodeId[]): strin
   return joinNames([...others, ...to.some((node) => node === from) ? ["itself"] : []]);
 }
 
+/** Tells how `total` requests were answered: ", all accepted", or ", 3 accepted and 2 refused". */
+export function tellOutcomes(
+  answers: readonly { payload?: unknown; types?: DataTypes; count: number }[],
+  total: number,
+  vocabulary: Vocabulary,
+): Sentence {
+  const outcomes = answers.map((answer) => tellMessage(TraceValue.of(answer), vocabulary).outcome);
+  // "2 answered and 1 accepted" would sound as if those two were not accepted.
+  const isVague = outcomes.some((outcome) => formatSentence(outcome) === "answered");
+  const told = answers.map(({ count }, index) => ({
+    count,
+    outcome: isVague ? ["answered"] : outcomes[index],
+  }));
+  const tallies = [...Map.groupBy(told, ({ outcome }) => formatSentence(outcome)).values()].map(
+    (same) => {
+      const count = same.reduce((sum, each) => sum + each.count, 0);
+      const amount = count === total ? ["which is", "both"][total - 1] ?? "all" : count;
+      return words`${amount} ${same[0].outcome}`;
+    },
+  );
+  return tallies.length === 0 ? [] : words`, ${joinItems(tallies)}`;
+}
+
 function wordMessage(declared: MessageWords, fields: Fields<Shape>): ToldMessage {
   const value = fields.whole;
   const noun = declared.kind?.(fields) ?? declared.noun;
@@ -57,20 +86,19 @@ function wordMessage(declared: MessageWords, fields: Fields<Shape>): ToldMessage
   const content = words`${joinSentences([[name], declared.details?.(fields) ?? []])}${extra}`;
   const addExtra = (clause?: Sentence) => clause && words`${clause}${extra}`;
   return {
-    value,
     content,
     noun: (count) => [inflect(noun, count)],
     typeNoun: (count) => [inflect(declared.noun, count)],
     outcome: [declared.outcome?.(fields) ?? "answered"],
-    sends: (to) =>
-      addExtra(declared.sends?.(fields, to)) ??
+    sends: (to, received) =>
+      addExtra(declared.sends?.(fields, to, received)) ??
         words`sends ${to} ${/^[aeiou]/.test(name) ? "an" : "a"} ${content}`,
     replies: (request) =>
       declared.answers?.includes(findType(request.data))
         ? addExtra(declared.replies?.(fields, request))
         : undefined,
     gets: (from, isKnown) =>
-      addExtra(declared.gets?.(fields, from)) ??
+      addExtra(declared.gets?.(fields, from, isKnown)) ??
         words`gets ${toPossessive(from)} ${isKnown ? name : content}`,
   };
 }
@@ -80,7 +108,6 @@ function quoteMessage(value: TraceValue): ToldMessage {
   const typeCode = type === undefined ? [] : [{ code: type }];
   const noun = (count: number) => joinSentences([typeCode, [inflect("message", count)]]);
   return {
-    value,
     get content() {
       return [value.quoteMessage()];
     },

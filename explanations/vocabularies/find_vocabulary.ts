@@ -24,7 +24,7 @@ const VOCABULARIES = new Map<string, Vocabulary>([
   ["primary-backup", PRIMARY_BACKUP],
   ["quorum-register", REGISTER],
   ["raft-election", RAFT],
-  ["raft-kv", { ...RAFT, ...KEY_VALUE_STORE, hasScriptedPeers: false }],
+  ["raft-kv", { ...RAFT, ...KEY_VALUE_STORE, hasScriptedPeers: false, isDrivenByTimers: false }],
   ["raft-persistence", RAFT],
   ["raft-replication", RAFT],
   ["raft-snapshots", RAFT],

@@ -12,6 +12,7 @@ export const GENERALS: Vocabulary = {
     }),
   },
   hasScriptedPeers: true,
+  isDrivenByTimers: true,
   note(label, data) {
     if (label === "is" && data.data === "the traitor") return words`is the traitor`;
     return label === "obeys" ? words`obeys ${data.quote()}` : undefined;

@@ -31,6 +31,7 @@ export const GOSSIP: Vocabulary = {
     }),
   },
   hasScriptedPeers: true,
+  isDrivenByTimers: true,
   note(label, data) {
     const opinion = readFields(data, NEWS_SHAPE);
     if (label !== "opinion" || opinion === undefined) return undefined;

@@ -10,7 +10,7 @@ export const KEY_VALUE_STORE = {
   },
   reply(result, id, body) {
     const isWrite = ["put", "add"].some((op) => op === body.field("op").data);
-    if (isWrite && result.isUndefined) return words`confirms command ${id}`;
+    if (isWrite && result.isUndefined) return ["confirms ", `command ${id}`];
     return words`answers command ${id} with ${result.quote()}`;
   },
 } satisfies Vocabulary;

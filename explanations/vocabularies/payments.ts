@@ -9,7 +9,7 @@ export const PAYMENTS: Vocabulary = {
   command: (body) => words`gets ${nameOrder(body)}`,
   reply(_result, _id, body) {
     const order = readFields(body, ORDER_SHAPE);
-    return order && words`tells the customer that order ${order.number} is paid`;
+    return order && ["reports ", `order ${order.number}`, " as paid"];
   },
   apply(applied) {
     const charges = applied.map(({ index, value }) => words`${nameOrder(value)} in line ${index}`);

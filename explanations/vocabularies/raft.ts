@@ -2,10 +2,16 @@ import type { TraceEvent } from "@/engine/types.ts";
 import { countParts } from "../format_trace_data.ts";
 import { joinItems, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
-import { type Applied, defineMessage, type Fields, type Vocabulary } from "./vocabulary.ts";
+import {
+  type Applied,
+  defineMessage,
+  type Fields,
+  readFields,
+  type Vocabulary,
+} from "./vocabulary.ts";
 
 /** Maximum number of entries whose commands a sentence lists, unless they are evidence. */
-const LISTED_ENTRIES_MAX = 6;
+const LISTED_ENTRIES_MAX = 4;
 
 const RequestVote = defineMessage({
   shape: { term: "number", candidateId: "any", lastLogIndex: "number", lastLogTerm: "number" },
@@ -94,13 +100,12 @@ export const RAFT: Vocabulary = {
     InstallSnapshotReply,
   },
   hasScriptedPeers: true,
+  isDrivenByTimers: true,
   command: (body) => words`gets the command ${body.quote()}`,
   reply(result, _id, body) {
     const { data: isOk } = result.field("ok");
     if (typeof isOk !== "boolean" || body.isUndefined) return undefined;
-    return isOk
-      ? words`tells the client that ${body.quote()} is committed`
-      : words`turns down ${body.quote()}`;
+    return isOk ? words`reports ${body.quote()} as committed` : words`turns down ${body.quote()}`;
   },
   apply: tellApplied,
   note(label, state) {
@@ -108,9 +113,10 @@ export const RAFT: Vocabulary = {
       ? words`${label} (${state.quote()})`
       : undefined;
   },
-  timer(_name, { effects }) {
+  timer(_name, { effects, changes }) {
     const asksForVotes = effects.some(({ payload }) => Object(payload).type === "RequestVote");
-    return asksForVotes ? words`times out` : undefined;
+    const startsTerm = changes.some(({ path }) => /term$/i.test(path));
+    return asksForVotes && startsTerm ? words`times out` : undefined;
   },
   change: tellNewRole,
 };
@@ -171,8 +177,10 @@ function nameEntries(first: number, last: number): string {
   return `entries ${first} ${last === first + 1 ? "and" : "to"} ${last}`;
 }
 
-/** An entry has either the client's whole command, or only its body. */
+/** An entry has the client's whole command, only its body, or the command of a store. */
 function quoteCommand(command: TraceValue): Sentence {
+  const stored = readFields(command, { id: "string", op: "string" });
+  if (stored !== undefined) return words`command ${stored.id}`;
   const body = command.field("body");
   return [(body.isUndefined ? command : body).quote()];
 }

@@ -1,3 +1,4 @@
+import { nameMessageType } from "../format_trace_data.ts";
 import { joinItems, joinNames, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { KEY_VALUE_STORE } from "./key_value_store.ts";
@@ -26,8 +27,12 @@ export const SHARDED_STORE: Vocabulary = {
       shape: { entry: "any" },
       noun: ["log entry", "log entries"],
       details: ({ entry }) => [entry.quoteMessage()],
-      sends: ({ entry }) => words`proposes ${entry.quoteMessage()} for its log`,
-      gets: ({ entry }) => words`applies ${entry.quoteMessage()} from its log`,
+      sends: ({ entry }, _to, received) =>
+        words`proposes ${received?.equals(entry) ? "it" : entry.quoteMessage()} for its log`,
+      gets({ entry }, _from, isKnown) {
+        const code = isKnown ? nameMessageType(entry.data, entry.types) : undefined;
+        return words`applies ${code ? words`that ${{ code }}` : entry.quoteMessage()} from its log`;
+      },
     }),
   },
   command(body, id) {

@@ -5,7 +5,7 @@ import { readFields, type Vocabulary } from "./vocabulary.ts";
 export const TWO_PHASE_COMMIT: Vocabulary = {
   command: (_body, id) => words`is asked to carry out transaction ${id}`,
   reply({ data: outcome }, id) {
-    return outcome === "commit" || outcome === "abort" ? words`${outcome}s ${id}` : undefined;
+    return outcome === "commit" || outcome === "abort" ? [`${outcome}s`, " ", id] : undefined;
   },
   note(label, data) {
     const answer = readFields(data, { id: "string", isAble: "boolean" });

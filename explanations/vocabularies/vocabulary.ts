@@ -23,6 +23,8 @@ export interface Vocabulary {
   change?(event: TraceEvent): Sentence | undefined;
   /** True if a command to a node of the test only tells it what to send. */
   readonly hasScriptedPeers?: boolean;
+  /** True if each node of the learner needs a timer, even in a run without faults. */
+  readonly isDrivenByTimers?: boolean;
   /** Matches keys of the disk that the exercise's code writes, and `ProvidedCode` does not list. */
   readonly providedKeys?: RegExp;
 }
@@ -63,10 +65,16 @@ export interface MessageWords<Of extends Shape = Shape> {
   kind?(fields: Fields<Of>): Noun | undefined;
   /** Follows the noun: "for term 5". */
   details?(fields: Fields<Of>): Sentence;
-  /** Default: "sends n2 a NOUN DETAILS". */
-  sends?(fields: Fields<Of>, to: string): Sentence;
-  /** Default: "gets n1's NOUN DETAILS". */
-  gets?(fields: Fields<Of>, from: string): Sentence;
+  /**
+   * Default: "sends n2 a NOUN DETAILS".
+   * @param received the message or the body of the command that the node is handling.
+   */
+  sends?(fields: Fields<Of>, to: string, received?: TraceValue): Sentence;
+  /**
+   * Default: "gets n1's NOUN DETAILS".
+   * @param isKnown true if the reader has just seen the details.
+   */
+  gets?(fields: Fields<Of>, from: string, isKnown: boolean): Sentence;
   /** The types that this one answers. */
   readonly answers?: readonly string[];
   /** Replaces `sends` right after the arrival of such a request: "says yes". */
