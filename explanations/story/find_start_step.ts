@@ -27,10 +27,12 @@ export function findStartStep({ trace, culprit, stall, firstNaN }: Counterexampl
 
 /**
  * Returns the steps at which a timer fires without any effect, if the stall begins where it was set,
- * or if no node ever acts. Elsewhere that is normal: a retry finds nothing left to do.
+ * or if nothing else ever happens. Elsewhere that is normal: a retry finds nothing left to do.
  */
 function listIgnoredTimers(events: readonly TraceEvent[], culprit: number): number[] {
-  const isSilent = events.every(({ effects }) => effects.length === 0);
+  const isSilent = events.every(({ kind, effects }) =>
+    (kind === "fire" || kind === "settle") && effects.length === 0
+  );
   const { node, effects = [] } = events[culprit - 1] ?? {};
   const isSetThere = (event: TraceEvent) =>
     event.node === node &&

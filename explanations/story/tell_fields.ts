@@ -47,7 +47,7 @@ export function tellRestart(step: ToldStep): Sentence {
 
 /** Returns whether a change reads well as a field with a value. An item of a list does not. */
 function isPlain({ path, after, isRemoved }: Change): boolean {
-  return !isRemoved && after !== "…" && !/\.\d+(\.|$)/.test(path);
+  return !isRemoved && after !== "…" && !/\.(\d+|…)(\.|$)/.test(path);
 }
 
 /** Returns the beginning of the paths to the program's fields, which a wrapper keeps in one of its own. */
