@@ -16,7 +16,7 @@ export function ConsoleOutput({ logs }: { logs: readonly (readonly unknown[])[] 
 }
 
 /** Formats the values of one call of `console.log`. */
-export function formatLoggedValues(values: readonly unknown[]): string {
+function formatLoggedValues(values: readonly unknown[]): string {
   return values.map((value) => typeof value === "string" ? value : formatDataBriefly(value))
     .join(" ");
 }

@@ -1,31 +1,26 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef } from "preact/hooks";
 import { CheckHint } from "@/components/CheckHint.tsx";
 import { CulpritMark } from "@/components/CulpritMark.tsx";
 import { DataLanguage } from "@/components/DataText.tsx";
-import { causalSlice } from "@/engine/counterexamples/causal_slice.ts";
+import { StoryNotes } from "@/components/story/StoryNotes.tsx";
+import { SentenceText } from "@/components/story/SentenceText.tsx";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
-import { describeFailedEvent } from "@/explanations/story/describe_failed_event.ts";
+import type { StoryRow } from "@/explanations/story/story.ts";
+import { tellStory } from "@/explanations/story/tell_story.ts";
 import { getLanguage } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { getLearnerStorage } from "./owner/get_learner_storage.ts";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
-import { chooseRows } from "@/explanations/story/choose_rows.ts";
-import { collectMessages } from "@/components/story/collect_messages.ts";
 import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
-import { describeStep } from "./trace_viewer/describe_step.ts";
 import { FailureCause } from "./trace_viewer/FailureCause.tsx";
-import type { MenuItem } from "./trace_viewer/MoreMenu.tsx";
-import { UNFOLDED_EVENTS_MAX } from "@/explanations/story/key_events.ts";
-import { layOutRows } from "./trace_viewer/lay_out_rows.ts";
 import { findLinesBeforeCrash } from "./trace_viewer/find_lines_before_crash.ts";
 import { RunNotice } from "./trace_viewer/RunNotice.tsx";
 import { RunPanels } from "./trace_viewer/RunPanels.tsx";
+import { SelectableStory } from "./trace_viewer/SelectableStory.tsx";
 import type { SharedRun } from "./trace_viewer/share_link.ts";
 import { SourceLines } from "./trace_viewer/SourceLines.tsx";
-import { SpaceTimeDiagram } from "./trace_viewer/SpaceTimeDiagram.tsx";
-import { computeClusterState } from "./trace_viewer/cluster_state.ts";
-import { collectRoleLanes } from "./trace_viewer/collect_role_lanes.ts";
+import { DETAILS_PANEL, usePanels } from "./trace_viewer/use_panels.ts";
 import { type Replayer, useReplayer } from "./trace_viewer/use_replayer.ts";
 import { useRunActions } from "./trace_viewer/use_run_actions.ts";
 import {
@@ -33,7 +28,8 @@ import {
   type RunBranches,
   useRunBranches,
 } from "./trace_viewer/use_run_branches.ts";
-import { createKeyActions, type StepSelection, useSteps } from "./trace_viewer/use_steps.ts";
+import { type ShownRows, useShownRows } from "./trace_viewer/use_shown_rows.ts";
+import { type StepSelection, useSteps } from "./trace_viewer/use_steps.ts";
 import type { ReplayProgram } from "./trace_viewer/WhatIf.tsx";
 import { createDrafts } from "./workspace/drafts.ts";
 import type { RanLines } from "./workspace/ran_lines.ts";
@@ -57,6 +53,8 @@ export interface TraceViewerProps extends SharedRun {
    * compared with a correct one nor saved as a test.
    */
   readonly isExample?: boolean;
+  /** True if the reader did not write the program. Default: true only for an example. */
+  readonly isOthers?: boolean;
   /** Tells several runs on one page apart, for screen readers. Default: "The run". */
   readonly accessibleName?: string;
 }
@@ -124,6 +122,7 @@ function Run(props: TraceViewerProps) {
         onLines={onLines}
         hint={hint}
         isExample={isExample}
+        isOthers={props.isOthers ?? isExample}
         isVisible={() => viewer.current !== null && viewer.current.getClientRects().length > 0}
       />
     </section>
@@ -131,7 +130,7 @@ function Run(props: TraceViewerProps) {
 }
 
 interface BranchProps
-  extends Pick<TraceViewerProps, "submission" | "onLines" | "hint" | "isExample"> {
+  extends Pick<TraceViewerProps, "submission" | "onLines" | "hint" | "isExample" | "isOthers"> {
   readonly branches: RunBranches;
   readonly replayer: Replayer;
   readonly listPrograms: () => readonly ReplayProgram[];
@@ -142,29 +141,25 @@ interface BranchProps
 function Branch(props: BranchProps) {
   const { branches, replayer, submission, listPrograms, onLines, hint, isExample = false } = props;
   const { run, depth } = branches;
-  const { promise, message, counterexample, start } = run;
+  const { promise, message, counterexample } = run;
   const { trace: { events }, culprit } = counterexample;
   const shared = { promise, message, counterexample, language: run.language };
-  const { steps, layout, view, causes, changeView, reveal } = useBranchSteps(props);
-  const { row } = steps;
-  const event = events[row];
-  const messages = useMemo(() => collectMessages(counterexample.trace), [counterexample]);
-  const lanes = useMemo(() => collectRoleLanes(counterexample, start), [counterexample, start]);
-  const state = useMemo(
-    () => computeClusterState(counterexample, row + 1, start),
-    [counterexample, row, start],
-  );
+  const { story, steps, shown } = useStory(props);
+  const panels = usePanels();
+  const event = events[steps.row];
   const ranLines = useRanLines(run, event, { onLines, selection: steps });
-  const onKey = (key: KeyboardEvent) => handleKey(key, createKeyActions(steps, events.length));
   const canSave = culprit > 0 && !isExample;
   const { items, result } = useRunActions(shared, { submission, canSave });
-  const viewItems = events.length > UNFOLDED_EVENTS_MAX ? listViewItems(view, changeView) : [];
   const menuGroups = [
-    { label: "Events shown", items: viewItems },
+    { label: "Steps shown", items: shown.viewItems },
     { label: "Keep this run", items },
   ];
   const notice = <RunNotice result={result} slug={counterexample.trace.slug} />;
-  const controls = <PlaybackControls steps={steps} eventCount={events.length} onKey={onKey} />;
+  const controls = <PlaybackControls steps={steps} eventCount={events.length} />;
+  const openRow = (row: StoryRow) => {
+    if (row.kind === "fold") shown.unfold(row);
+    else panels.open(panels.current ?? DETAILS_PANEL);
+  };
   return (
     <>
       {depth === 0 && (
@@ -174,31 +169,33 @@ function Branch(props: BranchProps) {
           onStep={(step) => steps.go(step - 1)}
         />
       )}
-      <p class="sr-only" role="status">{describeStep(event, counterexample.trace)}</p>
+      <p class="sr-only" role="status">
+        {steps.hasMoved && (
+          <>
+            Step {event.step}: <SentenceText sentence={story.tellStep(event.step).sentence} />
+          </>
+        )}
+      </p>
       <div class="trace-run">
-        <SpaceTimeDiagram
-          failureLabel={describeFailedEvent(shared)}
-          counterexample={counterexample}
-          messages={messages}
-          lanes={lanes}
-          layout={layout}
-          causes={causes}
+        <SelectableStory
+          trace={counterexample.trace}
+          cast={story.cast}
+          rows={shown.rows}
+          causes={shown.causes}
           steps={steps}
-          onKey={onKey}
           logs={run.logs}
-          nodes={state.nodes}
-          isLoading={run.isLoading}
-          unfold={({ from, to }) => reveal(from, to)}
-        />
+          onPress={openRow}
+        >
+          <StoryNotes run={counterexample} />
+        </SelectableStory>
         <RunPanels
-          bar={{ controls, menuGroups, notice }}
+          bar={{ panels, controls, menuGroups, notice }}
           branches={branches}
           replayer={replayer}
           submission={submission}
           listPrograms={listPrograms}
           steps={steps}
-          messages={messages}
-          state={state}
+          story={story}
           isExample={isExample}
           ranLines={ranLines}
           showsLines={onLines === undefined}
@@ -208,33 +205,20 @@ function Branch(props: BranchProps) {
   );
 }
 
-/** Stores the selected event and the shown events. Going to a hidden event shows it. */
-function useBranchSteps({ branches: { run, depth, hasReturned }, isVisible }: BranchProps) {
-  const { trace: { events }, culprit } = run.counterexample;
-  const selection = useSteps({
+/** Tells the run, and stores its selected step and the rows that are shown. */
+function useStory({ branches: { run, depth, hasReturned }, isOthers, isVisible }: BranchProps) {
+  const { counterexample, message } = run;
+  const { trace: { events }, culprit } = counterexample;
+  const story = useMemo(() => tellStory(counterexample, { message, isOthers }), [counterexample]);
+  const steps = useSteps({
     eventCount: events.length,
-    startRow: run.startRow,
+    startRow: run.startRow ?? story.startStep - 1,
     startsPlaying: culprit === 0 && depth === 0 && !hasReturned,
-    isShown: (row) => view === "causes" || layout.isShown[row],
+    isShown: (row) => shown.causes !== undefined || shown.hasRow(row + 1),
     isVisible,
   });
-  const { layout, view, causes, changeView, reveal } = useShownEvents(run, selection.row);
-  const steps = {
-    ...selection,
-    go(to: number) {
-      if (view !== "causes") reveal(to, to + 1);
-      selection.go(to);
-    },
-  };
-  return { steps, layout, view, causes, changeView, reveal };
-}
-
-function listViewItems(currentView: View, changeView: (view: View) => void): MenuItem[] {
-  return (Object.keys(VIEW_LABELS) as View[]).map((view) => ({
-    label: VIEW_LABELS[view],
-    isChecked: view === currentView,
-    choose: () => changeView(view),
-  }));
+  const shown: ShownRows = useShownRows(story, events, steps.row + 1);
+  return { story, steps, shown };
 }
 
 /**
@@ -259,64 +243,6 @@ function useRanLines(
   }, [ranLines, selection.selectionCount]);
   useEffect(() => () => onLines?.(undefined), []);
   return ranLines;
-}
-
-const VIEW_LABELS = {
-  key: "Key events",
-  all: "All events",
-  causes: "Causes of this step",
-};
-
-type View = keyof typeof VIEW_LABELS;
-
-/**
- * Determines which events have their own row in the diagram. The others are hidden, and several of
- * them share a row.
- *
- * @param selectedRow Index of the event whose causes the view "causes" shows.
- */
-function useShownEvents({ counterexample, message, startRow }: RunBranch, selectedRow: number) {
-  const { events } = counterexample.trace;
-  const [view, setView] = useState<View>("key");
-  const { keyRows, describeHidden } = useMemo(() => chooseRows(counterexample, message), [
-    counterexample,
-  ]);
-  const [rows, setRows] = useState<ReadonlySet<number>>(() => new Set([...keyRows, startRow]));
-  const causes = useMemo(() => {
-    if (view !== "causes") return undefined;
-    return new Set(causalSlice(events, [events[selectedRow].step]).map((step) => step - 1));
-  }, [events, view, selectedRow]);
-  const layout = useMemo(
-    () =>
-      layOutRows(
-        events.length,
-        (row) => view === "all" || rows.has(row) || causes?.has(row),
-        describeHidden,
-      ),
-    [events, view, rows, causes],
-  );
-  return {
-    layout,
-    view,
-    /** Indexes of the events that caused the selected one; undefined in the other views. */
-    causes,
-    changeView(next: View) {
-      setView(next);
-      if (next === "key") setRows(new Set([...keyRows, selectedRow]));
-      if (next === "causes") setRows(new Set());
-    },
-    /** Shows the hidden events from index `from` up to, but not including, `to`. */
-    reveal(from: number, to: number) {
-      if (layout.isShown.slice(from, to).every(Boolean)) return;
-      setRows(new Set([...rows, ...Array.from({ length: to - from }, (_, index) => from + index)]));
-    },
-  };
-}
-
-function handleKey(key: KeyboardEvent, actions: Readonly<Record<string, () => void>>): void {
-  if (key.ctrlKey || key.metaKey || key.altKey || !Object.hasOwn(actions, key.key)) return;
-  key.preventDefault();
-  actions[key.key]();
 }
 
 /** Lists the programs with which the reader can continue a run. */

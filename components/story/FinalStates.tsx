@@ -7,9 +7,10 @@ import { DataText } from "../DataText.tsx";
 
 /** The fields and timers of the nodes that should have acted, at the end of a stall. */
 export function FinalStates({ run: { stall, trace } }: { run: Counterexample }) {
+  if (!stall?.nodes.length) return <p class="text-sm">No final state was recorded for this run.</p>;
   return (
     <div class="story-states">
-      {stall?.nodes.map(({ node, fields, fieldTypes, timers }) => (
+      {stall.nodes.map(({ node, fields, fieldTypes, timers }) => (
         <div key={node} role="group" aria-label={`${nameNode(trace, node)} at the end`}>
           <p>
             <b class="font-mono font-semibold">{nameNode(trace, node)}</b> at the end

@@ -1,12 +1,11 @@
 import type { Counterexample } from "@/engine/types.ts";
 import type { Story, StoryOptions, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
-import { OperationBars } from "../OperationBars.tsx";
 import { FinalStates } from "./FinalStates.tsx";
-import { PointOfNoReturn } from "./PointOfNoReturn.tsx";
 import { RowLine } from "./RowLine.tsx";
 import { StepData } from "./StepData.tsx";
 import { StoryDiagram } from "./StoryDiagram.tsx";
+import { StoryNotes } from "./StoryNotes.tsx";
 
 /** Maximum number of steps listed in a fold, since all of them are part of the page. */
 const LISTED_STEPS_MAX = 50;
@@ -21,11 +20,10 @@ export function RunStory({ counterexample: run, message, isOthers }: RunStoryPro
   if (story.rows.length === 0) return <p>It fails at step 0, while the nodes start.</p>;
   return (
     <div>
-      {run.operations && <OperationBars operations={run.operations} />}
       <StoryDiagram trace={run.trace} cast={story.cast} rows={story.rows}>
         {story.rows.map((row, index) => <Row key={index} row={row} run={run} story={story} />)}
       </StoryDiagram>
-      <PointOfNoReturn run={run} />
+      <StoryNotes run={run} />
     </div>
   );
 }
@@ -37,12 +35,12 @@ interface RowProps {
 }
 
 function Row({ row, run, story }: RowProps) {
-  const line = <RowLine row={row} trace={run.trace} />;
-  if (row.kind === "end" && !run.stall?.nodes.length) return <li>{line}</li>;
   return (
     <li>
       <details>
-        <summary>{line}</summary>
+        <summary>
+          <RowLine row={row} trace={run.trace} />
+        </summary>
         <RowDetails row={row} run={run} story={story} />
       </details>
     </li>

@@ -49,7 +49,12 @@ export function QuestionCard(props: QuestionCardProps) {
         <p id="quiz-text" class="mt-1 font-semibold">{askQuestion(question)}</p>
       </div>
       {program}
-      <Runs question={question} isSolved={isSolved} marked={isSolved ? answer : chosen} />
+      <Runs
+        question={question}
+        isForStaff={isForStaff}
+        isSolved={isSolved}
+        marked={isSolved ? answer : chosen}
+      />
       <form
         class="quiz-answers"
         onSubmit={(event) => {
@@ -93,8 +98,9 @@ export function QuestionCard(props: QuestionCardProps) {
 }
 
 /** The diagram. After the answer, it shows the changed run, and the reader can compare the two. */
-function Runs({ question: { run, changedRun, start, options }, isSolved, marked }: {
+function Runs({ question: { run, changedRun, options }, isForStaff, isSolved, marked }: {
   question: ProgramQuestion;
+  isForStaff: boolean;
   isSolved: boolean;
   /** The option whose step is selected. */
   marked: number | undefined;
@@ -119,8 +125,7 @@ function Runs({ question: { run, changedRun, start, options }, isSolved, marked 
       <RunDiagram
         key={showsChange}
         run={showsChange ? changedRun : run}
-        start={start}
-        options={options}
+        isOthers={isForStaff}
         step={marked === undefined ? 1 : options[marked].step}
       />
     </div>

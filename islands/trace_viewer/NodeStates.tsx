@@ -1,10 +1,8 @@
-import type { ComponentChildren } from "preact";
 import { DataText } from "@/components/DataText.tsx";
-import { formatDataBriefly } from "@/explanations/format_trace_data.ts";
+import { formatData } from "@/explanations/format_trace_data.ts";
 import type { DataTypes, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import type { MessagePath } from "@/components/story/collect_messages.ts";
-import { formatShort } from "./label_event.ts";
 import { type ClusterState, hasLateTimer, isTimerLate, type NodeView } from "./cluster_state.ts";
 import { selectProgramChanges, selectProgramState } from "./select_program_state.ts";
 
@@ -12,14 +10,12 @@ import { selectProgramChanges, selectProgramState } from "./select_program_state
  * Fields, disk and timers of every node after an event, with the event's changes highlighted. The
  * current node comes first, so that its state stays in view from step to step.
  */
-export function NodeStates({ event, state, inFlight, currentNode, children }: {
+export function NodeStates({ event, state, inFlight, currentNode }: {
   event: TraceEvent;
   state: ClusterState;
   inFlight: readonly MessagePath[];
   /** The last node that acted, not counting scripted peers. */
   currentNode: NodeView | undefined;
-  /** Content below the current node. */
-  children: ComponentChildren;
 }) {
   const views = state.nodes.filter(({ isScripted }) => !isScripted).map(selectProgramState);
   const hasStates = views.some((view) => !isBlank(view));
@@ -37,7 +33,6 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
   return (
     <>
       {hasStates && current !== undefined && <div class="story-states">{toSection(current)}</div>}
-      {children}
       {hasStates && others.length > 0 && <div class="story-states">{others.map(toSection)}</div>}
       {peers.length > 0 && (
         <p class="text-sm text-muted">
@@ -61,7 +56,7 @@ export function NodeStates({ event, state, inFlight, currentNode, children }: {
           <ul class="mt-1 space-y-1">
             {inFlight.map(({ name, payload, types }) => (
               <li key={name} class="break-words font-mono text-[0.8125rem]">
-                <strong>{name}</strong> <DataText text={formatDataBriefly(payload, types)} />
+                <strong>{name}</strong> <DataText text={formatData(payload, types)} />
               </li>
             ))}
           </ul>
@@ -107,7 +102,7 @@ function NodeState({ view, event, nowMs }: {
             <div key={name} class={change === undefined ? "" : "trace-changed"}>
               <dt>{name}</dt>
               <dd>
-                <DataText text={formatField(value, selectTypes(view.fieldTypes, name))} />
+                <DataText text={formatData(value, selectTypes(view.fieldTypes, name))} />
                 {change !== undefined && !isRestart && (
                   <PreviousValue
                     name={name}
@@ -123,7 +118,7 @@ function NodeState({ view, event, nowMs }: {
           <div key={`disk ${key}`} class={writtenKeys.has(key) ? "trace-changed" : ""}>
             <dt>disk: {key}</dt>
             <dd>
-              <DataText text={formatDataBriefly(value, types)} />
+              <DataText text={formatData(value, types)} />
               {isDurable ? "" : " (not synced)"}
             </dd>
           </div>
@@ -139,16 +134,6 @@ function NodeState({ view, event, nowMs }: {
   );
 }
 
-/** Formats a log as its commands and terms, and any other value as data. */
-function formatField(value: unknown, types?: DataTypes): string {
-  const isLog = Array.isArray(value) && value.length > 0 &&
-    value.every((entry) => Object(entry).term !== undefined && Object(entry).command !== undefined);
-  if (!isLog) return formatDataBriefly(value, types);
-  return value.map(({ term, command }, index) =>
-    `${formatShort(command, selectTypes(types, `${index}`, "command"))} (term ${term})`
-  ).join(", ");
-}
-
 /** Previous value of a field, if it is short enough to compare. */
 function PreviousValue({ name, change: { path, before }, types }: {
   name: string;
@@ -159,7 +144,7 @@ function PreviousValue({ name, change: { path, before }, types }: {
   return (
     <span class="trace-before">
       {isPlain
-        ? <DataText text={`was ${formatDataBriefly(before, types)}`} />
+        ? <DataText text={`was ${formatData(before, types)}`} />
         : <span class="sr-only">(changed)</span>}
     </span>
   );

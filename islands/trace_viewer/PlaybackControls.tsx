@@ -3,7 +3,6 @@ import type { StepSelection } from "./use_steps.ts";
 interface ControlsProps {
   readonly steps: StepSelection;
   readonly eventCount: number;
-  readonly onKey: (key: KeyboardEvent) => void;
 }
 
 const BACK_ICON_PATH = "M13 5l-7 5 7 5z";
@@ -12,30 +11,27 @@ const PLAY_ICON_PATH = "M6 4l10 6-10 6z";
 const PAUSE_ICON_PATH = "M7 5v10M13 5v10";
 
 /** Buttons to step through the run and to play it. */
-export function PlaybackControls({ steps, eventCount, onKey }: ControlsProps) {
+export function PlaybackControls({ steps, eventCount }: ControlsProps) {
   const { row, isPlaying, step, togglePlayback } = steps;
   return (
-    <div class="trace-controls">
-      {/* The space key presses the button that has the focus. */}
-      <div class="contents" onKeyDown={(key) => key.key !== " " && onKey(key)}>
-        <IconButton
-          label="Back"
-          path={BACK_ICON_PATH}
-          isDisabled={row === 0}
-          onClick={() => step(-1)}
-        />
-        <IconButton
-          label={isPlaying ? "Pause" : "Play"}
-          path={isPlaying ? PAUSE_ICON_PATH : PLAY_ICON_PATH}
-          onClick={togglePlayback}
-        />
-        <IconButton
-          label="Next"
-          path={NEXT_ICON_PATH}
-          isDisabled={row === eventCount - 1}
-          onClick={() => step(1)}
-        />
-      </div>
+    <div class="trace-controls" onKeyDown={steps.handleKey}>
+      <IconButton
+        label="Back"
+        path={BACK_ICON_PATH}
+        isDisabled={row === 0}
+        onClick={() => step(-1)}
+      />
+      <IconButton
+        label={isPlaying ? "Pause" : "Play"}
+        path={isPlaying ? PAUSE_ICON_PATH : PLAY_ICON_PATH}
+        onClick={togglePlayback}
+      />
+      <IconButton
+        label="Next"
+        path={NEXT_ICON_PATH}
+        isDisabled={row === eventCount - 1}
+        onClick={() => step(1)}
+      />
       <span class="trace-count">{row + 1} of {eventCount}</span>
     </div>
   );

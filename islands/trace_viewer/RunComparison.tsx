@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { DataText } from "@/components/DataText.tsx";
-import { describeEvent } from "@/explanations/story/describe_event.ts";
+import { SentenceText } from "@/components/story/SentenceText.tsx";
 import { isReactionMissing } from "@/explanations/story/describe_failed_event.ts";
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
-import { nameNode } from "@/engine/counterexamples/name_node.ts";
-import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";
+import type { Counterexample, TraceEvent } from "@/engine/types.ts";
+import type { Story } from "@/explanations/story/story.ts";
+import { tellStory } from "@/explanations/story/tell_story.ts";
 import { ApiError, readReferenceRun } from "../workspace/api_client.ts";
 import { alignRuns } from "./align_runs.ts";
 import { describeDiskAtRestart, isDiskEffect } from "./describe_disk_at_restart.ts";
@@ -66,7 +66,7 @@ function ComparisonTable(
   },
 ) {
   const [showsAll, setShowsAll] = useState(false);
-  const { run, difference, message, allRows, differenceIndex } = useMemo(
+  const { run, story, correctStory, difference, message, allRows, differenceIndex } = useMemo(
     () => compareRuns(counterexample, correctEvents),
     [counterexample, correctEvents],
   );
@@ -90,7 +90,7 @@ function ComparisonTable(
           {rows.map(({ row, otherRow }, index) => (
             <tr key={index} class="border-b border-line align-top">
               <EventCell
-                trace={counterexample.trace}
+                story={story}
                 row={row}
                 events={run.events}
                 differsAt={difference?.row}
@@ -99,7 +99,7 @@ function ComparisonTable(
                   : "Your run is shown up to here."}
               />
               <EventCell
-                trace={counterexample.trace}
+                story={correctStory}
                 row={otherRow}
                 events={correctEvents}
                 differsAt={difference?.otherRow}
@@ -143,20 +143,31 @@ function compareRuns(counterexample: Counterexample, correctEvents: readonly Tra
   const message = difference === undefined
     ? describeSameRuns(run, correctEvents)
     : `${difference.message} ${describeDiskAtRestart(counterexample, difference.row)}`.trim();
-  return { run, difference, message, allRows, differenceIndex: Math.max(0, differenceIndex) };
+  const story = tellStory(counterexample);
+  const correctStory = tellCorrectRun(counterexample, correctEvents);
+  return {
+    run,
+    story,
+    correctStory,
+    difference,
+    message,
+    allRows,
+    differenceIndex: Math.max(0, differenceIndex),
+  };
 }
 
-/** Removes private state from an event, except for what the node writes to its disk. */
-function redactExceptDisk(event: TraceEvent): TraceEvent {
-  const effects = event.effects.flatMap((effect) =>
-    isDiskEffect(effect) ? [effect] : redactPrivateState({ ...event, effects: [effect] }).effects
-  );
-  return { ...redactPrivateState(event), effects };
+/** Tells the run of the correct program, which has the same nodes and schedule, and no failure. */
+function tellCorrectRun(
+  { check, plan, seed, schedule, trace }: Counterexample,
+  events: readonly TraceEvent[],
+): Story {
+  const run = { check, plan, seed, schedule, program: "", culprit: 0, slice: [] };
+  return tellStory({ ...run, trace: { ...trace, events } }, { isOthers: true });
 }
 
 /** An event of one of the runs, with its step. */
-function EventCell({ trace, row = -1, events, differsAt, endText, isAbsent = false }: {
-  readonly trace: Pick<Trace, "roles">;
+function EventCell({ story, row = -1, events, differsAt, endText, isAbsent = false }: {
+  readonly story: Story;
   /** Index of the event. Default: the cell is empty. */
   readonly row: number | undefined;
   readonly events: readonly TraceEvent[];
@@ -181,49 +192,16 @@ function EventCell({ trace, row = -1, events, differsAt, endText, isAbsent = fal
           ? "Nothing happens here."
           : row === events.length && <span class="text-muted">{endText}</span>
         : (
-          <EventText
-            trace={trace}
-            event={redactExceptDisk(event)}
-            threw={event.threw}
-            class={isFirstDifference ? "block" : "trace-two-lines"}
-          />
+          <>
+            <span class="tabular-nums text-muted">
+              <span class="sr-only">step</span> {event.step}
+            </span>{" "}
+            <SentenceText sentence={story.tellStep(row + 1).sentence} />
+          </>
         )}
       {isFirstDifference && (
         <strong class="block text-[0.8125rem] text-warn">first difference</strong>
       )}
     </td>
-  );
-}
-
-function EventText({ trace, event, threw, class: className }: {
-  trace: Pick<Trace, "roles">;
-  event: TraceEvent;
-  threw: string | undefined;
-  /** CSS class of each line. */
-  class: string;
-}) {
-  const { action, effects } = describeEvent({ ...event, threw }, trace);
-  return (
-    <>
-      <span class={className}>
-        <span class="tabular-nums text-muted">
-          <span class="sr-only">step</span> {event.step}
-        </span>{" "}
-        {event.node !== null && (
-          <strong class="font-mono text-[0.8125rem]">{nameNode(trace, event.node)}</strong>
-        )} {action.text}{" "}
-        <code class="text-[0.8125rem]">
-          <DataText text={action.data} />
-        </code>
-      </span>
-      {effects.map(({ text, data }, index) => (
-        <span key={index} class={`pl-3 ${className}`}>
-          {text}{" "}
-          <code class="text-[0.8125rem]">
-            <DataText text={data} />
-          </code>
-        </span>
-      ))}
-    </>
   );
 }

@@ -5,7 +5,9 @@ import type { Continuation } from "@/engine/counterexamples/replay_request.ts";
 import type { BranchPoint } from "@/engine/counterexamples/split_schedule.ts";
 import type { Action, TraceEvent } from "@/engine/types.ts";
 import { collectMessages } from "@/components/story/collect_messages.ts";
-import { CHOICE_GROUPS, describeChoice, describeFault } from "./describe_choice.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
+import type { Story } from "@/explanations/story/story.ts";
+import { CHOICE_GROUPS, describeChoice } from "./describe_choice.ts";
 import { listChoices, listFaults, NOTHING_HAPPENS } from "./list_choices.ts";
 import { findScriptedPeers } from "./scripted_peers.ts";
 import type { Replayer } from "./use_replayer.ts";
@@ -24,6 +26,7 @@ interface WhatIfProps {
   /** Returns the programs with which the run can continue. */
   readonly listPrograms: () => readonly ReplayProgram[];
   readonly steps: StepSelection;
+  readonly story: Story;
 }
 
 /** A program with which a run can continue. */
@@ -40,7 +43,7 @@ const CONTINUATION_LABELS: Readonly<Record<Continuation, string>> = {
 };
 
 /** Lets the reader choose another action at the selected step, and continues the run from there. */
-export function WhatIf({ branches, replayer, event, listPrograms, steps }: WhatIfProps) {
+export function WhatIf({ branches, replayer, event, listPrograms, steps, story }: WhatIfProps) {
   const [isInstead, setInstead] = useState(true);
   const [pickedKey, setPickedKey] = useState("");
   const [then, setThen] = useState<Continuation>("rest");
@@ -70,6 +73,7 @@ export function WhatIf({ branches, replayer, event, listPrograms, steps }: WhatI
     >
       <BranchPointSelect
         turn={turn}
+        story={story}
         run={run}
         onPick={(next) => {
           setInstead(next.isInstead);
@@ -111,9 +115,10 @@ export function WhatIf({ branches, replayer, event, listPrograms, steps }: WhatI
  * Select box for the event that the choice replaces or follows: the selected one, or any fault of
  * the run.
  */
-function BranchPointSelect({ turn: { step, isInstead }, run: { counterexample }, onPick }: {
+function BranchPointSelect({ turn: { step, isInstead }, run: { counterexample }, story, onPick }: {
   readonly turn: BranchPoint;
   readonly run: RunBranch;
+  readonly story: Story;
   readonly onPick: (turn: BranchPoint) => void;
 }) {
   const faults = listFaults(counterexample.trace.events, counterexample.culprit)
@@ -133,7 +138,7 @@ function BranchPointSelect({ turn: { step, isInstead }, run: { counterexample },
         <optgroup label="Instead of a fault">
           {faults.map((fault) => (
             <option key={fault.step} value={fault.step}>
-              instead of step {fault.step}: {describeFault(fault, counterexample.trace)}
+              instead of step {fault.step}: {formatSentence(story.tellStep(fault.step).sentence)}
             </option>
           ))}
         </optgroup>

@@ -40,10 +40,6 @@ export interface NodeView {
   readonly disk: Map<string, StoredValue>;
   /** Time at which each timer fires, by name, in virtual milliseconds. */
   readonly timers: Map<string, number>;
-  /** Data of the program's latest note for each label. */
-  readonly notes: Map<string, unknown>;
-  /** Types of those notes. Absent if none has any. */
-  noteTypes?: DataTypes;
 }
 
 /** The state of all nodes after an event. */
@@ -59,11 +55,47 @@ export interface ClusterState {
  * be wrong.
  */
 export function computeClusterState(
-  counterexample: Counterexample,
+  { trace, schedule }: Counterexample,
   eventCount: number,
   start: readonly InitialNodeState[] = [],
 ): ClusterState {
-  return replayStates({ counterexample, start }, eventCount, () => {});
+  const { provided } = trace;
+  const scriptedPeers = provided === undefined
+    ? findScriptedPeers(trace.events, start)
+    : new Set(trace.nodes.filter((id) => !runsProgram(provided[id])));
+  const nodes = trace.nodes.map((id) =>
+    createInitialView(
+      {
+        id,
+        name: nameNode(trace, id),
+        isScripted: scriptedPeers.has(id),
+        provided: provided?.[id],
+      },
+      start.find(({ node }) => node === id),
+    )
+  );
+  const viewsById = new Map(nodes.map((view) => [view.id, view]));
+  const cutLinks = new Set<string>();
+  const crashes = schedule.filter((action) => action.kind === "crash");
+  let crashCount = 0;
+  const erasedFields = new Map<NodeId, NodeView["fields"]>();
+  trace.events.slice(0, eventCount).forEach((event) => {
+    if (event.kind === "cut" || event.kind === "heal") setLinks(cutLinks, event);
+    if (event.kind === "settle") cutLinks.clear();
+    const view = event.node === null ? undefined : viewsById.get(event.node);
+    if (view === undefined) return;
+    const isPowerFailure = event.kind === "crash" && crashes[crashCount++]?.losesUnsynced === true;
+    // After a crash inside a handler, the trace only contains the fields that differ from those
+    // before the crash. So restore the fields from before the crash first.
+    if (event.kind === "restart") view.fields = erasedFields.get(view.id) ?? view.fields;
+    erasedFields.delete(view.id);
+    applyEvent(view, event, isPowerFailure);
+    if (event.torn) {
+      erasedFields.set(view.id, view.fields);
+      crash(view, !event.keepsCache);
+    }
+  });
+  return { nodes, cutLinks };
 }
 
 /**
@@ -96,55 +128,6 @@ export function isTimerLate(atMs: number, nowMs: number): boolean {
   return Math.round(atMs) < Math.round(nowMs);
 }
 
-/** Like `computeClusterState`, but also calls `onNode` with the node's state after each event. */
-export function replayStates(
-  { counterexample: { trace, schedule }, start }: {
-    readonly counterexample: Counterexample;
-    readonly start: readonly InitialNodeState[];
-  },
-  eventCount: number,
-  onNode: (view: NodeView, row: number) => void,
-): ClusterState {
-  const { provided } = trace;
-  const scriptedPeers = provided === undefined
-    ? findScriptedPeers(trace.events, start)
-    : new Set(trace.nodes.filter((id) => !runsProgram(provided[id])));
-  const nodes = trace.nodes.map((id) =>
-    createInitialView(
-      {
-        id,
-        name: nameNode(trace, id),
-        isScripted: scriptedPeers.has(id),
-        provided: provided?.[id],
-      },
-      start.find(({ node }) => node === id),
-    )
-  );
-  const viewsById = new Map(nodes.map((view) => [view.id, view]));
-  const cutLinks = new Set<string>();
-  const crashes = schedule.filter((action) => action.kind === "crash");
-  let crashCount = 0;
-  const erasedFields = new Map<NodeId, NodeView["fields"]>();
-  trace.events.slice(0, eventCount).forEach((event, row) => {
-    if (event.kind === "cut" || event.kind === "heal") setLinks(cutLinks, event);
-    if (event.kind === "settle") cutLinks.clear();
-    const view = event.node === null ? undefined : viewsById.get(event.node);
-    if (view === undefined) return;
-    const isPowerFailure = event.kind === "crash" && crashes[crashCount++]?.losesUnsynced === true;
-    // After a crash inside a handler, the trace only contains the fields that differ from those
-    // before the crash. So restore the fields from before the crash first.
-    if (event.kind === "restart") view.fields = erasedFields.get(view.id) ?? view.fields;
-    erasedFields.delete(view.id);
-    applyEvent(view, event, isPowerFailure);
-    onNode(view, row);
-    if (event.torn) {
-      erasedFields.set(view.id, view.fields);
-      crash(view, !event.keepsCache);
-    }
-  });
-  return { nodes, cutLinks };
-}
-
 /**
  * Returns a node's state before the first event. The trace does not contain it: without `start`,
  * the node's fields and timers are unknown, and left empty.
@@ -161,7 +144,6 @@ function createInitialView(
     ...start?.fieldTypes && { fieldTypes: start.fieldTypes },
     disk: new Map(),
     timers: new Map(start?.timers.map(({ name, atMs }) => [name, atMs])),
-    notes: new Map(),
   };
 }
 
@@ -195,7 +177,6 @@ function crash(view: NodeView, isPowerFailure: boolean): void {
   view.isPaused = false;
   view.fields = new Map();
   view.timers.clear();
-  view.notes.clear();
   for (const [key, { isDurable }] of view.disk) {
     if (isPowerFailure && !isDurable) view.disk.delete(key);
   }
@@ -206,10 +187,7 @@ function applyEffect(view: NodeView, effect: TraceEffect, timeMs: number): void 
   const stored = { value: payload, ...types && { types } };
   if (kind === "setTimer") view.timers.set(name, timeMs + Number(payload));
   else if (kind === "clearTimer") view.timers.delete(name);
-  else if (kind === "note") {
-    view.notes.set(name, payload);
-    if (types) view.noteTypes = { parts: { ...view.noteTypes?.parts, [name]: types } };
-  } else if (kind === "write") view.disk.set(name, { ...stored, isDurable: false });
+  else if (kind === "write") view.disk.set(name, { ...stored, isDurable: false });
   else if (kind === "save" || kind === "sync") {
     // Syncing one value also makes all earlier writes durable.
     for (const [key, each] of view.disk) view.disk.set(key, { ...each, isDurable: true });

@@ -1,9 +1,9 @@
-import { describeEvent, isNumberedTimer } from "@/explanations/story/describe_event.ts";
+import { nameMessageType } from "@/explanations/format_trace_data.ts";
+import { isNumberedTimer } from "@/explanations/story/describe_event.ts";
 import type { BranchRequest } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
-import type { Action, Counterexample, Roles, Trace, TraceEvent } from "@/engine/types.ts";
+import type { Action, Counterexample, Roles, TraceEvent } from "@/engine/types.ts";
 import { collectMessages, type MessagePath } from "@/components/story/collect_messages.ts";
-import { labelMessage, shortenLabel } from "./label_message.ts";
 import { matchesRecordedAction, NOTHING_HAPPENS } from "./list_choices.ts";
 
 /** Heading of the group in which an alternative action is listed, by the action's kind. */
@@ -22,9 +22,6 @@ export const CHOICE_GROUPS: Readonly<Record<Action["kind"], string>> = {
   skew: "A clock",
   command: "A client",
 };
-
-/** Maximum length of a message's label, so that the list of alternatives stays readable. */
-const MESSAGE_CHARS_MAX = 36;
 
 /**
  * Describes an alternative action in a few words.
@@ -49,7 +46,7 @@ export function describeChoice(
     case "duplicate": {
       const { from, to, ordinal } = choice.message;
       const message = messages.find((each) => each.name === `${from}>${to}#${ordinal}`);
-      const label = `${formatShortLabel(message)}${formatSendStep(message, messages)}`;
+      const label = nameMessage(message);
       if (choice.kind === "deliver") return `${name(to)} receives ${label} from ${name(from)}`;
       const fateText = choice.kind === "drop" ? "is lost" : "is duplicated";
       return `${label} from ${name(from)} to ${name(to)} ${fateText}`;
@@ -59,9 +56,7 @@ export function describeChoice(
       return `${name(choice.node)}'s ${timer}timer fires at ${Math.round(choice.atMs)} ms`;
     }
     case "crash":
-      return `${name(choice.node)} ${
-        choice.losesUnsynced ? "crashes and loses unsynced data" : "crashes"
-      }`;
+      return `${name(choice.node)} ${choice.losesUnsynced ? "has a power failure" : "crashes"}`;
     case "restart":
       return `${name(choice.node)} restarts`;
     case "pause":
@@ -96,33 +91,9 @@ export function describeBranch(
   return choicesText === undefined ? latestText : `${choicesText}, and then ${latestText}`;
 }
 
-function formatShortLabel(message: MessagePath | undefined): string {
+/** Names a message by its type, and by the step whose row in the story says more about it. */
+function nameMessage(message: MessagePath | undefined): string {
   if (message === undefined) return "a message";
-  const { text, isReply } = labelMessage(message.payload, message.types);
-  const label = shortenLabel(text, ({ length }) => length <= MESSAGE_CHARS_MAX);
-  return isReply ? `the reply “${label}”` : label;
-}
-
-/**
- * Returns the step at which a message was sent, if the same link has another message with the same
- * label. Otherwise, returns "".
- */
-function formatSendStep(
-  message: MessagePath | undefined,
-  messages: readonly MessagePath[],
-): string {
-  if (message === undefined || message.sentRow < 0) return "";
-  const hasSameLabel = messages.some((other) =>
-    other.from === message.from && other.to === message.to && other.sentRow !== message.sentRow &&
-    formatShortLabel(other) === formatShortLabel(message)
-  );
-  return hasSameLabel ? ` (sent at step ${message.sentRow + 1})` : "";
-}
-
-/** Describes a fault of a run: "n1 crashes", "a message from n1 to n2 is lost". */
-export function describeFault(event: TraceEvent, trace: Pick<Trace, "roles">): string {
-  const { text } = describeEvent(event, trace).action;
-  const name = event.node && nameNode(trace, event.node);
-  const crash = event.kind === "restart" ? "crashes during its restart" : "crashes";
-  return [name, event.torn ? crash : text].filter(Boolean).join(" ");
+  const type = nameMessageType(message.payload, message.types) ?? "a message";
+  return message.sentRow < 0 ? type : `${type} (sent at step ${message.sentRow + 1})`;
 }

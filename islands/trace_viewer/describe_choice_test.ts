@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { Action } from "@/engine/types.ts";
 import { collectMessages } from "@/components/story/collect_messages.ts";
-import { describeBranch, describeChoice, describeFault } from "./describe_choice.ts";
+import { describeBranch, describeChoice } from "./describe_choice.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";
 import {
   createTestCounterexample,
@@ -19,27 +19,18 @@ const deliver: Action = {
   atMs: 0,
 };
 
-Deno.test("describeChoice() names a message as the diagram does", () => {
+Deno.test("describeChoice() names a message by its type and the step that sent it", () => {
   const unknown = { ...deliver, message: { ...deliver.message, ordinal: 9 } };
 
-  assert.equal(describeChoice(deliver, { messages }), "n2 receives RequestVote 3 from n1");
+  assert.equal(
+    describeChoice(deliver, { messages }),
+    "n2 receives RequestVote (sent at step 1) from n1",
+  );
   assert.equal(
     describeChoice({ ...deliver, kind: "drop" }, { messages }),
-    "RequestVote 3 from n1 to n2 is lost",
+    "RequestVote (sent at step 1) from n1 to n2 is lost",
   );
   assert.equal(describeChoice(unknown, { messages }), "n2 receives a message from n1");
-});
-
-Deno.test("describeChoice() tells messages with the same label apart by the steps that sent them", () => {
-  const again = createTestEvent(2, {
-    effects: [{ kind: "send", message: "n1>n2#2", to: "n2", payload: { ...request, extra: 1 } }],
-  });
-  const equalFlights = collectMessages(createTestCounterexample([sendingEvent, again]).trace);
-
-  assert.equal(
-    describeChoice(deliver, { messages: equalFlights }),
-    "n2 receives RequestVote 3 (sent at step 1) from n1",
-  );
 });
 
 Deno.test("describeChoice() distinguishes a crash from a power failure", () => {
@@ -48,7 +39,7 @@ Deno.test("describeChoice() distinguishes a crash from a power failure", () => {
 
   assert.deepEqual([crash(false), crash(true)], [
     "n1 crashes",
-    "n1 crashes and loses unsynced data",
+    "n1 has a power failure",
   ]);
 });
 
@@ -61,8 +52,6 @@ Deno.test("describeChoice() says what differs if an event is replaced by itself"
   });
 
   assert.equal(describeChoice(deliver, { messages }, crashed), "n2 does not crash");
-  assert.equal(describeFault(crashed, {}), "n2 crashes");
-  assert.equal(describeFault({ ...crashed, kind: "restart" }, {}), "n2 crashes during its restart");
 });
 
 Deno.test("describeBranch() names all choices, the latest one last", () => {
@@ -86,6 +75,6 @@ Deno.test("describeChoice() names nodes by their roles", () => {
 
   assert.equal(
     describeChoice(deliver, { messages, roles }),
-    "Shop n2 receives RequestVote 3 from Bank n1",
+    "Shop n2 receives RequestVote (sent at step 1) from Bank n1",
   );
 });

@@ -1,4 +1,4 @@
-import { describeEvent } from "@/explanations/story/describe_event.ts";
+import { describeEventFully } from "@/explanations/story/describe_event.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
 import { canonicalText } from "@/engine/monitors/canonical_text.ts";
 import type { Data, TraceEffect, TraceEvent } from "@/engine/types.ts";
@@ -93,7 +93,7 @@ function findFailedReaction(run: Omit<RunPair, "nodes">, row: number): EventPair
 }
 
 function describeExtraTimer(event: TraceEvent): string {
-  const name = describeEvent(event).action.data;
+  const name = describeEventFully(event, {}).action.data;
   return `At step ${event.step}, ${describeAction(event)}. Your program: ` +
     `${describeEffects(event)}. A correct program does nothing here: no timer ` +
     `${name === "" ? "" : `${name} `}is due.`;
@@ -244,13 +244,15 @@ function describeReactions(
 }
 
 function describeAction(event: TraceEvent): string {
-  const { text, data } = describeEvent(event).action;
+  const { text, data } = describeEventFully(event, {}).action;
   return [event.node, text, data].filter(Boolean).join(" ");
 }
 
 /** Describes the effects of `event`. `completeEvent` is the same event with all its effects. */
 function describeEffects(event: TraceEvent, completeEvent = event): string {
-  const texts = describeEvent(event).effects.map(({ text, data }) => `${text} ${data}`.trim());
+  const texts = describeEventFully(event, {}).effects.map(({ text, data }) =>
+    `${text} ${data}`.trim()
+  );
   if (texts.length > 0) return texts.join(", ");
   return completeEvent.effects.some(isVisibleEffect) ? "sends nothing else" : "sends nothing";
 }

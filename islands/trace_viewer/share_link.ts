@@ -178,7 +178,12 @@ function isTrace(value: unknown): boolean {
   return isObject(value) && value.version === TRACE_VERSION && isList(value.nodes, isText) &&
     Object.values(value.roles ?? {}).every(isText) &&
     Object.values(value.provided ?? {}).every(isProvidedCode) &&
-    isList(value.events, isEvent) && (value.events as unknown[]).length > 0;
+    isList(value.events, isEvent) && isNumbered(value.events as Fields[]);
+}
+
+/** Returns whether there are steps, from 1 without gaps. A story finds them by their numbers. */
+function isNumbered(events: readonly Fields[]): boolean {
+  return events.length > 0 && events.every(({ step }, index) => step === index + 1);
 }
 
 function isEvent(value: unknown): boolean {

@@ -10,7 +10,6 @@ import type {
 import type { Counterexample } from "@/engine/types.ts";
 import { collectMessages } from "@/components/story/collect_messages.ts";
 import { describeBranch } from "./describe_choice.ts";
-import { findStartStep } from "@/explanations/story/find_start_step.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";
 import { listShownNodes } from "./list_shown_nodes.ts";
 import type { SharedRun } from "./share_link.ts";
@@ -23,8 +22,8 @@ import type { Replayer } from "./use_replayer.ts";
 export interface RunBranch extends SharedRun {
   /** Description of all chosen alternatives; absent for the original run. */
   readonly choicesText?: string;
-  /** Index of the event that is selected initially. */
-  readonly startRow: number;
+  /** Index of the event that is selected initially. Default: the story's choice. */
+  readonly startRow?: number;
   /** Program of the run; empty if it is not available. */
   readonly source: string;
   /** Executed lines by step; empty if unknown. */
@@ -85,7 +84,6 @@ export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches
 
   const originalRun: RunBranch = {
     ...shared,
-    startRow: findStartStep(counterexample) - 1,
     source: counterexample.program,
     lines: replayedRun?.lines ?? EMPTY_LIST,
     logs: replayedRun?.logs ?? EMPTY_LIST,

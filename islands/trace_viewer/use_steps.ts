@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import type { EndRow } from "@/explanations/story/story.ts";
 
 /** Interval between two events during playback. */
 const PLAYBACK_INTERVAL_MS = 900;
@@ -7,12 +8,15 @@ const PLAYBACK_INTERVAL_MS = 900;
 export interface StepSelection {
   /** Index of the selected event. */
   readonly row: number;
+  /** The row after the last step of a stall, if the reader has selected one in place of the event. */
+  readonly endRow: EndRow | undefined;
   readonly isPlaying: boolean;
   /** False until the reader selects an event. */
   readonly hasMoved: boolean;
   /** How often the reader has selected an event. */
   readonly selectionCount: number;
   go(row: number): void;
+  goToEnd(endRow: EndRow): void;
   /**
    * Selects the next or previous event that the diagram shows. If there is none, selects the hidden
    * event next to the current one.
@@ -21,6 +25,7 @@ export interface StepSelection {
   /** Starts or pauses playback. */
   togglePlayback(): void;
   pause(): void;
+  handleKey(key: KeyboardEvent): void;
 }
 
 export interface StepsOptions {
@@ -35,6 +40,7 @@ export interface StepsOptions {
 export function useSteps(options: StepsOptions): StepSelection {
   const { eventCount, startRow, startsPlaying, isShown, isVisible } = options;
   const [row, setRow] = useState(startRow);
+  const [endRow, setEndRow] = useState<EndRow>();
   const [isPlaying, setPlaying] = useState(false);
   const [selectionCount, setSelectionCount] = useState(startsPlaying ? 1 : 0);
   const findShownRow = (by: 1 | -1, from = row) => {
@@ -56,32 +62,37 @@ export function useSteps(options: StepsOptions): StepSelection {
   }, [isPlaying, row]);
   const go = (to: number) => {
     setPlaying(false);
+    setEndRow(undefined);
     setSelectionCount(selectionCount + 1);
     setRow(Math.max(0, Math.min(eventCount - 1, to)));
   };
-  return {
+  const steps: StepSelection = {
     row,
+    endRow,
     isPlaying,
     hasMoved: selectionCount > 0,
     selectionCount,
     go,
+    goToEnd(to) {
+      setPlaying(false);
+      setEndRow(to);
+    },
     step: (by) => go(findShownRow(by)),
     togglePlayback() {
       // Playback at the last event starts from the beginning.
       if (!isPlaying && findShownRow(1) === row) setRow(findShownRow(1, -1));
+      setEndRow(undefined);
       setSelectionCount(selectionCount + 1);
       setPlaying(!isPlaying);
     },
     pause: () => setPlaying(false),
+    handleKey: (key) => handleKey(key, steps, eventCount),
   };
+  return steps;
 }
 
-/** Returns the action of each keyboard shortcut in the diagram of a run. */
-export function createKeyActions(
-  steps: StepSelection,
-  eventCount: number,
-): Readonly<Record<string, () => void>> {
-  return {
+function handleKey(key: KeyboardEvent, steps: StepSelection, eventCount: number): void {
+  const actions: Readonly<Record<string, () => void>> = {
     ArrowDown: () => steps.step(1),
     ArrowRight: () => steps.step(1),
     ArrowUp: () => steps.step(-1),
@@ -90,4 +101,9 @@ export function createKeyActions(
     End: () => steps.go(eventCount - 1),
     " ": steps.togglePlayback,
   };
+  if (key.ctrlKey || key.metaKey || key.altKey || !Object.hasOwn(actions, key.key)) return;
+  // The space key presses the button that has the focus.
+  if (key.key === " " && key.target instanceof HTMLButtonElement) return;
+  key.preventDefault();
+  actions[key.key]();
 }

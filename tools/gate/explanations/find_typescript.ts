@@ -87,7 +87,7 @@ function listStateTexts(
   return [...events.entries()].slice(-TABLES_MAX).flatMap(([row, event]) => {
     const state = computeClusterState(counterexample, row + 1, start);
     const currentNode = findCurrentNode(state, events, row);
-    const props = { event, state, currentNode, inFlight: [], children: null };
+    const props = { event, state, currentNode, inFlight: [] };
     const table = renderToString(h(NodeStates, props));
     return table.replace(/<[^>]*>/g, "\n").replaceAll("&quot;", '"');
   });
