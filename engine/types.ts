@@ -235,6 +235,13 @@ export interface Violation {
   readonly exception?: NodeException;
   /** If answers contradict each other: the operations that show it, in the order of their calls. */
   readonly operations?: readonly ClientOperation[];
+  /**
+   * If the monitor's own calls of the program show the violation: how many of the last calls of each
+   * function the trace gets, as in `{ merge: 2 }`. With a `position`, it gets the call that threw.
+   */
+  readonly lastCalls?: Readonly<Record<string, number>>;
+  /** Like `lastCalls`: the trace gets the calls of this many objects that the monitor created last. */
+  readonly lastObjects?: number;
 }
 
 /** A part of the sentence that explains a failure. */
@@ -357,6 +364,33 @@ export interface TraceEvent {
   readonly prevented?: readonly TraceEffect[];
   /** If `torn`: true if writes that were not synced survived. Otherwise, the power failed. */
   readonly keepsCache?: true;
+  /** The node's calls of a program that is a library. Older traces and very long ones lack them. */
+  readonly calls?: readonly TraceCall[];
+  /** At the culprit: the check's own calls that show the failure. */
+  readonly checkCalls?: readonly TraceCall[];
+}
+
+/** A call of a function or method of the program. It has either `result` or `threw`. */
+export interface TraceCall {
+  readonly name: string;
+  /** If a check calls a method: which of its objects it calls, in the order of creation, from 0. */
+  readonly object?: number;
+  readonly arguments: readonly TraceArgument[];
+  readonly result?: TracePayload;
+  readonly threw?: string;
+  /** Number of calls in a row with these arguments. Only the last one is described. Default: 1. */
+  readonly count?: number;
+}
+
+/** A value of the program, as JSON data. */
+export interface TracePayload {
+  readonly payload: unknown;
+  readonly types?: DataTypes;
+}
+
+export interface TraceArgument extends TracePayload {
+  /** The argument after the call, if the call has changed it. */
+  readonly changedTo?: TracePayload;
 }
 
 export interface TraceEffect {
@@ -390,6 +424,8 @@ export interface ProvidedCode {
   readonly isData?: true;
   /** True if all nodes share one object, which has neither timers nor a disk. */
   readonly isShared?: true;
+  /** True if the wrapper calls the program with plain data only. Traces then have these calls. */
+  readonly isLibrary?: true;
   /** Names of the wrapper's own timers. */
   readonly timers?: readonly string[];
   /** Beginnings of the wrapper's own keys on the disk. */

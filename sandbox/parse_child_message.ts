@@ -104,6 +104,18 @@ const readEffect = objectReader({
   types: typesField,
 });
 
+const VALUE_FIELDS = { payload: readData, types: typesField };
+const valueField = optionalField(objectReader(VALUE_FIELDS));
+
+const readCall = objectReader({
+  name: readName,
+  object: optionalField(readStep),
+  arguments: listReader(objectReader({ ...VALUE_FIELDS, changedTo: valueField }), 1_000),
+  result: valueField,
+  threw: optionalField(textReader(TEXT_LENGTH_MAX)),
+  count: optionalField(readStep),
+});
+
 const readEvent = objectReader({
   step: readStep,
   timeMs: readAtMs,
@@ -129,6 +141,8 @@ const readEvent = objectReader({
   torn: optionalField(readFlag),
   prevented: optionalField(listReader(readEffect, LIST_LENGTH_MAX)),
   keepsCache: optionalField(choiceReader(true)),
+  calls: optionalField(listReader(readCall, LIST_LENGTH_MAX)),
+  checkCalls: optionalField(listReader(readCall, LIST_LENGTH_MAX)),
 }) as Reader<TraceEvent>;
 
 const readOperation = objectReader({
@@ -190,6 +204,7 @@ const readProvidedCode = objectReader({
   field: optionalField(readName),
   isData: trueField,
   isShared: trueField,
+  isLibrary: trueField,
   timers: optionalField(readIds),
   keys: optionalField(readIds),
   types: optionalField(readIds),

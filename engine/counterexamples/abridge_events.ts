@@ -61,7 +61,7 @@ export function isSameEvent(one: TraceEvent, other: TraceEvent | undefined): boo
 
 /**
  * Older traces do not describe a crash inside a handler, have null for undefined, list other changes
- * of fields, and have no types.
+ * of fields, and have neither types nor calls.
  */
 function formatEssentials(event: TraceEvent): string {
   const essentials = {
@@ -71,6 +71,8 @@ function formatEssentials(event: TraceEvent): string {
     changes: undefined,
     types: undefined,
     fieldTypes: undefined,
+    calls: undefined,
+    checkCalls: undefined,
     effects: event.effects.map((effect) => ({ ...effect, types: undefined })),
   };
   return JSON.stringify(essentials, (_key, value) => value === UNDEFINED_TEXT ? null : value);

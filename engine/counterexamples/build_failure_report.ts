@@ -4,6 +4,7 @@ import { type CheckResult, type Counterexample, TRACE_VERSION } from "../types.t
 import type { NodeId, Roles, TraceEvent, Violation } from "../types.ts";
 import { describeNode, listProvidedNodes } from "../world/recorder.ts";
 import { abridgeEvents } from "./abridge_events.ts";
+import { addCalls } from "./add_calls.ts";
 import { causalSlice } from "./causal_slice.ts";
 import { EVENTS_MAX, EVENTS_SHOWN } from "./events_shown.ts";
 import { findFirstNaN } from "./find_first_nan.ts";
@@ -26,7 +27,7 @@ export interface FailureReportOptions {
   readonly check: FailedCheck;
   readonly seed: number;
   readonly roles?: Roles;
-  /** The suite's exports. Without them, the output lacks that of the check's own calls. */
+  /** The suite's exports. Without them, the trace has no calls, and the check's calls no output. */
   readonly exports?: Suite["exports"];
   /** The failing run and its violation. */
   readonly run: ScenarioReplay & { readonly violation: Violation };
@@ -76,12 +77,12 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
     ...stall && { stall },
     ...firstNaN && { firstNaN },
   }, repeatable);
-  const trace = {
+  const trace = addCalls({
     ...counterexample.trace,
     nodes: listLanes(counterexample, namedNodes),
     ...roles && { roles },
     events: abridgeEvents(counterexample),
-  };
+  }, { ...repeatable, monitor, exports, violation });
   const lastStep = trace.events.length;
   const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
   return {

@@ -1,4 +1,5 @@
 import { abridgeEvents } from "./abridge_events.ts";
+import { addCalls } from "./add_calls.ts";
 import { readViolationDetails } from "./build_failure_report.ts";
 import { causalSlice } from "./causal_slice.ts";
 import { type BranchPoint, splitSchedule } from "./split_schedule.ts";
@@ -20,7 +21,9 @@ import type {
   Monitor,
   NodeId,
   Schedule,
+  Trace,
   TraceEvent,
+  Violation,
 } from "../types.ts";
 import type { World } from "../world/world.ts";
 
@@ -203,6 +206,8 @@ interface ReplaySetup {
    * failed check found its failure.
    */
   traceLines(schedule: Schedule, guest: LineTracingGuest): LineRecorder;
+  /** Adds the calls of a library to the trace of a schedule. */
+  addCalls(trace: Trace, schedule: Schedule, violation: Violation | undefined): Trace;
 }
 
 function setUpReplay({ suite, guest, seed, claim }: ReplayOptions): ReplaySetup | undefined {
@@ -217,6 +222,8 @@ function setUpReplay({ suite, guest, seed, claim }: ReplayOptions): ReplaySetup 
   ];
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext: RunContext = { guest, seed, slug: suite.slug, stats };
+  const { monitor } = found.check;
+  const { exports } = suite;
   const createReplayWorld = (recorder: Recorder, guest: Guest, monitors: readonly Monitor[]) =>
     createWorld({
       runContext: { ...runContext, guest },
@@ -244,14 +251,16 @@ function setUpReplay({ suite, guest, seed, claim }: ReplayOptions): ReplaySetup 
     },
     traceLines(schedule, guest) {
       const recorder = new LineRecorder(guest);
-      const { monitor } = found.check;
-      const { exports } = suite;
       const report = recorder.add.bind(recorder);
       const monitors = monitor === undefined
         ? []
         : [traceFailedCall({ monitor, runContext, scenario, guest, exports, report })];
       replay(createReplayWorld(recorder, guest, monitors), schedule);
       return recorder;
+    },
+    addCalls(trace, schedule, violation) {
+      const run = { runContext, scenario, seed: claim.seed, schedule };
+      return addCalls(trace, { ...run, exports, monitor, violation });
     },
   };
 }
@@ -308,7 +317,7 @@ function buildReplayedRun(
       seed: claim.seed,
       schedule: run.schedule,
       program: guest.source,
-      trace: { ...trace, events },
+      trace: setup.addCalls({ ...trace, events }, run.schedule, violation),
       culprit: failedAt ?? 0,
       slice: violation === undefined ? [] : causalSlice(events, violation.steps),
       ...violation && readViolationDetails(violation, events.length, world.nodes),

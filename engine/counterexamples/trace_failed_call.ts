@@ -1,6 +1,6 @@
 import type { MonitorFactory, RunContext, Scenario, Suite } from "../suite.ts";
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
-import type { Guest } from "../world/guest.ts";
+import { interceptCalls, type InterceptedCall } from "./intercept_calls.ts";
 import type { LineTracingGuest, LoggedValues } from "./replay_request.ts";
 
 /** The lines of the program that ran, in the order of their last execution, and its log output. */
@@ -33,7 +33,6 @@ export function traceFailedCall(options: FailedCallOptions): Monitor {
 
 class FailedCallTracer implements Monitor {
   readonly #guest: LineTracingGuest;
-  readonly #exports: Suite["exports"];
   readonly #report: ReportCode;
   readonly #monitor: Monitor;
   /**
@@ -46,9 +45,9 @@ class FailedCallTracer implements Monitor {
 
   constructor({ monitor, runContext, scenario, guest, exports, report }: FailedCallOptions) {
     this.#guest = guest;
-    this.#exports = exports;
     this.#report = report;
-    this.#monitor = monitor({ ...runContext, guest: this.#traceCalls() }, scenario);
+    const tracedGuest = interceptCalls(guest, exports, (call) => this.#traceCall(call));
+    this.#monitor = monitor({ ...runContext, guest: tracedGuest }, scenario);
     this.#takeExecutedCode();
   }
 
@@ -85,56 +84,14 @@ class FailedCallTracer implements Monitor {
     return { lines: this.#guest.takeLines(), logs: this.#guest.takeLogs() };
   }
 
-  /**
-   * Returns the program for the monitor, with functions and methods that remember what their last
-   * call ran.
-   */
-  #traceCalls(): Guest {
-    return {
-      ...this.#guest,
-      instantiate: () => {
-        const program = this.#guest.instantiate();
-        const traced = Object.entries(program).map(([name, value]) => {
-          const kind = this.#exports[name];
-          if (kind === "class") return [name, this.#traceClass(value as ProgramClass)];
-          return kind === "function"
-            ? [name, this.#traceFunction(name, value as ProgramFunction, program)]
-            : [name, value];
-        });
-        return Object.fromEntries(traced);
-      },
-    };
-  }
-
-  /** Returns a class whose objects pass each call on to an object of the program's class. */
-  #traceClass(type: ProgramClass): ProgramClass {
-    const traceObject = (object: object) =>
-      // The target is not the object itself, since a proxy may not replace methods of a frozen one.
-      new Proxy({}, {
-        get: (_, name) => {
-          const member = Reflect.get(object, name);
-          return typeof member === "function"
-            ? this.#traceFunction(String(name), member as ProgramFunction, object)
-            : member;
-        },
-      });
-    return new Proxy(class {} as ProgramClass, {
-      construct: (_, values) => traceObject(Reflect.construct(type, values)),
-    });
-  }
-
-  #traceFunction(name: string, call: ProgramFunction, program: unknown): ProgramFunction {
-    return (...values) => {
-      this.#takeExecutedCode();
-      try {
-        return Reflect.apply(call, program, values);
-      } finally {
-        this.#lastCalls.delete(name);
-        this.#lastCalls.set(name, this.#takeExecutedCode());
-      }
-    };
+  /** Makes a call of the monitor, and remembers what it ran. */
+  #traceCall({ name, proceed }: InterceptedCall): unknown {
+    this.#takeExecutedCode();
+    try {
+      return proceed();
+    } finally {
+      this.#lastCalls.delete(name);
+      this.#lastCalls.set(name, this.#takeExecutedCode());
+    }
   }
 }
-
-type ProgramFunction = (...values: unknown[]) => unknown;
-type ProgramClass = new (...values: unknown[]) => object;

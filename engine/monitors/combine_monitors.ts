@@ -20,6 +20,10 @@ class CombinedMonitor implements Monitor {
   }
 
   finish(): Violation | undefined {
-    return this.monitors.map((monitor) => monitor.finish?.()).find(Boolean);
+    // Stop at a violation, since it may refer to the last calls of the program.
+    for (const monitor of this.monitors) {
+      const violation = monitor.finish?.();
+      if (violation !== undefined) return violation;
+    }
   }
 }

@@ -34,7 +34,7 @@ export function judgeIdempotence<Body>(
     const message =
       `A new replica that merges ${describeStateOf(one)} shows ${shownBefore}. After merging ` +
       `the same state a second time, it shows ${sandbox.show(replica)}.`;
-    return violationAbout(message, [one]);
+    return { ...violationAbout(message, [one]), lastObjects: 1 };
   }
 }
 
@@ -52,7 +52,7 @@ export function judgeCommutativity<Body>(
       `shows ${sandbox.show(forwardReplica)}. In the opposite order, it shows ${
         sandbox.show(reverseReplica)
       }.`;
-    return violationAbout(message, [one, other]);
+    return { ...violationAbout(message, [one, other]), lastObjects: 2 };
   }
 }
 
@@ -67,11 +67,11 @@ export function judgeAssociativity<Body>(
       const left = sandbox.mergeInto(sandbox.merged(third), sandbox.merged(one, other));
       const right = sandbox.mergeInto(sandbox.merged(one), sandbox.merged(other, third));
       if (sandbox.text(left) === sandbox.text(right)) continue;
-      const message = `Let a be ${describeStateOf(one)}, b ${describeStateOf(other)} and c ` +
-        `${describeStateOf(third)}. Merging a with b first, and the result with c, shows ` +
-        `${sandbox.show(left)}. Merging b with c first, and the result with a, shows ` +
+      const message = `Take ${describeStateOf(one)}, ${describeStateOf(other)} and ` +
+        `${describeStateOf(third)}. Merging the first two, and the result with the third, shows ` +
+        `${sandbox.show(left)}. Merging the last two, and the result with the first, shows ` +
         `${sandbox.show(right)}.`;
-      return violationAbout(message, [one, other, third]);
+      return { ...violationAbout(message, [one, other, third]), lastObjects: 4 };
     }
   }
 }
@@ -93,7 +93,7 @@ export function judgeAbsorption<Body>(
           `${capitalize(describeStateOf(other))} should include ${describeStateOf(one)}. A new ` +
           `replica that merges only the newer state shows ${sandbox.show(newer)}. If it merges ` +
           `the older state first, it shows ${sandbox.show(both)}.`;
-        return violationAbout(message, [one, other]);
+        return { ...violationAbout(message, [one, other]), lastObjects: 2 };
       }
     }
     for (const duplicate of [one, other]) {
@@ -109,7 +109,7 @@ export function judgeAbsorption<Body>(
           describeStateOf(duplicate)
         } arrives, it shows ` +
         `${sandbox.show(replica)}.`;
-      return violationAbout(message, [one, other]);
+      return { ...violationAbout(message, [one, other]), lastObjects: 1 };
     }
   }
 }
@@ -135,7 +135,7 @@ export function judgeReading<Body>(states: readonly ObservedRead[], sandbox: Rep
       }. ` +
       "If its value and its state are read between the two merges, it shows " +
       `${sandbox.show(readReplica)}.`;
-    return violationAbout(message, [one, other]);
+    return { ...violationAbout(message, [one, other]), lastObjects: 2 };
   }
 }
 
@@ -157,14 +157,14 @@ function checkReadAfterUpdate<Body>(
   if (sandbox.text(replica) !== textBefore) {
     const message = `${subject} shows ${shownBefore}. After a call of state(), it shows ` +
       `${sandbox.show(replica)}.`;
-    return violationAbout(message, [one]);
+    return { ...violationAbout(message, [one]), lastObjects: 2 };
   }
   const secondCopy = sandbox.mergeInto(sandbox.create(), replica);
   if (sandbox.text(firstCopy) === sandbox.text(secondCopy)) return;
   const message = `${subject} returns different states from two calls of state() in a row. A new ` +
     `replica that merges the first one shows ${sandbox.show(firstCopy)}. With the second one, it ` +
     `shows ${sandbox.show(secondCopy)}.`;
-  return violationAbout(message, [one]);
+  return { ...violationAbout(message, [one]), lastObjects: 3 };
 }
 
 /** Checks that merging never changes its argument, and keeps no reference to it. */
@@ -194,7 +194,10 @@ export function judgeArguments<Body>(
         "that state was different."
       : `merge keeps a reference to its argument: after ${receiverText} merged ` +
         `${describeStateOf(other)}, its next updates changed that state too.`;
-    return violationAbout(message, one === undefined ? [other] : [one, other]);
+    return {
+      ...violationAbout(message, one === undefined ? [other] : [one, other]),
+      lastObjects: 1,
+    };
   }
 }
 
@@ -242,16 +245,23 @@ function findSharedState<Body>(
 ): Violation | undefined {
   sandbox.begin(() => `handing ${describeStateOf(other)} to ${describeReplica(one)}`, [other]);
   taker.merge(giver.state());
-  for (const [idle, active, names] of [[giver, taker, "ba"], [taker, giver, "ab"]] as const) {
+  // The rows of a trace name replicas in the order of their creation.
+  const older = one === undefined ? giver : taker;
+  const name = (replica: Replicated) => replica === older ? "a" : "b";
+  for (const [idle, active] of [[giver, taker], [taker, giver]]) {
     const shownBefore = sandbox.show(idle);
     const textBefore = sandbox.text(idle);
     applyProbes(sandbox, active);
     if (sandbox.text(idle) === textBefore) continue;
     const message =
-      `Replicas a and b share data: after a.merge(b.state()), an update at ${names[1]} changed ` +
-      `what ${names[0]} shows from ${shownBefore} to ${sandbox.show(idle)}. Here a is ` +
-      `${describeReplica(one)}, and b has ${describeStateOf(other)}.`;
-    return violationAbout(message, one === undefined ? [other] : [one, other]);
+      `Replicas a and b share data: after ${name(taker)}.merge(${name(giver)}.state()), an ` +
+      `update at ${name(active)} changed what ${name(idle)} shows from ${shownBefore} to ` +
+      `${sandbox.show(idle)}. Here ${name(taker)} is ${describeReplica(one)}, and ` +
+      `${name(giver)} has ${describeStateOf(other)}.`;
+    return {
+      ...violationAbout(message, one === undefined ? [other] : [one, other]),
+      lastObjects: 2,
+    };
   }
 }
 

@@ -32,7 +32,7 @@ abstract class Replica<Body> implements Node {
   knows: readonly string[] = [];
 
   constructor(readonly context: Context, program: Exports) {
-    markProvided(this, { field: "object", keys: [DISK_KEY] });
+    markProvided(this, { field: "object", keys: [DISK_KEY], isLibrary: true });
     const random = Object.freeze(() => context.random());
     this.object = this.type().create(program, context.id, random);
   }

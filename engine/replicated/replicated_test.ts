@@ -148,7 +148,7 @@ Deno.test("lawChecks() detect a replica that changes or keeps its arguments", ()
   );
   match(
     found["nothing-shared"],
-    /^Replicas a and b share data: after a\.merge\(b\.state\(\)\), an update at a changed what b/,
+    /^Replicas a and b share data: after b\.merge\(a\.state\(\)\), an update at b changed what a/,
   );
 });
 

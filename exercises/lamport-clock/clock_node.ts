@@ -76,7 +76,7 @@ export class ClockNode implements Node {
   held: readonly KeptTimestamp[] = [];
 
   constructor(context: Context, exports: Exports) {
-    markProvided(this, { field: "clock" });
+    markProvided(this, { field: "clock", isLibrary: true });
     this.context = context;
     this.program = exports as unknown as Program;
     const clock = new this.program.LamportClock(context.id);

@@ -142,7 +142,7 @@ export function checkPair(
       describeEvent(other)
     }. For their timestamps a and b, ` +
     `compare(a, b) returned ${quote(answer)} and must be negative.`;
-  return violationAbout(message, [one, other]);
+  return { ...violationAbout(message, [one, other]), lastCalls: { compare: 1 } };
 }
 
 /**
@@ -178,7 +178,7 @@ export const checkDistinctTimestamps: EventChecker = (event, earlier, program) =
     const message =
       `${describeEvent(one)} and ${describeEvent(event)} are different events, but for their ` +
       "timestamps a and b, compare(a, b) returned 0.";
-    return violationAbout(message, [one, event]);
+    return { ...violationAbout(message, [one, event]), lastCalls: { compare: 1 } };
   }
 };
 
@@ -189,5 +189,5 @@ export const checkSelfComparison: EventChecker = (event, _, program) => {
   const message =
     `compare returned ${quote(answer)} instead of 0 for the timestamp of ${describeEvent(event)} ` +
     "and a copy of it.";
-  return violationAbout(message, [event]);
+  return { ...violationAbout(message, [event]), lastCalls: { compare: 1 } };
 };

@@ -34,10 +34,8 @@ export const checkUnchangedArguments: HistoryChecker = (history, program) => {
       call();
       const changed = [one, other].find(({ clock }, index) => formatClock(clock) !== before[index]);
       if (changed === undefined) continue;
-      return violationAbout(`${name} changed the clock of ${describeEvent(changed)}.`, [
-        one,
-        other,
-      ]);
+      const message = `${name} changed the clock of ${describeEvent(changed)}.`;
+      return { ...violationAbout(message, [one, other]), lastCalls: { [name]: 1 } };
     }
   }
 };

@@ -102,11 +102,14 @@ export const suite: Suite = {
         for (const event of history) {
           const answer = program.compare(event.clock, event.clock);
           if (answer !== "equal") {
-            return violationAbout(
-              `compare returned "${answer}" instead of "equal" for the clock of ` +
-                `${describeEvent(event)} and itself.`,
-              [event],
-            );
+            return {
+              ...violationAbout(
+                `compare returned "${answer}" instead of "equal" for the clock of ` +
+                  `${describeEvent(event)} and itself.`,
+                [event],
+              ),
+              lastCalls: { compare: 1 },
+            };
           }
         }
       }),

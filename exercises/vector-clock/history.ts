@@ -13,6 +13,7 @@ import {
   type Violation,
 } from "@/engine/mod.ts";
 import { violationAbout } from "@/engine/replicated/mod.ts";
+import { findWrongMerge } from "./find_wrong_merge.ts";
 import type { Program, RecordedEvent } from "./replica.ts";
 
 /** An event and its place in the happens-before relation. */
@@ -208,10 +209,14 @@ function checkEvent(
       if (!orders.includes(expected)) continue;
       const answer = program.compare(first.clock, second.clock);
       if (answer === expected) continue;
-      const message = `${describeOrder(expected, first, second)}, but compare returned ${
-        quote(answer)
-      }.`;
-      return violationAbout(message, [first, second]);
+      const order = describeOrder(expected, first, second);
+      const past = [...earlier, event].filter(({ bit }) => ((one.past | event.past) & bit) !== 0n);
+      const cause = findWrongMerge(past, program);
+      const message = cause === undefined
+        ? `${order}, but compare returned ${quote(answer)} for their clocks.`
+        : `${cause.sentence} Then compare returned ${quote(answer)}, although ${order}.`;
+      const named = cause === undefined ? [first, second] : [cause.receipt, first, second];
+      return { ...violationAbout(message, named), lastCalls: { compare: 1 } };
     }
   }
 }

@@ -58,7 +58,7 @@ export class Replica implements Node {
   last: ReplicaMessage | undefined;
 
   constructor(context: Context, exports: Exports) {
-    markProvided(this, { field: "clock", isData: true });
+    markProvided(this, { field: "clock", isData: true, isLibrary: true });
     this.context = context;
     this.program = exports as unknown as Program;
     this.clock = this.program.create();

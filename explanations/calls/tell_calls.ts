@@ -1,26 +1,69 @@
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace, TraceEvent } from "@/engine/types.ts";
-import { selectTypes } from "@/engine/world/data_types.ts";
-import { formatData } from "../format_trace_data.ts";
-import { joinClauses, joinNames, type Sentence, words } from "../sentence.ts";
+import { joinClauses, type Sentence, words } from "../sentence.ts";
+import { LAMPORT_CLOCK_WORDS, VECTOR_CLOCK_WORDS } from "./clock_words.ts";
+import { describeCall, describeCalls, listCalls } from "./describe_calls.ts";
+import type { LibraryWords } from "./library_words.ts";
+import { createMonitorWords } from "./monitor_words.ts";
+import { createReplicaWords } from "./replica_words.ts";
+import { tellCheckCalls } from "./tell_check_calls.ts";
+import { ELECTION, FORUM, PAYMENTS, REGISTER, SHOPPING_LIST } from "./watched_systems.ts";
 
-const SLUG_PATTERN =
-  /^(lamport-clock|vector-clock|gcounter|pncounter|lww-register|orset-cart|judge-(causality|convergence|election|payments|register))$/;
+const WORDS_BY_SLUG: ReadonlyMap<string, LibraryWords> = new Map([
+  ["lamport-clock", LAMPORT_CLOCK_WORDS],
+  ["vector-clock", VECTOR_CLOCK_WORDS],
+  ["gcounter", createReplicaWords("counter")],
+  ["pncounter", createReplicaWords("counter")],
+  ["lww-register", createReplicaWords("register")],
+  ["orset-cart", createReplicaWords("cart")],
+  ["judge-causality", createMonitorWords(FORUM)],
+  ["judge-convergence", createMonitorWords(SHOPPING_LIST)],
+  ["judge-election", createMonitorWords(ELECTION)],
+  ["judge-payments", createMonitorWords(PAYMENTS)],
+  ["judge-register", createMonitorWords(REGISTER)],
+]);
 
-/** Tells a step of an exercise that calls the program like a library. Otherwise: undefined. */
+const HANDLED_KINDS: readonly TraceEvent["kind"][] = ["command", "deliver", "fire", "restart"];
+
+/**
+ * Tells a step of a clock, a CRDT or a checker: what happens, and the calls of the program. The caller
+ * adds a crash or an exception that ends the step. Returns undefined for faults and other exercises.
+ */
 export function tellCalls(event: TraceEvent, trace: Trace): Sentence | undefined {
-  const action = tellAction(event);
-  if (event.node === null || !action || !SLUG_PATTERN.test(trace.slug)) return undefined;
-  const notes = event.effects.filter(({ kind }) => kind === "note")
-    .map(({ name = "", payload, types }) => words`${name} ${{ code: formatData(payload, types) }}`);
-  const receivers = joinNames(event.effects.flatMap(({ to }) => to ?? []));
-  const clauses = joinClauses([action, ...notes, receivers ? words`tells ${receivers}` : []]);
-  return words`${{ actor: event.node, text: nameNode(trace, event.node) }} ${clauses}`;
+  const library = WORDS_BY_SLUG.get(trace.slug);
+  if (library === undefined || event.node === null || !HANDLED_KINDS.includes(event.kind)) return;
+  const actor = { actor: event.node, text: nameNode(trace, event.node) };
+  const actions = joinClauses([tellCause(event, library), ...library.tellActions(event)]);
+  const calls = tellNodeCalls(event, trace, library);
+  const checkCalls = tellCheckCalls(event.checkCalls ?? []);
+  return [
+    ...words`${actor} ${actions.length > 0 ? actions : "does nothing"}`,
+    ...calls.length > 0 ? words`: ${calls}` : [],
+    ...checkCalls.length > 0 ? words`; ${checkCalls}` : [],
+  ];
 }
 
-function tellAction({ kind, from = "", payload, types }: TraceEvent): Sentence | undefined {
-  if (kind === "deliver") return words`hears from ${from}`;
+/** Returns a noun for a message of these exercises, such as "state". Otherwise: undefined. */
+export function nameCallMessage(
+  payload: unknown,
+  { slug }: Pick<Trace, "slug">,
+): string | undefined {
+  return WORDS_BY_SLUG.get(slug)?.nameMessage(payload);
+}
+
+function tellCause({ kind, node, from, payload }: TraceEvent, library: LibraryWords): Sentence {
   if (kind === "restart") return words`comes back`;
-  if (kind !== "command") return undefined;
-  return words`gets ${{ code: formatData(Object(payload).body, selectTypes(types, "body")) }}`;
+  if (kind === "fire") return words`wakes up`;
+  if (kind !== "deliver") return [];
+  return words`gets ${from === node ? "its own" : `${from}'s`} ${library.nameMessage(payload)}`;
+}
+
+function tellNodeCalls(event: TraceEvent, trace: Trace, library: LibraryWords): Sentence {
+  const { calls, threw } = event;
+  if (!calls?.length) return library.tellNotes(event);
+  if (threw === undefined) return library.tellCalls(calls, event, trace);
+  const last = calls[calls.length - 1];
+  if (last.threw === undefined) return describeCalls(calls);
+  const earlier = calls.slice(0, -1).map(describeCall);
+  return joinClauses([...earlier, words`it runs ${listCalls([last])}`]);
 }

@@ -59,11 +59,13 @@ function runTest(
   count: number,
   { first, guest }: { readonly first: ClockEvent; readonly guest: Guest },
 ): Violation | undefined {
+  if (findMistake(test, guest, FEW_EVENTS_OR_NODES) !== undefined) return;
   const mistake = findMistake(test, guest, count);
-  if (mistake === undefined || findMistake(test, guest, FEW_EVENTS_OR_NODES) !== undefined) return;
+  if (mistake === undefined) return;
   const message = `After ${describeEvent(first)}, in a test without a network, ${mistake.text}.`;
   const nodes = [first.node, "n1", "n2", "n3"];
-  return { ...violationAbout(message, [first]), nodes, position: mistake.position };
+  const { position } = mistake;
+  return { ...violationAbout(message, [first]), nodes, position, lastCalls: { compare: 1 } };
 }
 
 function findMistake(test: Test, guest: Guest, count: number): LargeTestMistake | undefined {

@@ -279,7 +279,7 @@ const checkResultType: EventChecker = (event, earlier, program) => {
     const otherText = one === event ? "itself" : describeEvent(event);
     const message = `compare returned ${quote(answer)} instead of a number for the timestamps of ` +
       `${describeEvent(one)} and ${otherText}.`;
-    return violationAbout(message, [one, event]);
+    return { ...violationAbout(message, [one, event]), lastCalls: { compare: 1 } };
   }
 };
 
@@ -293,7 +293,7 @@ const checkAntisymmetry: EventChecker = (event, earlier, program) => {
     const message =
       `For the timestamps a and b of ${describeEvent(one)} and ${describeEvent(event)}, ` +
       `compare(a, b) returned ${quote(forward)} and compare(b, a) returned ${quote(backward)}.`;
-    return violationAbout(message, [one, event]);
+    return { ...violationAbout(message, [one, event]), lastCalls: { compare: 2 } };
   }
 };
 
@@ -316,13 +316,15 @@ const checkTransitivity: EventChecker = (event, earlier, program) => {
       if (one === other || order(one, other) !== direction || order(other, event) !== direction) {
         continue;
       }
+      // Repeat the first comparison, so that the last three calls are those of the cycle.
+      order(event, one);
       const cycle = [event, one, other];
       if (direction > 0) cycle.reverse();
       const [first, second, third] = cycle.map(describeEvent);
       const message =
         `For the timestamps a, b and c of ${first}, ${second} and ${third}, compare ` +
         "puts a before b, b before c, and c before a.";
-      return violationAbout(message, cycle);
+      return { ...violationAbout(message, cycle), lastCalls: { compare: 3 } };
     }
   }
 };
@@ -393,7 +395,7 @@ function compareWithSharedInstance(
           quote(sharedResult)
         } ` +
         `when one program created the clocks of ${names.join(" and ")}.`;
-      return violationAbout(message, [one, event]);
+      return { ...violationAbout(message, [one, event]), lastCalls: { compare: 2 } };
     }
     stamped.push({ ...event, stamp });
   }

@@ -96,7 +96,7 @@ class ContinuationMonitor implements Monitor {
     const violation = unlessTooLarge(() =>
       this.continueRun(this.firstEvent!, this.guest, this.count)
     );
-    return violation && { ...violation, label: "a larger test follows" };
+    return violation && { lastCalls: { compare: 1 }, ...violation, label: "a larger test follows" };
   }
 }
 
@@ -153,7 +153,7 @@ const exchangeClocks: Continuation = (first, guest, exchanges) => {
       if (mistake !== undefined) {
         const message = `${situationText}. For the clocks a and b of ${mistake.names}, ` +
           `compare(a, b) returned ${quote(mistake.answer)} instead of "${mistake.expected}".`;
-        return violationAbout(message, [first]);
+        return { ...violationAbout(message, [first]), lastCalls: { compare: 2 } };
       }
     } catch (error) {
       if (!(error instanceof GuestExceptionError)) throw error;
@@ -204,7 +204,7 @@ function mergeSamples(
       const message = `The clocks of ${first.node} after ${one.count} and after ${other.count} ` +
         `more events than ${describeEvent(first)} were merged. For the newer clock a, ` +
         `compare(a, merged) returned ${quote(answer)} instead of "equal".`;
-      return violationAbout(message, [first]);
+      return { ...violationAbout(message, [first]), lastCalls: { merge: 1 } };
     }
   }
 }

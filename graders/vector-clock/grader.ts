@@ -247,7 +247,7 @@ const checkResultType: HistoryChecker = (history, program) => {
     const message =
       `compare returned ${quote(answer)} for the clocks of ${describeEvent(one)} and ` +
       `${describeEvent(other)}.`;
-    return violationAbout(message, [one, other]);
+    return { ...violationAbout(message, [one, other]), lastCalls: { compare: 1 } };
   }
 };
 
@@ -258,7 +258,7 @@ const checkSelfComparison: HistoryChecker = (history, program) => {
     if (answer === "equal") continue;
     const message = `compare returned ${quote(answer)} instead of "equal" for the clock of ` +
       `${describeEvent(event)} and a copy of it.`;
-    return violationAbout(message, [event]);
+    return { ...violationAbout(message, [event]), lastCalls: { compare: 1 } };
   }
   const [first] = history;
   if (first === undefined) return;
@@ -268,7 +268,7 @@ const checkSelfComparison: HistoryChecker = (history, program) => {
     `compare(create(), create()) returned ${quote(answer)} instead of "equal": these ` +
     `are the clocks of two replicas that have seen nothing, like ${first.node} before step ` +
     `${first.step}.`;
-  return violationAbout(message, [first]);
+  return { ...violationAbout(message, [first]), lastCalls: { compare: 1 } };
 };
 
 const OPPOSITE_ORDER: Readonly<Record<string, string>> = {
@@ -288,7 +288,7 @@ const checkAntisymmetry: HistoryChecker = (history, program) => {
         describeEvent(other)
       }, compare(a, b) ` +
       `returned ${quote(forward)} and compare(b, a) returned ${quote(backward)}.`;
-    return violationAbout(message, [one, other]);
+    return { ...violationAbout(message, [one, other]), lastCalls: { compare: 2 } };
   }
 };
 
@@ -305,7 +305,7 @@ const checkTransitivity: HistoryChecker = (history, program) => {
           `For the clocks a, b and c of ${describeEvent(one)}, ${describeEvent(other)} and ` +
           `${describeEvent(third)}, compare(a, b) and compare(b, c) returned "before", but ` +
           `compare(a, c) returned ${quote(answer)}.`;
-        return violationAbout(message, [one, other, third]);
+        return { ...violationAbout(message, [one, other, third]), lastCalls: { compare: 1 } };
       }
     }
   }
@@ -323,7 +323,10 @@ const checkIncrement: HistoryChecker = (history, program) => {
     const message = isUnchanged
       ? `The clock of ${describeEvent(event)} is the same as that of ${before}.`
       : `compare returned "equal" for the clocks of ${before} and ${describeEvent(event)}.`;
-    return violationAbout(message, previous === undefined ? [event] : [previous, event]);
+    return {
+      ...violationAbout(message, previous === undefined ? [event] : [previous, event]),
+      ...!isUnchanged && { lastCalls: { compare: 1 } },
+    };
   }
 };
 
@@ -336,7 +339,7 @@ const checkEmptyClock: HistoryChecker = (history, program) => {
     const message = `For the clock a of ${describeEvent(event)}, compare(create(), a) returned ` +
       `${quote(forward)} and compare(a, create()) returned ${quote(backward)}. They must return ` +
       '"before" and "after".';
-    return violationAbout(message, [event]);
+    return { ...violationAbout(message, [event]), lastCalls: { compare: 2 } };
   }
 };
 
@@ -377,7 +380,10 @@ const checkMergeIncludesBoth: HistoryChecker = (history, program) => {
           describeEvent(other)
         } does not include ` +
         `${describeEvent(event)}: for its clock a, compare(a, merged) returned ${quote(answer)}.`;
-      return blameEvent(violationAbout(message, [one, other]), event, "merge loses this event");
+      return {
+        ...blameEvent(violationAbout(message, [one, other]), event, "merge loses this event"),
+        lastCalls: { merge: 1 },
+      };
     }
   }
 };
@@ -397,11 +403,14 @@ const checkMergeAddsNothing: HistoryChecker = (history, program) => {
         `The merge of the clocks of ${describeEvent(one)} and ${describeEvent(other)} includes ` +
         `${describeEvent(event)}, which neither had seen: for its clock a, compare(a, merged) ` +
         `returned ${quote(answer)}.`;
-      return blameEvent(
-        violationAbout(message, [one, other, event]),
-        event,
-        "merge adds this event",
-      );
+      return {
+        ...blameEvent(
+          violationAbout(message, [one, other, event]),
+          event,
+          "merge adds this event",
+        ),
+        lastCalls: { merge: 1 },
+      };
     }
   }
 };
@@ -427,7 +436,7 @@ const checkCommutativity: HistoryChecker = (history, program) => {
         describeEvent(other)
       }, merge(a, b) and ` +
       `merge(b, a) are not equal: compare returned ${answer}.`;
-    return violationAbout(message, [one, other]);
+    return { ...violationAbout(message, [one, other]), lastCalls: { merge: 2 } };
   }
 };
 
@@ -444,7 +453,7 @@ const checkAssociativity: HistoryChecker = (history, program) => {
         `For the clocks a, b and c of ${describeEvent(one)}, ${describeEvent(other)} and ` +
         `${describeEvent(third)}, merge(merge(a, b), c) and merge(a, merge(b, c)) are not equal: ` +
         `compare returned ${answer}.`;
-      return violationAbout(message, [one, other, third]);
+      return { ...violationAbout(message, [one, other, third]), lastCalls: { merge: 4 } };
     }
   }
 };
@@ -459,7 +468,7 @@ const checkIdempotence: HistoryChecker = (history, program) => {
           describeEvent(event)
         }, merge(a, ${name}) is not equal to a: compare ` +
         `returned ${answer}.`;
-      return violationAbout(message, [event]);
+      return { ...violationAbout(message, [event]), lastCalls: { merge: 1 } };
     }
   }
 };
@@ -484,22 +493,23 @@ const checkSharedParts: HistoryChecker = (history, program) => {
       const otherCalls = `calls of increment and merge for ${describeEvent(other)}`;
       if (formatClock(result) !== before) {
         const message =
-          `The clock that ${name} returned${eventText} was changed by later ${otherCalls}.`;
+          `The clock that ${name} returned${eventText} was changed by later ${otherCalls}: ` +
+          `from ${before} to ${formatClock(result)}.`;
         return violationAbout(message, [one, other]);
       }
       const answer = findDifference(program, result, call());
       if (answer === undefined) continue;
       const message =
-        `The same call of ${name}${eventText} returned another clock after ${otherCalls}: ` +
-        `compare returned ${answer}.`;
-      return violationAbout(message, [one, other]);
+        `The same call of ${name}${eventText} returned ${before} at first, and another clock ` +
+        `after ${otherCalls}: compare returned ${answer}.`;
+      return { ...violationAbout(message, [one, other]), lastCalls: { [name]: 1 } };
     }
     const compare = () => quote(program.compare(copyData(one.clock), copyData(other.clock)));
     const [first, second] = [compare(), compare()];
     if (first === second) continue;
     const message = `For the clocks of ${describeEvent(one)} and ${describeEvent(other)}, ` +
       `compare returned ${first}, and then ${second} for the same call.`;
-    return violationAbout(message, [one, other]);
+    return { ...violationAbout(message, [one, other]), lastCalls: { compare: 2 } };
   }
 };
 

@@ -190,6 +190,7 @@ function isEvent(value: unknown): boolean {
   return isObject(value) && isNumber(value.step) && isNumber(value.timeMs) && isText(value.kind) &&
     (value.node === null || isText(value.node)) && isList(value.causes, isNumber) &&
     isList(value.effects, isEffect) && isList(value.prevented ?? [], isEffect) &&
+    isList(value.calls ?? [], isCall) && isList(value.checkCalls ?? [], isCall) &&
     isList(value.changes, (change) => isObject(change) && isText(change.path)) &&
     hasValidTypes(value) &&
     (!["cut", "heal"].includes(value.kind as string) || isLinks(value.payload));
@@ -197,6 +198,16 @@ function isEvent(value: unknown): boolean {
 
 function isEffect(value: unknown): boolean {
   return isObject(value) && isText(value.kind) && hasValidTypes(value);
+}
+
+function isCall(value: unknown): boolean {
+  return isObject(value) && [value.name, value.threw ?? ""].every(isText) &&
+    [value.object ?? 0, value.count ?? 1].every(isNumber) && isValue(value.result ?? {}) &&
+    isList(value.arguments, (each) => isValue(each) && isValue(each.changedTo ?? {}));
+}
+
+function isValue(value: unknown): value is Fields {
+  return isObject(value) && hasValidTypes(value);
 }
 
 function hasValidTypes({ types = {}, fieldTypes = {} }: Fields): boolean {

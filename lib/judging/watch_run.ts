@@ -77,7 +77,7 @@ class WatchedNode implements Node {
   readonly #observe: (observation: Observation) => void;
 
   constructor(context: Context, watcher: Watcher, create: (context: Context) => Node) {
-    markProvided(this, { field: "monitor", isShared: true });
+    markProvided(this, { field: "monitor", isShared: true, isLibrary: true });
     this.monitor = watcher.monitor;
     const observe = (observation: Observation) => watcher.observe(context, observation);
     this.#observe = observe;
