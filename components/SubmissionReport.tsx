@@ -2,7 +2,6 @@ import type { ComponentChildren } from "preact";
 import type { CheckResult, Stats } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
-import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import {
   type DeepCheckState,
   describeDeepCheck,
@@ -49,10 +48,9 @@ interface ReportProps {
   readonly showsPoints: boolean;
 }
 
-interface SubmissionReportProps extends ReportProps {
+interface SubmissionReportProps extends ReportProps, Pick<CheckListProps, "help" | "firstCheck"> {
   /** Content to show until there is a verdict. */
   readonly children?: ComponentChildren;
-  readonly checkHints?: CheckHints;
   /** Content above the checks of a verdict. */
   readonly mistakeHint?: ComponentChildren;
   /** Comments on lines of the program. */
@@ -84,7 +82,7 @@ export function SubmissionReport(props: SubmissionReportProps) {
             <div>{children ?? PENDING_TEXT}</div>
             {submission.firstFailure && (
               <DataLanguage.Provider value={language.name}>
-                <CheckList checks={[submission.firstFailure]} checkHints={props.checkHints} />
+                <CheckList {...props} checks={[submission.firstFailure]} />
               </DataLanguage.Provider>
             )}
           </div>
@@ -130,12 +128,10 @@ export function SubmissionReport(props: SubmissionReportProps) {
 function PlayableChecks(
   props: SubmissionReportProps & Pick<CheckListProps, "checks" | "anchorPrefix">,
 ) {
-  const { checks, anchorPrefix, checkHints, isForStaff, submission: { id } } = props;
+  const { isForStaff, submission: { id } } = props;
   return (
     <CheckList
-      checks={checks}
-      anchorPrefix={anchorPrefix}
-      checkHints={checkHints}
+      {...props}
       renderReplayLink={({ name }) => (
         <ButtonLink
           href={`${isForStaff ? "/teach" : ""}/submissions/${id}/${name}`}

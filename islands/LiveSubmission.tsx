@@ -6,23 +6,29 @@ import { followSubmission, type GradingStatus } from "./live/follow_submission.t
 import { getPageOwner } from "./owner/page_owner.ts";
 
 /** Shows the progress of a submission, and reloads the page for its first failure and its verdict. */
-export default function LiveSubmission({ id, state, showsFailure = false }: {
+export default function LiveSubmission({ id, state, shownFailure }: {
   id: string;
   state: "queued" | "running" | "done";
-  /** True if the page already shows the first failure. */
-  showsFailure?: boolean;
+  /** Name of the failed check that the page already shows. */
+  shownFailure?: string;
 }) {
   const [status, setStatus] = useState<GradingStatus>({
     progress: { state },
     isDisconnected: false,
   });
   useEffect(() => {
+    // The learner may be reading this run, so it stays first when the page reloads with the verdict.
+    if (shownFailure !== undefined) {
+      history.replaceState(null, "", `?check=${encodeURIComponent(shownFailure)}${location.hash}`);
+    }
     const unmounted = new AbortController();
     // After a sign-out, wait until the page's learner has signed in again.
     const reload = () => getPageOwner().waitForOwner().then(() => location.reload());
     // The server renders the run of the first failure.
     const onStatus = (status: GradingStatus) =>
-      status.firstFailure !== undefined && !showsFailure ? reload() : setStatus(status);
+      status.firstFailure !== undefined && shownFailure === undefined
+        ? reload()
+        : setStatus(status);
     followSubmission(id, onStatus, { signal: unmounted.signal }).then(
       reload,
       // The server rejected the request. After a reload, the page explains why.

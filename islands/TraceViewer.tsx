@@ -1,19 +1,18 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { CheckHint } from "@/components/CheckHint.tsx";
 import { CulpritMark } from "@/components/CulpritMark.tsx";
 import { DataLanguage } from "@/components/DataText.tsx";
+import { FailureCause } from "@/components/failure/FailureCause.tsx";
+import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp.tsx";
 import { StoryNotes } from "@/components/story/StoryNotes.tsx";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
 import type { StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { getLearnerStorage } from "./owner/get_learner_storage.ts";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
 import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
-import { FailureCause } from "./trace_viewer/FailureCause.tsx";
 import { findLinesBeforeCrash } from "./trace_viewer/find_lines_before_crash.ts";
 import { RunNotice } from "./trace_viewer/RunNotice.tsx";
 import { RunPanels } from "./trace_viewer/RunPanels.tsx";
@@ -44,9 +43,9 @@ export interface TraceViewerProps extends SharedRun {
    * Without this callback, the viewer shows the lines itself.
    */
   readonly onLines?: (ran: RanLines | undefined) => void;
-  /** The exercise's hints. Without them and without `hint`, the run has no hint. */
-  readonly checkHints?: CheckHints;
-  /** Content below the failure's message. Default: the check's hint in `checkHints`. */
+  /** The exercise's rules and hints. */
+  readonly help?: ExerciseHelp;
+  /** Content below the failure's message. Default: the check's rule and hint in `help`. */
   readonly hint?: ComponentChildren;
   /**
    * True if the program is an example from the course with a deliberate mistake. Its run is neither
@@ -63,15 +62,9 @@ export interface TraceViewerProps extends SharedRun {
  * Shows a run step by step: what happened, the state of every node, and alternative continuations.
  */
 export default function TraceViewer(props: TraceViewerProps) {
-  const { counterexample, checkHints } = props;
-  const hint = props.hint ?? (checkHints &&
-    (
-      <CheckHint
-        checkHints={checkHints}
-        failure={{ ...props, name: counterexample.check }}
-        class="mt-1 max-w-[80ch]"
-      />
-    ));
+  const { counterexample, help } = props;
+  const hint = props.hint ??
+    (help && <FailureHelp help={help} failure={{ ...props, name: counterexample.check }} />);
   if (counterexample.trace.events.length > 0) {
     const hasTypes = counterexample.trace.events.some(({ types }) => types);
     return (
@@ -82,7 +75,7 @@ export default function TraceViewer(props: TraceViewerProps) {
   }
   return (
     <section aria-label="The run" class="bg-panel">
-      <FailureCause shared={props} hint={hint} />
+      <FailureCause failure={props}>{hint}</FailureCause>
       <EmptyTrace counterexample={counterexample} />
     </section>
   );
@@ -163,11 +156,7 @@ function Branch(props: BranchProps) {
   return (
     <>
       {depth === 0 && (
-        <FailureCause
-          shared={shared}
-          hint={hint}
-          onStep={(step) => steps.go(step - 1)}
-        />
+        <FailureCause failure={shared} onStep={(step) => steps.go(step - 1)}>{hint}</FailureCause>
       )}
       <p class="sr-only" role="status">
         {steps.hasMoved && (

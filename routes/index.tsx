@@ -1,12 +1,13 @@
 import type { ComponentChildren } from "preact";
 import { page } from "fresh";
-import { FailureExample } from "@/components/FailureExample.tsx";
+import { type ExampleFailure, FailureExample } from "@/components/failure/FailureExample.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import ChooseLanguage from "@/islands/ChooseLanguage.tsx";
 import CrashTheLeader from "@/islands/figures/CrashTheLeader.tsx";
 import { lazyIsland } from "@/server/assets/lazy_island.ts";
 import StartOrContinue from "@/islands/StartOrContinue.tsx";
 import { isInCore, type LearnerStop, type Stop, sumMinutes } from "@/lib/path.ts";
+import { readExampleFailure } from "@/server/exercises/read_example_failure.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
 import { define } from "@/server/site/define.ts";
 
@@ -14,13 +15,13 @@ const LazyCrashTheLeader = lazyIsland(CrashTheLeader, "islands/figures/CrashTheL
 
 export const handler = define.handlers({
   async GET(ctx) {
-    return page({ stops: await listLearnerStops(ctx.state) }, {
+    return page({ stops: await listLearnerStops(ctx.state), failure: await readExampleFailure() }, {
       headers: { "Cache-Control": "private, no-cache" },
     });
   },
 });
 
-export default define.page<typeof handler>(({ data: { stops } }) => (
+export default define.page<typeof handler>(({ data: { stops, failure } }) => (
   <>
     <PageHead
       title="Truthlab: how machines agree on what is true"
@@ -29,7 +30,7 @@ export default define.page<typeof handler>(({ data: { stops } }) => (
     />
     <Hero core={stops.filter(isInCore)} />
     <CoreOverview stops={stops} />
-    <ExampleVerdict />
+    {failure && <ExampleVerdict failure={failure} />}
   </>
 ));
 
@@ -127,7 +128,7 @@ function CorePart(
   );
 }
 
-function ExampleVerdict() {
+function ExampleVerdict({ failure }: { failure: ExampleFailure }) {
   return (
     <section class="mx-auto max-w-[84rem] px-4 pt-14 sm:px-8 sm:pt-20">
       <div class="slab grid items-center gap-x-16 gap-y-10 rounded-2xl px-5 py-10 sm:px-12 sm:py-14 lg:grid-cols-[minmax(0,5fr)_minmax(0,6fr)]">
@@ -141,7 +142,7 @@ function ExampleVerdict() {
             line.
           </p>
         </div>
-        <FailureExample />
+        <FailureExample failure={failure} />
       </div>
     </section>
   );

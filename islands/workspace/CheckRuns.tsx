@@ -1,15 +1,14 @@
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { CheckHint } from "@/components/CheckHint.tsx";
 import { Chevron } from "@/components/Chevron.tsx";
+import { FailureCause } from "@/components/failure/FailureCause.tsx";
+import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp.tsx";
+import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { describeCoverage } from "@/explanations/results/describe_coverage.ts";
-import { describeFailure } from "@/explanations/results/describe_failure.ts";
-import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import type { SourcePosition } from "@/engine/types.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { RunCheckResult } from "../run/protocol.ts";
-import { FailureCause } from "../trace_viewer/FailureCause.tsx";
 import type { TraceViewerProps } from "../TraceViewer.tsx";
 import { useElementId } from "./id_prefix.ts";
 import { JumpButton } from "./JumpButton.tsx";
@@ -19,6 +18,7 @@ import type { Workspace } from "./use_workspace.ts";
 
 export interface CheckRunsProps {
   readonly language: LanguageName;
+  /** In the order in which they are shown. */
   readonly checks: readonly RunCheckResult[];
   /** The submission that was graded; undefined for a run in the browser. */
   readonly submission: string | undefined;
@@ -28,19 +28,15 @@ export interface CheckRunsProps {
   readonly jump: (place: SourcePosition) => void;
   /** Marks the program's lines that the selected step executed. Without it, the run lists them. */
   readonly markLines: Workspace["markLines"];
-  /**
-   * Hints for learners whose program fails a check, by name of the check. Text between backticks is
-   * code.
-   */
-  readonly checkHints: Readonly<Record<string, string>>;
+  readonly help: ExerciseHelp;
   /** Shown with the hint of the first failed check, since the pane scrolls to that check. */
   readonly mistakeHint?: ComponentChildren;
 }
 
-/** All checks of a result. An open one shows its run; passed checks are collapsed. */
+/** All checks of a result. One is open at a time and shows its run. Passed ones share a line. */
 export function CheckRuns({ checks, startsClosed = false, ...rest }: CheckRunsProps) {
   const passed = checks.filter(({ verdict }) => verdict === "passed");
-  const others = sortChecks(checks.filter((check) => !passed.includes(check)));
+  const others = checks.filter((check) => !passed.includes(check));
   const [open, setOpen] = useState(startsClosed ? undefined : others[0]?.name);
   const checkId = useElementId("check");
   return (
@@ -62,12 +58,12 @@ export function CheckRuns({ checks, startsClosed = false, ...rest }: CheckRunsPr
       {passed.length > 0 && (
         <li>
           <details class="group">
-            <summary class={ROW_CLASS}>
-              <VerdictIcon verdict="passed" class="mt-0.5 h-5 w-5" />
+            <summary class="check-line">
+              <VerdictIcon verdict="passed" class="h-5 w-5" />
               <span class="flex-1">
                 {others.length === 0 ? "What was checked" : `${formatCheckCounts(passed)} passed`}
               </span>
-              <Chevron class="mt-1 shrink-0 text-muted" />
+              <Chevron class="mt-0.5 shrink-0 text-muted" />
             </summary>
             <ul class="space-y-2 pb-4 pl-[2.875rem] pr-4">
               {passed.map((check) => (
@@ -86,9 +82,6 @@ export function CheckRuns({ checks, startsClosed = false, ...rest }: CheckRunsPr
   );
 }
 
-const ROW_CLASS =
-  "flex w-full items-start gap-2.5 px-4 py-2 text-left text-[0.9375rem] hover:bg-sunken";
-
 function OpenableCheck(
   props: Omit<CheckRunsProps, "checks" | "startsClosed"> & {
     check: RunCheckResult;
@@ -97,42 +90,33 @@ function OpenableCheck(
     toggle: () => void;
   },
 ) {
-  const { check, isFirst, isOpen, toggle, readProgram, jump, markLines, checkHints } = props;
+  const { check, isFirst, isOpen, toggle, readProgram, jump, markLines, help } = props;
   const { name, promise, verdict, message, counterexample, submission = props.submission } = check;
   const hint = (
-    <div class="mt-1 flex flex-wrap items-baseline gap-x-5 empty:hidden">
-      {verdict === "failed" && (
-        <CheckHint
-          checkHints={checkHints}
-          failure={check}
-          place={isFirst ? "first" : "later"}
-          class="min-w-0 leading-snug"
-        />
-      )}
+    <>
+      {verdict === "failed" && <FailureHelp help={help} failure={check} />}
       {isFirst && props.mistakeHint}
       <JumpButton place={counterexample?.position ?? check.position} jump={jump} />
-    </div>
+      <ProgramOutput output={counterexample?.output} />
+    </>
   );
   const id = useElementId(`check-${name}`);
   const item = useRunInView(isOpen);
   return (
-    <li ref={item} id={id} class={isOpen ? "flex flex-1 flex-col" : ""}>
+    <li ref={item} id={id} class={isOpen ? "check flex flex-1 flex-col" : ""}>
       <h2>
-        <button type="button" aria-expanded={isOpen} onClick={toggle} class={ROW_CLASS}>
-          <VerdictIcon verdict={verdict} class="mt-0.5 h-5 w-5" />
+        <button type="button" aria-expanded={isOpen} onClick={toggle} class="check-line">
+          <VerdictIcon verdict={verdict} class="h-5 w-5" />
           <span class={`min-w-0 flex-1 ${isOpen ? "" : "font-normal"}`}>
             {formatCheckTitle(check)}
           </span>
-          <Chevron class={`mt-1 shrink-0 text-muted ${isOpen ? "rotate-180" : ""}`} />
+          <Chevron class={`mt-0.5 shrink-0 text-muted ${isOpen ? "rotate-180" : ""}`} />
         </button>
       </h2>
       {isOpen && counterexample === null && (
-        <div class="pb-3 pl-[2.875rem] pr-4">
-          <p class="whitespace-pre-line break-words">
-            {describeFailure(check) || "This check was not run."}
-          </p>
+        <FailureCause failure={{ promise, message: message || "This check was not run." }}>
           {hint}
-        </div>
+        </FailureCause>
       )}
       {isOpen && counterexample !== null && (
         <RunView
@@ -164,10 +148,8 @@ function RunView(props: TraceViewerProps) {
     );
   }, []);
   return (
-    <div class="flex flex-1 flex-col border-t border-line">
-      {viewer === undefined
-        ? <FailureCause shared={props} hint={undefined} />
-        : <viewer.Component {...props} />}
+    <div class="flex flex-1 flex-col">
+      {viewer === undefined ? <FailureCause failure={props} /> : <viewer.Component {...props} />}
       {hasFailed && (
         <p role="alert" class="px-4 py-3 text-sm text-warn">
           The run could not be loaded. Check your connection and try again.

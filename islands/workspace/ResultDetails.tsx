@@ -1,8 +1,10 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import { LimitNotes } from "@/components/failure/LimitNotes.tsx";
+import { orderChecks } from "@/components/failure/order_checks.ts";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { ProgramWarnings } from "@/components/ProgramWarnings.tsx";
-import { sortChecks } from "@/explanations/results/sort_checks.ts";
-import type { Output, SourcePosition } from "@/engine/types.ts";
+import { describeFailure } from "@/explanations/results/describe_failure.ts";
+import type { CheckResult, Output, SourcePosition } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { describeDeepCheck, describeFindingEffect } from "@/lib/deep_check_state.ts";
 import { CheckProgressBar } from "../live/CheckProgressBar.tsx";
@@ -26,10 +28,10 @@ export interface ResultDetailsProps {
 /** Everything below the summary of a result: each check with its run, and where to go next. */
 export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
   const { slug } = workspace.exercise;
-  const { status, language, checkHints, jump, markLines, program: { read } } = workspace;
+  const { status, language, help, jump, markLines, program: { read } } = workspace;
   const graded = status.kind === "graded" ? status : undefined;
   const deepCheck = useDeepCheck(graded?.submission);
-  const checks = listChecks(status)
+  const checks = useMemo(() => listOrderedChecks(status), [status])
     .filter(({ name }) => !deepCheck?.failures.some((failure) => failure.name === name));
   const stages = status.kind === "ran" && status.outcome.kind === "done"
     ? status.outcome.stages
@@ -37,6 +39,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
   return (
     <>
       <Warnings workspace={workspace} />
+      <LimitNotes checks={listChecks(status)} class="mx-4 mb-2" />
       {hasPassed && stages?.hasMore && (
         <NextStage workspace={workspace} number={stages.passedCount + 1} />
       )}
@@ -73,7 +76,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
           // learner asks for that.
           startsClosed={graded?.isEarlier ?? false}
           readProgram={read}
-          checkHints={checkHints}
+          help={help}
           mistakeHint={graded?.submission.verdict?.verdict === "failed" && (
             <MistakeHint submissionId={graded.submission.id} class="min-w-0 leading-snug" />
           )}
@@ -85,11 +88,22 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
   );
 }
 
+/** Says why a result has not passed, for screen readers. Empty if no check gives a reason. */
+export function describeFirstFailure(status: RunStatus): string {
+  const first = listOrderedChecks(status).at(0);
+  return first === undefined || first.verdict === "passed" ? "" : describeFailure(first);
+}
+
+function listOrderedChecks(status: RunStatus): CheckResult[] {
+  const shown = status.kind === "graded" ? status.firstFailure : undefined;
+  return orderChecks(listChecks(status), shown);
+}
+
 /** The runs with which the deep check has broken a program that passed. */
 function Finding(
   { workspace, submission: { id, deepCheck } }: { workspace: Workspace; submission: Submission },
 ) {
-  const { exercise, language, checkHints, jump, markLines, program: { read } } = workspace;
+  const { exercise, language, help, jump, markLines, program: { read } } = workspace;
   if (deepCheck?.state !== "failed") return null;
   return (
     <div class="mb-3 border-b border-line">
@@ -100,12 +114,12 @@ function Finding(
       <CheckRuns
         key={id}
         language={language}
-        checks={deepCheck.failures}
+        checks={orderChecks(deepCheck.failures)}
         submission={id}
         // It may arrive at any time, and an open run would move the pane and mark lines.
         startsClosed
         readProgram={read}
-        checkHints={checkHints}
+        help={help}
         jump={jump}
         markLines={markLines}
       />
@@ -147,14 +161,15 @@ function findWarnings(status: RunStatus): readonly ProgramWarning[] | undefined 
     : undefined;
 }
 
-/** Returns the output of the first failing run, or else that of the simplest public run. */
+/** Returns the output of the simplest public run, unless failed checks show their own. */
 function findOutput(status: RunStatus): { output: Output | undefined; about?: string } {
-  const { counterexample } = sortChecks(listChecks(status)).find((each) => each.counterexample) ??
-    {};
-  const output = counterexample?.output ??
-    (status.kind === "ran" && "output" in status.outcome ? status.outcome.output : undefined);
-  if (!output?.lines.some(({ step }) => step !== undefined)) return { output };
-  return { output, about: counterexample ? "of the first failing run" : "of the first run" };
+  const hasOwnOutput = listChecks(status).some(({ counterexample }) => counterexample?.output);
+  if (hasOwnOutput || status.kind !== "ran" || !("output" in status.outcome)) {
+    return { output: undefined };
+  }
+  const { output } = status.outcome;
+  const isOfRun = output?.lines.some(({ step }) => step !== undefined);
+  return { output, about: isOfRun ? "of the first run" : undefined };
 }
 
 /** Returns where a program that cannot be loaded has its error. Checks have their own positions. */

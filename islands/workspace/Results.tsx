@@ -1,8 +1,7 @@
-import type { ComponentChildren, ComponentType } from "preact";
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import { createResultHeadline } from "./create_result_headline.ts";
-import type { ResultDetailsProps } from "./ResultDetails.tsx";
 import type { RunStatus } from "./use_run_result.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -13,22 +12,29 @@ export function Results({ workspace, children }: {
   children: ComponentChildren;
 }) {
   const { status } = workspace;
+  const { details, hasFailed } = useDetails(status.kind !== "none");
   const { verdict } = createResultHeadline(status);
   const isStaged = status.kind === "ran" && status.stageHeadline !== undefined;
   const { passedCount, bestCount } = workspace.staging.progress;
   return (
     <div
-      data-stage-result={isStaged || undefined}
       data-broken-stage={isStaged && passedCount < bestCount || undefined}
       class="flex min-h-full flex-col"
     >
-      <Summary status={status}>{status.kind === "none" && children}</Summary>
-      {status.kind !== "none" && (
-        <LazyDetails
+      <Summary status={status} failure={details?.describeFirstFailure(status)}>
+        {status.kind === "none" && children}
+      </Summary>
+      {status.kind !== "none" && details && (
+        <details.ResultDetails
           key={workspace.language}
           workspace={workspace}
           hasPassed={verdict === "passed"}
         />
+      )}
+      {hasFailed && (
+        <p role="alert" class="px-4 py-3 text-sm text-warn">
+          The checks could not be loaded. Check your connection and reload the page.
+        </p>
       )}
     </div>
   );
@@ -55,26 +61,22 @@ export function RunAndSubmitHelp({ onVisible }: { onVisible?: () => void }) {
 }
 
 /** Loads the script for the details on first use, since the editor is more urgent. */
-function LazyDetails(props: ResultDetailsProps) {
-  const [loaded, setLoaded] = useState<{ readonly Component: ComponentType<ResultDetailsProps> }>();
+function useDetails(isNeeded: boolean) {
+  const [details, setDetails] = useState<typeof import("./ResultDetails.tsx")>();
   const [hasFailed, setFailed] = useState(false);
   useEffect(() => {
-    import("./ResultDetails.tsx").then(
-      ({ ResultDetails }) => setLoaded({ Component: ResultDetails }),
-      () => setFailed(true),
-    );
-  }, []);
-  if (loaded !== undefined) return <loaded.Component {...props} />;
-  if (!hasFailed) return null;
-  return (
-    <p role="alert" class="px-4 py-3 text-sm text-warn">
-      The checks could not be loaded. Check your connection and reload the page.
-    </p>
-  );
+    if (isNeeded) import("./ResultDetails.tsx").then(setDetails, () => setFailed(true));
+  }, [isNeeded]);
+  return { details, hasFailed: hasFailed && details === undefined };
 }
 
 /** The result in a line, with links. Screen readers announce it. */
-function Summary({ status, children }: { status: RunStatus; children: ComponentChildren }) {
+function Summary({ status, failure, children }: {
+  status: RunStatus;
+  /** Only for the announcement, since the open check shows it. */
+  failure: string | undefined;
+  children: ComponentChildren;
+}) {
   const { title, detail, verdict } = createResultHeadline(status);
   const reason = getReason(status);
   return (
@@ -88,6 +90,7 @@ function Summary({ status, children }: { status: RunStatus; children: ComponentC
         <div class="flex min-w-0 flex-wrap items-baseline gap-x-3">
           {title !== "" && <p class="font-semibold">{title}</p>}
           {detail !== "" && <p class="min-w-0 break-words text-sm text-muted">{detail}</p>}
+          {failure && <p class="sr-only">{failure}</p>}
           {reason !== "" && (
             <p class="mt-2 w-full whitespace-pre-wrap break-words font-mono text-sm leading-relaxed">
               {reason}

@@ -119,22 +119,40 @@ function describeMarks({ lines, step, crashes }: RanLines): string {
 }
 
 /**
- * Scrolls to the marked lines, but does not move the cursor.
+ * Scrolls to the marked lines, but does not move the cursor. Returns the offset that it scrolled to.
  *
  * @param visibleTop Where the visible part begins, to scroll only if most marks are outside it.
  */
-function scrollToMarks(view: EditorView, visibleTop?: number): void {
-  const offsets: number[] = [];
-  view.state.field(marksField).lines.between(0, view.state.doc.length, (from) => {
-    offsets.push(from);
-  });
+function scrollToMarks(view: EditorView, visibleTop?: number): number | undefined {
+  const offsets = listMarkedOffsets(view);
   const tops = offsets.map((offset) => view.lineBlockAt(offset).top);
   const margin = 2 * view.defaultLineHeight;
   const markIndex = findMarkToScrollTo(tops, view.scrollDOM.clientHeight - margin, visibleTop);
-  if (markIndex === undefined) return;
+  if (markIndex === undefined) return undefined;
   view.dispatch({
     effects: EditorView.scrollIntoView(offsets[markIndex], { y: "start", yMargin: margin }),
   });
+  return offsets[markIndex];
+}
+
+/** Moves the focus and the cursor to the marked lines, and names them for screen readers. */
+function goToMarks(view: EditorView): void {
+  const offsets = listMarkedOffsets(view);
+  const anchor = scrollToMarks(view) ?? offsets[0];
+  const numbers = offsets.map((offset) => view.state.doc.lineAt(offset).number);
+  view.dispatch({
+    selection: { anchor },
+    effects: EditorView.announce.of(`Marked lines: ${numbers.join(", ")}.`),
+  });
+  view.focus();
+}
+
+function listMarkedOffsets({ state }: EditorView): number[] {
+  const offsets: number[] = [];
+  state.field(marksField).lines.between(0, state.doc.length, (from) => {
+    offsets.push(from);
+  });
+  return offsets;
 }
 
 /** Creates the line below the program that explains the marks. Screen readers announce it. */
@@ -146,7 +164,7 @@ function createNotePanel(view: EditorView): Panel {
   const button = document.createElement("button");
   button.type = "button";
   button.textContent = "Show them";
-  button.onclick = () => scrollToMarks(view);
+  button.onclick = () => goToMarks(view);
   dom.append(text, button);
   const update = () => {
     const { note = "", lines } = view.state.field(marksField);

@@ -1,10 +1,12 @@
 import type { RefObject } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 
+/** What the learner must see even if that leaves less room for the run. */
+const NEWS_SELECTOR = ".program-output, .program-warnings, .limit-note, [data-broken-stage]";
+
 /**
- * Returns a ref for an open check. If the lower edge of the pane cuts off the check's diagram or
- * its state, the check scrolls to the top, so that its cause and its run come first. It does not if
- * the program's output, a warning or the news of a broken stage stands above it.
+ * Returns a ref for an open check. If the lower edge of the pane cuts off its run, the check scrolls
+ * to the top, unless there is news above it.
  */
 export function useRunInView(isOpen: boolean): RefObject<HTMLLIElement> {
   const check = useRef<HTMLLIElement>(null);
@@ -22,12 +24,12 @@ export function useRunInView(isOpen: boolean): RefObject<HTMLLIElement> {
     // The check grows when its run and the details of its cause have loaded, and when its pane is
     // shown.
     const observer = new ResizeObserver(() => {
-      const panels = element.querySelector(".trace-panels");
+      const run = element.querySelector(".trace-run");
       const isBelowNews = !wasClosed.current &&
-        pane.querySelector(".program-output, .program-warnings, [data-broken-stage]") !== null;
-      if (panels === null || isBelowNews) return;
+        pane.querySelector(NEWS_SELECTOR) !== null;
+      if (run === null || isBelowNews) return;
       const { top, bottom } = pane.getBoundingClientRect();
-      if (panels.getBoundingClientRect().bottom <= bottom) return;
+      if (run.getBoundingClientRect().bottom <= bottom) return;
       pane.scrollTop += Math.max(0, element.getBoundingClientRect().top - top);
     });
     observer.observe(element);

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { AttemptSummary } from "@/components/AttemptList.tsx";
-import type { Stats } from "@/engine/types.ts";
+import type { CheckResult, Stats } from "@/engine/types.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Ownership } from "@/lib/page_owner.ts";
 import type { RunOutcome } from "../run/protocol.ts";
@@ -29,6 +29,8 @@ export type RunStatus =
     readonly kind: "graded";
     readonly url: string;
     readonly submission: Submission;
+    /** The failure that arrived before the verdict. The learner may be reading its run. */
+    readonly firstFailure?: CheckResult;
     /** True if the program was submitted before the page was opened. */
     readonly isEarlier?: boolean;
     readonly showsPoints: boolean;

@@ -53,7 +53,9 @@ export function useSubmission(
     operation: RunOrSubmit,
     { id, url, createdAt }: StoredSubmission,
   ): Promise<void> => {
+    let firstFailure: GradingStatus["firstFailure"];
     const showProgress = (gradingStatus: GradingStatus) => {
+      firstFailure = gradingStatus.firstFailure;
       const standing = displayedState(gradingStatus.progress.state);
       const attempt = { id, language, createdAt, standing, score: null, comments: 0 };
       setAttempts((previous) => [attempt, ...previous.filter((other) => other.id !== id)]);
@@ -66,7 +68,7 @@ export function useSubmission(
         refreshPath();
         if (staging.request !== undefined) staging.record(staging.request.stages.length);
       }
-      operation.show({ kind: "graded", url, submission, showsPoints });
+      operation.show({ kind: "graded", url, submission, firstFailure, showsPoints });
     } catch (error) {
       const retry = () => follow(operation, { id, url, createdAt });
       return showFailure(operation, error, { url, retry });

@@ -1,4 +1,5 @@
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import type { ExerciseHelp } from "@/components/failure/FailureHelp.tsx";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
 import { type ExerciseFiles, loadExerciseFiles } from "../run/load_exercise_files.ts";
 import { findUsedLanguage, useLanguage } from "../use_language.ts";
@@ -15,7 +16,7 @@ export interface WorkInLanguage {
   readonly language: LanguageName;
   /** Undefined until they have loaded. Afterward, the same object until the language changes. */
   readonly files: ProgramFiles | undefined;
-  readonly checkHints: ExerciseWork["checkHints"];
+  readonly help: ExerciseHelp;
   /** Reason why the files could not be loaded, or "". */
   readonly loadError: string;
   loadAgain(): void;
@@ -39,9 +40,9 @@ export function useWorkInLanguage(exercise: ExerciseWork): WorkInLanguage {
     }, (error: Error) => setLoadError(error.message));
   };
   useEffect(load, [language]);
-  const checkHints = useMemo(
-    () => ({ ...exercise.checkHints, ...exercise.checkHintsByLanguage[language] }),
-    [language],
-  );
-  return { language, files, checkHints, loadError, loadAgain: load };
+  const help = {
+    taskRules: exercise.taskRules[language] ?? [],
+    checkHints: { ...exercise.checkHints, ...exercise.checkHintsByLanguage[language] },
+  };
+  return { language, files, help, loadError, loadAgain: load };
 }

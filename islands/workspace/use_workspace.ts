@@ -2,6 +2,7 @@ import type { RefObject } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { AttemptSummary } from "@/components/AttemptList.tsx";
 import type { SourcePosition } from "@/engine/types.ts";
+import type { TaskRule } from "@/explanations/rules/task_rules.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { Definition } from "../language/protocol.ts";
@@ -21,6 +22,8 @@ export interface ExerciseWork {
   readonly title: string;
   /** Empty for an exercise without stages. */
   readonly stages: readonly Stage[];
+  /** The rules that failed checks quote, in each of `languages`. */
+  readonly taskRules: Partial<Record<LanguageName, readonly TaskRule[]>>;
   readonly hints: HintsProps;
   /** Hints for learners whose program fails a check, by name of the check. */
   readonly checkHints: Readonly<Record<string, string>>;

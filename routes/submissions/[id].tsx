@@ -9,7 +9,7 @@ import MistakeHint from "@/islands/MistakeHint.tsx";
 import { findCheckNamesRule, loadFullSubmission } from "@/server/submissions/load_submission.ts";
 import { toPublicSubmission } from "@/server/submissions/public_submission.ts";
 import { readMistakeHint } from "@/server/submissions/mistakes/mistake_hints.ts";
-import { readExerciseIn } from "@/server/submissions/read_exercise_in.ts";
+import { readExerciseHelp } from "@/server/submissions/read_exercise_help.ts";
 import { seesPoints } from "@/server/submissions/sees_points.ts";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
@@ -25,9 +25,6 @@ export const handler = define.handlers({
     const exercise = await grading.exercise(submission.slug);
     const comments = await listComments(db, submission.id);
     const past = await listPastVerdicts(db, submission.id);
-    const { title = submission.slug, checkHints } = exercise === undefined
-      ? {}
-      : await readExerciseIn(exercise, submission.language);
     const uncounted = ctx.state.learner
       ? await listUncountedSubmissions(db, ctx.state.learner.id, submission.slug)
       : [];
@@ -36,8 +33,8 @@ export const handler = define.handlers({
       submission,
       comments,
       past,
-      title,
-      checkHints,
+      title: exercise?.title ?? submission.slug,
+      help: await readExerciseHelp(exercise, submission.language),
       mistakeHint: await readMistakeHint(ctx, stored),
       showsPoints: await seesPoints(ctx),
     });
@@ -45,7 +42,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>((
-  { data: { submission, comments, past, title, checkHints, mistakeHint, showsPoints, uncounted } },
+  { data: { submission, comments, past, title, help, mistakeHint, showsPoints, uncounted }, url },
 ) => (
   <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
     <Breadcrumbs
@@ -59,7 +56,8 @@ export default define.page<typeof handler>((
       submission={submission}
       title={title}
       shownVerdict={chooseDisplayedVerdict(submission)}
-      checkHints={checkHints}
+      help={help}
+      firstCheck={url.searchParams.get("check") ?? undefined}
       mistakeHint={mistakeHint.state !== "none" && (
         <MistakeHint submissionId={submission.id} initial={mistakeHint} class="mt-6" />
       )}
@@ -70,7 +68,7 @@ export default define.page<typeof handler>((
       <LiveSubmission
         id={submission.id}
         state={submission.state}
-        showsFailure={submission.firstFailure !== undefined}
+        shownFailure={submission.firstFailure?.name}
       />
     </SubmissionReport>
   </SubmissionPage>

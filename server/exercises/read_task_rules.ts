@@ -8,7 +8,7 @@ export async function readTaskRules(slug: string, language: LanguageName): Promi
   try {
     return JSON.parse(await Deno.readTextFile(`${folder}rules.json`));
   } catch (error) {
-    // A submission can outlive its exercise.
+    // The exercise may no longer have the language of an old submission.
     if (error instanceof Deno.errors.NotFound) return [];
     throw error;
   }

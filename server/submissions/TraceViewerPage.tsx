@@ -1,11 +1,13 @@
 import { HttpError } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import type { ExerciseHelp } from "@/components/failure/FailureHelp.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
-import { type CheckHints, selectCheckHints } from "@/lib/check_hints/check_hints.ts";
+import { selectTaskRules } from "@/explanations/rules/task_rules.ts";
+import { selectCheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { GradingService, Submission } from "./grading_service.ts";
 import type { PublicSubmission } from "./public_submission.ts";
-import { readExerciseIn } from "./read_exercise_in.ts";
+import { readExerciseHelp } from "./read_exercise_help.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
 
 /** A failed check of a submission, with its counterexample. */
@@ -13,7 +15,7 @@ export interface SubmissionFailure {
   readonly title: string;
   readonly submissionId: string;
   readonly language: Submission["language"];
-  readonly checkHints: CheckHints;
+  readonly help: ExerciseHelp;
   readonly check: CheckResult & { readonly counterexample: Counterexample };
 }
 
@@ -35,19 +37,23 @@ export async function findFailedCheck(
   const exercise = await grading.exercise(submission.slug);
   const { counterexample } = check;
   const title = exercise?.title ?? submission.slug;
-  // The page sends them to the browser, and other hints would reveal the names of hidden checks.
-  const allHints = exercise && (await readExerciseIn(exercise, submission.language)).checkHints;
-  const checkHints = selectCheckHints(allHints ?? {}, [name]);
+  const { taskRules, checkHints } = await readExerciseHelp(exercise, submission.language);
+  // The page sends this to the browser, and the rest would reveal the names of hidden checks.
+  const help = {
+    taskRules: selectTaskRules(taskRules, [name]),
+    checkHints: selectCheckHints(checkHints, [name]),
+  };
   const { id: submissionId, language } = submission;
-  return { title, checkHints, submissionId, language, check: { ...check, counterexample } };
+  return { title, help, submissionId, language, check: { ...check, counterexample } };
 }
 
 /** Page that shows a single counterexample. */
-export function TraceViewerPage({ failure, trail }: {
+export function TraceViewerPage({ failure, trail, isForStaff }: {
+  isForStaff?: boolean;
   failure: SubmissionFailure;
   trail: readonly { readonly href: string; readonly label: string }[];
 }) {
-  const { title, submissionId, language, checkHints, check } = failure;
+  const { title, submissionId, language, help, check } = failure;
   return (
     <div class="trace-page">
       <PageHead title={`${check.promise} · ${title}`} />
@@ -61,7 +67,8 @@ export function TraceViewerPage({ failure, trail }: {
         counterexample={check.counterexample}
         language={language}
         submission={submissionId}
-        checkHints={checkHints}
+        help={help}
+        isOthers={isForStaff}
       />
     </div>
   );

@@ -1,3 +1,4 @@
+import { selectTaskRules } from "@/explanations/rules/task_rules.ts";
 import { planNextStop } from "@/islands/path/next_stop.ts";
 import type { ExerciseWork } from "@/islands/workspace/use_workspace.ts";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
@@ -14,6 +15,7 @@ import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { listPublicChecks, readPublicCheckHints } from "@/server/exercises/public_check_hints.ts";
 import { readStages } from "@/server/exercises/read_stages.ts";
+import { readTaskRules } from "@/server/exercises/read_task_rules.ts";
 import { renderHints } from "@/server/exercises/render_hints.ts";
 import { loadTaskVersions } from "@/server/exercises/TaskVersions.tsx";
 import type { RequestContext } from "@/server/learners/request_context.ts";
@@ -48,6 +50,7 @@ export async function loadExerciseWork(
     slug,
     title,
     stages: await readVisibleStages(slug, hidesChecks === true),
+    taskRules: await readVisibleRules(slug, languages, hidesChecks === true),
     starter,
     apiSource: api,
     source,
@@ -90,6 +93,20 @@ async function readNewestSources(
     sources[language] ??= (await grading.submission(id))?.source;
   }
   return sources;
+}
+
+/** Returns the task's rules in each language, for the checks whose names the learner may see. */
+async function readVisibleRules(
+  slug: string,
+  languages: readonly LanguageName[],
+  hidesChecks: boolean,
+): Promise<ExerciseWork["taskRules"]> {
+  const visible: ExerciseWork["taskRules"] = {};
+  for (const language of languages) {
+    const rules = await readTaskRules(slug, language);
+    visible[language] = hidesChecks ? selectTaskRules(rules, await listPublicChecks(slug)) : rules;
+  }
+  return visible;
 }
 
 /** Returns the stages. Their rules also name hidden checks, which a class may keep secret. */

@@ -23,6 +23,7 @@ import { collectLicenses } from "./collect_licenses.ts";
 import { compileContent } from "./compile_content.ts";
 import { compileMistakes } from "./compile_mistakes.ts";
 import { compressImages } from "./compress_images.ts";
+import { gradeExample } from "./grade_example.ts";
 import { listStaticFiles } from "./list_static_files.ts";
 import { writeStyles } from "./write_styles.ts";
 
@@ -54,6 +55,7 @@ const BUILD_STEPS: BuildStep[] = [
   listStaticFiles,
   compileContent,
   compileMistakes,
+  gradeExample,
   bundleLearnCommand,
   bundleQuestions,
   collectLicenses,

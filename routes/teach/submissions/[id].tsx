@@ -30,6 +30,7 @@ import type { State } from "@/server/site/state.ts";
 import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
 import { UncountedNotes } from "@/server/classes/grades/UncountedNotes.tsx";
 import { toPublicSubmission } from "@/server/submissions/public_submission.ts";
+import { readExerciseHelp } from "@/server/submissions/read_exercise_help.ts";
 
 export const handler = define.handlers({
   GET: async (ctx) => page(await loadSubmissionPage(ctx)),
@@ -74,16 +75,17 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
   const uncounted = (await listUncountedSubmissions(db, submission.learnerId, submission.slug))
     .filter(({ id, cohortId }) => id === submission.id && visibleIds.has(cohortId));
   const title = exercise?.title ?? submission.slug;
+  const help = await readExerciseHelp(exercise, submission.language);
   const lineCount = submission.source.replace(/\n$/, "").split("\n").length;
   const requestedLine = Number(ctx.url.searchParams.get("line"));
   const line = Number.isInteger(requestedLine) && requestedLine >= 1 && requestedLine <= lineCount
     ? requestedLine
     : undefined;
   const form = { draft, lineCount, line, needsName: await hasRandomName(ctx) };
-  return { submission, hints, mistakeHints, comments, past, cohorts, title, form, uncounted };
+  return { submission, hints, mistakeHints, comments, past, cohorts, title, help, form, uncounted };
 }
 
-export default define.page<typeof handler>(({ data }) => {
+export default define.page<typeof handler>(({ data, url }) => {
   const { submission, title, hints, comments, past, cohorts, form } = data;
   const { line } = form;
   return (
@@ -98,6 +100,8 @@ export default define.page<typeof handler>(({ data }) => {
         title={title}
         shownVerdict={chooseDisplayedVerdict(submission)}
         isForStaff
+        help={data.help}
+        firstCheck={url.searchParams.get("check") ?? undefined}
         comments={comments}
         past={past}
         commentFormState={{ line, form: line && <LineCommentForm {...form} line={line} /> }}

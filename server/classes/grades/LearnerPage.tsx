@@ -291,7 +291,7 @@ function Attempt({ attempt, previous, isLate, whyUncounted, timeZone }: {
           {failed.map((check_name) => (
             <li key={check_name}>
               <a
-                href={`/teach/submissions/${id}#check-${check_name}`}
+                href={`/teach/submissions/${id}?check=${check_name}#check-${check_name}`}
                 class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
               >
                 {check_name}

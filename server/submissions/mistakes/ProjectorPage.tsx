@@ -32,6 +32,7 @@ export function ProjectorPage({ submission, exerciseTitle, heading, check }: Pro
             counterexample={{ ...check.counterexample, program: "", output: undefined }}
             language={submission.language}
             submission={submission.id}
+            isOthers
           />
         )
         : (

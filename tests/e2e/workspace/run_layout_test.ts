@@ -63,7 +63,7 @@ test("the diagram and the state have room below the cause, whatever is above it"
   const error = `throw new Error("A long story.\\n".repeat(30));`;
   await pasteProgram(page, starter.replace(head, `${head} ${error}`));
   await run.click();
-  await page.locator(".trace-headline", { hasText: "A long story." }).waitFor();
+  await page.locator(".failure-headline", { hasText: "A long story." }).waitFor();
   await waitForRoom(page, "below a long sentence");
 });
 
@@ -75,7 +75,7 @@ test("the whole summary of a stall is in view with its run", async (page) => {
   await page.locator(".trace-summary", { hasText: "was answered with Reject" }).first().waitFor();
 
   await waitForRoom(page, "below a stall");
-  const cause = page.locator(".trace-cause");
+  const cause = page.locator(".failure-cause");
   assert.ok(await cause.evaluate((node) => node.scrollHeight <= node.clientHeight));
 });
 
@@ -137,6 +137,6 @@ test("the menu of a run works with the keyboard", async (page) => {
   await press("Enter", page.getByRole("tabpanel", { name: "What if" }));
   await page.getByRole("tab", { name: "What if", selected: true }).waitFor();
   await closedButton.click();
-  await page.locator(".trace-headline").click();
+  await page.locator(".failure-headline").click();
   await closedButton.waitFor();
 });

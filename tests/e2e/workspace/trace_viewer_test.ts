@@ -237,7 +237,7 @@ Deno.test("a failed check says why, also if its run cannot be loaded", async () 
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.getByText("The run could not be loaded.").waitFor();
 
-    assert.match(await page.locator(".trace-headline").innerText(), /n\d/);
+    assert.match(await page.locator(".failure-headline").innerText(), /n\d/);
   } finally {
     await close();
   }

@@ -1,4 +1,5 @@
 import { HttpError, page } from "fresh";
+import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { describeMistake } from "@/server/classes/mistakes/describe_mistake.ts";
 import { define } from "@/server/site/define.ts";
 import { loadSubmissionForStaff } from "@/server/submissions/load_submission.ts";
@@ -19,7 +20,7 @@ export const handler = define.handlers({
     const { family = null, does = null } = await findMistakeName(db, id) ?? {};
     const families = await readFamilies(slug);
     const fitting = family && families && chooseFittingCheck(verdict.checks, families, family);
-    const check = fitting || verdict.checks.find((each) => each.verdict === "failed");
+    const check = fitting || sortChecks(verdict.checks).find((each) => each.verdict === "failed");
     const predicate = describeMistake({ does, check, verdict: verdict.verdict }, 1);
     const exerciseTitle = (await grading.exercise(slug))?.title ?? slug;
     return page({ submission, exerciseTitle, heading: `This program ${predicate}`, check });

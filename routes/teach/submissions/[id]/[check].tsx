@@ -22,6 +22,7 @@ export const handler = define.handlers({
 export default define.page<typeof handler>(({ data: { submission, failure } }) => (
   <TraceViewerPage
     failure={failure}
+    isForStaff
     trail={[
       { href: "/teach/submissions", label: "Submissions" },
       { href: `/teach/submissions/${submission.id}`, label: submission.learnerName },

@@ -1,22 +1,24 @@
-import { describeFailureInParts } from "@/explanations/results/describe_failure.ts";
+import {
+  describeFailure,
+  describeFailureInParts,
+} from "@/explanations/results/describe_failure.ts";
 import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
-import { describeStall } from "@/explanations/story/describe_stall.ts";
-import { SentenceText } from "@/components/StallReport.tsx";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
 import type { NodeId, SentencePart, StepMention } from "@/engine/types.ts";
-import type { SharedRun } from "./share_link.ts";
+import type { ExplainedResult } from "@/engine/counterexamples/read_failure_sentence.ts";
+import { SentenceText } from "../story/SentenceText.tsx";
 
-/**
- * Describes the failure in one sentence, and for a failure of progress what happened instead. The
- * steps that they mention are buttons. The first mention of a node has the name of its lane.
- */
-export function FailureHeadline({ shared, onStep }: {
-  shared: SharedRun;
-  /** Selects a step that the text mentions. Absent if the run has no steps. */
-  onStep?: (step: number) => void;
-}) {
-  const { counterexample } = shared;
+export interface FailureHeadlineProps {
+  readonly failure: ExplainedResult;
+  /** Selects a step that the text mentions. Without it, steps are plain text. */
+  readonly onStep?: (step: number) => void;
+}
+
+/** Says what went wrong. The first mention of a node includes its role. */
+export function FailureHeadline({ failure, onStep }: FailureHeadlineProps) {
+  const { counterexample } = failure;
+  if (!counterexample) return <p class="failure-headline">{describeFailure(failure)}</p>;
   const { trace } = counterexample;
   const renderStep = (mention: StepMention) =>
     onStep !== undefined && mention.step >= 1 && mention.step <= trace.events.length
@@ -30,21 +32,15 @@ export function FailureHeadline({ shared, onStep }: {
     introduced.add(part.node);
     return nameNode(trace, part.node);
   };
-  const summary = describeStall(counterexample)?.summary ?? [];
   const firstNaN = describeFirstNaN(counterexample);
   return (
     <>
       {firstNaN.length > 0 && (
-        <p class="trace-headline">
+        <p class="failure-headline">
           <SentenceText sentence={firstNaN} renderStep={renderStep} />
         </p>
       )}
-      <p class="trace-headline">{describeFailureInParts(shared).map(renderPart)}</p>
-      {summary.map((sentence, index) => (
-        <p key={index} class="trace-headline trace-summary">
-          <SentenceText sentence={sentence} renderStep={renderStep} />
-        </p>
-      ))}
+      <p class="failure-headline">{describeFailureInParts(failure).map(renderPart)}</p>
     </>
   );
 }

@@ -9,8 +9,8 @@ function render(message: string, details: Partial<Counterexample>): string {
   const events = [{ step: 1 }, { step: 2 }];
   const trace = { slug: "lock", nodes: ["n3"], roles: { others: "Worker" }, events };
   const counterexample = { trace, ...details } as Counterexample;
-  const shared = { promise: "It holds.", message, counterexample };
-  return renderToString(h(FailureHeadline, { shared, onStep: () => {} }))
+  const failure = { promise: "It holds.", message, counterexample };
+  return renderToString(h(FailureHeadline, { failure, onStep: () => {} }))
     .replace(/<button[^>]*>(.*?)<\/button>/g, "[$1]").replace(/<[^>]*>/g, "");
 }
 

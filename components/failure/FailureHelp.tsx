@@ -1,0 +1,36 @@
+import type { ComponentChildren } from "preact";
+import { chooseHint, type Failure } from "@/explanations/hints/choose_hint.ts";
+import { chooseTaskRule, type TaskRule } from "@/explanations/rules/task_rules.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
+
+/** An exercise's help with its failed checks, in the language of the program. */
+export interface ExerciseHelp {
+  readonly taskRules: readonly TaskRule[];
+  readonly checkHints: CheckHints;
+}
+
+/** The task's rule and the hint for a failure. Each is left out unless one fits the run. */
+export function FailureHelp({ help, failure }: { help: ExerciseHelp; failure: Failure }) {
+  const rule = chooseTaskRule(help.taskRules, failure);
+  const hint = chooseHint(help.checkHints, failure);
+  return (
+    <>
+      {rule !== undefined && <p class="failure-rule">From the task: {renderMarkup(rule)}</p>}
+      {hint !== undefined && (
+        <p class="failure-hint">
+          <b class="text-accent">Hint:</b> {renderMarkup(hint)}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Renders the `code` and **bold** parts of a text. */
+function renderMarkup(text: string): ComponentChildren {
+  return text.split(/(`.+?`|\*\*.+?\*\*)/s).map((part, index) => {
+    if (index % 2 === 0) return part;
+    return part.startsWith("`")
+      ? <code key={index}>{part.slice(1, -1)}</code>
+      : <b key={index}>{renderMarkup(part.slice(2, -2))}</b>;
+  });
+}

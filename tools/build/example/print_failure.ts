@@ -1,0 +1,29 @@
+/** Prints the failure of the home page's example as JSON. */
+import "@/sandbox/inner/lockdown.ts";
+import { existsSync } from "node:fs";
+import type { ExampleFailure } from "@/components/failure/FailureExample.tsx";
+import { runSuite } from "@/engine/run_suite.ts";
+import type { Suite } from "@/engine/suite.ts";
+import { ROOT } from "@/lib/root.ts";
+import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import { readSolutionAndMutants } from "../mistakes/read_solution_and_mutants.ts";
+import { EXAMPLE_PROGRAM } from "./example_program.ts";
+
+/** Returns null if a host has removed the exercise, or replaced it with one without this mistake. */
+async function findFailure(): Promise<ExampleFailure | null> {
+  const { slug, mutant, check, caption } = EXAMPLE_PROGRAM;
+  if (!existsSync(`${ROOT}/solutions/${slug}`)) return null;
+  const program = (await readSolutionAndMutants(ROOT, slug)).mutate(mutant);
+  if (program === undefined) return null;
+  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const guest = createGuest(program.source, suite.exports);
+  const { checks } = runSuite(suite, guest, { seed: HIDDEN_SUITE_SEED, only: [check] });
+  const result = checks.find(({ name }) => name === check);
+  if (!result?.counterexample) return null;
+  const { promise, message, counterexample } = result;
+  // The program is the solution, but for one line.
+  return { caption, promise, message, counterexample: { ...counterexample, program: "" } };
+}
+
+console.log(JSON.stringify(await findFailure()));
