@@ -210,7 +210,7 @@ async function solveStages(tab: Tab, { url }: TestSite): Promise<void> {
   for (const stage of [1, 2, 3, 4]) {
     await runProgram(tab, writeUpToStage(stage));
     await tab.read(RESULT, new RegExp(`Stage ${stage} of 5, \\w+: passed`));
-    await tab.read(`${RESULT} .trace-heads`);
+    await tab.read(`${RESULT} .story-head`);
     await tab.click(`${RESULT} button`, /^Go on to stage/);
     await tab.read("#task h2", new RegExp(`^Stage ${stage + 1}: `));
   }

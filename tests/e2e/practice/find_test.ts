@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { locateStory } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
@@ -38,7 +39,7 @@ Deno.test("by keyboard: a learner finds a mistake, and watches the program fail"
 
 Deno.test("the run shows a node that never hears the news, and a repeated confirmation", async () => {
   const { page, errors, close } = await visit(browser, { reducedMotion: "reduce" });
-  const diagram = page.getByRole("group", { name: /^Space-time diagram/ });
+  const diagram = locateStory(page);
   const reveal = async (task: string) => {
     await page.goto(`${url}/find/${task}`);
     await page.getByRole("radio", { name: /\{$/ }).first().press("Space");
@@ -49,11 +50,11 @@ Deno.test("the run shows a node that never hears the news, and a repeated confir
   try {
     await reveal("spreading-news/3");
     await page.getByText(/^n3 never showed "snow"/).waitFor();
-    await diagram.getByText("n3", { exact: true }).waitFor();
+    await diagram.getByText("n3", { exact: true }).first().waitFor();
 
     await reveal("line-by-line/4");
     await page.getByText(/^n2 never showed "two"/).waitFor();
-    await diagram.getByText("duplicated", { exact: true }).waitFor();
+    await diagram.getByText(/duplicate/).waitFor();
     assert.deepEqual(errors, []);
   } finally {
     await close();

@@ -8,6 +8,7 @@ import { removeTopComments } from "@/lib/hidden_program.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
+import { locateStory, waitForSelection } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
 
@@ -47,17 +48,15 @@ async function runWrong(page: Page): Promise<void> {
 }
 
 async function watch(page: Page): Promise<void> {
-  const diagram = page.getByRole("group", { name: /Space-time diagram/ });
+  const diagram = locateStory(page);
   await diagram.focus();
   await page.keyboard.press("Home");
-  const selected = (step: number) =>
-    diagram.locator(`[aria-current=step][aria-label^="Step ${step}:"]`);
-  await selected(1).waitFor();
+  await waitForSelection(page, 1);
   for (let step = 2; step <= 6; step++) {
     await page.keyboard.press("ArrowDown");
-    await selected(step).waitFor();
+    await waitForSelection(page, step);
   }
-  await diagram.locator(".trace-now").getByText("fails here").waitFor();
+  await waitForSelection(page, "fails here");
   // The editor marks the lines that ran, including the one that forgets the vote. It draws only the
   // lines in view.
   const line = WRONG.slice(0, WRONG.indexOf("votedFor: null")).split("\n").length;
@@ -77,10 +76,10 @@ async function addQuestion(page: Page): Promise<void> {
   const branch = page.getByRole("group", { name: "What if" });
   await branch.getByText("instead of step 6: n1 crashes").waitFor();
   await branch.getByText("The check passes on this branch.").waitFor();
-  await page.locator(".trace-event.trace-now").getByText("crashes").waitFor();
+  await waitForSelection(page, "crashes");
   await assertPartAccessible(page, "#result");
   await branch.getByRole("button", { name: "Back to the run" }).click();
-  await page.locator(".trace-event.trace-now").getByText("fails here").waitFor();
+  await waitForSelection(page, "fails here");
 }
 
 async function fixProgram(page: Page): Promise<void> {

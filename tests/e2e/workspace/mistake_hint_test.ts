@@ -4,6 +4,7 @@ import { applyEdits } from "@/lib/apply_edits.ts";
 import { removeTopComments } from "@/lib/hidden_program.ts";
 import mutants from "@/solutions/raft-election/mutants.ts";
 import { pasteProgram } from "../edit_program.ts";
+import { locateStory } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
 
@@ -33,7 +34,7 @@ Deno.test("a failing run appears before the verdict and stays open, and the like
     await page.getByRole("button", { name: "Submit", exact: true }).click();
 
     await page.getByText("A hidden check failed").waitFor();
-    await page.getByRole("group", { name: "This step" }).waitFor();
+    await locateStory(page).waitFor();
     const title = page.locator("#result h2 [aria-expanded=true]");
     const firstTitle = await title.innerText();
     await page.evaluate(() => dispatchEvent(new Event("release")));

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { locateStory } from "../locate_story.ts";
 import { passExercise } from "../pass_exercise.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -18,7 +19,7 @@ Deno.test("after a pass, a learner answers with the keyboard, learns why an opti
     await page.setViewportSize({ width: 390, height: 800 });
 
     const first = page.getByRole("region", { name: /^Question 1 of/ });
-    await first.getByRole("group", { name: /^Space-time diagram/ }).waitFor();
+    await locateStory(first).waitFor();
     // Only the script scrolls to the change, so from here on the buttons work.
     await page.waitForFunction(() => document.querySelector(".quiz-program")!.scrollTop > 0);
     const feedback = first.locator(".quiz-feedback:focus");

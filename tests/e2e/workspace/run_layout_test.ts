@@ -105,7 +105,6 @@ test("the state stays in view below the output", async (page) => {
 
 test("the menu of a run works with the keyboard", async (page) => {
   await page.goto(`${site.url}/theatre#${await createLongRunLink(16)}`);
-  await page.getByText("Loading the state").waitFor({ state: "detached" });
   const press = async (key: string, focused: Locator) => {
     await page.keyboard.press(key);
     await focused.and(page.locator(":focus")).waitFor();
@@ -114,9 +113,8 @@ test("the menu of a run works with the keyboard", async (page) => {
   const item = (name: string) => page.getByRole("menuitem", { name });
   const view = (name: string, checked: boolean) =>
     page.getByRole("menuitemradio", { name, checked });
-  await page.getByRole("tab", { name: "State" }).focus();
+  await page.getByRole("button", { name: "Details" }).press("Enter");
   await press("Tab", closedButton);
-  assert.deepEqual(await page.getByRole("tab").allInnerTexts(), ["State", "As text"]);
 
   await press("Enter", item("What if"));
   await assertPartAccessible(page, "main");
@@ -126,16 +124,16 @@ test("the menu of a run works with the keyboard", async (page) => {
   await press("Escape", closedButton);
   await press("ArrowUp", item("Save as test"));
   await press("ArrowUp", item("Copy link"));
-  await press("a", view("All events", false));
+  await press("a", view("All steps", false));
   await press("Space", closedButton);
   await press("ArrowDown", item("What if"));
-  await view("All events", true).waitFor();
-  await press("Tab", page.getByRole("tabpanel", { name: "State" }));
+  await view("All steps", true).waitFor();
+  await press("Tab", page.getByRole("region", { name: "Details" }));
   await press("Shift+Tab", closedButton);
 
   await press("Space", item("What if"));
-  await press("Enter", page.getByRole("tabpanel", { name: "What if" }));
-  await page.getByRole("tab", { name: "What if", selected: true }).waitFor();
+  await press("Enter", page.getByRole("region", { name: "What if" }));
+  await page.getByRole("button", { name: "What if", expanded: true }).waitFor();
   await closedButton.click();
   await page.locator(".failure-headline").click();
   await closedButton.waitFor();

@@ -82,7 +82,7 @@ Deno.test("a failure of a hidden check can be saved, and fails until it is fixed
     await run(page);
     const result = page.getByRole("tabpanel", { name: "Result" });
     await result.getByText("All 5 public checks passed, the saved test failed").waitFor();
-    await page.locator("#check-kept-1 .trace-fails").first().waitFor();
+    await page.locator("#check-kept-1 .story-failed").first().waitFor();
 
     await pasteProgram(page, SOLUTION);
     await run(page);

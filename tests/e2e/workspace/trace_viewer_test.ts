@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
-import type { Locator, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { locateStep, locateStory, waitForSelection } from "../locate_story.ts";
 import { createLongRunLink } from "./long_run.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
@@ -26,28 +27,25 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
   try {
     const url = await submit(page);
     await page.getByRole("link", { name: "Watch it step by step" }).first().click();
-    const now = page.locator(".trace-event.trace-now");
     // The viewer starts at the failure.
-    await now.getByText("fails here").waitFor();
+    await waitForSelection(page, "fails here");
     await assertAccessible(page);
 
-    await page.getByRole("group", { name: /Space-time diagram/ }).focus();
+    await locateStory(page).focus();
     await page.keyboard.press("Home");
-    await selectedEvent(page, 1).waitFor();
+    await waitForSelection(page, 1);
     await page.getByRole("status").getByText(/^Step 1: n\d+ /).waitFor({ state: "attached" });
     await page.keyboard.press("ArrowDown");
-    await selectedEvent(page, 2).waitFor();
+    await waitForSelection(page, 2);
     await page.keyboard.press("End");
-    await now.getByText("fails here").waitFor();
+    await waitForSelection(page, "fails here");
+    await page.keyboard.press("Enter");
     await page.getByRole("group", { name: "The lines that ran" }).waitFor();
-    await page.getByRole("tab", { name: "State" }).focus();
-    // The arrow key moves from the first tab to the last.
-    await page.keyboard.press("ArrowLeft");
-    const text = page.getByRole("tabpanel", { name: "As text" });
-    await text.getByText("fails here").waitFor();
     await assertPartAccessible(page, "main");
-    await text.getByRole("button", { name: "step 1", exact: true }).click();
-    await selectedEvent(page, 1).waitFor();
+    // The focus follows the selection from row to row.
+    await locateStep(page, 1).click();
+    await page.keyboard.press("ArrowDown");
+    await locateStep(page, 2).and(page.locator(":focus")).waitFor();
 
     const otherVisitor = await visit(site.browser);
     const answer = await otherVisitor.page.request.get(page.url());
@@ -66,11 +64,6 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     await close();
   }
 });
-
-/** Returns the selected event if it has this step. */
-function selectedEvent(page: Page, step: number): Locator {
-  return page.locator(`[aria-current=step][aria-label^="Step ${step}:"]`);
-}
 
 async function copyLink(page: Page): Promise<string> {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
@@ -109,25 +102,20 @@ Deno.test("a run is compared with the reference up to the first difference", asy
   }
 });
 
-Deno.test("a long run opens at the important steps, and renders only visible ones", async () => {
+Deno.test("a long run opens at the important steps, and unfolds a part at a time", async () => {
   const { page, errors, close } = await visit(site.browser);
   try {
     await page.goto(`${site.url}/theatre#${await createLongRunLink(2_000)}`);
-    const diagram = page.getByRole("group", { name: /Space-time diagram/ });
-    await selectedEvent(page, 2_000).waitFor();
-    await chooseInMenu(page, "All events");
-    const count = () => diagram.evaluate((element) => element.querySelectorAll("*").length);
-    const atTheEnd = await count();
-    await diagram.focus();
-    await page.keyboard.press("Home");
-    await selectedEvent(page, 1).waitFor();
-    const atTheStart = await count();
-    await diagram.evaluate((element) => element.scrollTop = element.scrollHeight / 2);
-    await diagram.getByRole("button", { name: /^Step 1000:/ }).waitFor();
+    await waitForSelection(page, 2_000);
+    const rows = locateStory(page).locator("li");
+    assert.ok(await rows.count() <= 30);
 
-    for (const parts of [atTheEnd, atTheStart, await count()]) {
-      assert.ok(parts > 100 && parts < 1_500, `${parts} parts`);
-    }
+    await chooseInMenu(page, "All steps nearby");
+    await locateStep(page, 1_800).waitFor();
+    await locateStory(page).locator("[aria-expanded=false]").first().click();
+    await locateStep(page, 200).waitFor();
+
+    assert.ok(await rows.count() < 500);
     assert.deepEqual(errors, []);
   } finally {
     await close();
@@ -138,16 +126,16 @@ Deno.test("the view of causes follows the selected step", async () => {
   const { page, errors, close } = await visit(site.browser);
   try {
     await page.goto(`${site.url}/theatre#${await createLongRunLink(16)}`);
-    await selectedEvent(page, 16).waitFor();
+    await waitForSelection(page, 16);
     await chooseInMenu(page, "Causes of this step");
-    const dimmed = page.locator(".trace-event.trace-unrelated");
+    const dimmed = page.locator(".trace-unrelated");
     assert.equal(await dimmed.count(), 0);
 
     await page.getByRole("button", { name: "Back" }).click();
-    await selectedEvent(page, 15).waitFor();
+    await waitForSelection(page, 15);
     // The step buttons handle the arrow keys too.
     await page.keyboard.press("ArrowUp");
-    await selectedEvent(page, 14).waitFor();
+    await waitForSelection(page, 14);
     assert.equal(await dimmed.count(), 2);
     assert.deepEqual(errors, []);
   } finally {
@@ -155,73 +143,22 @@ Deno.test("the view of causes follows the selected step", async () => {
   }
 });
 
-Deno.test("the diagram describes repeated steps in one row, which opens", async () => {
-  const { page, errors, close } = await visit(site.browser);
-  try {
-    await page.goto(`${site.url}/theatre#${await createLongRunLink(102)}`);
-    await page.getByRole("button", { name: "Show steps 7 to 101: like steps 2 to 6" }).click();
-    await selectedEvent(page, 102).waitFor();
-    await page.keyboard.press("ArrowUp");
-    await selectedEvent(page, 101).waitFor();
-    assert.deepEqual(errors, []);
-  } finally {
-    await close();
-  }
-});
-
-Deno.test("stepping reaches the last event, and opens hidden ones", async () => {
+Deno.test("a fold opens when the reader steps into it, or presses it", async () => {
   const { page, errors, close } = await visit(site.browser);
   try {
     await page.goto(`${site.url}/theatre#${await createLongRunLink(16, 4)}`);
-    await selectedEvent(page, 4).waitFor();
-    const fold = page.getByRole("button", { name: "Show 12 more events" });
-    await fold.waitFor();
+    await waitForSelection(page, 4);
+    await page.getByRole("button", { name: /^Steps 5 to 16 / }).waitFor();
     await page.getByRole("button", { name: "Next" }).click();
-    await selectedEvent(page, 5).waitFor();
-    assert.equal(await fold.count(), 0);
+    await waitForSelection(page, 5);
 
-    await chooseInMenu(page, "All events");
-    await chooseInMenu(page, "Key events");
-    await page.getByRole("button", { name: /^Show \d+ more events/ }).press("Enter");
-    // The diagram has the focus now.
+    await page.getByRole("button", { name: /^Steps 6 to 16 / }).press("Enter");
+    await locateStep(page, 16).waitFor();
     await page.keyboard.press("ArrowDown");
-    await selectedEvent(page, 6).waitFor();
-    assert.deepEqual(errors, []);
-  } finally {
-    await close();
-  }
-});
+    await waitForSelection(page, 7);
 
-Deno.test("a message shows its content on hover and on focus", async () => {
-  const { page, errors, close } = await visit(site.browser);
-  try {
-    await page.goto(`${site.url}/theatre#${await createLongRunLink(40)}`);
-    await chooseInMenu(page, "All events");
-    const diagram = page.getByRole("group", { name: /Space-time diagram/ });
-    await diagram.focus();
-    await page.keyboard.press("Home");
-    await selectedEvent(page, 1).waitFor();
-
-    // Follow the message that the first step sends.
-    await page.keyboard.press("Tab");
-    await page.locator("p", { hasText: /^From n2 to n3, sent at step 1, arrives at step 2: {/ })
-      .waitFor();
-    await page.keyboard.press("Enter");
-    await selectedEvent(page, 2).waitFor();
-    await page.mouse.move(1, 1);
-    await diagram.getByRole("button", { name: /^From n3 to n4, sent at step 2,/ }).hover();
-    await page.locator("p", { hasText: /^From n3 to n4, .*term: 3/ }).waitFor();
-
-    // Scrolling by five rows moves the next arrow between these nodes under the resting mouse.
-    await diagram.evaluate((element) => {
-      const marks = [...element.querySelectorAll(".trace-mark")];
-      const [top, nextTop] = [marks[0], marks[5]].map((mark) => mark.getBoundingClientRect().top);
-      element.scrollTo({ top: element.scrollTop + nextTop - top, behavior: "instant" });
-    });
-    const pointed = page.locator(".trace-pointed");
-    await pointed.waitFor({ state: "detached" });
-    await page.waitForTimeout(200);
-    assert.equal(await pointed.count(), 0);
+    await chooseInMenu(page, "Key steps");
+    await page.getByRole("button", { name: /^Steps 8 to 16 / }).waitFor();
     assert.deepEqual(errors, []);
   } finally {
     await close();
@@ -251,17 +188,17 @@ Deno.test("a program that passes can be replayed too", async () => {
     await pasteProgram(page, await Deno.readTextFile(`solutions/${SLUG}/solution.ts`));
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.getByRole("button", { name: "Network splits" }).click();
-    await selectedEvent(page, 1).waitFor();
+    await waitForSelection(page, 1);
     assert.equal(await page.getByText("Hint", { exact: true }).count(), 0, "nothing failed");
     await page.getByRole("button", { name: "Next" }).press("Enter");
-    await selectedEvent(page, 2).waitFor();
+    await waitForSelection(page, 2);
     await assertPartAccessible(page, "#result");
 
     await chooseInMenu(page, "What if");
     await page.getByRole("button", { name: "Run it" }).click();
     await page.getByText("No exception on this branch.").waitFor();
     await page.getByRole("button", { name: "Back to the run" }).click();
-    await selectedEvent(page, 2).waitFor();
+    await waitForSelection(page, 2);
 
     const openPane = (name: string) =>
       page.getByRole("tablist", { name: "Panes" }).getByRole("tab", { name }).click();
@@ -270,7 +207,7 @@ Deno.test("a program that passes can be replayed too", async () => {
     const play = page.getByRole("button", { name: "Play", exact: true, includeHidden: true });
     await play.waitFor({ state: "attached" });
     await openPane("Result");
-    await selectedEvent(page, 2).waitFor();
+    await waitForSelection(page, 2);
     assert.deepEqual(errors, []);
   } finally {
     await close();

@@ -5,6 +5,7 @@ import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
+import { locateStory } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
 
@@ -57,11 +58,10 @@ test("code stands beside the result, and all three panes stand side by side", as
     assert.ok(visible.lines >= lines, `${visible.lines} lines at ${width}`);
     assert.ok(visible.columns >= 80, `${visible.columns} columns at ${width}`);
     assert.equal(await task.isVisible(), width === 1920);
-    const panel = await run.getByRole("tabpanel", { name: "State" }).boundingBox();
-    assert.ok(panel!.height >= 150, `${panel!.height} pixels for the nodes' states at ${width}`);
-    const scrollbar = await run.getByRole("group", { name: /diagram/ })
-      .evaluate((diagram) => (diagram as HTMLElement).offsetHeight - diagram.clientHeight);
-    assert.equal(scrollbar, 0, `the diagram fits its width at ${width}`);
+    const overflow = await locateStory(run).evaluate((story) =>
+      story.scrollWidth - story.clientWidth
+    );
+    assert.equal(overflow, 0, `the story fits its width at ${width}`);
     const [pageHeight, scrolled] = await page.evaluate(() => [
       document.documentElement.scrollHeight,
       scrollY,
@@ -143,21 +143,21 @@ test("with a hint open in a low window, the run's panels come into view", async 
   await page.setViewportSize({ width: 1280, height: 720 });
   await runElection(page);
   const run = page.getByRole("region", { name: "The run, step by step" });
-  const state = run.getByRole("tabpanel", { name: "State" });
-  await state.getByText(/^Step \d+, at/).waitFor();
-  assert.equal(await isInView(state), false);
+  const state = run.getByRole("region", { name: "Details" });
+  await locateStory(run).waitFor();
 
   await page.locator(".cm-content").click();
   await page.keyboard.press("Alt+Enter");
   await page.keyboard.press("Home");
-  await state.getByText("Step 1, at").waitFor();
+  await page.keyboard.press("Enter");
+  await state.getByText("Step 1:").waitFor();
   await waitUntilInView(state);
   await page.keyboard.press("Alt+Enter");
   await page.locator(".cm-editor.cm-focused").waitFor();
 
   await page.getByRole("tabpanel", { name: "Result" }).evaluate((pane) => pane.scrollTop = 0);
   await chooseInMenu(page, "What if");
-  await waitUntilInView(run.getByRole("tabpanel", { name: "What if" }));
+  await waitUntilInView(run.getByRole("region", { name: "What if" }));
 });
 
 test("What if shows the run without its crash", async (page) => {
