@@ -10,7 +10,7 @@ import {
 /** A history that is not linearizable: a lane for each client, and a bar for each operation. */
 export function OperationBars({ operations }: { operations: readonly ClientOperation[] }) {
   return (
-    <figure class="mb-4 max-w-2xl text-sm">
+    <figure class="my-3 max-w-2xl text-sm">
       <ul aria-label="Operations by client" class="border-t border-line">
         {layOutOperations(operations).map(({ node, bars }) => (
           <li key={node} class="flex items-center gap-2 border-b border-line py-1.5">

@@ -4,7 +4,7 @@ import { CulpritMark } from "@/components/CulpritMark.tsx";
 import { DataLanguage } from "@/components/DataText.tsx";
 import { FailureCause } from "@/components/failure/FailureCause.tsx";
 import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp.tsx";
-import { StoryNotes } from "@/components/story/StoryNotes.tsx";
+import { OperationBars } from "@/components/OperationBars.tsx";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
 import type { StoryRow } from "@/explanations/story/story.ts";
@@ -175,7 +175,7 @@ function Branch(props: BranchProps) {
           logs={run.logs}
           onPress={openRow}
         >
-          <StoryNotes run={counterexample} />
+          {counterexample.operations && <OperationBars operations={counterexample.operations} />}
         </SelectableStory>
         <RunPanels
           bar={{ panels, controls, menuGroups, notice }}

@@ -31,6 +31,7 @@ export function RowLine({ row, trace }: { row: StoryRow; trace: Trace }) {
       <span class="story-sentence">
         <SentenceText sentence={sentence} />
       </span>{" "}
+      {failureLabel && <span class="sr-only">(failure)</span>}{" "}
       {failureLabel && <strong class="story-label">{failureLabel}</strong>}
     </span>
   );
@@ -39,7 +40,7 @@ export function RowLine({ row, trace }: { row: StoryRow; trace: Trace }) {
 /** A dot on the node's lane, a cross for a crash, or a line across links that are cut or healed. */
 function Mark({ event, nodes }: { event: TraceEvent; nodes: readonly NodeId[] }) {
   const { kind, node, torn } = event;
-  if (kind === "cut" || kind === "heal" || kind === "settle") {
+  if (kind === "cut" || kind === "heal") {
     return <line class={kind === "cut" ? "text-bad" : "text-good"} x2="100%" />;
   }
   if (node === null || !nodes.includes(node)) return null;

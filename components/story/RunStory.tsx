@@ -1,11 +1,12 @@
 import type { Counterexample } from "@/engine/types.ts";
 import type { Story, StoryOptions, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
+import { OperationBars } from "../OperationBars.tsx";
 import { FinalStates } from "./FinalStates.tsx";
+import { PointOfNoReturn } from "./PointOfNoReturn.tsx";
 import { RowLine } from "./RowLine.tsx";
 import { StepData } from "./StepData.tsx";
 import { StoryDiagram } from "./StoryDiagram.tsx";
-import { StoryNotes } from "./StoryNotes.tsx";
 
 /** Maximum number of steps listed in a fold, since all of them are part of the page. */
 const LISTED_STEPS_MAX = 50;
@@ -23,7 +24,10 @@ export function RunStory({ counterexample: run, message, isOthers }: RunStoryPro
       <StoryDiagram trace={run.trace} cast={story.cast} rows={story.rows}>
         {story.rows.map((row, index) => <Row key={index} row={row} run={run} story={story} />)}
       </StoryDiagram>
-      <StoryNotes run={run} />
+      <div class="px-4">
+        {run.operations && <OperationBars operations={run.operations} />}
+        <PointOfNoReturn run={run} />
+      </div>
     </div>
   );
 }

@@ -9,7 +9,12 @@ import { tellStory } from "@/explanations/story/tell_story.ts";
 import { ApiError, readReferenceRun } from "../workspace/api_client.ts";
 import { alignRuns } from "./align_runs.ts";
 import { describeDiskAtRestart, isDiskEffect } from "./describe_disk_at_restart.ts";
-import { describeSameRuns, type FailedRun, findFirstDifference } from "./find_first_difference.ts";
+import {
+  describeSameRuns,
+  type FailedRun,
+  findFirstDifference,
+  type RunDifference,
+} from "./find_first_difference.ts";
 import { pairAllEvents } from "./pair_events.ts";
 
 interface ComparisonProps {
@@ -76,9 +81,7 @@ function ComparisonTable(
   );
   return (
     <>
-      <p role="status" class="break-words">
-        {message}
-      </p>
+      <Summary message={message} difference={difference} />
       <table class="mt-3 w-full table-fixed border-collapse text-left text-sm">
         <thead>
           <tr class="border-b border-line">
@@ -128,6 +131,22 @@ function ComparisonTable(
   );
 }
 
+function Summary({ message, difference }: { message: string; difference?: RunDifference }) {
+  return (
+    <div class="break-words text-sm">
+      <p role="status">{message}</p>
+      {difference && (
+        <details class="mt-1">
+          <summary class="underline decoration-line underline-offset-4">
+            What exactly differs?
+          </summary>
+          <p class="mt-1">{difference.message}</p>
+        </details>
+      )}
+    </div>
+  );
+}
+
 /** Finds the first difference, and aligns the events for the table. */
 function compareRuns(counterexample: Counterexample, correctEvents: readonly TraceEvent[]) {
   const run = toFailedRun(counterexample);
@@ -142,7 +161,9 @@ function compareRuns(counterexample: Counterexample, correctEvents: readonly Tra
   );
   const message = difference === undefined
     ? describeSameRuns(run, correctEvents)
-    : `${difference.message} ${describeDiskAtRestart(counterexample, difference.row)}`.trim();
+    : `The table marks where the two runs first differ. ${
+      describeDiskAtRestart(counterexample, difference.row)
+    }`.trim();
   const story = tellStory(counterexample);
   const correctStory = tellCorrectRun(counterexample, correctEvents);
   return {
@@ -193,7 +214,7 @@ function EventCell({ story, row = -1, events, differsAt, endText, isAbsent = fal
           : row === events.length && <span class="text-muted">{endText}</span>
         : (
           <>
-            <span class="tabular-nums text-muted">
+            <span class="mr-1 tabular-nums text-muted">
               <span class="sr-only">step</span> {event.step}
             </span>{" "}
             <SentenceText sentence={story.tellStep(row + 1).sentence} />

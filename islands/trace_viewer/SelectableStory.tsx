@@ -79,7 +79,7 @@ export function SelectableStory(props: SelectableStoryProps) {
           </li>
         ))}
       </StoryDiagram>
-      {children}
+      <div class="px-4">{children}</div>
     </div>
   );
 }

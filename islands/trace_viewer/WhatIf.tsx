@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { Button } from "@/components/Button.tsx";
+import { PointOfNoReturn } from "@/components/story/PointOfNoReturn.tsx";
 import type { Continuation } from "@/engine/counterexamples/replay_request.ts";
 import type { BranchPoint } from "@/engine/counterexamples/split_schedule.ts";
 import type { Action, TraceEvent } from "@/engine/types.ts";
@@ -106,6 +107,7 @@ export function WhatIf({ branches, replayer, event, listPrograms, steps, story }
           <span class="min-w-0 flex-1 text-muted">With {program.label}.</span>
         )}
       </div>
+      <PointOfNoReturn run={run.counterexample} />
       <p role="alert" class={problemText === "" ? "" : "break-words text-warn"}>{problemText}</p>
     </form>
   );

@@ -68,9 +68,10 @@ Deno.test("decodeSharedRun() rejects traces of another shape or version", async 
     { ...trace, events: [] },
     { ...trace, nodes: [1] },
     { ...trace, events: [{ ...trace.events[0], effects: "none" }] },
-    { ...trace, events: [{ ...trace.events[1], payload: null }] },
+    { ...trace, events: [{ ...trace.events[1], step: 1, payload: null }] },
+    { ...trace, events: [{ ...trace.events[0], step: 1e9 }] },
     { ...trace, events: [{ ...trace.events[0], types: { constants: 1 } }] },
-    { ...trace, events: Array(10_001).fill(trace.events[0]) },
+    { ...trace, events: Array.from({ length: 10_001 }, (_, row) => createTestEvent(row + 1, {})) },
   ];
 
   for (const each of invalidValues) {

@@ -90,6 +90,7 @@ Deno.test("a run is compared with the reference up to the first difference", asy
     await chooseInMenu(page, "Compare runs");
 
     const comparison = page.getByRole("region", { name: "Compared with a correct program" });
+    await comparison.getByText("What exactly differs?").click();
     await comparison.getByText(
       /^At step \d+, n\d+ .* Your program: .*\. A correct program: .*\.$/,
     )

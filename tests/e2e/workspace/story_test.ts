@@ -1,0 +1,91 @@
+/** The story of a failed run in the workspace: its room, its arrows, and the data behind its rows. */
+import assert from "node:assert/strict";
+import type { Locator, Page } from "playwright-core";
+import { pasteProgram } from "../edit_program.ts";
+import { locateStep, locateStory } from "../locate_story.ts";
+import { openSharedSite } from "../shared_site.ts";
+import { assertPartAccessible, SCREEN_WIDTHS, visit } from "../visit.ts";
+import { createLongRunLink } from "./long_run.ts";
+
+const site = await openSharedSite();
+
+function test(name: string, body: (page: Page) => Promise<void>): void {
+  Deno.test(name, async () => {
+    const { page, errors, close } = await visit(site.browser);
+    try {
+      await page.setViewportSize({ width: 1280, height: 900 });
+      await body(page);
+      assert.deepEqual(errors, []);
+    } finally {
+      await close();
+    }
+  });
+}
+
+/** Runs an election whose leader sends only its first heartbeats. That stalls after twelve steps. */
+async function runStall(page: Page): Promise<void> {
+  await page.goto(`${site.url}/exercises/raft-election`);
+  const solution = await Deno.readTextFile("solutions/raft-election/solution.ts");
+  await pasteProgram(page, solution.replace("else this.sendHeartbeats();", ""));
+  await page.getByRole("radio", { name: "Whole task" }).check();
+  await page.getByRole("button", { name: "Run", exact: true }).click();
+  await locateStory(page).waitFor();
+  await page.evaluate(async () => void await document.fonts.ready);
+}
+
+/** Returns the share of an element that neither the window nor a scrolling parent cuts off. */
+function measureVisibleShare(element: Locator): Promise<number> {
+  return element.evaluate((node) =>
+    new Promise((resolve) =>
+      new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(node)
+    )
+  );
+}
+
+test("the promise, the rule, the hint and twelve steps are in view together", async (page) => {
+  await runStall(page);
+
+  assert.equal(await page.locator(".story-step").count(), 12);
+  for (const selector of ["#result h2:has([aria-expanded=true])", ".failure-cause", ".story"]) {
+    const share = await measureVisibleShare(page.locator(selector));
+    assert.ok(share > 0.995, `${share} of ${selector} is in view`);
+  }
+  const cause = page.locator(".failure-cause");
+  assert.match(await cause.innerText(), /From the task.*Hint/s);
+  assert.ok(await cause.evaluate((node) => node.scrollHeight <= node.clientHeight));
+});
+
+test("one click shows a step's data and state, or the final state of a stall", async (page) => {
+  await runStall(page);
+  const details = page.getByRole("region", { name: "Details" });
+  assert.equal(await details.count(), 0);
+
+  await locateStep(page, 3).click();
+  await details.getByRole("group", { name: "This step" }).getByText(/lastLogTerm: 0/).waitFor();
+  await details.getByRole("group", { name: "n1" }).getByText("timer: election").waitFor();
+
+  await page.locator(".story-failed").click();
+  await details.getByRole("group", { name: /at the end$/ }).getByText('"leader"').waitFor();
+  await assertPartAccessible(page, "#result");
+
+  await page.getByRole("button", { name: "Details" }).click();
+  await details.waitFor({ state: "hidden" });
+});
+
+test("an arrow joins the marks of its two steps, however their sentences wrap", async (page) => {
+  await page.goto(`${site.url}/theatre#${await createLongRunLink(8)}`);
+  await locateStep(page, 8).waitFor();
+  for (const width of SCREEN_WIDTHS) {
+    await page.setViewportSize({ width, height: 900 });
+
+    const gaps = await locateStory(page).evaluate((story) => {
+      const measure = (selector: string) =>
+        [...story.querySelectorAll(selector)].map((node) => node.getBoundingClientRect());
+      const dotYs = measure(".story-dot").map(({ top, bottom }) => (top + bottom) / 2);
+      return measure("[data-fate=delivered]")
+        .map(({ top, bottom }, row) => Math.hypot(top - dotYs[row], bottom - dotYs[row + 1]));
+    });
+
+    assert.deepEqual(gaps.map(Math.round), Array(7).fill(0), `at ${width} pixels`);
+  }
+});
