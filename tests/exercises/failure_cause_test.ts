@@ -2,7 +2,7 @@ import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
-import { CounterexampleSteps } from "@/components/CounterexampleSteps.tsx";
+import { RunStory } from "@/components/story/RunStory.tsx";
 import { describeStall } from "@/explanations/story/describe_stall.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
@@ -119,7 +119,7 @@ Deno.test("the schema allows a crash during a restart, but not during a pause", 
 Deno.test("a counterexample from before these fields still opens, with its crash", () => {
   const { label: _, namedSteps: __, stall: ___, ...old } = failure.counterexample!;
   const props = { counterexample: old, message: failure.message };
-  const text = renderToString(h(CounterexampleSteps, props)).replace(/<[^>]*>/g, "");
+  const text = renderToString(h(RunStory, props)).replace(/<[^>]*>/g, "");
 
   assert.equal(validateCounterexample(old), undefined);
   assert.match(text, /Lock n1 crashes.*fails after this/);
