@@ -5,7 +5,7 @@ import { formatDataBriefly } from "../format_trace_data.ts";
 import { type Code, joinClauses, type Sentence, words } from "../sentence.ts";
 
 /** Maximum length of a value that a row shows in full. Only dozens of updates make a longer one. */
-const VALUE_LENGTH_MAX = 400;
+export const VALUE_LENGTH_MAX = 400;
 const OBJECT_NAMES = "abcdefgh";
 const POSITIONS = ["first", "second", "third"];
 
@@ -38,7 +38,7 @@ export function describeCall(call: TraceCall): Sentence {
 }
 
 /** Lists calls without their results. */
-export function listCalls(calls: readonly TraceCall[]): Sentence {
+function listCalls(calls: readonly TraceCall[]): Sentence {
   return joinWithAnd(calls.map(nameCall));
 }
 
@@ -62,7 +62,8 @@ export function nameFunction({ name, object }: TraceCall): string {
   return object === undefined ? name : `${OBJECT_NAMES[object] ?? `object${object}`}.${name}`;
 }
 
-function nameCall(call: TraceCall): Sentence {
+/** Returns a call with its arguments, and how often it is repeated. */
+export function nameCall(call: TraceCall): Sentence {
   const { count, arguments: values } = call;
   const code = `${nameFunction(call)}(${values.map((value) => quoteValue(value).code).join(", ")})`;
   return count ? words`${count} calls of ${{ code }}` : [{ code }];

@@ -29,14 +29,13 @@ export function createMonitorWords(system: WatchedSystem): LibraryWords {
       return [...actions.slice(0, 2), words`does ${actions.length - 2} more things`];
     },
     tellCalls(calls) {
+      if (calls.length <= ITEMS_MAX) {
+        return joinClauses(calls.map((call, index) => tellObservation(call, calls[index - 1])));
+      }
       // The last call has the report, if there is one.
-      const shown = calls.slice(-ITEMS_MAX);
-      const hiddenCount = calls.slice(0, -ITEMS_MAX).reduce((sum, { count = 1 }) => sum + count, 0);
-      const lead = hiddenCount === 1
-        ? words`after another call, `
-        : words`after ${hiddenCount} other calls, `;
-      const clauses = shown.map((call, index) => tellObservation(call, shown[index - 1]));
-      return [...hiddenCount > 0 ? lead : [], ...joinClauses(clauses)];
+      const [first, last] = [calls[0], calls[calls.length - 1]].map(describeCall);
+      const hiddenCount = calls.slice(1, -1).reduce((sum, { count = 1 }) => sum + count, 0);
+      return words`${first}, and after ${hiddenCount} more calls, ${last}`;
     },
     tellNotes(event) {
       const report = findNote(event, REPORT_LABEL);

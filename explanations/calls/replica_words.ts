@@ -1,6 +1,6 @@
 import type { Trace, TraceCall, TraceEvent } from "@/engine/types.ts";
 import { joinClauses, type Sentence, words } from "../sentence.ts";
-import { describeCalls, isSuspicious, quoteValue } from "./describe_calls.ts";
+import { describeCalls, isSuspicious, quoteValue, VALUE_LENGTH_MAX } from "./describe_calls.ts";
 import {
   findNote,
   type LibraryWords,
@@ -41,14 +41,15 @@ function tellUpdate(event: TraceEvent, noun: string): Sentence {
 
 /**
  * A replica calls `state` for its disk, and for each message. The row of a command shows one of these
- * calls, unless a later row has that state as the argument of `merge`.
+ * calls, unless the state is huge, or a later row has it as the argument of `merge`.
  */
 function selectCalls(calls: readonly TraceCall[], event: TraceEvent, trace: Trace): TraceCall[] {
   const isMergedLater = trace.events.some(({ kind, message }) =>
     kind === "deliver" && event.effects.some((effect) => effect.message === message)
   );
-  const showsState = event.kind === "command" && !isMergedLater;
   const firstState = calls.find(({ name }) => name === "state");
+  const isShort = JSON.stringify(firstState?.result?.payload ?? "").length <= VALUE_LENGTH_MAX;
+  const showsState = event.kind === "command" && isShort && !isMergedLater;
   return calls.flatMap((call) => {
     if (call.name !== "state" || isSuspicious(call)) return [call];
     return showsState && call === firstState ? [{ ...call, count: undefined }] : [];

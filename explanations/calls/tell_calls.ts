@@ -2,7 +2,7 @@ import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace, TraceEvent } from "@/engine/types.ts";
 import { joinClauses, type Sentence, words } from "../sentence.ts";
 import { LAMPORT_CLOCK_WORDS, VECTOR_CLOCK_WORDS } from "./clock_words.ts";
-import { describeCall, describeCalls, listCalls } from "./describe_calls.ts";
+import { describeCall, describeCalls, nameCall } from "./describe_calls.ts";
 import type { LibraryWords } from "./library_words.ts";
 import { createMonitorWords } from "./monitor_words.ts";
 import { createReplicaWords } from "./replica_words.ts";
@@ -65,5 +65,5 @@ function tellNodeCalls(event: TraceEvent, trace: Trace, library: LibraryWords): 
   const last = calls[calls.length - 1];
   if (last.threw === undefined) return describeCalls(calls);
   const earlier = calls.slice(0, -1).map(describeCall);
-  return joinClauses([...earlier, words`it runs ${listCalls([last])}`]);
+  return joinClauses([...earlier, words`${nameCall(last)} ${event.types ? "raises" : "throws"}`]);
 }
