@@ -1,4 +1,5 @@
 /** The types of the files that describe an exercise and its test programs. */
+import type { CheckHints } from "./check_hints.ts";
 
 /** The groups of exercises, in the order in which the site lists them. */
 export const UNITS = ["Clocks", "CRDTs", "Raft", "Services", "Judge it"] as const;
@@ -18,11 +19,8 @@ export interface Exercise {
   readonly points?: number;
   /** Slugs of exercises that should be done before. */
   readonly needs: readonly string[];
-  /**
-   * Hints for learners whose program fails a check, public or hidden, by the check's name. Text
-   * between backticks is code.
-   */
-  readonly checkHints?: Readonly<Record<string, string>>;
+  /** Hints for learners whose program fails a check, public or hidden. */
+  readonly checkHints?: CheckHints;
 }
 
 /** A wrong program, written as edits to a correct one. */

@@ -1,3 +1,4 @@
+import type { CheckHints } from "@/engine/check_hints.ts";
 import type { Edit } from "@/engine/exercise_files.ts";
 
 /**
@@ -10,5 +11,5 @@ export interface Wording {
   /** Replacements in the prose of hints.md. They ignore its code blocks. */
   readonly hints?: readonly Edit[];
   /** Replaces these `checkHints` of `exercise.ts`, by name of the check. */
-  readonly checkHints?: Readonly<Record<string, string>>;
+  readonly checkHints?: CheckHints;
 }

@@ -9,14 +9,32 @@ export default {
   points: 15,
   needs: [],
   checkHints: {
-    "decides":
-      "The traitor may say nothing at all, or never stop talking, so each round has to end at a fixed time. Does your lieutenant get to `obey` exactly once on every path? The others may still need its vote after it has decided.",
+    "decides": [
+      {
+        unless: ["stall"],
+        text:
+          "Your lieutenant may call `obey` only once. Can a timer or a late message get there a second time?",
+      },
+      "The traitor may say nothing, or never stop talking. Does each round end at a fixed time, with a vote or with `obey`, whatever has arrived?",
+    ],
     "only-orders":
-      'What does your lieutenant send or obey if it has heard nothing? The message must be the plain text `"attack"` or `"retreat"`, without an object around it.',
-    "ic1":
-      "Compare the votes that the two loyal lieutenants counted. Each must count for itself exactly the order that it passed on to the others, even if the commander speaks late, twice or never. Silence must mean the same to all of them.",
-    "ic2":
-      "The commander is loyal here, so at least two of the three votes are right: your own, and the other loyal lieutenant's. Does your lieutenant wait long enough for that one, and count each general once? One lie must not outweigh the two.",
+      'A lieutenant sends and obeys only the plain text `"attack"` or `"retreat"`, even if it has heard nothing.',
+    "ic1": [
+      {
+        when: ["stall"],
+        text:
+          "A lieutenant has to decide, whatever it has heard. Which timer gets yours to `obey`?",
+      },
+      "Both loyal lieutenants must count the same three votes, even if the commander speaks late, twice or never. Which vote differs here?",
+    ],
+    "ic2": [
+      {
+        unless: ["fails on a timer"],
+        text:
+          "This lieutenant decided before a timer ended the round. Could the traitor's word alone have made it do that?",
+      },
+      "Two of the three votes are right: your own, and the other loyal lieutenant's. Does your lieutenant wait for both, and count each general once?",
+    ],
     "late-traitor":
       "An order that arrives late reaches some lieutenants in time, and others not. From when on does yours ignore the commander?",
   },

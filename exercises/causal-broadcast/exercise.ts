@@ -9,14 +9,57 @@ export default {
   points: 15,
   needs: ["vector-clock"],
   checkHints: {
-    "everybody-delivers":
-      "Find out whether the missing post was never sent, was dropped as a duplicate, or is still held back. If it is held back, compare what it waits for with what the node has delivered: having delivered more is fine. Each delivery can make other posts ready, so check all held posts again. If you send posts in batches, each batch must leave in time, even while new posts arrive.",
-    "once":
-      "A copy of a post may arrive much later, or while the first copy is still held back. How does your node recognize it in both cases? Check that an author does not deliver its own post a second time.",
-    "order-of-writing":
-      "Messages overtake each other, even on the same link. What does a post carry, so that a receiver notices that an earlier post of the same author is missing? It has to wait for that one, however long it takes.",
-    "causes-first":
-      "Look at what the early post carried: does it cover everything that its author had delivered, from every node? Then look at the receiver: it must wait until it has delivered all of that, however long it takes.",
+    "everybody-delivers": [
+      {
+        unless: ["delivery"],
+        text:
+          "No message has arrived anywhere. Does the author deliver its own post, and send it to every peer in time?",
+      },
+      {
+        when: ["long wait"],
+        text: "A post may wait a very long time for its causes. Does your node keep it until then?",
+      },
+      {
+        when: ["reordering"],
+        text:
+          "A post arrived early here. Does your node keep every early post, and check all of them again after each delivery?",
+      },
+      "Follow the missing post to this node. If it is held back, compare what it waits for with what the node has delivered.",
+    ],
+    "once": [
+      {
+        when: ["long run"],
+        text:
+          "A copy can arrive after any number of other posts. Does your node still recognize it then?",
+      },
+      {
+        when: ["duplicate"],
+        text:
+          "The network duplicated a message. How does your node recognize a post that it has already delivered, or is still holding back?",
+      },
+      "The network duplicated nothing, so the second copy came from your program. Does a node check that a post is new, even its own?",
+    ],
+    "order-of-writing": [
+      {
+        when: ["long wait"],
+        text:
+          "A missing post may only be delayed. Does your node wait for it, however long that takes?",
+      },
+      "Messages overtake each other, even on one link. How does a receiver notice that an earlier post by the same author is missing?",
+    ],
+    "causes-first": [
+      {
+        when: ["fails on a timer"],
+        text:
+          "A timer released this post. Time says nothing about its causes: the node must wait until it has delivered them.",
+      },
+      {
+        when: ["long run"],
+        text:
+          "However many posts are held back, each has to wait for its own causes. Does your node have a limit?",
+      },
+      "A post must wait for everything that its author had delivered, from every node. Does the early post carry all of that, and does the receiver check it all?",
+    ],
     "only-posts":
       "Pass `context.apply` the post exactly as it was in `command.body`, with its id and its whole text. Your own fields belong in the message around it.",
     "numbered":

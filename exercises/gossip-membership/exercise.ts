@@ -9,27 +9,86 @@ export default {
   points: 25,
   needs: [],
   checkHints: {
-    "probes-everyone":
-      "Go through all peers in a fixed or shuffled order, and don't skip the dead: pings are how they find out that they have to refute. Is the timer set again on every path, and does an incoming message ever postpone it?",
-    "answers":
-      "A helper handles two numbers: the `seq` of its own ping, and that of the request, which its ack must repeat. Remember each request under the first of these, since several nodes may ask about the same target at once. Answer everyone, whatever you think of them, but pass on an ack only if it comes from the target. Requests that never get an ack must not crowd out new ones.",
+    "probes-everyone": [
+      {
+        when: ["long wait"],
+        text:
+          "Keep probing a peer however long it has been dead. A ping is how it finds out that it has to refute.",
+      },
+      {
+        unless: ["sent: ping"],
+        text:
+          "This node never pinged anyone. Does it set its probe timer at the start, and leave it alone when messages arrive?",
+      },
+      "Every peer needs its turn. Does your node go through all of them, in a fixed or shuffled order, and then start again?",
+    ],
+    "answers": [
+      {
+        when: ["crash"],
+        text:
+          "A restarted node uses its `seq` numbers again. Does your helper take a known number for the same request or ack as before?",
+      },
+      {
+        when: ["fails on: ping"],
+        text:
+          "Answer every ping with an ack that repeats its `seq`, whatever you think of the sender.",
+      },
+      {
+        when: ["fails on: ping-req"],
+        text:
+          "A helper pings the target for every request, and acks only once the target has answered.",
+      },
+      { when: ["long run"], text: "Some requests never get an ack. Can they crowd out new ones?" },
+      {
+        when: ["fails on: ack"],
+        text:
+          "A helper's ack must repeat the `seq` of the request. Remember each request under the `seq` of the ping that you sent for it.",
+      },
+    ],
     "fresh-seq":
       "Use one counter for all your pings. If a ping for another node borrows that node's `seq`, its ack can be mistaken for the answer to one of your own probes.",
-    "suspects-with-reason":
-      "Follow the probe from its ping. If an ack arrived, check that it ends the probe, even if it comes from a helper or after your `ping-req`. If none did, check that you asked two peers that you don't consider dead, and gave them 50 ms.",
-    "time-to-refute":
-      "Look at the timer that declared the node dead. Does it belong to an earlier suspicion, which was refuted or replaced by one at a higher incarnation? Don't measure the time with `context.now()`, because the clock jumps.",
+    "suspects-with-reason": [
+      {
+        when: ["fails sending: ping-req"],
+        text:
+          "The node suspected its target while it was still asking for help. Give the helpers 50 ms first.",
+      },
+      "A probe fails only if neither the target nor two helpers that you don't consider dead have acked in time. Was that so here?",
+    ],
+    "time-to-refute": [
+      {
+        when: ["clock jump"],
+        text:
+          "The clock jumped in this run. Measure a suspicion with a timer, not with `context.now()`.",
+      },
+      "Each suspicion gets a full second. Does the timer that declared the node dead belong to an earlier one?",
+    ],
     "detects":
-      "If the peer was never suspected, check that only an ack with the probe's `seq` ends the probe, and that one failed probe is enough, even without helpers. If it stayed a suspect, check that each suspect has a timer of its own, even one that you only heard about, and that hearing the same news again doesn't restart it.",
-    "newer-wins":
-      "Compare incarnations first, as numbers, and statuses only if those are equal. Send every change through one function that compares, stores and reports it, even if only the incarnation changes. Acks and ping requests carry news too, including acks that come too late for their probe.",
+      "Follow the silent peer: one failed probe makes it a suspect, and its own timer makes it dead. What ended that probe or put off that timer?",
+    "newer-wins": [
+      {
+        when: ["fails on: ack"],
+        text:
+          "An ack changes an opinion only through the news in it. Does that news go through the same comparison as any other?",
+      },
+      "Compare incarnations first, as numbers, and statuses only if those are equal. Does every change of opinion follow that rule?",
+    ],
     "refutes":
-      "Read the news before you answer. Your new incarnation must be higher than the one in the accusation, which may be far ahead of yours after a restart. An old accusation must never lower it.",
+      "Your incarnation must end up above the one in the accusation, which may be far ahead of yours, and it must never go down.",
     "spreads-news":
-      "Each change needs three messages, whether you heard the news or decided it yourself, and a new change starts the count again. A ping to a suspect or dead peer must say so even after that, including a ping that you send for another node.",
-    "few-messages":
-      "Ping one peer in each period, and let news travel on messages that you send anyway. Ask at most three helpers, and only if the ack is still missing after 50 ms. After a pause or a clock jump, don't catch up on the probes that you missed.",
+      "Every change of opinion goes into three messages, and an accusation into every ping to the accused. Which one did this message leave out?",
+    "few-messages": [
+      {
+        when: ["fails sending: ping-req"],
+        text: "Ask at most three helpers, and only if the ack is still missing after 50 ms.",
+      },
+      {
+        when: ["fails on a timer"],
+        text: "Ping one peer in each period. Don't catch up on probes that you missed.",
+      },
+      "News needs no messages of its own. Let it travel on those that you send anyway.",
+    ],
     "recovers":
-      "A node can only refute what it hears. Do you keep pinging a dead peer, and tell it that it is dead? Does its answer have a higher incarnation, and do you accept that even from the dead?",
+      "A node can only refute what it hears. Do you keep pinging a dead peer, and tell it that it is dead?",
   },
 } satisfies Exercise;

@@ -16,11 +16,18 @@ export default {
     "own-question":
       "A node need not deliver a post to its author, but the author has still seen it. Does your monitor record that at the `broadcast`?",
     "concurrent":
-      "Neither author had seen the other's post, so neither post comes first. Different nodes may deliver them in different orders. If you store a set for each post, is it a copy?",
+      "Neither author had seen the other's post, so nodes may deliver the two in either order. Why does your monitor take one for a cause?",
     "read-later":
       "The causes of a post are fixed when it is written. If you store the author's set without copying it, it keeps growing with everything that the author reads later.",
-    "correct":
-      "Work out by hand what the author had seen when writing the post, including their own posts, and what the reader has seen. Then log what your monitor has for both. It must keep every post however old, and must tell `p1` from `p10`.",
+    "correct": [
+      { when: ["long run"], text: "A cause can be very old. Does your monitor keep every post?" },
+      {
+        when: ["label: false alarm"],
+        text:
+          "The reader had seen every cause of this post, counting the posts that she wrote herself. Which one does your monitor think is missing?",
+      },
+      "Work out what the author had seen when writing this post, and what the reader has seen. Which of the two sets is different in your monitor?",
+    ],
     "again":
       "A node may deliver a post twice, or to its own author. Neither changes the causes of the post, and neither makes up for another post that is missing.",
     "author-order":

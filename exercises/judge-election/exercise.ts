@@ -10,9 +10,9 @@ export default {
   needs: [],
   checkHints: {
     "two-leaders":
-      "Two nodes have said that they lead the same term. Does your monitor store the first one in `leaders`, and return a sentence when the second one comes? Printing it is not enough.",
+      "Does your monitor store a term's first leader in `leaders`, and return a sentence when a second one comes? Printing it is not enough.",
     "next-leader":
-      "A leader says again and again that it leads, and a new term may have a new leader. Both are fine. Does your monitor look up this very term, and compare the node that it finds there?",
+      "A new term may have a new leader. Does your monitor compare a leader only with the leader of this very term?",
     "old-leader":
       "A leader that is cut off goes on until it hears of a newer term. Compare it only with the leader of its own term.",
     "long-term":
@@ -21,8 +21,14 @@ export default {
       "Any number of nodes may ask for votes in one term. Only a node that says that it leads counts, and the starter's `observe` passes on nothing else.",
     "votes-twice":
       "A second vote is a bug, but it does not break this promise. Report only when a second node says that it leads the same term.",
-    "correct":
-      "List the nodes that have said that they lead this term, and log what your monitor has for it. It needs the exact leader of every term, however old. A node that led terms 3 and 5 need not have led term 4.",
+    "correct": [
+      {
+        when: ["label: false alarm"],
+        text:
+          "Only one node has said that it leads this term. Print what your monitor has stored for the term: where did that come from?",
+      },
+      "Another node has led this term before. Does your monitor keep the exact leader of every term, however old?",
+    ],
     "votes-for-all":
       "If two nodes say that they lead the same term, does your monitor return a sentence the very first time that the second one says it, and not before?",
     "forgets-vote":
@@ -31,7 +37,13 @@ export default {
       "A node may lead without enough votes. Do not count votes: a node is a leader of a term as soon as it says so.",
     "half":
       "Two leaders of one term are enough for a report, however many votes each has. Look only at who says that it leads that term.",
-    "old-term":
+    "old-term": [
+      {
+        when: ["label: false alarm"],
+        text:
+          "Only one node has said that it leads this term. Print what your monitor has stored for the term: where did that come from?",
+      },
       "A second leader can appear long after newer terms have begun. Does your monitor still know who led the old term, or has it erased that?",
+    ],
   },
 } satisfies Exercise;

@@ -19,14 +19,25 @@ export default {
       "When a shop confirms an order, the bank must have charged it before. Does your monitor look at the kind `confirm`?",
     "same-price":
       "Two orders may have the same price, and counting charges does not tell you which order was charged. An order is identified by its shop and its number.",
-    "retries":
-      "Follow the events of the one order in question: only a second `charge`, or a `confirm` before any `charge`, breaks a promise. Then log what your monitor has for that order. Orders are charged in any order and much later, some cost 0 cents, and shop `n2` with order 11 is not shop `n21` with order 1.",
+    "retries": [
+      {
+        when: ["label: false alarm", "similar ids"],
+        text:
+          "An order is identified by its shop and its number. Can your monitor mix up the orders of two shops with similar names?",
+      },
+      {
+        when: ["label: false alarm"],
+        text:
+          "Only a second `charge`, or a `confirm` before any `charge`, breaks a promise. Has another order changed what your monitor knows about this one?",
+      },
+      "A second `charge`, or a `confirm` before any `charge`, breaks a promise for every order, even a free or finished one. Why does your monitor skip this one?",
+    ],
     "confirmed-again":
-      "A shop may confirm a charged order any number of times. A confirmation must not change which orders your monitor counts as charged, and neither must the charge of another order.",
+      "A shop may confirm a charged order any number of times. Only an order's own `charge` may change whether your monitor counts it as charged.",
     "every-request":
       "Requests may repeat, but charges may not. Does your monitor remember each order's first `charge`, and report the second one immediately?",
     "after-a-crash":
-      "Your monitor does not see the crash, and does not need to. A second `charge` of the same order breaks the promise, whatever happened in between.",
+      "A second `charge` of the same order breaks the promise, whatever happened in between.",
     "late-request":
       "An order can be charged again long after it was confirmed. Does your monitor still remember the first charge then?",
     "too-early":

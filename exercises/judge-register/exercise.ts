@@ -14,17 +14,23 @@ export default {
     "old-value":
       "The write had been answered before the read was called, so the read comes after it in every order. Which values can the register have then?",
     "overlap":
-      "A command takes effect at any moment between its call and its answer, so overlapping commands may take effect in any order. Does your monitor try all of these orders? If it skips cases that it has already seen, two cases with different values are not the same.",
+      "A command takes effect at any moment between its call and its answer. Does your monitor try every order of overlapping commands?",
     "no-answer":
       "A write without an answer may take effect at any time after its call, or never, but at most once. Two writes of the same name are still two writes.",
-    "correct":
-      'Try to explain the answers by hand, and then see where your monitor disagrees. Open commands may take effect in any order, even at one node, so keep every explanation until an answer rules it out. The first value is `"nobody"`, and clients may also write `"nobody"` or `""`.',
+    "correct": [
+      {
+        when: ["label: false alarm"],
+        text:
+          'Find an order of the commands that explains these answers, starting from `"nobody"`. At which event does your monitor rule that order out?',
+      },
+      "No order of the commands explains these answers. Print the order that your monitor accepts, and check each read in it.",
+    ],
     "own-copies":
-      "Once a write is answered, a read that is called later cannot return a value from before that write. Does your monitor compare each read with the values that are still possible, and not with all that were ever written?",
+      "Does your monitor compare each read with the values that are still possible, and not with all that were ever written?",
     "back-again":
       "Each read is fine on its own here, but not both together. Once a read has returned the new value, the write has taken effect, even if it has no answer yet.",
     "two-writes":
-      "Two overlapping writes may take effect in either order, but all reads must agree on one. Does each read rule out the explanations that it contradicts? A write takes effect at most once, even without an answer.",
+      "Each write takes effect at most once, and all reads must agree on the order. Does a read rule out the orders that it contradicts?",
     "carried-out-again":
       "A write has taken effect by the time it is answered, and cannot do so again. Does your monitor still treat it as open after its answer?",
     "lost-write":

@@ -9,22 +9,28 @@ export default {
   points: 10,
   needs: [],
   checkHints: {
-    "one-node":
-      "In each method, does the clock store a number that is larger than all it has used before, even if the received timestamp is old? If the numbers look right, check that `compare` compares them as numbers, and not as text.",
+    "one-node": [
+      {
+        unless: ["fails on a command"],
+        text:
+          "A receipt is a new event, even if its message is old. Does `receive` always move the clock forward?",
+      },
+      "Look at the two timestamps. If the second number isn't larger, the clock didn't count an event; if it is, `compare` misreads it.",
+    ],
     "one-message":
-      "The receipt needs a larger number than both the message and your own clock, so check the order in which you take the maximum and add 1. If the numbers look right, check that `compare` looks at them before the names.",
+      "The receipt needs a larger number than both the message and your own clock. If it has one, does `compare` look at the numbers first?",
     "no-ties":
       "Two nodes can reach the same number. Does each timestamp have the name of the node that created it, and does `compare` use the whole name?",
     "same-is-same":
       "What does your compare return for two timestamps with equal numbers and nodes?",
     "answers":
-      "`compare` must return a number on every path, and never `true`, `false`, `undefined` or NaN. You get NaN by subtracting names, or by counting up from `undefined`.",
+      "`compare` must return a number on every path, and never `true`, `false`, `undefined` or NaN.",
     "clock-condition":
-      "Follow the chain from the first event to the second, and find the step at which the timestamp does not grow. A receipt must move the clock past the received timestamp, however far ahead that is, and never back.",
+      "Follow the chain from the first event to the second. At which step does the timestamp fail to grow?",
     "runs-on":
       "This test has up to 70,000 events and 130 nodes. Look for a fixed size: a counter with few bits or digits, or a name that is shortened or hashed.",
     "antisymmetric":
-      "Try your `compare` on the two timestamps in both orders. Each case that returns a negative number needs a mirror case that returns a positive one, especially when the times are equal.",
+      "Each case in which `compare` returns a negative number needs a mirror case that returns a positive one. Try these two timestamps in both orders.",
     "transitive":
       "Look at how `compare` orders each pair of the three timestamps. It must use the same rule for all pairs, including the rule that breaks ties.",
     "remembers-nothing":

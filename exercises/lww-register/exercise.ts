@@ -12,18 +12,23 @@ export default {
   checkHints: {
     ...CRDT_HINTS,
     "writes-alone":
-      "The clock may show the same time twice, or an earlier time. What makes sure that the next timestamp is larger than the last? The empty string is a value like any other.",
+      "Every write must replace the one before it, even with an empty string, or with the same or an earlier time. What stops this one?",
     "overwrites-what-was-seen":
-      "Compare the timestamp of the new write with that of the value that came back. The new one must be strictly larger than every timestamp that its replica has seen, however far behind its clock is. With real dates, a tiny fraction is rounded away.",
+      "Compare the new write's timestamp with that of the value that came back. It must be strictly larger, however far behind this replica's clock is.",
     "later-wins":
-      "Does every `set` and `delete` get a new timestamp from `now`, even if the value stays the same? In `merge`, compare the whole timestamps first, as numbers, and break ties only after that.",
+      "Follow the later write's time from `now` into `merge`. Does it arrive whole, and is it compared first, as a number?",
     "converges":
-      "With equal timestamps, every replica must choose the same write. Break the tie with something that belongs to the write, and that no merge changes. A delete has to travel and take part in ties like any other write.",
+      "All replicas must choose the same write, even in a tie or if one is a delete. Does `merge` decide only by what the two writes were created with?",
     "deletes":
       "A delete needs a new timestamp of its own, like any write. An older state that arrives later must lose against it, and a later write must win.",
     "values-kept":
       'Any string is a value, so no string is free to mean "deleted" or to separate the parts of your state. Store the value unchanged, in a field of its own.',
-    "survives-restart":
-      "After a restart, a new object knows only what `merge` takes from the saved state. Is everything that decides the next timestamp in there?",
+    "survives-restart": [
+      {
+        when: ["crash"],
+        text:
+          "After a restart, a new object knows only what `merge` takes from the saved state. Is everything that decides the next timestamp in there?",
+      },
+    ],
   },
 } satisfies Exercise;

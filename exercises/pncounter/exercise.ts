@@ -11,18 +11,45 @@ export default {
   needs: ["gcounter"],
   checkHints: {
     ...CRDT_HINTS,
-    "counts-alone":
-      "Look at what `increment` and `decrement` change on a new replica, and at how `value` is computed. The result may be negative, and may need more than 32 bits.",
-    "counts-all":
-      "Compare the replica's state before and after the last merge: are both increments and decrements in `state()`, merged, and part of `value()`? Taking the larger of two numbers finds the newer one only if that number never goes down.",
+    "counts-alone": [
+      {
+        when: ["large number"],
+        text:
+          "This run has a very large amount. Is all of it counted, without rounding it or cutting off bits?",
+      },
+      "The value is the sum of all increments minus the sum of all decrements, and may be negative. Which of the two sums is off?",
+    ],
+    "counts-all": [
+      {
+        when: ["crash"],
+        text:
+          "A restarted replica gets its counts back only through `merge`. Does its next update continue from them?",
+      },
+      {
+        when: ["large number"],
+        text:
+          "This run has very large counts. Do they get through `state()` and `merge` unchanged?",
+      },
+      {
+        when: ["similar ids"],
+        text:
+          "Every replica needs counts of its own. Can your program mix up two of the names in this run, or leave one out?",
+      },
+      "Work out by hand each replica's total increments and total decrements, which only grow. Where do your state or your value first differ from that?",
+    ],
     "below-zero":
       "Nothing may stop the value at 0. Look for a check that does, or for a count that decreases.",
     "converges":
-      "Look at the names that only one of the two states has. Then check that `merge` can always tell which of two entries for one replica is newer, even after a decrement.",
+      "Can `merge` always tell which of two entries for one replica is newer, even after a decrement?",
     "refuses":
       "Call the starter's `checkAmount` first in both `increment` and `decrement`, before you change anything. It throws a `RangeError` for an invalid amount.",
-    "survives-restart":
-      "After a restart, a new object gets its own earlier updates only through `merge`. Does `merge` take over both its increments and its decrements, and does the next update continue from them?",
+    "survives-restart": [
+      {
+        when: ["crash"],
+        text:
+          "After a restart, a new object gets its own earlier updates only through `merge`. Does `merge` take over both its increments and its decrements?",
+      },
+    ],
     "no-exception: RangeError|ValueError":
       "If your own check refused the update, it is too strict: 0 and `Number.MAX_SAFE_INTEGER` are valid amounts, and the value may go below zero.",
   },

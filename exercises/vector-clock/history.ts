@@ -216,7 +216,11 @@ function checkEvent(
         ? `${order}, but compare returned ${quote(answer)} for their clocks.`
         : `${cause.sentence} Then compare returned ${quote(answer)}, although ${order}.`;
       const named = cause === undefined ? [first, second] : [cause.receipt, first, second];
-      return { ...violationAbout(message, named), lastCalls: { compare: 1 } };
+      return {
+        ...violationAbout(message, named),
+        ...cause && { label: "caused by merge" },
+        lastCalls: { compare: 1 },
+      };
     }
   }
 }

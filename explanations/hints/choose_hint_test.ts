@@ -1,32 +1,45 @@
 import assert from "node:assert/strict";
-import type { Counterexample, TraceEvent } from "@/engine/types.ts";
+import type { CheckHints } from "@/engine/check_hints.ts";
+import type { TraceEvent } from "@/engine/types.ts";
+import { createTestCounterexample, createTestEvent } from "../story/create_test_events.ts";
 import { chooseHint } from "./choose_hint.ts";
 
-function hintFor(hint: string, ...events: Partial<TraceEvent>[]): string | undefined {
-  const counterexample = { check: "a", trace: { events } } as unknown as Counterexample;
-  return chooseHint({ a: hint }, { name: "a", message: "", counterexample });
+function hintFor(hints: CheckHints[string], ...steps: Partial<TraceEvent>[]): string | undefined {
+  const events = steps.map((step, index) => createTestEvent(index + 1, step));
+  const counterexample = createTestCounterexample(events, { check: "a" });
+  return chooseHint({ a: hints }, { name: "a saved test", message: "", counterexample });
 }
 
-Deno.test("chooseHint() leaves out the sentences about faults that the run lacks", () => {
-  const hint = "Restart the timer. If it crashed, save first. Otherwise, count. Clocks jump.";
+const HINTS: CheckHints[string] = [
+  { when: ["crash", "loss"], text: "Resume." },
+  { when: ["crash"], text: "Save." },
+  { unless: ["loss", "duplicate"], text: "Count." },
+];
 
-  assert.equal(hintFor(hint, { kind: "fire" }), "Restart the timer. Count. Clocks jump.");
-  assert.equal(hintFor(hint, { kind: "fire", torn: true }), hint);
-  assert.equal(hintFor("Count. The clock may jump.", { kind: "crash" }), "Count.");
-  assert.equal(hintFor("Retry. Do so for minutes.", { timeMs: 900 }), "Retry.");
+Deno.test("chooseHint() returns the first hint whose conditions all hold", () => {
+  assert.equal(hintFor(HINTS, { kind: "drop" }, { kind: "crash" }), "Resume.");
+  assert.equal(hintFor(HINTS, { kind: "crash" }), "Save.");
+  assert.equal(hintFor(HINTS, { kind: "fire" }), "Count.");
 });
 
-Deno.test("chooseHint() points out a crash that kept a restart from saving", () => {
-  const restart = (kind: "save" | "send") =>
-    ({ kind: "restart", torn: true, prevented: [{ kind }] }) as const;
-
-  assert.match(hintFor("Count.", restart("save"))!, /^In this run, .* restarted, .*\. Count\.$/);
-  assert.equal(hintFor("Count.", restart("send")), "Count.");
-  assert.equal(hintFor("Count.", { ...restart("save"), kind: "fire" }), "Count.");
+Deno.test("chooseHint() returns nothing if no hint fits, or the run is unknown", () => {
+  assert.equal(hintFor(HINTS, { kind: "drop" }), undefined);
+  assert.equal(
+    chooseHint({ a: HINTS }, { name: "a", message: "", counterexample: null }),
+    undefined,
+  );
 });
 
-Deno.test("chooseHint() shows nothing if the hint's subject does not fit", () => {
-  assert.equal(hintFor("After a restart, the object is new. Does it load that?"), undefined);
+Deno.test("chooseHint() returns a plain string whole, whatever its words", () => {
+  const hint = "Compare the terms. Yours may be behind after a restart.";
+
+  assert.equal(hintFor(hint), hint);
+});
+
+Deno.test("chooseHint() prefers a crash that kept a restart from saving", () => {
+  const hint = hintFor(HINTS, { kind: "restart", torn: true, prevented: [{ kind: "save" }] });
+
+  assert.match(hint!, /^A node crashed again while it restarted.* can use\.$/);
 });
 
 Deno.test("chooseHint() uses an exercise's hint for an exception only if its kind fits", () => {

@@ -9,8 +9,6 @@ interface ExceptionKind {
   readonly isMissingValue?: true;
 }
 
-const AFTER_CRASH = "After a crash, a node is a new object, and has only what it loads.";
-
 /** Python's words for those of other languages. */
 const PYTHON_WORDS: Readonly<Record<string, string>> = {
   this: "self",
@@ -37,14 +35,12 @@ const KINDS: readonly ExceptionKind[] = [
     hint: (name) =>
       name === "self"
         ? "A method needs `self` as its first parameter."
-        : `Nothing has set a variable \`${name}\` here. If you mean a field, write ` +
-          `\`self.${name}\`. If it is a module, import it.`,
+        : `Nothing has set or imported \`${name}\` here. If you mean a field, write \`self.${name}\`.`,
   },
   {
     pattern: /ReferenceError: (?:([\w$]+) is not defined|Can't find variable: ([\w$]+))/,
     hint: (name) =>
-      `Nothing has declared \`${name}\` here. If you mean a field, write \`this.${name}\`. A new ` +
-      "variable needs `const` or `let`, also in a `for` loop.",
+      `No \`const\` or \`let\` declares \`${name}\` here. If you mean a field, write \`this.${name}\`.`,
   },
   {
     pattern: /Context\.random\(\) takes/,
@@ -143,7 +139,6 @@ export function findExceptionHint(exceptionText: string): ExceptionHint | undefi
   for (const { pattern, hint, isMissingValue = false } of KINDS) {
     const match = pattern.exec(exceptionText);
     if (match === null) continue;
-    const text = hint(match.slice(1).find(Boolean) ?? "");
-    return { text: isMissingValue ? `${text} ${AFTER_CRASH}` : text, isMissingValue };
+    return { text: hint(match.slice(1).find(Boolean) ?? ""), isMissingValue };
   }
 }

@@ -4,6 +4,7 @@ import type { AttemptSummary } from "@/components/AttemptList.tsx";
 import type { SourcePosition } from "@/engine/types.ts";
 import type { TaskRule } from "@/explanations/rules/task_rules.ts";
 import type { LanguageName } from "@/languages/languages.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { Definition } from "../language/protocol.ts";
 import type { NextStop } from "../path/next_stop.ts";
@@ -26,9 +27,9 @@ export interface ExerciseWork {
   readonly taskRules: Partial<Record<LanguageName, readonly TaskRule[]>>;
   readonly hints: HintsProps;
   /** Hints for learners whose program fails a check, by name of the check. */
-  readonly checkHints: Readonly<Record<string, string>>;
+  readonly checkHints: CheckHints;
   /** The entries of `checkHints` that read differently in another language. */
-  readonly checkHintsByLanguage: Partial<Record<LanguageName, Readonly<Record<string, string>>>>;
+  readonly checkHintsByLanguage: Partial<Record<LanguageName, CheckHints>>;
   /** The languages that the exercise has and the learner's classes allow. Never empty. */
   readonly languages: readonly LanguageName[];
   readonly starter: string;

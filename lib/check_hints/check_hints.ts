@@ -1,11 +1,6 @@
-/**
- * Hints for a program that fails a check, by the check's name. Text between backticks is code.
- * `chooseHint` shows the part that fits a run.
- *
- * The hint for "no-exception" is shown if a value is missing. One for "no-exception: A|B" is shown
- * if the exception's text contains A or B.
- */
-export type CheckHints = Readonly<Record<string, string>>;
+import type { CheckHints, Hint } from "@/engine/check_hints.ts";
+
+export type { CheckHints };
 
 /** Name of the check that the engine adds to every exercise. */
 export const EXCEPTION_CHECK = "no-exception";
@@ -15,9 +10,15 @@ export const DEFAULT_HINTS: CheckHints = {
   [EXCEPTION_CHECK]: "Read the error, and look at the values in the line that threw it.",
 };
 
-/** Returns an exercise's hint for a check. Exercises need not have one for every check. */
+/** Returns an exercise's hints for a check, in order. A check need not have any. */
+export function listCheckHints(hints: CheckHints | undefined, name: string): Hint[] {
+  if (hints === undefined || !Object.hasOwn(hints, name)) return [];
+  return [hints[name]].flat().map((hint) => typeof hint === "string" ? { text: hint } : hint);
+}
+
+/** Returns the text of a check's last hint, which is its most general one. */
 export function findCheckHint(hints: CheckHints | undefined, name: string): string | undefined {
-  return hints !== undefined && Object.hasOwn(hints, name) ? hints[name] : undefined;
+  return listCheckHints(hints, name).at(-1)?.text;
 }
 
 /** Returns the hints for these checks, and those for exceptions. */

@@ -8,12 +8,18 @@ export const CRDT_HINTS: CheckHints = {
     "Merging two states must give the same result in either order. Where does `merge` prefer one side: when both have an entry, when only one has it, or in a tie?",
   "merge-associative":
     "Merging three states must give the same result however you group them. Does `merge` skip a state or drop a part of it, depending on what it has merged before?",
-  "merge-inflationary":
-    "After a merge, the replica must have everything from both states, and an old state must never win over a newer one. Look for anything that shrinks: a limit on size, a cleanup, or a number that goes down or wraps around.",
+  "merge-inflationary": [
+    {
+      when: ["label: a larger test follows"],
+      text:
+        "This only goes wrong once the state is large. Look for a size limit, a cleanup, or a number that runs out of digits.",
+    },
+    "An old state must never win over a newer one. Can an update or a merge make part of your state smaller?",
+  ],
   "reading":
-    "Look for an assignment in `state()` or in the method that returns the value. Reading must change nothing, and each state must be complete, because the previous one may have been lost.",
+    "Reading must change nothing. Look for an assignment in `state()`, or in the method that returns the value.",
   "arguments-untouched":
     "Does `merge` write to its argument, or keep an object from it that a later update changes? Copy whatever you are going to change.",
   "nothing-shared":
-    "Look for a variable outside the class, or a field that belongs to the class itself and not to each instance. Then check whether `state()` and `merge` pass on an object, even a nested one, that a replica changes later.",
+    "Two replicas use the same object. Is it stored outside the instance, or passed on by `state()` and `merge` without a copy?",
 };

@@ -1,117 +1,387 @@
 /** Later Raft exercises inherit the checks of earlier ones, and with them these hints. */
-import type { CheckHints } from "./check_hints.ts";
+import type { CheckHints, Hint } from "@/engine/check_hints.ts";
+
+export const UNSYNCED_WRITE: Hint = {
+  when: ["unsynced write"],
+  unless: ["crash before saving"],
+  text:
+    "A power failure loses what `context.write` has not synced. Call `context.sync` before you send anything that relies on it, even on a value that you loaded.",
+};
+
+const FORGOTTEN_TERM: Hint = {
+  when: ["crash"],
+  text:
+    "A term must survive a crash. Does the node save it whenever it changes, before it sends anything?",
+};
+
+const IDLE_TIMER: Hint = {
+  when: ["idle timer", "no timer", "fails sending: AppendEntries"],
+  text:
+    "A timer fired, and `onTimer` did nothing. Does it test for exactly the name that you gave `setTimer`?",
+};
+
+export const NO_TIMER: Hint = {
+  when: ["no timer"],
+  text:
+    "A node has no timer left. Is the election timer set at the start, at each election, and whenever a leader steps down?",
+};
+
+const COMPARE_LOGS =
+  "This node won although its log lacks a committed entry. Did its voters compare the last terms first, and then the last indices?";
+const APPLY_IN_ORDER =
+  "Keep the last applied index apart from the commit index, and never lower it. Apply every entry between the two, one by one, starting at index 1.";
+const FOLLOW_COMMAND =
+  "Follow the command: is it appended, sent, acknowledged, counted and committed? Find the first step that does not happen.";
+const APPLY_COMMITTED =
+  "After it accepts a message, even a heartbeat, a follower applies the confirmed entries up to and including `leaderCommit`.";
+
+/** The hints for "commit-by-majority" that hold in every language. */
+export const COMMIT_HINTS: readonly (Hint | string)[] = [
+  {
+    when: ["fails on: AppendEntries"],
+    text:
+      "A follower applied this entry too early. It may only apply what its leader has committed: what did the message say, and was that true?",
+  },
+  "Count by hand the nodes that have confirmed this entry in the leader's current term. It takes more than half of all nodes, and an entry of that term.",
+];
 
 export const ELECTION_HINTS: CheckHints = {
   "message-shape":
-    "Compare the message that you send with its type in `api.ts`, field by field. If its term is `undefined` or NaN, remember that `context.load` returns `undefined` when a node starts for the first time.",
-  "term-monotone":
-    "Does the node adopt a higher term from every message, including replies and requests that it refuses, and send only its own term? If it crashed, had it saved the term before it sent anything? `context.write` survives a power failure only if `context.sync` follows.",
-  "old-terms-refused":
+    "Compare the message that you send with its definition in `api.ts`, field by field. Where does the wrong field get its value?",
+  "term-monotone": [
+    UNSYNCED_WRITE,
+    FORGOTTEN_TERM,
+    "A node adopts a higher term from every message, even a reply or a request that it refuses. From then on, it sends only that term.",
+  ],
+  "old-terms-refused": [
+    FORGOTTEN_TERM,
     "A request with a lower term comes from an old candidate or an old leader. `voteGranted` and `success` must be false.",
-  "one-vote-per-term":
-    "Does the node check whether it has voted in this term? If so, find out why it forgot that vote, which may have been for itself. Only a higher term may clear the vote, and a heartbeat or stepping down must not. If the node crashed, check that term and vote reach the disk together, before the message is sent.",
+  ],
+  "one-vote-per-term": [
+    UNSYNCED_WRITE,
+    {
+      when: ["crash before saving"],
+      text:
+        "The crash came before everything was saved. Do term and vote reach the disk together, before the message is sent?",
+    },
+    {
+      when: ["crash"],
+      text:
+        "A vote must survive a crash. Compare the vote before the crash with what the node saved last, and with what it loads.",
+    },
+    "Follow what the node remembers of its first vote. That must block any other vote until a higher term clears it.",
+  ],
   "up-to-date":
-    "Compare the terms of the last entries first: the later term wins, however short its log is. Only if they are equal, compare the last indices. A request with a higher term clears the old vote, but still has to pass this comparison.",
-  "votes-when-asked":
-    "A node that gets a higher term adopts it and forgets its old vote before it decides, and a refusal does not use up the vote. An equal log is good enough. So is a shorter one whose last entry has a later term.",
-  "stands-in-silence":
-    "A timer fires once: is the election timer set again after an election without a winner, and when a leader steps down? Messages from old terms and refused vote requests must not keep restarting it. Compare your longest timeout with the limits in the task.",
-  "waits-for-leader":
-    "Every `AppendEntries` of the current term makes the node a follower and restarts its election timer, even if it refuses the entries. A new leader stops that timer. Check also that you always use the same timer name, and at least 150 ms.",
-  "leader-authority":
-    "Count the votes by hand: only granted votes of this term count, each voter once, and it takes more than half of all nodes. Was the node still a candidate when they arrived? If it never won, look for a heartbeat timer that kept running after it stepped down.",
-  "election-safety":
-    "If both nodes got a majority, one node voted twice in this term, perhaps once for itself: find out why it forgot its first vote. Otherwise, one of them counted votes that it should not have, or kept sending heartbeats after it had stepped down.",
-  "heartbeats-go-on":
-    "A timer fires once, so the leader has to set its heartbeat timer again each time, for at most 100 ms and under a name of its own. It sends to every peer, whether that peer answers or not.",
+    "Every vote needs this comparison: the log with the later last term wins, however short it is. Only with equal terms does the last index decide.",
+  "votes-when-asked": [
+    { when: ["stall"], text: "Every vote request needs an answer, whatever role the node has." },
+    "A node may refuse only if it has voted in this very term, or if its own log is strictly more up to date. Which of the two did yours believe?",
+  ],
+  "stands-in-silence": [
+    IDLE_TIMER,
+    NO_TIMER,
+    {
+      when: ["fails sending: RequestVote"],
+      text:
+        "An election may have no winner. Does the candidate start another one in a new term, within the task's time limit?",
+    },
+    "Look at when the election timer was last set, and for how long. Old terms and refused vote requests must not put off an election.",
+  ],
+  "waits-for-leader": [
+    {
+      when: ["sent: AppendEntries"],
+      unless: ["received: AppendEntries"],
+      text:
+        "A leader started an election against itself. Does it stop its election timer when it wins?",
+    },
+    "Every `AppendEntries` of the current term must put off the next election by at least 150 ms. When was the timer that fired here set?",
+  ],
+  "leader-authority": [
+    {
+      when: ["crash"],
+      text:
+        "A restarted node is a follower without any votes. Does yours load a role or votes from before the crash?",
+    },
+    {
+      when: ["fails sending: RequestVote"],
+      text:
+        "The node led as soon as it stood for election. Does it start with only its own vote, and need more than half of all nodes?",
+    },
+    {
+      when: ["fails on: RequestVoteReply"],
+      text:
+        "Count by hand: a candidate needs granted votes of this term from more than half of all nodes, each counted once. What did yours count?",
+    },
+    "This node sends heartbeats in a term that it didn't win. Does a higher term make it a follower, and stop its heartbeat timer?",
+  ],
+  "election-safety": [
+    {
+      when: ["crash"],
+      text:
+        "A candidate votes for itself. Does it save that vote with its new term, like any other vote?",
+    },
+    {
+      when: ["fails on: RequestVoteReply"],
+      text:
+        "Two majorities share a node. Did one vote twice in this term, perhaps once for itself?",
+    },
+    "One of these nodes sends heartbeats without having won this term. Why does it act as the leader?",
+  ],
+  "heartbeats-go-on": [
+    IDLE_TIMER,
+    {
+      when: ["no timer"],
+      text:
+        "A timer fires only once. Does the leader set its heartbeat timer when it wins, and again each time it fires?",
+    },
+    {
+      when: ["repeated: AppendEntries"],
+      text:
+        "The leader keeps sending, but not often enough to this peer. Every peer needs a heartbeat every 100 ms, whether it answers or not.",
+    },
+    "Look at the delay of the leader's heartbeat timer. It must be at most 100 ms.",
+  ],
   "answers-heartbeats":
     "Answer every `AppendEntries` of your own term with an `AppendEntriesReply`. Being a candidate is no reason to refuse it.",
-  "progress":
-    "If nobody starts an election, look for a node without an election timer. A node must not rely on the clock, which may jump. If elections keep failing, check that each has a new term and a new timeout from `context.random`. If leaders keep changing, check that a leader stops its own election timer.",
+  "progress": [
+    {
+      when: ["clock jump"],
+      text: "The clock jumped in this run. Measure timeouts with timers, not with `context.now()`.",
+    },
+    NO_TIMER,
+    {
+      when: ["repeated: RequestVote"],
+      unless: ["sent: AppendEntries"],
+      text:
+        "Elections keep failing. Does each one get a new term, and a new timeout from `context.random`?",
+    },
+  ],
   "tells-own-log":
     "`lastLogIndex` and `lastLogTerm` describe the last entry of the candidate's log. Indices count from 1, and both fields are 0 for an empty log.",
-  "leads-when-elected":
-    "Count the votes by hand, including the candidate's own: more than half of all nodes are enough. The winner then sends `AppendEntries` to every peer, including those that did not vote for it.",
+  "leads-when-elected": [
+    {
+      when: ["fails sending: AppendEntries"],
+      text:
+        "The winner sends `AppendEntries` to every peer, including those that did not vote for it.",
+    },
+    "Count the votes by hand, including the candidate's own. With more than half of all nodes, it must lead and send heartbeats at once.",
+  ],
   "leads-once":
-    "More votes arrive after the one that made the majority. Does each of them make the node start as the leader again? Count votes only while the node is a candidate.",
+    "More votes arrive after the one that made the majority. Count votes only while the node is a candidate.",
   "fresh-timeouts":
     "Call `context.random` each time you set the election timer. A timeout that is drawn once, or computed from the term, lets the same nodes collide again and again.",
-  "keeps-leader":
-    "Look at the time between the leader's heartbeats: it must be at most 100 ms, whatever else the leader is doing. Each of them must restart the follower's election timer. A node without peers wins with its own vote.",
-  "leader-completeness":
-    "A node has won although its log lacks a committed entry. Look at the nodes that voted for it: did they compare the terms of the last entries first, and then the last indices?",
+  "keeps-leader": [
+    {
+      unless: ["delivery"],
+      text:
+        "A node without peers wins with its own vote. Does your candidate count before any reply arrives?",
+    },
+    {
+      when: ["sent: AppendEntries"],
+      text:
+        "Look at the time between the leader's heartbeats. Each follower needs one every 100 ms, to restart its election timer.",
+    },
+  ],
+  "leader-completeness": COMPARE_LOGS,
 };
 
 export const REPLICATION_HINTS: CheckHints = {
   ...ELECTION_HINTS,
-  "message-shape":
-    "Compare the message that you send with its type in `api.ts`, field by field. If a term is `undefined`, look at how you read it from the log: entry 1 is `log[0]`, and index 0 has term 0.",
   "accepts-what-follows":
     "Look at your own entry at `prevLogIndex`: does it exist, and does its term equal `prevLogTerm`? Index 0 is the place before the first entry, and always matches.",
-  "applies-what-is-committed":
-    "`leaderCommit` can reach beyond the entries that this message confirms. Up to which index do you know that your entries are the leader's? Apply up to there, also when the message is a heartbeat.",
+  "applies-what-is-committed": [
+    { when: ["stall"], text: APPLY_COMMITTED },
+    "Work out by hand which entries this message both confirms and commits. Does the follower apply exactly those, with entry 1 at `log[0]`?",
+  ],
   "replicates":
     "Follow one command: is it appended, sent, acknowledged, counted, committed and applied? Find the first step that does not happen.",
-  "state-machine-safety":
-    "Compare the two nodes' logs at this index. If they differ, one node applied an entry before it was committed, or kept one that conflicts with the leader's. If they agree, check the index and the command that each passes to `context.apply`.",
-  "commit-by-majority":
-    "If a follower applied too early, look at what it does with `leaderCommit`. If the leader did, first check how it finds the majority's index: `sort()` without a comparison sorts numbers as text, so 10 comes before 9. Then compare its `matchIndex` with the followers' real logs: it starts at 0 in each term, and grows only as far as a successful reply of this term confirms. Counting copies commits only an entry of the leader's own term.",
-  "answer-after-apply":
-    'Reply `{ ok: true }` only after `context.apply` has got this very command. Another leader may have replaced the entry, so its index alone does not identify the client. A body such as 0, `false` or `""` is a command, too.',
-  "leader-completeness":
-    "If the new leader never had the entry, check how voters compare logs: last terms first, then last indices, at the moment of the vote. If it had the entry, find the step that deleted or changed it.",
+  "state-machine-safety": [
+    {
+      when: ["crash"],
+      text:
+        "Compare the node's log before the crash with the one that it loads. Is every entry still at its index?",
+    },
+    "Compare the two nodes' logs at this index. Which node applied something other than the committed entry, and where did it get that?",
+  ],
+  "commit-by-majority": [
+    {
+      when: ["calls: sort()"],
+      text:
+        "Your program calls `sort()` without a comparison. That sorts numbers as text, so index 10 comes before 9.",
+    },
+    ...COMMIT_HINTS,
+  ],
+  "answer-after-apply": [
+    {
+      when: ["fails on a command"],
+      text:
+        "The node confirmed this command as soon as it arrived. It may only do so after `context.apply` has got the command.",
+    },
+    {
+      when: ["fails on: AppendEntries"],
+      text:
+        "Another leader may replace an entry, so its index alone does not identify the waiting client.",
+    },
+    "Confirm a command only after `context.apply` has got this very command. What had the node applied when it answered?",
+  ],
+  "leader-completeness": [
+    {
+      unless: ["fails on: RequestVoteReply"],
+      text:
+        "This leader lacks a committed entry. Did it never have the entry and still get the votes, or did it delete the entry?",
+    },
+    COMPARE_LOGS,
+  ],
   "consistency-check":
-    "A follower accepts a message, even a heartbeat, exactly if its entry at `prevLogIndex` has the term `prevLogTerm`; index 0 always matches. The entries belong right after that index, where some may already be.",
+    "A follower accepts a message, even a heartbeat, exactly if its entry at `prevLogIndex` has the term `prevLogTerm`. Index 0 always matches.",
   "keeps-what-agrees":
-    "An old message may have fewer entries than the follower's log. Delete only from the first entry whose term differs from the message's, and never because the message ends. A refusal must not delete earlier entries.",
+    "Delete only from the first entry whose term differs from the leader's. Neither a short, old message nor a refusal is a reason to delete more.",
   "cuts-conflicts":
-    "Two entries conflict if they have the same index and different terms, whichever term is later. The follower then deletes its own entry and all after it, however long its log is.",
-  "rejects-old-leaders":
+    "Two entries conflict if they have the same index and different terms. The follower then deletes its own entry, and all after it.",
+  "rejects-old-leaders": [
+    FORGOTTEN_TERM,
     "Compare the message's term with your own before you touch the log. If it is lower, change nothing, and do not answer with success.",
-  "commits-what-it-knows":
-    "A follower's log may go on with stale entries after those that the message confirms. It commits up to `leaderCommit`, but never beyond the message's last entry, and only if it accepts the message.",
+  ],
+  "commits-what-it-knows": [
+    { when: ["stall"], text: APPLY_COMMITTED },
+    "A follower's log may end with stale entries. Commit only as far as this very message confirms the log, and only if you accept it.",
+  ],
   "leader-append-only":
-    "The leader's log seems to have changed: compare the entries and the `prevLogTerm` that it sent for the same index at different times. `prevLogTerm` is the term of that entry, and not the leader's current term. A leader never deletes or rewrites an entry.",
+    "Compare what the leader sent for this index at different times. `prevLogTerm` counts too: it is the term of that entry, not of the leader.",
   "log-matching":
-    "Find the message after which the two logs differ. `prevLogIndex` and `prevLogTerm` must describe the entry just before the first one sent. The follower checks that entry, and stores the new ones with the terms that they came with.",
+    "Find the message after which the two logs differ. Does every entry keep its index and its term, in the message and in the follower's log?",
   "log-continuity":
-    "The follower accepted entries although the leader's entry at `prevLogIndex` had never reached it. Does it compare both index and term? Only the leader may append a client's command to its log.",
-  "apply-in-order":
-    "Keep the last applied index apart from the commit index, and never lower it. Apply every entry between the two, one by one, starting at index 1. Two equal commands are still two entries.",
+    "The leader's entry at `prevLogIndex` never reached this follower. What does it have there, and why did that pass its check?",
+  "apply-in-order": APPLY_IN_ORDER,
   "apply-what-was-asked":
     "Look at what you pass to `context.apply`. It must be the client's command or its body, and not the log entry around it.",
   "answered-stays":
-    "The leader confirmed a command to its client, but a node applies the log without it, or in another order. Was the entry really committed when the leader replied? If so, find the election or the message that removed it.",
-  "catches-up":
-    "Look at the node that is behind. If it keeps refusing entries, `nextIndex` must go back until the logs agree, and the leader must send everything from there. If it has the entries, check that the leader commits them, and that heartbeats pass on `leaderCommit`.",
-  "sends-again":
-    "Any `AppendEntries` or reply may get lost. Does each heartbeat carry the entries that the follower has not confirmed, and does the follower also answer a message that it has seen before? If every node has the entry, check that the leader commits it, and that heartbeats pass on `leaderCommit`.",
-  "answers-clients":
-    "Follow the command: is it appended, committed and applied? After applying it, the leader must call `context.reply` with the command's id and `{ ok: true }`. A command that a follower has passed on needs that answer, too.",
+    "Was this entry really committed when the leader answered its client? If so, find the election or the message that removed it.",
+  "catches-up": [
+    NO_TIMER,
+    {
+      when: ["repeated: RequestVote"],
+      unless: ["sent: AppendEntries"],
+      text:
+        "No node ever becomes the leader. Look at the answers to a vote request: why are they not enough?",
+    },
+    {
+      when: ["label: refused again and again"],
+      text:
+        "After a refusal, `nextIndex` must go back until the two logs agree. What keeps yours from getting there?",
+    },
+    {
+      when: ["label: command not applied everywhere"],
+      text:
+        "The leader has applied this command. Do its heartbeats bring this follower both the entry and `leaderCommit`, and does the follower use them?",
+    },
+    FOLLOW_COMMAND,
+  ],
+  "sends-again": [
+    {
+      when: ["lost: AppendEntries"],
+      text:
+        "An `AppendEntries` was lost. Does each heartbeat carry the entries that the follower has not confirmed?",
+    },
+    {
+      when: ["lost: AppendEntriesReply"],
+      text: "A reply was lost. Does the follower also confirm entries that it already has?",
+    },
+  ],
+  "answers-clients": [
+    {
+      when: ["label: client never answered"],
+      text:
+        "After applying a command, the leader must call `context.reply` with its id. Does it know of every waiting command, even one that was passed on?",
+    },
+    FOLLOW_COMMAND,
+  ],
   "ignores-no-command":
-    "What does `onCommand` do on a node that is not the leader? It must reply `{ ok: false }`, or pass the command on.",
+    "What does `onCommand` do on a node that is not the leader? It must reply with `ok` set to `false`, or pass the command on.",
   "answers-every-client":
-    "One reply from a follower can commit many entries at once. Does the leader answer the client of each entry that it applies, however many are waiting and for however long?",
+    "Does the leader answer the client of each entry that it applies, however many are waiting and for however long?",
   "majority-is-enough":
     "Some nodes never answer in this run. More than half of all nodes, including the leader itself, must be enough both to win an election and to commit an entry.",
   "no-exception":
-    "Can `nextIndex` fall below 1, or the commit index pass the end of the log? An entry whose command is `null` has no client.",
+    "A value is missing here. If it comes from the log, check the index: entry 1 is `log[0]`, and there is no entry 0 or past the end.",
 };
 
 export const PERSISTENCE_HINTS: CheckHints = {
   ...REPLICATION_HINTS,
-  "keeps-its-log":
-    "Compare the follower's log before the crash with what it loads. Every change, including a deletion, must be on the disk before the reply is sent. If you use `context.write`, it needs a `sync` first, and so does a value that you load after a restart.",
-  "apply-in-order":
-    "The state machine is empty after a restart, so the node must apply again from index 1, each entry once. Do you load a `lastApplied` that belongs to the old state machine, or apply entries in two places?",
-  "answered-stays":
-    "The leader confirmed a command to its client, but the entry got lost. Was it on the disks of a majority by then? The leader counts itself, so it must have saved the entry, too.",
-  "goes-on":
-    "Follow a restarted node: which state does it load, which timers does it set, and can it still vote and accept entries?",
-  "rebuilds-what-is-committed":
-    "A saved log may end with entries that were never committed. After a restart, apply only as far as you know the log to be committed. If you save the commit index, it must never be ahead of the confirmed entries on the disk.",
-  "leader-completeness":
-    "If the entry disappeared in a crash, check that every node saves it before it counts as a copy, including the leader that appended it. Otherwise, check how voters compare logs: last terms first, then last indices.",
-  "no-exception":
-    "`context.load` returns `undefined` at the first start. A crash between two saves leaves one new value and one old one, which may not fit together.",
+  "keeps-its-log": [
+    UNSYNCED_WRITE,
+    {
+      when: ["crash before saving"],
+      text:
+        "The crash came before everything was saved. Does the disk hold a correct log after each single save, and before the reply is sent?",
+    },
+    {
+      when: ["crash"],
+      text:
+        "Compare the log before the crash with the one that the node loads. Every change, including a deletion, must be on the disk before the reply.",
+    },
+  ],
+  "apply-in-order": [
+    {
+      when: ["crash"],
+      text:
+        "The state machine is empty after a restart. Does the node apply its log again from index 1, each entry once?",
+    },
+    APPLY_IN_ORDER,
+  ],
+  "answered-stays": [
+    {
+      when: ["crash"],
+      text:
+        "Was this entry on the disks of a majority when the leader answered? The leader counts itself, so it must have saved the entry, too.",
+    },
+  ],
+  "goes-on": [
+    {
+      when: ["crash", "no timer"],
+      text: "A crash deletes all timers. Does a restarted node set its election timer?",
+    },
+    {
+      when: ["unanswered: AppendEntries"],
+      text: "A follower gets `AppendEntries`, but does not answer. What is it waiting for?",
+    },
+    {
+      when: ["crash"],
+      text:
+        "Follow a restarted node. With the state that it loads, can it still vote and accept entries?",
+    },
+  ],
+  "rebuilds-what-is-committed": [
+    {
+      when: ["crash", "fails on a restart"],
+      text:
+        "A saved log may end with entries that were never committed. At a restart, apply only those that a leader has both confirmed and committed.",
+    },
+    UNSYNCED_WRITE,
+    {
+      when: ["crash"],
+      text:
+        "Compare the log before the crash with the one that the node loads. It must apply the same committed entries again.",
+    },
+  ],
+  "leader-completeness": [
+    {
+      when: ["crash"],
+      text:
+        "An entry counts as a copy only once it is on the disk. Does the leader save the entries that it appends, too?",
+    },
+    COMPARE_LOGS,
+  ],
+  "no-exception": [
+    {
+      when: ["crash before saving"],
+      text:
+        "A crash between two saves leaves one new value and one old one, which may not fit together.",
+    },
+    {
+      unless: ["crash"],
+      text:
+        "A value is missing here. If it comes from the disk, remember that `context.load` returns `undefined` at the first start.",
+    },
+  ],
 };

@@ -50,8 +50,15 @@ export async function readLanguageFiles(
   );
   if (api === undefined) return undefined;
   const translate = (text: string) => language.translateText?.(text, api) ?? text;
-  const translatedHints = Object.entries(exercise.checkHints ?? {})
-    .map(([check, hint]) => [check, translate(hint)]);
+  const translatedHints = Object.entries(exercise.checkHints ?? {}).map(([check, hints]) => {
+    if (typeof hints === "string") return [check, translate(hints)];
+    return [
+      check,
+      hints.map((hint) =>
+        typeof hint === "string" ? translate(hint) : { ...hint, text: translate(hint.text) }
+      ),
+    ];
+  });
   const wording = await readWording(root, slug, language);
   return {
     starter,

@@ -2,7 +2,6 @@ import { selectTaskRules } from "@/explanations/rules/task_rules.ts";
 import { planNextStop } from "@/islands/path/next_stop.ts";
 import type { ExerciseWork } from "@/islands/workspace/use_workspace.ts";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
-import { findCheckHint } from "@/lib/check_hints/check_hints.ts";
 import type { LearnerStop } from "@/lib/path.ts";
 import { hasQuestions } from "@/lib/program_question.ts";
 import { ROOT } from "@/lib/root.ts";
@@ -131,10 +130,9 @@ async function readCheckHints(
   const checkHintsByLanguage: ExerciseWork["checkHintsByLanguage"] = {};
   for (const language of languages.filter((name) => name !== DEFAULT_LANGUAGE.name)) {
     const files = await readLanguageFiles(ROOT, exercise.slug, language);
-    const changedHints = Object.entries(files?.checkHints ?? {}).filter(([name, hint]) => {
-      const original = findCheckHint(checkHints, name);
-      return original !== undefined && original !== hint;
-    });
+    const changedHints = Object.entries(files?.checkHints ?? {}).filter(([name, hints]) =>
+      Object.hasOwn(checkHints, name) && JSON.stringify(checkHints[name]) !== JSON.stringify(hints)
+    );
     checkHintsByLanguage[language] = Object.fromEntries(changedHints);
   }
   return { checkHints, checkHintsByLanguage };

@@ -433,7 +433,7 @@ function eventName(node: string, position: number): string {`,
     ]],
   },
   merge_prefers_mine: {
-    fails: "merge-commutative",
+    fails: "happens-before",
     why:
       "If both clocks have a name, merging keeps the count of the first one, even if it is smaller.",
     edits: [[

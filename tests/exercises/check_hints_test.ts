@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { findCheckHint } from "@/lib/check_hints/check_hints.ts";
+import { LANGUAGES } from "@/languages/languages.ts";
+import { findCheckHint, listCheckHints } from "@/lib/check_hints/check_hints.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
-
-const SENTENCES_MAX = 5;
+import { readLanguageFiles } from "@/server/exercises/language_files.ts";
+import { findHintProblems } from "@/tools/check/find_hint_problems.ts";
 
 const EXERCISES = await Promise.all(
   (await listExercises(Deno.cwd())).map(async ({ slug, checkHints = {} }) => ({
@@ -19,7 +20,7 @@ const EXERCISES = await Promise.all(
 );
 
 const HINTS = EXERCISES.flatMap(({ slug, checkHints }) =>
-  Object.entries(checkHints).map(([name, text]) => ({ place: `${slug}: ${name}`, name, text }))
+  Object.entries(checkHints).map(([name, hints]) => ({ place: `${slug}: ${name}`, name, hints }))
 );
 
 async function readCheckNames(path: string): Promise<string[]> {
@@ -38,19 +39,38 @@ Deno.test("every check, public or hidden, has a hint", () => {
 });
 
 Deno.test("every hint belongs to a check of its exercise, or of one that shares the hint", () => {
-  const unused = HINTS.filter(({ name, text }) =>
+  const unused = HINTS.filter(({ name, hints }) =>
     !EXERCISES.some(({ checkHints, checkNames }) =>
-      checkHints[name] === text && checkNames.includes(name.split(": ")[0])
+      checkHints[name] === hints && checkNames.includes(name.split(": ")[0])
     )
   );
 
   assert.deepEqual(unused.map(({ place }) => place), []);
 });
 
-Deno.test("a hint has at most five sentences, and closes its backticks", () => {
-  const malformed = HINTS.filter(({ text }) =>
-    text.split(/[.?!] /).length > SENTENCES_MAX || text.split("`").length % 2 === 0
+for (const { name: language } of LANGUAGES) {
+  Deno.test(`every hint in ${language} is short, and can be shown`, async () => {
+    const problems: string[] = [];
+    for (const { slug } of EXERCISES) {
+      const { checkHints = {} } = await readLanguageFiles(Deno.cwd(), slug, language) ?? {};
+      // As lists, single strings must keep the limits too.
+      const lists = Object.keys(checkHints).map((name) => [name, listCheckHints(checkHints, name)]);
+      problems.push(
+        ...findHintProblems(Object.fromEntries(lists)).map((text) => `${slug}: ${text}`),
+      );
+    }
+
+    assert.deepEqual(problems, []);
+  });
+}
+
+Deno.test("a hint that mentions a crash requires one", () => {
+  const unconditional = EXERCISES.flatMap(({ checkHints }) =>
+    Object.keys(checkHints).flatMap((name) => listCheckHints(checkHints, name))
+  ).filter(({ text, when = [] }) =>
+    /crash|power failure|restarted|(?:a|the) restart/i.test(text) &&
+    !when.some((fact) => /crash|unsynced/.test(fact))
   );
 
-  assert.deepEqual(malformed.map(({ place }) => place), []);
+  assert.deepEqual(unconditional, []);
 });

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { type Diagnostic, PositionEncoding, Workspace } from "@astral-sh/ruff-wasm-nodejs";
 import { PYTHON } from "@/languages/python/language.ts";
 import { TYPESCRIPT } from "@/languages/typescript/language.ts";
+import { listCheckHints } from "@/lib/check_hints/check_hints.ts";
 import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
@@ -73,7 +74,11 @@ for (const slug of await listExerciseSlugs(ROOT)) {
     const texts = {
       task,
       ...Object.fromEntries(hints.map((hint, index) => [`hint ${index + 1}`, hint])),
-      ...checkHints,
+      ...Object.fromEntries(
+        Object.keys(checkHints).map((
+          name,
+        ) => [name, listCheckHints(checkHints, name).map(({ text }) => text).join("\n")]),
+      ),
     };
 
     const complaints = Object.entries(texts).flatMap(([place, text]) =>

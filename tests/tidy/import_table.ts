@@ -108,7 +108,11 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
 };
 
 const RULES: Readonly<Record<string, Rule>> = {
-  lib: { may: ["engine/exercise_files.ts"], packages: [], because: "every folder may use it" },
+  lib: {
+    may: ["engine/check_hints.ts", "engine/exercise_files.ts"],
+    packages: [],
+    because: "every folder may use it",
+  },
   "lib/judging": {
     may: ["engine"],
     packages: [],

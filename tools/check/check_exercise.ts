@@ -8,6 +8,7 @@ import { parseImports, resolveImport } from "../sources/parse_imports.ts";
 import { checkStages } from "./check_stages.ts";
 import { checkWorld } from "./check_world.ts";
 import type { ExerciseFolders } from "./exercise_folders.ts";
+import { findHintProblems } from "./find_hint_problems.ts";
 
 const VARIANTS_MIN = 4;
 const MUTANTS_MIN = 8;
@@ -190,7 +191,9 @@ export function checkExerciseDeclarations(
 ): string[] {
   const { slug, exercise, examples, grader } = loaded;
   const place = `exercises/${slug}/exercise.ts`;
-  const complaints: string[] = [];
+  const complaints = findHintProblems(exercise.checkHints ?? {}).map((problem) =>
+    `${place}: ${problem}`
+  );
   for (const need of exercise.needs) {
     if (!slugs.includes(need)) complaints.push(`${place} needs ${need}: there is no such exercise`);
   }

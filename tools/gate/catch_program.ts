@@ -1,6 +1,8 @@
 /** Judges one wrong program. Only for processes and workers after lockdown. */
+import type { RunFact } from "@/engine/check_hints.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
+import { listRunFacts } from "@/explanations/hints/list_run_facts.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { loadProgram } from "../check/load_program.ts";
@@ -14,6 +16,8 @@ export interface CatchResult {
   /** Name of the plan that caught the program. */
   readonly plan?: string;
   readonly complaints: readonly string[];
+  /** The facts about its failing runs, if the explanation was checked. */
+  readonly facts?: readonly RunFact[];
 }
 
 /** Looks for the plan that catches a wrong program, and hands its failure to the explanation checker. */
@@ -35,7 +39,10 @@ export async function catchProgram(program: CatchJob): Promise<CatchResult> {
     const { checkFailures } = await import("./explanations/check_failures.ts");
     const result = describeCatch(suite, runContext, caught);
     const complaints = await checkFailures({ suite, program, guest }, result);
-    return { plan: caught.plan.name, complaints };
+    const facts = result.checks.flatMap(({ counterexample }) =>
+      counterexample ? [...listRunFacts(counterexample)] : []
+    );
+    return { plan: caught.plan.name, complaints, facts };
   } catch (error) {
     if (!(error instanceof GuestError || error instanceof LimitExceededError)) throw error;
     return complain(`cannot be judged: ${error.message}`);

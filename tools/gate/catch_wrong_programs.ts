@@ -1,7 +1,10 @@
 import { existsSync } from "node:fs";
+import { ROOT } from "@/lib/root.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { startWorkerPool } from "../check/worker_pool.ts";
 import type { CatchJob, CatchResult } from "./catch_program.ts";
+import { findUnmetFacts } from "./find_unmet_facts.ts";
 
 const PLANS_FILE = "tools/gate/plans.json";
 
@@ -35,6 +38,7 @@ export async function catchWrongPrograms(
     if (plan !== undefined) (found[job.slug] ??= {})[nameProgram(job)] = plan;
   }
   const complaints = results.flatMap((result) => result.complaints);
+  if (checksExplanation) complaints.push(...await checkHintFacts(jobs, results));
   const text = formatPlans({ ...stored, ...found });
   if (complaints.length === 0 && text !== storedText) {
     await Deno.writeTextFile(PLANS_FILE, text);
@@ -42,6 +46,18 @@ export async function catchWrongPrograms(
     if (existsSync("tests")) console.log(`Updated ${PLANS_FILE}: commit it to keep the gate fast`);
   }
   return complaints;
+}
+
+async function checkHintFacts(
+  jobs: readonly CatchJob[],
+  results: readonly CatchResult[],
+): Promise<string[]> {
+  const resultsBySlug = Map.groupBy(results, (_, index) => jobs[index].slug);
+  const exercises = (await listExercises(ROOT)).map(({ slug, checkHints }) => {
+    const facts = resultsBySlug.get(slug)?.flatMap((result) => result.facts ?? []);
+    return { slug, checkHints, facts: facts && new Set(facts) };
+  });
+  return findUnmetFacts(exercises);
 }
 
 /** Returns a name that is unique in the exercise, such as `python/votes_twice`. */

@@ -16,8 +16,6 @@ export default {
     ["the constructor:", "`__init__`:"],
   ],
   checkHints: {
-    "counts-alone":
-      "Which entry does `increment` change on a new replica? If only large amounts go wrong, look for a bit mask or a float that loses digits.",
     "refuses":
       "Call the starter's `check_amount` first in `increment`, before you change anything. It raises a `ValueError` for an invalid amount.",
     "no-exception: RangeError|ValueError":

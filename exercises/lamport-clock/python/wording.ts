@@ -6,8 +6,4 @@ export default {
     ["Array.prototype.sort", "functools.cmp_to_key"],
   ],
   hints: [["this.time = Math.max(this.time,", "self.time = max(self.time,"]],
-  checkHints: {
-    "answers":
-      "`compare` must return a number on every path, and never `True`, `False` or `None`. A function that ends without `return` returns `None`.",
-  },
 } satisfies Wording;

@@ -15,8 +15,6 @@ export default {
     ["new Map", "new dict"],
   ],
   checkHints: {
-    "refuses":
-      "Check the quantity before you change anything, and raise a `ValueError`. `isinstance(quantity, int)` rejects fractions, NaN and infinity, but not numbers that are below 1 or too large.",
     "names-apart":
       'Keep each article\'s name exactly as you got it. A dict keeps 1 and `"1"` apart, but `str`, f-strings and the keys of JSON do not.',
     "no-exception: RangeError|ValueError":

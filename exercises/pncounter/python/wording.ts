@@ -9,8 +9,6 @@ export default {
   ],
   hints: [["two objects", "two dicts"]],
   checkHints: {
-    "counts-alone":
-      "Look at what `increment` and `decrement` change on a new replica, and at how `value` is computed. The result may be negative.",
     "refuses":
       "Call the starter's `check_amount` first in both `increment` and `decrement`, before you change anything. It raises a `ValueError` for an invalid amount.",
     "no-exception: RangeError|ValueError":

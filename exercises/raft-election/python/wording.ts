@@ -17,8 +17,4 @@ export default {
     ],
     ["{ term, votedFor }", "Saved(term, votedFor)"],
   ],
-  checkHints: {
-    "message-shape":
-      "Compare the message that you send with its class in `api.py`, field by field. If its term is `None`, remember that `context.load` returns `None` when a node starts for the first time.",
-  },
 } satisfies Wording;

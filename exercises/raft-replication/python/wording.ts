@@ -1,7 +1,4 @@
-import {
-  PYTHON_COMMIT_HINTS,
-  PYTHON_REPLICATION_HINTS,
-} from "@/lib/check_hints/python_raft_hints.ts";
+import { PYTHON_REPLICATION_HINTS } from "@/lib/check_hints/python_raft_hints.ts";
 import type { Wording } from "@/lib/wording.ts";
 
 export default {
@@ -24,5 +21,5 @@ export default {
     ["entries.length` on", "len(entries)` on"],
     ["log.length", "len(log)"],
   ],
-  checkHints: { ...PYTHON_REPLICATION_HINTS, ...PYTHON_COMMIT_HINTS },
+  checkHints: PYTHON_REPLICATION_HINTS,
 } satisfies Wording;

@@ -15,8 +15,4 @@ export default {
     ["Your fields", "Your attributes"],
   ],
   hints: [["In the constructor", "Write a dataclass `Receipt(number, shard)`.\nIn `__init__`"]],
-  checkHints: {
-    "no-exception":
-      "Entries and messages can be late or repeated, so their shard may be gone by now. `context.config` returns `None` for a configuration that has not reached this group, and a loop over a dict must not remove its keys.",
-  },
 } satisfies Wording;

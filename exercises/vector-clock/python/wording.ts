@@ -10,6 +10,6 @@ export default {
   ],
   checkHints: {
     "arguments-kept":
-      "A function has changed a clock that an earlier event still uses. Look for anything that writes to an argument, such as `|=` or `setdefault`. Even reading a missing name from a `defaultdict` adds it.",
+      "Look for anything that writes to an argument, such as `|=` or `setdefault`. Even reading a missing name from a `defaultdict` adds it.",
   },
 } satisfies Wording;

@@ -1,4 +1,3 @@
-import { chooseHint } from "@/explanations/hints/choose_hint.ts";
 import { findPlan } from "@/engine/counterexamples/find_plan.ts";
 import { replayFailure } from "@/engine/counterexamples/replay_failure.ts";
 import {
@@ -31,15 +30,11 @@ export async function checkFailures(
 
 async function checkFailure(failed: FailedProgram): Promise<string[]> {
   const { suite, check, program: { slug, path, language } } = failed;
-  const { checkHints } = (await import(`@/exercises/${slug}/exercise.ts`)).default;
   const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
   const solution = createGuest(source, suite.exports);
   const shown = presentFailure(failed);
-  const hint = chooseHint(checkHints, check) ?? "";
-  const hasCrash = check.counterexample!.trace.events.some((e) => e.kind === "crash" || e.torn);
   const casesByRule = {
     ...checkExplanation({ ...failed, shown, solution, readme: readTask(slug) }),
-    "has a hint about crashes": !hasCrash && /crash|power fail/.test(hint) ? [hint] : [],
     "shows TypeScript": language === "python" ? findTypeScriptInFailure(failed) : [],
     "has no lane for": findNodesWithoutLane(failed),
     "must list in steps or otherSteps": findUnlistedSteps(check),

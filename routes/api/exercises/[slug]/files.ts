@@ -1,5 +1,6 @@
 import { HttpError } from "fresh";
 import { DEFAULT_LANGUAGE, getLanguage, isLanguageName, LANGUAGES } from "@/languages/languages.ts";
+import { findCheckHint } from "@/lib/check_hints/check_hints.ts";
 import { ROOT } from "@/lib/root.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readPublicCheckHints } from "@/server/exercises/public_check_hints.ts";
@@ -24,7 +25,10 @@ export const handler = define.handlers({
     if (files === undefined) {
       throw new HttpError(404, `There is no such exercise in ${getLanguage(language).title}.`);
     }
-    const checkHints = await readPublicCheckHints({ slug, checkHints: files.checkHints });
+    const hints = await readPublicCheckHints({ slug, checkHints: files.checkHints });
+    const checkHints = Object.fromEntries(
+      Object.keys(hints).map((name) => [name, findCheckHint(hints, name)]),
+    );
     return ctx.json({ starter: files.starter, api: files.api, checkHints }, { headers });
   },
 });

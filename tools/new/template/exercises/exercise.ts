@@ -7,12 +7,15 @@ export default {
   summary: "Hand out blocks of ids, and never the same id twice.",
   minutes: 20,
   needs: [],
-  // Learners see the hint of a check that their program fails.
+  // If a program fails a check, its learner sees the first hint that fits the run.
   checkHints: {
-    "unique-ids": "Where does the server's next block begin? If it crashed, look at what it had " +
-      "saved before it sent the earlier block.",
+    "unique-ids": [
+      { when: ["crash"], text: "What had the server saved when it sent the earlier block?" },
+      "Where does the server's next block begin?",
+    ],
     "one-answer": "A block can arrive twice. Does the frontend know which commands still wait?",
-    "answered": "A request or its block can get lost, more than once. Does the frontend keep " +
-      "asking for every command that waits?",
+    "answered": [
+      { when: ["loss"], text: "Does the frontend keep asking for every command that waits?" },
+    ],
   },
 } satisfies Exercise;

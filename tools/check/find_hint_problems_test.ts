@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import type { Hint } from "@/engine/check_hints.ts";
+import { findHintProblems } from "./find_hint_problems.ts";
+
+const text = "Save first.";
+
+const MISTAKES: readonly (readonly [string, unknown[], RegExp])[] = [
+  ["an unknown fact", [{ unless: ["crush"], text }], /^hint 1 of a has the unknown fact "crush"/],
+  ["a fact without a list", [{ when: "crash", text }], /needs its facts in a list/],
+  ["a missing text", [{ when: ["crash"] }], /has no text/],
+  ["three sentences", ["One. Two? `three`."], /is too long/],
+  ["a long sentence", ["word ".repeat(40)], /is too long/],
+  ["an open backtick", ["Call `save."], /open backtick/],
+  ["a contradiction", [{ when: ["loss"], unless: ["loss"], text }], /same fact/],
+  ["a hint after a string", [text, { when: ["loss"], text }], /^hint 2 of a is never shown/],
+  ["a special case after the general one", [{ when: ["fault"], text }, {
+    when: ["lost: Vote"],
+    text,
+  }], /since hint 1 fits all its runs/],
+];
+
+for (const [mistake, hints, problem] of MISTAKES) {
+  Deno.test(`findHintProblems() reports ${mistake}`, () => {
+    assert.match(findHintProblems({ a: hints as Hint[] }).join("\n"), problem);
+  });
+}
+
+Deno.test("findHintProblems() accepts special cases first, and an older exercise's long string", () => {
+  const problems = findHintProblems({
+    a: [{ when: ["loss"], unless: ["stall"], text }, { when: ["loss"], text }, text],
+    b: "One idea. Another one. ".repeat(9),
+  });
+
+  assert.deepEqual(problems, []);
+});
