@@ -26,7 +26,7 @@ const HELP =
   FOLDER           where to write it. Default: a new folder with the exercise's name
   --language NAME  ${ANY_LANGUAGE}. Default: that of your program in FOLDER, or typescript
   --watch          run the public checks whenever your program is saved, until Ctrl-C
-  --unfold         with --watch: print every step of a failing run, and all of its data
+  --unfold         with --watch: print every failure with all steps and data, not just 60 lines
 
 Files that you changed are kept.
 Exit code: 0 done, 1 the folder could not be written, ${EXIT_USAGE} wrong usage.`;

@@ -5,7 +5,6 @@
 import { basename } from "node:path";
 import { DEFAULT_LANGUAGE, findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
-import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { GradingAbortedError, openGrader } from "@/server/submissions/grader/grader.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
@@ -14,12 +13,15 @@ import { checkDeeply, type DeepVerdict, describeDeepCheck } from "./grade/check_
 import { describeSandboxGap } from "./grade/describe_sandbox_gap.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
 import { findSubmittedProgram } from "./grade/find_submitted_program.ts";
-import { formatVerdict } from "./grade/format_verdict.ts";
+import { type FormatOptions, formatVerdict } from "./grade/format_verdict.ts";
+import { readGuidance } from "./grade/read_guidance.ts";
 import { readProgram } from "./grade/read_program.ts";
-import { type GradescopeOptions, toGradescope } from "./grade/to_gradescope.ts";
+import { toGradescope } from "./grade/to_gradescope.ts";
 import { ROOT } from "@/lib/root.ts";
+import { REPORT_LINES_MAX } from "./terminal/fit_report.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
+import { countLines, detectScreen } from "./terminal/wrap_text.ts";
 
 const HELP = `Grades a file with an exercise's hidden checks, in the same sandbox as the site.
 
@@ -31,7 +33,7 @@ const HELP = `Grades a file with an exercise's hidden checks, in the same sandbo
   --deep         if the program passes, go on with the deep check: up to 20 times the random runs
   --format NAME  text (the default), json, or gradescope
   --json         the same as --format json
-  --unfold       print every step of a failing run, and all of its data
+  --unfold       print every failure with all steps and data, not just 60 lines
   --seed N       use other schedules than the site: a whole number from 0 to 4294967295
 
 --format gradescope prints that service's results.json, or nothing if the grader fails. FILE can
@@ -75,9 +77,14 @@ async function gradeFile(args: GradeArguments): Promise<number> {
     throw error;
   }
   const language = findLanguageOfFile(file).name;
-  const verdict = await gradeSource(source, language, args);
-  const checkHints = (await readLanguageFiles(ROOT, slug, language))?.checkHints;
-  printVerdict(verdict, format, { title, checkHints, isUnfolded, fileName: basename(file) });
+  const { verdict, notices } = await gradeSource(source, language, args);
+  const options = { ...await readGuidance(slug, language), title, isUnfolded };
+  if (format === "text") printVerdict(verdict, notices, options);
+  else {
+    const fileName = basename(file);
+    const results = format === "json" ? verdict : toGradescope(verdict, { ...options, fileName });
+    console.log(JSON.stringify(results, null, 2));
+  }
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
 
@@ -89,11 +96,17 @@ async function findExercise(slug: string) {
   throw new UsageError(`There is no exercise "${slug}": choose one of ${slugs}`);
 }
 
+/** Returns the verdict, and the notices that were printed while grading. */
 async function gradeSource(
   source: string,
   language: LanguageName,
   { slug, seed, judgesAllChecks, isDeep }: GradeArguments,
-): Promise<DeepVerdict> {
+): Promise<{ verdict: DeepVerdict; notices: string[] }> {
+  const notices: string[] = [];
+  const notify = (notice: string) => {
+    notices.push(notice);
+    console.error(notice);
+  };
   const grader = await openGrader({
     root: ROOT,
     slugs: [slug],
@@ -102,28 +115,31 @@ async function gradeSource(
   });
   try {
     const sandboxGap = describeSandboxGap(grader);
-    if (sandboxGap !== undefined) console.error(sandboxGap);
+    if (sandboxGap !== undefined) notify(sandboxGap);
     const verdict = await grader.grade(slug, source, { seed, language, judgesAllChecks }).catch(
       throwCrashError,
     );
-    if (!isDeep || verdict.verdict !== "passed") return verdict;
+    if (!isDeep || verdict.verdict !== "passed") return { verdict, notices };
     const checkSlice = (slice: number) =>
       grader.checkSlice(slug, source, { slice, seed, language }).catch(throwCrashError);
-    return await checkDeeply(verdict, checkSlice, console.error);
+    return { verdict: await checkDeeply(verdict, checkSlice, notify), notices };
   } finally {
     await grader.close();
   }
 }
 
-function printVerdict(verdict: DeepVerdict, format: Format, options: GradescopeOptions): void {
-  if (format === "text") {
-    const hasColor = Deno.stdout.isTerminal() && !Deno.noColor;
-    console.log(formatVerdict(verdict, { ...options, hasColor }));
-    if (verdict.deepCheck !== undefined) console.log(`\n${describeDeepCheck(verdict)}`);
-  } else {
-    const results = format === "json" ? verdict : toGradescope(verdict, options);
-    console.log(JSON.stringify(results, null, 2));
-  }
+function printVerdict(
+  verdict: DeepVerdict,
+  notices: readonly string[],
+  options: Omit<FormatOptions, "hasColor">,
+): void {
+  const screen = detectScreen();
+  const linesMax = notices.reduce(
+    (left, text) => left - countLines(text, screen),
+    REPORT_LINES_MAX,
+  );
+  const closing = verdict.deepCheck && describeDeepCheck(verdict);
+  console.log(formatVerdict(verdict, { ...options, ...screen, linesMax, closing }));
 }
 
 function throwCrashError(error: unknown): never {

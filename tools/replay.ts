@@ -1,22 +1,23 @@
 /**
- * Prints counterexamples as space-time diagrams, replays them, and checks that the result is
+ * Tells the stories of counterexamples, replays them, and checks that the result is
  * identical. See `deno task replay --help`.
  */
-import { describeFailedEvent } from "@/explanations/story/describe_failed_event.ts";
 import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { toShiviz } from "@/engine/counterexamples/shiviz.ts";
 import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
-import type { Counterexample } from "@/engine/types.ts";
+import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import { hashGraders } from "@/server/submissions/grader/hash_graders.ts";
 import { sha256 } from "@/lib/hash_files.ts";
 import { importFile } from "@/lib/import_file.ts";
+import { readGuidance } from "./grade/read_guidance.ts";
 import { loadGuest } from "./replay/load_guest.ts";
 import {
+  type Failure,
   type FailureFile,
   readFailures,
   ReplayFileError,
@@ -24,13 +25,14 @@ import {
 } from "./replay/read_failures.ts";
 import { ROOT } from "@/lib/root.ts";
 import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
-import { formatDiagram } from "./terminal/format_diagram.ts";
-import { formatOperations } from "./terminal/format_operations.ts";
-import { formatStall } from "./terminal/format_stall.ts";
+import { fitReport } from "./terminal/fit_report.ts";
+import { listCheckParts } from "./terminal/format_checks.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
+import { detectScreen, joinLines, wrapText } from "./terminal/wrap_text.ts";
+import { formatCount } from "@/lib/format_count.ts";
 
-const HELP = `Prints a counterexample as a space-time diagram, and runs it again.
+const HELP = `Tells the story of a counterexample, and runs it again.
 
   deno task replay FILE [--json] [--shiviz] [--unfold]
 
@@ -38,7 +40,7 @@ const HELP = `Prints a counterexample as a space-time diagram, and runs it again
             its counterexamples; - for standard input
   --json    print the results as JSON
   --shiviz  print the trace in ShiViz's log format instead
-  --unfold  print every step of a long run, instead of one line for repeated steps
+  --unfold  print every failure with all steps and data, not just 60 lines
 
 docs/trace.md describes the format; other files are rejected. If the grader has changed since the
 verdict, the command says so on standard error.
@@ -62,16 +64,15 @@ async function replayAll(
   const replays: ReplayReport[] = [];
   const failuresFile = await readFailuresFile(file);
   await warnAboutChangedHashes(failuresFile);
-  for (const { counterexample, message } of failuresFile.failures) {
+  for (const { counterexample } of failuresFile.failures) {
     if (isShiviz) {
       console.log(escapeControlCharacters(toShiviz(counterexample.trace)));
       continue;
     }
-    const replay = await replayCounterexample(counterexample, failuresFile.language);
-    replays.push(replay);
-    if (!isJson) printReplay(counterexample, replay, { message, isUnfolded });
+    replays.push(await replayCounterexample(counterexample, failuresFile.language));
   }
   if (isJson) console.log(JSON.stringify(replays, null, 2));
+  else if (!isShiviz) await printReplays(failuresFile, replays, isUnfolded);
   return replays.every(({ isSame }) => isSame) ? 0 : 1;
 }
 
@@ -164,34 +165,41 @@ async function findPlan(slug: string, checkName: string, planName: string) {
   throw new UsageError(`${slug} has no check "${checkName}" with a plan "${planName}"`);
 }
 
-/**
- * Prints a counterexample. The file is untrusted, so its control characters must not reach the
- * terminal.
- */
-function printReplay(
-  counterexample: Counterexample,
-  replay: ReplayReport,
-  { message, isUnfolded }: { readonly message: string; readonly isUnfolded: boolean },
-): void {
-  const { check, trace, operations } = counterexample;
-  const bars = operations === undefined ? "" : `${formatOperations(operations)}\n\n`;
-  const stall = counterexample.stall === undefined ? "" : `${formatStall(counterexample)}\n\n`;
-  const comparison = replay.isSame
-    ? `Run again: the same, byte for byte (${trace.events.length} steps).`
-    : `Run again: it differs at step ${replay.differsAt}. The program, the grader or the engine has ` +
-      "changed since.";
-  const title = `${check}: ${message || describeFailedStep(counterexample)}`;
-  const diagram = formatDiagram(counterexample, message, { isUnfolded });
-  console.log(
-    escapeControlCharacters(
-      `${title}\n\n${stall}${bars}${diagram}\n\n${comparison}\n`,
-    ),
-  );
+async function printReplays(
+  { failures, language }: FailureFile,
+  replays: readonly ReplayReport[],
+  isUnfolded: boolean,
+): Promise<void> {
+  const { slug } = failures[0].counterexample.trace;
+  const format = { ...await readGuidance(slug, language), ...detectScreen(), isUnfolded };
+  const checks = await Promise.all(failures.map(toCheckResult));
+  const comparison = wrapText(describeReplays(failures, replays), format, { head: "" });
+  console.log(fitReport([...listCheckParts(checks, format), comparison], format));
 }
 
-/** Stands in for the message of a failure, which only a verdict contains. */
-function describeFailedStep(counterexample: Counterexample): string {
-  return `see step ${counterexample.culprit} (${describeFailedEvent({ counterexample })})`;
+async function toCheckResult({ counterexample, message }: Failure): Promise<CheckResult> {
+  const { check: name, plan, trace, culprit } = counterexample;
+  const { check = NO_EXCEPTION } = await findPlan(trace.slug, name, plan);
+  return {
+    name,
+    promise: check.promise,
+    verdict: "failed",
+    // An older counterexample has no explanation outside of its verdict.
+    message: message || `See step ${culprit}.`,
+    counterexample,
+    coverage: "",
+  };
+}
+
+function describeReplays(failures: readonly Failure[], replays: readonly ReplayReport[]): string {
+  const differences = replays.filter(({ isSame }) => !isSame)
+    .map(({ check, differsAt }) => `Run again: it differs at step ${differsAt} (${check}).`);
+  if (differences.length > 0) {
+    return joinLines([...differences, "The program, the grader or the engine has changed since."]);
+  }
+  const steps = failures.flatMap(({ counterexample }) => counterexample.trace.events);
+  const runs = failures.length > 1 ? ` in ${failures.length} runs` : "";
+  return `Run again: the same, byte for byte (${formatCount(steps.length, "step")}${runs}).`;
 }
 
 await runCommand({

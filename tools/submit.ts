@@ -5,12 +5,12 @@
 import process from "node:process";
 import { findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
-import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { findExerciseFolder } from "./exercise/exercise_folder.ts";
 import { ANY_PROGRAM_FILE, findSubmittedFile } from "./exercise/program_file.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
 import type { FormatOptions } from "./grade/format_verdict.ts";
+import { readGuidance } from "./grade/read_guidance.ts";
 import { readProgram } from "./grade/read_program.ts";
 import { ROOT } from "@/lib/root.ts";
 import { addOwnerToRefusal, describeSubmission } from "./submit/describe_owner.ts";
@@ -18,10 +18,10 @@ import { awaitAndPrintVerdict } from "./submit/print_verdict.ts";
 import { readToken } from "./submit/read_token.ts";
 import { fetchTokenOwner, revokeToken, sendProgram, type SiteLogin } from "./submit/site_client.ts";
 import { SubmitError } from "./submit/submit_error.ts";
-import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
 import { UsageError } from "./terminal/usage_error.ts";
+import { detectScreen, joinLines } from "./terminal/wrap_text.ts";
 
 const HELP = `Submits a file to a site in your name, and waits for the verdict.
 
@@ -36,7 +36,7 @@ const HELP = `Submits a file to a site in your name, and waits for the verdict.
   --token-file PATH  file with your token, readable only by you (chmod 600).
                      Default: ~/.config/truthlab/token
   --json             print the verdict as JSON
-  --unfold           print every step of a failing run, and all of its data
+  --unfold           print every failure with all steps and data, not just 60 lines
 
 Create a token at URL/account/tokens, and put it into TRUTHLAB_TOKEN or into the file. Never pass it
 as an argument, which other users of this machine can see.
@@ -94,24 +94,20 @@ async function submitAndWait(
   ).catch((error) => {
     throw addOwnerToRefusal(error, owner);
   });
-  const format = isJson ? undefined : { ...await readFormat(slug, language), isUnfolded };
+  const closing = joinLines([
+    owner && describeSubmission(file, owner),
+    `  ${site.server}${submission.url}`,
+  ]);
+  const format = isJson ? undefined : { ...await readFormat(slug, language), isUnfolded, closing };
   const verdict = await awaitAndPrintVerdict(site, submission, format);
   if (isJson) console.log(JSON.stringify({ ...verdict, submittedAs: owner }, null, 2));
-  else {
-    if (owner !== undefined) console.log(`\n${describeSubmission(file, owner)}`);
-    console.log(`\n  ${escapeControlCharacters(site.server + submission.url)}`);
-  }
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
 
 async function readFormat(slug: string, language: LanguageName): Promise<FormatOptions> {
   const exercises = await listExercises(ROOT);
   const { title = slug } = exercises.find((exercise) => exercise.slug === slug) ?? {};
-  return {
-    title,
-    checkHints: (await readLanguageFiles(ROOT, slug, language))?.checkHints,
-    hasColor: Deno.stdout.isTerminal() && !Deno.noColor,
-  };
+  return { title, ...await readGuidance(slug, language), ...detectScreen() };
 }
 
 function parseServerUrl(text: string | undefined): URL {

@@ -29,7 +29,9 @@ function fail(
   rest: Partial<Counterexample> = {},
 ): CheckResult {
   const events = steps.map((event, index) => createTestEvent(index + 1, event));
-  const counterexample = createTestCounterexample(events, rest);
+  const run = createTestCounterexample(events, rest);
+  const trace = { ...run.trace, nodes: ["n1", "n2", "n3"], provided: { n3: {} } };
+  const counterexample = { ...run, trace };
   return { name, promise: "", verdict: "failed", message: "", coverage: "", counterexample };
 }
 
@@ -42,7 +44,7 @@ Deno.test("a likely cause comes before its symptoms, and equals keep the suite's
     fail("no leader", cluster, { stall }),
     fail("two leaders", cluster),
     fail("forgets in a crash", [{ kind: "crash" }]),
-    fail("gives no vote", [{ node: "n1" }], { stall }),
+    fail("gives no vote", [{ node: "n3" }, { node: "n1" }], { stall }),
     fail("throws", cluster, { exception: { node: "n1", text: "TypeError" } }),
   ]);
 
@@ -54,6 +56,15 @@ Deno.test("a likely cause comes before its symptoms, and equals keep the suite's
     "no leader",
     "too large to show",
   ]);
+});
+
+Deno.test("without peers from the test, only a failure in a single step moves up", () => {
+  const checks = [3, 2, 1].map((length) => {
+    const events = Array.from({ length }, (_, index) => createTestEvent(index + 1, {}));
+    return { ...fail(`${length}`, []), counterexample: createTestCounterexample(events) };
+  });
+
+  assert.deepEqual(sortChecks(checks).map(({ name }) => name), ["1", "3", "2"]);
 });
 
 Deno.test("failed checks say how many others probably fail for the same reason", () => {

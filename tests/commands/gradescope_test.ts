@@ -118,7 +118,7 @@ Deno.test("a wrong program gets its verdict's points, with a run, a hint and a d
     assert.equal(tests.length, verdict.checks.length);
     assert.match(
       tests.find(({ status }) => status === "failed")!.output,
-      /▸ [^]*Hint: [^]*step {2}time +n1 +n2/,
+      /Task: [^]*your code[^]*▸ [^]*with their data/,
     );
   } finally {
     await Deno.remove(file);

@@ -16,7 +16,7 @@ import { everyLineAdded } from "@/exercises/fenced-lock/file_checks.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
 import { toPublicCounterexample } from "@/server/submissions/public_submission.ts";
-import { formatStall } from "@/tools/terminal/format_stall.ts";
+import { formatFailure } from "@/tools/terminal/format_failure.ts";
 
 /** A lock service that does not set the timer of its lease again after a restart. */
 const PROGRAM = `export class LockService {
@@ -84,8 +84,8 @@ Deno.test("learners read who ignored whom, in which state, and in which lines", 
     ),
   );
   assert.match(
-    formatStall(failure.counterexample!),
-    /without sending, saving or setting a timer:\n.*"release".*\n +10 {2}if \(this.holder !== null\)/,
+    formatFailure(failure, { hasColor: false, isUnfolded: true }),
+    /ran at step \d+:\n.*"release".*\n +10 +if \(this.holder !== null\)/,
   );
 });
 
@@ -130,8 +130,10 @@ Deno.test("a stall from before exchanges were counted claims no copies of its la
   const old = { ...stall!, exchanges: undefined, losses: undefined, fromStep: undefined };
 
   assert.match(
-    formatStall({ ...failure.counterexample!, stall: old }),
-    /Lock n1 received \d+ messages of one type from Worker n3\. The last was `acquire`, and it sent nothing/,
+    formatFailure({ ...failure, counterexample: { ...failure.counterexample!, stall: old } }, {
+      hasColor: false,
+    }),
+    /Lock n1 gets \d+ requests for the lock from n3/,
   );
 });
 

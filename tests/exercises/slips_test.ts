@@ -10,7 +10,7 @@ import type { Suite } from "@/engine/suite.ts";
 import { findStartStep } from "@/explanations/story/find_start_step.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
-import { formatChecks } from "@/tools/grade/format_verdict.ts";
+import { formatFailure } from "@/tools/terminal/format_failure.ts";
 
 async function load(slug: string, source: string, language?: LanguageName) {
   const { suite } = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
@@ -100,10 +100,10 @@ Deno.test("the terminal prints the top level's output once, and a handler's unde
     [`${inPython('print("got", command.body.value)')}print("top\\n\\x1b[2J")\n`, "python"],
   ] as const;
   for (const [source, language] of programs) {
-    const text = formatChecks([await findFailure("paxos", source, language)], { hasColor: false });
+    const text = formatFailure(await findFailure("paxos", source, language), { hasColor: false });
 
     assert.equal(text.match(/^ +> top$/gm)?.length, 1, text);
-    assert.match(text, /^ +1 {2}n\d {2}gets the command.*\n +> got .*Ana/m);
+    assert.match(text, /^ +1 {2} *\d+ ms {2}n\d .*\n +> got .*Ana/m);
     assert.ok(!text.includes("\x1b"));
   }
 });

@@ -7,7 +7,10 @@ import {
   NO_PROGRESS,
   type StageProgress,
 } from "@/lib/stages/stage_progress.ts";
-import { formatRun, type RunFormat } from "../terminal/format_run.ts";
+import type { ReportFormat, ReportPart } from "../terminal/fit_report.ts";
+import { createStoryPart } from "../terminal/format_story.ts";
+import { createPaint } from "../terminal/paint.ts";
+import { countLines, type Screen, wrapText } from "../terminal/wrap_text.ts";
 
 const STATE_COLORS = { passed: "green", broken: "red", "not yet": "dim" } as const;
 
@@ -16,7 +19,7 @@ export class StageReporter {
   /** Undefined before the first run. */
   #progress: StageProgress | undefined;
 
-  constructor(readonly stages: readonly WrittenStage[], readonly format: RunFormat) {}
+  constructor(readonly stages: readonly WrittenStage[]) {}
 
   /** For the next run. Undefined for an exercise without stages. */
   get staging(): Staging | undefined {
@@ -28,19 +31,21 @@ export class StageReporter {
    * Records a run, and describes it: all stages and, if the learner has reached a new one, the run
    * of the last one and the new task.
    */
-  report({ passedCount, demo }: StagesResult): { headline: string; text: string } {
+  report(
+    { passedCount, demo }: StagesResult,
+    format: ReportFormat,
+  ): { headline: string; parts: ReportPart[] } {
     const current = this.#findCurrentStage();
     const isNew = passedCount > (this.#progress?.bestCount ?? -1);
     const progress = this.#progress = addRun(this.#progress ?? NO_PROGRESS, passedCount);
     const next = this.stages.at(passedCount);
-    const parts = [
-      isNew && demo && `  ${demo.about}\n\n${formatRun(demo.run, demo.about, this.format)}`,
-      this.#formatList(progress),
-      isNew && next && this.#formatTask(next),
-    ];
+    const demoParts = isNew && demo
+      ? [wrapText(demo.about, format), createStoryPart(demo.run, demo.about, format)]
+      : [];
+    const task = isNew && next ? createTaskPart(next, format) : "";
     return {
       headline: describeStageRun(this.stages, progress, current),
-      text: parts.filter(Boolean).join("\n\n"),
+      parts: [...demoParts, this.#formatList(progress, format), task],
     };
   }
 
@@ -49,17 +54,32 @@ export class StageReporter {
     return Math.min((this.#progress?.bestCount ?? Infinity) + 1, this.stages.length);
   }
 
-  #formatList(progress: StageProgress): string {
+  #formatList(progress: StageProgress, { hasColor }: Screen): string {
     const width = Math.max(...this.stages.map(({ title }) => title.length));
     return this.stages.map(({ number, title }) => {
       const state = findStageState(progress, number);
-      const stateText = this.format.paint(state, STATE_COLORS[state]);
+      const stateText = createPaint(hasColor)(state, STATE_COLORS[state]);
       return `  Stage ${number}  ${title.padEnd(width)}  ${stateText}`;
     }).join("\n");
   }
+}
 
-  #formatTask({ number, title, minutes, text }: WrittenStage): string {
-    const heading = this.format.paint(`Stage ${number}: ${title}`, "bold");
-    return `${heading} (about ${minutes} minutes)\n\n${text.replace(/^(?=.)/gm, "  ")}`;
-  }
+/** Half a task would mislead, so one that does not fit is left to the README. */
+function createTaskPart(
+  { number, title, minutes, text }: WrittenStage,
+  screen: Screen,
+): ReportPart {
+  const name = createPaint(screen.hasColor)(`Stage ${number}: ${title}`, "bold");
+  const heading = `${name} (about ${minutes} minutes)`;
+  const task = `${heading}\n${wrapText(joinWrappedLines(text), screen)}`;
+  return (linesMax) =>
+    countLines(task, screen) <= linesMax ? task : `${heading}\n  Read its task in README.md.`;
+}
+
+/** Puts each paragraph and list item of a Markdown text on one line. Keeps code blocks and tables. */
+function joinWrappedLines(markdown: string): string {
+  return markdown.replace(
+    /(```[^]*?```)|(?<=\S)\n {0,3}(?![-*|] |\d+\. |```)(?=\S)/g,
+    (_, code?: string) => code ?? " ",
+  );
 }

@@ -1,17 +1,17 @@
 import assert from "node:assert/strict";
 import { parseStages } from "@/lib/stages/parse_stages.ts";
-import { createPaint } from "../terminal/paint.ts";
+import { fitReport } from "../terminal/fit_report.ts";
 import { StageReporter } from "./stage_reporter.ts";
 
 const STAGES = parseStages(await Deno.readTextFile("exercises/raft-election/README.md"));
-const FORMAT = { paint: createPaint(false) };
+const FORMAT = { hasColor: false };
 
 Deno.test("the terminal prints a stage's task once, when the learner reaches it", () => {
-  const reporter = new StageReporter(STAGES, FORMAT);
+  const reporter = new StageReporter(STAGES);
 
   const reports = [0, 0, 1, 1, 0].map((passedCount) =>
-    reporter.report({ passedCount, hasMore: true })
-  );
+    reporter.report({ passedCount, hasMore: true }, FORMAT)
+  ).map(({ headline, parts }) => ({ headline, text: fitReport(parts, FORMAT) }));
 
   assert.deepEqual(
     reports.map(({ headline, text }) => [headline, text.match(/^Stage \d: \w+/m)?.[0]]),
@@ -27,6 +27,19 @@ Deno.test("the terminal prints a stage's task once, when the learner reaches it"
   assert.doesNotMatch(reports[0].text, /<!--/);
 });
 
+Deno.test("a task is wrapped for the terminal, or else left to the README", () => {
+  const text = "One\nparagraph.\n\n- An\n  item.\n- Another.\n\n```ts\na();\nb();\n```";
+  const reporter = new StageReporter([{ ...STAGES[0], text }]);
+
+  const { parts } = reporter.report({ passedCount: 0, hasMore: true }, FORMAT);
+
+  assert.match(fitReport(parts, FORMAT), /One paragraph\.\s+- An item\.\n +- Another[^]*a\(\);\n/);
+  assert.match(
+    fitReport(parts, { ...FORMAT, linesMax: 8 }),
+    /\)\n +Read its task in README\.md\.$/,
+  );
+});
+
 Deno.test("an exercise without stages runs all its checks at once", () => {
-  assert.equal(new StageReporter([], FORMAT).staging, undefined);
+  assert.equal(new StageReporter([]).staging, undefined);
 });

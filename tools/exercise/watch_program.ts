@@ -1,15 +1,17 @@
-import process from "node:process";
+import { describeLimits } from "@/explanations/results/describe_limits.ts";
 import { describeResults } from "@/explanations/results/describe_results.ts";
+import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import type { Stats } from "@/engine/types.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { parseStages } from "@/lib/stages/parse_stages.ts";
-import { formatChecks, formatWarnings } from "../grade/format_verdict.ts";
+import { formatWarnings } from "../grade/format_verdict.ts";
 import { readProgram } from "../grade/read_program.ts";
-import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
-import { formatOutput } from "../terminal/format_run.ts";
-import { createPaint } from "../terminal/paint.ts";
+import { fitReport, type ReportFormat, type ReportPart } from "../terminal/fit_report.ts";
+import { listCheckParts } from "../terminal/format_checks.ts";
+import { formatOutput } from "../terminal/format_output.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
+import { detectScreen, joinLines, type Screen, wrapText } from "../terminal/wrap_text.ts";
 import { describeMisnamedCopy } from "./program_file.ts";
 import type { RuntimeInput } from "./runtime_input.ts";
 import { StageReporter } from "./stage_reporter.ts";
@@ -40,14 +42,13 @@ export interface WatchOptions {
   /** Command to suggest for a program that passes all public checks. */
   readonly nextCommand: string;
   readonly checkHints?: CheckHints;
-  /** True: a failing run has a row for every step. */
+  /** True: prints every failure, with all steps and data. */
   readonly isUnfolded?: boolean;
 }
 
 /** Runs the public checks now and after each save, forever. A new save stops the current run. */
 export async function watchProgram(options: WatchOptions): Promise<never> {
-  const format = { paint: createPaint(hasColor()), isUnfolded: options.isUnfolded };
-  const reporter = new StageReporter(parseStages(options.readme), format);
+  const reporter = new StageReporter(parseStages(options.readme));
   let source: string | undefined;
   let running: PublicCheckRun | undefined;
   let failure = { message: "", count: 0 };
@@ -73,9 +74,8 @@ export async function watchProgram(options: WatchOptions): Promise<never> {
 }
 
 function printProblem(kind: string, reason: string): void {
-  showProgressLine("");
-  const text = escapeControlCharacters(reason).replace(/^(?=.)/gm, "  ");
-  console.log(`${formatTime()}  ${kind}\n\n${text}\n`);
+  const screen = detectScreen();
+  printReport([formatHeadline(kind, reason, screen)], screen);
 }
 
 function startChecks(
@@ -107,39 +107,41 @@ function showProgress({ schedules, events }: Stats): void {
 
 function printResults(
   outcome: RunOutcome,
-  { nextCommand, checkHints, isUnfolded, reporter, tookMs }: WatchOptions & {
+  { nextCommand, readme, checkHints, isUnfolded, reporter, tookMs }: WatchOptions & {
     readonly reporter: StageReporter;
     readonly tookMs: number;
   },
 ): void {
-  showProgressLine("");
-  if (outcome.output !== undefined) console.log(`${formatOutput(outcome.output)}\n`);
-  if (outcome.kind !== "done") return printProblem(outcome.kind, outcome.reason);
+  const format = { ...detectScreen(), checkHints, taskRules: parseTaskRules(readme), isUnfolded };
+  const output = outcome.output ? formatOutput(outcome.output, format) : "";
+  if (outcome.kind !== "done") {
+    return printReport([output, formatHeadline(outcome.kind, outcome.reason, format)], format);
+  }
   const { checks, verdict, stats } = outcome;
   const totals = `${formatCount(stats.schedules)} schedules, ${formatCount(stats.events)} events`;
   const seconds = (tookMs / 1000).toFixed(1);
-  const report = outcome.stages && reporter.report(outcome.stages);
+  const report = outcome.stages && reporter.report(outcome.stages, format);
   const headline = report?.headline ?? describeResults("public checks", checks);
-  console.log(`${formatTime()}  ${headline} (${totals}, ${seconds} s)\n`);
-  const unfinishedCheck = checks.find((check) => check.verdict === "ran out");
-  if (unfinishedCheck !== undefined) {
-    console.log(`  ${escapeControlCharacters(unfinishedCheck.message)}\n`);
-  }
-  console.log(`${formatChecks(checks, { hasColor: hasColor(), checkHints, isUnfolded })}\n`);
-  if (report !== undefined) console.log(`${report.text}\n`);
-  const warnings = formatWarnings(outcome.warnings, createPaint(hasColor()));
-  if (warnings !== "") console.log(`${warnings}\n`);
-  if (verdict === "passed" && !outcome.stages?.hasMore) {
-    console.log(`To run the hidden checks: ${nextCommand}\n`);
-  }
+  const limits = joinLines(describeLimits(checks));
+  const isFinished = verdict === "passed" && !outcome.stages?.hasMore;
+  printReport([
+    output,
+    formatHeadline(`${headline} (${totals}, ${seconds} s)`, limits, format),
+    ...listCheckParts(checks, format),
+    ...report?.parts ?? [],
+    formatWarnings(outcome.warnings, format),
+    isFinished ? `To run the hidden checks: ${nextCommand}` : "",
+  ], format);
 }
 
-function formatTime(): string {
-  return new Date().toTimeString().slice(0, 8);
+function printReport(parts: readonly ReportPart[], format: ReportFormat): void {
+  showProgressLine("");
+  console.log(`${fitReport(parts, format)}\n`);
 }
 
-function hasColor(): boolean {
-  return process.stdout.isTTY === true;
+function formatHeadline(title: string, reason: string, screen: Screen): string {
+  const time = new Date().toTimeString().slice(0, 8);
+  return joinLines([wrapText(title, screen, { head: `${time}  ` }), wrapText(reason, screen)]);
 }
 
 function formatCount(number: number): string {

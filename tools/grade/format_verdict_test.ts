@@ -1,37 +1,23 @@
 import assert from "node:assert/strict";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
+import {
+  createTestCounterexample,
+  createTestEvent,
+} from "@/explanations/story/create_test_events.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
-import { formatChecks, formatVerdict } from "./format_verdict.ts";
+import { formatVerdict } from "./format_verdict.ts";
 
-const counterexample: Counterexample = {
-  check: "merge-commutative",
-  plan: "two replicas",
-  seed: 8121,
-  schedule: [],
-  program: "",
-  trace: {
-    version: 1,
-    slug: "x",
-    seed: 8121,
-    nodes: ["n1"],
-    events: [
-      { step: 1, timeMs: 0, node: "n1", kind: "start", causes: [], effects: [], changes: [] },
-      {
-        step: 2,
-        timeMs: 1,
-        node: "n1",
-        kind: "deliver",
-        causes: [1],
-        from: "n2",
-        payload: { term: 4 },
-        effects: [{ kind: "send", to: "n2", payload: "ok" }],
-        changes: [],
-      },
-    ],
-  },
-  culprit: 2,
-  slice: [1, 2],
-};
+/** Returns a run in which each step has a message of its own type, so that none is a repetition. */
+function createRun(length: number, rest: Partial<Counterexample> = {}): Counterexample {
+  const events = countTo(length).map((step) =>
+    createTestEvent(step, { kind: "deliver", from: "n2", payload: { type: `m${step}`, term: 4 } })
+  );
+  return createTestCounterexample(events, { check: "merge-commutative", ...rest });
+}
+
+function countTo(length: number): number[] {
+  return Array.from({ length }, (_, index) => index + 1);
+}
 
 const passed: CheckResult = {
   name: "no-exception",
@@ -47,7 +33,7 @@ const failed: CheckResult = {
   promise: "Merging is commutative.",
   verdict: "failed",
   message: "n1 and n2 differ.\x1b[2J",
-  counterexample,
+  counterexample: createRun(2),
 };
 
 function verdictWith(checks: readonly CheckResult[], reason = ""): SubmissionVerdict {
@@ -66,14 +52,35 @@ function verdictWith(checks: readonly CheckResult[], reason = ""): SubmissionVer
 
 const options = { title: "Vector clocks", hasColor: false };
 
-Deno.test("formatVerdict() lists the checks and describes the failed run", () => {
-  const text = formatVerdict(verdictWith([passed, failed]), options);
+/** Formats a verdict for a pipe and for a terminal, and asserts that both fit 60 lines of 80 columns. */
+function formatWithinLimit(verdict: SubmissionVerdict): string {
+  const [piped, wrapped] = [undefined, 80].map((columns) =>
+    formatVerdict(verdict, { ...options, columns })
+  );
+  assert.doesNotMatch(wrapped, /.{81}/);
+  for (const text of [piped, wrapped]) assert.ok(text.match(/.{1,80}|^$/gm)!.length <= 60, text);
+  return piped;
+}
+
+Deno.test("formatVerdict() tells one failure in full, and gives each other one a line", () => {
+  const symptom = { ...failed, name: "converges", promise: "All agree.", counterexample: null };
+  const checkHints = { "merge-commutative": "Swap the states.", converges: "Wait." };
+  const taskRules = [{ checks: [failed.name], text: "**Keep** `2 ** n`.", needsRestart: false }];
+
+  const text = formatVerdict(verdictWith([passed, symptom, failed]), {
+    ...options,
+    checkHints,
+    taskRules,
+  });
 
   assert.match(text, /^Vector clocks: failed, 50 of 100 points$/m);
-  assert.match(text, /^ {2}✓ no-exception {7}Nothing throws\.$/m);
-  assert.match(text, /^ {2}✗ merge-commutative {2}Merging is commutative\.$/m);
-  assert.match(text, /^ {2}▸ 2 {2}n1 {2}receives from n2: \{term: 4\}$/m);
-  assert.match(text, /sends to n2: "ok"$/m);
+  assert.match(text, /^✗ merge-commutative: Merging is commutative\.\n {2}n1 and n2 differ/m);
+  assert.deepEqual(text.match(/(Task|Hint): .*/g), [
+    "Task: Keep `2 ** n`.",
+    "Hint: Swap the states.",
+  ]);
+  assert.match(text, /\n {2}1 {2}1 ms {2}n1 .*\n▸ 2 {2}2 ms {2}n1 .* <- fails here\n/);
+  assert.match(text, /^ {2}✗ converges: All agree\.\n {2}Add --unfold/m);
   assert.match(text, /1 schedule, 2,000 events in 1\.2 s, seed 8121/);
 });
 
@@ -93,7 +100,7 @@ Deno.test("formatVerdict() says once why checks ran out or were not judged, also
 
   const text = formatVerdict(verdictWith([failed, stopped, stopped, unjudged, unjudged]), options);
 
-  assert.match(text, /2 not judged\.\n {2}A loop in line 7\.\n {2}Not judged: a limit\.\n\n/);
+  assert.match(text, /2 not judged\.\n {2}A loop in line 7\..*\n {2}Not judged: a limit\.\n\n/);
 });
 
 Deno.test("formatVerdict() escapes control characters of programs", () => {
@@ -106,57 +113,82 @@ Deno.test("formatVerdict() escapes control characters of programs", () => {
 Deno.test("formatVerdict() explains why there are no checks", () => {
   const text = formatVerdict(verdictWith([], "Line 3, column 5: Unexpected token."), options);
 
-  assert.match(text, /^Vector clocks: not gradable\n\n {2}Line 3, column 5: Unexpected token\.$/m);
+  assert.match(text, /^Vector clocks: not gradable\n {2}Line 3, column 5: Unexpected token\.$/m);
 });
 
-Deno.test("formatChecks() prints repeated steps as one line", () => {
-  const delivery = counterexample.trace.events[1];
-  const events = Array.from({ length: 100 }, (_, row) => ({ ...delivery, step: row + 1 }));
-  const long = { ...counterexample, trace: { ...counterexample.trace, events }, culprit: 100 };
+Deno.test("formatVerdict() names a limit of the whole process beside a failure", () => {
+  const verdict = { ...verdictWith([failed]), reason: "More than 30 seconds." };
 
-  const text = formatChecks([{ ...failed, counterexample: long }], options);
-
-  assert.match(text, / 1 {2}n1 [^]*\n {4}Steps 2 to 99: like step 1, 98 more times\n {2}▸ 100 /);
+  assert.match(formatVerdict(verdict, options), /More than 30 seconds\./);
 });
 
-Deno.test("formatVerdict() prints the hints of failed checks only", () => {
-  const checkHints = { "merge-commutative": "Swap the states.", "no-exception": "Read the error." };
+Deno.test("a long run folds until it fits, and keeps the steps that its failure names", () => {
+  const counterexample = createRun(200, { namedSteps: [3] });
 
-  const text = formatVerdict(verdictWith([passed, failed]), { ...options, checkHints });
+  const text = formatWithinLimit(verdictWith([{ ...failed, counterexample }]));
 
-  assert.deepEqual(text.match(/Hint: .*/g), ["Hint: Swap the states."]);
+  assert.match(text, /^ +3 +3 ms {2}n1 [^]*^▸ +200 /m);
+  assert.doesNotMatch(text, /left out|more lines/);
 });
 
-Deno.test("formatChecks() has a hint for an exception, even if the exercise has none", () => {
-  const format = (name: string) =>
-    formatChecks([{ ...failed, name, message: "KeyError: 1", counterexample: null }], options);
+Deno.test("if a failure names too many steps, the report says which it leaves out", () => {
+  const counterexample = createRun(70, { namedSteps: countTo(70) });
 
-  assert.match(format("no-exception"), /Hint: A dict lacks this key/);
-  assert.doesNotMatch(format("constructor"), /Hint/);
+  const text = formatWithinLimit(verdictWith([{ ...failed, counterexample }]));
+
+  const [, last, next] = text.match(/ 1-(\d+) .*left out: see --unfold\)\n +(\d+) /)!;
+  assert.equal(Number(next), Number(last) + 1);
+  assert.match(text, /^▸ +70 .*m70.*fails here$/m);
 });
 
-Deno.test("formatChecks() can unfold a run, and says when a long time has passed", () => {
-  const delivery = counterexample.trace.events[1];
-  const events = Array.from({ length: 100 }, (_, row) => ({
-    ...delivery,
-    step: row + 1,
-    timeMs: row < 99 ? 0 : 60_000,
-  }));
-  const long = { ...counterexample, trace: { ...counterexample.trace, events }, culprit: 100 };
+Deno.test("a chatty program keeps its story, and the output nearest to the failure", () => {
+  const lines = countTo(200).map((line) => ({ step: Math.ceil(line / 20), text: `line ${line}` }));
+  const counterexample = createRun(10, { output: { lines } });
 
-  const format = (isUnfolded: boolean) =>
-    formatChecks([{ ...failed, counterexample: long }], { ...options, isUnfolded });
-  const text = format(true);
+  const text = formatWithinLimit(verdictWith([{ ...failed, counterexample }]));
 
-  assert.match(format(false), /Add --unfold/);
-  assert.doesNotMatch(text, /Add --unfold/);
-  assert.equal(text.match(/receives from/g)?.length, 100);
-  assert.match(text, /\n {4}60 s later:\n {2}▸ 100 /);
+  const [, missing] = text.match(/> line 200\n +\((\d+) more printed lines with --unfold/)!;
+  assert.equal(text.match(/> line/g)!.length + Number(missing), 200);
+  assert.equal(text.match(/ ms {2}n1 /g)!.length, 10);
 });
 
-Deno.test("formatVerdict() does not repeat a failure that was printed before it", () => {
-  const text = formatVerdict(verdictWith([passed, failed]), { ...options, printedFailure: failed });
+Deno.test("many checks fit, and each keeps its name", () => {
+  for (const check of [passed, failed]) {
+    const checks = countTo(70).map((number) => ({ ...check, name: `check-${number}` }));
 
-  assert.match(text, /✗ merge-commutative {2}Merging/);
-  assert.doesNotMatch(text, /n1 and n2 differ/);
+    assert.equal(formatWithinLimit(verdictWith(checks)).match(/check-\d+/g)!.length, 70);
+  }
+});
+
+Deno.test("a huge message and many warnings do not push out the run", () => {
+  const warnings = countTo(99).map((line) => ({ line, text: "This has no effect." }));
+  const verdict = verdictWith([{ ...failed, message: "x".repeat(9_000) }]);
+
+  const text = formatWithinLimit({ ...verdict, warnings });
+
+  assert.match(text, /x\n +\(\d+ more lines with --unfold[^]*▸ 2 [^]*Warning, line 1:/);
+});
+
+Deno.test("an unfolded verdict has every check, every step with its data, and the end of a stall", () => {
+  const handlers = [{ step: 9, lines: [2] }];
+  const nodes = [{ node: "n1", fields: { votes: ["n1"] }, timers: [], handlers }];
+  const stall = { lastStep: 100, endMs: 900, repeats: [], nodes };
+  const counterexample = createRun(100, { stall, program: "first();\nsecond();" });
+  const verdict = verdictWith([passed, failed, { ...failed, name: "progress", counterexample }]);
+
+  const text = formatVerdict(verdict, { ...options, isUnfolded: true });
+
+  assert.match(text, /^ {2}✓ no-exception {7}Nothing throws\.$/m);
+  assert.equal(text.match(/\{type: "m\d+", term: 4\}/g)!.length, 102);
+  assert.match(text, /^▸ end +900 ms[^]*votes: \["n1"\]\n +no timer[^]*step 9:\n +2 {2}second/m);
+  assert.doesNotMatch(text, /--unfold/);
+});
+
+Deno.test("a failure that was printed early is neither repeated nor replaced by another run", () => {
+  const thrown = { ...failed, name: "no-exception", message: "n1 threw." };
+
+  const text = formatVerdict(verdictWith([thrown, failed]), { ...options, printedFailure: failed });
+
+  assert.match(text, /no-exception fails in another run, .*: n1 threw\./);
+  assert.doesNotMatch(text, /n1 and n2 differ|▸/);
 });

@@ -2,22 +2,21 @@
  * Converts a verdict to the results.json of a Gradescope autograder:
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
-import { UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import type { CheckResult } from "@/engine/types.ts";
+import { describeFailure } from "@/explanations/results/describe_failure.ts";
+import { UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
+import { sortChecks } from "@/explanations/results/sort_checks.ts";
+import { tellStory } from "@/explanations/story/tell_story.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
-import { formatDiagram } from "../terminal/format_diagram.ts";
-import { createPaint } from "../terminal/paint.ts";
+import { writePart } from "../terminal/fit_report.ts";
+import { type FailureFormat, type Guidance, listFailureParts } from "../terminal/format_failure.ts";
+import { formatStalledNodes } from "../terminal/format_raw_data.ts";
+import { formatRows } from "../terminal/format_rows.ts";
 import { type DeepVerdict, describeDeepCheck } from "./check_deeply.ts";
-import {
-  formatFailure,
-  formatHint,
-  type FormatOptions,
-  formatOverview,
-  formatWarnings,
-} from "./format_verdict.ts";
+import { formatOverview, formatWarnings } from "./format_verdict.ts";
 
-/** Maximum number of characters that are kept of a summary, a run or a diagram. */
+/** Maximum number of characters that are kept of a summary, an explanation or a run. */
 export const TEXT_LENGTH_MAX = 16_000;
 
 export interface GradescopeResults {
@@ -38,7 +37,10 @@ interface GradescopeTest {
   readonly output: string;
 }
 
-export interface GradescopeOptions extends Omit<FormatOptions, "hasColor" | "printedFailure"> {
+interface GradescopeOptions extends Guidance {
+  readonly title: string;
+  /** True: every failure has its run, with all steps. */
+  readonly isUnfolded?: boolean;
   /** Name of the graded file, which the summary mentions. */
   readonly fileName?: string;
 }
@@ -52,13 +54,13 @@ export function toGradescope(verdict: DeepVerdict, options: GradescopeOptions): 
   if (verdict.verdict === "our fault") {
     throw new Error("There are no results for Gradescope, because the grader failed.");
   }
-  const firstFailure = verdict.checks.find((check) => check.verdict === "failed");
+  const format = { ...options, hasColor: false };
   return {
     score: verdict.score,
     output: joinParts([
-      formatOverview(verdict, options.title, createPaint(false)),
+      formatOverview(verdict, format),
       verdict.deepCheck && describeDeepCheck(verdict),
-      formatWarnings(verdict.warnings, createPaint(false)),
+      formatWarnings(verdict.warnings, format),
       options.fileName && `Graded file: ${options.fileName}`,
     ]),
     // By default, Gradescope renders this output as HTML. It can quote the learner's program.
@@ -68,12 +70,12 @@ export function toGradescope(verdict: DeepVerdict, options: GradescopeOptions): 
     // The grader's errors go there, and may reveal hidden checks.
     stdout_visibility: "hidden",
     extra_data: { verdict: verdict.verdict, hashes: verdict.hashes, seeds: verdict.seeds },
-    tests: verdict.checks.map((check) => toTest(check, check === firstFailure, options)),
+    tests: sortChecks(verdict.checks).map((check, index) => toTest(check, index === 0, format)),
   };
 }
 
-function toTest(check: CheckResult, hasHint: boolean, options: GradescopeOptions): GradescopeTest {
-  const { name, promise, verdict, message, counterexample } = check;
+function toTest(check: CheckResult, isFirst: boolean, format: FailureFormat): GradescopeTest {
+  const { name, promise, verdict, message } = check;
   if (verdict === "passed") return { name, status: "passed", output: joinParts([promise]) };
   if (verdict !== "failed") {
     return {
@@ -83,22 +85,27 @@ function toTest(check: CheckResult, hasHint: boolean, options: GradescopeOptions
       output: joinParts([promise, message]),
     };
   }
-  const format = { ...options, hasColor: false, canUnfold: false };
-  const hasDiagram = counterexample !== null && counterexample.trace.nodes.length > 1 &&
-    counterexample.trace.events.length > 0;
-  return {
-    name,
-    status: "failed",
-    output: joinParts([
-      formatFailure(check, format),
-      hasHint && formatHint(check, format),
-      hasDiagram &&
-      `The same run as a diagram:\n\n${formatDiagram(counterexample, message, format)}`,
-    ]),
-  };
+  const parts = isFirst || format.isUnfolded
+    ? explainFailure(check, format)
+    : [promise, describeFailure(check)];
+  return { name, status: "failed", output: joinParts(parts) };
 }
 
-/** Limits each part separately, so that a long run cannot push out the hint after it. */
+/** A learner cannot add `--unfold` here, so the story is followed by its data. */
+function explainFailure(check: CheckResult, format: FailureFormat): string[] {
+  const { counterexample: run, message } = check;
+  const parts = listFailureParts(check, format).map((part) => writePart(part, Infinity));
+  if (run === null || run.trace.events.length === 0 || format.isUnfolded) return parts;
+  const steps = tellStory(run, { message }).rows.filter(({ kind }) => kind === "step");
+  return [
+    ...parts,
+    "The same steps with their data:",
+    formatRows(steps, { trace: run.trace }, format),
+    formatStalledNodes(run, format),
+  ];
+}
+
+/** Limits each part separately, so that a long one cannot push out the others. */
 function joinParts(parts: readonly (string | false | undefined)[]): string {
   const text = parts.flatMap((part) => part ? [shorten(part)] : []).join("\n\n");
   // A program or a cut can leave half of a surrogate pair, which strict JSON parsers reject.

@@ -28,9 +28,9 @@ Deno.test("checks that ran out or were not judged do not read as wrong answers",
   });
 
   assert.deepEqual(tests.map(({ name, status }) => [name, status]), [
-    ["a", "passed"],
     ["b (ran out of time or memory)", "failed"],
     ["c (not judged)", undefined],
+    ["a", "passed"],
   ]);
 });
 
@@ -57,7 +57,7 @@ Deno.test("a long failure keeps its start, its end and its hint", () => {
   assert.doesNotMatch(tests[1].output, /Hint/);
 });
 
-Deno.test("a failure before the first step has no empty diagram", () => {
+Deno.test("a failure before the first step has no empty list of steps", () => {
   const trace = { version: 1, slug: "x", seed: 1, nodes: ["n1", "n2"], events: [] } as const;
   const counterexample: Counterexample = {
     check: "a",
@@ -74,7 +74,8 @@ Deno.test("a failure before the first step has no empty diagram", () => {
     checks: [{ ...createCheck("a", "failed", "n1 threw."), counterexample }],
   });
 
-  assert.equal(tests[0].output, "✗ a\n  n1 threw.");
+  assert.match(tests[0].output, /^✗ a: It holds\.\n {2}n1 threw\./);
+  assert.doesNotMatch(tests[0].output, /steps/);
 });
 
 Deno.test("a program's text cannot break the JSON or the page", () => {
@@ -82,7 +83,7 @@ Deno.test("a program's text cannot break the JSON or the page", () => {
 
   const results = convert({ reason: text, checks: [createCheck("a", "ran out", text)] });
 
-  for (const { output } of [results, ...results.tests]) assert.ok(output.endsWith("<b>��[2J�"));
+  for (const { output } of [results, ...results.tests]) assert.ok(output.includes("<b>��[2J�"));
   const formats = [results.output_format, results.test_output_format, results.test_name_format];
   assert.deepEqual(formats, ["text", "text", "text"]);
 });

@@ -3,6 +3,7 @@ import "./add_group_by.ts";
 import { readFile } from "node:fs/promises";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
+import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import { findLanguageOfFile, getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { VERSION } from "@/server/site/version.ts";
@@ -27,6 +28,7 @@ import { SubmitError } from "../submit/submit_error.ts";
 import { quoteArgument } from "../terminal/quote_argument.ts";
 import { type Command, runAndReport } from "../terminal/run_command.ts";
 import { UsageError } from "../terminal/usage_error.ts";
+import { detectScreen, joinLines } from "../terminal/wrap_text.ts";
 import { fetchImage } from "./fetch_image.ts";
 import { locateCache } from "./locate_cache.ts";
 import { ensureSignedIn, signOut } from "./sign_in.ts";
@@ -52,7 +54,7 @@ program. The second one submits your program, and waits for the verdict. SLUG is
 as vector-clock. Both also work inside the exercise's folder, and keep the files that you changed.
 The first submission signs you in through your browser. logout signs you out, and revokes the token.
 real runs your store from raft-kv as three processes on this machine: see real --help.
-With --unfold, a failing run is printed with every step, and all of its data.
+A result takes at most 60 lines. --unfold prints every failure, with all steps and data.
 
 A new program is TypeScript, unless you add --language python. From then on, the file's ending says
 the language. You need not install Python: the command downloads it from the site, once. To
@@ -138,19 +140,25 @@ async function writeAndWatch(
 async function submit(slug: string, file: string, isUnfolded: boolean): Promise<number> {
   const source = await readProgram(file);
   const language = findLanguageOfFile(file).name;
-  const { checkHints } = await readEdition(slug, language);
+  const { files, checkHints } = await readEdition(slug, language);
   const { site, owner } = await ensureSignedIn(SITE_URL, "To submit in your name");
   const stored = await sendProgram(site, { slug, source, language }).catch((error) => {
     throw addOwnerToRefusal(error, owner);
   });
   const { title } = (await readExercises())[slug];
-  const format = { title, checkHints, isUnfolded, hasColor: process.stdout.isTTY === true };
-  const verdict = await awaitAndPrintVerdict(site, stored, format);
-  if (owner !== undefined) console.log(`\n${describeSubmission(file, owner)}`);
-  console.log(`\n  ${SITE_URL}${stored.url}`);
-  if (owner?.hasAccount === false) {
-    console.log(`\nTo use your account, run this and submit again: ${COMMAND_NAME} logout`);
-  }
+  const accountAdvice = `To use your account, run this and submit again: ${COMMAND_NAME} logout`;
+  const verdict = await awaitAndPrintVerdict(site, stored, {
+    ...detectScreen(),
+    title,
+    checkHints,
+    taskRules: parseTaskRules(files["README.md"]),
+    isUnfolded,
+    closing: joinLines([
+      owner && describeSubmission(file, owner),
+      `  ${SITE_URL}${stored.url}`,
+      owner?.hasAccount === false ? accountAdvice : "",
+    ]),
+  });
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
 

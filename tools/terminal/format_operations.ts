@@ -5,9 +5,10 @@ import {
 } from "@/explanations/results/lay_out_operations.ts";
 import type { ClientOperation } from "@/engine/types.ts";
 import { escapeControlCharacters } from "./escape_control_characters.ts";
+import { type Screen, wrapText } from "./wrap_text.ts";
 
 /** Position of the last character of the time axis. */
-const AXIS_END = 39;
+const AXIS_END = 24;
 
 /**
  * Draws a history that is not linearizable, with a line for each operation. Time runs to the right.
@@ -16,15 +17,16 @@ const AXIS_END = 39;
  *     client of n2    [.......>  wrote "Ben" (no answer)
  *                          [==]  read null <- impossible answer
  */
-export function formatOperations(operations: readonly ClientOperation[]): string {
+export function formatOperations(operations: readonly ClientOperation[], screen: Screen): string {
   const width = Math.max(...operations.map(({ node }) => `client of ${node}`.length));
   const lines = layOutOperations(operations).flatMap(({ node, bars }) =>
     bars.map((bar, index) => {
-      const head = (index === 0 ? `client of ${node}` : "").padEnd(width);
-      return `${head}  ${drawBar(bar)}  ${describe(bar.operation)}`;
+      const client = (index === 0 ? `client of ${node}` : "").padEnd(width);
+      const head = `  ${escapeControlCharacters(client)}  ${drawBar(bar)}  `;
+      return wrapText(describe(bar.operation), screen, { head });
     })
   );
-  return escapeControlCharacters(lines.join("\n"));
+  return lines.join("\n");
 }
 
 function drawBar({ operation: { answeredStep, isCulprit }, start, end, retry }: OperationBar) {

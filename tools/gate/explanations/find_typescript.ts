@@ -13,7 +13,7 @@ import { NodeStates } from "@/islands/trace_viewer/NodeStates.tsx";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { translateResult } from "@/languages/translate_result.ts";
-import { formatChecks } from "@/tools/grade/format_verdict.ts";
+import { formatFailure } from "@/tools/terminal/format_failure.ts";
 import type { FailedProgram } from "./present_failure.ts";
 
 const TYPESCRIPT = new RegExp(
@@ -58,7 +58,7 @@ function listVerdictTexts(check: CheckResult): string[] {
   const counterexample = check.counterexample!;
   const { sentence = [], label = "", operations = [] } = counterexample;
   return [
-    formatChecks([check], { hasColor: false }),
+    formatFailure(check, { hasColor: false }),
     describeFailure(check),
     joinSentence(sentence),
     label,

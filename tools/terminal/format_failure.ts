@@ -1,0 +1,64 @@
+import type { CheckResult } from "@/engine/types.ts";
+import { chooseHint } from "@/explanations/hints/choose_hint.ts";
+import { describeFailure } from "@/explanations/results/describe_failure.ts";
+import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
+import { chooseTaskRule, type TaskRule } from "@/explanations/rules/task_rules.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
+import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
+import { fitReport, type ReportFormat, type ReportPart } from "./fit_report.ts";
+import { formatOperations } from "./format_operations.ts";
+import { formatStalledNodes } from "./format_raw_data.ts";
+import { createStoryPart } from "./format_story.ts";
+import { createPaint } from "./paint.ts";
+import { joinLines, wrapText } from "./wrap_text.ts";
+
+/** An exercise's help for failed checks. */
+export interface Guidance {
+  readonly checkHints?: CheckHints;
+  readonly taskRules?: readonly TaskRule[];
+}
+
+export interface FailureFormat extends ReportFormat, Guidance {}
+
+/** Formats a failed check as a report of its own. */
+export function formatFailure(check: CheckResult, format: FailureFormat): string {
+  return fitReport(listFailureParts(check, format), format);
+}
+
+/** Explains a failed check: its promise, what happened instead, the rule, the hint, and the run. */
+export function listFailureParts(check: CheckResult, format: FailureFormat): ReportPart[] {
+  const { counterexample: run, message } = check;
+  const explanation = [formatHeadline(check, format), formatGuidance(check, format)];
+  if (run === null) return explanation;
+  return [
+    ...explanation,
+    run.operations ? formatOperations(run.operations, format) : "",
+    createStoryPart(run, message, format),
+    format.isUnfolded ? formatStalledNodes(run, format) : "",
+  ];
+}
+
+function formatHeadline(check: CheckResult, format: FailureFormat): string {
+  const { name, promise, counterexample } = check;
+  const head = `${createPaint(format.hasColor)("✗", "red")} `;
+  return joinLines([
+    wrapText(`${name}: ${promise}`, format, { head, color: "bold" }),
+    wrapText(describeFailure(check), format),
+    counterexample ? wrapText(formatSentence(describeFirstNaN(counterexample)), format) : "",
+  ]);
+}
+
+function formatGuidance(check: CheckResult, format: FailureFormat): string {
+  const rule = chooseTaskRule(format.taskRules ?? [], check);
+  const hint = chooseHint(format.checkHints, check);
+  const label = (text: string) => ({ head: `  ${createPaint(format.hasColor)(text, "bold")} ` });
+  return joinLines([
+    rule && wrapText(removeBoldMarkup(rule), format, label("Task:")),
+    hint && wrapText(hint, format, label("Hint:")),
+  ]);
+}
+
+/** Keeps asterisks inside code, where they are an operator. */
+function removeBoldMarkup(markdown: string): string {
+  return markdown.replace(/(`.*?`)|\*\*/g, "$1");
+}

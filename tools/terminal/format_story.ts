@@ -1,0 +1,139 @@
+/** Tells a run in the room that a report has for it. A row is either complete or left out. */
+import type { Counterexample } from "@/engine/types.ts";
+import { listOutputRows, type OutputRow } from "@/explanations/results/list_output_rows.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
+import type { Story, StoryRow } from "@/explanations/story/story.ts";
+import { tellStory } from "@/explanations/story/tell_story.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import { REPORT_LINES_MAX, type ReportFormat, type ReportPart } from "./fit_report.ts";
+import { formatRows } from "./format_rows.ts";
+import { countLines, joinLines, wrapText } from "./wrap_text.ts";
+
+/** Share of the room that a program's output keeps, even if more steps must fold for it. */
+const OUTPUT_SHARE = 1 / 4;
+
+/** Returns the part of a report that tells a run, with the program's output below each row. */
+export function createStoryPart(
+  run: Counterexample,
+  message: string,
+  format: ReportFormat,
+): ReportPart {
+  const printer = new StoryPrinter(run, message, format);
+  return format.isUnfolded ? printer.unfold() : (linesMax) => printer.fit(linesMax);
+}
+
+class StoryPrinter {
+  readonly #story: Story;
+  readonly #printed: readonly OutputRow[];
+  /** By maximum number of rows. A report tries many sizes, and a run can have thousands of steps. */
+  readonly #foldedRows: (readonly StoryRow[])[] = [];
+
+  constructor(
+    readonly run: Counterexample,
+    readonly message: string,
+    readonly format: ReportFormat,
+  ) {
+    this.#story = tellStory(run, { message });
+    this.#printed = run.output ? listOutputRows(run.output) : [];
+  }
+
+  unfold(): string {
+    const { trace } = this.run;
+    const rows = [
+      ...trace.events.map((_, index) => this.#story.tellStep(index + 1)),
+      ...this.#story.rows.filter(({ kind }) => kind === "end"),
+    ];
+    const table = formatRows(rows, { printed: this.#printed, trace }, this.format);
+    return joinLines([this.#formatCast(), table]);
+  }
+
+  /** Shortens the program's output first, then folds more steps, and only then leaves out rows. */
+  fit(linesMax: number): string {
+    let { rows } = this.#story;
+    const spareLines = linesMax - this.#countLines(rows, []);
+    const printed = this.#choosePrinted(Math.max(spareLines, linesMax * OUTPUT_SHARE));
+    for (let rowsMax = Math.min(rows.length, linesMax); rowsMax > 0; rowsMax--) {
+      if (this.#countLines(rows, printed) <= linesMax) return this.#print(rows, printed);
+      rows = this.#foldedRows[rowsMax] ??=
+        tellStory(this.run, { message: this.message, rowsMax }).rows;
+      // The steps that the failure names never fold.
+      if (rows.length > rowsMax) break;
+    }
+    return this.#print(this.#chooseRows(rows, printed, linesMax), printed);
+  }
+
+  /** Returns as much output as fits, from the steps nearest to the one to look at first. */
+  #choosePrinted(linesMax: number): readonly OutputRow[] {
+    const { rows, startStep } = this.#story;
+    const totalMax = this.#countLines(rows, []) + linesMax;
+    return chooseFitting(
+      this.#printed,
+      ({ step = 0 }) => Math.abs(step - startStep),
+      (printed) => this.#countLines(rows, printed) <= totalMax,
+    );
+  }
+
+  #chooseRows(
+    rows: readonly StoryRow[],
+    printed: readonly OutputRow[],
+    linesMax: number,
+  ): StoryRow[] {
+    const rank = ({ kind, failureLabel }: StoryRow) =>
+      failureLabel ? -1 : ["end", "step", "fold"].indexOf(kind);
+    const fits = (kept: readonly StoryRow[]) =>
+      this.#countLines(markGaps(rows, kept), printed) <= linesMax;
+    return markGaps(rows, chooseFitting(rows, rank, fits));
+  }
+
+  #countLines(rows: readonly StoryRow[], printed: readonly OutputRow[]): number {
+    return countLines(this.#print(rows, printed), this.format);
+  }
+
+  #print(rows: readonly StoryRow[], printed: readonly OutputRow[]): string {
+    const missingCount = this.#printed.length - printed.length;
+    return joinLines([
+      this.#formatCast(),
+      formatRows(rows, { printed }, this.format),
+      missingCount > 0 ? `  (${formatCount(missingCount, "more printed line")} with --unfold)` : "",
+    ]);
+  }
+
+  #formatCast(): string {
+    return wrapText(formatSentence(this.#story.cast), this.format, { color: "dim" });
+  }
+}
+
+/** Takes each item that still fits: low ranks first, and among equals the last. Keeps their order. */
+function chooseFitting<Item>(
+  items: readonly Item[],
+  rank: (item: Item) => number,
+  fits: (chosen: readonly Item[]) => boolean,
+): readonly Item[] {
+  if (fits(items)) return items;
+  let chosen: readonly Item[] = [];
+  const ranked = items.toReversed().sort((one, other) => rank(one) - rank(other));
+  for (const next of ranked.slice(0, REPORT_LINES_MAX)) {
+    const more = items.filter((item) => item === next || chosen.includes(item));
+    if (fits(more)) chosen = more;
+  }
+  return chosen;
+}
+
+/** Replaces the rows that are not kept with one row for each gap. */
+function markGaps(rows: readonly StoryRow[], kept: readonly StoryRow[]): StoryRow[] {
+  const sentence = ["(left out: see --unfold)"];
+  const marked: StoryRow[] = [];
+  for (const row of rows) {
+    const last = marked.at(-1);
+    const gap = row.kind === "step"
+      ? { ...row, kind: "fold" as const, firstStep: row.step, lastStep: row.step, sentence }
+      : { ...row, sentence };
+    if (kept.includes(row)) marked.push(row);
+    else if (last?.sentence !== sentence || last.kind !== gap.kind) marked.push(gap);
+    else {
+      const start = last.kind === "fold" && { firstStep: last.firstStep };
+      marked[marked.length - 1] = { ...last, ...gap, ...start };
+    }
+  }
+  return marked;
+}
