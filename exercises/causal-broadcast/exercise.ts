@@ -24,7 +24,7 @@ export default {
         text:
           "A post arrived early here. Does your node keep every early post, and check all of them again after each delivery?",
       },
-      "Follow the missing post to this node. If it is held back, compare what it waits for with what the node has delivered.",
+      "Follow the missing post from its author. Did this node get it, and if so, what kept it from calling `context.apply`?",
     ],
     "once": [
       {

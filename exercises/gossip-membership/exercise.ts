@@ -65,14 +65,8 @@ export default {
     ],
     "detects":
       "Follow the silent peer: one failed probe makes it a suspect, and its own timer makes it dead. What ended that probe or put off that timer?",
-    "newer-wins": [
-      {
-        when: ["fails on: ack"],
-        text:
-          "An ack changes an opinion only through the news in it. Does that news go through the same comparison as any other?",
-      },
-      "Compare incarnations first, as numbers, and statuses only if those are equal. Does every change of opinion follow that rule?",
-    ],
+    "newer-wins":
+      "Compare incarnations first, as numbers, and statuses only if those are equal. Does every change of opinion follow that rule, even on an ack?",
     "refutes":
       "Your incarnation must end up above the one in the accusation, which may be far ahead of yours, and it must never go down.",
     "spreads-news":

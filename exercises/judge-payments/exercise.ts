@@ -28,7 +28,7 @@ export default {
       {
         when: ["label: false alarm"],
         text:
-          "Only a second `charge`, or a `confirm` before any `charge`, breaks a promise. Has another order changed what your monitor knows about this one?",
+          "Only a second `charge`, or a `confirm` before any `charge`, breaks a promise. What does your monitor have on record for this order?",
       },
       "A second `charge`, or a `confirm` before any `charge`, breaks a promise for every order, even a free or finished one. Why does your monitor skip this one?",
     ],

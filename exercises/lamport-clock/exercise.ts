@@ -24,7 +24,7 @@ export default {
     "same-is-same":
       "What does your compare return for two timestamps with equal numbers and nodes?",
     "answers":
-      "`compare` must return a number on every path, and never `true`, `false`, `undefined` or NaN.",
+      "`compare` must return a number on every path, and never `true`, `false`, `undefined` or NaN. Subtracting names gives NaN.",
     "clock-condition":
       "Follow the chain from the first event to the second. At which step does the timestamp fail to grow?",
     "runs-on":

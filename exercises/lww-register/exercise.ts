@@ -14,7 +14,7 @@ export default {
     "writes-alone":
       "Every write must replace the one before it, even with an empty string, or with the same or an earlier time. What stops this one?",
     "overwrites-what-was-seen":
-      "Compare the new write's timestamp with that of the value that came back. It must be strictly larger, however far behind this replica's clock is.",
+      "The new write needs a strictly larger timestamp than the value that came back, whatever the clock shows. If it has one, why did it lose in `merge`?",
     "later-wins":
       "Follow the later write's time from `now` into `merge`. Does it arrive whole, and is it compared first, as a number?",
     "converges":

@@ -20,7 +20,7 @@ export default {
       {
         when: ["loss"],
         text:
-          "A message or an entry was lost. Does some group still have this shard, and keep retrying its move at short intervals?",
+          "A message or an entry was lost. Does some group still have this shard, and is the lost step soon retried and answered?",
       },
       {
         when: ["long wait"],

@@ -66,7 +66,7 @@ export default {
       "A commit needs one yes from each participant, which asks `canCommit` only once for each transaction. Whose yes is missing or was taken back?",
     ],
     "commits-if-possible":
-      "Nothing was lost and nobody said no, so why was the transaction aborted? A vote may take minutes, so a timeout is no reason, and neither is another open transaction.",
+      "Nothing was lost and nobody said no, so why was the transaction aborted? Neither a slow vote nor another open transaction is a reason.",
     "survives-crashes": [
       {
         when: ["crash"],

@@ -60,7 +60,7 @@ export default {
     "merge-adds-nothing":
       "Each count of the merged clock must be that name's count in one of the two arguments. Does a count come from another name, or from an earlier call?",
     "merge-commutative":
-      "If both clocks have a name, does `merge` keep the larger count, whichever clock it is in?",
+      "Compare the two results name by name. If a count differs, `merge` prefers one side; if none does, `compare` depends on the order of the names.",
     "merge-associative":
       "Merge the three clocks by hand in both ways, and find the name whose count differs. For each name, the result must be the largest of the three counts.",
     "merge-idempotent":

@@ -11,7 +11,12 @@ export const UNSYNCED_WRITE: Hint = {
 const FORGOTTEN_TERM: Hint = {
   when: ["crash"],
   text:
-    "A term must survive a crash. Does the node save it whenever it changes, before it sends anything?",
+    "A term must survive a crash. Is the newest one saved before anything is sent, and is that the one that the node loads?",
+};
+
+const CLOCK_JUMP: Hint = {
+  when: ["clock jump"],
+  text: "The clock jumped in this run. Measure timeouts with timers, not with `context.now()`.",
 };
 
 const IDLE_TIMER: Hint = {
@@ -49,6 +54,7 @@ export const ELECTION_HINTS: CheckHints = {
   "message-shape":
     "Compare the message that you send with its definition in `api.ts`, field by field. Where does the wrong field get its value?",
   "term-monotone": [
+    CLOCK_JUMP,
     UNSYNCED_WRITE,
     FORGOTTEN_TERM,
     "A node adopts a higher term from every message, even a reply or a request that it refuses. From then on, it sends only that term.",
@@ -144,10 +150,7 @@ export const ELECTION_HINTS: CheckHints = {
   "answers-heartbeats":
     "Answer every `AppendEntries` of your own term with an `AppendEntriesReply`. Being a candidate is no reason to refuse it.",
   "progress": [
-    {
-      when: ["clock jump"],
-      text: "The clock jumped in this run. Measure timeouts with timers, not with `context.now()`.",
-    },
+    CLOCK_JUMP,
     NO_TIMER,
     {
       when: ["repeated: RequestVote"],
@@ -188,7 +191,7 @@ export const ELECTION_HINTS: CheckHints = {
 export const REPLICATION_HINTS: CheckHints = {
   ...ELECTION_HINTS,
   "accepts-what-follows":
-    "Look at your own entry at `prevLogIndex`: does it exist, and does its term equal `prevLogTerm`? Index 0 is the place before the first entry, and always matches.",
+    "Accept exactly if your entry at `prevLogIndex` has the term `prevLogTerm`, or that index is 0. Is the log here what the earlier messages should have left?",
   "applies-what-is-committed": [
     { when: ["stall"], text: APPLY_COMMITTED },
     "Work out by hand which entries this message both confirms and commits. Does the follower apply exactly those, with entry 1 at `log[0]`?",
