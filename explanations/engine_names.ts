@@ -6,10 +6,3 @@
 export function toEngineName(name: string): string {
   return name.replace(/(?<=[a-z])_([a-z])/g, (_, letter) => letter.toUpperCase());
 }
-
-/** Returns the fields of a message under the engine's names. */
-export function readEngineFields(message: unknown): Readonly<Record<string, unknown>> {
-  return Object.fromEntries(
-    Object.entries(Object(message)).map(([name, value]) => [toEngineName(name), value]),
-  );
-}

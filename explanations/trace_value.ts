@@ -29,6 +29,11 @@ export class TraceValue {
     return this.data === undefined || this.data === UNDEFINED_TEXT && this.types?.kind !== "string";
   }
 
+  /** True for undefined and for null, which Python does not tell apart. */
+  get isAbsent(): boolean {
+    return this.isUndefined || this.data === null;
+  }
+
   get isRecord(): boolean {
     return typeof this.data === "object" && this.data !== null && !Array.isArray(this.data);
   }

@@ -2,7 +2,7 @@
 import type { TraceCall, TracePayload } from "@/engine/types.ts";
 import { UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { formatDataBriefly } from "../format_trace_data.ts";
-import { type Code, joinClauses, type Sentence, words } from "../sentence.ts";
+import { type Code, joinClauses, joinItems, type Sentence, words } from "../sentence.ts";
 
 /** Maximum length of a value that a row shows in full. Only dozens of updates make a longer one. */
 export const VALUE_LENGTH_MAX = 400;
@@ -34,12 +34,12 @@ export function describeCall(call: TraceCall): Sentence {
     return changedTo ? [words`changes its ${which} to ${quoteValue(changedTo)}`] : [];
   });
   const onlyChanges = changes.length > 0 && result?.payload === UNDEFINED_TEXT;
-  return words`${subject} ${joinWithAnd(onlyChanges ? changes : [...changes, outcome])}`;
+  return words`${subject} ${joinItems(onlyChanges ? changes : [...changes, outcome])}`;
 }
 
 /** Lists calls without their results. */
 function listCalls(calls: readonly TraceCall[]): Sentence {
-  return joinWithAnd(calls.map(nameCall));
+  return joinItems(calls.map(nameCall));
 }
 
 export function quoteValue({ payload, types }: Partial<TracePayload>): Code {
@@ -67,11 +67,4 @@ export function nameCall(call: TraceCall): Sentence {
   const { count, arguments: values } = call;
   const code = `${nameFunction(call)}(${values.map((value) => quoteValue(value).code).join(", ")})`;
   return count ? words`${count} calls of ${{ code }}` : [{ code }];
-}
-
-/** Joins the items of a list: "a, b and c". */
-export function joinWithAnd(parts: readonly Sentence[]): Sentence {
-  return parts.flatMap((part, index) =>
-    index === 0 ? part : [index === parts.length - 1 ? " and " : ", ", ...part]
-  );
 }

@@ -1,12 +1,13 @@
 import type { TraceArgument, TraceCall, TraceEvent } from "@/engine/types.ts";
 import { formatData } from "../format_trace_data.ts";
+import type { Phrase } from "../story/describe_event.ts";
 import { nameFunction } from "./describe_calls.ts";
 
 /** Returns all calls of a step with their complete data, also those that its row leaves out. */
-export function listRawCalls({ calls = [], checkCalls = [] }: TraceEvent): string[] {
+export function listRawCalls({ calls = [], checkCalls = [] }: TraceEvent): Phrase[] {
   return [
-    ...calls.map((call) => `calls ${formatCall(call)}`),
-    ...checkCalls.map((call) => `the check calls ${formatCall(call)}`),
+    ...calls.map((call) => ({ text: "calls", data: formatCall(call) })),
+    ...checkCalls.map((call) => ({ text: "the check calls", data: formatCall(call) })),
   ];
 }
 

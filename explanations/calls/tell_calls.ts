@@ -27,7 +27,7 @@ const HANDLED_KINDS: readonly TraceEvent["kind"][] = ["command", "deliver", "fir
 
 /**
  * Tells a step of a clock, a CRDT or a checker: what happens, and the calls of the program. The caller
- * adds a crash or an exception that ends the step. Returns undefined for faults and other exercises.
+ * adds a crash that ends the step. Returns undefined for faults and other exercises.
  */
 export function tellCalls(event: TraceEvent, trace: Trace): Sentence | undefined {
   const library = WORDS_BY_SLUG.get(trace.slug);
@@ -52,18 +52,22 @@ export function nameCallMessage(
 }
 
 function tellCause({ kind, node, from, payload }: TraceEvent, library: LibraryWords): Sentence {
-  if (kind === "restart") return words`comes back`;
+  if (kind === "restart") return words`restarts`;
   if (kind === "fire") return words`wakes up`;
   if (kind !== "deliver") return [];
   return words`gets ${from === node ? "its own" : `${from}'s`} ${library.nameMessage(payload)}`;
 }
 
 function tellNodeCalls(event: TraceEvent, trace: Trace, library: LibraryWords): Sentence {
-  const { calls, threw } = event;
-  if (!calls?.length) return library.tellNotes(event);
-  if (threw === undefined) return library.tellCalls(calls, event, trace);
-  const last = calls[calls.length - 1];
-  if (last.threw === undefined) return describeCalls(calls);
-  const earlier = calls.slice(0, -1).map(describeCall);
-  return joinClauses([...earlier, words`${nameCall(last)} ${event.types ? "raises" : "throws"}`]);
+  const { calls = [], threw } = event;
+  const last = calls.at(-1);
+  if (threw === undefined) {
+    return last ? library.tellCalls(calls, event, trace) : library.tellNotes(event);
+  }
+  const error = { code: threw };
+  if (last?.threw === undefined) {
+    return joinClauses([describeCalls(calls), words`it fails with ${error}`]);
+  }
+  const failure = words`${nameCall(last)} ${event.types ? "raises" : "throws"} ${error}`;
+  return joinClauses([...calls.slice(0, -1).map(describeCall), failure]);
 }

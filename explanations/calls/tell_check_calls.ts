@@ -1,7 +1,7 @@
 import type { TraceCall, TracePayload } from "@/engine/types.ts";
 import { formatData } from "../format_trace_data.ts";
-import { joinClauses, type Sentence, words } from "../sentence.ts";
-import { describeCall, describeCalls, joinWithAnd } from "./describe_calls.ts";
+import { joinClauses, joinItems, type Sentence, words } from "../sentence.ts";
+import { describeCall, describeCalls } from "./describe_calls.ts";
 
 /** Names for the states that a check uses more than once, and their maximum length without one. */
 const STATE_NAMES = ["x", "y", "z"];
@@ -21,7 +21,7 @@ export function tellCheckCalls(calls: readonly TraceCall[]): Sentence {
   const states = listRepeatedStates(shown);
   const definitions = states.map((state, index) => [{ code: `${STATE_NAMES[index]} = ${state}` }]);
   const replicas = calls.some(({ object }) => object) ? "new replicas" : "a new replica";
-  const subject = states.length > 0 ? words`${joinWithAnd(definitions)} on ${replicas}` : replicas;
+  const subject = states.length > 0 ? words`${joinItems(definitions)} on ${replicas}` : replicas;
   const named = shown.map((call) => ({
     ...call,
     arguments: call.arguments.map((value) => nameState(value, states)),

@@ -3,7 +3,7 @@ import type { Stall } from "@/engine/types.ts";
 import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
 import { findStartStep } from "./find_start_step.ts";
 
-const EVENTS = [1, 2, 3, 4, 5].map((step) => createTestEvent(step, {}));
+const EVENTS = [1, 2, 3, 4, 5].map((step) => createTestEvent(step, { kind: "deliver" }));
 
 function createStall(ignoredStep: number): Stall {
   const handlers = [3, ignoredStep].map((step) => ({ step, lines: [7] }));

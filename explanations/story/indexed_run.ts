@@ -22,7 +22,7 @@ export class IndexedRun {
   /** Older traces do not list the test's nodes, but its instructions give some of them away. */
   readonly #instructedNodes = new Set<NodeId | null>();
 
-  constructor(readonly counterexample: Counterexample) {
+  constructor(readonly counterexample: Counterexample, readonly isRedacted = false) {
     const { events, slug, provided } = counterexample.trace;
     this.events = events;
     this.vocabulary = findVocabulary(slug);
@@ -94,7 +94,8 @@ export class IndexedRun {
   }
 }
 
-function isInstruction({ kind, payload }: TraceEvent): boolean {
+/** Returns whether an event tells a scripted peer what to send. */
+export function isInstruction({ kind, payload }: TraceEvent): boolean {
   const body = Object(Object(payload).body);
   return kind === "command" && ["message", "vote", "lead"].some((key) => body[key] !== undefined);
 }

@@ -48,4 +48,6 @@ export interface StoryOptions {
   readonly rowsMax?: number;
   /** True if the reader did not write the program: "the program" replaces "your code". */
   readonly isOthers?: boolean;
+  /** True if the trace hides the program's fields, timers and disk, as that of a solution does. */
+  readonly isRedacted?: boolean;
 }

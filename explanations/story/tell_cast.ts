@@ -25,8 +25,7 @@ export function tellCast(run: IndexedRun, isOthers: boolean): Sentence {
 function mayHideTestNodes(run: IndexedRun): boolean {
   const { events, vocabulary, counterexample: { trace, stall } } = run;
   if (trace.provided !== undefined || stall?.exchanges !== undefined) return false;
-  // Where the course fixes the messages between roles, the test plays one of the roles.
-  if (trace.roles !== undefined) return vocabulary.messages !== undefined;
+  if (vocabulary.hasTestRole) return true;
   const active = new Set(
     events.filter(({ effects, threw, torn }) => effects.length > 0 || threw || torn).map((
       { node },

@@ -160,7 +160,7 @@ function tellNote(effect: TraceEffect, { run, event, isEvidence }: ToldStep): Se
   const known = run.vocabulary.note?.(label, data);
   if (known !== undefined) return known;
   // The other notes of the course's own nodes repeat what their messages say.
-  if (!run.runsProgram(event.node) && run.vocabulary.messages) return [];
+  if (!run.runsProgram(event.node) && run.vocabulary.hasTestRole) return [];
   return words`notes ${{ code: label }}${data.isUndefined ? "" : words` with ${data.quote()}`}`;
 }
 

@@ -38,16 +38,11 @@ export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis
   if (event.node === null) return tellNetworkEvent(step, isKnown);
   const actor = run.nameActor(event.node);
   if (run.isStayingDown(event)) return words`${actor} ${tellStayingDown(step)}`;
-  const endings = [
-    event.threw === undefined ? [] : words`fails with ${{ code: event.threw }}`,
-    event.torn ? tellCrash(event, run) : [],
-  ];
+  const crash = event.torn ? tellCrash(event, run) : [];
   const calls = tellCalls(event, run.counterexample.trace);
-  if (calls !== undefined) {
-    const ending = joinClauses(endings);
-    return ending.length === 0 ? calls : words`${calls}, and ${event.node} ${ending}`;
-  }
-  const deeds = [...tellDeeds(step, emphasis), ...endings].filter(({ length }) => length > 0);
+  if (calls !== undefined) return event.torn ? words`${calls}; ${event.node} ${crash}` : calls;
+  const exception = event.threw === undefined ? [] : words`fails with ${{ code: event.threw }}`;
+  const deeds = [...tellDeeds(step, emphasis), exception, crash].filter(({ length }) => length > 0);
   const trigger = tellTrigger(step, { isKnown, hasDeeds: deeds.length > 0 });
   if (trigger !== undefined) return words`${actor} ${joinClauses([trigger, ...deeds])}`;
   const timer = words`${actor}'s timer ${{ code: readTimerName(event) }} fires`;
@@ -102,7 +97,12 @@ function tellDeeds(step: ToldStep, { timed }: Emphasis): Sentence[] {
     return [...effects, ...timed.has(event.step) ? tellTimers(step) : []];
   }
   const isIdle = event.effects.length + event.changes.length === 0;
-  if (isIdle) return isEvidence || event.kind !== "deliver" ? [words`does nothing`] : [];
+  if (run.isRedacted) return [words`sends nothing`];
+  if (isIdle) {
+    return isEvidence || run.counterexample.stall || event.kind !== "deliver"
+      ? [words`does nothing`]
+      : [];
+  }
   return [tellChanges(step), ...tellTimers(step)];
 }
 
@@ -123,9 +123,7 @@ function tellCommand({ run, event, isEvidence }: ToldStep, hasDeeds: boolean): S
   const body = TraceValue.of(event, isEvidence).field("body");
   const id = readCommandId(event);
   return run.vocabulary.command?.(body, id) ??
-    words`gets command ${id}${
-      body.data === null || body.isUndefined ? "" : words` (${body.quote()})`
-    }`;
+    words`gets command ${id}${body.isAbsent ? "" : words` (${body.quote()})`}`;
 }
 
 function tellStayingDown({ run, event }: ToldStep): Sentence {

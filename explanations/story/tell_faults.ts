@@ -1,6 +1,7 @@
 /** Tells what the test does to nodes and to the network. */
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { nameCallMessage } from "../calls/tell_calls.ts";
 import { formatSentence, joinItems, joinNames, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { type IndexedRun, readLink } from "./indexed_run.ts";
@@ -19,7 +20,8 @@ export function tellNetworkEvent({ run, event, isEvidence }: ToldStep, isKnown: 
   if (kind === "heal") return words`The network restores ${nameLinks(event)}`;
   const { from, to } = readLink(event.message);
   const message = tellMessage(TraceValue.of(event, isEvidence), run.vocabulary);
-  const what = words`${from}'s ${isKnown ? message.noun(1) : message.content}`;
+  const name = nameCallMessage(event.payload, run.counterexample.trace);
+  const what = words`${from}'s ${name ?? (isKnown ? message.noun(1) : message.content)}`;
   const way = from === to ? "" : ` on its way to ${to}`;
   return words`The network ${kind === "drop" ? "loses" : "duplicates"} ${what}${way}`;
 }

@@ -1,4 +1,5 @@
 import { listExplainedSteps } from "@/engine/counterexamples/kept_steps.ts";
+import { listNamedSteps } from "@/engine/counterexamples/split_sentence.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { chooseSteps } from "./choose_steps.ts";
 import { describeFailedEvent } from "./describe_failed_event.ts";
@@ -13,12 +14,16 @@ import { tellFoldedEvents } from "./tell_fold.ts";
 /** Tells a run in plain sentences. */
 export function tellStory(counterexample: Counterexample, options: StoryOptions = {}): Story {
   const { message = "", rowsMax = Infinity, isOthers = false } = options;
-  const { trace: { events }, culprit, stall } = counterexample;
-  const run = new IndexedRun(counterexample);
+  const { trace: { events }, culprit, stall, sentence } = counterexample;
+  const run = new IndexedRun(counterexample, options.isRedacted);
   const startStep = findStartStep(counterexample);
   const endRows = listEndRows(run);
+  // A stall also lists the steps in which its nodes could have acted. Those may fold.
+  const namedSteps = sentence ? listNamedSteps(sentence) : counterexample.namedSteps;
   const required = new Set(
-    [startStep, ...listExplainedSteps(counterexample, message)].filter((step) => events[step - 1]),
+    [startStep, ...listExplainedSteps({ ...counterexample, namedSteps }, message)].filter((step) =>
+      events[step - 1]
+    ),
   );
   const shown = chooseSteps(run, { required, message, rowsMax: rowsMax - endRows.length });
   const emphasis = { ...findEvidence(run, required, startStep), shown };

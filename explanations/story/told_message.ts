@@ -1,4 +1,4 @@
-import { findType } from "@/engine/counterexamples/message_type.ts";
+import { findType, splitMessage } from "@/engine/counterexamples/message_type.ts";
 import type { DataTypes, NodeId } from "@/engine/types.ts";
 import { nameMessageType } from "../format_trace_data.ts";
 import {
@@ -37,7 +37,9 @@ export function tellMessage(value: TraceValue, vocabulary: Vocabulary): ToldMess
     return wordMessage({ shape: {}, noun: declared.noun }, { whole: new TraceValue({}) });
   }
   const fields = readFields(value, declared.shape);
-  return fields ? wordMessage(declared, fields) : quoteMessage(value);
+  return fields && declared.fits?.(fields) !== false
+    ? wordMessage(declared, fields)
+    : quoteMessage(value);
 }
 
 export function findMessageWords(
@@ -80,7 +82,8 @@ export function tellOutcomes(
 function wordMessage(declared: MessageWords, fields: Fields<Shape>): ToldMessage {
   const value = fields.whole;
   const noun = declared.kind?.(fields) ?? declared.noun;
-  const ownFields = value.quoteOtherFields(["type", ...Object.keys(declared.shape)]);
+  const ownFields = new TraceValue(splitMessage(value.data).content, value.types, value.isEvidence)
+    .quoteOtherFields(Object.keys(declared.shape));
   const extra = ownFields ? words` with ${ownFields}` : [];
   const name = inflect(noun, 1);
   const content = words`${joinSentences([[name], declared.details?.(fields) ?? []])}${extra}`;

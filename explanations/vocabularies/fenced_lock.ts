@@ -3,6 +3,7 @@ import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, type Vocabulary } from "./vocabulary.ts";
 
 export const FENCED_LOCK: Vocabulary = {
+  hasTestRole: true,
   messages: {
     acquire: defineMessage({
       shape: {},

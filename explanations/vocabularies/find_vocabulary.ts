@@ -2,12 +2,12 @@ import { BROADCAST } from "./broadcast.ts";
 import { FENCED_LOCK } from "./fenced_lock.ts";
 import { GENERALS } from "./generals.ts";
 import { GOSSIP } from "./gossip.ts";
-import { KEY_VALUE_STORE } from "./key_value_store.ts";
 import { PAXOS } from "./paxos.ts";
 import { PAYMENTS } from "./payments.ts";
 import { PRIMARY_BACKUP } from "./primary_backup.ts";
 import { RAFT } from "./raft.ts";
 import { REGISTER } from "./register.ts";
+import { REPLICATED_STORE } from "./replicated_store.ts";
 import { SHARDED_STORE } from "./sharded_store.ts";
 import { TWO_PHASE_COMMIT } from "./two_phase_commit.ts";
 import type { Vocabulary } from "./vocabulary.ts";
@@ -17,14 +17,11 @@ const VOCABULARIES = new Map<string, Vocabulary>([
   ["causal-broadcast", BROADCAST],
   ["fenced-lock", FENCED_LOCK],
   ["gossip-membership", GOSSIP],
-  ["judge-election", RAFT],
-  ["judge-payments", PAYMENTS],
-  ["judge-register", REGISTER],
   ["paxos", PAXOS],
   ["primary-backup", PRIMARY_BACKUP],
   ["quorum-register", REGISTER],
   ["raft-election", RAFT],
-  ["raft-kv", { ...RAFT, ...KEY_VALUE_STORE, hasScriptedPeers: false, isDrivenByTimers: false }],
+  ["raft-kv", REPLICATED_STORE],
   ["raft-persistence", RAFT],
   ["raft-replication", RAFT],
   ["raft-snapshots", RAFT],

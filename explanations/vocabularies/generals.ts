@@ -2,6 +2,7 @@ import { words } from "../sentence.ts";
 import { defineMessage, type Vocabulary } from "./vocabulary.ts";
 
 export const GENERALS: Vocabulary = {
+  hasTestRole: true,
   messages: {
     string: defineMessage({
       shape: {},

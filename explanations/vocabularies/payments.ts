@@ -1,11 +1,21 @@
 import { joinItems, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
-import { readFields, type Vocabulary } from "./vocabulary.ts";
+import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
 const ORDER_SHAPE = { number: "string", cents: "number" } as const;
 
-/** Shops and their bank. The learner chooses all messages. */
+const Order = defineMessage({
+  shape: ORDER_SHAPE,
+  noun: "message",
+  kind: () => "order",
+  details: ({ number, cents }) => words`${number} (${cents} cents)`,
+  sends: ({ whole, number }, to, received) =>
+    words`sends ${received?.equals(whole) ? `order ${number}` : nameOrder(whole)} to ${to}`,
+});
+
+/** Shops and their bank. */
 export const PAYMENTS: Vocabulary = {
+  messages: { Order, object: Order },
   command: (body) => words`gets ${nameOrder(body)}`,
   reply(_result, _id, body) {
     const order = readFields(body, ORDER_SHAPE);

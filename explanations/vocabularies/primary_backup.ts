@@ -3,10 +3,40 @@ import type { TraceValue } from "../trace_value.ts";
 import { KEY_VALUE_STORE } from "./key_value_store.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
-/** The learner chooses the messages between servers. These are those of the view service. */
+const State = defineMessage({
+  shape: { view: "number", values: "any" },
+  noun: "state",
+  details: ({ view, values }) => words`${values.quote()} for view ${view}`,
+  sends: ({ view, values }, to) => words`sends ${to} the state ${values.quote()} for view ${view}`,
+});
+
+const Forward = defineMessage({
+  shape: { view: "number", index: "number", command: "any" },
+  noun: "forwarded command",
+  fits: ({ command }) => typeof command.field("id").data === "string",
+  details: ({ view, index, command }) => words`${readId(command)} (index ${index} in view ${view})`,
+  sends: ({ view, index, command }, to) =>
+    words`forwards command ${readId(command)} to ${to} as index ${index} in view ${view}`,
+});
+
+const Ack = defineMessage({
+  shape: { view: "number", index: "number" },
+  noun: "confirmation",
+  details: ({ view, index }) => words`of index ${index} in view ${view}`,
+  answers: ["State", "Forward", "state", "forward"],
+  replies: ({ view, index }) => words`confirms index ${index} in view ${view}`,
+});
+
 export const PRIMARY_BACKUP: Vocabulary = {
   ...KEY_VALUE_STORE,
+  hasTestRole: true,
   messages: {
+    State,
+    Forward,
+    Ack,
+    state: State,
+    forward: Forward,
+    ack: Ack,
     ping: defineMessage({
       shape: { acknowledged: "number", known: "number", incarnation: "number" },
       noun: "ping",
@@ -32,4 +62,8 @@ function tellView(view: TraceValue): Sentence {
   const { number, primary, backup: { data: backup } } = fields;
   const second = typeof backup === "string" ? `backup ${backup}` : "no backup";
   return words`view ${number} (primary ${primary}, ${second})`;
+}
+
+function readId(command: TraceValue): string {
+  return String(command.field("id").data);
 }

@@ -1,8 +1,27 @@
 import { words } from "../sentence.ts";
-import type { Vocabulary } from "./vocabulary.ts";
+import { defineMessage, type Vocabulary } from "./vocabulary.ts";
 
-/** The learner chooses all messages. */
+const Ask = defineMessage({
+  shape: { round: "number", store: "any" },
+  noun: "request",
+  details: ({ round, store }) =>
+    words`${store.isAbsent ? "" : words`to store ${store.quote()} `}in round ${round}`,
+  sends: ({ round, store }, to) =>
+    words`asks ${to} to ${
+      store.isAbsent ? "answer" : words`store ${store.quote()}`
+    } in round ${round}`,
+});
+
+const Answer = defineMessage({
+  shape: { round: "number" },
+  noun: "answer",
+  details: ({ round }) => words`in round ${round}`,
+  answers: ["Ask", "ask"],
+  replies: ({ round }) => words`answers round ${round}`,
+});
+
 export const REGISTER: Vocabulary = {
+  messages: { Ask, Answer, ask: Ask, answer: Answer },
   command(body) {
     const { data: op } = body.field("op");
     if (op === "read") return words`is asked to read`;

@@ -4,10 +4,21 @@ import type { TraceValue } from "../trace_value.ts";
 import { KEY_VALUE_STORE } from "./key_value_store.ts";
 import { defineMessage, type Vocabulary } from "./vocabulary.ts";
 
-/** The learner chooses the messages between groups. These are those of the controller and the log. */
+const Handover = defineMessage({
+  // In Python, `from` is called `sender`.
+  shape: { number: "number", shard: "number", from: "any", sender: "any", to: "any" },
+  noun: "handover",
+  details: ({ number, shard }) => words`of shard ${shard} for configuration ${number}`,
+  sends: ({ number, shard }, to) =>
+    words`hands shard ${shard} to ${to} for configuration ${number}`,
+});
+
 export const SHARDED_STORE: Vocabulary = {
   ...KEY_VALUE_STORE,
+  hasTestRole: true,
   messages: {
+    Handover,
+    handover: Handover,
     announce: defineMessage({
       shape: { configs: "list" },
       noun: "announcement",
@@ -28,11 +39,8 @@ export const SHARDED_STORE: Vocabulary = {
       noun: ["log entry", "log entries"],
       details: ({ entry }) => [entry.quoteMessage()],
       sends: ({ entry }, _to, received) =>
-        words`proposes ${received?.equals(entry) ? "it" : entry.quoteMessage()} for its log`,
-      gets({ entry }, _from, isKnown) {
-        const code = isKnown ? nameMessageType(entry.data, entry.types) : undefined;
-        return words`applies ${code ? words`that ${{ code }}` : entry.quoteMessage()} from its log`;
-      },
+        words`proposes ${nameEntry(entry, received?.equals(entry))} for its log`,
+      gets: ({ entry }, _from, isKnown) => words`applies ${nameEntry(entry, isKnown)} from its log`,
     }),
   },
   command(body, id) {
@@ -46,6 +54,11 @@ export const SHARDED_STORE: Vocabulary = {
 function nameNewest(configs: readonly TraceValue[]): string {
   const number = configs.at(-1)?.field("number").data;
   return typeof number === "number" ? `configuration ${number}` : "a configuration";
+}
+
+function nameEntry(entry: TraceValue, isKnown = false): Sentence {
+  const code = nameMessageType(entry.data, entry.types);
+  return isKnown && code ? words`that ${{ code }}` : [entry.quoteMessage()];
 }
 
 function tellMove(owners: TraceValue): Sentence {

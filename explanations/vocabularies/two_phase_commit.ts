@@ -1,15 +1,45 @@
 import { words } from "../sentence.ts";
-import { readFields, type Vocabulary } from "./vocabulary.ts";
+import type { TraceValue } from "../trace_value.ts";
+import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
-/** The learner chooses all messages. */
-export const TWO_PHASE_COMMIT: Vocabulary = {
-  command: (_body, id) => words`is asked to carry out transaction ${id}`,
-  reply({ data: outcome }, id) {
-    return outcome === "commit" || outcome === "abort" ? [`${outcome}s`, " ", id] : undefined;
+/** The starter's messages have no types: the coordinator sends an `outcome`, a participant its `state`. */
+const MESSAGE = defineMessage({
+  shape: { id: "string", outcome: "any", state: "any" },
+  noun: "message",
+  fits: (message) =>
+    nameKind(message) !== undefined && !message.whole.quoteOtherFields(["id", "outcome", "state"]),
+  kind: nameKind,
+  details: ({ id }) => words`on ${id}`,
+  sends({ id, outcome, state }, to) {
+    if (isOutcome(outcome)) return words`tells ${to} to ${outcome.data} ${id}`;
+    if (isOutcome(state)) return words`confirms the ${state.data} of ${id} to ${to}`;
+    if (state.isAbsent) return words`asks ${to} about ${id}`;
+    return words`tells ${to} that it votes ${String(state.data)} on ${id}`;
   },
+  answers: ["object", "ToParticipant"],
+});
+
+export const TWO_PHASE_COMMIT: Vocabulary = {
+  messages: { object: MESSAGE, ToParticipant: MESSAGE, ToCoordinator: MESSAGE },
+  command: (_body, id) => words`is asked to carry out transaction ${id}`,
+  reply: (outcome, id) => isOutcome(outcome) ? [`${outcome.data}s`, " ", id] : undefined,
   note(label, data) {
     const answer = readFields(data, { id: "string", isAble: "boolean" });
     if (label !== "can commit" || answer === undefined) return undefined;
     return words`finds that it ${answer.isAble ? "can" : "cannot"} commit ${answer.id}`;
   },
 };
+
+function nameKind(
+  { outcome, state }: { outcome: TraceValue; state: TraceValue },
+): string | undefined {
+  if (outcome.isAbsent && state.isAbsent) return "question";
+  if (state.isAbsent) return isOutcome(outcome) ? `${outcome.data} decision` : undefined;
+  if (!outcome.isAbsent) return undefined;
+  if (isOutcome(state)) return `${state.data} confirmation`;
+  return state.data === "yes" || state.data === "no" ? `${state.data} vote` : undefined;
+}
+
+function isOutcome(value: TraceValue): value is TraceValue & { data: "commit" | "abort" } {
+  return value.data === "commit" || value.data === "abort";
+}

@@ -7,7 +7,10 @@ import type { Sentence } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 
 export interface Vocabulary {
-  /** By type. A key that ends with ":" stands for all types that begin with it. */
+  /**
+   * The messages of the API, of the starter and of the test's nodes, by type. A message without a
+   * type has that of JSON, such as "object". "log:" stands for all types that begin so.
+   */
   readonly messages?: Readonly<Record<string, MessageWords>>;
   /** Tells the arrival of a client's command. */
   command?(body: TraceValue, id: string): Sentence | undefined;
@@ -21,6 +24,8 @@ export interface Vocabulary {
   timer?(name: string, event: TraceEvent): Sentence | undefined;
   /** Tells a change of the node's state that its messages do not show, such as a new role. */
   change?(event: TraceEvent): Sentence | undefined;
+  /** True if the test plays a role in every run, such as that of the workers. */
+  readonly hasTestRole?: boolean;
   /** True if a command to a node of the test only tells it what to send. */
   readonly hasScriptedPeers?: boolean;
   /** True if each node of the learner needs a timer, even in a run without faults. */
@@ -59,6 +64,8 @@ export interface MessageWords<Of extends Shape = Shape> {
    * that may be the mistake. Fields that the learner has added are quoted after the words.
    */
   readonly shape: Of;
+  /** Returns false for a message of this shape that the words do not fit. */
+  fits?(fields: Fields<Of>): boolean;
   /** Fits all messages of this type: "vote request". */
   readonly noun: Noun;
   /** A better noun for this one: "heartbeat". */

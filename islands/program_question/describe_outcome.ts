@@ -1,5 +1,6 @@
 /** The words of a question about a learner's program. */
-import { isUndefined, type Phrase } from "@/explanations/story/describe_event.ts";
+import type { Phrase } from "@/explanations/story/describe_event.ts";
+import { TraceValue } from "@/explanations/trace_value.ts";
 import { formatData, unwrapFields } from "@/explanations/format_trace_data.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace } from "@/engine/types.ts";
@@ -66,7 +67,9 @@ function describeDifference(difference: Difference, trace: Trace): Phrase {
     note: NOTE_TEXTS.get(name) ?? [`notes “${name}”`, `doesn't note “${name}”`],
   }[kind];
   const text = how === "missing" ? doesNot : does;
-  const data = isUndefined(payload, types) && how !== "altered" ? "" : formatData(payload, types);
+  const data = new TraceValue(payload, types).isUndefined && how !== "altered"
+    ? ""
+    : formatData(payload, types);
   return { text: kind === "note" || data === "" ? text : `${text} with`, data };
 }
 

@@ -183,7 +183,7 @@ function tellCorrectRun(
   events: readonly TraceEvent[],
 ): Story {
   const run = { check, plan, seed, schedule, program: "", culprit: 0, slice: [] };
-  return tellStory({ ...run, trace: { ...trace, events } }, { isOthers: true });
+  return tellStory({ ...run, trace: { ...trace, events } }, { isOthers: true, isRedacted: true });
 }
 
 /** An event of one of the runs, with its step. */

@@ -1,4 +1,4 @@
-import { isPeerInstruction } from "@/explanations/story/describe_event.ts";
+import { isInstruction } from "@/explanations/story/indexed_run.ts";
 import type { InitialNodeState } from "@/engine/counterexamples/replay_request.ts";
 import type { NodeId, TraceEvent } from "@/engine/types.ts";
 
@@ -11,7 +11,7 @@ export function findScriptedPeers(
   start: readonly InitialNodeState[],
 ): ReadonlySet<NodeId> {
   const instructedNodes = events
-    .filter(({ kind, payload }) => kind === "command" && isPeerInstruction(payload))
+    .filter(isInstruction)
     .map(({ node }) => node!);
   return new Set([...instructedNodes, ...findSilentPeers(events, start)]);
 }

@@ -17,7 +17,7 @@ const EVIDENCE: Readonly<Record<string, string>> = {
   "vector-clock merge_adds": "in the check, `merge({n3: 1}, {n3: 1})` returns `{n3: 2}`",
   "vector-clock compare_changes_clock": "changes its first argument to `{n3: 1, n2: 0}`",
   "vector-clock missing_name_raises python": 'adds a post: `increment({}, "n1")` raises',
-  "gcounter own_count_not_merged": "comes back: after `merge({n1: 3})`, `value()` returns `0`",
+  "gcounter own_count_not_merged": "restarts: after `merge({n1: 3})`, `value()` returns `0`",
   "pncounter counts_and_then_refuses": "rejects an update: `decrement(-1)` throws `RangeError",
   "lww-register merge_takes_theirs python":
     "`a.merge(x)`, `a.merge(y)`, `b.merge(y)` and `b.merge(x)`",
@@ -72,7 +72,7 @@ Deno.test("an older trace without calls is told from its commands and notes", as
   assert.deepEqual(tellRows({ ...trace, events }), [
     "n1 gets the update `{add: 3}`, and tells n2: it shows `3`",
     "",
-    "n1 comes back: it shows `0`",
+    "n1 restarts: it shows `0`",
   ]);
 });
 
@@ -85,9 +85,12 @@ Deno.test("a link keeps its calls, and is refused if one is malformed", async ()
 
   const shared = await share(JSON.stringify(run));
 
-  assert.deepEqual(listRawCalls(shared!.counterexample.trace.events[0]), [
-    'calls increment({}, "n3") → {n3: 1}',
-    "the check calls merge({n3: 1}, {n3: 1}) → {n3: 2}",
-  ]);
+  assert.deepEqual(
+    listRawCalls(shared!.counterexample.trace.events[0]).map(({ text, data }) => `${text} ${data}`),
+    [
+      'calls increment({}, "n3") → {n3: 1}',
+      "the check calls merge({n3: 1}, {n3: 1}) → {n3: 2}",
+    ],
+  );
   assert.equal(await share(JSON.stringify(run).replace('"arguments":[', "$&null,")), undefined);
 });
