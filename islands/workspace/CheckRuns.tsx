@@ -40,11 +40,7 @@ export function CheckRuns({ checks, startsClosed = false, ...rest }: CheckRunsPr
   const [open, setOpen] = useState(startsClosed ? undefined : others[0]?.name);
   const checkId = useElementId("check");
   return (
-    <ul
-      class={`flex flex-col divide-y divide-line border-t border-line ${
-        others.length > 0 ? "flex-1" : ""
-      }`}
-    >
+    <ul class="divide-y divide-line border-t border-line">
       {others.map((check, index) => (
         <OpenableCheck
           key={check.name}
@@ -103,7 +99,7 @@ function OpenableCheck(
   const id = useElementId(`check-${name}`);
   const item = useRunInView(isOpen);
   return (
-    <li ref={item} id={id} class={isOpen ? "check flex flex-1 flex-col" : ""}>
+    <li ref={item} id={id} class={isOpen ? "check flex flex-col" : ""}>
       <h2>
         <button type="button" aria-expanded={isOpen} onClick={toggle} class="check-line">
           <VerdictIcon verdict={verdict} class="h-5 w-5" />
@@ -148,7 +144,7 @@ function RunView(props: TraceViewerProps) {
     );
   }, []);
   return (
-    <div class="flex flex-1 flex-col">
+    <div class="flex min-h-0 flex-auto flex-col">
       {viewer === undefined ? <FailureCause failure={props} /> : <viewer.Component {...props} />}
       {hasFailed && (
         <p role="alert" class="px-4 py-3 text-sm text-warn">

@@ -43,7 +43,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
       {hasPassed && stages?.hasMore && (
         <NextStage workspace={workspace} number={stages.passedCount + 1} />
       )}
-      {status.kind === "grading" && (
+      {status.kind === "grading" && checks.length === 0 && (
         <div class="px-4">
           <CheckProgressBar checks={status.gradingStatus.progress.checks} />
         </div>

@@ -24,7 +24,8 @@ export function useRunInView(isOpen: boolean): RefObject<HTMLLIElement> {
     // The check grows when its run and the details of its cause have loaded, and when its pane is
     // shown.
     const observer = new ResizeObserver(() => {
-      const run = element.querySelector(".trace-run");
+      const run = element.querySelector(".trace-panels:not([hidden])") ??
+        element.querySelector(".trace-scroller");
       const isBelowNews = !wasClosed.current &&
         pane.querySelector(NEWS_SELECTOR) !== null;
       if (run === null || isBelowNews) return;

@@ -1,4 +1,4 @@
-/** The hints for failed checks on the pages of an exercise and of a submission. */
+/** The rules and hints for failed checks on the pages of an exercise and of a submission. */
 import assert from "node:assert/strict";
 import { resolveCheckName } from "@/server/submissions/public_submission.ts";
 import {
@@ -79,6 +79,36 @@ Deno.test("a submission's pages show the hint of a failed check, and no other", 
       assert.doesNotMatch(html, /Count the bits\./, path);
     }
     assert.match(await read(`/exercises/${slug}`), /Keep every name\./);
+  }));
+
+Deno.test("a submission's pages quote the task's rule for the failed check", () =>
+  withFakeSite(async (site) => {
+    const read = await createLearner(site, "failed");
+
+    for (const path of ["/submissions/s1", "/submissions/s1/merge-covers"]) {
+      const html = await read(path);
+      assert.match(html, /From the task: A clock has a count for each replica\. <code>/, path);
+      assert.doesNotMatch(html, /merge-adds-nothing/, path);
+    }
+  }));
+
+Deno.test("a submission's page opens one failure, and says why other checks ran out", () =>
+  withFakeSite(async (site) => {
+    const read = await createLearner(site, "all");
+    const checks = [
+      { ...CHECK, name: "slow", verdict: "ran out", message: "Line 18 loops." },
+      { ...CHECK, name: "symptom", verdict: "failed" },
+      ...VERDICT.checks,
+    ];
+    Object.assign(site.grading.all[0], { verdict: { ...VERDICT, checks } });
+    const listOpen = (html: string) => html.match(/(?<=id="check-)[\w-]+(?="[^>]*><details open)/g);
+
+    const html = await read("/submissions/s1");
+
+    assert.deepEqual(listOpen(html), ["merge-covers"]);
+    assert.match(html.split('id="check-')[0], /Line 18 loops\./);
+    assert.deepEqual(listOpen(await read("/submissions/s1?check=symptom")), ["symptom"]);
+    assert.deepEqual(listOpen(await read("/submissions/s1?check=runs-on")), ["merge-covers"]);
   }));
 
 Deno.test("hints do not reveal the checks whose names a cohort hides", () =>

@@ -44,7 +44,7 @@ Deno.test("two exercises in one section share no id", () => {
     const exercise = {
       ...{ slug, title: slug, starter: "", source: "", apiSource: "", checkHints: {} },
       ...{ stages: [], attempts: [], showsPoints: false, nextStop: undefined },
-      ...{ languages: ["typescript", "python"] as const, checkHintsByLanguage: {} },
+      ...{ languages: ["typescript", "python"] as const, checkHintsByLanguage: {}, taskRules: {} },
       sourceByLanguage: {},
       hints: { slug, count: 2, shown: ["A hint."] },
     };

@@ -36,6 +36,15 @@ Deno.test("every page has a title, one main heading and a strict security policy
     }
   }));
 
+Deno.test("the home page tells a graded run, and shows nothing of its program", () =>
+  withFakeSite(async ({ get }) => {
+    const html = await (await get("/")).text();
+    const text = html.replace(/<[^>]*>/g, "");
+
+    assert.match(text, /n1 voted twice in term \d.*n1 crashes.*n1 restarts.*fails here/s);
+    assert.doesNotMatch(html, /this\.votedFor/);
+  }));
+
 Deno.test("the home page links to all ways to practice", () =>
   withFakeSite(async ({ get }) => {
     const html = await (await get("/")).text();

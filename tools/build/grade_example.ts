@@ -11,7 +11,7 @@ export const gradeExample: BuildStep = {
 
   async run(root) {
     const { success, stdout, stderr } = await new Deno.Command(Deno.execPath(), {
-      args: ["run", ...await listPermissions("build"), "tools/build/example/print_failure.ts"],
+      args: ["run", ...await listPermissions("build"), "tools/build/print_example_failure.ts"],
       stdin: "null",
     }).output();
     if (!success) {

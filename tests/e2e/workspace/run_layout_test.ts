@@ -2,11 +2,13 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { waitUntil } from "@/tests/support/wait_until.ts";
-import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
 import { createLongRunLink } from "./long_run.ts";
+
+const ROW_HEIGHT = 29;
 
 const site = await openSharedSite();
 
@@ -32,30 +34,36 @@ function measureVisibleHeight(element: Locator): Promise<number> {
   });
 }
 
-/** Waits until the open check's title, its diagram and the node's state are in view together. */
-async function waitForRoom(page: Page, when: string, stateHeight = 130): Promise<void> {
-  const diagram = page.getByRole("group", { name: /Space-time diagram/ });
+/** Waits until the open check's title is in view, with its story or twelve rows of it. */
+async function waitForRoom(page: Page, when: string): Promise<void> {
+  const story = page.getByRole("group", { name: /Story of the run/ });
   const title = page.locator("#result h2 [aria-expanded=true]");
-  await waitUntil(
-    `the diagram has 240 pixels and the state ${stateHeight} ${when}`,
-    async () =>
-      await measureVisibleHeight(diagram) >= 240 &&
-      await measureVisibleHeight(page.locator(".trace-panels")) >= stateHeight,
-  );
-  const { height } = (await title.boundingBox())!;
-  assert.ok(await measureVisibleHeight(title) >= height - 1, `the check is in view ${when}`);
+  await waitUntil(`the story has room ${when}`, async () => {
+    const wholeHeight = await story.evaluate((node) => node.scrollHeight);
+    return await measureVisibleHeight(story) >= Math.min(wholeHeight - 1, 12 * ROW_HEIGHT);
+  });
+  await assertInView(title);
 }
 
-test("the diagram and the state have room below the cause, whatever is above it", async (page) => {
+/** Asserts that nothing cuts an element off. */
+async function assertInView(element: Locator): Promise<void> {
+  const visibleShare = await element.evaluate((node) =>
+    new Promise<number>((resolve) =>
+      new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(node)
+    )
+  );
+  assert.ok(visibleShare > 0.97, `"${await element.innerText()}" is cut off`);
+}
+
+test("the story has room below the cause, whatever is above it", async (page) => {
   await page.goto(`${site.url}/exercises/raft-election`);
   await page.locator(".cm-content").waitFor();
   const run = page.getByRole("button", { name: "Run", exact: true });
   await run.click();
-  await page.locator("#result details[open]", { hasText: "Hint" }).waitFor();
-  await waitForRoom(page, "with an open hint");
-  await page.getByText("Hint", { exact: true }).click();
-  await waitForRoom(page, "with a closed hint");
-  await page.locator("#result h2 [aria-expanded=false]").last().click();
+  await waitForRoom(page, "in the first check");
+  const lastFailure = page.locator("#result h2 [aria-expanded=false]").last();
+  await assertInView(lastFailure);
+  await lastFailure.click();
   await waitForRoom(page, "below other failed checks");
 
   const starter = await page.locator("textarea[name=source]").inputValue();
@@ -67,16 +75,34 @@ test("the diagram and the state have room below the cause, whatever is above it"
   await waitForRoom(page, "below a long sentence");
 });
 
-test("the whole summary of a stall is in view with its run", async (page) => {
-  await page.goto(`${site.url}/exercises/paxos`);
-  await pasteProgram(page, await readMutant("paxos", "retries_at_once"));
+/** Runs a leader that does nothing when its heartbeat timer fires. */
+async function runStall(page: Page): Promise<void> {
+  await page.goto(`${site.url}/exercises/raft-election`);
+  await pasteProgram(page, writeUpToStage(5).replace("else this.lead();", ""));
   await page.getByRole("radio", { name: "Whole task" }).check();
   await page.getByRole("button", { name: "Run", exact: true }).click();
-  await page.locator(".trace-summary", { hasText: "was answered with Reject" }).first().waitFor();
+  await waitForRoom(page, "in a stall");
+}
 
-  await waitForRoom(page, "below a stall");
-  const cause = page.locator(".failure-cause");
-  assert.ok(await cause.evaluate((node) => node.scrollHeight <= node.clientHeight));
+test("a stall's promise, rule, hint and twelve steps are in view together", async (page) => {
+  await runStall(page);
+
+  await assertInView(page.getByText(/^From the task: Send heartbeats/));
+  await assertInView(page.getByText(/^Hint: /));
+  const rows = await page.locator("#result .story-line").all();
+  assert.ok(rows.length >= 12);
+  for (const row of rows) await assertInView(row);
+});
+
+test("a screen reader hears why Run failed, and gets to the marked lines", async (page) => {
+  await runStall(page);
+  const summary = await page.locator("#result").getByRole("status").first().innerText();
+  assert.ok(summary.includes(await page.locator(".failure-headline").innerText()), summary);
+
+  await page.getByRole("button", { name: "Show them" }).press("Enter");
+
+  await page.locator(".cm-content:focus .cm-ran.cm-activeLine").waitFor();
+  assert.match(await page.locator(".cm-announced").innerText(), /^Marked lines: \d+/);
 });
 
 test("Output shows what a program prints, as text, whether it fails or passes", async (page) => {
@@ -92,14 +118,14 @@ test("Output shows what a program prints, as text, whether it fails or passes", 
   await assertPartAccessible(page, "#result");
 });
 
-test("the state stays in view below the output", async (page) => {
+test("the story stays in view below the output", async (page) => {
   await page.goto(`${site.url}/exercises/judge-election`);
   await page.locator(".cm-content").waitFor();
   await page.getByRole("button", { name: "Run", exact: true }).click();
   const output = page.getByRole("group", { name: "Output", exact: true });
   await output.waitFor();
 
-  await waitForRoom(page, "below the output", 70);
+  await waitForRoom(page, "below the output");
   assert.ok(await measureVisibleHeight(output) > 20);
 });
 

@@ -39,7 +39,7 @@ Deno.test("a counterexample is saved, runs first, passes after the fix, and can 
     // Saving it again adds no second test.
     await chooseInMenu(page, "Save as test");
     await failedTest.getByRole("link", { name: "See your saved tests" }).waitFor();
-    await failedTest.getByText("Hint", { exact: true }).waitFor();
+    await failedTest.getByText("Hint:", { exact: true }).waitFor();
     await result.getByText(/the saved test failed/).waitFor();
     await assertPartAccessible(page, "#result");
 

@@ -190,7 +190,7 @@ Deno.test("a program that passes can be replayed too", async () => {
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.getByRole("button", { name: "Network splits" }).click();
     await waitForSelection(page, 1);
-    assert.equal(await page.getByText("Hint", { exact: true }).count(), 0, "nothing failed");
+    assert.equal(await page.getByText("Hint:", { exact: true }).count(), 0, "nothing failed");
     await page.getByRole("button", { name: "Next" }).press("Enter");
     await waitForSelection(page, 2);
     await assertPartAccessible(page, "#result");

@@ -118,11 +118,10 @@ async function runElection(page: Page, program = writeUpToStage(3)): Promise<voi
     .waitFor();
 }
 
-test("a later failed check has a closed hint, which points to the first one", async (page) => {
+test("a later failed check opens with its own rule and hint", async (page) => {
   await runVotes(page);
-  await page.getByText("Hint", { exact: true }).click();
-  await page.getByText(/^A request with a lower term/).waitFor();
-  await page.getByText(/start with the first failed check/).waitFor();
+  await page.getByText(/^From the task: A lower term is refused/).waitFor();
+  await page.getByText(/^Hint: /).waitFor();
   await assertPartAccessible(page, "#result");
 });
 

@@ -7,8 +7,14 @@ import type { Suite } from "@/engine/suite.ts";
 import { ROOT } from "@/lib/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
-import { readSolutionAndMutants } from "../mistakes/read_solution_and_mutants.ts";
-import { EXAMPLE_PROGRAM } from "./example_program.ts";
+import { readSolutionAndMutants } from "./mistakes/read_solution_and_mutants.ts";
+
+const EXAMPLE_PROGRAM = {
+  slug: "raft-election",
+  mutant: "forgets_vote_in_crash",
+  check: "one-vote-per-term",
+  caption: "The grader's result for a Raft node that saves its term, but not its vote",
+};
 
 /** Returns null if a host has removed the exercise, or replaced it with one without this mistake. */
 async function findFailure(): Promise<ExampleFailure | null> {

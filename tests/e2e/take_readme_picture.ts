@@ -1,0 +1,31 @@
+/** Takes the README's picture: the workspace after Run, with a node that does not save its vote. */
+import { applyEdits } from "@/lib/apply_edits.ts";
+import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
+import { startSite } from "@/tests/server/start_site.ts";
+import { findTestProgram, TEST_PROGRAMS } from "@/tools/test/test_programs.ts";
+import { pasteProgram } from "./edit_program.ts";
+import { openBrowser } from "./open_browser.ts";
+import { visit } from "./visit.ts";
+
+const PICTURE_PATH = "docs/failed-check.png";
+const PROGRAM = applyEdits(writeUpToStage(3), [["from;\n        this.save();", "from;"]])
+  .replace(/\/\/ TODO.*\n *| \/\/ new term/g, "");
+
+const chromium = await findTestProgram(TEST_PROGRAMS.chromium);
+if ("advice" in chromium) throw new Error(chromium.advice);
+Deno.env.set("CHROMIUM", chromium.path);
+
+await using running = new AsyncDisposableStack();
+const site = running.adopt(await startSite(), async (site) => void await site.stop());
+const { browser, close } = await openBrowser(["--hide-scrollbars"]);
+running.defer(close);
+
+const { page } = await visit(browser, { viewport: { width: 1280, height: 760 } });
+await page.goto(`${site.url}/exercises/raft-election`);
+await pasteProgram(page, PROGRAM);
+await page.getByRole("radio", { name: "Whole task" }).check();
+await page.getByRole("button", { name: "Run", exact: true }).click();
+await page.getByRole("button", { name: "Show them" }).click();
+await page.locator(".failure-rule").click();
+await page.screenshot({ path: PICTURE_PATH });
+console.log(`Wrote ${PICTURE_PATH}`);
