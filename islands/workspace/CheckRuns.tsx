@@ -12,7 +12,7 @@ import type { RunCheckResult } from "../run/protocol.ts";
 import type { TraceViewerProps } from "../TraceViewer.tsx";
 import { useElementId } from "./id_prefix.ts";
 import { JumpButton } from "./JumpButton.tsx";
-import { formatCheckCounts, formatCheckTitle } from "./list_checks.ts";
+import { formatCheckCounts, formatCheckTitle, isSavedTest } from "./list_checks.ts";
 import { useRunInView } from "./use_run_in_view.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -33,12 +33,12 @@ export interface CheckRunsProps {
   readonly mistakeHint?: ComponentChildren;
 }
 
-/** All checks of a result. One is open at a time and shows its run. Passed ones share a line. */
+/** All checks of a result. Each failure has a line, and one at a time is open and shows its run. */
 export function CheckRuns({ checks, startsClosed = false, ...rest }: CheckRunsProps) {
   const passed = checks.filter(({ verdict }) => verdict === "passed");
-  const others = checks.filter((check) => !passed.includes(check));
+  const unjudged = checks.filter((check) => check.verdict === "not run" && !isSavedTest(check));
+  const others = checks.filter((check) => !passed.includes(check) && !unjudged.includes(check));
   const [open, setOpen] = useState(startsClosed ? undefined : others[0]?.name);
-  const checkId = useElementId("check");
   return (
     <ul class="divide-y divide-line border-t border-line">
       {others.map((check, index) => (
@@ -51,30 +51,48 @@ export function CheckRuns({ checks, startsClosed = false, ...rest }: CheckRunsPr
           {...rest}
         />
       ))}
-      {passed.length > 0 && (
-        <li>
-          <details class="group">
-            <summary class="check-line">
-              <VerdictIcon verdict="passed" class="h-5 w-5" />
-              <span class="flex-1">
-                {others.length === 0 ? "What was checked" : `${formatCheckCounts(passed)} passed`}
-              </span>
-              <Chevron class="mt-0.5 shrink-0 text-muted" />
-            </summary>
-            <ul class="space-y-2 pb-4 pl-[2.875rem] pr-4">
-              {passed.map((check) => (
-                <li key={check.name} id={`${checkId}-${check.name}`}>
-                  {formatCheckTitle(check)}
-                  {rest.submission !== undefined && (
-                    <span class="block text-sm text-muted">{describeCoverage(check.coverage)}</span>
-                  )}
-                </li>
-              ))}
-            </ul>
-          </details>
-        </li>
-      )}
+      <CheckGroup
+        checks={unjudged}
+        title={`${formatCheckCounts(unjudged)} not judged`}
+        describe={({ message }) => message}
+      />
+      <CheckGroup
+        checks={passed}
+        title={passed.length === checks.length
+          ? "What was checked"
+          : `${formatCheckCounts(passed)} passed`}
+        describe={({ coverage }) => rest.submission === undefined ? "" : describeCoverage(coverage)}
+      />
     </ul>
+  );
+}
+
+/** One line for checks with the same verdict, which opens to list them. */
+function CheckGroup({ checks, title, describe }: {
+  checks: readonly RunCheckResult[];
+  title: string;
+  describe: (check: RunCheckResult) => string;
+}) {
+  const checkId = useElementId("check");
+  if (checks.length === 0) return null;
+  return (
+    <li>
+      <details class="group">
+        <summary class="check-line">
+          <VerdictIcon verdict={checks[0].verdict} class="h-5 w-5" />
+          <span class="flex-1">{title}</span>
+          <Chevron class="mt-0.5 shrink-0 text-muted" />
+        </summary>
+        <ul class="space-y-2 pb-4 pl-[2.875rem] pr-4">
+          {checks.map((check) => (
+            <li key={check.name} id={`${checkId}-${check.name}`}>
+              {formatCheckTitle(check)}
+              <span class="block text-sm text-muted">{describe(check)}</span>
+            </li>
+          ))}
+        </ul>
+      </details>
+    </li>
   );
 }
 
@@ -110,7 +128,7 @@ function OpenableCheck(
         </button>
       </h2>
       {isOpen && counterexample === null && (
-        <FailureCause failure={{ promise, message: message || "This check was not run." }}>
+        <FailureCause failure={check}>
           {hint}
         </FailureCause>
       )}

@@ -49,10 +49,8 @@ export function useSubmission(
   };
 
   /** Follows a submission and shows its progress until it has a verdict. Never rejects. */
-  const follow = async (
-    operation: RunOrSubmit,
-    { id, url, createdAt }: StoredSubmission,
-  ): Promise<void> => {
+  const follow = async (operation: RunOrSubmit, stored: StoredSubmission): Promise<void> => {
+    const { id, url, createdAt } = stored;
     let firstFailure: GradingStatus["firstFailure"];
     const showProgress = (gradingStatus: GradingStatus) => {
       firstFailure = gradingStatus.firstFailure;
@@ -70,8 +68,7 @@ export function useSubmission(
       }
       operation.show({ kind: "graded", url, submission, firstFailure, showsPoints });
     } catch (error) {
-      const retry = () => follow(operation, { id, url, createdAt });
-      return showFailure(operation, error, { url, retry });
+      return showFailure(operation, error, { url, retry: () => follow(operation, stored) });
     }
     // Ignore errors of this request: the verdict is already shown.
     const newAttempts = await listAttempts(slug).catch(() => undefined);

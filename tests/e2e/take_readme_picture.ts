@@ -7,9 +7,8 @@ import { pasteProgram } from "./edit_program.ts";
 import { openBrowser } from "./open_browser.ts";
 import { visit } from "./visit.ts";
 
-const PICTURE_PATH = "docs/failed-check.png";
 const PROGRAM = applyEdits(writeUpToStage(3), [["from;\n        this.save();", "from;"]])
-  .replace(/\/\/ TODO.*\n *| \/\/ new term/g, "");
+  .replace(/\s*\/\/ .*/g, "");
 
 const chromium = await findTestProgram(TEST_PROGRAMS.chromium);
 if ("advice" in chromium) throw new Error(chromium.advice);
@@ -20,12 +19,11 @@ const site = running.adopt(await startSite(), async (site) => void await site.st
 const { browser, close } = await openBrowser(["--hide-scrollbars"]);
 running.defer(close);
 
-const { page } = await visit(browser, { viewport: { width: 1280, height: 760 } });
+const { page } = await visit(browser, { viewport: { width: 1400, height: 660 } });
 await page.goto(`${site.url}/exercises/raft-election`);
 await pasteProgram(page, PROGRAM);
 await page.getByRole("radio", { name: "Whole task" }).check();
 await page.getByRole("button", { name: "Run", exact: true }).click();
 await page.getByRole("button", { name: "Show them" }).click();
 await page.locator(".failure-rule").click();
-await page.screenshot({ path: PICTURE_PATH });
-console.log(`Wrote ${PICTURE_PATH}`);
+await page.screenshot({ path: "docs/failed-check.png" });

@@ -31,6 +31,7 @@ const VERDICT = {
     {
       ...CHECK,
       name: "merge-covers",
+      message: "A name is missing.",
       verdict: "failed",
       counterexample: createTestCounterexample([createTestEvent(1, { payload: "tick" })], {
         check: "merge-covers",

@@ -50,6 +50,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "language_files.ts",
     "public_check_hints.ts",
     "read_stages.ts",
+    "read_task_rules.ts",
     "render_hints.ts",
   ],
   notifications: ["notifications.ts"],
