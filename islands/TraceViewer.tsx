@@ -151,7 +151,7 @@ function Branch(props: BranchProps) {
   const controls = <PlaybackControls steps={steps} eventCount={events.length} />;
   const openRow = (row: StoryRow) => {
     if (row.kind === "fold") shown.unfold(row);
-    else panels.open(panels.current ?? DETAILS_PANEL);
+    else if (row.kind === "end" || panels.current === undefined) panels.open(DETAILS_PANEL);
   };
   return (
     <>

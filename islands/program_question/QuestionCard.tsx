@@ -49,12 +49,7 @@ export function QuestionCard(props: QuestionCardProps) {
         <p id="quiz-text" class="mt-1 font-semibold">{askQuestion(question)}</p>
       </div>
       {program}
-      <Runs
-        question={question}
-        isForStaff={isForStaff}
-        isSolved={isSolved}
-        marked={isSolved ? answer : chosen}
-      />
+      <Runs {...props} isSolved={isSolved} marked={isSolved ? answer : chosen} />
       <form
         class="quiz-answers"
         onSubmit={(event) => {
