@@ -105,7 +105,7 @@ Deno.test("a solution gets 100 points, and only staff read that the sandbox is i
   assert.equal(stdout_visibility, "hidden");
 });
 
-Deno.test("a wrong program gets its verdict's points, with a run, a hint and a diagram", async () => {
+Deno.test("a wrong program gets its verdict's points, with a hint, a story and its data", async () => {
   const file = await Deno.makeTempFile({ suffix: ".ts" });
   try {
     await Deno.writeTextFile(file, SOLUTION.replace(/Math\.max\(.*\)/, "count"));
@@ -118,7 +118,7 @@ Deno.test("a wrong program gets its verdict's points, with a run, a hint and a d
     assert.equal(tests.length, verdict.checks.length);
     assert.match(
       tests.find(({ status }) => status === "failed")!.output,
-      /Task: [^]*your code[^]*▸ [^]*with their data/,
+      /Hint: [^]*your code[^]*▸ [^]*with their data/,
     );
   } finally {
     await Deno.remove(file);

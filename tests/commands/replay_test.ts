@@ -7,7 +7,7 @@ Deno.test("a .py file is graded, and its counterexample replays with or without 
   const folder = await Deno.makeTempDir();
   const replay = async (content: unknown) => {
     await Deno.writeTextFile(`${folder}/failure.json`, JSON.stringify(content));
-    return await runTask("replay", [`${folder}/failure.json`]);
+    return await runTask("replay", [`${folder}/failure.json`, "--unfold"]);
   };
   try {
     // The node throws at the first vote that it gets.

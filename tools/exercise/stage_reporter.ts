@@ -71,7 +71,11 @@ function createTaskPart(
 ): ReportPart {
   const name = createPaint(screen.hasColor)(`Stage ${number}: ${title}`, "bold");
   const heading = `${name} (about ${minutes} minutes)`;
-  const task = `${heading}\n${wrapText(joinWrappedLines(text), screen)}`;
+  const paragraphs = joinWrappedLines(text).split("\n").map((line) => {
+    const [marker = ""] = line.match(/^ *(?:[-*]|\d+\.) /) ?? [];
+    return wrapText(line.slice(marker.length), screen, { head: `  ${marker}` });
+  });
+  const task = [heading, ...paragraphs].join("\n");
   return (linesMax) =>
     countLines(task, screen) <= linesMax ? task : `${heading}\n  Read its task in README.md.`;
 }

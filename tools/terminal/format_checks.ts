@@ -22,6 +22,9 @@ const SIGN_BY_VERDICT: Readonly<Record<CheckResult["verdict"], { sign: string; c
   "not run": { sign: "·", color: "dim" },
 };
 
+/** A list of checks matters less than a run or a task. Beyond this share of its room, only names stay. */
+const LIST_SHARE = 1 / 2;
+
 const UNFOLD_ADVICE = "Add --unfold to see every check, every step and all data.";
 
 export interface ChecksFormat extends FailureFormat {
@@ -70,16 +73,16 @@ function formatAllChecks(checks: readonly CheckResult[], linesMax: number, scree
     const head = `${formatSign(verdict, screen)}${escapeControlCharacters(name).padEnd(width)}  `;
     return wrapText(promise, screen, { head, color: "dim" });
   }));
-  return countLines(list, screen) <= linesMax ? list : formatNames(checks, screen);
+  return countLines(list, screen) <= linesMax * LIST_SHARE ? list : formatNames(checks, screen);
 }
 
-/** Gives each check one line, with the start of its promise. The run has first claim on the room. */
+/** Gives each check one line, with the start of its promise. */
 function formatOtherChecks(
   checks: readonly CheckResult[],
   linesMax: number,
   screen: Screen,
 ): string {
-  if (checks.length > linesMax / 2) return formatNames(checks, screen);
+  if (checks.length > linesMax * LIST_SHARE) return formatNames(checks, screen);
   const width = (screen.columns ?? DEFAULT_COLUMNS) - "  ✗ …".length;
   return joinLines(checks.map(({ name, verdict, promise }) => {
     const text = `${name}: ${verdict === "ran out" ? UNPASSED_TEXTS[verdict] : promise}`;
