@@ -8,7 +8,7 @@ import { describeFailure } from "./describe_failure.ts";
 const RESULT_ORDER = [
   // It names its line, and keeps other checks from being judged.
   "exception",
-  // One node goes wrong without any fault: in a single step, or while the test plays the others.
+  // One node goes wrong without any fault, while the test plays the others.
   "local failure",
   "broken rule",
   // Almost any mistake can keep a cluster from making progress.
@@ -38,14 +38,12 @@ function classifyResult(
   if (name === EXCEPTION_CHECK || run?.exception || run?.position) return "exception";
   if (run === null) return "failure without a run";
   const { nodes, events, provided } = run.trace;
-  // A learner's monitor watches all nodes, so none of its mistakes belongs to one of them.
-  if (nodes.some((id) => provided?.[id]?.isShared)) return "broken rule";
   const actors = nodes.filter((id) =>
     runsProgram(provided?.[id]) && events.some(({ node }) => node === id)
   );
   if (actors.length > 1) return run.stall ? "stalled cluster" : "broken rule";
-  const isAlone = events.length === 1 || nodes.some((id) => !runsProgram(provided?.[id]));
-  return isAlone && !events.some(isFault) ? "local failure" : "broken rule";
+  const hasTestPeers = nodes.some((id) => !runsProgram(provided?.[id]));
+  return hasTestPeers && !events.some(isFault) ? "local failure" : "broken rule";
 }
 
 /** Says that a limit belongs to no check: the grader reports it for those that happened to run. */

@@ -58,13 +58,13 @@ Deno.test("a likely cause comes before its symptoms, and equals keep the suite's
   ]);
 });
 
-Deno.test("without peers from the test, only a failure in a single step moves up", () => {
-  const checks = [3, 2, 1].map((length) => {
-    const events = Array.from({ length }, (_, index) => createTestEvent(index + 1, {}));
-    return { ...fail(`${length}`, []), counterexample: createTestCounterexample(events) };
+Deno.test("without peers from the test, a run on one replica keeps its place", () => {
+  const checks = [["n1", "n2"], ["n1"]].map((nodes) => {
+    const events = nodes.map((node, index) => createTestEvent(index + 1, { node }));
+    return { ...fail(nodes.join(), []), counterexample: createTestCounterexample(events) };
   });
 
-  assert.deepEqual(sortChecks(checks).map(({ name }) => name), ["1", "3", "2"]);
+  assert.deepEqual(sortChecks(checks).map(({ name }) => name), ["n1,n2", "n1"]);
 });
 
 Deno.test("failed checks say how many others probably fail for the same reason", () => {
