@@ -48,13 +48,24 @@ function canonicalObject(value: object): string {
 }
 
 /** Maximum number of characters of a value in a violation's message. */
-const SHOWN_LENGTH_MAX = 60;
+const SHOWN_LENGTH_MAX = 200;
+
+/** Combining accents, unusual spaces and invisible characters. They make different texts look alike. */
+const CONFUSING_CHARACTER =
+  /[\u0300-\u036f\u007f-\u00a0\u00ad\u2000-\u200f\u2028-\u202f\ufeff\uffff]/g;
 
 /** Shortens a canonical text for a violation's message, in the language of the program under test. */
 export function formatValue(text: string): string {
   const parsed = notation && parseCanonicalText(text);
-  const shown = parsed ? notation!.format(parsed.value) : text;
+  const shown = (parsed ? notation!.format(parsed.value) : text).replace(
+    CONFUSING_CHARACTER,
+    escapeCharacter,
+  );
   return shown.length > SHOWN_LENGTH_MAX ? `${shown.slice(0, SHOWN_LENGTH_MAX)}…` : shown;
+}
+
+function escapeCharacter(character: string): string {
+  return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
 
 /** Matches the canonical text of a complete client command, and captures its body and id. */

@@ -78,7 +78,9 @@ class Eventually implements SettleMonitor {
     const { what, withinMs, withinWords } = this.options;
     const violation = {
       message:
-        `All faults ended at step ${this.settledStep}, but in the next ${formatMs(withinMs)} ` +
+        `There were no faults after step ${this.settledStep}, but in the next ${
+          formatMs(withinMs)
+        } ` +
         `(${withinWords}) it never happened that ${what}.`,
       steps: [this.settledStep],
     };

@@ -191,7 +191,7 @@ Deno.test("eventually() only judges what happens after the faults end, and withi
   assert.ok(watch(eventually(PROGRESS), [...early, at(511, apply("n1", 2))]));
   assert.equal(
     watch(eventually(PROGRESS), early)?.message,
-    "All faults ended at step 2, but in the next 500 ms (5 timeouts) " +
+    "There were no faults after step 2, but in the next 500 ms (5 timeouts) " +
       "it never happened that something was applied.",
   );
 });

@@ -59,7 +59,8 @@ class ApplyLog implements Monitor {
       const isUnsent = this.sentIndices?.has(missing) === false;
       if (!isUnsent && !this.emptyIndices.has(missing)) {
         const applied = `applied entry ${index} at step ${step} without entry ${missing}`;
-        const restartStep = this.restartSteps.get(node);
+        const hasBegun = steps.some((each) => each > 0);
+        const restartStep = hasBegun ? undefined : this.restartSteps.get(node);
         const message = restartStep === undefined
           ? `${node} ${applied}.`
           : `${node} restarted at step ${restartStep} and ${applied}: after a restart, a node applies its ` +

@@ -88,7 +88,7 @@ export function commandsAfterRecovery(nodes: readonly string[]): PlannedCommand[
  * Returns the last lines of a script, in which the cluster recovers and every node gets a command.
  */
 export function recoveryScript(nodes: readonly string[]): string {
-  const commandLines = nodes.map((node) => `command ${node} "asked of ${node} in the end"\n`)
+  const commandLines = nodes.map((node, index) => `command ${node} "book seat ${index + 1}A"\n`)
     .join("");
   return `settle ${RECOVERY_MS}ms\n${commandLines}settle ${DONE_WITHIN_MS}ms\n`;
 }

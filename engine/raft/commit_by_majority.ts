@@ -92,7 +92,14 @@ class CommitByMajority implements Monitor {
     const term = Math.max(0, ...this.leaderships.keys());
     const leadership = this.leaderships.get(term);
     const applied = `${node} applied entry ${index} at step ${step}`;
-    if (leadership !== undefined && this.findMajorityIndex(leadership) >= index) {
+    if (leadership === undefined) {
+      return {
+        message: `${applied}, before any leader had sent it.`,
+        steps: [step],
+        nodes: [node],
+      };
+    }
+    if (this.findMajorityIndex(leadership) >= index) {
       return {
         message:
           `${applied}, but no entry of the leader's own term ${term} was on a majority yet: ` +
@@ -101,14 +108,15 @@ class CommitByMajority implements Monitor {
         nodes: [node],
       };
     }
-    const acceptedIndices = [...leadership?.acceptedIndices ?? []];
+    const acceptedIndices = [...leadership.acceptedIndices];
     const holders = acceptedIndices.filter(([, end]) => end >= index).map(([id]) => id);
     const acceptedBy = holders.length === 0 ? "no follower" : `only ${joinNames(holders.sort())}`;
     return {
-      message: `${applied} before a majority of ${this.nodeCount} nodes had it: in term ${term}, ` +
-        `${acceptedBy} had accepted it from ${leadership?.leader ?? "a leader"}.`,
+      message: `${applied}, but in term ${term}, ${acceptedBy} had accepted it from ` +
+        `${leadership.leader}. It takes ${majorityOf(this.nodeCount)} of the ${this.nodeCount} ` +
+        "nodes, counting the leader.",
       steps: [step],
-      nodes: [node, ...holders, ...leadership ? [leadership.leader] : []],
+      nodes: [node, ...holders, leadership.leader],
     };
   }
 }

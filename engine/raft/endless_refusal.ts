@@ -50,6 +50,6 @@ export class EndlessRefusal {
     countByPosition.set(place, count);
     if (count < REFUSALS_MAX) return;
     return `in term ${term}, ${from} sent ${node} ${count} AppendEntries with prevLogIndex ${index}, ` +
-      `and ${node} refused them all: ${from} must try an earlier index after each refusal`;
+      `and ${node} refused them all`;
   }
 }

@@ -47,6 +47,12 @@ interface KnownEntry {
   readonly isSure: boolean;
 }
 
+interface Receipt {
+  /** A follower confirms an entry by accepting a message that begins after it. */
+  readonly verb: "received" | "accepted" | "confirmed";
+  readonly step: number;
+}
+
 interface UnansweredAppend {
   readonly from: NodeId;
   readonly append: Append;
@@ -121,6 +127,8 @@ class FollowerLog implements Monitor {
   deletedEntries = { from: 0, to: 0, step: 0 };
   /** The highest commit index that the follower has received, in any message. */
   receivedCommitIndex = 0;
+  /** The messages that the follower has answered with success. */
+  readonly acceptedAppends: ReceivedAppend[] = [];
   /** The last message that the follower refused by mistake: when it arrived, and what was wrong. */
   wrongRefusal = { step: 0, mistake: NO_MISTAKE };
   /** The last message with entries that the follower accepted by mistake. */
@@ -225,9 +233,10 @@ class FollowerLog implements Monitor {
     const isSure = before === undefined
       ? previousIndex > 0 || !mayBeStale
       : before.isSure && !mayBeStale;
-    const because = before === undefined
+    const receipt = before && this.findReceipt(previousIndex, before);
+    const because = receipt === undefined
       ? this.explainMissing(previousIndex)
-      : `but the entry ${previousIndex} that it accepted at step ${before.step} has term ${before.term}`;
+      : `but the entry ${previousIndex} that it ${receipt.verb} at step ${receipt.step} has term ${before.term}`;
     const expected = isSure ? hasPreviousEntry : undefined;
     this.unansweredAppend = {
       from,
@@ -237,12 +246,21 @@ class FollowerLog implements Monitor {
       expected,
       isFromOldLeader: false,
       because,
-      becauseStep: (before ?? this.deletedEntries).step,
+      becauseStep: (receipt ?? this.deletedEntries).step,
       before: this.captureState(),
     };
     if (expected) this.storeEntries(this.unansweredAppend);
     else if (isSure) this.markUncertain(previousIndex);
     else this.expectEither(append);
+  }
+
+  /** Returns how the follower first showed that it has an entry. It may not have done so. */
+  private findReceipt(index: number, entry: KnownEntry): Receipt {
+    const accepted = this.acceptedAppends.find(({ step, lastIndex }) =>
+      step >= entry.step && lastIndex >= index
+    );
+    if (accepted === undefined) return { verb: "received", step: entry.step };
+    return { verb: accepted.previousIndex < index ? "accepted" : "confirmed", step: accepted.step };
   }
 
   private explainMissing(index: number): string {
@@ -315,6 +333,7 @@ class FollowerLog implements Monitor {
     }
     this.unansweredAppend = undefined;
     const { expected, append, because } = unansweredAppend;
+    if (message.success && step > 0) this.acceptedAppends.push(toReceivedAppend(unansweredAppend));
     if (expected === undefined && message.success) this.storeEntries(unansweredAppend);
     const hasLaterTerm = !message.success && message.term > append.term;
     if (hasLaterTerm && expected !== false) return this.forgetAppend(unansweredAppend);
@@ -374,20 +393,33 @@ class FollowerLog implements Monitor {
         nodes: [this.node, from],
       };
     }
-    const crash = this.crashSince(held.step);
-    if (crash === "") {
-      const message = `${refusalText}, although it had accepted that entry at step ${held.step}.`;
-      return { message, steps: [held.step, step], nodes: [this.node, from] };
+    const receipt = this.findReceipt(append.previousIndex, held);
+    const receiptText = `had ${receipt.verb} that entry at step ${receipt.step}`;
+    const mentions = { steps: [receipt.step, step], nodes: [this.node, from] };
+    if (receipt.verb === "received") {
+      const message =
+        `${refusalText}. It ${receiptText}, in a message that it should have accepted.`;
+      return { message, ...mentions };
     }
-    const shorter = this.rules.findShorterAppend(append.previousIndex, held.step);
-    const rule = shorter === undefined
-      ? this.describeCrashRule(held.step)
-      : `neither the crash nor the shorter AppendEntries at step ${shorter.step} may remove it.`;
+    const crash = this.crashSince(receipt.step);
+    const shorter = this.rules.findShorterAppend(append.previousIndex, receipt.step);
+    const shorterText = shorter && `shorter AppendEntries at step ${shorter.step}`;
+    const otherSteps = shorter ? [shorter.step] : [];
+    if (crash === "") {
+      const rule = shorter ? ` The ${shorterText} must not remove it.` : "";
+      return {
+        message: `${refusalText}, although it ${receiptText}.${rule}`,
+        ...mentions,
+        otherSteps,
+      };
+    }
+    const rule = shorter
+      ? `neither the crash nor the ${shorterText} may remove it.`
+      : this.describeCrashRule(receipt.step);
     return {
-      message: `${refusalText}. It had accepted that entry at step ${held.step}${crash}: ${rule}`,
-      steps: [held.step, step],
-      nodes: [this.node, from],
-      otherSteps: [...this.crashes.listLastStep(this.node), ...shorter ? [shorter.step] : []],
+      message: `${refusalText}. It ${receiptText}${crash}: ${rule}`,
+      ...mentions,
+      otherSteps: [...this.crashes.listLastStep(this.node), ...otherSteps],
     };
   }
 
@@ -438,10 +470,10 @@ class FollowerLog implements Monitor {
     const text = observedText(command);
     if (held?.command === undefined || !held.isSure) return;
     if (text === held.command || text === held.body) return;
-    const entry = isAccepted ? "entry that it accepted" : "committed entry that it received";
+    const entry = isAccepted ? "entry" : "committed entry";
     return {
-      message: `${applied} as ${formatCommand(text)}, but the ${entry} there at step ` +
-        `${held.step} is ${formatCommand(held.command)}.`,
+      message: `${applied} as ${formatCommand(text)}, but the ${entry} that it received there ` +
+        `at step ${held.step} is ${formatCommand(held.command)}.`,
       steps: [held.step, step],
       nodes: [this.node],
     };

@@ -3,7 +3,7 @@ import { atStep } from "./describe_in_time.ts";
 
 interface Crash {
   readonly step: number;
-  readonly losesUnsynced: boolean;
+  readonly verb: "crashed" | "lost power";
   readonly isTorn?: boolean;
 }
 
@@ -13,11 +13,17 @@ interface Crash {
  */
 export class LastCrashes {
   readonly crashes = new Map<NodeId, Crash>();
+  /** The nodes that have called `write`. */
+  readonly cacheUsers = new Set<NodeId>();
 
   observe({ node, step }: Moment, observation: Observation): void {
-    if (observation.kind !== "crash" || step === 0) return;
+    if (step === 0) return;
+    if (observation.kind === "write") this.cacheUsers.add(node);
+    if (observation.kind !== "crash") return;
     const { losesUnsynced, isTorn } = observation;
-    this.crashes.set(node, { step, losesUnsynced, isTorn });
+    // Nearly every crash inside a handler is a power failure, which makes no difference to `save`.
+    const doesPowerMatter = losesUnsynced && (!isTorn || this.cacheUsers.has(node));
+    this.crashes.set(node, { step, verb: doesPowerMatter ? "lost power" : "crashed", isTorn });
   }
 
   /** Returns the step of a node's last crash, if it has crashed. */
@@ -34,7 +40,6 @@ export class LastCrashes {
   describeCrashSince(node: NodeId, step: number, at = atStep): string | undefined {
     const crash = this.crashes.get(node);
     if (crash === undefined || crash.step < step) return;
-    if (crash.isTorn) return `crashed${at(crash.step, "in the middle of")}`;
-    return `${crash.losesUnsynced ? "lost power" : "crashed"}${at(crash.step)}`;
+    return crash.verb + at(crash.step, crash.isTorn ? "in the middle of" : "at");
   }
 }

@@ -22,7 +22,7 @@ interface KnownEntry {
 }
 
 class LeaderAppendOnly implements Monitor {
-  readonly observedKinds = selectKinds("crash", "send");
+  readonly observedKinds = selectKinds("crash", "write", "send");
   /** By term and leader: what its log holds at each index. */
   readonly logs = new Map<number, Map<string, Map<number, KnownEntry>>>();
 

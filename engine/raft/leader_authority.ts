@@ -114,7 +114,7 @@ class LeaderAuthority implements Monitor {
       return `${votes}: its own had gone to ${vote.to}`;
     }
     if (supporters.size > 1) return `with only the votes of ${joinNames([...supporters].sort())}`;
-    return this.lastCandidateTerm.get(node) === term
+    return (this.lastCandidateTerm.get(node) ?? -1) >= term
       ? `with no vote of another node for term ${term}`
       : "without having asked for votes in that term";
   }

@@ -81,9 +81,11 @@ class LeaderCompleteness implements Monitor {
     const index = candidacy.lastIndex + 1;
     const missing = this.committed.get(index);
     if (missing === undefined || missing.term >= append.term) return;
+    // Its log may be longer than its vote request said.
+    const lack = append.previousIndex < index ? "without" : `with lastLogIndex ${index - 1}, below`;
     return {
       ...describeInTime((at) =>
-        `${node} became the leader of term ${append.term}${at(step)} without entry ` +
+        `${node} became the leader of term ${append.term}${at(step)} ${lack} entry ` +
         `${index}, ${formatCommand(missing.command)}, which ${missing.node} had applied` +
         `${at(missing.step)}.`
       ),

@@ -68,7 +68,7 @@ class LeaderRetries implements Monitor {
       return {
         message:
           `${leader}, the leader of term ${term}, first sent entry ${index} at step ${step}. ` +
-          `All faults ended at step ${healedStep}, but ${formatMs(withinMs)} later ` +
+          `There were no faults after step ${healedStep}, but ${formatMs(withinMs)} later ` +
           `${joinNames(lackingNodes)} had not applied it.`,
         steps: [step, healedStep],
         nodes: [leader!, ...lackingNodes],

@@ -41,7 +41,7 @@ class LeaderStays implements Monitor {
     const time = formatMs(this.afterMs);
     return {
       message:
-        `All faults ended at step ${startStep}, but more than ${time} later there ${electionsText}.`,
+        `There were no faults after step ${startStep}, but more than ${time} later there ${electionsText}.`,
       steps: [startStep],
       nodes: [node],
       label: "elections go on",

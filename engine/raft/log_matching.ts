@@ -68,7 +68,7 @@ class LogMatching implements Monitor {
               `${at(earlierEntry.step)} and ${formatCommand(text)} in ${node}'s log${at(step)}`;
         return {
           ...describeInTime((at) =>
-            `Two logs differ in entry ${index} of term ${term}: ${describeDifference(at)}.`
+            `Entry ${index} of term ${term} has two versions: ${describeDifference(at)}.`
           ),
           steps: [earlierEntry.step, step],
           nodes: [earlierEntry.node, node],

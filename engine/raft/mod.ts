@@ -36,6 +36,7 @@ export { EndlessRefusal } from "./endless_refusal.ts";
 export { FairTime } from "./fair_time.ts";
 export { type FollowerAspect, followerLog } from "./follower_log.ts";
 export { type Heir, inheritChecks, type ScriptedRun } from "./inherit_checks.ts";
+export { LastCrashes } from "./last_crashes.ts";
 export { joinNames } from "./leader_authority.ts";
 export { leaderReplies } from "./leader_replies.ts";
 export { leaderRetries } from "./leader_retries.ts";

@@ -13,7 +13,7 @@ export function oneVotePerTerm(adapter: RaftAdapter): Monitor {
 }
 
 class OneVotePerTerm implements Monitor {
-  readonly observedKinds = selectKinds("crash", "send", "deliver");
+  readonly observedKinds = selectKinds("crash", "write", "send", "deliver");
   /** By term and voter: the candidate that got the vote, and when. */
   readonly votes = new Map<number, Map<string, { candidate: string; step: number }>>();
   readonly crashes = new LastCrashes();

@@ -334,7 +334,7 @@ Deno.test("raftProgress() expects every node to apply one of the late commands, 
   assert.equal(watch(goesOn("applied everywhere"), [...asked, ...applied]), undefined);
   assert.equal(
     watch(goesOn("applied everywhere"), [...asked, applied[0]])?.message,
-    "All faults ended at step 3. After 1 second (long enough), clients sent a command to each of " +
+    "There were no faults after step 3. After 1 second (long enough), clients sent a command to each of " +
       "n1 and n2. Another 500 ms later, n2 had not applied a command that n1 had.",
   );
   assert.ok(watch(goesOn("answered"), [...asked, ...applied]));
@@ -408,7 +408,7 @@ Deno.test("raftProgress() keeps a command's deadline while further commands arri
   assert.equal(judge(1_500), undefined);
   assert.equal(
     judge(1_501),
-    "All faults ended at step 1. The cluster had 1 second to recover. At step 3, a client sent n1 " +
+    "There were no faults after step 1. The cluster had 1 second to recover. At step 3, a client sent n1 " +
       'the command "do a" (a). Another 500 ms later, n2 had not applied it, although n1 had.',
   );
 });
@@ -435,8 +435,8 @@ Deno.test("raftProgress() reports a rejection that repeats forever", () => {
 
   assert.equal(
     watch(goesOn("applied everywhere"), [healed, ...often(REFUSALS_MAX)])?.message,
-    "All faults ended at step 1. After that, in term 1, n2 sent n1 500 AppendEntries with " +
-      "prevLogIndex 5, and n1 refused them all: n2 must try an earlier index after each refusal.",
+    "There were no faults after step 1. But in term 1, n2 sent n1 500 AppendEntries with " +
+      "prevLogIndex 5, and n1 refused them all.",
   );
   for (const seen of [often(REFUSALS_MAX - 1), [...often(REFUSALS_MAX - 1), ...refused(4)]]) {
     assert.equal(watch(goesOn("applied everywhere"), [healed, ...seen]), undefined);
@@ -496,7 +496,7 @@ Deno.test("leaderStays() counts elections that start long after the last fault",
   assert.equal(judge(stands(1, 0), settles(4_000, 5_000), stands(2, 6_999)), undefined);
   assert.equal(
     judge(settles(4_000, 5_000), stands(2, 7_000), stands(2, 7_000)),
-    "All faults ended at step 1, but more than 2 seconds later there was another election. n1 started it in term 2.",
+    "There were no faults after step 1, but more than 2 seconds later there was another election. n1 started it in term 2.",
   );
 });
 

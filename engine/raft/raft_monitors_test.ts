@@ -158,7 +158,7 @@ Deno.test("termMonotone() expects a node without a leader to adopt the term of a
   assert.equal(
     judge(50)?.message,
     "At step 2, n3 asked n1 for its vote in term 9, and n1 replied to n3 with term 1: a node " +
-      "adopts a higher term even if it refuses its vote.",
+      "adopts a higher term whether or not it grants its vote.",
   );
 });
 
@@ -497,7 +497,7 @@ Deno.test("commitByMajority() requires a majority, and an entry of the leader's 
 
   assert.match(
     watch(monitor(), [sends("n1", "n2", old), applies("n1", 1, "a")])!.message,
-    /before a majority of 3 nodes had it: in term 2, no follower had accepted it/,
+    /but in term 2, no follower had accepted it/,
   );
   assert.match(
     watch(monitor(), [...exchange(old), applies("n1", 1, "a")])!.message,

@@ -169,7 +169,9 @@ class RaftProgress implements Monitor {
     observation: Extract<Observation, { kind: "send" | "deliver" }>,
   ): Violation | undefined {
     const raftMessage = readRaft(RAFT_ADAPTER, observation.message);
-    if (raftMessage?.kind === "vote request") this.electionTerms.add(raftMessage.term);
+    if (raftMessage?.kind === "vote request" && observation.kind === "send") {
+      this.electionTerms.add(raftMessage.term);
+    }
     if (raftMessage?.kind === "append" && observation.kind === "send") {
       this.leader = node;
       for (const { command } of raftMessage.entries) this.recordEntry(command, timeMs);
@@ -179,7 +181,7 @@ class RaftProgress implements Monitor {
     if (words === undefined) return;
     const { startStep } = this.fairTime;
     return {
-      message: `All faults ended at step ${startStep}. After that, ${words}.`,
+      message: `There were no faults after step ${startStep}. But ${words}.`,
       steps: [startStep],
       nodes: this.endlessRefusal.listNodes(node),
       label: "refused again and again",
@@ -189,18 +191,16 @@ class RaftProgress implements Monitor {
 
   private describeElections(): string {
     const { size } = this.electionTerms;
-    return size < ELECTIONS_SHOWN_MIN
-      ? ""
-      : ` Since the faults ended, there were ${size} elections.`;
+    return size < ELECTIONS_SHOWN_MIN ? "" : ` In all, there were ${size} elections.`;
   }
 
   private report(sentText: string, problem: Problem, steps: readonly number[] = []): Violation {
     const { nodes, withinMs, down = [] } = this.options;
     const { startStep } = this.fairTime;
     return {
-      message: `All faults ended at step ${startStep}. ${sentText}. Another ` +
+      message: `There were no faults after step ${startStep}. ${sentText}. Another ` +
         `${formatMs(withinMs)} later, ${problem.words}.${this.describeElections()}` +
-        (down.length === 0 ? "" : ` All the time, ${joinNames(down)} sent no messages.`),
+        (down.length === 0 ? "" : ` All that time, ${joinNames(down)} sent no messages.`),
       steps: [startStep, ...steps],
       nodes: [...nodes, ...down],
       label: problem.label,

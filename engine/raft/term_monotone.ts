@@ -53,7 +53,7 @@ interface OpenRequest {
 }
 
 class TermMonotone implements Monitor {
-  readonly observedKinds = selectKinds("start", "crash", "send", "deliver");
+  readonly observedKinds = selectKinds("start", "crash", "write", "send", "deliver");
   /** The highest term that each node has sent. */
   readonly sent = new Map<NodeId, SentTerm>();
   /** The highest term that each node has received since it started. */
@@ -147,6 +147,8 @@ class TermMonotone implements Monitor {
         };
       }
     }
+    // The term has survived the crash, so that cannot explain a lower one later.
+    if (sent?.term === term) this.crashes.crashes.delete(node);
     if (sent === undefined || sent.term < term) this.sent.set(node, { term, step });
   }
 }
@@ -186,6 +188,6 @@ function describeIgnoredTerm(
     : `and at step ${step}, ${node} still ${actionText}`;
   return isRequest
     ? `At step ${received.step}, ${from} asked ${node} for its vote in term ${received.term}, ` +
-      `${reactionText}: a node adopts a higher term even if it refuses its vote.`
+      `${reactionText}: a node adopts a higher term whether or not it grants its vote.`
     : `At step ${received.step}, ${node} received term ${received.term} from ${from}, ${reactionText}.`;
 }

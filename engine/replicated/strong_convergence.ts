@@ -40,7 +40,7 @@ class ConvergenceMonitor<Body> implements Monitor {
       ? "it only restarted"
       : "no new update came";
     const message = earlierRead.node === read.node
-      ? `${read.node} shows ${then} at step ${earlierRead.step} and ${now} at step ${read.step}, ` +
+      ? `${read.node} shows ${then} at step ${earlierRead.step}, but ${now} at step ${read.step}, ` +
         `although ${reasonText} in between.`
       : `${earlierRead.node} (step ${earlierRead.step}) and ${read.node} (step ${read.step}) have seen ` +
         `${updatesText}, but ${earlierRead.node} shows ${then} and ${read.node} shows ${now}.`;

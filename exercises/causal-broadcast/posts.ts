@@ -178,7 +178,7 @@ class DeliveryLog implements TaskLog {
       const postText = lackingNode === node
         ? `its own post ${post.id}`
         : `${post.id}, a post of ${node}`;
-      const words = `${lackingNode} never delivered ${postText} (step ${step})`;
+      const words = `${lackingNode} still had not delivered ${postText} (step ${step})`;
       return {
         words,
         step,

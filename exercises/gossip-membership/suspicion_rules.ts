@@ -213,7 +213,8 @@ export class Recovers implements Rule {
     for (const { node, status, incarnation } of opinions.values()) {
       if (status === "alive") continue;
       return {
-        message: `All faults ended at step ${settled.step}. More than ${formatMs(recovery.ms)} ` +
+        message:
+          `There were no faults after step ${settled.step}. More than ${formatMs(recovery.ms)} ` +
           `later, ${id} considered ${node} ${status} at incarnation ${incarnation}.`,
         steps: [settled.step],
         nodes: [id, node],

@@ -1,4 +1,4 @@
-import { assertMethods, type Data, type NodeId } from "@/engine/mod.ts";
+import { assertMethods, type Data, formatValue, type NodeId } from "@/engine/mod.ts";
 import {
   type DataType,
   describeUpdates,
@@ -51,10 +51,10 @@ export const register: DataType<Write> = {
   },
   // Accept null instead of undefined.
   read: (replica) => (replica as Register).get() ?? null,
-  show: formatValue,
+  show: formatText,
   tell: ({ set, now, times }) => {
-    if (times !== undefined) return `${times} writes of ${formatValue(set)} at ${now} ms`;
-    return set === null ? `delete at ${now} ms` : `${formatValue(set)} at ${now} ms`;
+    if (times !== undefined) return `${times} writes of ${formatText(set)} at ${now} ms`;
+    return set === null ? `delete at ${now} ms` : `${formatText(set)} at ${now} ms`;
   },
   probes: [{ set: "probe", now: 5_000 }, { set: null, now: 6_000 }],
 };
@@ -69,7 +69,7 @@ export const newestWins: Spec<Write> = (shown, known) => {
   const { node, step, value } = shown;
   const newestWrites = findNewestWrites(known);
   if (isValueOfWrite(value, newestWrites)) return;
-  const showsText = `At step ${step}, ${node} shows ${formatValue(value)}`;
+  const showsText = `At step ${step}, ${node} shows ${formatText(value)}`;
   if (known.length === 0) {
     return violationAbout(`${showsText}, although no write has reached it yet.`, [shown]);
   }
@@ -116,8 +116,8 @@ export const laterTimestampWins: Spec<Write> = (shown, known) => {
   const winner = newestWrites.find((write) => isLater(write, loser))!;
   const writesText = describeUpdates([loser, winner], register.tell, shown.node);
   const message =
-    `At step ${shown.step}, ${shown.node} shows ${formatValue(shown.value)} instead of ` +
-    `${formatValue(winner.body.set)}. These writes are concurrent, and the later one should win: ` +
+    `At step ${shown.step}, ${shown.node} shows ${formatText(shown.value)} instead of ` +
+    `${formatText(winner.body.set)}. These writes are concurrent, and the later one should win: ` +
     `${writesText}.`;
   return violationAbout(message, [loser, winner, shown]);
 };
@@ -173,10 +173,10 @@ const findLatestTimestamps = shareResult((known: Writes): ReadonlyMap<string, nu
 /** Number of characters that a message shows of each end of a long text. */
 const END_LENGTH = 15;
 
-function formatValue(value: Data): string {
+function formatText(value: Data): string {
   if (value === null) return "nothing";
   if (typeof value !== "string") return `a ${typeof value}`;
-  if (value.length <= 2 * END_LENGTH) return JSON.stringify(value);
+  if (value.length <= 2 * END_LENGTH) return formatValue(JSON.stringify(value));
   const ends = `${value.slice(0, END_LENGTH)}…${value.slice(-END_LENGTH)}`;
-  return `${JSON.stringify(ends)} (${value.length} characters)`;
+  return `${formatValue(JSON.stringify(ends))} (${value.length} characters)`;
 }

@@ -217,7 +217,7 @@ function findRepeatedPut(answer: Answer, writes: Writes): Violation | undefined 
   );
   return repeated && {
     message: `${describeAnswer(answer)}, although it had confirmed ` +
-      `${describeCommand(missed!.command)} at step ${confirmation.step}. That was undone by a ` +
+      `${describeCommand(missed!.command)} at step ${confirmation.step}. After that came a ` +
       `retry of ${describeCommand(repeated.command)} at step ${repeated.lastAskedStep}.`,
     steps: listSteps(confirmation.step, repeated.lastAskedStep, answer.step),
     nodes: [answer.node],

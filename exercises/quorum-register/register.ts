@@ -270,7 +270,7 @@ class CommandLog implements TaskLog {
     if (firstOpen === undefined) return;
     const { node, request, step } = firstOpen;
     const requestText = request.op === "read" ? "read" : `write of ${quote(request.value)}`;
-    const words = `${node} never answered the ${requestText} of step ${step}`;
-    return { words, step, nodes: [node], label: `${request.op} never answered`, node };
+    const words = `${node} still had not answered the ${requestText} of step ${step}`;
+    return { words, step, nodes: [node], label: `${request.op} still had not answered`, node };
   }
 }

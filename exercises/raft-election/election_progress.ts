@@ -62,21 +62,14 @@ class ElectionProgress implements Monitor {
 
   private createViolation(): Violation {
     return {
-      message: `${this.describeStart()} ${formatMs(progressMsMax)} (${progressWords}), the nodes ` +
+      message: `There were no faults after step ${this.settledStep}, but in the next ` +
+        `${formatMs(progressMsMax)} (${progressWords}), the nodes ` +
         `did not agree on a leader: ${this.describeDisagreement()}.${this.describeJumps()}`,
       steps: [...this.clockJumpSteps.values(), this.settledStep],
       nodes: this.scenario.nodes,
-      otherSteps: this.settledStep <= 1 ? [1] : [],
       label: "no agreement on a leader",
       idleNodes: [],
     };
-  }
-
-  private describeStart(): string {
-    // If the faults end at the first step, there never were any.
-    return this.settledStep <= 1
-      ? "There were no faults from step 1 on, but in the next"
-      : `All faults ended at step ${this.settledStep}, but in the next`;
   }
 
   private describeJumps(): string {
@@ -102,7 +95,7 @@ class ElectionProgress implements Monitor {
         joinNames(uninformed)
       } received no AppendEntries from it`;
     }
-    if (elections.size === 0) return `${joinNames(learnerNodes)} sent no RequestVote`;
+    if (elections.size === 0) return `${joinNames(learnerNodes)} sent no valid RequestVote`;
     const electionCounts = learnerNodes.map((node) => {
       const { times, term } = elections.get(node) ?? { times: 0, term: 0 };
       if (times === 0) return `${node} started no election`;

@@ -117,7 +117,7 @@ class ExpectedVotes implements Monitor {
     if (voteInOtherTerm === undefined) {
       const message = `${
         describeVoteRequest(expectedVote)
-      } Within ${answerMsMax} ms, n1 sent no vote.`;
+      } Within ${answerMsMax} ms, n1 sent no valid vote.`;
       return {
         message,
         steps: [step],

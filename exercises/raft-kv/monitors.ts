@@ -368,7 +368,8 @@ class EveryCommandAnswered implements Monitor {
       if (!this.aliveNodes.every((node) => nodes.has(node))) continue;
       if (this.fairTime.countFairMs(sentMs) < ANSWERED_WITHIN_MS) continue;
       return {
-        message: `All faults ended at step ${startStep}. After ${formatMs(sentMs - startMs)}, ` +
+        message:
+          `There were no faults after step ${startStep}. After ${formatMs(sentMs - startMs)}, ` +
           `a client sent ${describeCommand(command)} to each of ` +
           `${joinNames(this.aliveNodes)}, and got no answer within ` +
           `${formatMs(ANSWERED_WITHIN_MS)}.`,

@@ -15,6 +15,7 @@ import {
   DONE_WITHIN_MS,
   EndlessRefusal,
   joinNames,
+  LastCrashes,
   RAFT_ADAPTER,
   RAFT_TIMING,
   raftMessageShape,
@@ -253,7 +254,7 @@ class ConfirmedEntriesKept implements Monitor {
   /** Index of the last entry that n1 knows to be committed. */
   committedIndex = 0;
   committedStep = 0;
-  crashStep = 0;
+  readonly crashes = new LastCrashes();
   /** Index of the last entry that n1 has ever applied. */
   appliedIndex = 0;
   /** The message that n1 has not answered yet. */
@@ -266,8 +267,8 @@ class ConfirmedEntriesKept implements Monitor {
     this.machines.record(moment, observation);
     if (node !== LEARNER_NODE_ID) return;
     this.appliedIndex = Math.max(this.appliedIndex, this.machines.of(LEARNER_NODE_ID).index);
+    this.crashes.observe(moment, observation);
     if (observation.kind === "crash") {
-      this.crashStep = step;
       this.committedIndex = 0;
       this.unansweredMessage = undefined;
     }
@@ -340,16 +341,15 @@ class ConfirmedEntriesKept implements Monitor {
     this.unansweredMessage = undefined;
     // The refusal is fine if n1 has applied later entries: it may have deleted this one.
     if (previous === 0 || previous !== this.confirmedIndex || this.appliedIndex > previous) return;
-    const crashText = this.crashStep >= this.confirmedStep
-      ? `, and crashed at step ${this.crashStep}`
-      : "";
+    const crash = this.crashes.describeCrashSince(LEARNER_NODE_ID, this.confirmedStep);
+    const crashText = crash === undefined ? "" : `, and ${crash}`;
     return {
       message:
         `${LEARNER_NODE_ID} refused the entries after entry ${previous} at step ${step}, as if it ` +
         `lacked that entry. But it had confirmed it at step ${this.confirmedStep}${crashText}.`,
       steps: [this.confirmedStep, step],
       nodes: [LEARNER_NODE_ID],
-      otherSteps: crashText === "" ? [] : [this.crashStep],
+      otherSteps: crashText === "" ? [] : this.crashes.listLastStep(LEARNER_NODE_ID),
     };
   }
 }
@@ -396,7 +396,7 @@ class RecoveryAfterFaults implements Monitor {
     if (this.healedStep < 0) return;
     const refusalText = this.endlessRefusal.observe(node, observation);
     if (refusalText !== undefined) {
-      const message = `All faults ended at step ${this.healedStep}. After that, ${refusalText}.`;
+      const message = `There were no faults after step ${this.healedStep}. But ${refusalText}.`;
       return { message, steps: [this.healedStep], nodes: this.endlessRefusal.listNodes(node) };
     }
     if (observation.kind === "send") this.recordSnapshot(observation.to, observation.message);
@@ -415,7 +415,8 @@ class RecoveryAfterFaults implements Monitor {
     const lackingText = this.describeLacking();
     if (lackingText === undefined) return;
     return {
-      message: `All faults ended at step ${this.healedStep}. After ${formatMs(RECOVERY_MS)} ` +
+      message:
+        `There were no faults after step ${this.healedStep}. After ${formatMs(RECOVERY_MS)} ` +
         `(${RAFT_TIMING.progressWords}), clients sent a command to each of ${joinNames(nodes)}. ` +
         `Another ${formatMs(DONE_WITHIN_MS)} later, ${lackingText}.`,
       steps: [this.healedStep],
@@ -427,7 +428,7 @@ class RecoveryAfterFaults implements Monitor {
 
   private describeLacking(): string | undefined {
     const last = this.lastIndex();
-    if (last <= this.indexBeforeCommands) return "no node had applied any of them";
+    if (last <= this.indexBeforeCommands) return `no state machine included entry ${last + 1}`;
     const behind = this.nodes.find((node) => this.machines.of(node).index < last);
     if (behind === undefined) return undefined;
     const ahead = this.nodes.find((node) => this.machines.of(node).index === last);
@@ -445,9 +446,9 @@ class RecoveryAfterFaults implements Monitor {
 
   private describeSnapshots(node: NodeId): string {
     const sent = this.sentSnapshots.get(node);
-    if (sent === undefined) return `. Since the faults ended, nobody had sent ${node} a snapshot`;
+    if (sent === undefined) return `. In that time, nobody had sent ${node} a snapshot`;
     const { count, message: { lastIncludedIndex, lastIncludedTerm } } = sent;
-    return `. Since the faults ended, ${node} had been sent ` +
+    return `. In that time, ${node} had been sent ` +
       `${count === 1 ? "one snapshot, which ended" : `${count} snapshots. The last one ended`} ` +
       `with entry ${lastIncludedIndex} of term ${lastIncludedTerm}`;
   }

@@ -116,7 +116,8 @@ class ShortLogs implements Monitor {
     const spareCount = this.countSinceSnapshot(node) <= APPLIED_COMMANDS_MAX ? 1 : 0;
     if (commands.length <= APPLIED_COMMANDS_MAX + spareCount) return;
     return {
-      message: `All faults ended at step ${this.healedStep}. But ${formatMs(DONE_WITHIN_MS)} ` +
+      message:
+        `There were no faults after step ${this.healedStep}. But ${formatMs(DONE_WITHIN_MS)} ` +
         `after the last command, ${node} still had ${commands.length} applied commands ${place}, ` +
         `such as "${commands[0]}".`,
       steps: [this.healedStep],

@@ -209,8 +209,8 @@ class OrderLog implements TaskLog {
       const isCharged = this.chargedNumbers.has(number);
       if (this.goal === "charged" ? isCharged : !isCharged || this.confirmedIds.has(id)) continue;
       const fault = isCharged
-        ? `${shop} never told the customer that ${BANK_ID} has charged`
-        : `${BANK_ID} never charged`;
+        ? `${shop} still had not told the customer that ${BANK_ID} has charged`
+        : `${BANK_ID} still had not charged`;
       return {
         words: `${fault} order ${number}, which ${shop} had accepted at step ${step}`,
         step,

@@ -170,7 +170,7 @@ function reportLoss({ group, step, value: command }: Event<Command>, removal: Sa
       "In the end, no group has that key in its fields, or gets it back by replaying its log.",
     steps: sortSteps(step, removal.step),
     nodes: [group, removal.group],
-    label: "deletes the data",
+    label: "data deleted",
     idleNodes: [],
   };
 }

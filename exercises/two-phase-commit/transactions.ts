@@ -180,7 +180,7 @@ class EveryoneCanCommit implements Monitor {
         continue;
       }
       const reason = answer === undefined
-        ? `${participant} had not been asked whether it can`
+        ? `${participant} had not called canCommit for it`
         : `${participant} had said at step ${answer.step} that it cannot`;
       return {
         message: `At step ${step}, ${node} committed ${id}, although ${reason}.`,

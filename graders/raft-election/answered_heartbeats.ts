@@ -57,7 +57,7 @@ class AnsweredHeartbeats implements Monitor {
     if (success || this.mayRefuse || unanswered === undefined) return;
     return {
       message: `At step ${step}, n1 answered ${unanswered.from}'s AppendEntries of term ` +
-        `${this.term} with success false, although it was in that term itself.`,
+        `${this.term} with success false, although it knew of no later term.`,
       steps: [step],
       nodes: ["n1", unanswered.from],
     };
@@ -74,7 +74,7 @@ class AnsweredHeartbeats implements Monitor {
     if (this.fairTime.countFairMs(ms, timeMs) <= answerMsMax) return;
     return {
       message: `At step ${step}, n1 received AppendEntries from ${from}, the leader of term ` +
-        `${this.term}. Within ${answerMsMax} ms, it sent no AppendEntriesReply.`,
+        `${this.term}. Within ${answerMsMax} ms, it sent no valid AppendEntriesReply.`,
       steps: [step],
       nodes: ["n1", from],
       label: "no reply follows",

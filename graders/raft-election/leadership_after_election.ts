@@ -120,7 +120,7 @@ class LeadershipAfterElection implements Monitor {
       `At step ${step}, n1 had the votes of ${votes} in term ${this.term}, a majority of ` +
       `${this.scenario.nodes.length} nodes`;
     const nodes = ["n1", ...this.voters, ...silent];
-    const missingText = `no AppendEntries to ${joinNames([...silent])}`;
+    const missingText = `no valid AppendEntries to ${joinNames([...silent])}`;
     if (nextElection === undefined) {
       const message = `${electedText}. In the next ${this.waitMsMax} ms, it sent ${missingText}.`;
       return { message, steps: [step], nodes, label: "no heartbeat follows", idleNodes: ["n1"] };

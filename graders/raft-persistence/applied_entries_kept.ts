@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { RAFT_ADAPTER, readRaft } from "@/engine/raft/mod.ts";
+import { LastCrashes, RAFT_ADAPTER, readRaft } from "@/engine/raft/mod.ts";
 
 interface AppliedEntry {
   readonly index: number;
@@ -16,7 +16,11 @@ export class AppliedEntriesKept implements Monitor {
   /** By node: the highest entry that it has applied. */
   readonly applied = new Map<NodeId, AppliedEntry>();
 
-  observe({ node, step }: Moment, observation: Observation): Violation | undefined {
+  readonly crashes = new LastCrashes();
+
+  observe(moment: Moment, observation: Observation): Violation | undefined {
+    const { node, step } = moment;
+    this.crashes.observe(moment, observation);
     const entry = this.applied.get(node);
     if (observation.kind === "apply" && observation.index > (entry?.index ?? 0)) {
       this.applied.set(node, { index: observation.index, step });
@@ -25,11 +29,11 @@ export class AppliedEntriesKept implements Monitor {
     if (observation.kind !== "send" || entry?.crashStep === undefined) return;
     const message = readRaft(RAFT_ADAPTER, observation.message);
     if (message?.kind !== "vote request" || (message.lastIndex ?? Infinity) >= entry.index) return;
+    const crash = this.crashes.describeCrashSince(node, entry.step);
     return {
       message:
-        `${node} applied entry ${entry.index} at step ${entry.step}, and lost power at step ` +
-        `${entry.crashStep}. At step ${step}, it asked for votes with lastLogIndex ` +
-        `${message.lastIndex}: the entry is gone.`,
+        `${node} applied entry ${entry.index} at step ${entry.step}, and ${crash}. At step ${step}, ` +
+        `it asked for votes with lastLogIndex ${message.lastIndex}, as if the entry were gone.`,
       steps: [...new Set([entry.step, entry.crashStep, step])],
       nodes: [node],
     };

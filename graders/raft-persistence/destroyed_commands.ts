@@ -82,7 +82,7 @@ class DestroyedCommand implements Monitor {
     const [first, second] = crashSteps.values();
     return {
       message: `${answer.node} told a client at step ${answer.step} that command ` +
-        `${this.commandId} is done. The nodes lost power at step ${first} and step ${second}. ` +
+        `${this.commandId} is done. The nodes crashed at step ${first} and step ${second}. ` +
         "Neither applied the command again, and neither has it on its disk.",
       steps: [answer.step, first, second],
       nodes: [...crashSteps.keys()],

@@ -33,7 +33,8 @@ interface Load {
 
 const scriptCommand = (node: NodeId, body: Data) => `command ${node} ${JSON.stringify(body)}\n`;
 
-const COMMANDS_TO_ALL = nodes.map((node) => scriptCommand(node, `asked of ${node}`)).join("");
+const COMMANDS_TO_ALL = nodes.map((node, index) => scriptCommand(node, `book seat ${index + 1}B`))
+  .join("");
 
 /** Returns script lines in which time passes while commands keep arriving. */
 function scriptLoad(verb: "run" | "settle", { to, everyMs, forMs, lastLines = "" }: Load): string {
