@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { RunStory } from "@/components/story/RunStory.tsx";
-import { describeStall } from "@/explanations/story/describe_stall.ts";
+import { tellStory } from "@/explanations/story/tell_story.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
 import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
@@ -75,13 +75,12 @@ Deno.test("a failure of progress has the loop, and the state and lines of the id
   assert.deepEqual(stall!.nodes[0].handlers.map(({ lines }) => lines.at(-1)), [5, 10]);
 });
 
-Deno.test("learners read who ignored whom, in which state, and in which lines", () => {
+Deno.test("learners read who ignored whom, and in which lines", () => {
   assert.match(
-    describeStall(failure.counterexample!)!.summary.map(formatSentence).join(" "),
-    new RegExp(
-      "Worker n3 sent `acquire` to Lock n1 \\d+ times\\..* Lock n1 restarted at step \\d+\\. " +
-        'In the end, Lock n1 holds `holder: "n3"`, and has no timer\\.$',
+    tellStory(failure.counterexample!).rows.map(({ sentence }) => formatSentence(sentence)).join(
+      "\n",
     ),
+    /n3 sends \d+ identical requests for the lock to n1.*\n.* no timer set at n1$/,
   );
   assert.match(
     formatFailure(failure, { hasColor: false, isUnfolded: true }),

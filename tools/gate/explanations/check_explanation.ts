@@ -5,11 +5,13 @@ import type { CheckResult, TraceEvent } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import { findFalseClaims, typeOf } from "./check_sentences.ts";
 import { type RawRun, recordRawRun } from "./raw_run.ts";
+import { checkStory, type StoryText } from "./story/check_story.ts";
 
 /** A failure as a learner sees it. */
 export interface Presentation {
   readonly message: string;
   readonly firstNaN: string;
+  readonly story: StoryText;
   readonly startStep: number;
   /** The node of that step, unless it is down. */
   readonly state?: { readonly node: string; readonly fields: object };
@@ -44,6 +46,7 @@ export function checkExplanation(failure: ExplainedFailure): Record<string, stri
     "says something false": check.name === "no-exception"
       ? []
       : findFalseClaims(shown.message, run, readme),
+    "tells a false story": checkStory(shown.story, run, counterexample.trace),
     "lets two numbers collide": [shown.message, shown.firstNaN]
       .flatMap((paragraph) => paragraph.match(/\S*\d[.!?] \d\S*/g) ?? []),
     "folds away": findFoldedSteps(shown, run, namedSteps),

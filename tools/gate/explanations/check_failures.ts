@@ -28,7 +28,8 @@ export async function checkFailures(
   return complaints;
 }
 
-async function checkFailure(failed: FailedProgram): Promise<string[]> {
+/** Returns a complaint for each rule that one explanation breaks. */
+export async function checkFailure(failed: FailedProgram): Promise<string[]> {
   const { suite, check, program: { slug, path, language } } = failed;
   const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
   const solution = createGuest(source, suite.exports);

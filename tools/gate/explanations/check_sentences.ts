@@ -1,5 +1,28 @@
 /** Reads the text of an explanation, and compares each claim with the raw run. */
+import { type Claim, listFalseClaims, readMs } from "./claims/claim.ts";
+import { CRASH_CLAIMS } from "./claims/crashes.ts";
+import { GOSSIP_CLAIMS } from "./claims/gossip.ts";
+import { JUDGE_CLAIMS } from "./claims/judges.ts";
+import { PAXOS_CLAIMS } from "./claims/paxos.ts";
+import { ELECTION_CLAIMS } from "./claims/raft_elections.ts";
+import { LOG_CLAIMS } from "./claims/raft_logs.ts";
+import { REPLICA_CLAIMS } from "./claims/replicas.ts";
+import { SERVICE_CLAIMS } from "./claims/services.ts";
+import { STORE_CLAIMS } from "./claims/stores.ts";
+import type { Facts } from "./facts.ts";
 import type { RawRun } from "./raw_run.ts";
+
+export const CLAIMS: readonly Claim[] = [
+  ...CRASH_CLAIMS,
+  ...ELECTION_CLAIMS,
+  ...GOSSIP_CLAIMS,
+  ...JUDGE_CLAIMS,
+  ...LOG_CLAIMS,
+  ...PAXOS_CLAIMS,
+  ...REPLICA_CLAIMS,
+  ...SERVICE_CLAIMS,
+  ...STORE_CLAIMS,
+];
 
 /** Returns the claims of a check's message that the run or the README does not back. */
 export function findFalseClaims(message: string, run: RawRun, readme: string): string[] {
@@ -24,17 +47,15 @@ export function findFalseClaims(message: string, run: RawRun, readme: string): s
         limits.some((limit) => isMeasured(limit - ms))
       : ms <= world.nowMs;
   return [
+    ...listFalseClaims(CLAIMS, message, selectUntilDeadline(message, run.facts)),
+    ...findLookalikes(message),
     ...find(/\bsteps? (\d+)/g, (step) => +step <= events.length),
     ...find(
       /\bAt step (\d+), (n\d+)\b/g,
       (step, node) =>
-        +step === 0 || [events[+step - 1].node, events[+step - 1].from].includes(node),
+        +step === 0 || [events[+step - 1]?.node, events[+step - 1]?.from].includes(node),
     ),
-    ...find(
-      /\bcrashed (?:at|in the middle of) step (\d+)/g,
-      (step) => events[+step - 1].kind === "crash" || events[+step - 1].torn === true,
-    ),
-    ...find(/(?:All faults ended at|no faults after) step (\d+)/g, (step) => isFaultless(step)),
+    ...find(/no faults after step (\d+)/g, (step) => isFaultless(step)),
     ...find(/no faults for (\d+) ms after step (\d+)/g, (ms, step) => isFaultless(step, +ms)),
     ...find(
       new RegExp(`(for (?:more than )?|the next |)(${DURATION.source})`, "gi"),
@@ -47,12 +68,18 @@ export function findFalseClaims(message: string, run: RawRun, readme: string): s
   ];
 }
 
-const DURATION = /\b\d[\d,.]*\s(?:ms|seconds?|minutes?|s)\b/g;
-
-function readMs(duration: string): number {
-  const unitMs = /ms$/.test(duration) ? 1 : /minute/.test(duration) ? 60_000 : 1_000;
-  return parseFloat(duration.replaceAll(",", "")) * unitMs;
+/** A message that ends with a deadline says nothing about the time after it. */
+function selectUntilDeadline(message: string, facts: Facts): Facts {
+  const [, ms, step] = /(\d+) ms after step (\d+)(?:, although .*)?\.$/.exec(message) ?? [];
+  return step === undefined ? facts : facts.until(facts.timeOf(+step) + +ms);
 }
+
+/** Returns the quoted texts that look like another text, such as an "a" with a combining accent. */
+function findLookalikes(message: string): string[] {
+  return message.match(/"[^"]*"/g)?.filter((text) => text !== text.normalize()) ?? [];
+}
+
+const DURATION = /\b\d[\d,.]*\s(?:ms|seconds?|minutes?|s)\b/g;
 
 const TYPE_FIELDS = ["type", "kind", "op"];
 

@@ -4,13 +4,17 @@ import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
 import type { Suite } from "@/engine/suite.ts";
-import type { CheckResult } from "@/engine/types.ts";
+import type { CheckResult, TraceEvent } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
+import type { Story, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { computeClusterState } from "@/islands/trace_viewer/cluster_state.ts";
 import { selectProgramState } from "@/islands/trace_viewer/select_program_state.ts";
+import { getLanguage, locateFiles } from "@/languages/languages.ts";
+import { translateResult } from "@/languages/translate_result.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import type { Presentation } from "./check_explanation.ts";
+import type { StoryText } from "./story/check_story.ts";
 
 /** A wrong program with a check that it has failed. */
 export interface FailedProgram {
@@ -20,9 +24,12 @@ export interface FailedProgram {
   readonly check: CheckResult;
 }
 
-export function presentFailure({ suite, guest, check }: FailedProgram): Presentation {
+export function presentFailure({ suite, guest, check, program }: FailedProgram): Presentation {
   const counterexample = check.counterexample!;
-  const { rows, startStep } = tellStory(counterexample);
+  const language = getLanguage(program.language);
+  const api = Deno.readTextFileSync(locateFiles(program.slug, language).api);
+  const story = tellStory(translateResult(counterexample, language, api));
+  const { rows, startStep } = story;
   const claim = { ...counterexample, schedule: [] };
   const { start } = replayCounterexample({ suite, guest, seed: claim.seed, claim })!;
   const state = computeClusterState(counterexample, startStep, start);
@@ -32,11 +39,24 @@ export function presentFailure({ suite, guest, check }: FailedProgram): Presenta
   return {
     message: describeFailure(check),
     firstNaN: formatSentence(describeFirstNaN(counterexample)),
+    story: writeOutStory(story, counterexample.trace.events),
     startStep,
     stepCount: counterexample.trace.events.length,
     shownSteps: rows.flatMap((row) => row.kind === "step" ? row.step : []),
     state: current?.isRunning
       ? { node: current.id, fields: Object.fromEntries(selectProgramState(current).fields) }
       : undefined,
+  };
+}
+
+function writeOutStory({ cast, rows, tellStep }: Story, events: readonly TraceEvent[]): StoryText {
+  const writeOut = <Row extends StoryRow>(row: Row) => ({
+    ...row,
+    text: formatSentence(row.sentence),
+  });
+  return {
+    cast: formatSentence(cast),
+    rows: rows.map(writeOut),
+    steps: events.map(({ step }) => writeOut(tellStep(step))),
   };
 }

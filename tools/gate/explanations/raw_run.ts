@@ -3,12 +3,13 @@ import { findPlan } from "@/engine/counterexamples/find_plan.ts";
 import { replay } from "@/engine/counterexamples/replay.ts";
 import { createWorld } from "@/engine/schedulers/run_scenario.ts";
 import { type Scenario, scenarioOfRun, type Suite } from "@/engine/suite.ts";
-import type { Counterexample, Effect, TraceEvent, Violation } from "@/engine/types.ts";
+import type { Counterexample, Effect, Monitor, TraceEvent, Violation } from "@/engine/types.ts";
 import { instantiateForNode } from "@/engine/world/fresh_instance.ts";
 import { callGuest, type Exports, type Guest } from "@/engine/world/guest.ts";
 import { Recorder } from "@/engine/world/recorder.ts";
 import { toJson } from "@/engine/world/to_json.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import { type Fact, Facts } from "./facts.ts";
 
 export interface RawMessage {
   readonly from: string;
@@ -23,13 +24,13 @@ export interface RawMessage {
 export interface RawRun {
   readonly events: readonly TraceEvent[];
   readonly messages: readonly RawMessage[];
+  readonly facts: Facts;
   readonly world: World;
   readonly violation: Violation | undefined;
   /** The nodes that have created an object of the learner's class, or that call its functions. */
   readonly ownNodes: ReadonlySet<string>;
-  /** By node: the fields of that object after the chosen step, and at the end. */
+  /** By node: the fields of that object after the chosen step. */
   readonly fieldsAtStep: ReadonlyMap<string, unknown>;
-  readonly fieldsAtEnd: ReadonlyMap<string, unknown>;
 }
 
 class MessageRecorder extends Recorder {
@@ -113,13 +114,33 @@ export function recordRawRun(
   const recorder = new MessageRecorder(guest);
   let fieldsAtStep = new Map<string, unknown>();
   recorder.onHandled = (world) => void (world.step === step && (fieldsAtStep = readFields()));
+  const observed: Fact[] = [];
+  const observer: Monitor = {
+    observe: (moment, seen) => void observed.push({ ...moment, ...seen }),
+  };
   const monitors = check.monitor ? [check.monitor(runContext, original)] : [];
   const scenario = { ...original, spawn };
-  const world = createWorld({ runContext, scenario, seed: claim.seed, monitors, recorder });
+  const world = createWorld({
+    runContext,
+    scenario,
+    seed: claim.seed,
+    monitors,
+    observer,
+    recorder,
+  });
   replay(world, claim.schedule);
   const { events, messages } = recorder;
   const [violation] = world.violations;
-  return { events, messages, world, violation, ownNodes, fieldsAtStep, fieldsAtEnd: readFields() };
+  const facts = new Facts(observed, world.nodes);
+  return {
+    events,
+    messages,
+    facts,
+    world,
+    violation,
+    ownNodes,
+    fieldsAtStep,
+  };
 }
 
 function watchClasses(

@@ -1,0 +1,84 @@
+/** Compares the text of a story with the raw run. It uses none of the code that tells stories. */
+import type { Trace } from "@/engine/types.ts";
+import { type Claim, claim, listFalseClaims } from "../claims/claim.ts";
+import type { RawRun } from "../raw_run.ts";
+import { checkStep } from "./check_step.ts";
+import { checkEndRow, checkFold } from "./check_tallies.ts";
+import { isFault } from "./step_claims.ts";
+
+/** Maximum number of complaints about one story. A wrong word repeats in many rows. */
+const COMPLAINTS_MAX = 3;
+
+type RowText =
+  & { readonly text: string; readonly timeMs: number }
+  & (
+    | { readonly kind: "step"; readonly step: number }
+    | { readonly kind: "fold"; readonly firstStep: number; readonly lastStep: number }
+    | { readonly kind: "end" }
+  );
+
+/** A story as plain text, with its code in backticks. */
+export interface StoryText {
+  readonly cast: string;
+  readonly rows: readonly RowText[];
+  /** All steps, as a reader sees them after unfolding. */
+  readonly steps: readonly RowText[];
+}
+
+const CAST_CLAIMS: readonly Claim<RawRun>[] = [
+  claim(
+    "{nodes} runs? your code",
+    ({ nodes }, run) => nodes.every((node) => run.ownNodes.has(node)),
+  ),
+  claim(
+    "The test plays {nodes}",
+    ({ nodes }, run) =>
+      nodes.every((node) => run.world.nodes.includes(node) && !run.ownNodes.has(node)),
+  ),
+  claim(
+    "monitor watches {nodes}",
+    ({ nodes }, run) => nodes.every((node) => run.world.nodes.includes(node)),
+  ),
+  claim(
+    "Nothing crashes or gets lost",
+    (_, run) => !run.events.some(isFault),
+  ),
+];
+
+/**
+ * Returns the first parts of a story that disagree with the run.
+ *
+ * @param trace says how many steps the story has, and has the calls of a program that is a library.
+ */
+export function checkStory({ cast, rows, steps }: StoryText, run: RawRun, trace: Trace): string[] {
+  const isComplete =
+    String(rows.flatMap(listSteps)) === String(trace.events.map(({ step }) => step));
+  const complaints = new Set([
+    ...listFalseClaims(CAST_CLAIMS, cast, run),
+    ...isComplete ? [] : ["the rows do not have each step once"],
+    ...[...rows, ...steps].flatMap((row) =>
+      checkRow(row, run, trace).map((part) =>
+        `"${part}" in row ${listSteps(row)[0] ?? "end"}, "${row.text}"`
+      )
+    ),
+  ]);
+  return [...complaints].slice(0, COMPLAINTS_MAX);
+}
+
+function checkRow(row: RowText, run: RawRun, trace: Trace): string[] {
+  const events = listSteps(row).map((step) => run.events[step - 1]);
+  if (row.timeMs !== (events.at(-1)?.timeMs ?? run.world.nowMs)) return [`${row.timeMs} ms`];
+  if (row.kind === "end") return checkEndRow(row.text, run);
+  if (events.length > 1) return checkFold(row.text, { events, run, lastStep: trace.events.length });
+  const { calls, checkCalls } = trace.events[events[0].step - 1];
+  return checkStep(row.text, { ...events[0], calls, checkCalls, run });
+}
+
+function listSteps(row: RowText): number[] {
+  if (row.kind === "end") return [];
+  if (row.kind === "step") return [row.step];
+  return Array.from(
+    { length: row.lastStep - row.firstStep + 1 },
+    (_, index) => row.firstStep + index,
+  );
+}
