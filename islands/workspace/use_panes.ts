@@ -32,7 +32,7 @@ export const WORKSPACE_TABS: readonly WorkspaceTab[] = [
 
 /** The borders that can be moved. Each sets the width of a pane, in percent of the window. */
 export const PANE_EDGES = {
-  code: { label: "Width of the code", start: 54, min: 30, max: 75 },
+  code: { label: "Width of the code", start: 56, min: 30, max: 75 },
   task: { label: "Width of the task", start: 26, min: 15, max: 40 },
   result: { label: "Width of the result", start: 35, min: 20, max: 50 },
 } as const;

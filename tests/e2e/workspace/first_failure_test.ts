@@ -13,7 +13,8 @@ const site = await openSharedSite();
 /** Holds a verdict back until the event "release", and reports no failure but that of "report". */
 function holdEvents(): void {
   const listen = EventSource.prototype.addEventListener;
-  EventSource.prototype.addEventListener = function (name: string, hear: (event: Event) => void) {
+  const source: EventTarget = EventSource.prototype;
+  source.addEventListener = function (this: EventSource, name: string, hear: EventListener) {
     if (name === "failure") return addEventListener("report", hear);
     if (name !== "verdict") return listen.call(this, name, hear);
     listen.call(this, name, (event) => {

@@ -99,10 +99,14 @@ test("a screen reader hears why Run failed, and gets to the marked lines", async
   const summary = await page.locator("#result").getByRole("status").first().innerText();
   assert.ok(summary.includes(await page.locator(".failure-headline").innerText()), summary);
 
+  // The editor soon removes what it has announced.
+  await page.locator(".cm-announced").evaluate((node: HTMLElement) =>
+    new MutationObserver(() => node.title += node.textContent).observe(node, { childList: true })
+  );
   await page.getByRole("button", { name: "Show them" }).press("Enter");
 
   await page.locator(".cm-content:focus .cm-ran.cm-activeLine").waitFor();
-  assert.match(await page.locator(".cm-announced").innerText(), /^Marked lines: \d+/);
+  assert.match(await page.locator(".cm-announced").getAttribute("title") ?? "", /Marked lines: \d/);
 });
 
 test("Output shows what a program prints, as text, whether it fails or passes", async (page) => {

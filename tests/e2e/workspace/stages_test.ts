@@ -41,7 +41,7 @@ test(
     assert.deepEqual(await listShownStages(workspace), ["Stage 1: Terms"]);
 
     await run(workspace, writeUpToStage(1), "Stage 1 of 5, Terms: passed");
-    await page.getByRole("group", { name: /diagram/ }).waitFor();
+    await page.getByRole("group", { name: /Story of the run/ }).waitFor();
     assert.equal(await page.getByRole("img", { name: "Failed" }).count(), 0);
     await page.getByRole("button", { name: "Go on to stage 2: Votes" }).press("Enter");
     await page.getByRole("radio", { name: "Stage 2, Votes: not yet" }).and(page.locator(":focus"))
@@ -84,7 +84,7 @@ test(
     const exercise = page.locator("#exercise-raft-election");
 
     await run(exercise, writeUpToStage(0), "Stage 1 of 5, Terms: not yet");
-    await exercise.getByRole("group", { name: /diagram/ }).waitFor();
+    await exercise.getByRole("group", { name: /Story of the run/ }).waitFor();
 
     for (const part of [".stage-bar", ".embedded-task", ".embedded-code", ".embedded-result"]) {
       const { y, height } = (await exercise.locator(part).boundingBox())!;
