@@ -6,6 +6,7 @@ import {
   LANGUAGES,
   locateFiles,
 } from "@/languages/languages.ts";
+import { applyEdits } from "@/lib/apply_edits.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { importFile } from "@/lib/import_file.ts";
 import type { Wording } from "@/lib/wording.ts";
@@ -65,6 +66,16 @@ export async function readLanguageFiles(
     api,
     checkHints: { ...Object.fromEntries(translatedHints), ...wording.checkHints },
   };
+}
+
+/** Returns an exercise's README in one of its languages, for commands that have no built site. */
+export async function readTask(root: string, slug: string, name: LanguageName): Promise<string> {
+  const language = getLanguage(name);
+  const readme = await readIfPresent(`${root}/exercises/${slug}/README.md`) ?? "";
+  if (language.translateText === undefined) return readme;
+  const { task: edits = [] } = await readWording(root, slug, language);
+  const api = await Deno.readTextFile(`${root}/${locateFiles(slug, language).api}`);
+  return language.translateText(applyEdits(readme, edits), api);
 }
 
 async function readWording(root: string, slug: string, language: Language): Promise<Wording> {

@@ -94,6 +94,8 @@ export async function tryInstalledProgram(t: Deno.TestContext, folder: string, {
     await truthlab("migrate:postgres", 1);
     await truthlab(`grade gcounter '${folder}/exercises/gcounter/starter.ts' --json > v.json`, 1);
     await truthlab("replay v.json");
+    const starter = `${folder}/exercises/raft-election/python/starter.py`;
+    await truthlab(`grade raft-election '${starter}'`, 1);
   });
 
   await t.step("the commands for authors", async () => {
