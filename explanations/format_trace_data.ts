@@ -3,6 +3,7 @@
  * the data of a program in Python comes with `types`, and it is formatted as Python's code.
  */
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
+import { escapeConfusingCharacters } from "@/engine/monitors/canonical_text.ts";
 import type { DataTypes } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import {
@@ -152,8 +153,10 @@ function formatSize(value: object, types: DataTypes | undefined): string {
 function formatPrimitive(value: unknown, types: DataTypes | undefined): string {
   const isText = typeof value === "string" && types?.kind !== "string";
   if (isText && NON_JSON_VALUE_PATTERN.test(value)) return types ? spellConstant(value) : value;
-  if (types === undefined) return JSON.stringify(value);
-  return isText && CUT_PATTERN.test(value) ? value : spellPrimitive(value, types);
+  if (isText && CUT_PATTERN.test(value)) return value;
+  return escapeConfusingCharacters(
+    types ? spellPrimitive(value, types) : String(JSON.stringify(value)),
+  );
 }
 
 /** Formats a key with the sign that follows it. */

@@ -57,15 +57,15 @@ const CONFUSING_CHARACTER =
 /** Shortens a canonical text for a violation's message, in the language of the program under test. */
 export function formatValue(text: string): string {
   const parsed = notation && parseCanonicalText(text);
-  const shown = (parsed ? notation!.format(parsed.value) : text).replace(
-    CONFUSING_CHARACTER,
-    escapeCharacter,
-  );
+  const shown = escapeConfusingCharacters(parsed ? notation!.format(parsed.value) : text);
   return shown.length > SHOWN_LENGTH_MAX ? `${shown.slice(0, SHOWN_LENGTH_MAX)}…` : shown;
 }
 
-function escapeCharacter(character: string): string {
-  return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+export function escapeConfusingCharacters(code: string): string {
+  return code.replace(
+    CONFUSING_CHARACTER,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 }
 
 /** Matches the canonical text of a complete client command, and captures its body and id. */

@@ -1,9 +1,10 @@
 /** The raw data of a step, behind its sentence. It is the same for all protocols, and omits nothing. */
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { NodeId, Trace, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { runsProgram } from "@/engine/world/provided_code.ts";
 import { listRawCalls } from "../calls/list_raw_calls.ts";
 import { formatData } from "../format_trace_data.ts";
-import { readLink } from "./indexed_run.ts";
+import { isInstruction, readLink } from "./indexed_run.ts";
 
 /** A short text, followed by data. Either may be empty. */
 export interface Phrase {
@@ -21,7 +22,7 @@ export interface EventDescription {
 /** Other nodes are named by their roles in `trace`, if it has any. */
 export function describeEventFully(
   event: TraceEvent,
-  trace: Pick<Trace, "roles">,
+  trace: Pick<Trace, "roles" | "provided">,
 ): EventDescription {
   const { kind, payload, types, threw, torn, prevented = [] } = event;
   const name = (id: NodeId = "") => nameNode(trace, id);
@@ -29,9 +30,14 @@ export function describeEventFully(
     mergeEqualSends(effects.map((effect) => ({ ...effect, to: name(effect.to) }))).map(
       describeEffect,
     );
-  const hasData = kind !== "skew" && kind !== "settle";
+  // The effects show what an instruction of the test means.
+  const isScripted = isInstruction(event) && !runsProgram(trace.provided?.[event.node ?? ""]);
+  const hasData = kind !== "skew" && kind !== "settle" && !isScripted;
   return {
-    action: { text: describeAction(event, name), data: hasData ? formatData(payload, types) : "" },
+    action: {
+      text: isScripted ? "is played by the test" : describeAction(event, name),
+      data: hasData ? formatData(payload, types) : "",
+    },
     effects: [
       ...listRawCalls(event),
       ...describe(event.effects),
@@ -97,5 +103,8 @@ function describeEffect({ kind, to, name, payload, types }: TraceEffect): Phrase
     reply: `answers command ${name}`,
     note: `notes ${name}`,
   }[kind];
-  return { text, data: kind === "setTimer" ? "" : formatData(payload, types) };
+  // The exercise's code writes notes too. Python's readers expect their own spelling of its names.
+  const isProvided = kind === "note" && types !== undefined && !types.hasOwnNames;
+  const data = formatData(payload, isProvided ? { ...types, isProvided } : types);
+  return { text, data: kind === "setTimer" ? "" : data };
 }

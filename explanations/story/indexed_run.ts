@@ -15,6 +15,8 @@ import type { Vocabulary } from "../vocabularies/vocabulary.ts";
 export class IndexedRun {
   readonly events: readonly TraceEvent[];
   readonly vocabulary: Vocabulary;
+  /** True if a step may change fields that its event does not list. */
+  readonly hidesChanges: boolean;
   /** By the name of a message: the event that sent it. */
   readonly #sends = new Map<string, TraceEvent>();
   readonly #arrivals = new Map<string, TraceEvent>();
@@ -22,10 +24,12 @@ export class IndexedRun {
   /** Older traces do not list the test's nodes, but its instructions give some of them away. */
   readonly #instructedNodes = new Set<NodeId | null>();
 
-  constructor(readonly counterexample: Counterexample, readonly isRedacted = false) {
+  constructor(readonly counterexample: Counterexample, isRedacted = false) {
     const { events, slug, provided } = counterexample.trace;
     this.events = events;
     this.vocabulary = findVocabulary(slug);
+    this.hidesChanges = isRedacted ||
+      events.some(({ changes }) => changes.some(({ after }) => after === "…"));
     this.#eventsByNode = Map.groupBy(events, ({ node }) => node);
     const mayHavePeers = provided === undefined && this.vocabulary.hasScriptedPeers;
     for (const event of events) {

@@ -1,11 +1,11 @@
 /** Tells how a stalled run goes on after its trace. It counts and quotes, and names no cause. */
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import type { Exchange, LostMessage, RepeatedEvent, Stall } from "@/engine/types.ts";
-import { joinNames, mentionStep, type Sentence, words } from "../sentence.ts";
+import { joinNames, joinSentences, mentionStep, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { isFault } from "./is_fault.ts";
-import { nameReceivers, tellMessage, tellOutcomes } from "./told_message.ts";
+import { nameReceivers, nameSubtype, tellMessage, tellOutcomes } from "./told_message.ts";
 
 /** Maximum number of sentences before the last one. */
 const FACTS_MAX = 3;
@@ -50,14 +50,17 @@ function tellExchange(exchange: Exchange, run: IndexedRun): Sentence {
   const { from, to, count, areEqual, varying } = exchange;
   const message = tellMessage(TraceValue.of(exchange), run.vocabulary);
   const receivers = nameReceivers(from, to);
-  const noun = areEqual ? words`identical ${message.noun(count)}` : message.typeNoun(count);
+  const total = count * to.length;
+  const noun = joinSentences([
+    areEqual && count > 1 ? ["identical"] : [],
+    nameSubtype(exchange.payload, run.vocabulary),
+    areEqual ? message.noun(total) : message.typeNoun(total),
+  ]);
   const variety = varying?.count === count
     ? words`, with a new ${{ code: varying.name }} each time`
     : "";
-  const sends = words`sends ${count * to.length} ${count === 1 ? message.noun(to.length) : noun}`;
-  return words`${run.nameActor(from)} ${sends} to ${receivers}${variety}${
-    tellAnswers(exchange, run)
-  }`;
+  const answers = tellAnswers(exchange, run);
+  return words`${run.nameActor(from)} sends ${total} ${noun} to ${receivers}${variety}${answers}`;
 }
 
 function tellAnswers({ to, count, answers, silence }: Exchange, run: IndexedRun): Sentence {

@@ -96,14 +96,12 @@ function tellDeeds(step: ToldStep, { timed }: Emphasis): Sentence[] {
   if (effects.length > 0 || !isHandler) {
     return [...effects, ...timed.has(event.step) ? tellTimers(step) : []];
   }
-  const isIdle = event.effects.length + event.changes.length === 0;
-  if (run.isRedacted) return [words`sends nothing`];
-  if (isIdle) {
-    return isEvidence || run.counterexample.stall || event.kind !== "deliver"
-      ? [words`does nothing`]
-      : [];
+  if (event.effects.length + event.changes.length > 0) {
+    return [tellChanges(step), ...tellTimers(step)];
   }
-  return [tellChanges(step), ...tellTimers(step)];
+  // Most answers call for no reaction.
+  if (event.kind === "deliver" && !isEvidence && !run.counterexample.stall) return [];
+  return [run.hidesChanges ? words`sends nothing` : words`does nothing`];
 }
 
 function tellArrival({ run, event, isEvidence }: ToldStep, isKnown: boolean): Sentence {

@@ -50,6 +50,12 @@ export function findMessageWords(
   return Object.hasOwn(messages, key) ? messages[key] : undefined;
 }
 
+/** Returns `add` for the type "log:add", which shares its noun with other types. Otherwise: nothing. */
+export function nameSubtype(message: unknown, vocabulary: Vocabulary): Sentence {
+  const [, code] = /:(.+)/s.exec(findType(message)) ?? [];
+  return code && findMessageWords(message, vocabulary) ? [{ code }] : [];
+}
+
 /** Returns "n2, n3 and itself". */
 export function nameReceivers(from: NodeId | null, to: readonly NodeId[]): string {
   const others = [...new Set(to)].filter((node) => node !== from);
