@@ -16,7 +16,10 @@ const BLOCK_START = /\n\s*\n|^#+ .*|^ *(?:[-*+]|\d+\.) /m;
 
 /** Returns a rule for each `quote` comment: its paragraph or list item, up to the comment. */
 export function parseTaskRules(readme: string): TaskRule[] {
-  const blocks = readme.split(BLOCK_START).map((block) => block.replace(/\s+/g, " "));
+  // The formatter puts an empty line between a paragraph and a comment below it.
+  const blocks = readme.replace(/\s+<!--/g, " <!--").split(BLOCK_START).map((block) =>
+    block.replace(/\s+/g, " ")
+  );
   return blocks.flatMap((block) =>
     [...block.matchAll(QUOTE_COMMENT)].map((comment) => {
       const [, condition, names] = comment;

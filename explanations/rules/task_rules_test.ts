@@ -9,6 +9,7 @@ Read [the _paper_](/raft) first. <!-- checks: shape -->
   [Raft](/raft) does: \`_votes_[0](x)\`. <!-- checks: one-vote --> <!-- quote: one-vote,
   one-leader --> The starter doesn't.
 1. Save the vote.
+
    <!-- quote after a restart: one-vote, kept -->
 `;
 const VOTE_ONCE = "**Vote once** in a term, as Raft does: `_votes_[0](x)`.";
