@@ -7,8 +7,9 @@ import { pasteProgram } from "./edit_program.ts";
 import { openBrowser } from "./open_browser.ts";
 import { visit } from "./visit.ts";
 
+/** The starter up to stage 3, without its comments and without one save. */
 const PROGRAM = applyEdits(writeUpToStage(3), [["from;\n        this.save();", "from;"]])
-  .replace(/\s*\/\/ .*/g, "");
+  .replace(/^( *)\/\/ .*\n */gm, "$1").replace(/\s*\/\/ .*/g, "");
 
 const chromium = await findTestProgram(TEST_PROGRAMS.chromium);
 if ("advice" in chromium) throw new Error(chromium.advice);

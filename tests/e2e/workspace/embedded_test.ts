@@ -70,7 +70,7 @@ Deno.test("raft-election fails with a diagram in its section, and gives a hint",
     await exercise.getByRole("button", { name: /A node refuses requests from a term/ }).click();
     const run = exercise.getByRole("region", { name: "The run, step by step" });
     await run.getByRole("group", { name: /Story of the run/ }).waitFor();
-    await run.getByText(/^Step \d+, at/).waitFor();
+    await run.getByRole("button", { name: /^Step 1/ }).waitFor();
     await exercise.getByText("Stuck? Get a hint").click();
     await exercise.getByRole("button", { name: "Show the first hint" }).click();
     await exercise.getByRole("region", { name: "Hint 1" }).waitFor();
