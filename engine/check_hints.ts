@@ -4,6 +4,7 @@
 export const PLAIN_FACTS = [
   "fault",
   "crash",
+  "own crash",
   "crash before saving",
   "crash during recovery",
   "unsynced write",

@@ -1,5 +1,8 @@
 import type { Exercise } from "@/engine/mod.ts";
 
+const COMPARE_VOTES =
+  "Write down what each loyal lieutenant sent, and which votes it counted. Both must decide from the same three votes: where do they differ?";
+
 export default {
   title: "Byzantine generals",
   unit: "Services",
@@ -13,29 +16,28 @@ export default {
       {
         unless: ["stall"],
         text:
-          "Your lieutenant may call `obey` only once. Can a timer or a late message get there a second time?",
+          "Find both calls of `obey` in this run. What lets your lieutenant get to the second one?",
       },
       "The traitor may say nothing, or never stop talking. Does each round end at a fixed time, with a vote or with `obey`, whatever has arrived?",
     ],
     "only-orders":
-      'A lieutenant sends and obeys only the plain text `"attack"` or `"retreat"`, even if it has heard nothing.',
+      "Find where this value comes from. Is it a plain string, even if the lieutenant has heard nothing?",
     "ic1": [
       {
         when: ["stall"],
         text:
           "A lieutenant has to decide, whatever it has heard. Which timer gets yours to `obey`?",
       },
-      "Both loyal lieutenants must count the same three votes, even if the commander speaks late, twice or never. Which vote differs here?",
+      COMPARE_VOTES,
     ],
     "ic2": [
       {
         unless: ["fails on a timer"],
         text:
-          "This lieutenant decided before a timer ended the round. Could the traitor's word alone have made it do that?",
+          "This lieutenant didn't decide on a timer. Which votes had it seen by then, and could they all be the traitor's?",
       },
-      "Two of the three votes are right: your own, and the other loyal lieutenant's. Does your lieutenant wait for both, and count each general once?",
+      "Two of the three votes should be right: this lieutenant's own, and the other loyal one's. Which votes did it really count, and how often?",
     ],
-    "late-traitor":
-      "An order that arrives late reaches some lieutenants in time, and others not. From when on does yours ignore the commander?",
+    "late-traitor": COMPARE_VOTES,
   },
 } satisfies Exercise;

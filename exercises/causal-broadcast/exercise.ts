@@ -16,15 +16,10 @@ export default {
           "No message has arrived anywhere. Does the author deliver its own post, and send it to every peer in time?",
       },
       {
-        when: ["long wait"],
+        when: ["long wait", "reordering"],
         text: "A post may wait a very long time for its causes. Does your node keep it until then?",
       },
-      {
-        when: ["reordering"],
-        text:
-          "A post arrived early here. Does your node keep every early post, and check all of them again after each delivery?",
-      },
-      "Follow the missing post from its author. Did this node get it, and if so, what kept it from calling `context.apply`?",
+      "Follow the missing post: was it never sent to this node, dropped there, or is it still held? If it's held, what does it wait for, and when is that checked?",
     ],
     "once": [
       {
@@ -37,7 +32,7 @@ export default {
         text:
           "The network duplicated a message. How does your node recognize a post that it has already delivered, or is still holding back?",
       },
-      "The network duplicated nothing, so the second copy came from your program. Does a node check that a post is new, even its own?",
+      "The network duplicated nothing. How did the post get to `context.apply` a second time, and which check should have stopped it?",
     ],
     "order-of-writing": [
       {
@@ -45,7 +40,7 @@ export default {
         text:
           "A missing post may only be delayed. Does your node wait for it, however long that takes?",
       },
-      "Messages overtake each other, even on one link. How does a receiver notice that an earlier post by the same author is missing?",
+      "Compare what the later post carries with what this node had really delivered. Why did the earlier post look delivered, or not needed?",
     ],
     "causes-first": [
       {
@@ -56,7 +51,7 @@ export default {
       {
         when: ["long run"],
         text:
-          "However many posts are held back, each has to wait for its own causes. Does your node have a limit?",
+          "It takes a long run to get here. Does your node limit how many posts it holds, or how many causes it tracks?",
       },
       "A post must wait for everything that its author had delivered, from every node. Does the early post carry all of that, and does the receiver check it all?",
     ],

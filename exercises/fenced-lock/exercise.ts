@@ -1,5 +1,10 @@
 import type { Exercise } from "@/engine/mod.ts";
 
+const CLOCK_TOKENS = {
+  when: ["clock jump", "calls: now()"],
+  text: "A clock can jump back, so tokens that come from it can shrink. Count the leases instead.",
+} as const;
+
 export default {
   title: "A lock with fencing tokens",
   unit: "Services",
@@ -11,45 +16,35 @@ export default {
   checkHints: {
     "one-holder": [
       {
-        when: ["clock jump"],
-        text:
-          "The clock jumped in this run. Measure a lease with a timer, not with `context.now()`.",
+        when: ["clock jump", "calls: now()"],
+        text: "A clock jumped in this run. Measure a lease with a timer, not with `context.now()`.",
       },
       {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "A lease goes on while the lock service is down. After a restart, what keeps the service from granting the lock too soon?",
       },
-      {
-        when: ["received: release"],
-        text:
-          "Only a lease's own release or timer may end it. Did one that belongs to an earlier lease end this one?",
-      },
-      "A lease lasts a full second from when its token is first sent. What does your service do with an `acquire` during that time?",
+      "Find the step at which your service stopped protecting the first lease. Was it this very lease's release, or a full second after its token was sent?",
     ],
     "larger-tokens": [
+      CLOCK_TOKENS,
       {
-        when: ["clock jump"],
+        when: ["own crash", "crash before saving"],
         text:
-          "The clock can jump back, so tokens that come from it can shrink. Count the leases instead.",
+          "A crash prevented a save. Does the lock service's disk cover each token before it is sent?",
       },
       {
-        when: ["crash before saving"],
-        text:
-          "The lock service crashed before it could save. Is each token covered by the disk before it is sent?",
-      },
-      {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "After a restart, the next token must exceed every token sent before. What does the lock service load to make sure of that?",
       },
-      "Tokens start above 0, and every new lease needs a larger one, however the last lease ended and whoever held it.",
+      "Look at what this token was computed from. Does one counter go up before every new lease, however the last one ended and whoever held it?",
     ],
     "added": [
       {
-        when: ["clock jump"],
+        when: ["clock jump", "calls: now()"],
         text:
-          "The clock jumped in this run. Neither a token nor the end of a lease may depend on `context.now()`.",
+          "A clock jumped in this run. Neither a token nor the end of a lease may depend on `context.now()`.",
       },
       {
         unless: ["sent: granted"],
@@ -64,12 +59,12 @@ export default {
       {
         when: ["lost: release", "unanswered: acquire"],
         text:
-          "The release was lost. What ends the lease without it, even while other workers keep asking?",
+          "A release was lost. What ends a lease without one, even while other workers keep asking?",
       },
       {
         when: ["crash", "sent: refused"],
         text:
-          "The storage refuses old tokens. Are the tokens after the restart larger than all those before it?",
+          "The storage refused a token. Is each token after a restart larger than all those before it?",
       },
       {
         when: ["sent: refused"],
@@ -79,25 +74,25 @@ export default {
       {
         unless: ["received: release"],
         text:
-          "A worker only goes on when it gets an answer with its token. Does each of your answers have one?",
+          "Look at the last answer that the worker got. Does it carry the worker's token, and is that a positive number?",
       },
     ],
     "fenced": [
       {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "The storage must remember its largest token through a crash. Is it on the disk before every answer, even to a read?",
       },
-      "Compare each write with the largest token that the storage has answered, from any worker. A smaller one must be refused.",
+      "Look at the storage's state just before this write. Had the newer request raised its largest token, and does that decide the answer to the write?",
     ],
     "nothing-lost": [
       {
-        when: ["crash before saving"],
+        when: ["own crash", "crash before saving"],
         text:
-          "The crash came before everything was saved. Do the lines and the token reach the disk together, before the answer?",
+          "A crash prevented a save. Do the storage's lines and token reach the disk together, before the answer?",
       },
       {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "Compare the lines before the crash with those after it. Does the storage load exactly what it had confirmed?",
       },
@@ -109,13 +104,9 @@ export default {
       "A read must return exactly the lines of the last accepted write. At which step did the storage's lines become different?",
     ],
     "survives-crashes": [
+      CLOCK_TOKENS,
       {
-        when: ["clock jump"],
-        text:
-          "The clock can jump back, so tokens that come from it can shrink. Count the leases instead.",
-      },
-      {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "The lock service may crash right after it has sent a token. Has it saved that token by then, and does `onStart` load it?",
       },

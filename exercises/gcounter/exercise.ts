@@ -17,25 +17,20 @@ export default {
         text:
           "This run has a very large amount. Does `increment` add all of it, without rounding it or cutting off bits?",
       },
-      "`increment` adds its amount to this replica's own count. What is that count on a new replica?",
+      "Look at this replica's own count before and after `increment`. Does it start at 0, grow by exactly the amount, and show up in the value?",
     ],
     "counts-all": [
       {
-        when: ["crash"],
+        when: ["crash", "fails on a restart"],
         text:
           "A restarted replica gets its counts back only through `merge`. Does it take over every count, including its own?",
       },
       {
         when: ["large number"],
         text:
-          "This run has very large counts. Do they get through `increment`, `state()` and `merge` without losing digits?",
+          "This run has very large counts. Which call first gets one of them wrong: `increment`, `state()` or `merge`?",
       },
-      {
-        when: ["similar ids"],
-        text:
-          "Every replica needs a count of its own. Can your program mix up two of the names in this run, or leave one out?",
-      },
-      "Work out by hand the newest count of each replica, and their sum. Where do your state or your value first differ from that?",
+      "Work out by hand the newest count under each replica's full name, and their sum. At which call does your state or your value first differ?",
     ],
     "converges":
       "Look at the names that only one of the two states has. Both replicas must end with the same counts.",

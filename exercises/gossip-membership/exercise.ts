@@ -11,20 +11,21 @@ export default {
   checkHints: {
     "probes-everyone": [
       {
-        when: ["long wait"],
+        when: ["long wait", "sent: ping"],
         text:
-          "Keep probing a peer however long it has been dead. A ping is how it finds out that it has to refute.",
+          "Does your node give up on a peer after a while? A ping is how a peer finds out that it has to refute.",
       },
       {
         unless: ["sent: ping"],
         text:
           "This node never pinged anyone. Does it set its probe timer at the start, and leave it alone when messages arrive?",
       },
-      "Every peer needs its turn. Does your node go through all of them, in a fixed or shuffled order, and then start again?",
+      "List this node's probes in order. When was the missing peer's turn, and what made the node skip it or put it off?",
     ],
     "answers": [
       {
         when: ["crash"],
+        unless: ["fails on: ping"],
         text:
           "A restarted node uses its `seq` numbers again. Does your helper take a known number for the same request or ack as before?",
       },
@@ -51,17 +52,17 @@ export default {
       {
         when: ["fails sending: ping-req"],
         text:
-          "The node suspected its target while it was still asking for help. Give the helpers 50 ms first.",
+          "The node suspected a peer in the step in which it asked for help. Do the helpers get 50 ms to answer?",
       },
       "A probe fails only if neither the target nor two helpers that you don't consider dead have acked in time. Was that so here?",
     ],
     "time-to-refute": [
       {
-        when: ["clock jump"],
+        when: ["clock jump", "calls: now()"],
         text:
-          "The clock jumped in this run. Measure a suspicion with a timer, not with `context.now()`.",
+          "A clock jumped in this run. Measure a suspicion with a timer, not with `context.now()`.",
       },
-      "Each suspicion gets a full second. Does the timer that declared the node dead belong to an earlier one?",
+      "Find the step at which the countdown to `dead` began. Was it for this very suspicion, and for at least a second?",
     ],
     "detects":
       "Follow the silent peer: one failed probe makes it a suspect, and its own timer makes it dead. What ended that probe or put off that timer?",
@@ -78,7 +79,8 @@ export default {
       },
       {
         when: ["fails on a timer"],
-        text: "Ping one peer in each period. Don't catch up on probes that you missed.",
+        text:
+          "Look at the timers that sent these pings. Can they add up to more than one probe in a period?",
       },
       "News needs no messages of its own. Let it travel on those that you send anyway.",
     ],

@@ -1,5 +1,11 @@
 import type { Exercise } from "@/engine/mod.ts";
 
+const FALSE_ALARM = {
+  when: ["label: false alarm"],
+  text:
+    "Print the cause that your monitor thinks is missing. Had the author really seen it before writing, and has the reader neither read nor written it?",
+} as const;
+
 export default {
   title: "No answer before its question",
   unit: "Judge it",
@@ -10,22 +16,19 @@ export default {
   needs: [],
   checkHints: {
     "answer-first":
-      "When the answer was written, its author had seen the question. Does your monitor remember that for the post, and compare it with what this reader has seen?",
+      "Print what your monitor has stored as this post's causes, and as seen by this reader. Do both match the run, and does it compare them?",
     "second-first":
       "A user has also seen what she wrote herself. Nobody may read her second post before the first.",
-    "own-question":
-      "A node need not deliver a post to its author, but the author has still seen it. Does your monitor record that at the `broadcast`?",
-    "concurrent":
-      "Neither author had seen the other's post, so nodes may deliver the two in either order. Why does your monitor take one for a cause?",
+    "own-question": [FALSE_ALARM],
+    "concurrent": [FALSE_ALARM],
     "read-later":
       "The causes of a post are fixed when it is written. If you store the author's set without copying it, it keeps growing with everything that the author reads later.",
     "correct": [
-      { when: ["long run"], text: "A cause can be very old. Does your monitor keep every post?" },
       {
-        when: ["label: false alarm"],
-        text:
-          "The reader had seen every cause of this post, counting the posts that she wrote herself. Which one does your monitor think is missing?",
+        when: ["long run", "label: not reported"],
+        text: "A cause can be very old. Does your monitor keep every post?",
       },
+      FALSE_ALARM,
       "Work out what the author had seen when writing this post, and what the reader has seen. Which of the two sets is different in your monitor?",
     ],
     "again":

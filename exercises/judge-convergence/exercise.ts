@@ -1,5 +1,13 @@
 import type { Exercise } from "@/engine/mod.ts";
 
+const FALSE_ALARM = {
+  when: ["label: false alarm"],
+  text:
+    "Print the two lists that your monitor compared, with their updates. Are those really the same updates, and do the lists really differ?",
+} as const;
+const MISSED =
+  "Print what your monitor has stored for these updates. Is the earlier list there, whichever phone showed it, and does your comparison see the difference?";
+
 export default {
   title: "Copies that agree",
   unit: "Judge it",
@@ -9,31 +17,22 @@ export default {
   points: 5,
   needs: [],
   checkHints: {
-    "other-order":
-      "`event.updates` is in order of arrival. Does your monitor compare the whole lists of two phones that got the same updates in a different order?",
-    "other-updates":
-      "Two lists contradict each other only if they come from exactly the same updates. Does your monitor compare both by their contents?",
-    "duplicate": "The same node may show two different lists. Did a new update arrive in between?",
-    "on-its-way": [
-      {
-        when: ["label: false alarm"],
-        text:
-          "Two lists contradict each other only if they come from exactly the same updates. Can different sets of updates look equal to your monitor?",
-      },
-      "An earlier list came from the same updates, and differs from this one. Does your monitor still find that list, and see the difference?",
+    "other-order": [
+      FALSE_ALARM,
+      "Does your monitor find the earlier list, and see that this one differs? It may be another phone's, with `event.updates` in another order.",
     ],
+    "other-updates": [FALSE_ALARM, MISSED],
+    "duplicate": [FALSE_ALARM, MISSED],
+    "on-its-way": [FALSE_ALARM, MISSED],
     "same-number":
       "Two phones can have the same number of updates, but different ones. Compare the ids themselves.",
     "same-newest":
       "Two phones can have the same newest update, although one of them has missed an earlier one. Compare all ids.",
     "other-rules":
       "Your monitor cannot know how phones make a list from their updates. Compare only with lists that were shown for the same updates.",
-    "ties":
-      "These lists may differ in a single item. Compare the whole lists whenever the updates are the same.",
-    "duplicates":
-      "A phone can contradict itself: it shows another list, although it has no new update. Compare each list with the phone's own earlier ones, too.",
-    "earlier":
-      "The phone that showed the other list may have received more updates since. Remember every list with its updates, and not only the latest one of each phone.",
+    "ties": [FALSE_ALARM, MISSED],
+    "duplicates": [FALSE_ALARM, MISSED],
+    "earlier": [FALSE_ALARM, MISSED],
     "after-a-crash": [
       {
         when: ["crash"],

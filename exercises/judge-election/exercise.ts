@@ -1,5 +1,13 @@
 import type { Exercise } from "@/engine/mod.ts";
 
+const FALSE_ALARM = {
+  when: ["label: false alarm"],
+  text:
+    "Print the two leaders that your monitor sees here. Are they different nodes, and did each send `AppendEntries` in this very term?",
+} as const;
+const MISSED =
+  "Print what your monitor knows of this term at the second leader's first message. Is the first leader still there, and why is that not enough to report?";
+
 export default {
   title: "At most one leader per term",
   unit: "Judge it",
@@ -9,10 +17,11 @@ export default {
   points: 5,
   needs: [],
   checkHints: {
-    "two-leaders":
-      "Does your monitor store a term's first leader in `leaders`, and return a sentence when a second one comes? Printing it is not enough.",
-    "next-leader":
-      "A new term may have a new leader. Does your monitor compare a leader only with the leader of this very term?",
+    "two-leaders": [
+      FALSE_ALARM,
+      "Print `leaders` at the second leader's first message. Is the first leader in there, and does your monitor return a sentence right then?",
+    ],
+    "next-leader": [FALSE_ALARM],
     "old-leader":
       "A leader that is cut off goes on until it hears of a newer term. Compare it only with the leader of its own term.",
     "long-term":
@@ -21,29 +30,11 @@ export default {
       "Any number of nodes may ask for votes in one term. Only a node that says that it leads counts, and the starter's `observe` passes on nothing else.",
     "votes-twice":
       "A second vote is a bug, but it does not break this promise. Report only when a second node says that it leads the same term.",
-    "correct": [
-      {
-        when: ["label: false alarm"],
-        text:
-          "Only one node has said that it leads this term. Print what your monitor has stored for the term: where did that come from?",
-      },
-      "Another node has led this term before. Does your monitor keep the exact leader of every term, however old?",
-    ],
-    "votes-for-all":
-      "If two nodes say that they lead the same term, does your monitor return a sentence the very first time that the second one says it, and not before?",
-    "forgets-vote":
-      "The two leaders of a term may talk to different nodes. Compare all nodes that say that they lead the term, whoever hears it.",
-    "old-votes":
-      "A node may lead without enough votes. Do not count votes: a node is a leader of a term as soon as it says so.",
-    "half":
-      "Two leaders of one term are enough for a report, however many votes each has. Look only at who says that it leads that term.",
-    "old-term": [
-      {
-        when: ["label: false alarm"],
-        text:
-          "Only one node has said that it leads this term. Print what your monitor has stored for the term: where did that come from?",
-      },
-      "A second leader can appear long after newer terms have begun. Does your monitor still know who led the old term, or has it erased that?",
-    ],
+    "correct": [FALSE_ALARM, MISSED],
+    "votes-for-all": [FALSE_ALARM, MISSED],
+    "forgets-vote": [FALSE_ALARM, MISSED],
+    "old-votes": [FALSE_ALARM, MISSED],
+    "half": [FALSE_ALARM, MISSED],
+    "old-term": [FALSE_ALARM, MISSED],
   },
 } satisfies Exercise;

@@ -1,5 +1,13 @@
 import type { Exercise } from "@/engine/mod.ts";
 
+const FALSE_ALARM = {
+  when: ["label: false alarm"],
+  text:
+    'Take an order of the commands that explains these answers, starting from `"nobody"`. At which event does your monitor rule that order out?',
+} as const;
+const MISSED =
+  "Print the order of the commands that your monitor accepts. Which read in it has the wrong value, or comes at an impossible time?";
+
 export default {
   title: "As if there were one copy",
   unit: "Judge it",
@@ -9,26 +17,21 @@ export default {
   points: 20,
   needs: [],
   checkHints: {
-    "made-up-value":
+    "made-up-value": [
+      FALSE_ALARM,
       "A read can only come next in an order if it returned the value that the register has at that point. Does your search fail when no remaining command can come next?",
-    "old-value":
-      "The write had been answered before the read was called, so the read comes after it in every order. Which values can the register have then?",
-    "overlap":
-      "A command takes effect at any moment between its call and its answer. Does your monitor try every order of overlapping commands?",
+    ],
+    "old-value": [
+      FALSE_ALARM,
+      "A write that is answered before a read is called comes first in every order. Which values does your monitor still allow for this read?",
+    ],
+    "overlap": [FALSE_ALARM, MISSED],
     "no-answer":
       "A write without an answer may take effect at any time after its call, or never, but at most once. Two writes of the same name are still two writes.",
-    "correct": [
-      {
-        when: ["label: false alarm"],
-        text:
-          'Find an order of the commands that explains these answers, starting from `"nobody"`. At which event does your monitor rule that order out?',
-      },
-      "No order of the commands explains these answers. Print the order that your monitor accepts, and check each read in it.",
-    ],
-    "own-copies":
-      "Does your monitor compare each read with the values that are still possible, and not with all that were ever written?",
+    "correct": [FALSE_ALARM, MISSED],
+    "own-copies": [FALSE_ALARM, MISSED],
     "back-again":
-      "Each read is fine on its own here, but not both together. Once a read has returned the new value, the write has taken effect, even if it has no answer yet.",
+      "Once a read has returned the new value, the write has taken effect, even without an answer. Does your monitor hold later reads to that?",
     "two-writes":
       "Each write takes effect at most once, and all reads must agree on the order. Does a read rule out the orders that it contradicts?",
     "carried-out-again":

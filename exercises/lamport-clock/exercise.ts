@@ -9,24 +9,18 @@ export default {
   points: 10,
   needs: [],
   checkHints: {
-    "one-node": [
-      {
-        unless: ["fails on a command"],
-        text:
-          "A receipt is a new event, even if its message is old. Does `receive` always move the clock forward?",
-      },
-      "Look at the two timestamps. If the second number isn't larger, the clock didn't count an event; if it is, `compare` misreads it.",
-    ],
+    "one-node":
+      "Look at the two timestamps. If the second number isn't larger, follow the clock through both calls; if it is, `compare` misreads it.",
     "one-message":
       "The receipt needs a larger number than both the message and your own clock. If it has one, does `compare` look at the numbers first?",
     "no-ties":
       "Two nodes can reach the same number. Does each timestamp have the name of the node that created it, and does `compare` use the whole name?",
     "same-is-same":
-      "What does your compare return for two timestamps with equal numbers and nodes?",
+      "Step through `compare` with equal numbers and equal names. Which `return` does it reach?",
     "answers":
       "`compare` must return a number on every path, and never `true`, `false`, `undefined` or NaN. Subtracting names gives NaN.",
     "clock-condition":
-      "Follow the chain from the first event to the second. At which step does the timestamp fail to grow?",
+      "Follow the chain from the first event to the second. Does a call fail to raise the timestamp, or does `compare` misread one that grew?",
     "runs-on":
       "This test has up to 70,000 events and 130 nodes. Look for a fixed size: a counter with few bits or digits, or a name that is shortened or hashed.",
     "antisymmetric":

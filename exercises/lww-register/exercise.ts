@@ -14,15 +14,15 @@ export default {
     "writes-alone":
       "Every write must replace the one before it, even with an empty string, or with the same or an earlier time. What stops this one?",
     "overwrites-what-was-seen":
-      "The new write needs a strictly larger timestamp than the value that came back, whatever the clock shows. If it has one, why did it lose in `merge`?",
+      "Compare the timestamps of the two writes. If the newer one's isn't larger, look at how it was chosen; if it is, look at what `merge` compares and keeps.",
     "later-wins":
-      "Follow the later write's time from `now` into `merge`. Does it arrive whole, and is it compared first, as a number?",
+      "Follow both writes' times from `now` into `merge`. Is each stored whole, kept with its value, and compared first, as a number?",
     "converges":
-      "All replicas must choose the same write, even in a tie or if one is a delete. Does `merge` decide only by what the two writes were created with?",
+      "Compare the two replicas' states. Has a write's time or writer changed on the way, or does `merge` choose differently between the same two writes?",
     "deletes":
       "A delete needs a new timestamp of its own, like any write. An older state that arrives later must lose against it, and a later write must win.",
     "values-kept":
-      'Any string is a value, so no string is free to mean "deleted" or to separate the parts of your state. Store the value unchanged, in a field of its own.',
+      "Follow this string into your state and back out. Where is it changed, or taken for a marker or a separator?",
     "survives-restart": [
       {
         when: ["crash"],

@@ -13,28 +13,24 @@ export default {
   checkHints: {
     ...CRDT_HINTS,
     "holds-alone":
-      "An article's quantity is the sum of its adds since its last remove. Which add does your cart count differently?",
+      "Check the state after each call: an add needs a new tag, and a remove covers just its article's tags so far. If that's right, look at `contents`.",
     "keeps-adds":
-      "What does a remove record: the article, or the tags of the adds that this cart had seen? An add that arrives later, with another tag, must stay.",
+      "Find the call at which this add stops counting. Only a remove that has seen its tag may do that: what did it here?",
     "quantities-add-up": [
       {
         when: ["large number"],
         text:
           "This run has very large quantities. Do they get through `merge` and `contents` without losing digits?",
       },
-      {
-        when: ["similar ids"],
-        text: "Can two different adds get the same tag, for example on `n1` and `n11`?",
-      },
-      "Every add needs a tag of its own, and counts until a remove has seen that tag. At which step does the missing add stop counting?",
+      "Find each add in this replica's state. Is it there exactly once, with its quantity and a tag that no other add has, and does `contents` count it?",
     ],
     "removes-what-was-seen": [
       {
         when: ["fails on a command"],
         text:
-          "After a remove, `contents` must not list the article at all. Does the remove cover every add that this cart has seen?",
+          "Look at the state after the remove. Does it cover every add that this cart had seen, and does `contents` leave out an article with none left?",
       },
-      "An old state can bring back a removed add at any time. What record does the remove leave, and does every `merge` keep it?",
+      "Follow the remove to this replica. What record of the add does it leave, and at which call is that record dropped or ignored?",
     ],
     "converges":
       "Merging must give the same result in any order. Does a merge drop anything that only one side has, or can one tag stand for different quantities on two replicas?",

@@ -19,29 +19,24 @@ export default {
     ],
     "unique-ballots": [
       {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "A restarted proposer must never use a ballot again. Is each ballot covered by the disk before its `Prepare` is sent?",
       },
       {
         when: ["fails sending: Prepare"],
         text:
-          "Give each node its own ballot numbers, based on its position in the sorted list of all ids.",
+          "Work out this ballot by hand on both nodes. Which part of your formula should tell them apart?",
       },
       "A proposer picks one value for each ballot. Does yours pick again when a late promise or a new client arrives?",
     ],
     "reports-accepted": [
       {
-        when: ["crash before saving"],
+        when: ["own crash"],
         text:
-          "The crash came before everything was saved. Does the accepted proposal reach the disk in one save, before `Accepted` is sent?",
+          "Compare what the node had accepted with what was on its disk at the crash. Which save came too late, or left out the ballot or the value?",
       },
-      {
-        when: ["crash"],
-        text:
-          "An acceptor must remember its accepted proposal through a crash. Is it still in what the node saved last?",
-      },
-      "A promise reports the last accepted value with the ballot in which it was accepted. That may be lower than the ballot promised since.",
+      "Follow the proposal from the `Accept` to this `Promise`. Are its value and its own ballot stored, left alone and reported?",
     ],
     "majority-promised": [
       {
@@ -49,41 +44,40 @@ export default {
         text:
           "The network duplicated a message. Does your proposer count promises, or the nodes that made them?",
       },
-      "Count by hand the promises for this very ballot. Do they come from more than half of all nodes?",
+      "Count by hand the nodes that promised this very ballot. Does your proposer count others, or settle for half of all nodes or fewer?",
     ],
     "adopts-value":
-      "Take the value with the highest `accepted.ballot` among all promises that you count, even if only one reports it, or it is the empty string.",
+      "Step through this ballot's promises in the order of their arrival. Where does your proposer pass over the value with the highest `accepted.ballot`?",
     "keeps-promises": [
       {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "A promise must survive a crash. Do both `Prepare` and `Accept` save the promised ballot before the answer is sent?",
       },
-      "Compare both `Prepare` and `Accept` with the highest ballot that the node has promised, and raise it for both.",
+      "Look at `promised` just before this answer. Did both `Prepare` and `Accept` raise it, and do both check it?",
     ],
     "majority-accepted": [
       {
-        when: ["crash"],
+        when: ["own crash", "fails on: Accepted"],
         text:
           "Messages from before a crash can still arrive. Can the restarted node take an old `Accepted` for one of its current ballot?",
       },
       {
         when: ["fails on: Promise"],
         text:
-          "A value is chosen only if a majority has accepted it in the same ballot. Does your node add up different ballots?",
+          "The node answered when a `Promise` arrived. What did it count as acceptances, and were they all for the same ballot?",
       },
-      "Count by hand the nodes that really accepted this very ballot. Does your proposer count any other, such as itself?",
+      "Count by hand the nodes that really accepted this very ballot. What else did your proposer count, and how many does it need?",
     ],
     "agreement": [
       {
         when: ["crash"],
         text:
-          "A proposer is its own acceptor, too. Does it save what it promises and accepts for itself, as it does for others?",
+          "Follow the first value through a node that is in both majorities, which may be a proposer. Did a crash make it forget what it had promised or accepted?",
       },
       {
         unless: ["received: Promise"],
-        text:
-          "A value was chosen without another node's promise. A majority is more than half of all nodes.",
+        text: "No `Promise` arrived in this run. Why did a node think that it had a majority?",
       },
       "The second ballot should have learned the first value from a promise. Where did that value get dropped?",
     ],
@@ -98,7 +92,7 @@ export default {
         when: ["received: Promise"],
         unless: ["sent: Accept", "sent: Reject", "fault"],
         text:
-          "Promises arrived, but no `Accept` followed. Try your test for a majority by hand, with the numbers of this run.",
+          "A promise arrived, but no `Accept` followed. Try your test for a majority by hand, with the numbers of this run.",
       },
       {
         when: ["fault", "no timer"],
@@ -108,7 +102,7 @@ export default {
       {
         when: ["loss"],
         text:
-          "Look at when the proposer tries again. Its delay needs an upper limit, however long the outage was.",
+          "Look at the proposer's ballots after the faults end. Does the next one start soon enough, and is it high enough to win?",
       },
       {
         when: ["sent: Reject", "no timer"],
@@ -119,23 +113,23 @@ export default {
         when: ["received: Accepted"],
         unless: ["retries"],
         text:
-          "Acceptors said `Accepted`, but this client got no answer. Once a majority has, does the node answer every client, even a later one?",
+          "An `Accepted` arrived, but this client got no answer. Once a majority has accepted, does the node answer every client, even a later one?",
       },
     ],
     "duels-end": [
       {
         when: ["repeated: Prepare"],
         text:
-          "Each new `Prepare` ruins the ballot before it. Before each retry, wait a new random time that is long enough for another node to finish.",
+          "Each new `Prepare` ruins the ballot before it. What triggers the retries here, and does that ever leave another node time to finish?",
       },
     ],
     "any-majority": [
       {
         when: ["repeated: Prepare", "sent: Reject"],
         text:
-          "The proposer's ballots are rejected, so they may be far behind. Jump past the ballot that a `Reject` reports.",
+          "A ballot was rejected. Does the proposer's next one jump past the ballot that the `Reject` reports?",
       },
-      "Some nodes never answer here. Does your proposer count every node that does, and go on as soon as it has a majority?",
+      "List the nodes that answered this ballot. Does your proposer count each of them, and go on as soon as it has a majority?",
     ],
   },
 } satisfies Exercise;

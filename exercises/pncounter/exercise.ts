@@ -17,7 +17,7 @@ export default {
         text:
           "This run has a very large amount. Is all of it counted, without rounding it or cutting off bits?",
       },
-      "The value is the sum of all increments minus the sum of all decrements, and may be negative. Which of the two sums is off?",
+      "Add up the increments and the decrements by hand. Does your state hold both sums, and is the value their difference, even below zero?",
     ],
     "counts-all": [
       {
@@ -28,14 +28,9 @@ export default {
       {
         when: ["large number"],
         text:
-          "This run has very large counts. Do they get through `state()` and `merge` unchanged?",
+          "This run has very large counts. At which call does a number in your state first lose digits, or fail to grow?",
       },
-      {
-        when: ["similar ids"],
-        text:
-          "Every replica needs counts of its own. Can your program mix up two of the names in this run, or leave one out?",
-      },
-      "Work out by hand each replica's total increments and total decrements, which only grow. Where do your state or your value first differ from that?",
+      "Work out by hand the increments and decrements under each replica's full name: both only grow. At which call does your state or your value first differ?",
     ],
     "below-zero":
       "Nothing may stop the value at 0. Look for a check that does, or for a count that decreases.",

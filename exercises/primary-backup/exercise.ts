@@ -13,7 +13,7 @@ export default {
       {
         when: ["retries"],
         text:
-          "The backup's reply can get lost. Does it reply to every copy of the state, however many arrive?",
+          "Follow one of the repeated messages. Does the backup reply to it, even if it is a copy, and does the primary accept that reply?",
       },
       {
         when: ["fault"],
@@ -33,7 +33,7 @@ export default {
         when: ["no timer"],
         unless: ["loss"],
         text:
-          "Nothing is under way for this command. Does the primary ignore it because of something left over from an earlier attempt or view?",
+          "This server has no timer left. Is the command waiting for something left over from an earlier attempt or view?",
       },
       "Look at what the primary is waiting for before it answers this command. Why does that never happen?",
     ],
@@ -45,40 +45,29 @@ export default {
       },
       "A retry has the same `id` as the first attempt, and must only get that attempt's answer. Does the server that got the retry find it on record?",
     ],
-    "nothing-lost": [
-      {
-        when: ["crash"],
-        text:
-          "A restarted server is empty. Does the primary acknowledge a view only after this view's backup has confirmed the whole state?",
-      },
-      "Follow the lost write to the backup. Was it there before the primary answered or acknowledged the view, and did it stay there?",
-    ],
+    "nothing-lost":
+      "Follow the lost write to the backup. If it wasn't there, what made the primary answer or acknowledge the view, and if it was, what removed it?",
     "fresh-reads": [
       {
-        when: ["clock jump"],
+        when: ["clock jump", "calls: now()"],
         text:
           "The clock can jump, so it cannot tell a primary that it is still in charge. Only the backup can.",
       },
       {
         when: ["crash"],
+        unless: ["fails on a command"],
         text:
           "A restarted server knows no view yet. It may back a primary only in the view that it last got from `onView`.",
       },
       {
         when: ["fails on a command"],
         text:
-          "This server answered at once, but it may have been replaced without knowing. Only a primary that has asked its backup may answer, even a `get`.",
+          "This server answered in `onCommand`. How could it know that no other server had taken over?",
       },
       "The backup's reply counts only if you asked after the command arrived, in the backup's current view. Can another reply be mistaken for it?",
     ],
-    "one-copy": [
-      {
-        when: ["reordering"],
-        text:
-          "Messages overtook each other here. Does the backup apply exactly this view's commands, in the primary's order?",
-      },
-      "Every answer is the key's value right after its command. Work that value out by hand, and find where the server's state first differs.",
-    ],
+    "one-copy":
+      "Work out the key's value after each command by hand. At which step does a server's state first differ, and which command did it apply or skip there?",
     "no-exception": [
       {
         when: ["crash"],

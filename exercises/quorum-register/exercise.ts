@@ -17,17 +17,18 @@ export default {
       },
       {
         when: ["loss", "no timer"],
-        text: "The node has stopped asking. It must keep trying, however long an outage lasts.",
+        text:
+          "The node has no timer left. Does it keep asking for every open round, however long an outage lasts?",
       },
       {
         when: ["loss"],
         text:
           "Look at when the node repeats the lost message. Can a long outage or a new command postpone that?",
       },
-      "Nothing was lost, so find the round that never ends. What does your node do with each answer to it?",
+      "Find the round that never ends. Does your node keep asking, and what does it do with each answer?",
     ],
     "any-majority":
-      "Some nodes never answer, so wait only for more than half of all nodes. The node itself is one of them: does it count its own copy?",
+      "Count the answers that this round can get, including the node's own. How many does your node wait for?",
     "latest-write": [
       {
         when: ["duplicate"],
@@ -37,17 +38,17 @@ export default {
       {
         when: ["fails on a command"],
         text:
-          "This read was answered at once, but a node's own copy may be old. Every read has to ask a majority.",
+          "This read was answered in `onCommand`. How could the node know that no other has a newer value?",
       },
-      "The write's majority and the read's majority must share a node. Follow the value and its version through that node: where does it get lost?",
+      "Did each round of the write and the read get its own answers from a majority? If so, follow value and version through a node that both reached.",
     ],
     "reads-agree":
-      "A read may find a value that only one node has. Before the reply, a majority must have the very version that the read returns, or a newer one.",
+      "Did a majority have the first read's exact version when that read returned? If so, why did the second read prefer another one?",
     "once":
       "More nodes may answer after you have a majority. Does each late answer make your node reply to the client again?",
     "only-written":
       "A read returns the value alone, without its version, and `null` before the first write. Check what you pass to `context.reply`, and what a new node's copy contains.",
     "one-copy":
-      "Look at the versions of the writes involved. Can two different writes get the same version, or look the same where you compare them?",
+      "Write down each write's version, and which nodes have it at each reply. Do two writes look the same to your node, or does a majority lack what a read returns?",
   },
 } satisfies Exercise;

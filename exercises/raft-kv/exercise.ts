@@ -13,14 +13,15 @@ export default {
       {
         when: ["loss"],
         text:
-          "A message was lost. When the client retries, does your node try again, or does it take the command for one that is under way?",
+          "A message was lost. What is this command still waiting for, and does the client's retry ask for that again?",
       },
       {
         when: ["received: get"],
+        unless: ["received: add", "received: put"],
         text:
           "A read waits for a majority that includes the leader, and for an entry of the leader's term. What is yours still waiting for?",
       },
-      "An appended entry can get lost. Is a retried write always appended again, or answered if it is already done?",
+      "Follow the command's last attempt through the leader's `onCommand`. What does it wait for, and is that still under way?",
     ],
     "once": [
       {
@@ -28,11 +29,11 @@ export default {
         text:
           "A retry can come after any number of other commands. Does your node still know its id then?",
       },
-      "A command can be in the log twice, from two leaders and far apart. Does `onApply` recognize every second copy, even of a `put`?",
+      "Follow this key's value through each call of `onApply`. Which entry changed it although it shouldn't have, and was its id on record by then?",
     ],
     "fresh-reads": [
       {
-        when: ["clock jump"],
+        when: ["clock jump", "calls: now()"],
         text:
           "The clock can jump, so it cannot tell a leader that it still leads. Only a majority can.",
       },
@@ -44,7 +45,7 @@ export default {
       {
         when: ["fails on a command"],
         text:
-          "This read was answered at once. Only a leader may answer, after a majority has confirmed its term since the read began.",
+          "This read was answered in `onCommand`. What made the node sure that it still leads, before any other node could confirm that?",
       },
       {
         when: ["fails on a timer"],
@@ -54,28 +55,30 @@ export default {
       {
         when: ["fails on: AppendEntriesReply"],
         text:
-          "A new leader's values may be behind. Has it applied everything up to an entry of its own term before it looks up the value?",
+          "Look at what this node had applied when it looked up the value. Had every entry taken effect, up to one of its current term?",
       },
       {
-        when: ["crash"],
+        when: ["own crash"],
         text:
-          "A confirmation from before a crash can still arrive. Can your node mistake it for one of a new read?",
+          "An old confirmation can still arrive, even after a crash. Were those that your node counted really sent for this read?",
       },
-      "Was this node still the leader, with an entry of its term applied? Only confirmations of its term, sent after this read began, can prove that it leads.",
+      "Did this node still lead when the read began? If not, check the confirmations that it counted; if so, find out why the write hadn't changed its value.",
     ],
     "reads-skip-the-log":
       "A read changes nothing, so there is nothing to replicate. How else can a leader find out that it still leads?",
     "one-copy": [
       {
-        when: ["fails on a command"],
-        text: "Every answer to a `get` needs the key's value, even if the `get` is a retry.",
+        when: ["fails on: get"],
+        text:
+          "This `get` was answered in `onCommand`. Which value does that path reply with, even for a retry?",
       },
       "Work out the value by hand: it starts at 0, and each write changes it once, in `onApply`. Where does your node's value first differ?",
     ],
     "no-exception": [
       {
         when: ["fails on: AppendEntriesReply"],
-        text: "The first entry of each leader is `null`, and `onApply` gets it, too.",
+        text:
+          "If the missing value is an entry: each leader's first one is `null`, and `onApply` gets it, too.",
       },
     ],
   },

@@ -1,4 +1,9 @@
-import { NO_TIMER, PERSISTENCE_HINTS, UNSYNCED_WRITE } from "@/lib/check_hints/raft_hints.ts";
+import {
+  EARLY_ELECTION,
+  NO_TIMER,
+  PERSISTENCE_HINTS,
+  UNSYNCED_WRITE,
+} from "@/lib/check_hints/raft_hints.ts";
 import type { Exercise } from "@/engine/mod.ts";
 
 export default {
@@ -30,17 +35,17 @@ export default {
       {
         when: ["crash before saving"],
         text:
-          "The crash came before everything was saved. Do snapshot and log reach the disk together, before the reply is sent?",
+          "A crash prevented a save. Do snapshot and log reach the disk together, before the reply is sent?",
       },
       {
         when: ["crash"],
         text:
           "Compare snapshot and log before the crash with what the node loads. Is everything that it confirmed on the disk?",
       },
-      "Look at the log around the snapshot's last entry. That entry's index and term, and every confirmed entry after it, must stay as they were.",
+      "Write down the index and term of the snapshot and of each entry after every step. Where does your node lose one, or look it up in the wrong place?",
     ],
     "log-matching":
-      "Once entries are deleted, entry 9 is no longer `log[8]`. Look at each place where you read or cut the log by index, on the leader and on the follower.",
+      "Once entries are deleted, entry 9 is no longer `log[8]`. At which step does an entry first have the wrong index, in a log or in a message?",
     "catches-up": [
       NO_TIMER,
       {
@@ -57,9 +62,9 @@ export default {
         when: ["repeated: RequestVote"],
         unless: ["repeated: AppendEntries"],
         text:
-          "Elections keep failing. Do a candidate's last index and last term count its snapshot?",
+          "A node keeps asking for votes. Do a candidate's last index and last term count its snapshot?",
       },
-      "Look at what the leader sends to the node that is behind. It needs the snapshot if its entries are deleted, and then the entries after it.",
+      "Compare the leader's `nextIndex`, `matchIndex` and commit index with each follower's log. What should it send or commit next, and what does it do instead?",
     ],
     "rejects-old-leaders":
       "Compare the term of both `AppendEntries` and `InstallSnapshot` with your own before you touch the log. If it is lower, change nothing, and confirm nothing.",
@@ -69,7 +74,7 @@ export default {
         text:
           "An `InstallSnapshot` of the current term restarts the election timer, even if the node has no use for the snapshot.",
       },
-      "Look at when the timer that fired was set. A message from the leader must restart it, and winning an election must stop it.",
+      EARLY_ELECTION,
     ],
     "up-to-date": [
       {
@@ -83,14 +88,14 @@ export default {
       "`lastLogIndex` also counts the entries that the snapshot has replaced. If no entry follows the snapshot, `lastLogTerm` is the term of the snapshot's last entry.",
     "one-vote-per-term": [
       {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "A vote must be on the disk before it is sent, and stay there. Does every save include it, even when the node takes or installs a snapshot?",
       },
       "Follow what the node remembers of its first vote. That must block any other vote until a higher term clears it.",
     ],
     "leader-completeness":
-      "This node won although it lacks a committed entry. Do its voters count their snapshots in their last index and last term, even with an empty log?",
+      "Compare this leader's log with those of its voters. Do they count their snapshots in their last index and last term, even with an empty log?",
     "commit-by-majority":
       "Compare the leader's `matchIndex` with the followers' real logs. A reply confirms only what its request contained, never the rest of the log.",
     "state-machine-safety":
@@ -104,7 +109,7 @@ export default {
     ],
     "no-exception": [
       {
-        when: ["crash"],
+        when: ["own crash"],
         text:
           "After a restart, the log begins after the snapshot. Does applying continue from there, too?",
       },

@@ -13,12 +13,12 @@ export default {
       {
         when: ["crash", "loss"],
         text:
-          "A request was lost, and a crash deletes all fields and timers. Does a restarted shop send its open orders again?",
+          "A message was lost, and a crash deletes all fields and timers. Is the order on the shop's disk, and what sends it again?",
       },
       {
         when: ["crash before saving"],
         text:
-          "The crash came before everything was saved. Had the node already sent something that made the order look done?",
+          "A crash prevented a save. Had the node already sent something that made the order look done?",
       },
       {
         when: ["crash"],
@@ -28,14 +28,14 @@ export default {
       {
         when: ["loss", "no timer"],
         text:
-          "A message was lost, and no retry is scheduled. Does the shop keep asking for every open order, however long it takes?",
+          "A message was lost. Does the shop keep a timer running for every open order, however long it takes?",
       },
       {
         when: ["loss"],
         text:
-          "Look at when the shop repeats the lost request. Can a long outage or a new order postpone that?",
+          "Look at when the shop repeats its request. Can a long outage or a new order postpone that?",
       },
-      "Nothing was lost, so follow the request to the bank. Why does the bank not treat it as a new order?",
+      "Follow the order from the shop. Does it reach the bank, and if so, why does the bank not treat it as new?",
     ],
     "charged-once": [
       {
@@ -43,13 +43,13 @@ export default {
         text:
           "A retry after a crash must get the same line of the books. Is that line on the disk before the order is charged?",
       },
-      "Any request may be a retry, even much later. Does the bank recognize the number of every order that it has charged?",
+      "Look at the step with the second charge. What did that node have on record about the order, and why did it take the order for new?",
     ],
     "confirmed": [
       {
         when: ["crash"],
         text:
-          "Had the shop removed the order from its disk before `context.reply`? Reply first, since replying twice is allowed.",
+          "Look at the disks at the crash. Was the order already closed before `context.reply`, or does nothing pick it up again?",
       },
       {
         when: ["loss"],
@@ -62,27 +62,26 @@ export default {
       {
         when: ["crash"],
         text:
-          "After the restart, this order passed for charged. What on the disk made it look so, although `context.apply` never got it?",
+          "Look at what the crash left on the disk. What made this order look charged, although `context.apply` never got it?",
       },
-      "The shop may confirm only an order that the bank's answer names, and the bank may answer only after `context.apply`.",
+      "Work backward from the shop's reply. Had the bank answered for this very order, and if so, why without charging it?",
     ],
     "survives-crashes": [
       {
         when: ["crash"],
         text:
-          "After a crash, a node has only what it saved, and no timers. Does `onStart` pick up every order that was not finished?",
+          "Look at what the crash left on the disk. Does the order look finished, unknown or open to each node, and who picks it up again?",
       },
     ],
     "right-lines": [
       {
         when: ["crash before saving"],
         text:
-          "The crash came before everything was saved. Does the disk show a line as taken from before `context.apply` on?",
+          "A crash prevented a save. Does the disk show a line as taken from before `context.apply` on?",
       },
       {
         when: ["crash"],
-        text:
-          "After the restart, a line of the books was used again. Does the node load everything that decides the next line?",
+        text: "Does a restarted node load everything that decides the next line of the books?",
       },
       "Only the bank calls `context.apply`, with a line for each order, and the order exactly as the customer placed it.",
     ],

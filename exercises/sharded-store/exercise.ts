@@ -20,7 +20,7 @@ export default {
       {
         when: ["loss"],
         text:
-          "A message or an entry was lost. Does some group still have this shard, and is the lost step soon retried and answered?",
+          "A message or an entry was lost. Which group still has this shard's data, and is the lost step soon retried and answered?",
       },
       {
         when: ["long wait"],
@@ -33,7 +33,7 @@ export default {
         when: ["crash"],
         text: "A new leader knows only its log. Does any of your state change outside `onApply`?",
       },
-      "This read saw a copy of the shard that lacks the write. When was that copy made, and why did the group take it for the current one?",
+      "Follow this key's value from the write to the read. At which step does a group use an older copy of the shard, or apply an older write again?",
     ],
     "once":
       "The ids of finished writes belong to their shard, and must all travel with it. Does `onApply` find this id when the command comes again?",
@@ -43,7 +43,7 @@ export default {
         text:
           "After a crash, the log alone must tell a group which shards have left. Does it switch configurations only in `onApply`?",
       },
-      "The old owner must stop serving a shard for good at the entry that hands it over, for reads too.",
+      "Look at this group's state when it answered. Why did it take the shard for its own?",
     ],
     "keeps-serving": [
       {

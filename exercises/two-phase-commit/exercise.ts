@@ -13,35 +13,35 @@ export default {
       {
         when: ["crash before saving"],
         text:
-          "The crash came before everything was saved. With what is on the disk then, who gets this transaction moving again?",
+          "A crash prevented a save. With what is on the disk then, who gets this transaction moving again?",
       },
       {
         when: ["crash"],
         text:
-          "A crash can interrupt a transaction at any point, even right after a save. Does the restarted node pick up every unfinished one?",
+          "Look at each node's record of this transaction after the crash. Who should carry out or resend the outcome, and why does it see nothing left to do?",
       },
       {
         when: ["loss", "no timer"],
         text:
-          "A message was lost, and no retry is scheduled. Does the coordinator keep sending until every participant has confirmed every outcome?",
+          "A message was lost. Does the coordinator keep sending until every participant has confirmed every outcome?",
       },
       {
         when: ["loss"],
         text:
-          "Look at when the coordinator repeats the lost message. Can another transaction postpone that?",
+          "A message was lost. Is it sent again soon, even while other transactions arrive, and is the repeat answered?",
       },
-      "Nothing was lost, so follow this transaction at the coordinator. Does it decide, even after a no, and tell every participant?",
+      "Follow this transaction at the coordinator. Does it decide, even after a no, and tell every participant?",
     ],
     "agree": [
       {
         when: ["crash before saving"],
         text:
-          "The crash came before everything was saved. Is each vote and each outcome on the disk before anybody hears of it?",
+          "A crash prevented a save. Is each vote and each outcome on the disk before anybody hears of it?",
       },
       {
         when: ["crash"],
         text:
-          "A restart must not change a vote or an outcome. What does the restarted node conclude from its disk, and what had it said before?",
+          "Find the step at which the second outcome first appears. What did that node conclude it from, and what was known before the crash?",
       },
       "Only the coordinator decides, once and for good. Where did the second outcome come from?",
     ],
@@ -56,7 +56,7 @@ export default {
       {
         when: ["crash before saving"],
         text:
-          "The crash came before everything was saved. Is a participant's vote on the disk before it is sent, and in every later save?",
+          "A crash prevented a save. Is a participant's vote on the disk before it is sent, and in every later save?",
       },
       {
         when: ["crash"],
@@ -66,7 +66,7 @@ export default {
       "A commit needs one yes from each participant, which asks `canCommit` only once for each transaction. Whose yes is missing or was taken back?",
     ],
     "commits-if-possible":
-      "Nothing was lost and nobody said no, so why was the transaction aborted? Neither a slow vote nor another open transaction is a reason.",
+      "Find the first step at which a node gives up on this transaction. What triggered that?",
     "survives-crashes": [
       {
         when: ["crash"],

@@ -3,12 +3,10 @@ import type { Exercise } from "@/engine/mod.ts";
 const WRONG_MERGE = {
   when: ["label: caused by merge"],
   text:
-    "`merge` must keep every name of either clock, with the larger count, whichever clock that is in.",
+    "`merge` must keep every name of either clock, with exactly the larger of its two counts. Which name is off here?",
 } as const;
-const BEFORE =
-  "One clock is before another if none of its counts is larger and at least one is smaller. Is that true of these two, and does `compare` see it?";
-const CONCURRENT =
-  "Two clocks are concurrent if each has a count that is larger than the other's. Is that true of these two, and does `compare` see it?";
+const CHECK_COUNTS =
+  "Work out both clocks by hand, name by name. If yours differ, look at the call that made them; if not, step through `compare` with them.";
 
 export default {
   title: "Vector clocks",
@@ -19,34 +17,17 @@ export default {
   points: 10,
   needs: ["lamport-clock"],
   checkHints: {
-    "knows-before": [
-      WRONG_MERGE,
-      BEFORE,
-    ],
-    "knows-concurrent": [
-      WRONG_MERGE,
-      CONCURRENT,
-    ],
+    "knows-before": [WRONG_MERGE, CHECK_COUNTS],
+    "knows-concurrent": [WRONG_MERGE, CHECK_COUNTS],
     "knows-equal": "What does `compare` return when it finds no difference at all?",
     "answers":
       "`compare` must return one of the four words on every path, spelled exactly as in the task.",
     "own-step":
-      "`increment` must raise the node's count by 1, and `compare` must see that. Do both count a missing name as 0?",
+      "Look at the node's count before and after `increment`, where a missing name counts as 0. Did it grow, and does `compare` see that?",
     "irreflexive":
       "What does `compare` return when no count differs? The second clock may be a copy, so compare the counts, and not the objects.",
-    "happens-before": [
-      WRONG_MERGE,
-      BEFORE,
-    ],
-    "concurrent": [
-      WRONG_MERGE,
-      {
-        when: ["similar ids"],
-        text:
-          "Each replica needs a count of its own, and each count matters. Can your program mix up two of the names in this run, or skip one?",
-      },
-      CONCURRENT,
-    ],
+    "happens-before": [WRONG_MERGE, CHECK_COUNTS],
+    "concurrent": [WRONG_MERGE, CHECK_COUNTS],
     "runs-on":
       "This test has up to 70,000 events. Look for a count with few bits or digits, or one that is compared as text.",
     "knows-everybody":

@@ -17,7 +17,7 @@ const INTERRUPTED_RECOVERY: Hint = {
 };
 
 const MISSING_AFTER_CRASH: Hint = {
-  when: ["crash"],
+  when: ["own crash"],
   text:
     "A value is missing here. After a crash, a node is a new object, and has only what it loads.",
 };

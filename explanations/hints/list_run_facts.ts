@@ -59,6 +59,8 @@ function listFailureFacts({ trace, culprit, label }: Counterexample): RunFact[] 
   if (culprit >= LONG_RUN_STEPS) facts.push("long run");
   const event = trace.events.find(({ step }) => step === culprit);
   if (event === undefined) return facts;
+  const ownEvents = trace.events.filter(({ node, step }) => node === event.node && step < culprit);
+  if (ownEvents.some(({ kind, torn }) => kind === "crash" || torn)) facts.push("own crash");
   if (event.timeMs >= LONG_WAIT_MS) facts.push("long wait");
   if (event.kind === "command") facts.push("fails on a command");
   if (event.kind === "fire") facts.push("fails on a timer");

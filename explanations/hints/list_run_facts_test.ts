@@ -20,6 +20,7 @@ function createRun(steps: readonly Step[]) {
 const CASES: readonly (readonly [RunFact, runWith: Step[], similarRunWithout: Step[]])[] = [
   ["fault", [{ kind: "pause" }], [{ kind: "settle" }]],
   ["crash", [{ torn: true }], [{ kind: "pause" }]],
+  ["own crash", [CRASH, SEND], [{ ...CRASH, node: "n2" }, SEND]],
   ["crash before saving", [UNSAVED], [{ torn: true, prevented: [{ kind: "send" }] }]],
   ["crash during recovery", [{ ...UNSAVED, kind: "restart" }], [UNSAVED]],
   ["unsynced write", [WRITE, CRASH], [WRITE, { effects: [{ kind: "sync" }] }, CRASH]],

@@ -2,12 +2,11 @@ import type { CheckHints } from "./check_hints.ts";
 
 /** Hints for the checks that `crdtSuite` adds to every CRDT exercise. */
 export const CRDT_HINTS: CheckHints = {
-  "merge-idempotent":
-    "Merging the same state a second time must change nothing. Does `merge` add, append or count something each time it runs?",
+  "merge-idempotent": "Does `merge` add, append or count something each time it runs?",
   "merge-commutative":
-    "Merging two states must give the same result in either order. Where does `merge` prefer one side: when both have an entry, when only one has it, or in a tie?",
+    "Compare the states that the two orders leave. Where does `merge` prefer one side: when both have an entry, when only one has it, or in a tie?",
   "merge-associative":
-    "Merging three states must give the same result however you group them. Does `merge` skip a state or drop a part of it, depending on what it has merged before?",
+    "Does `merge` skip a state or drop a part of it, depending on what it has merged before?",
   "merge-inflationary": [
     {
       when: ["label: a larger test follows"],
@@ -17,7 +16,7 @@ export const CRDT_HINTS: CheckHints = {
     "An old state must never win over a newer one. Can an update or a merge make part of your state smaller?",
   ],
   "reading":
-    "Reading must change nothing. Look for an assignment in `state()`, or in the method that returns the value.",
+    "Look for an assignment or a deletion in `state()`, or in the method that returns the value.",
   "arguments-untouched":
     "Does `merge` write to its argument, or keep an object from it that a later update changes? Copy whatever you are going to change.",
   "nothing-shared":

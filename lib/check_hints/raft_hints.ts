@@ -9,14 +9,14 @@ export const UNSYNCED_WRITE: Hint = {
 };
 
 const FORGOTTEN_TERM: Hint = {
-  when: ["crash"],
+  when: ["own crash"],
   text:
     "A term must survive a crash. Is the newest one saved before anything is sent, and is that the one that the node loads?",
 };
 
 const CLOCK_JUMP: Hint = {
-  when: ["clock jump"],
-  text: "The clock jumped in this run. Measure timeouts with timers, not with `context.now()`.",
+  when: ["clock jump", "calls: now()"],
+  text: "A clock jumped in this run. Measure timeouts with timers, not with `context.now()`.",
 };
 
 const IDLE_TIMER: Hint = {
@@ -32,22 +32,45 @@ export const NO_TIMER: Hint = {
 };
 
 const COMPARE_LOGS =
-  "This node won although its log lacks a committed entry. Did its voters compare the last terms first, and then the last indices?";
+  "Did this node have the entry when it asked for votes? If so, find the step that changed its log; if not, check how each voter compared the logs.";
 const APPLY_IN_ORDER =
   "Keep the last applied index apart from the commit index, and never lower it. Apply every entry between the two, one by one, starting at index 1.";
-const FOLLOW_COMMAND =
-  "Follow the command: is it appended, sent, acknowledged, counted and committed? Find the first step that does not happen.";
+const CHECK_LOG =
+  "Is the follower's log what the earlier messages should have left? If not, find the step that stored them wrongly; if so, step through your check of this one.";
+export const EARLY_ELECTION =
+  "Find the step that set the timer for this election. Was its delay too short, or should a later step have reset or stopped it?";
 const APPLY_COMMITTED =
-  "After it accepts a message, even a heartbeat, a follower applies the confirmed entries up to and including `leaderCommit`.";
+  "Look at the follower after the message with this `leaderCommit`. Did its commit index get that far, and did it apply up to and including that index?";
 
 /** The hints for "commit-by-majority" that hold in every language. */
 export const COMMIT_HINTS: readonly (Hint | string)[] = [
   {
     when: ["fails on: AppendEntries"],
     text:
-      "A follower applied this entry too early. It may only apply what its leader has committed: what did the message say, and was that true?",
+      "A follower may only apply what its leader has committed. What did this message call committed, and was that true?",
   },
-  "Count by hand the nodes that have confirmed this entry in the leader's current term. It takes more than half of all nodes, and an entry of that term.",
+  "Compare the leader's record of each follower with what that one really got from it in this term. Do more than half of all nodes have an entry of this term?",
+];
+
+const CATCH_UP_HINTS: readonly (Hint | string)[] = [
+  NO_TIMER,
+  {
+    when: ["repeated: RequestVote"],
+    unless: ["sent: AppendEntries"],
+    text:
+      "No node sends heartbeats. Follow one election: why does the candidate not get enough votes, or not lead with them?",
+  },
+  {
+    when: ["label: refused again and again"],
+    text:
+      "After a refusal, `nextIndex` must go back until the two logs agree. What keeps yours from getting there?",
+  },
+  {
+    when: ["label: command not applied everywhere"],
+    text:
+      "Look at the leader's last message to the node that is behind. Does it bring the missing entries and `leaderCommit`, and does that node use them?",
+  },
+  "Follow the command: is it appended, sent, acknowledged, counted and committed? Find the first step that does not happen.",
 ];
 
 export const ELECTION_HINTS: CheckHints = {
@@ -57,54 +80,63 @@ export const ELECTION_HINTS: CheckHints = {
     CLOCK_JUMP,
     UNSYNCED_WRITE,
     FORGOTTEN_TERM,
-    "A node adopts a higher term from every message, even a reply or a request that it refuses. From then on, it sends only that term.",
+    "Look at the node's term right after the step that brought the higher one. Did it adopt exactly that term, and is that the one that it sends?",
   ],
-  "old-terms-refused": [
-    FORGOTTEN_TERM,
-    "A request with a lower term comes from an old candidate or an old leader. `voteGranted` and `success` must be false.",
-  ],
+  "old-terms-refused": [FORGOTTEN_TERM],
   "one-vote-per-term": [
     UNSYNCED_WRITE,
     {
-      when: ["crash before saving"],
+      when: ["own crash", "crash before saving"],
       text:
-        "The crash came before everything was saved. Do term and vote reach the disk together, before the message is sent?",
+        "A crash prevented a save. Do term and vote reach the disk together, before the message is sent?",
     },
     {
-      when: ["crash"],
+      when: ["own crash"],
       text:
-        "A vote must survive a crash. Compare the vote before the crash with what the node saved last, and with what it loads.",
+        "A vote must survive a crash. Compare term and vote before the crash with what the node saved last, and with what it loads.",
     },
-    "Follow what the node remembers of its first vote. That must block any other vote until a higher term clears it.",
+    "Follow the node's record of its first vote. Was it never set, was it cleared within the term, or did a yes go out despite it?",
   ],
-  "up-to-date":
-    "Every vote needs this comparison: the log with the later last term wins, however short it is. Only with equal terms does the last index decide.",
+  "up-to-date": [
+    {
+      unless: ["stall"],
+      text:
+        "Step through your condition for a vote with this request, the voter's last entry and any earlier vote. Which part gives the wrong answer?",
+    },
+  ],
   "votes-when-asked": [
-    { when: ["stall"], text: "Every vote request needs an answer, whatever role the node has." },
+    {
+      when: ["stall"],
+      text: "Follow this request through `onMessage`. Which path ends without a reply?",
+    },
     "A node may refuse only if it has voted in this very term, or if its own log is strictly more up to date. Which of the two did yours believe?",
   ],
   "stands-in-silence": [
     IDLE_TIMER,
+    {
+      when: ["idle timer", "no timer"],
+      unless: ["sent: RequestVote"],
+      text: IDLE_TIMER.text,
+    },
     NO_TIMER,
     {
       when: ["fails sending: RequestVote"],
       text:
         "An election may have no winner. Does the candidate start another one in a new term, within the task's time limit?",
     },
-    "Look at when the election timer was last set, and for how long. Old terms and refused vote requests must not put off an election.",
+    "Find the step that last started the election timeout, and its length. Was that step a reason to wait again, and is the wait within the limit?",
   ],
   "waits-for-leader": [
     {
       when: ["sent: AppendEntries"],
       unless: ["received: AppendEntries"],
-      text:
-        "A leader started an election against itself. Does it stop its election timer when it wins?",
+      text: "Does a node stop its election timer when it wins?",
     },
-    "Every `AppendEntries` of the current term must put off the next election by at least 150 ms. When was the timer that fired here set?",
+    EARLY_ELECTION,
   ],
   "leader-authority": [
     {
-      when: ["crash"],
+      when: ["own crash"],
       text:
         "A restarted node is a follower without any votes. Does yours load a role or votes from before the crash?",
     },
@@ -118,20 +150,20 @@ export const ELECTION_HINTS: CheckHints = {
       text:
         "Count by hand: a candidate needs granted votes of this term from more than half of all nodes, each counted once. What did yours count?",
     },
-    "This node sends heartbeats in a term that it didn't win. Does a higher term make it a follower, and stop its heartbeat timer?",
+    "Find the step at which this node entered the term. Did it become a follower there, and what still makes it send heartbeats?",
   ],
   "election-safety": [
     {
       when: ["crash"],
       text:
-        "A candidate votes for itself. Does it save that vote with its new term, like any other vote?",
+        "Two majorities share a node. Did a crash make one forget its term or its vote, perhaps a vote for itself?",
     },
     {
       when: ["fails on: RequestVoteReply"],
       text:
-        "Two majorities share a node. Did one vote twice in this term, perhaps once for itself?",
+        "Count each leader's votes by hand. Does one lack a majority, or did a node vote twice, perhaps once for itself?",
     },
-    "One of these nodes sends heartbeats without having won this term. Why does it act as the leader?",
+    "Did both nodes win this very term? If one didn't, what makes it send heartbeats?",
   ],
   "heartbeats-go-on": [
     IDLE_TIMER,
@@ -143,12 +175,10 @@ export const ELECTION_HINTS: CheckHints = {
     {
       when: ["repeated: AppendEntries"],
       text:
-        "The leader keeps sending, but not often enough to this peer. Every peer needs a heartbeat every 100 ms, whether it answers or not.",
+        "Look at the gaps between the heartbeats to this peer. What makes the leader skip it, or wait longer?",
     },
-    "Look at the delay of the leader's heartbeat timer. It must be at most 100 ms.",
+    "Look at the timers that the leader set with its last heartbeat. Does one of them send the next heartbeat within 100 ms?",
   ],
-  "answers-heartbeats":
-    "Answer every `AppendEntries` of your own term with an `AppendEntriesReply`. Being a candidate is no reason to refuse it.",
   "progress": [
     CLOCK_JUMP,
     NO_TIMER,
@@ -156,7 +186,7 @@ export const ELECTION_HINTS: CheckHints = {
       when: ["repeated: RequestVote"],
       unless: ["sent: AppendEntries"],
       text:
-        "Elections keep failing. Does each one get a new term, and a new timeout from `context.random`?",
+        "Follow one election. Do the candidates keep colliding, with the same timeouts or in the same term, or does one get a majority and not lead?",
     },
   ],
   "tells-own-log":
@@ -165,17 +195,16 @@ export const ELECTION_HINTS: CheckHints = {
     {
       when: ["fails sending: AppendEntries"],
       text:
-        "The winner sends `AppendEntries` to every peer, including those that did not vote for it.",
+        "The winner did send `AppendEntries`. Does it send one to every peer, even those that did not vote for it?",
     },
-    "Count the votes by hand, including the candidate's own. With more than half of all nodes, it must lead and send heartbeats at once.",
+    "Look at the candidate's state after the last vote. Has it counted every voter, including itself, and what does it do with that count?",
   ],
-  "leads-once":
-    "More votes arrive after the one that made the majority. Count votes only while the node is a candidate.",
+  "leads-once": "What does your node do with a vote that arrives after it has won?",
   "fresh-timeouts":
-    "Call `context.random` each time you set the election timer. A timeout that is drawn once, or computed from the term, lets the same nodes collide again and again.",
+    "Where does the election timer get its delay? Check that `context.random` runs each time, and not just once.",
   "keeps-leader": [
     {
-      unless: ["delivery"],
+      unless: ["delivery", "sent: RequestVote"],
       text:
         "A node without peers wins with its own vote. Does your candidate count before any reply arrives?",
     },
@@ -190,27 +219,26 @@ export const ELECTION_HINTS: CheckHints = {
 
 export const REPLICATION_HINTS: CheckHints = {
   ...ELECTION_HINTS,
-  "accepts-what-follows":
-    "Accept exactly if your entry at `prevLogIndex` has the term `prevLogTerm`, or that index is 0. Is the log here what the earlier messages should have left?",
+  "accepts-what-follows": CHECK_LOG,
   "applies-what-is-committed": [
     { when: ["stall"], text: APPLY_COMMITTED },
-    "Work out by hand which entries this message both confirms and commits. Does the follower apply exactly those, with entry 1 at `log[0]`?",
+    "Work out by hand which entries this message both confirms and commits. Does `context.apply` get exactly their indices and their commands?",
   ],
-  "replicates":
-    "Follow one command: is it appended, sent, acknowledged, counted, committed and applied? Find the first step that does not happen.",
+  "replicates": CATCH_UP_HINTS,
   "state-machine-safety": [
     {
-      when: ["crash"],
+      when: ["own crash"],
       text:
         "Compare the node's log before the crash with the one that it loads. Is every entry still at its index?",
     },
-    "Compare the two nodes' logs at this index. Which node applied something other than the committed entry, and where did it get that?",
+    "Follow the entry that was applied first. Was it really committed then, and if so, at which step did the other node get a different one for that index?",
   ],
   "commit-by-majority": [
     {
       when: ["calls: sort()"],
+      unless: ["fails on: AppendEntries"],
       text:
-        "Your program calls `sort()` without a comparison. That sorts numbers as text, so index 10 comes before 9.",
+        "Without a comparison, `sort()` sorts numbers as text, so 10 comes before 9. Does your leader sort indices that way?",
     },
     ...COMMIT_HINTS,
   ],
@@ -218,29 +246,20 @@ export const REPLICATION_HINTS: CheckHints = {
     {
       when: ["fails on a command"],
       text:
-        "The node confirmed this command as soon as it arrived. It may only do so after `context.apply` has got the command.",
+        "The node answered in `onCommand`. Can it keep the client waiting until `context.apply` has got the command?",
     },
     {
       when: ["fails on: AppendEntries"],
       text:
         "Another leader may replace an entry, so its index alone does not identify the waiting client.",
     },
-    "Confirm a command only after `context.apply` has got this very command. What had the node applied when it answered?",
+    "Compare this client's command with what `context.apply` had got before the reply. Why did the node take the command for done?",
   ],
-  "leader-completeness": [
-    {
-      unless: ["fails on: RequestVoteReply"],
-      text:
-        "This leader lacks a committed entry. Did it never have the entry and still get the votes, or did it delete the entry?",
-    },
-    COMPARE_LOGS,
-  ],
-  "consistency-check":
-    "A follower accepts a message, even a heartbeat, exactly if its entry at `prevLogIndex` has the term `prevLogTerm`. Index 0 always matches.",
+  "consistency-check": CHECK_LOG,
   "keeps-what-agrees":
     "Delete only from the first entry whose term differs from the leader's. Neither a short, old message nor a refusal is a reason to delete more.",
   "cuts-conflicts":
-    "Two entries conflict if they have the same index and different terms. The follower then deletes its own entry, and all after it.",
+    "Look at the follower's log right after the conflicting entry arrived. Which old entry is still there, or which new one is missing?",
   "rejects-old-leaders": [
     FORGOTTEN_TERM,
     "Compare the message's term with your own before you touch the log. If it is lower, change nothing, and do not answer with success.",
@@ -254,32 +273,13 @@ export const REPLICATION_HINTS: CheckHints = {
   "log-matching":
     "Find the message after which the two logs differ. Does every entry keep its index and its term, in the message and in the follower's log?",
   "log-continuity":
-    "The leader's entry at `prevLogIndex` never reached this follower. What does it have there, and why did that pass its check?",
+    "What does this follower have at `prevLogIndex`? Find out where that came from, and why it passed the check.",
   "apply-in-order": APPLY_IN_ORDER,
   "apply-what-was-asked":
     "Look at what you pass to `context.apply`. It must be the client's command or its body, and not the log entry around it.",
   "answered-stays":
     "Was this entry really committed when the leader answered its client? If so, find the election or the message that removed it.",
-  "catches-up": [
-    NO_TIMER,
-    {
-      when: ["repeated: RequestVote"],
-      unless: ["sent: AppendEntries"],
-      text:
-        "No node ever becomes the leader. Look at the answers to a vote request: why are they not enough?",
-    },
-    {
-      when: ["label: refused again and again"],
-      text:
-        "After a refusal, `nextIndex` must go back until the two logs agree. What keeps yours from getting there?",
-    },
-    {
-      when: ["label: command not applied everywhere"],
-      text:
-        "The leader has applied this command. Do its heartbeats bring this follower both the entry and `leaderCommit`, and does the follower use them?",
-    },
-    FOLLOW_COMMAND,
-  ],
+  "catches-up": CATCH_UP_HINTS,
   "sends-again": [
     {
       when: ["lost: AppendEntries"],
@@ -297,16 +297,19 @@ export const REPLICATION_HINTS: CheckHints = {
       text:
         "After applying a command, the leader must call `context.reply` with its id. Does it know of every waiting command, even one that was passed on?",
     },
-    FOLLOW_COMMAND,
   ],
-  "ignores-no-command":
-    "What does `onCommand` do on a node that is not the leader? It must reply with `ok` set to `false`, or pass the command on.",
+  "ignores-no-command": [
+    {
+      when: ["label: command ignored"],
+      text: "Follow the command through `onCommand` on this node. Which path ends without a reply?",
+    },
+  ],
   "answers-every-client":
     "Does the leader answer the client of each entry that it applies, however many are waiting and for however long?",
   "majority-is-enough":
-    "Some nodes never answer in this run. More than half of all nodes, including the leader itself, must be enough both to win an election and to commit an entry.",
+    "Count by hand the votes and the `matchIndex` values of the nodes that still answer, including the node's own. Why are they not enough for your program?",
   "no-exception":
-    "A value is missing here. If it comes from the log, check the index: entry 1 is `log[0]`, and there is no entry 0 or past the end.",
+    "Which value is missing here? If it is a log entry, compare its index with the log's length, and find where the wrong one of the two came from.",
 };
 
 export const PERSISTENCE_HINTS: CheckHints = {
@@ -316,17 +319,17 @@ export const PERSISTENCE_HINTS: CheckHints = {
     {
       when: ["crash before saving"],
       text:
-        "The crash came before everything was saved. Does the disk hold a correct log after each single save, and before the reply is sent?",
+        "A crash prevented a save. Compare the log that the node loads with what it had confirmed: is the disk right after each single save, and before the reply?",
     },
     {
       when: ["crash"],
       text:
-        "Compare the log before the crash with the one that the node loads. Every change, including a deletion, must be on the disk before the reply.",
+        "Compare three logs: the one before the crash, the one saved last, and the one after the restart. Where do they first differ?",
     },
   ],
   "apply-in-order": [
     {
-      when: ["crash"],
+      when: ["own crash"],
       text:
         "The state machine is empty after a restart. Does the node apply its log again from index 1, each entry once?",
     },
@@ -346,7 +349,7 @@ export const PERSISTENCE_HINTS: CheckHints = {
     },
     {
       when: ["unanswered: AppendEntries"],
-      text: "A follower gets `AppendEntries`, but does not answer. What is it waiting for?",
+      text: "A node gets `AppendEntries`, but does not answer. What is it waiting for?",
     },
     {
       when: ["crash"],

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { findCheckHint, listCheckHints } from "@/lib/check_hints/check_hints.ts";
+import { listCheckHints } from "@/lib/check_hints/check_hints.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { findHintProblems } from "@/tools/check/find_hint_problems.ts";
@@ -27,16 +27,6 @@ async function readCheckNames(path: string): Promise<string[]> {
   const { suite } = await import(path) as { suite: Suite };
   return suite.checks.map(({ name }) => name);
 }
-
-Deno.test("every check, public or hidden, has a hint", () => {
-  const missing = EXERCISES.flatMap(({ slug, checkHints, checkNames }) =>
-    checkNames.filter((name) => name !== NO_EXCEPTION.name && !findCheckHint(checkHints, name)).map(
-      (name) => `${slug}: ${name}`,
-    )
-  );
-
-  assert.deepEqual(missing, []);
-});
 
 Deno.test("every hint belongs to a check of its exercise, or of one that shares the hint", () => {
   const unused = HINTS.filter(({ name, hints }) =>

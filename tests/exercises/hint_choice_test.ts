@@ -18,6 +18,10 @@ const CASES: readonly (readonly [slug: string, check: string, Mistake, hint: Reg
     "else this.sendHeartbeats();",
     'else if (name === "heartBeat") this.sendHeartbeats();',
   ], /exactly the name/],
+  ["raft-election", "stands-in-silence", [
+    '"election") this.stand();\n    else',
+    '"elect") this.stand();\n    else if (name === "heartbeat")',
+  ], /exactly the name/],
   [
     "paxos",
     "answers",
@@ -32,12 +36,12 @@ const CASES: readonly (readonly [slug: string, check: string, Mistake, hint: Reg
   ["fenced-lock", "added", [
     "token: this.lease.token + 1",
     "token: Math.floor(this.context.now()) + 1e9",
-  ], /^The clock jumped/],
+  ], /^A clock jumped/],
   [
     "sharded-store",
     "answers",
     "early_handover_is_confirmed",
-    /this shard's data|still have this shard/,
+    /this shard's data/,
   ],
 ];
 

@@ -63,7 +63,11 @@ Deno.test("everybody gets an exercise's files in a language, but no hint of a hi
       "no-exception: RangeError|ValueError" in files.checkHints &&
         !("merge-inflationary" in files.checkHints),
     );
-    assert.match(files.checkHints["counts-alone"], /^`increment` adds/, "a list becomes one text");
+    assert.match(
+      files.checkHints["counts-alone"],
+      /^Look at this replica/,
+      "a list becomes one text",
+    );
     assert.equal((await get("/api/exercises/gcounter/files?language=cobol")).status, 400);
     assert.equal((await get("/api/exercises/..%2Fsolutions/files?language=python")).status, 404);
   }));

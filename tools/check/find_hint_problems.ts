@@ -17,6 +17,7 @@ const IMPLIED_FACTS: ReadonlyMap<string, RunFact> = new Map([
   ["clock jump", "fault"],
   ["loss", "fault"],
   ["duplicate", "fault"],
+  ["own crash", "crash"],
   ["crash before saving", "crash"],
   ["unsynced write", "crash"],
   ["fails on a restart", "crash"],
