@@ -2,7 +2,8 @@ import type { CheckHints } from "./check_hints.ts";
 
 /** Hints for the checks that `crdtSuite` adds to every CRDT exercise. */
 export const CRDT_HINTS: CheckHints = {
-  "merge-idempotent": "Does `merge` add, append or count something each time it runs?",
+  "merge-idempotent":
+    "Compare the state after the first merge with that after the second. What does `merge` do with something that it already has?",
   "merge-commutative":
     "Compare the states that the two orders leave. Where does `merge` prefer one side: when both have an entry, when only one has it, or in a tie?",
   "merge-associative":
