@@ -28,7 +28,7 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     const url = await submit(page);
     await page.getByRole("link", { name: "Watch it step by step" }).first().click();
     // The viewer starts at the failure.
-    await waitForSelection(page, "fails here");
+    await waitForSelection(page, "caused by merge");
     await assertAccessible(page);
 
     await locateStory(page).focus();
@@ -38,7 +38,7 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     await page.keyboard.press("ArrowDown");
     await waitForSelection(page, 2);
     await page.keyboard.press("End");
-    await waitForSelection(page, "fails here");
+    await waitForSelection(page, "caused by merge");
     await page.keyboard.press("Enter");
     await page.getByRole("group", { name: "The lines that ran" }).waitFor();
     await assertPartAccessible(page, "main");
@@ -51,7 +51,7 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     const answer = await otherVisitor.page.request.get(page.url());
     assert.equal(answer.status(), 404, "another learner does not see it");
     await otherVisitor.page.goto(await copyLink(page));
-    await otherVisitor.page.getByText("fails here").waitFor();
+    await otherVisitor.page.getByText("caused by merge").waitFor();
     await chooseInMenu(otherVisitor.page, "What if");
     await otherVisitor.page.getByText("The link does not contain the program").waitFor();
     await assertPartAccessible(otherVisitor.page, "main");
