@@ -17,7 +17,9 @@ Deno.test("a learner's monitor misses a second leader, then reports it, and pass
     await page.getByRole("button", { name: "Run", exact: true }).click();
 
     const result = page.getByRole("tabpanel", { name: "Result" });
-    await result.getByText(/^Missed: Term 1 has two leaders: .* Your monitor did not report it/)
+    await result.getByRole("listitem").getByText(
+      /^Missed: Term 1 has two leaders: .* Your monitor did not report it/,
+    )
       .waitFor();
     await assertPartAccessible(page, "#result");
 
