@@ -197,7 +197,7 @@ export const majorityAccepted: Rule = (history, { node, step }, output) => {
     }
   }
   const reason = best === undefined
-    ? "no node had accepted that value"
+    ? "no other node had accepted that value"
     : `no majority had accepted it in the same ballot. Ballot ${best.ballot} came closest, but ` +
       `could only have been accepted by ${describeMinority(history, best.nodes)}`;
   return {

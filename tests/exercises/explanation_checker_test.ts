@@ -57,7 +57,8 @@ Deno.test("a claim that something did not happen is false if it did", () => {
     send("n1", 1, { type: "Accept", ballot: 1, value: "a" }),
     send("n2", 2, { type: "Accepted", ballot: 1 }),
     send("n1", 3, { type: "Accept", ballot: 4, value: "a" }),
-    send("n3", 4, { type: "Accepted", ballot: 4 }),
+    send("n1", 5, { type: "Accepted", ballot: 4 }),
+    { kind: "reply", node: "n1", step: 5, timeMs: 0, id: "c1", result: "a" },
   ], ["n1", "n2", "n3"]);
   const isTrue = (text: string) =>
     listFalseClaims(CLAIMS, `At step 5, it then ${text}`, facts).length === 0;

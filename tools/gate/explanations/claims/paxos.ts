@@ -1,5 +1,5 @@
 /** Claims about ballots, promises and accepted values. */
-import { atMost, below, type Facts, matches, oneOf, type Pattern } from "../facts.ts";
+import { atMost, below, Facts, matches, oneOf, type Pattern } from "../facts.ts";
 import { type Claim, claim } from "./claim.ts";
 
 export const PAXOS_CLAIMS: readonly Claim[] = [
@@ -73,18 +73,14 @@ export const PAXOS_CLAIMS: readonly Claim[] = [
       ),
   ),
   claim(
-    "At step {step}, … answered {value}, although no node had accepted that value",
-    ({ step, value }, run) => listAcceptors(run, step, { value }).flat().length === 0,
+    "At step {step}, {node} answered {value}, although no other node had accepted that value",
+    ({ node, step, value }, run) =>
+      listAcceptors(run, step, { value }).flat().every((each) => each === node),
   ),
   claim(
     "At step {step}, … answered {value}, although no majority had accepted it(?! in the same)",
-    ({ step, value }, run) => {
-      // A proposer can accept its own proposal without a message.
-      const proposers = run.list("send", { step: below(step), message: { type: "Accept", value } })
-        .map(({ node }) => node);
-      return new Set([...proposers, ...listAcceptors(run, step, { value }).flat()]).size <
-        run.majority;
-    },
+    ({ step, value }, run) =>
+      new Set(listAcceptors(run, step, { value }).flat()).size < run.majority,
   ),
   claim(
     "At step {step}, … answered {value}, although no majority had accepted it in the same",
@@ -126,9 +122,11 @@ function admits(ballot: number): (message: unknown) => boolean {
     matches(message, { type: "Accepted", ballot }) || matches(message, { accepted: { ballot } });
 }
 
-/** Returns, for each Accept with a proposal, the nodes that sent Accepted for it before a step. */
+/** Returns, for each Accept with a proposal, the nodes that sent Accepted for it before an answer. */
 function listAcceptors(run: Facts, step: number, proposal: Pattern): string[][] {
-  const listSent = (message: Pattern) => run.list("send", { step: below(step), message });
+  const [answer] = run.list("reply", { step });
+  const earlier = new Facts(run.all.slice(0, run.all.indexOf(answer)), run.nodes);
+  const listSent = (message: Pattern) => earlier.list("send", { message });
   return listSent({ type: "Accept", ...proposal }).map(({ message }) =>
     listSent({ type: "Accepted", ballot: Object(message).ballot }).map(({ node }) => node)
   );

@@ -17,7 +17,7 @@ const NODE = /(?<![\w-])n\d+\b/g;
 const SUBJECT = /^(?:(?:(?!The )[A-Z][a-z ]+)?(n\d+)(?:'s)?|The network) /;
 /** The start of a clause: a verb, or the calls of a library. */
 const CLAUSE_START =
-  /(?:, and|,|:) (?:it |n\d+ (?=crashes|fails))?(?=(?!shards)[a-z]+s\b|now has)|[:;] /;
+  /(?:, and|[,:;]) (?:it |n\d+ (?=crashes|fails))?(?=(?!shards)[a-z]+s\b|now has)|[:;] /;
 const CALL = /`(?:\w+\.)?(\w+)\(([^`]*)\)`(?: returns `([^`]*)`)?/g;
 const CALL_COUNT = /\d+ (?:other |more )?calls/g;
 
