@@ -48,16 +48,9 @@ export function tellFoldedEvents(events: readonly TraceEvent[], run: IndexedRun)
     : words`The test causes ${joinNames(faults)}`;
 }
 
-/** Counts the messages that are sent and are no answers, or else those that arrive. */
+/** Counts the messages that are sent, or else those that arrive. */
 function tellTraffic(events: readonly TraceEvent[], run: IndexedRun): Sentence[] {
-  const sent = events.flatMap((event) =>
-    event.effects.filter((effect) => effect.kind === "send" && effect !== findAnswer(event, run))
-      .map((effect): Passage => ({
-        node: event.node,
-        message: tellMessage(TraceValue.of(effect), run.vocabulary),
-        arrival: run.findArrival(effect),
-      }))
-  );
+  const sent = listSent(events, run);
   const received = events.filter((event) => event.kind === "deliver" && !run.isStayingDown(event))
     .map((event): Passage => ({
       node: event.node,
@@ -76,6 +69,20 @@ function tellTraffic(events: readonly TraceEvent[], run: IndexedRun): Sentence[]
     const what = words`${group.length}${more} ${nameGroup(group)}`;
     return words`${tellWho(group, verb)} ${what}${tellAnswers(group, run)}`;
   });
+}
+
+/** Leaves out answers, unless the same words count other messages of their sender. */
+function listSent(events: readonly TraceEvent[], run: IndexedRun): Passage[] {
+  const sent = events.flatMap((event) =>
+    event.effects.filter(({ kind }) => kind === "send").map((effect) => ({
+      node: event.node,
+      message: tellMessage(TraceValue.of(effect), run.vocabulary),
+      arrival: run.findArrival(effect),
+      isAnswer: effect === findAnswer(event, run),
+    }))
+  );
+  const series = Map.groupBy(sent, ({ node, message }) => `${node} ${nameType(message)}`);
+  return [...series.values()].filter((each) => each.some(({ isAnswer }) => !isAnswer)).flat();
 }
 
 /** Returns the message with which a step answers the one that it gets. */

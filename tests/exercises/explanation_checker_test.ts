@@ -8,6 +8,7 @@ import { CLAIMS, findFalseClaims } from "@/tools/gate/explanations/check_sentenc
 import { listFalseClaims } from "@/tools/gate/explanations/claims/claim.ts";
 import { drawPairs } from "@/tools/gate/explanations/draw_pairs.ts";
 import { type Fact, Facts } from "@/tools/gate/explanations/facts.ts";
+import { findQuotedMessages } from "@/tools/gate/explanations/find_quoted_messages.ts";
 import { presentFailure } from "@/tools/gate/explanations/present_failure.ts";
 import { recordRawRun } from "@/tools/gate/explanations/raw_run.ts";
 import { checkStory } from "@/tools/gate/explanations/story/check_story.ts";
@@ -21,9 +22,10 @@ async function explain(slug: string, mutant: string, checkName: string) {
   const { checks: [, check] } = await runHiddenSuite(slug, source, [checkName]);
   const guest = createGuest(source, suite.exports);
   const program = { path: mutant, slug, source, kind: "wrong" } as const;
-  const run = recordRawRun(suite, guest, check.counterexample!, 1);
+  const counterexample = check.counterexample!;
+  const run = recordRawRun(suite, guest, counterexample, 1);
   const present = () => presentFailure({ suite, guest, program, check });
-  return { run, present, trace: check.counterexample!.trace };
+  return { run, present, counterexample, trace: counterexample.trace };
 }
 
 /** Returns a text once for each of its numbers and nodes, with only that one changed. */
@@ -104,6 +106,19 @@ Deno.test("a vocabulary that says no for yes tells a false story", () => {
     assert.match(checkStory(present().story, run, trace).join(), /^"says no" in row/);
   } finally {
     vote.replies = replies;
+  }
+});
+
+Deno.test("a message of the test must have words", () => {
+  const { present, counterexample } = doubleVote;
+  const request = RAFT.messages!.RequestVote;
+  assert.deepEqual(findQuotedMessages(present().story, counterexample), []);
+
+  request.fits = () => false;
+  try {
+    assert.match(findQuotedMessages(present().story, counterexample).join(), /`RequestVote/);
+  } finally {
+    delete request.fits;
   }
 });
 

@@ -12,6 +12,7 @@ import type { CheckResult } from "@/engine/types.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { checkVerdict } from "../../check/grade_programs.ts";
 import { checkExplanation } from "./check_explanation.ts";
+import { findQuotedMessages } from "./find_quoted_messages.ts";
 import { findTypeScriptInFailure } from "./find_typescript.ts";
 import { type FailedProgram, presentFailure } from "./present_failure.ts";
 import { readTask } from "./read_task.ts";
@@ -37,6 +38,7 @@ export async function checkFailure(failed: FailedProgram): Promise<string[]> {
   const casesByRule = {
     ...checkExplanation({ ...failed, shown, solution, readme: readTask(slug) }),
     "shows TypeScript": language === "python" ? findTypeScriptInFailure(failed) : [],
+    "has no words for": findQuotedMessages(shown.story, check.counterexample!),
     "has no lane for": findNodesWithoutLane(failed),
     "must list in steps or otherSteps": findUnlistedSteps(check),
   };

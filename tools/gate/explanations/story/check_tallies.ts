@@ -193,9 +193,8 @@ function listTraffic(verb: string, { events, run, lastStep }: Span): RawMessage[
 
 function isCalled(noun: string, message: unknown): boolean {
   const [, type] = noun.split("`");
-  return type === undefined
-    ? listFalseClaims(MESSAGE_CLAIMS, noun, message).length === 0
-    : hasType(message, type);
+  if (type === undefined) return listFalseClaims(MESSAGE_CLAIMS, noun, message).length === 0;
+  return hasType(message, noun.includes("log entr") ? `log:${type}` : type);
 }
 
 /** The JSON of a message may lack the name of its class in Python. */
