@@ -7,6 +7,7 @@ import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp
 import { OperationBars } from "@/components/OperationBars.tsx";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
+import { runsProgram } from "@/engine/world/provided_code.ts";
 import type { StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { getLanguage } from "@/languages/languages.ts";
@@ -215,14 +216,16 @@ function useStory({ branches: { run, depth, hasReturned }, isOthers, isVisible }
  * crashed in it, returns only those before the crash. Also passes them to `onLines`.
  */
 function useRanLines(
-  { lines, source }: RunBranch,
+  { lines, source, counterexample }: RunBranch,
   event: TraceEvent,
   { onLines, selection }: Pick<TraceViewerProps, "onLines"> & { readonly selection: StepSelection },
 ): RanLines["lines"] | undefined {
   const { step, effects, torn: crashes = false } = event;
   const ranLines = useMemo(() => {
     if (lines.length === 0) return undefined;
-    const executedLines = lines[step] ?? [];
+    // A node of the test runs the program only to learn the form of its messages.
+    const isOwn = runsProgram(counterexample.trace.provided?.[event.node ?? ""]);
+    const executedLines = isOwn ? lines[step] ?? [] : [];
     return crashes ? findLinesBeforeCrash(source, executedLines, effects) : executedLines;
   }, [lines, event]);
   // Selecting the same event again passes its lines again, so that the editor scrolls to them.

@@ -7,6 +7,8 @@ import { quoteValue } from "./describe_calls.ts";
 export interface LibraryWords {
   /** Returns a noun for a message, without an article: "state". */
   nameMessage(payload: unknown): string;
+  /** True if the program only sees what nodes send, so that a row need not say why they do. */
+  readonly showsOnlySends?: boolean;
   /** Returns the clauses for what the node does, after any for an arrival or a restart. */
   tellActions(event: TraceEvent): Sentence[];
   /** Describes the calls that matter. */

@@ -20,6 +20,7 @@ export interface WatchedSystem extends Pick<LibraryWords, "nameMessage"> {
 export function createMonitorWords(system: WatchedSystem): LibraryWords {
   return {
     nameMessage: system.nameMessage,
+    showsOnlySends: system.tellOutput === undefined,
     tellActions(event) {
       if (event.kind === "command" && system.tellCommand) {
         return [system.tellCommand(event), ...tellOutputs(event, system)];
@@ -63,7 +64,10 @@ function tellSends({ effects }: TraceEvent, { nameMessage }: WatchedSystem): Sen
 function tellObservation(call: TraceCall, previous: TraceCall | undefined): Sentence {
   const difference = previous && findDifference(call, previous);
   if (!difference || !call.result || call.count || isSuspicious(call)) return describeCall(call);
-  return words`with ${difference} it returns ${quoteValue(call.result)}`;
+  const result = quoteValue(call.result);
+  return result.code === quoteValue(previous.result ?? {}).code
+    ? words`also with ${difference}`
+    : words`with ${difference} it returns ${result}`;
 }
 
 /** Returns the field in which the event of a call differs from an earlier one, if it is only one. */

@@ -33,7 +33,9 @@ export function tellCalls(event: TraceEvent, trace: Trace): Sentence | undefined
   const library = WORDS_BY_SLUG.get(trace.slug);
   if (library === undefined || event.node === null || !HANDLED_KINDS.includes(event.kind)) return;
   const actor = { actor: event.node, text: nameNode(trace, event.node) };
-  const actions = joinClauses([tellCause(event, library), ...library.tellActions(event)]);
+  const deeds = library.tellActions(event);
+  const skipsCause = library.showsOnlySends && deeds.length > 0 && event.kind !== "restart";
+  const actions = joinClauses([skipsCause ? [] : tellCause(event, library), ...deeds]);
   const calls = tellNodeCalls(event, trace, library);
   const checkCalls = tellCheckCalls(event.checkCalls ?? []);
   return [

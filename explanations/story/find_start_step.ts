@@ -50,9 +50,11 @@ function listStallSteps({ losses = [], exchanges = [], nodes }: Stall): number[]
     // A message from a node's start has no step of its own before it is lost.
     ...losses.filter(({ laterCount }) => laterCount === 0)
       .map(({ sentStep, lostStep }) => sentStep > 0 ? sentStep : lostStep),
-    ...exchanges.slice(0, 1).flatMap((
-      { sentStep, arrivalStep = sentStep },
-    ) => [arrivalStep, sentStep]),
+    // If a single request was answered, the question is what its sender did with the answers.
+    ...exchanges.slice(0, 1).filter(({ count, answers }) => count > 1 || answers.length === 0)
+      .flatMap((
+        { sentStep, arrivalStep = sentStep },
+      ) => [arrivalStep, sentStep]),
     ...handlers.filter(({ lines }) => lines.length > 0).map(({ step }) => step),
     ...handlers.map(({ step }) => step),
   ];

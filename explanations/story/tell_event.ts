@@ -15,7 +15,7 @@ import {
 } from "./tell_effects.ts";
 import { tellCrash, tellNetworkEvent } from "./tell_faults.ts";
 import { tellChanges, tellRestart } from "./tell_fields.ts";
-import { nameReceivers, tellMessage } from "./told_message.ts";
+import { findMessageWords, nameReceivers, tellMessage } from "./told_message.ts";
 
 /** Maximum number of clauses about a handler's effects. */
 const CLAUSES_MAX = { ordinary: 5, evidence: 16 };
@@ -99,8 +99,10 @@ function tellDeeds(step: ToldStep, { timed }: Emphasis): Sentence[] {
   if (event.effects.length + event.changes.length > 0) {
     return [tellChanges(step), ...tellTimers(step)];
   }
-  // Most answers call for no reaction.
-  if (event.kind === "deliver" && !isEvidence && !run.counterexample.stall) return [];
+  // An ignored request can explain a stall, but most answers call for no reaction.
+  const isAnswer = findMessageWords(event.payload, run.vocabulary)?.answers !== undefined;
+  const isNotable = isEvidence || (run.counterexample.stall !== undefined && !isAnswer);
+  if (event.kind === "deliver" && !isNotable) return [];
   return [run.hidesChanges ? words`sends nothing` : words`does nothing`];
 }
 

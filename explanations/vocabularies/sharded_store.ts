@@ -58,7 +58,7 @@ function nameNewest(configs: readonly TraceValue[]): string {
 
 function nameEntry(entry: TraceValue, isKnown = false): Sentence {
   const code = nameMessageType(entry.data, entry.types);
-  return isKnown && code ? words`that ${{ code }}` : [entry.quoteMessage()];
+  return isKnown && code ? words`this ${{ code }}` : [entry.quoteMessage()];
 }
 
 function tellMove(owners: TraceValue): Sentence {

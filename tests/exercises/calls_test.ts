@@ -22,7 +22,7 @@ const EVIDENCE: Readonly<Record<string, string>> = {
   "lww-register merge_takes_theirs python":
     "`a.merge(x)`, `a.merge(y)`, `b.merge(y)` and `b.merge(x)`",
   "orset-cart tag_is_the_replica python": '`state()` returns `State(added={"n1": Added(sku="eggs"',
-  "judge-payments double_charges_only python": 'with `kind="confirm"` it returns `None`',
+  "judge-payments double_charges_only python": 'returns `None`, and also with `kind="confirm"`',
 };
 
 /** Runs a check of a wrong program. Default: the one that it must fail. */
