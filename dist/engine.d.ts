@@ -250,6 +250,13 @@ export interface Violation {
 	readonly exception?: NodeException;
 	/** If answers contradict each other: the operations that show it, in the order of their calls. */
 	readonly operations?: readonly ClientOperation[];
+	/**
+	 * If the monitor's own calls of the program show the violation: how many of the last calls of each
+	 * function the trace gets, as in `{ merge: 2 }`. With a `position`, it gets the call that threw.
+	 */
+	readonly lastCalls?: Readonly<Record<string, number>>;
+	/** Like `lastCalls`: the trace gets the calls of this many objects that the monitor created last. */
+	readonly lastObjects?: number;
 }
 type SentencePart = string | StepMention | NodeMention;
 interface StepMention {
@@ -353,6 +360,28 @@ interface TraceEvent {
 	readonly prevented?: readonly TraceEffect[];
 	/** If `torn`: true if writes that were not synced survived. Otherwise, the power failed. */
 	readonly keepsCache?: true;
+	/** The node's calls of a program that is a library. Older traces and very long ones lack them. */
+	readonly calls?: readonly TraceCall[];
+	/** At the culprit: the check's own calls that show the failure. */
+	readonly checkCalls?: readonly TraceCall[];
+}
+interface TraceCall {
+	readonly name: string;
+	/** If a check calls a method: which of its objects it calls, in the order of creation, from 0. */
+	readonly object?: number;
+	readonly arguments: readonly TraceArgument[];
+	readonly result?: TracePayload;
+	readonly threw?: string;
+	/** Number of calls in a row with these arguments. Only the last one is described. Default: 1. */
+	readonly count?: number;
+}
+interface TracePayload {
+	readonly payload: unknown;
+	readonly types?: DataTypes;
+}
+interface TraceArgument extends TracePayload {
+	/** The argument after the call, if the call has changed it. */
+	readonly changedTo?: TracePayload;
 }
 interface TraceEffect {
 	readonly kind: Effect["kind"];
@@ -381,6 +410,8 @@ interface ProvidedCode {
 	readonly isData?: true;
 	/** True if all nodes share one object, which has neither timers nor a disk. */
 	readonly isShared?: true;
+	/** True if the wrapper calls the program with plain data only. Traces then have these calls. */
+	readonly isLibrary?: true;
 	/** Names of the wrapper's own timers. */
 	readonly timers?: readonly string[];
 	/** Beginnings of the wrapper's own keys on the disk. */
@@ -1593,7 +1624,52 @@ type Kind = Observation["kind"];
  * that it observes, so a wrapper can write `selectKinds("crash", inner)`.
  */
 export declare function selectKinds(...parts: readonly (Kind | Monitor)[]): ObservedKinds;
-/** The types of the files that describe an exercise and its test programs. */
+declare const PLAIN_FACTS: readonly [
+	"fault",
+	"crash",
+	"own crash",
+	"crash before saving",
+	"crash during recovery",
+	"unsynced write",
+	"clock jump",
+	"delivery",
+	"loss",
+	"duplicate",
+	"reordering",
+	"stall",
+	"no timer",
+	"idle timer",
+	"retries",
+	"fails on a command",
+	"fails on a timer",
+	"fails on a restart",
+	"long wait",
+	"long run",
+	"large number",
+	"similar ids"
+];
+declare const FACT_PREFIXES: readonly [
+	"sent",
+	"received",
+	"lost",
+	"repeated",
+	"unanswered",
+	"fails on",
+	"fails sending",
+	"label",
+	"calls"
+];
+type FactPrefix = typeof FACT_PREFIXES[number];
+type RunFact = typeof PLAIN_FACTS[number] | `${FactPrefix}: ${string}`;
+interface Hint {
+	/** Facts that must all be true of the run. */
+	readonly when?: readonly RunFact[];
+	/** Facts that must all be false. */
+	readonly unless?: readonly RunFact[];
+	/** One or two short sentences. Text between backticks is code. */
+	readonly text: string;
+}
+type CheckHints = Readonly<Record<string, string | readonly (Hint | string)[]>>;
 /** The groups of exercises, in the order in which the site lists them. */
 export declare const UNITS: readonly [
 	"Clocks",
@@ -1617,11 +1693,8 @@ export interface Exercise {
 	readonly points?: number;
 	/** Slugs of exercises that should be done before. */
 	readonly needs: readonly string[];
-	/**
-	 * Hints for learners whose program fails a check, public or hidden, by the check's name. Text
-	 * between backticks is code.
-	 */
-	readonly checkHints?: Readonly<Record<string, string>>;
+	/** Hints for learners whose program fails a check, public or hidden. */
+	readonly checkHints?: CheckHints;
 }
 /** A wrong program, written as edits to a correct one. */
 export interface Mutant {

@@ -2916,6 +2916,27 @@ function abridgeEvents(counterexample, message) {
     (folded) => postponeFieldTypes(omitOverwrittenChanges(abridgePayloads(folded, abridge)))
   );
 }
+function isSameEvent(one, other) {
+  if (other === void 0) return false;
+  const [oneText, otherText] = [formatEssentials(one), formatEssentials(other)];
+  return oneText === otherText || [omitLargeValues, omitMessages].some(
+    (abridge) => oneText === formatEssentials(abridge(other)) || otherText === formatEssentials(abridge(one))
+  );
+}
+function formatEssentials(event) {
+  const essentials = {
+    ...event,
+    prevented: void 0,
+    keepsCache: void 0,
+    changes: void 0,
+    types: void 0,
+    fieldTypes: void 0,
+    calls: void 0,
+    checkCalls: void 0,
+    effects: event.effects.map((effect) => ({ ...effect, types: void 0 }))
+  };
+  return JSON.stringify(essentials, (_key, value) => value === UNDEFINED_TEXT ? null : value);
+}
 function mapFolds(rows, change) {
   return rows.flatMap((row) => row.kind === "fold" ? change(row.events) : [row]);
 }
@@ -3983,11 +4004,18 @@ function canonicalObject(value) {
   }
   return `{${fields.sort().join()}}`;
 }
-var SHOWN_LENGTH_MAX = 60;
+var SHOWN_LENGTH_MAX = 200;
+var CONFUSING_CHARACTER = /[\u0300-\u036f\u007f-\u00a0\u00ad\u2000-\u200f\u2028-\u202f\ufeff\uffff]/g;
 function formatValue(text) {
   const parsed = notation && parseCanonicalText(text);
-  const shown = parsed ? notation.format(parsed.value) : text;
+  const shown = escapeConfusingCharacters(parsed ? notation.format(parsed.value) : text);
   return shown.length > SHOWN_LENGTH_MAX ? `${shown.slice(0, SHOWN_LENGTH_MAX)}\u2026` : shown;
+}
+function escapeConfusingCharacters(code) {
+  return code.replace(
+    CONFUSING_CHARACTER,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
+  );
 }
 
 // engine/linearizability/configuration_set.ts
@@ -7773,6 +7801,164 @@ function scenarioOfRun(plan, seed) {
   return plan.scenarioOf?.(seed) ?? plan.scenario;
 }
 
+// engine/counterexamples/intercept_calls.ts
+function interceptCalls(guest, exports, intercept) {
+  let objectCount = 0;
+  function wrapMember(owner, key, object) {
+    const member = Reflect.get(owner, key);
+    if (typeof member !== "function") return member;
+    return (...values) => {
+      const proceed = () => Reflect.apply(member, owner, values);
+      return intercept({ name: String(key), values, object, proceed });
+    };
+  }
+  function wrapClass(type) {
+    return new Proxy(class {
+    }, {
+      construct(_, values) {
+        const instance = Reflect.construct(type, values);
+        const object = objectCount++;
+        return new Proxy({}, { get: (_2, key) => wrapMember(instance, key, object) });
+      }
+    });
+  }
+  return {
+    ...guest,
+    instantiate(random) {
+      const program = guest.instantiate(random);
+      const wrapped = Object.entries(program).map(([name, value]) => {
+        if (exports[name] === "class") return [name, wrapClass(value)];
+        return [name, exports[name] === "function" ? wrapMember(program, name) : value];
+      });
+      return Object.fromEntries(wrapped);
+    }
+  };
+}
+
+// engine/counterexamples/logged_call.ts
+function logCall(call, log) {
+  const { name, object, values } = call;
+  const before = values.map(copyValue);
+  const finish = (outcome) => log({ name, object, before, after: values.map(copyValue), outcome });
+  try {
+    const result = call.proceed();
+    finish({ result: copyValue(result) });
+    return result;
+  } catch (thrown) {
+    finish({ thrown });
+    throw thrown;
+  }
+}
+function toTraceCall(call, guest) {
+  const { name, object, count, before, after, outcome } = call;
+  return {
+    name,
+    ...object !== void 0 && { object },
+    arguments: before.map((value, index) => toTraceArgument(value, after[index])),
+    ..."result" in outcome ? { result: describePayload(outcome.result) } : { threw: guest.explain(outcome.thrown) },
+    ...count !== void 0 && { count }
+  };
+}
+function toTraceArgument(before, after) {
+  const isChanged = encode(before) !== encode(after);
+  return { ...describePayload(before), ...isChanged && { changedTo: describePayload(after) } };
+}
+function copyValue(value) {
+  try {
+    return copyData(value);
+  } catch {
+    return "(not data)";
+  }
+}
+
+// engine/counterexamples/add_calls.ts
+var CALLS_LENGTH_MAX = 5e4;
+var CHECK_CALLS_MAX = 40;
+function addCalls(trace, options) {
+  if (!Object.values(trace.provided ?? {}).some(({ isLibrary }) => isLibrary)) return trace;
+  const events = [...trace.events];
+  let lengthLeft = CALLS_LENGTH_MAX;
+  const add = (step, field, calls = []) => {
+    const { length } = JSON.stringify(calls);
+    if (calls.length === 0 || length > lengthLeft || events[step - 1] === void 0) return;
+    lengthLeft -= length;
+    events[step - 1] = { ...events[step - 1], [field]: calls };
+  };
+  const namedSteps = options.violation?.steps.toReversed() ?? [];
+  const nodeCalls = unlessProgramFails(() => recordNodeCalls(trace.events, options));
+  add(namedSteps[0], "checkCalls", unlessProgramFails(() => recordCheckCalls(options)));
+  const stepsFromBothEnds = events.flatMap(({ step }) => [step, events.length + 1 - step]);
+  for (const step of /* @__PURE__ */ new Set([...namedSteps, ...stepsFromBothEnds])) {
+    add(step, "calls", nodeCalls?.[step - 1]);
+  }
+  return { ...trace, events };
+}
+function recordNodeCalls(events, options) {
+  const { runContext, exports, schedule } = options;
+  const recorder = new Recorder(runContext.guest, { eventsMax: events.length + 1 });
+  const logs = events.map(() => []);
+  const guest = interceptCalls(runContext.guest, exports, (call) => {
+    const log = logs[recorder.events.length - 1];
+    if (log === void 0) return call.proceed();
+    return logCall({ ...call, object: void 0 }, (logged) => appendOrCount(log, logged));
+  });
+  const run = { ...options, runContext: { ...runContext, guest }, monitors: [], recorder };
+  replay(createWorld(run), schedule);
+  const divergence = events.findIndex((event, row) => !isSameEvent(event, recorder.events[row]));
+  return logs.slice(0, divergence < 0 ? void 0 : divergence).map((log) => log.map((call) => toTraceCall(call, guest)));
+}
+function appendOrCount(log, call) {
+  const last = log.at(-1);
+  if (last?.name === call.name && encode(last.before) === encode(call.before)) {
+    log[log.length - 1] = { ...call, count: (last.count ?? 1) + 1 };
+  } else log.push(call);
+}
+function recordCheckCalls(options) {
+  const { runContext, scenario, exports, schedule, monitor, violation } = options;
+  if (monitor === void 0 || violation === void 0) return [];
+  const { lastCalls, lastObjects, position } = violation;
+  const needsAllCalls = lastObjects !== void 0 || position !== void 0;
+  if (!needsAllCalls && lastCalls === void 0) return [];
+  const log = [];
+  const guest = interceptCalls(runContext.guest, exports, (call) => {
+    if (!needsAllCalls && lastCalls?.[call.name] === void 0) return call.proceed();
+    if (log.length === CHECK_CALLS_MAX) log.shift();
+    return logCall(call, (logged) => log.push(logged));
+  });
+  const monitors = [monitor({ ...runContext, guest }, scenario)];
+  const world = createWorld({ ...options, monitors });
+  replay(world, schedule);
+  if (world.violations[0]?.message !== violation.message) return [];
+  return renumberObjects(selectEvidence(log, violation)).map((call) => toTraceCall(call, guest));
+}
+function selectEvidence(log, violation) {
+  const { lastCalls = {}, lastObjects, position } = violation;
+  if (position !== void 0) return log.slice(-1).filter(({ outcome }) => "thrown" in outcome);
+  if (lastObjects !== void 0) {
+    const objects = listObjects(log).slice(-lastObjects);
+    return log.filter(({ object = -1 }) => objects.includes(object));
+  }
+  const selected = Object.entries(lastCalls).flatMap(([name, count]) => log.filter((call) => call.name === name).slice(-count));
+  return log.filter((call) => selected.includes(call));
+}
+function renumberObjects(calls) {
+  const objects = listObjects(calls);
+  return calls.map(
+    (call) => call.object === void 0 ? call : { ...call, object: objects.indexOf(call.object) }
+  );
+}
+function listObjects(calls) {
+  return [...new Set(calls.flatMap(({ object }) => object ?? []))].sort((a, b) => a - b);
+}
+function unlessProgramFails(record) {
+  try {
+    return record();
+  } catch (error) {
+    const kinds = [GuestError, GuestExceptionError, LimitExceededError];
+    if (!kinds.some((kind) => error instanceof kind)) throw error;
+  }
+}
+
 // engine/counterexamples/find_first_nan.ts
 var NAN_TEXT = "NaN";
 var EFFECT_PLACES = {
@@ -8315,7 +8501,6 @@ function traceFailedCall(options) {
 }
 var FailedCallTracer = class {
   #guest;
-  #exports;
   #report;
   #monitor;
   /**
@@ -8327,9 +8512,9 @@ var FailedCallTracer = class {
   #hasFailed = false;
   constructor({ monitor, runContext, scenario, guest, exports, report }) {
     this.#guest = guest;
-    this.#exports = exports;
     this.#report = report;
-    this.#monitor = monitor({ ...runContext, guest: this.#traceCalls() }, scenario);
+    const tracedGuest = interceptCalls(guest, exports, (call) => this.#traceCall(call));
+    this.#monitor = monitor({ ...runContext, guest: tracedGuest }, scenario);
     this.#takeExecutedCode();
   }
   observe(moment, observation) {
@@ -8360,50 +8545,15 @@ var FailedCallTracer = class {
   #takeExecutedCode() {
     return { lines: this.#guest.takeLines(), logs: this.#guest.takeLogs() };
   }
-  /**
-   * Returns the program for the monitor, with functions and methods that remember what their last
-   * call ran.
-   */
-  #traceCalls() {
-    return {
-      ...this.#guest,
-      instantiate: () => {
-        const program = this.#guest.instantiate();
-        const traced = Object.entries(program).map(([name, value]) => {
-          const kind = this.#exports[name];
-          if (kind === "class") return [name, this.#traceClass(value)];
-          return kind === "function" ? [name, this.#traceFunction(name, value, program)] : [name, value];
-        });
-        return Object.fromEntries(traced);
-      }
-    };
-  }
-  /** Returns a class whose objects pass each call on to an object of the program's class. */
-  #traceClass(type) {
-    const traceObject = (object) => (
-      // The target is not the object itself, since a proxy may not replace methods of a frozen one.
-      new Proxy({}, {
-        get: (_, name) => {
-          const member = Reflect.get(object, name);
-          return typeof member === "function" ? this.#traceFunction(String(name), member, object) : member;
-        }
-      })
-    );
-    return new Proxy(class {
-    }, {
-      construct: (_, values) => traceObject(Reflect.construct(type, values))
-    });
-  }
-  #traceFunction(name, call, program) {
-    return (...values) => {
-      this.#takeExecutedCode();
-      try {
-        return Reflect.apply(call, program, values);
-      } finally {
-        this.#lastCalls.delete(name);
-        this.#lastCalls.set(name, this.#takeExecutedCode());
-      }
-    };
+  /** Makes a call of the monitor, and remembers what it ran. */
+  #traceCall({ name, proceed }) {
+    this.#takeExecutedCode();
+    try {
+      return proceed();
+    } finally {
+      this.#lastCalls.delete(name);
+      this.#lastCalls.set(name, this.#takeExecutedCode());
+    }
   }
 };
 
@@ -8504,12 +8654,12 @@ function buildFailureReport(options) {
     ...stall && { stall },
     ...firstNaN && { firstNaN }
   }, repeatable);
-  const trace = {
+  const trace = addCalls({
     ...counterexample.trace,
     nodes: listLanes(counterexample, namedNodes),
     ...roles && { roles },
     events: abridgeEvents(counterexample)
-  };
+  }, { ...repeatable, monitor, exports, violation });
   const lastStep = trace.events.length;
   const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
   return {
@@ -12045,7 +12195,10 @@ var CombinedMonitor = class {
     return this.monitors.map((monitor) => monitor.observe(moment, observation)).find(Boolean);
   }
   finish() {
-    return this.monitors.map((monitor) => monitor.finish?.()).find(Boolean);
+    for (const monitor of this.monitors) {
+      const violation = monitor.finish?.();
+      if (violation !== void 0) return violation;
+    }
   }
 };
 
@@ -12176,7 +12329,7 @@ var Eventually = class {
   reportMissingEvent() {
     const { what, withinMs, withinWords } = this.options;
     const violation = {
-      message: `All faults ended at step ${this.settledStep}, but in the next ${formatMs(withinMs)} (${withinWords}) it never happened that ${what}.`,
+      message: `There were no faults after step ${this.settledStep}, but in the next ${formatMs(withinMs)} (${withinWords}) it never happened that ${what}.`,
       steps: [this.settledStep]
     };
     return nameAwaitedNodes(violation, this.cluster, this.askedNode);
