@@ -23,7 +23,7 @@ export default {
       {
         when: ["loss", "no timer"],
         text:
-          "A message was lost. Does the coordinator keep sending until every participant has confirmed every outcome?",
+          "A message was lost. Does the coordinator keep a timer running while any transaction lacks a vote or a confirmation?",
       },
       {
         when: ["loss"],

@@ -1,11 +1,12 @@
 /** Tells one step in one sentence: what happens to a node, and what it does. */
 import { formatDuration, LONG_MS_MIN } from "@/engine/counterexamples/kept_steps.ts";
+import { findType } from "@/engine/counterexamples/message_type.ts";
 import type { TraceEvent } from "@/engine/types.ts";
 import { isWrapperTimer } from "@/engine/world/provided_code.ts";
 import { tellCalls } from "../calls/tell_calls.ts";
 import { formatSentence, joinClauses, mentionStep, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
-import { type IndexedRun, readLink } from "./indexed_run.ts";
+import type { IndexedRun } from "./indexed_run.ts";
 import {
   readCommandId,
   tellEffects,
@@ -34,8 +35,7 @@ export interface Emphasis {
 
 export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis): Sentence {
   const step = { run, event, isEvidence: emphasis.evidence.has(event.step) };
-  const isKnown = isMessageKnown(step, emphasis);
-  if (event.node === null) return tellNetworkEvent(step, isKnown);
+  if (event.node === null) return tellNetworkEvent(step);
   const actor = run.nameActor(event.node);
   if (run.isStayingDown(event)) return words`${actor} ${tellStayingDown(step)}`;
   const crash = event.torn ? tellCrash(event, run) : [];
@@ -43,7 +43,7 @@ export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis
   if (calls !== undefined) return event.torn ? words`${calls}; ${event.node} ${crash}` : calls;
   const exception = event.threw === undefined ? [] : words`fails with ${{ code: event.threw }}`;
   const deeds = [...tellDeeds(step, emphasis), exception, crash].filter(({ length }) => length > 0);
-  const trigger = tellTrigger(step, { isKnown, hasDeeds: deeds.length > 0 });
+  const trigger = tellTrigger(step, emphasis, deeds.length > 0);
   if (trigger !== undefined) return words`${actor} ${joinClauses([trigger, ...deeds])}`;
   const timer = words`${actor}'s timer ${{ code: readTimerName(event) }} fires`;
   if (deeds.length === 0) return timer;
@@ -53,12 +53,13 @@ export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis
 /** Tells what starts a step. Empty if the deeds say enough; undefined for a timer without words. */
 function tellTrigger(
   step: ToldStep,
-  { isKnown, hasDeeds }: { readonly isKnown: boolean; readonly hasDeeds: boolean },
+  emphasis: Emphasis,
+  hasDeeds: boolean,
 ): Sentence | undefined {
   const { run, event } = step;
   switch (event.kind) {
     case "deliver":
-      return tellArrival(step, isKnown);
+      return tellArrival(step, isMessageKnown(step, emphasis));
     case "command":
       return tellCommand(step, hasDeeds);
     case "fire": {
@@ -132,23 +133,32 @@ function tellStayingDown({ run, event }: ToldStep): Sentence {
   return words`is down, and misses ${event.from ?? ""}'s ${noun}`;
 }
 
-/** Returns whether a row just above tells the content of this step's message, and of no other like it. */
+/** Returns whether a row just above tells the content of this step's message. */
 function isMessageKnown(
   { run, event, isEvidence }: ToldStep,
   { shown, evidence }: Emphasis,
 ): boolean {
   const send = run.findSend(event);
-  if (send === undefined || !shown.has(send.step)) return false;
-  const [told, needed] = [evidence.has(send.step), isEvidence]
-    .map((isWhole) =>
-      formatSentence(tellMessage(TraceValue.of(event, isWhole), run.vocabulary).content)
-    );
-  if (told.length < needed.length) return false;
-  if (event.step - send.step > REMEMBERED_STEPS_MAX || !tellsEachMessage(send)) return false;
-  const { from, to } = readLink(event.message);
-  const onLink = run.events.slice(send.step - 1, event.step - 1).filter(({ node }) => node === from)
-    .flatMap(({ effects }) => effects).filter((effect) => effect.to === to);
-  return onLink.length === 1;
+  if (send === undefined || !shown.has(send.step) || !tellsEachMessage(send)) return false;
+  if (event.step - send.step > REMEMBERED_STEPS_MAX || hasRival(event, send, run)) return false;
+  const measure = (isWhole: boolean) =>
+    formatSentence(tellMessage(TraceValue.of(event, isWhole), run.vocabulary).content).length;
+  return measure(evidence.has(send.step)) >= measure(isEvidence);
+}
+
+/** Returns whether a reader could take a message for another of its type, which is newer or still in flight. */
+function hasRival(arrival: TraceEvent, send: TraceEvent, run: IndexedRun): boolean {
+  const nearby = run.events.slice(
+    Math.max(0, send.step - 1 - REMEMBERED_STEPS_MAX),
+    arrival.step - 1,
+  );
+  return nearby.filter(({ node }) => node === send.node).some(({ step, effects }) =>
+    effects.some((effect) =>
+      effect.to === arrival.node && effect.message !== arrival.message &&
+      findType(effect.payload) === findType(arrival.payload) &&
+      (step >= send.step || (run.findArrival(effect)?.step ?? Infinity) > arrival.step)
+    )
+  );
 }
 
 function readTimerName({ payload }: TraceEvent): string {

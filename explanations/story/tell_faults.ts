@@ -13,7 +13,7 @@ import { nameReceivers, tellMessage } from "./told_message.ts";
 const NAMED_MAX = 4;
 
 /** Tells an event that happens at no node. */
-export function tellNetworkEvent({ run, event, isEvidence }: ToldStep, isKnown: boolean): Sentence {
+export function tellNetworkEvent({ run, event, isEvidence }: ToldStep): Sentence {
   const { kind } = event;
   if (kind === "settle") return [tellSettle(event, run)];
   if (kind === "cut") return words`The network cuts ${nameLinks(event)}`;
@@ -21,7 +21,7 @@ export function tellNetworkEvent({ run, event, isEvidence }: ToldStep, isKnown: 
   const { from, to } = readLink(event.message);
   const message = tellMessage(TraceValue.of(event, isEvidence), run.vocabulary);
   const name = nameCallMessage(event.payload, run.counterexample.trace);
-  const what = words`${from}'s ${name ?? (isKnown ? message.noun(1) : message.content)}`;
+  const what = words`${from}'s ${name ?? message.content}`;
   const way = from === to ? "" : ` on its way to ${to}`;
   return words`The network ${kind === "drop" ? "loses" : "duplicates"} ${what}${way}`;
 }

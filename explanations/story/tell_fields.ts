@@ -12,7 +12,7 @@ const VALUE_CHARS_MAX = 50;
 
 type Change = TraceEvent["changes"][number];
 
-/** "now has `commitIndex: 2`", or "changes `votes`". Empty if no field of the program changes. */
+/** "now has `commitIndex: 2`", or "changes the field `votes`". Empty if no field of the program changes. */
 export function tellChanges(step: ToldStep): Sentence {
   const prefix = findPrefix(step);
   const changes = step.event.changes.filter(({ path }) => path.startsWith(prefix));
@@ -23,7 +23,8 @@ export function tellChanges(step: ToldStep): Sentence {
   }
   const names = [...new Set(changes.map(({ path }) => path.slice(prefix.length).split(".")[0]))];
   if (names.length > FIELDS_MAX) return words`changes ${names.length} fields`;
-  return words`changes ${joinItems(names.map((code) => [{ code }]))}`;
+  const fields = joinItems(names.map((code) => [{ code }]));
+  return words`changes the ${names.length === 1 ? "field" : "fields"} ${fields}`;
 }
 
 /** Tells a restart by what the node has forgotten, first of all among the things that it saves. */

@@ -28,7 +28,7 @@ export const SHARDED_STORE: Vocabulary = {
     }),
     heard: defineMessage({
       shape: { number: "number" },
-      noun: "receipt",
+      noun: "acknowledgment",
       details: ({ number }) => words`for configuration ${number}`,
       answers: ["announce"],
       replies: () => [],

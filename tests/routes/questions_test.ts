@@ -16,7 +16,7 @@ const QUESTION = {
     culprit: 0,
     schedule: [],
     slice: [],
-    trace: { nodes: ["n1"], events: [{ ...event, effects: [], changes: [] }] },
+    trace: { slug, nodes: ["n1"], events: [{ ...event, effects: [], changes: [] }] },
   },
   start: [{ node: "n1", fields: MARKUP }],
   options: [

@@ -48,7 +48,7 @@ const MEANINGS: readonly (readonly [form: string, ...Pattern[]])[] = [
   ["acknowledges no view", { acknowledged: 0 }],
   ["no backup", { view: { backup: null } }],
   ["announce|hears of", { type: "view" }, { type: "announce" }],
-  ["receipt", { type: "heard" }],
+  ["acknowledgment", { type: "heard" }],
   ["log entr|its log", { type: (type: unknown) => String(type).startsWith("log:") }],
 ];
 
