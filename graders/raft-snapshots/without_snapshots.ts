@@ -23,12 +23,22 @@ export class WithoutSnapshots implements Monitor {
   readonly appliedIndices = new Map<NodeId, number>();
   /** By node: the term of the last snapshot that it has received. */
   readonly snapshotTerms = new Map<NodeId, number>();
+  /** The steps in which the monitor has seen a snapshot as applied entries. Empty in a search. */
+  readonly restoreSteps = new Set<number>();
 
   constructor(readonly monitor: Monitor) {
     this.observedKinds = selectKinds("start", "apply", "send", "deliver", "note", monitor);
   }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
+    const violation = this.passOn(moment, observation);
+    const step = violation?.steps.find((each) => this.restoreSteps.has(each));
+    if (step === undefined || !violation?.message.includes("applied")) return violation;
+    const remark = `Restoring a snapshot, as at step ${step}, counts as applying its entries.`;
+    return { ...violation, message: `${violation.message} ${remark}` };
+  }
+
+  private passOn(moment: Moment, observation: Observation): Violation | undefined {
     const { node } = moment;
     if (observation.kind === "start") this.appliedIndices.delete(node);
     else if (observation.kind === "apply") {
@@ -65,6 +75,7 @@ export class WithoutSnapshots implements Monitor {
     let index = this.appliedIndices.get(moment.node) ?? 0;
     this.appliedIndices.set(moment.node, lastIndex);
     while (++index <= lastIndex && this.commands.has(index)) {
+      if (moment.step > 0) this.restoreSteps.add(moment.step);
       const command = this.commands.get(index);
       const violation = this.monitor.observe(moment, { kind: "apply", index, command });
       if (violation !== undefined) return violation;

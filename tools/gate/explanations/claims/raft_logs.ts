@@ -24,7 +24,7 @@ export const LOG_CLAIMS: readonly Claim[] = [
     ({ node, step, index, value }, run) => run.has("apply", { node, step, index, command: value }),
   ),
   claim(
-    "{node} applied entry {index} twice: at step {earlier} and at step {step}",
+    "{node} applied entry {index} twice: at step {earlier} and at step {step}(?!. Restoring)",
     ({ node, step, earlier, index }, run) =>
       run.list("apply", { node, index, step: oneOf([earlier, step]) }).length >= 2,
   ),
@@ -179,6 +179,11 @@ export const LOG_CLAIMS: readonly Claim[] = [
         label: `restores the state after entry ${index}`,
         data: value,
       }),
+  ),
+  claim(
+    "Restoring a snapshot, as at step {step}",
+    ({ step }, run) =>
+      run.has("note", { step, label: (label: string) => label.startsWith("restores") }),
   ),
   claim(
     "{node} restored a snapshot up to entry {index} at step {step}",
