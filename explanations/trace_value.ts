@@ -9,7 +9,7 @@ import type { Code } from "./sentence.ts";
 /** Length from which a sentence gives only the sizes of a value's lists and objects. */
 const ORDINARY_CHARS_MAX = 100;
 /** The same for evidence. More than this fills a phone's screen. */
-const EVIDENCE_CHARS_MAX = 800;
+export const EVIDENCE_CHARS_MAX = 800;
 
 /** Data of a trace, which a sentence can quote in the language of its program. */
 export class TraceValue {

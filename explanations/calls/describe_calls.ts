@@ -3,9 +3,8 @@ import type { TraceCall, TracePayload } from "@/engine/types.ts";
 import { UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { formatDataBriefly } from "../format_trace_data.ts";
 import { type Code, joinClauses, joinItems, type Sentence, words } from "../sentence.ts";
+import { EVIDENCE_CHARS_MAX } from "../trace_value.ts";
 
-/** Maximum length of a value that a row shows in full. Only dozens of updates make a longer one. */
-export const VALUE_LENGTH_MAX = 400;
 const OBJECT_NAMES = "abcdefgh";
 const POSITIONS = ["first", "second", "third"];
 
@@ -43,7 +42,7 @@ function listCalls(calls: readonly TraceCall[]): Sentence {
 }
 
 export function quoteValue({ payload, types }: Partial<TracePayload>): Code {
-  return { code: formatDataBriefly(payload, types, VALUE_LENGTH_MAX) };
+  return { code: formatDataBriefly(payload, types, EVIDENCE_CHARS_MAX) };
 }
 
 /** Returns whether a call throws or changes an argument. A row never leaves out such a call. */

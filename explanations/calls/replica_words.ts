@@ -1,6 +1,6 @@
 import type { Trace, TraceCall, TraceEvent } from "@/engine/types.ts";
 import { joinClauses, type Sentence, words } from "../sentence.ts";
-import { describeCalls, isSuspicious, quoteValue, VALUE_LENGTH_MAX } from "./describe_calls.ts";
+import { describeCalls, isSuspicious, quoteValue } from "./describe_calls.ts";
 import {
   findNote,
   type LibraryWords,
@@ -9,6 +9,9 @@ import {
   readPart,
   readWord,
 } from "./library_words.ts";
+
+/** Maximum length of a state that a row shows although no call takes it as an argument. */
+const STATE_LENGTH_MAX = 400;
 
 /** Returns the words for the replicas of a CRDT, such as a "counter". */
 export function createReplicaWords(noun: string): LibraryWords {
@@ -48,7 +51,7 @@ function selectCalls(calls: readonly TraceCall[], event: TraceEvent, trace: Trac
     kind === "deliver" && event.effects.some((effect) => effect.message === message)
   );
   const firstState = calls.find(({ name }) => name === "state");
-  const isShort = JSON.stringify(firstState?.result?.payload ?? "").length <= VALUE_LENGTH_MAX;
+  const isShort = JSON.stringify(firstState?.result?.payload ?? "").length <= STATE_LENGTH_MAX;
   const showsState = event.kind === "command" && isShort && !isMergedLater;
   return calls.flatMap((call) => {
     if (call.name !== "state" || isSuspicious(call)) return [call];

@@ -94,7 +94,10 @@ function tellGroup(group: readonly TraceEffect[], step: ToldStep): readonly Sent
   switch (group[0].kind) {
     case "send": {
       const to = nameReceivers(step.event.node, group.map(({ to = "" }) => to));
-      return listOrCount(tellSends(group, step), words`sends ${group.length} messages to ${to}`);
+      const full = tellSends(group, step, "sends");
+      // Messages often differ only in a number that the learner has added.
+      const clauses = full.length <= listedMax ? full : tellSends(group, step, "sendsBriefly");
+      return listOrCount(clauses, words`sends ${group.length} messages to ${to}`);
     }
     case "reply": {
       const replies = group.map((effect) => tellReply(effect, step));
@@ -117,6 +120,7 @@ function tellGroup(group: readonly TraceEffect[], step: ToldStep): readonly Sent
 function tellSends(
   sends: readonly TraceEffect[],
   { run, event, isEvidence }: ToldStep,
+  form: "sends" | "sendsBriefly",
 ): Sentence[] {
   const messages = sends.map((send) => ({
     to: send.to ?? "",
@@ -124,13 +128,14 @@ function tellSends(
   }));
   const input = TraceValue.of(event);
   const received = event.kind === "command" ? input.field("body") : input;
-  const alike = Map.groupBy(messages, ({ message }) => formatSentence(message.sends("")));
+  const alike = Map.groupBy(messages, ({ message }) => formatSentence(message[form]("")));
   return [...alike.values()].map((group) => {
     const [{ message }] = group;
     const receivers = group.map(({ to }) => to);
-    const goesBack = event.kind === "deliver" && receivers.every((to) => to === event.from);
+    const goesBack = form === "sends" && event.kind === "deliver" &&
+      receivers.every((to) => to === event.from);
     const clause = (goesBack ? message.replies(received) : undefined) ??
-      message.sends(nameReceivers(event.node, receivers), received);
+      message[form](nameReceivers(event.node, receivers), received);
     const isRepeated = new Set(receivers).size < receivers.length;
     return isRepeated ? words`${clause} (${receivers.length} messages)` : clause;
   });

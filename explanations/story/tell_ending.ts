@@ -36,13 +36,13 @@ function tellSince({ fromStep = 0 }: Stall, { events }: IndexedRun): Sentence {
 }
 
 function tellLoss(loss: LostMessage, run: IndexedRun): Sentence {
-  const { from, to, lostStep, laterCount } = loss;
+  const { from, to, lostStep, earlierCount, laterCount } = loss;
   const message = tellMessage(TraceValue.of(loss), run.vocabulary);
   const lost = words`the ${message.noun(1)} to ${nameReceivers(from, [to])}`;
   const others = laterCount === 0 ? "" : ", but only sends different ones";
-  return words`${run.nameActor(from)} never repeats ${lost} that was lost at ${
-    mentionStep(lostStep)
-  }${others}`;
+  const verb = earlierCount === 0 ? "never repeats" : "no longer repeats";
+  const when = mentionStep(lostStep);
+  return words`${run.nameActor(from)} ${verb} ${lost} that was lost at ${when}${others}`;
 }
 
 /** "n1 sends 40 vote requests to n2 and n3, with a new `term` each time, all refused" */
@@ -85,11 +85,8 @@ function tellIdleTimers(stall: Stall, run: IndexedRun): Sentence[] {
   return stall.nodes.flatMap(({ node, idleTimer }) => {
     if (idleTimer === undefined) return [];
     const timer = words`${run.nameActor(node)}'s timer ${{ code: idleTimer.name }}`;
-    return [
-      words`${
-        tellSince(stall, run)
-      } ${timer} fires ${idleTimer.count} times, and never sends anything`,
-    ];
+    const since = tellSince(stall, run);
+    return [words`${since} ${timer} fires ${idleTimer.count} times, and never sends anything`];
   });
 }
 
@@ -104,7 +101,7 @@ function tellEnd(stall: Stall, run: IndexedRun): Sentence {
 function tellMissingTimers({ nodes }: Stall, run: IndexedRun): string {
   const asleep = nodes.filter(({ timers }) => timers.length === 0).map(({ node }) => node).sort();
   const isWorthTelling = run.vocabulary.isDrivenByTimers || run.events.some(isFault);
-  if (asleep.length === 0 || !isWorthTelling) return "";
+  if (!asleep.includes(nodes[0]?.node) || !isWorthTelling) return "";
   const whose = run.findProvided(asleep[0])?.timers ? " of the program" : "";
   return `, with no timer${whose} set at ${joinNames(asleep)}`;
 }

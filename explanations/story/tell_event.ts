@@ -1,37 +1,20 @@
 /** Tells one step in one sentence: what happens to a node, and what it does. */
-import { formatDuration, LONG_MS_MIN } from "@/engine/counterexamples/kept_steps.ts";
-import { findType } from "@/engine/counterexamples/message_type.ts";
+import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import type { TraceEvent } from "@/engine/types.ts";
 import { isWrapperTimer } from "@/engine/world/provided_code.ts";
 import { tellCalls } from "../calls/tell_calls.ts";
-import { formatSentence, joinClauses, mentionStep, type Sentence, words } from "../sentence.ts";
+import { joinClauses, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
+import type { Emphasis } from "./find_emphasis.ts";
 import type { IndexedRun } from "./indexed_run.ts";
-import {
-  readCommandId,
-  tellEffects,
-  tellsEachMessage,
-  tellTimers,
-  type ToldStep,
-} from "./tell_effects.ts";
+import { tellArrival } from "./tell_arrival.ts";
+import { readCommandId, tellEffects, tellTimers, type ToldStep } from "./tell_effects.ts";
 import { tellCrash, tellNetworkEvent } from "./tell_faults.ts";
 import { tellChanges, tellRestart } from "./tell_fields.ts";
-import { findMessageWords, nameReceivers, tellMessage } from "./told_message.ts";
+import { findMessageWords, tellMessage } from "./told_message.ts";
 
 /** Maximum number of clauses about a handler's effects. */
 const CLAUSES_MAX = { ordinary: 5, evidence: 16 };
-/** Maximum number of steps for which a reader remembers the content of a message. */
-const REMEMBERED_STEPS_MAX = 4;
-
-/** The parts of the story around a step that decide how much its sentence says. */
-export interface Emphasis {
-  /** The steps on which the failure rests. */
-  readonly evidence: ReadonlySet<number>;
-  /** The steps that have rows of their own. */
-  readonly shown: ReadonlySet<number>;
-  /** The steps whose timers matter to the failure. */
-  readonly timed: ReadonlySet<number>;
-}
 
 export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis): Sentence {
   const step = { run, event, isEvidence: emphasis.evidence.has(event.step) };
@@ -59,7 +42,7 @@ function tellTrigger(
   const { run, event } = step;
   switch (event.kind) {
     case "deliver":
-      return tellArrival(step, isMessageKnown(step, emphasis));
+      return tellArrival(step, emphasis);
     case "command":
       return tellCommand(step, hasDeeds);
     case "fire": {
@@ -74,9 +57,8 @@ function tellTrigger(
       return tellRestart(step);
     case "skew": {
       const byMs = Number(event.payload);
-      return words`sees its clock jump ${formatDuration(Math.abs(byMs))} ${
-        byMs < 0 ? "back" : "ahead"
-      }`;
+      const direction = byMs < 0 ? "back" : "ahead";
+      return words`sees its clock jump ${formatDuration(Math.abs(byMs))} ${direction}`;
     }
     case "pause":
       return words`is paused`;
@@ -107,18 +89,6 @@ function tellDeeds(step: ToldStep, { timed }: Emphasis): Sentence[] {
   return [run.hidesChanges ? words`sends nothing` : words`does nothing`];
 }
 
-function tellArrival({ run, event, isEvidence }: ToldStep, isKnown: boolean): Sentence {
-  const message = tellMessage(TraceValue.of(event, isEvidence), run.vocabulary);
-  const arrival = message.gets(nameReceivers(event.node, [event.from ?? ""]), isKnown);
-  const send = run.findSend(event);
-  if (send === undefined) return arrival;
-  const isOvertaken = run.listEarlier(event).some((each) =>
-    each.from === event.from && (run.findSend(each)?.step ?? 0) > send.step
-  );
-  const isLate = isOvertaken || event.timeMs - send.timeMs >= LONG_MS_MIN;
-  return isLate ? words`${arrival}, delayed since ${mentionStep(send.step)}` : arrival;
-}
-
 function tellCommand({ run, event, isEvidence }: ToldStep, hasDeeds: boolean): Sentence {
   if (run.isScripted(event)) return hasDeeds ? [] : words`sends nothing`;
   const body = TraceValue.of(event, isEvidence).field("body");
@@ -131,34 +101,6 @@ function tellStayingDown({ run, event }: ToldStep): Sentence {
   if (event.kind !== "deliver") return words`stays down`;
   const noun = tellMessage(TraceValue.of(event), run.vocabulary).noun(1);
   return words`is down, and misses ${event.from ?? ""}'s ${noun}`;
-}
-
-/** Returns whether a row just above tells the content of this step's message. */
-function isMessageKnown(
-  { run, event, isEvidence }: ToldStep,
-  { shown, evidence }: Emphasis,
-): boolean {
-  const send = run.findSend(event);
-  if (send === undefined || !shown.has(send.step) || !tellsEachMessage(send)) return false;
-  if (event.step - send.step > REMEMBERED_STEPS_MAX || hasRival(event, send, run)) return false;
-  const measure = (isWhole: boolean) =>
-    formatSentence(tellMessage(TraceValue.of(event, isWhole), run.vocabulary).content).length;
-  return measure(evidence.has(send.step)) >= measure(isEvidence);
-}
-
-/** Returns whether a reader could take a message for another of its type, which is newer or still in flight. */
-function hasRival(arrival: TraceEvent, send: TraceEvent, run: IndexedRun): boolean {
-  const nearby = run.events.slice(
-    Math.max(0, send.step - 1 - REMEMBERED_STEPS_MAX),
-    arrival.step - 1,
-  );
-  return nearby.filter(({ node }) => node === send.node).some(({ step, effects }) =>
-    effects.some((effect) =>
-      effect.to === arrival.node && effect.message !== arrival.message &&
-      findType(effect.payload) === findType(arrival.payload) &&
-      (step >= send.step || (run.findArrival(effect)?.step ?? Infinity) > arrival.step)
-    )
-  );
 }
 
 function readTimerName({ payload }: TraceEvent): string {

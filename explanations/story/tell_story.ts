@@ -3,12 +3,13 @@ import { listNamedSteps } from "@/engine/counterexamples/split_sentence.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { chooseSteps } from "./choose_steps.ts";
 import { describeFailedEvent } from "./describe_failed_event.ts";
+import { findEmphasis } from "./find_emphasis.ts";
 import { findStartStep } from "./find_start_step.ts";
 import { IndexedRun } from "./indexed_run.ts";
 import type { EndRow, FoldRow, StepRow, Story, StoryOptions } from "./story.ts";
 import { tellCast } from "./tell_cast.ts";
 import { tellEnding } from "./tell_ending.ts";
-import { type Emphasis, tellEvent } from "./tell_event.ts";
+import { tellEvent } from "./tell_event.ts";
 import { tellFoldedEvents } from "./tell_fold.ts";
 
 /** Tells a run in plain sentences. */
@@ -26,7 +27,7 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
     ),
   );
   const shown = chooseSteps(run, { required, message, rowsMax: rowsMax - endRows.length });
-  const emphasis = { ...findEvidence(run, required, startStep), shown };
+  const emphasis = { ...findEmphasis(run, required, startStep), shown };
   const tellStep = (step: number): StepRow => ({
     kind: "step",
     step,
@@ -56,23 +57,6 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
     startStep,
     tellStep,
     tellFold,
-  };
-}
-
-/** A failure rests on the steps that it names, and on those that sent their messages. */
-function findEvidence(
-  run: IndexedRun,
-  namedSteps: ReadonlySet<number>,
-  startStep: number,
-): Omit<Emphasis, "shown"> {
-  const { culprit, stall } = run.counterexample;
-  const named = culprit > 0 ? [...namedSteps].map((step) => run.events[step - 1]) : [];
-  const sends = named.flatMap((event) => run.findSend(event) ?? []);
-  const timerStarts = named.filter(({ step }) => step === culprit || step === startStep)
-    .flatMap((event) => run.findTimerStart(event)?.step ?? []);
-  return {
-    evidence: new Set([...named, ...sends].map(({ step }) => step)),
-    timed: new Set([...timerStarts, ...stall ? [culprit, startStep] : []]),
   };
 }
 

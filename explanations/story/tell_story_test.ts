@@ -126,7 +126,21 @@ Deno.test("a message that its protocol's words do not fit is quoted", () => {
     "sends `RequestVoteReply {term: undefined, voteGranted: true}` to n2",
   );
   assert.equal(tellSend("raft-election", { type: "constructor" }), "sends `constructor` to n2");
+  assert.equal(
+    tellSend("paxos", { kind: "Prepare", ballot: 1 }),
+    "sends `Prepare {ballot: 1}` to n2",
+  );
   assert.equal(tellSend("ring", { kind: "token", lap: 3 }), "sends `token {lap: 3}` to n2");
+});
+
+Deno.test("messages that differ only in a field of the learner share a clause", () => {
+  const effects = [2, 3, 4, 5].map((call) => send(`n1>n${call}#1`, { ...HEARTBEAT, call }));
+  assert.deepEqual(
+    tell(createRun("raft-election", [{ kind: "restart", effects }], { culprit: 0 })),
+    [
+      "n1 restarts, and sends a heartbeat to n2, n3, n4 and n5 in term 1",
+    ],
+  );
 });
 
 Deno.test("Python's messages get the same words, and its own spelling", () => {

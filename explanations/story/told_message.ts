@@ -24,6 +24,8 @@ export interface ToldMessage {
   /** For an answer: "accepted". */
   readonly outcome: Sentence;
   sends(to: string, received?: TraceValue): Sentence;
+  /** Like `sends`, but without the fields that the learner has added to a protocol's message. */
+  sendsBriefly(to: string, received?: TraceValue): Sentence;
   /** Tells it as the answer to a message that has just arrived. Undefined if it is none. */
   replies(request: TraceValue): Sentence | undefined;
   /** @param isKnown true if the reader has just seen its content. */
@@ -44,8 +46,9 @@ export function tellMessage(value: TraceValue, vocabulary: Vocabulary): ToldMess
 
 export function findMessageWords(
   message: unknown,
-  { messages = {} }: Vocabulary,
+  { messages = {}, requiresType }: Vocabulary,
 ): MessageWords | undefined {
+  if (requiresType && typeof Object(message).type !== "string") return undefined;
   const key = findType(message).replace(/:.*/s, ":");
   return Object.hasOwn(messages, key) ? messages[key] : undefined;
 }
@@ -92,16 +95,19 @@ function wordMessage(declared: MessageWords, fields: Fields<Shape>): ToldMessage
     .quoteOtherFields(Object.keys(declared.shape));
   const extra = ownFields ? words` with ${ownFields}` : [];
   const name = inflect(noun, 1);
-  const content = words`${joinSentences([[name], declared.details?.(fields) ?? []])}${extra}`;
+  const core = joinSentences([[name], declared.details?.(fields) ?? []]);
+  const content = words`${core}${extra}`;
+  const sendsBriefly = (to: string, received?: TraceValue) =>
+    declared.sends?.(fields, to, received) ??
+      words`sends ${to} ${/^[aeiou]/.test(name) ? "an" : "a"} ${core}`;
   const addExtra = (clause?: Sentence) => clause && words`${clause}${extra}`;
   return {
     content,
     noun: (count) => [inflect(noun, count)],
     typeNoun: (count) => [inflect(declared.noun, count)],
     outcome: [declared.outcome?.(fields) ?? "answered"],
-    sends: (to, received) =>
-      addExtra(declared.sends?.(fields, to, received)) ??
-        words`sends ${to} ${/^[aeiou]/.test(name) ? "an" : "a"} ${content}`,
+    sends: (to, received) => words`${sendsBriefly(to, received)}${extra}`,
+    sendsBriefly,
     replies: (request) =>
       declared.answers?.includes(findType(request.data))
         ? addExtra(declared.replies?.(fields, request))
@@ -116,6 +122,7 @@ function quoteMessage(value: TraceValue): ToldMessage {
   const type = nameMessageType(value.data, value.types);
   const typeCode = type === undefined ? [] : [{ code: type }];
   const noun = (count: number) => joinSentences([typeCode, [inflect("message", count)]]);
+  const sends = (to: string) => words`sends ${value.quoteMessage()} to ${to}`;
   return {
     get content() {
       return [value.quoteMessage()];
@@ -123,7 +130,8 @@ function quoteMessage(value: TraceValue): ToldMessage {
     noun,
     typeNoun: noun,
     outcome: type === undefined ? ["answered"] : words`answered with ${typeCode}`,
-    sends: (to) => words`sends ${value.quoteMessage()} to ${to}`,
+    sends,
+    sendsBriefly: sends,
     replies: () => words`sends back ${value.quoteMessage()}`,
     gets: (from, isKnown) =>
       isKnown && typeof value.data === "object"

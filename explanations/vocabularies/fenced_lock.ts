@@ -4,6 +4,7 @@ import { defineMessage, type Vocabulary } from "./vocabulary.ts";
 
 export const FENCED_LOCK: Vocabulary = {
   hasTestRole: true,
+  requiresType: true,
   messages: {
     acquire: defineMessage({
       shape: {},

@@ -3,6 +3,7 @@ import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
 export const PAXOS: Vocabulary = {
+  requiresType: true,
   messages: {
     Prepare: defineMessage({
       shape: { ballot: "number" },

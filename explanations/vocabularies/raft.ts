@@ -91,6 +91,7 @@ const InstallSnapshotReply = defineMessage({
 });
 
 export const RAFT: Vocabulary = {
+  requiresType: true,
   messages: {
     RequestVote,
     RequestVoteReply,

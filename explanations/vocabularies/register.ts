@@ -6,10 +6,10 @@ const Ask = defineMessage({
   noun: "request",
   details: ({ round, store }) =>
     words`${store.isAbsent ? "" : words`to store ${store.quote()} `}in round ${round}`,
-  sends: ({ round, store }, to) =>
-    words`asks ${to} to ${
-      store.isAbsent ? "answer" : words`store ${store.quote()}`
-    } in round ${round}`,
+  sends({ round, store }, to) {
+    const task = store.isAbsent ? "answer" : words`store ${store.quote()}`;
+    return words`asks ${to} to ${task} in round ${round}`;
+  },
 });
 
 const Answer = defineMessage({

@@ -24,6 +24,8 @@ export interface Vocabulary {
   timer?(name: string, event: TraceEvent): Sentence | undefined;
   /** Tells a change of the node's state that its messages do not show, such as a new role. */
   change?(event: TraceEvent): Sentence | undefined;
+  /** True if the checks ignore a message that has its type in another field than `type`. */
+  readonly requiresType?: boolean;
   /** True if the test plays a role in every run, such as that of the workers. */
   readonly hasTestRole?: boolean;
   /** True if a command to a node of the test only tells it what to send. */

@@ -80,7 +80,7 @@ const SPAN_CLAIMS: readonly Claim<Span>[] = [
     },
   ),
   claim(
-    "{node} never repeats the {text} to ({peer}|itself) that was lost at step {step}",
+    "{node} (never|no longer) repeats the {text} to ({peer}|itself) that was lost at step {step}",
     ({ node, peer, step, text }, span) => {
       const link = span.run.messages.filter(({ from, to }) =>
         from === node && to === (peer ?? node)
