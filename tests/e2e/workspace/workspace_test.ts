@@ -118,10 +118,10 @@ async function runElection(page: Page, program = writeUpToStage(3)): Promise<voi
     .waitFor();
 }
 
-test("a later failed check opens with its own rule and hint", async (page) => {
+test("a later failed check opens with its own rule, and without the hint of the first", async (page) => {
   await runVotes(page);
   await page.getByText(/^From the task: A lower term is refused/).waitFor();
-  await page.getByText(/^Hint: /).waitFor();
+  assert.equal(await page.getByText(/^Hint: /).count(), 0);
   await assertPartAccessible(page, "#result");
 });
 
