@@ -92,12 +92,6 @@ export function findLateMessages(events: readonly TraceEvent[]): Map<number, num
   return lateSteps;
 }
 
-/** Says how much time has passed before an event if that is long, such as "60 s later", or else "". */
-export function describeWait(events: readonly TraceEvent[], index: number): string {
-  const waitMs = events[index].timeMs - (events[index - 1]?.timeMs ?? 0);
-  return waitMs < LONG_MS_MIN ? "" : `${formatDuration(waitMs)} later`;
-}
-
 /** Formats a measured duration: "80 ms", "12.5 s". */
 export function formatDuration(ms: number): string {
   return ms < 1_000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
