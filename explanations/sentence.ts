@@ -71,11 +71,6 @@ export function joinNames(names: readonly string[]): string {
   return formatSentence(joinItems(names.map((name) => [name])));
 }
 
-/** Returns "1 message" or "3 messages". */
-export function countOf(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
-
 /** Returns "once" or "3 times". */
 export function countTimes(count: number): string {
   return count === 1 ? "once" : `${count} times`;

@@ -8,6 +8,7 @@ import type {
 import { runsProgram } from "@/engine/world/provided_code.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Actor } from "../sentence.ts";
+import { TraceValue } from "../trace_value.ts";
 import { findVocabulary } from "../vocabularies/find_vocabulary.ts";
 import type { Vocabulary } from "../vocabularies/vocabulary.ts";
 
@@ -27,7 +28,7 @@ export class IndexedRun {
   constructor(readonly counterexample: Counterexample, isRedacted = false) {
     const { events, slug, provided } = counterexample.trace;
     this.events = events;
-    this.vocabulary = findVocabulary(slug);
+    this.vocabulary = fitVocabulary(findVocabulary(slug), events);
     this.hidesChanges = isRedacted ||
       events.some(({ changes }) => changes.some(({ after }) => after === "…"));
     this.#eventsByNode = Map.groupBy(events, ({ node }) => node);
@@ -96,6 +97,16 @@ export class IndexedRun {
     return this.findProvided(event.node)?.staysDown === true &&
       [...this.listEarlier(event), event].some(({ kind }) => kind === "restart");
   }
+}
+
+function fitVocabulary(vocabulary: Vocabulary, events: readonly TraceEvent[]): Vocabulary {
+  const isRedefined = events.some(({ node, effects }) =>
+    node !== null &&
+    effects.some((effect) =>
+      effect.kind === "send" && vocabulary.isRedefined?.(TraceValue.of(effect), node)
+    )
+  );
+  return isRedefined ? { ...vocabulary, messages: {} } : vocabulary;
 }
 
 /** Returns whether an event tells a scripted peer what to send. */

@@ -1,6 +1,6 @@
 import { joinNames, joinSentences, type Sentence, words } from "../sentence.ts";
 import type { IndexedRun } from "./indexed_run.ts";
-import { isFault } from "./is_fault.ts";
+import { isFault, isFaultAction } from "./is_fault.ts";
 
 /** Says which nodes run the program, and which belong to the test. */
 export function tellCast(run: IndexedRun, isOthers: boolean): Sentence {
@@ -37,10 +37,7 @@ function mayHideTestNodes(run: IndexedRun): boolean {
     );
 }
 
-/** The schedule also covers the steps after the end of the trace. */
 function isCalmStall({ events, counterexample: { stall, schedule, trace } }: IndexedRun): boolean {
   return stall !== undefined && trace.provided === undefined && !events.some(isFault) &&
-    schedule.every((action) =>
-      !isFault({ kind: action.kind, torn: "torn" in action && action.torn !== undefined })
-    );
+    !schedule.some(isFaultAction);
 }

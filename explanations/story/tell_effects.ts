@@ -1,14 +1,8 @@
 /** Tells what a handler did. Writes to the disk keep their place, since a crash can come between. */
 import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import { isProvidedKey, isWrapperTimer } from "@/engine/world/provided_code.ts";
-import {
-  countOf,
-  formatSentence,
-  joinItems,
-  mergeClauses,
-  type Sentence,
-  words,
-} from "../sentence.ts";
+import { formatSentence, joinItems, mergeClauses, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { nameReceivers, tellMessage } from "./told_message.ts";
@@ -177,7 +171,7 @@ function tellApplied(group: readonly TraceEffect[], { run, isEvidence }: ToldSte
   const items = applied.map(({ index, value }) => words`${value.quote()} at index ${index}`);
   const isListed = isEvidence || items.length <= LISTED_MAX.ordinary;
   return run.vocabulary.apply?.(applied) ??
-    words`applies ${isListed ? joinItems(items) : countOf(items.length, "command")}`;
+    words`applies ${isListed ? joinItems(items) : formatCount(items.length, "command")}`;
 }
 
 function tellWrites(writes: readonly TraceEffect[], { run, isEvidence }: ToldStep): Sentence {

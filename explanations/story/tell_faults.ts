@@ -5,7 +5,7 @@ import { nameCallMessage } from "../calls/tell_calls.ts";
 import { formatSentence, joinItems, joinNames, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { type IndexedRun, readLink } from "./indexed_run.ts";
-import { isFault } from "./is_fault.ts";
+import { isFault, isFaultAction } from "./is_fault.ts";
 import type { ToldStep } from "./tell_effects.ts";
 import { nameReceivers, tellMessage } from "./told_message.ts";
 
@@ -115,12 +115,12 @@ function tellSettle(settle: TraceEvent, run: IndexedRun): string {
   const faults = listEndedFaults(settle, run);
   if (faults.length === 0) return "The test lets the nodes run";
   const links = faults.some(({ kind }) => kind === "cut") ? ", and all links work again" : "";
-  let endMs = settle.timeMs + Number(settle.payload);
-  for (const event of run.events.slice(settle.step)) {
-    if (isFault(event)) {
-      return `The faults stop for ${formatDuration(endMs - settle.timeMs)}${links}`;
-    }
-    if (event.kind === "settle") endMs = event.timeMs + Number(event.payload);
-  }
-  return `The faults stop${links}`;
+  const later = run.events.slice(settle.step - 1);
+  const nextFault = later.findIndex(isFault);
+  const hasFaultAfterTrace =
+    run.counterexample.schedule.filter(isFaultAction).length > run.events.filter(isFault).length;
+  if (nextFault < 0 && !hasFaultAfterTrace) return `The faults stop${links}`;
+  const calm = nextFault < 0 ? later : later.slice(0, nextFault);
+  const { timeMs, payload } = calm.findLast(({ kind }) => kind === "settle") ?? settle;
+  return `The faults stop for ${formatDuration(timeMs + Number(payload) - settle.timeMs)}${links}`;
 }

@@ -1,7 +1,8 @@
 /** Tells many steps in one sentence, by counting: "n1 sends 40 more heartbeats, all accepted". */
 import { findType } from "@/engine/counterexamples/message_type.ts";
 import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
-import { countOf, countTimes, formatSentence, joinNames } from "../sentence.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import { countTimes, formatSentence, joinNames } from "../sentence.ts";
 import { type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
@@ -37,7 +38,7 @@ export function tellFoldedEvents(events: readonly TraceEvent[], run: IndexedRun)
   const clauses = [
     ...commands.length === 0
       ? []
-      : [words`${tellWho(commands, "get")} ${countOf(commands.length, "command")}`],
+      : [words`${tellWho(commands, "get")} ${formatCount(commands.length, "command")}`],
     ...traffic.length > 0 ? traffic : tellFirings(events),
   ];
   const told = clauses.flatMap((clause, index) => index === 0 ? clause : words`; ${clause}`);
@@ -144,7 +145,7 @@ function countFaults(events: readonly TraceEvent[], run: IndexedRun): string[] {
     return event.torn ? "crash" : NOUNS[event.kind] ?? [];
   });
   return [...Map.groupBy(nouns, String)].map(([noun, { length }]) =>
-    noun === "crash" && length > 1 ? `${length} crashes` : countOf(length, noun)
+    noun === "crash" && length > 1 ? `${length} crashes` : formatCount(length, noun)
   );
 }
 

@@ -153,7 +153,7 @@ Deno.test("Python's messages get the same words, and its own spelling", () => {
   assert.deepEqual(tell(run), ["n1 restarts, and says no to n2 in term 1 with `leader_id=None`"]);
 });
 
-Deno.test("evidence is told in full, and other long data by its size", () => {
+Deno.test("a row shows all of its evidence, but only the size of other long data", () => {
   const entries = Array.from({ length: 12 }, (_, index) => ({ term: 1, command: `c${index}` }));
   const [other, evidence] = [1, 2].map((ordinal) =>
     send(`n1>n2#${ordinal}`, { ...HEARTBEAT, entries })
@@ -281,4 +281,21 @@ Deno.test("only a settle after a fault says that the faults stop, and for how lo
     "n1 crashes",
     "The faults stop",
   ]);
+});
+
+Deno.test("the faults do not stop for good if the schedule has one after the end of the trace", () => {
+  const crash = { kind: "crash", node: "n1", atMs: 0 } as const;
+  const run = createRun("", [{ kind: "crash" }, { kind: "settle", node: null, payload: 300 }], {
+    schedule: [crash, { kind: "settle", forMs: 300, atMs: 0 }, crash],
+  });
+  assert.equal(tell(run)[1], "The faults stop for 300 ms");
+});
+
+Deno.test("a run quotes the starter's messages if the program gives them another meaning", () => {
+  const decision = send("n1>n2#1", { id: "t1", outcome: "commit" });
+  const tellAnswer = (answer: object) =>
+    tell(createRun("two-phase-commit", [deliver(decision, send("n2>n1#1", answer))]))[0];
+  assert.match(tellAnswer({ id: "t1", state: "commit" }), /confirms the commit of t1 to n1$/);
+  assert.match(tellAnswer({ id: "t1" }), /sends back `\{id: "t1"\}`$/);
+  assert.match(tellAnswer({ id: "t1", outcome: "commit" }), /sends back `/);
 });

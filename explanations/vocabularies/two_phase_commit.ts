@@ -2,6 +2,8 @@ import { words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
+const COORDINATOR = "n1";
+
 /** The starter's messages have no types: the coordinator sends an `outcome`, a participant its `state`. */
 const MESSAGE = defineMessage({
   shape: { id: "string", outcome: "any", state: "any" },
@@ -21,6 +23,9 @@ const MESSAGE = defineMessage({
 
 export const TWO_PHASE_COMMIT: Vocabulary = {
   messages: { object: MESSAGE, ToParticipant: MESSAGE, ToCoordinator: MESSAGE },
+  // A participant's `{id}` is no question, and the coordinator's `{id, state}` is no confirmation.
+  isRedefined: (message, sender) =>
+    !message.field("id").isAbsent && message.field("state").isAbsent !== (sender === COORDINATOR),
   command: (_body, id) => words`is asked to carry out transaction ${id}`,
   reply: (outcome, id) => isOutcome(outcome) ? [`${outcome.data}s`, " ", id] : undefined,
   note(label, data) {

@@ -2,7 +2,7 @@
  * The words of one protocol. Each function returns a clause whose subject is the node that acts, such
  * as "asks n2 for its vote". Where it returns undefined or is missing, the story quotes the data.
  */
-import type { TraceEvent } from "@/engine/types.ts";
+import type { NodeId, TraceEvent } from "@/engine/types.ts";
 import type { Sentence } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 
@@ -12,6 +12,8 @@ export interface Vocabulary {
    * type has that of JSON, such as "object". "log:" stands for all types that begin so.
    */
   readonly messages?: Readonly<Record<string, MessageWords>>;
+  /** Returns true if a node gives a starter's message another meaning. Its run then quotes all messages. */
+  isRedefined?(message: TraceValue, sender: NodeId): boolean;
   /** Tells the arrival of a client's command. */
   command?(body: TraceValue, id: string): Sentence | undefined;
   /** @param body that of the command which is answered. Its data is undefined if there is none. */

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
+import { isDiskEffect } from "@/explanations/story/tell_effects.ts";
 import { isReactionMissing } from "@/explanations/story/describe_failed_event.ts";
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
@@ -8,7 +9,7 @@ import type { Story } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { ApiError, readReferenceRun } from "../workspace/api_client.ts";
 import { alignRuns } from "./align_runs.ts";
-import { describeDiskAtRestart, isDiskEffect } from "./describe_disk_at_restart.ts";
+import { describeDiskAtRestart } from "./describe_disk_at_restart.ts";
 import {
   describeSameRuns,
   type FailedRun,

@@ -1,11 +1,7 @@
 import { formatDataBriefly } from "@/explanations/format_trace_data.ts";
-import type { Counterexample, TraceEffect } from "@/engine/types.ts";
+import { isDiskEffect } from "@/explanations/story/tell_effects.ts";
+import type { Counterexample } from "@/engine/types.ts";
 import { computeClusterState } from "./cluster_state.ts";
-
-/** Returns whether an effect changes the node's disk. */
-export function isDiskEffect({ kind }: TraceEffect): boolean {
-  return kind === "save" || kind === "write" || kind === "sync";
-}
 
 /**
  * Describes what a node found on its disk when it last restarted before an event. A wrong reaction

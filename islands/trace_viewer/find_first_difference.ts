@@ -1,9 +1,9 @@
 import { describeEventFully } from "@/explanations/story/describe_event.ts";
+import { isDiskEffect } from "@/explanations/story/tell_effects.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
 import { canonicalText } from "@/engine/monitors/canonical_text.ts";
 import type { Data, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import type { DifferentRow } from "./align_runs.ts";
-import { isDiskEffect } from "./describe_disk_at_restart.ts";
 import { findExtraTimer, findSameEvent, type RunPair } from "./find_extra_timer.ts";
 import {
   compareContent,

@@ -106,15 +106,10 @@ function describeQuestion(
   { options, answer }: Options,
 ): ProgramQuestion {
   const { unchanged } = experiments.program;
-  const { counterexample: run, start } = experiments.describe(
-    unchanged,
-    scene,
-    options.at(-1)!.step,
-  );
+  const run = experiments.describe(unchanged, scene, options.at(-1)!.step).counterexample;
   const { guest, step } = options[answer];
   return {
     run,
-    start,
     options: options.map(({ change, step, differences }) => ({ change, step, differences })),
     answer,
     changedRun: experiments.describe(guest, scene, step).counterexample,

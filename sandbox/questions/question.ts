@@ -28,12 +28,6 @@ export interface MadeQuestions {
 export interface ProgramQuestion {
   /** The run of the unchanged program, without its source. */
   readonly run: Counterexample;
-  /** The fields of each node before the first step. */
-  readonly start: readonly {
-    readonly node: NodeId;
-    readonly fields?: unknown;
-    readonly fieldTypes?: DataTypes;
-  }[];
   /** In the order of their steps. */
   readonly options: readonly Outcome[];
   /** Index of the right option. Its change is the one that the question is about. */

@@ -65,7 +65,7 @@ Deno.test("a wrong order of vector clocks blames merge only if merge is wrong", 
   assert.doesNotMatch(ofCompare.message, /merge/);
 });
 
-Deno.test("an older trace without calls is told from its commands and notes", async () => {
+Deno.test("an older trace without calls gets its sentences from its commands and notes", async () => {
   const { trace } = (await fail("gcounter own_count_not_merged")).counterexample!;
   const events = trace.events.map((event) => ({ ...event, calls: undefined }));
 

@@ -18,7 +18,6 @@ const QUESTION = {
     slice: [],
     trace: { slug, nodes: ["n1"], events: [{ ...event, effects: [], changes: [] }] },
   },
-  start: [{ node: "n1", fields: MARKUP }],
   options: [
     { change, step: 1, differences: [{ kind: "send", name: MARKUP, to: ["n2"], how: "missing" }] },
     { change, step: 1, differences: [] },

@@ -127,10 +127,6 @@ const readOutcome = objectReader({
 
 const readQuestionFields = objectReader({
   run: readRun,
-  start: listReader(
-    objectReader({ node: readText, fields: readData, fieldTypes: optionalField(readDataTypes) }),
-    100,
-  ),
   options: listReader(readOutcome, 10),
   answer: readNumber,
   changedRun: readRun,

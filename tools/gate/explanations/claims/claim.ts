@@ -8,6 +8,10 @@ const NODES = {
   read: (text: string): string[] => text.split(/, | and /),
 };
 const NUMBER = { pattern: /-?\d+(?:\.\d+)?\b/, read: Number };
+const COUNT = {
+  pattern: /-?\d+(?:,\d{3})*(?:\.\d+)?\b/,
+  read: (text: string) => Number(text.replaceAll(",", "")),
+};
 const WORD = { pattern: /[\w-]+/, read: String };
 /** Becomes a test for data. */
 const VALUE = {
@@ -30,7 +34,7 @@ const BLANKS = {
   index: NUMBER,
   ballot: NUMBER,
   token: NUMBER,
-  count: NUMBER,
+  count: COUNT,
   number: NUMBER,
   id: WORD,
   type: WORD,

@@ -1,4 +1,4 @@
-/** Claims about what the clients of a register or a key-value store asked and were told. */
+/** Claims about the commands and answers of a register or a key-value store. */
 import { atMost, below, type Facts, matches, oneOf, type Pattern } from "../facts.ts";
 import { type Claim, claim } from "./claim.ts";
 

@@ -18,7 +18,7 @@ const KIND_BY_FORM: Readonly<Record<string, TraceEvent["kind"]>> = {
   "^cuts": "cut",
   "^restores the link": "heal",
   "^The test lets|^The faults stop": "settle",
-  "^(begins to )?restart|^comes back": "restart",
+  "^(begins to )?restart": "restart",
   "^is paused": "pause",
   "^resumes": "resume",
   "^times out|^wakes up|^waits|^timer … fires": "fire",
