@@ -229,6 +229,8 @@ export interface Violation {
    * if any node could have. Default: empty if that step ends all faults, otherwise absent.
    */
   readonly idleNodes?: readonly NodeId[];
+  /** For a failure of progress: what the check waited for. The debugger asks why it did not happen. */
+  readonly awaited?: AwaitedCall;
   /** The place in the program that threw an exception, if that is the violation. */
   readonly position?: SourcePosition;
   /** The exception, if a node's handler threw it. */
@@ -242,6 +244,25 @@ export interface Violation {
   readonly lastCalls?: Readonly<Record<string, number>>;
   /** Like `lastCalls`: the trace gets the calls of this many objects that the monitor created last. */
   readonly lastObjects?: number;
+}
+
+/** A call that a check waited for in vain. */
+export interface AwaitedCall {
+  /** Completes the question "Why did n2 not …?", without steps: "send n1 another AppendEntries". */
+  readonly what: string;
+  /**
+   * The method of the context that the program should have called, as in `api.ts`: "send", "reply".
+   * Or a method of the program, if the check waited for another result from it.
+   */
+  readonly name: string;
+  /** For "send": the message's type, if the API fixes it. */
+  readonly messageType?: string;
+  /** Flags that the message or answer needed, such as `{ ok: true }`. */
+  readonly flags?: Readonly<Record<string, boolean>>;
+  /** The nodes of which one should have made the call. Empty if any could have. */
+  readonly nodes: readonly NodeId[];
+  /** The first step in which the call would have counted, such as that of the request. */
+  readonly sinceStep: number;
 }
 
 /** A part of the sentence that explains a failure. */

@@ -1,5 +1,6 @@
 import type { Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
+import type { Probe } from "./probe.ts";
 
 /** A language in which learners write programs. Its code is in `languages/<name>/`. */
 export interface Language {
@@ -44,6 +45,8 @@ export interface ProgramListeners {
   readonly onLine?: (line: number) => void;
   /** Called with the values that the program prints. */
   readonly onLog?: (...values: unknown[]) => void;
+  /** Gets the outline of the program, and its values as it runs. */
+  readonly probe?: Probe;
 }
 
 /**

@@ -17,6 +17,7 @@ const ROOT = "(root)";
 const SITE_FOLDERS = [
   "components",
   "content",
+  "type debugger",
   "engine",
   "exercises",
   "explanations",
@@ -151,7 +152,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     because: "a language runs in the browser too, and knows neither exercises nor the sandbox",
   },
   sandbox: {
-    may: ["engine", "languages", "lib", "sandbox/inner"],
+    may: ["debugger", "engine", "languages", "lib", "sandbox/inner"],
     because: "the sandbox must not depend on exercises",
   },
   "sandbox/inner": {
@@ -164,8 +165,14 @@ const RULES: Readonly<Record<string, Rule>> = {
     packages: [],
     because: "pages, the terminal and Gradescope share its words, so it knows no DOM",
   },
+  debugger: {
+    may: ["engine", "explanations", "lib", "languages/probe.ts", "type languages"],
+    packages: [],
+    because: "it runs wherever a program does, and knows neither a language nor an exercise",
+  },
   components: {
     may: [
+      "type debugger",
       "explanations",
       "lib",
       "fresh",
@@ -184,6 +191,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   islands: {
     may: [
       "components",
+      "debugger",
       "engine",
       "exercises",
       "explanations",
