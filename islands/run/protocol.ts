@@ -1,3 +1,4 @@
+import type { DebugReply, DebugRequest } from "@/debugger/protocol.ts";
 import type { ReplayRequest, ReplayResult } from "@/engine/counterexamples/replay_request.ts";
 import type { CounterexampleRef } from "@/engine/counterexamples/reproduce_failure.ts";
 import type {
@@ -94,6 +95,14 @@ export interface ReplayRunRequest {
   readonly replay: ReplayRequest;
 }
 
+/** Asks the debugger a question about a run. */
+export interface DebugRunRequest {
+  readonly kind: "debug";
+  readonly id: number;
+  readonly source: string;
+  readonly debug: DebugRequest;
+}
+
 /** Requests the suite's demos, and optionally a run of one of them. */
 export interface DemoRequest {
   readonly kind: "demo";
@@ -160,6 +169,11 @@ export type ReplayOutcome =
   | ({ readonly kind: "played" } & ReplayResult)
   | Exclude<RunOutcome, { kind: "done" }>;
 
+/** Result of a `DebugRunRequest`. `reply` is null if the suite has no such plan for that check. */
+export type DebugOutcome =
+  | { readonly kind: "debugged"; readonly reply: DebugReply | null }
+  | Exclude<RunOutcome, { kind: "done" }>;
+
 /** Result of a `DemoRequest`. */
 export type DemoOutcome = DemoAnswer | Exclude<RunOutcome, { kind: "done" }>;
 
@@ -173,12 +187,19 @@ export type ShortenOutcome =
   | ({ readonly kind: "shortened" } & ViolatingRun)
   | Exclude<RunOutcome, { kind: "done" }>;
 
+/** Result of any request. */
+export type WorkerOutcome =
+  | RunOutcome
+  | ReplayOutcome
+  | DebugOutcome
+  | DemoOutcome
+  | ClusterRunOutcome
+  | ShortenOutcome;
+
 /** A message from the worker: ready, a check's result, progress, or the end. */
 export type RunAnswer =
   | { readonly kind: "ready" }
   | { readonly kind: "progress"; readonly id: number; readonly stats: Stats }
   | { readonly kind: "check"; readonly id: number; readonly check: CheckResult }
   | { readonly kind: "trace"; readonly id: number; readonly trace: Trace }
-  | ((RunOutcome | ReplayOutcome | DemoOutcome | ClusterRunOutcome | ShortenOutcome) & {
-    readonly id: number;
-  });
+  | (WorkerOutcome & { readonly id: number });

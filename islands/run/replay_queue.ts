@@ -6,12 +6,12 @@ import { startWorker } from "./start_worker.ts";
  * The replays of one viewer. Each waits until all earlier replays have ended, including those of
  * other viewers. The returned promises never reject.
  */
-export interface ViewerReplays extends Pick<RunClient, "play" | "demo"> {
+export interface ViewerReplays extends Pick<RunClient, "play" | "debug" | "demo"> {
   /** Stops the viewer's current replay, and cancels its waiting ones. */
   close(): void;
 }
 
-type ReplayClient = Pick<RunClient, "play" | "demo" | "stop" | "warm">;
+type ReplayClient = Pick<RunClient, "play" | "debug" | "demo" | "stop" | "warm">;
 
 /**
  * Runs the replays of all viewers one after another, since the client stops a replay when a new one
@@ -46,6 +46,7 @@ export class ReplayQueue {
     };
     return {
       play: (source, request) => enqueue(() => this.#client.play(source, request)),
+      debug: (source, request) => enqueue(() => this.#client.debug(source, request)),
       demo: (source, name) => enqueue(() => this.#client.demo(source, name)),
       close: () => {
         isClosed = true;

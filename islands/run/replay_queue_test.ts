@@ -14,6 +14,7 @@ function createQueue() {
       started.push(source);
       return new Promise((resolve) => end = resolve);
     },
+    debug: () => Promise.resolve({ kind: "stopped" }),
     demo: () => Promise.resolve({ kind: "stopped" }),
     warm: () => {},
     stop: () => end({ kind: "stopped" }),

@@ -1,8 +1,11 @@
+import type { DebugRequest } from "@/debugger/protocol.ts";
 import type { CheckResult, Stats } from "@/engine/types.ts";
 import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type {
   ClusterRequest,
   ClusterRunOutcome,
+  DebugOutcome,
+  DebugRunRequest,
   DemoOutcome,
   DemoRequest,
   ReplayOutcome,
@@ -12,6 +15,7 @@ import type {
   RunRequest,
   ShortenOutcome,
   ShortenRequest,
+  WorkerOutcome,
 } from "./protocol.ts";
 import type { ClusterRunOptions } from "./record_cluster.ts";
 
@@ -26,6 +30,7 @@ export interface RunWorker {
 export type WorkerRequest =
   | RunRequest
   | ReplayRunRequest
+  | DebugRunRequest
   | DemoRequest
   | ClusterRequest
   | ShortenRequest;
@@ -33,15 +38,11 @@ export type WorkerRequest =
 export type StoppedOutcome = { readonly kind: "stopped" };
 export type ClientRunOutcome = RunOutcome | StoppedOutcome;
 export type ClientReplayOutcome = ReplayOutcome | StoppedOutcome;
+export type ClientDebugOutcome = DebugOutcome | StoppedOutcome;
 export type ClientDemoOutcome = DemoOutcome | StoppedOutcome;
 export type ClientClusterRunOutcome = ClusterRunOutcome | StoppedOutcome;
 export type ClientShortenOutcome = ShortenOutcome | StoppedOutcome;
-type AnyOutcome =
-  | ClientRunOutcome
-  | ClientReplayOutcome
-  | ClientDemoOutcome
-  | ClientClusterRunOutcome
-  | ClientShortenOutcome;
+type AnyOutcome = WorkerOutcome | StoppedOutcome;
 
 /** Outcome of a request for which the worker has returned no result. */
 type FailedOutcome = Exclude<RunOutcome, { kind: "done" }> | StoppedOutcome;
@@ -119,6 +120,11 @@ export class RunClient {
   /** Replays a schedule with a program. Stops any previous run. Never rejects. */
   play(source: string, replay: ReplayRequest): Promise<ClientReplayOutcome> {
     return this.#ask({ kind: "play", source, replay }, {}) as Promise<ClientReplayOutcome>;
+  }
+
+  /** Asks the debugger about a run of a program. Stops any previous run. Never rejects. */
+  debug(source: string, debug: DebugRequest): Promise<ClientDebugOutcome> {
+    return this.#ask({ kind: "debug", source, debug }, {}) as Promise<ClientDebugOutcome>;
   }
 
   /** Lists the exercise's demos. If `name` is set, also runs that one. Never rejects. */

@@ -1,4 +1,5 @@
 import "@/sandbox/inner/lockdown.ts";
+import { debugRun } from "@/debugger/debug_run.ts";
 import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
 import { OutputBuffer } from "@/engine/counterexamples/output_buffer.ts";
 import { recordSampleOutput } from "@/engine/counterexamples/record_output.ts";
@@ -15,6 +16,8 @@ import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { toErrorOutcome } from "./to_error_outcome.ts";
 import type {
   ClusterRequest,
+  DebugOutcome,
+  DebugRunRequest,
   DemoOutcome,
   DemoRequest,
   ReplayOutcome,
@@ -30,7 +33,13 @@ import { replaySavedTest } from "./saved_test_replay.ts";
 import { runCluster } from "./serve_cluster.ts";
 import { type SeedOptions, tryOtherSeeds } from "./try_other_seeds.ts";
 
-type AnyRequest = RunRequest | TraceRequest | ReplayRunRequest | DemoRequest | ClusterRequest;
+type AnyRequest =
+  | RunRequest
+  | TraceRequest
+  | ReplayRunRequest
+  | DebugRunRequest
+  | DemoRequest
+  | ClusterRequest;
 
 /** The part of the worker's global scope that is used, so that tests can replace it. */
 export interface RunWorkerScope {
@@ -63,6 +72,10 @@ export function serveRuns(
     if (data.kind === "trace") return post(recordTrace(suite, runtime, data));
     if (data.kind === "play") return post({ ...replayCounterexample(suite, runtime, data), id });
     if (data.kind === "demo") return post({ ...runDemo(suite, runtime, data), id });
+    // The debugger's replies are already in the program's language.
+    if (data.kind === "debug") {
+      return scope.postMessage({ ...askDebugger(suite, runtime, data), id });
+    }
     // The lab's monitors read the messages of a cluster, so these keep the engine's names.
     if (data.kind === "cluster") return scope.postMessage({ ...runCluster(runtime, data), id });
     post({ ...runPublicChecks({ suite, runtime, request: data, post, now }), id });
@@ -108,6 +121,23 @@ function replayCounterexample(
         createLineGuest(runtime.createGuest, { source, exports: suite.exports }),
     });
     return { kind: "played", ...result };
+  } catch (error) {
+    return toErrorOutcome(error);
+  }
+}
+
+function askDebugger(
+  suite: Suite,
+  runtime: Runtime,
+  { source, debug }: DebugRunRequest,
+): DebugOutcome {
+  try {
+    const reply = debugRun(debug, {
+      suite,
+      seed: debug.claim.seed,
+      load: (listeners) => runtime.createGuest({ source, exports: suite.exports }, listeners),
+    });
+    return { kind: "debugged", reply: reply ?? null };
   } catch (error) {
     return toErrorOutcome(error);
   }

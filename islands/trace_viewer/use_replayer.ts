@@ -1,8 +1,9 @@
 import { useEffect, useMemo, useRef } from "preact/hooks";
+import type { DebugRequest } from "@/debugger/protocol.ts";
 import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { getReplayQueue } from "../run/replay_queue.ts";
-import type { ClientReplayOutcome } from "../run/run_client.ts";
+import type { ClientDebugOutcome, ClientReplayOutcome } from "../run/run_client.ts";
 import { ApiError, replayOnServer } from "../workspace/api_client.ts";
 
 /** Replays runs of a program, in a worker or on the server. */
@@ -13,6 +14,8 @@ export interface Replayer {
    */
   canPlay(source: string): boolean;
   play(source: string, request: ReplayRequest): Promise<ClientReplayOutcome>;
+  /** Asks the debugger. Its reply is about the shown run only if `play` has returned that run. */
+  debug(source: string, request: DebugRequest): Promise<ClientDebugOutcome>;
 }
 
 /**
@@ -36,6 +39,7 @@ export function useReplayer(
       lastReplay.current = replay;
       return replay;
     },
+    debug: replays.debug,
   };
 }
 

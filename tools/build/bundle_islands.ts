@@ -32,6 +32,7 @@ export const bundleIslands: BuildStep = {
   sources: [
     "islands",
     "components",
+    "debugger",
     "engine",
     "exercises",
     "explanations",

@@ -18,6 +18,7 @@ import { listOutputs } from "./list_outputs.ts";
 export const bundleLearnCommand: BuildStep = {
   name: "learn",
   sources: [
+    "debugger",
     "engine",
     "languages",
     "exercises",

@@ -12,6 +12,7 @@ export const bundleSite: BuildStep = {
   sources: [
     "_fresh/content",
     "components",
+    "debugger",
     "engine",
     "exercises",
     "explanations",
