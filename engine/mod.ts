@@ -12,6 +12,7 @@ export type { CheckOptions, FaultLimits, Nodes } from "./check/options.ts";
 
 // Nodes, and what monitors observe
 export type {
+  AwaitedCall,
   ClientOperation,
   Command,
   Context,

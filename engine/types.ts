@@ -255,6 +255,8 @@ export interface AwaitedCall {
    * Or a method of the program, if the check waited for another result from it.
    */
   readonly name: string;
+  /** The call's first argument, if the check knows it: a receiver, a command's id or an index. */
+  readonly target?: string | number;
   /** For "send": the message's type, if the API fixes it. */
   readonly messageType?: string;
   /** Flags that the message or answer needed, such as `{ ok: true }`. */
@@ -264,6 +266,9 @@ export interface AwaitedCall {
   /** The first step in which the call would have counted, such as that of the request. */
   readonly sinceStep: number;
 }
+
+/** An `AwaitedCall` for a ready-made monitor, which has defaults for the nodes and the step. */
+export type AwaitedCallOptions = Pick<AwaitedCall, "what" | "name"> & Partial<AwaitedCall>;
 
 /** A part of the sentence that explains a failure. */
 export type SentencePart = string | StepMention | NodeMention;

@@ -1,4 +1,11 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import type {
+  AwaitedCallOptions,
+  Moment,
+  Monitor,
+  NodeId,
+  Observation,
+  Violation,
+} from "../types.ts";
 import { assertCallbacks, assertDuration } from "./assert_options.ts";
 import { nameAwaitedNodes } from "./name_awaited_nodes.ts";
 import type { SettleMonitor } from "./needs_settle.ts";
@@ -15,6 +22,8 @@ export interface OpenTask {
   readonly label?: string;
   /** The node that should have done it. Default: the first one that `words` names. */
   readonly node?: NodeId;
+  /** The call that would have done it. Default: at `node`, from `step` on. */
+  readonly awaited?: AwaitedCallOptions;
 }
 
 /** Records what the nodes have to do, and what they have done. */
@@ -175,11 +184,13 @@ class AllDoneWithin implements SettleMonitor {
 }
 
 function readDetails(
-  { nodes, label, node }: OpenTask,
-): Pick<Violation, "nodes" | "label" | "idleNodes"> {
+  { nodes, label, node, step, awaited }: OpenTask,
+): Pick<Violation, "nodes" | "label" | "idleNodes" | "awaited"> {
+  const idleNodes = node === undefined ? [] : [node];
   return {
     ...nodes && { nodes },
     ...label !== undefined && { label },
-    idleNodes: node === undefined ? [] : [node],
+    idleNodes,
+    ...awaited && { awaited: { nodes: idleNodes, sinceStep: step, ...awaited } },
   };
 }

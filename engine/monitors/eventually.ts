@@ -1,4 +1,11 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import type {
+  AwaitedCallOptions,
+  Moment,
+  Monitor,
+  NodeId,
+  Observation,
+  Violation,
+} from "../types.ts";
 import { assertCallbacks, assertDuration } from "./assert_options.ts";
 import { formatMs } from "./format_ms.ts";
 import { nameAwaitedNodes } from "./name_awaited_nodes.ts";
@@ -19,6 +26,8 @@ export interface EventuallyOptions {
    * that no correct program may ignore: a follower, for example, may drop a command.
    */
   readonly isAsked?: (observation: Observation, moment: Moment) => boolean;
+  /** The call that causes the expected event. Default: at any node, from the start of the wait. */
+  readonly awaited?: AwaitedCallOptions;
 }
 
 /**
@@ -40,6 +49,7 @@ class Eventually implements SettleMonitor {
   /** Virtual time at which the fair part of the run ends. */
   fairUntilMs = -1;
   waitingSinceMs = -1;
+  waitingSinceStep = -1;
   /** The node at which the waiting began; "" if it began with the end of the faults. */
   askedNode: NodeId = "";
   /** Virtual time that passed until the expected event; -1 before it. */
@@ -54,6 +64,7 @@ class Eventually implements SettleMonitor {
     const { isAsked, isGood, withinMs } = this.options;
     if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
       this.waitingSinceMs = moment.timeMs;
+      this.waitingSinceStep = moment.step;
       this.askedNode = moment.node;
     }
     if (this.waitingSinceMs < 0) return;
@@ -75,7 +86,7 @@ class Eventually implements SettleMonitor {
   }
 
   private reportMissingEvent(): Violation {
-    const { what, withinMs, withinWords } = this.options;
+    const { what, withinMs, withinWords, awaited } = this.options;
     const violation = {
       message:
         `There were no faults after step ${this.settledStep}, but in the next ${
@@ -83,6 +94,7 @@ class Eventually implements SettleMonitor {
         } ` +
         `(${withinWords}) it never happened that ${what}.`,
       steps: [this.settledStep],
+      ...awaited && { awaited: { nodes: [], sinceStep: this.waitingSinceStep, ...awaited } },
     };
     return nameAwaitedNodes(violation, this.cluster, this.askedNode);
   }

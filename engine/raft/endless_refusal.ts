@@ -1,4 +1,5 @@
-import type { NodeId, Observation } from "../types.ts";
+import type { AwaitedCall, NodeId, Observation } from "../types.ts";
+import { RAFT_CALLS } from "./awaited_calls.ts";
 import { mapOfTerm, placeOf, type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**
@@ -37,6 +38,14 @@ export class EndlessRefusal {
   /** Returns the nodes that the clause about a follower names. */
   listNodes(follower: NodeId): NodeId[] {
     return [this.lastAppends.get(follower)!.from, follower];
+  }
+
+  /** Returns the answer that a follower did not give. */
+  describeAwaited(follower: NodeId, sinceStep: number): AwaitedCall {
+    const { from, index } = this.lastAppends.get(follower)!;
+    const reply = RAFT_CALLS.send(from, "AppendEntriesReply");
+    const what = `accept ${from}'s entries from index ${index + 1} on`;
+    return { ...reply, what, flags: { success: true }, nodes: [follower], sinceStep };
   }
 
   private countRefusal(node: NodeId): string | undefined {

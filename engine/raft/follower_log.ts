@@ -1,4 +1,5 @@
 import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { RAFT_CALLS } from "./awaited_calls.ts";
 import { formatCommand, observedText } from "../monitors/canonical_text.ts";
 import { type FollowerRule, FollowerRules, type ReceivedAppend } from "./follower_rules.ts";
 import { LastCrashes } from "./last_crashes.ts";
@@ -174,6 +175,7 @@ class FollowerLog implements Monitor {
       nodes: [from, this.node],
       label: "entry never applied",
       idleNodes: [this.node],
+      awaited: { ...RAFT_CALLS.apply(index), nodes: [this.node], sinceStep: step },
     };
   }
 

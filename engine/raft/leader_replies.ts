@@ -1,6 +1,7 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { isDone } from "./answer_after_apply.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
+import { RAFT_CALLS } from "./awaited_calls.ts";
 import { FairTime } from "./fair_time.ts";
 import { type RaftAdapter, readRaft } from "./raft_message.ts";
 
@@ -62,6 +63,7 @@ class LeaderReplies implements Monitor {
         nodes: [this.leader!],
         label: "client never answered",
         idleNodes: [this.leader],
+        awaited: { ...RAFT_CALLS.confirmation, target: id, nodes: [this.leader], sinceStep: step },
       };
     }
   }

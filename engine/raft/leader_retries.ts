@@ -1,6 +1,7 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
 import { formatMs } from "../monitors/format_ms.ts";
+import { RAFT_CALLS } from "./awaited_calls.ts";
 import { FairTime } from "./fair_time.ts";
 import { joinNames } from "./leader_authority.ts";
 import { type Append, type RaftAdapter, readRaft } from "./raft_message.ts";
@@ -65,6 +66,7 @@ class LeaderRetries implements Monitor {
         (this.appliedMs.get(node)?.get(id) ?? Infinity) > deadlineMs
       );
       if (lackingNodes.length === 0) continue;
+      const idleNode = lackingNodes.includes(leader) ? leader : lackingNodes[0];
       return {
         message:
           `${leader}, the leader of term ${term}, first sent entry ${index} at step ${step}. ` +
@@ -74,6 +76,7 @@ class LeaderRetries implements Monitor {
         nodes: [leader!, ...lackingNodes],
         label: "entry not applied everywhere",
         idleNodes: lackingNodes,
+        awaited: { ...RAFT_CALLS.apply(index), nodes: [idleNode], sinceStep: step },
       };
     }
   }

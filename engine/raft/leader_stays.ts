@@ -1,4 +1,5 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import type { AwaitedCall, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { RAFT_CALLS } from "./awaited_calls.ts";
 import { FairTime } from "./fair_time.ts";
 import { formatMs } from "../monitors/format_ms.ts";
 import { type RaftAdapter, readRaft } from "./raft_message.ts";
@@ -17,6 +18,10 @@ class LeaderStays implements Monitor {
   readonly lateElections = new Map<number, NodeId>();
   /** The term of the latest election. Asking again in that term is no new election. */
   electionTerm = 0;
+  /** By node: the sender and the step of the last AppendEntries to it. */
+  readonly lastHeartbeats = new Map<NodeId, Pick<Moment, "node" | "step">>();
+  /** The heartbeat that did not come before the last of the late elections. */
+  awaited: AwaitedCall | undefined;
 
   constructor(readonly adapter: RaftAdapter, readonly afterMs: number) {}
 
@@ -24,10 +29,18 @@ class LeaderStays implements Monitor {
     this.fairTime.observe(moment, observation);
     if (observation.kind !== "send") return;
     const message = readRaft(this.adapter, observation.message);
+    const { node, step } = moment;
+    if (message?.kind === "append") this.lastHeartbeats.set(observation.to, { node, step });
     if (message?.kind !== "vote request" || message.term === this.electionTerm) return;
     this.electionTerm = message.term;
     if (this.fairTime.countFairMs(0, moment.timeMs) < this.afterMs) return;
-    this.lateElections.set(message.term, moment.node);
+    this.lateElections.set(message.term, node);
+    const last = this.lastHeartbeats.get(node);
+    this.awaited = {
+      ...RAFT_CALLS.send(node, "AppendEntries", "a heartbeat before its election"),
+      nodes: last ? [last.node] : [],
+      sinceStep: (last?.step ?? 0) + 1,
+    };
   }
 
   finish(): Violation | undefined {
@@ -46,6 +59,7 @@ class LeaderStays implements Monitor {
       nodes: [node],
       label: "elections go on",
       idleNodes: [node],
+      awaited: this.awaited,
     };
   }
 }

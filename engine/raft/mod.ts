@@ -33,6 +33,7 @@ export { withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
 
 // Checks and monitors
 export { EndlessRefusal } from "./endless_refusal.ts";
+export { RAFT_CALLS } from "./awaited_calls.ts";
 export { FairTime } from "./fair_time.ts";
 export { type FollowerAspect, followerLog } from "./follower_log.ts";
 export { type Heir, inheritChecks, type ScriptedRun } from "./inherit_checks.ts";

@@ -2,6 +2,7 @@ import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } f
 import { formatMs } from "../monitors/format_ms.ts";
 import { joinNames } from "./leader_authority.ts";
 import { isDone } from "./answer_after_apply.ts";
+import { RAFT_CALLS } from "./awaited_calls.ts";
 import { EndlessRefusal } from "./endless_refusal.ts";
 import { FairTime } from "./fair_time.ts";
 import { RAFT_ADAPTER } from "./raft_adapter.ts";
@@ -49,7 +50,7 @@ export function raftProgress(options: RaftProgressOptions): Monitor {
 const ELECTIONS_SHOWN_MIN = 10;
 
 /** The missing progress. `words` is the end of the violation's sentence. */
-type Problem = { readonly words: string } & Pick<Violation, "label" | "idleNodes">;
+type Problem = { readonly words: string } & Pick<Violation, "label" | "idleNodes" | "awaited">;
 
 /** A command that arrived after the recovery, and what happened to it before its deadline. */
 interface LateCommand extends Moment {
@@ -186,6 +187,7 @@ class RaftProgress implements Monitor {
       nodes: this.endlessRefusal.listNodes(node),
       label: "refused again and again",
       idleNodes: [node],
+      awaited: this.endlessRefusal.describeAwaited(node, startStep),
     };
   }
 
@@ -205,6 +207,7 @@ class RaftProgress implements Monitor {
       nodes: [...nodes, ...down],
       label: problem.label,
       idleNodes: problem.idleNodes,
+      awaited: problem.awaited,
     };
   }
 
@@ -222,10 +225,12 @@ class RaftProgress implements Monitor {
     if (applied.length === 0) return undefined;
     if (aspect === "answered") {
       if (round.some(({ answer }) => answer === "done")) return undefined;
+      const { id, node, step } = applied.find(({ isAtLeader }) => isAtLeader) ?? applied[0];
       return {
         words: "no client had been told that its command is done, although one was applied",
         label: "client never answered",
         idleNodes: applied.map(({ node }) => node),
+        awaited: { ...RAFT_CALLS.confirmation, target: id, nodes: [node], sinceStep: step },
       };
     }
     const ignored = round.find(({ isAtLeader, isSurelyLogged, answer, holders }) =>
@@ -235,12 +240,19 @@ class RaftProgress implements Monitor {
       words: `no node had applied ${ignored.node}'s command, and its client had no answer`,
       label: "command ignored",
       idleNodes: [ignored.node],
+      awaited: {
+        what: "answer its client",
+        name: "reply",
+        target: ignored.id,
+        nodes: [ignored.node],
+        sinceStep: ignored.step,
+      },
     };
   }
 
   /** Judges a command that went to the leader, or that a follower has passed on. */
   private judgeCommand(command: LateCommand): Problem | undefined {
-    const { node, isAtLeader, isSurelyLogged, holders, answer } = command;
+    const { id, node, step, isAtLeader, isSurelyLogged, holders, answer } = command;
     const { aspect } = this.options;
     if (!isAtLeader && (!isSurelyLogged || answer === "refused")) return undefined;
     if (aspect === "applied everywhere") {
@@ -251,26 +263,39 @@ class RaftProgress implements Monitor {
       words: "the client had not been told that it is done, although it was applied",
       label: "client never answered",
       idleNodes: [node],
+      awaited: { ...RAFT_CALLS.confirmation, target: id, nodes: [node], sinceStep: step },
     };
   }
 
   /** `object` follows "no node had applied", and `partialObject` follows "n2 had not applied". */
   private describeUnapplied(
-    { holders }: LateCommand,
+    { holders, step }: LateCommand,
     object: string,
     partialObject: string,
   ): Problem | undefined {
     const { nodes } = this.options;
     const nodesBehind = nodes.filter((node) => !holders.has(node));
     if (nodesBehind.length === 0) return undefined;
+    const idleNode = nodesBehind.includes(this.leader) ? this.leader : nodesBehind[0];
+    const apply = { what: "apply the command", name: "apply", nodes: [idleNode], sinceStep: step };
     if (holders.size === 0) {
-      return { words: `no node had applied ${object}`, label: "nothing applied", idleNodes: [] };
+      const words = `no node had applied ${object}`;
+      const awaited = this.findMissingLeader() ?? apply;
+      return { words, label: "nothing applied", idleNodes: [], awaited };
     }
     return {
       words: `${joinNames(nodesBehind)} had not applied ${partialObject} ` +
         `${joinNames(nodes.filter((node) => holders.has(node)))} had`,
       label: "command not applied everywhere",
       idleNodes: nodesBehind,
+      awaited: apply,
     };
+  }
+
+  private findMissingLeader(): Violation["awaited"] {
+    // A single node leads without any message.
+    if (this.leader !== "" || this.options.nodes.length === 1) return;
+    const call = this.electionTerms.size === 0 ? RAFT_CALLS.election : RAFT_CALLS.heartbeat;
+    return { ...call, nodes: [], sinceStep: this.fairTime.startStep };
   }
 }

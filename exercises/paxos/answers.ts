@@ -63,9 +63,10 @@ export class WaitingClients implements TaskLog {
   }
 
   findOpenTask(): OpenTask | undefined {
-    for (const { node, step } of this.waiting.values()) {
+    for (const [id, { node, step }] of this.waiting) {
       const words = `${node} did not answer the client that proposed a value at step ${step}`;
-      return { words, step, nodes: [node], label: "client gets no answer", node };
+      const awaited = { what: "answer its client", name: "reply", target: id };
+      return { words, step, nodes: [node], label: "client gets no answer", node, awaited };
     }
   }
 }

@@ -60,6 +60,7 @@ class ViewAcknowledged extends DeadlineMonitor {
     const { view: { number, backup }, isAcknowledged } = this.views.record;
     const primary = this.views.findPrimary();
     if (isAcknowledged || primary === undefined || backup === null) return;
+    const call = { what: `acknowledge view ${number}`, name: "acknowledge", target: number };
     return {
       message: `There were no faults after step ${startStep}. But ` +
         `${formatMs(RECOVERED_WITHIN_MS)} later, the primary ${primary} had still not ` +
@@ -68,6 +69,7 @@ class ViewAcknowledged extends DeadlineMonitor {
       nodes: [primary, backup],
       label: "view never acknowledged",
       idleNodes: [primary, backup],
+      awaited: { ...call, nodes: [primary], sinceStep: this.views.viewStep },
     };
   }
 }
@@ -75,6 +77,7 @@ class ViewAcknowledged extends DeadlineMonitor {
 interface Request {
   readonly command: Command;
   readonly primary: NodeId;
+  readonly step: number;
   readonly timeMs: number;
 }
 
@@ -92,7 +95,7 @@ class EveryCommandAnswered extends DeadlineMonitor {
       const { startMs, endMs } = this.fairTime;
       const isRecovered = timeMs >= startMs + RECOVERED_WITHIN_MS && timeMs <= endMs;
       if (isRecovered && !this.requests.has(command.id)) {
-        this.requests.set(command.id, { command, primary: node, timeMs });
+        this.requests.set(command.id, { command, primary: node, step, timeMs });
       }
     }
     return violation;
@@ -100,9 +103,10 @@ class EveryCommandAnswered extends DeadlineMonitor {
 
   protected findMissed(untilMs: number): Violation | undefined {
     if (this.requests.size === 0) return;
-    const [{ command, primary, timeMs }] = this.requests.values();
+    const [{ command, primary, step, timeMs }] = this.requests.values();
     if (untilMs < timeMs + ANSWERED_WITHIN_MS) return;
     const { startStep, startMs } = this.fairTime;
+    const call = { what: "answer its client", name: "reply", target: command.id };
     return {
       message: `There were no faults after step ${startStep}. After ` +
         `${formatMs(timeMs - startMs)}, a client sent ${describeCommand(command)} to the ` +
@@ -111,6 +115,7 @@ class EveryCommandAnswered extends DeadlineMonitor {
       nodes: [primary],
       label: "command never answered",
       idleNodes: [primary],
+      awaited: { ...call, nodes: [primary], sinceStep: step },
     };
   }
 }

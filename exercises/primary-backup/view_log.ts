@@ -4,6 +4,8 @@ import { createFirstRecord, VIEW_SERVICE_ID, type ViewRecord } from "./view_serv
 /** Follows the view service's decisions, and the crashes that it may not know of yet. */
 export class ViewLog {
   record: ViewRecord;
+  /** The step at which the view service decided on the current view. */
+  viewStep = 0;
   /** By server: number of its incarnations that have crashed. */
   readonly crashCounts = new Map<NodeId, number>();
   /** Servers that have restarted, but not saved their new incarnation. */
@@ -22,7 +24,9 @@ export class ViewLog {
       this.crashCounts.set(node, (this.crashCounts.get(node) ?? 0) + 1);
     } else if (observation.kind === "save" && node === VIEW_SERVICE_ID) {
       const primary = this.findPrimary();
+      const { number } = this.record.view;
       this.record = observation.value as ViewRecord;
+      if (this.record.view.number !== number) this.viewStep = step;
       if (primary !== undefined && primary !== this.record.view.primary) {
         this.deposedSteps.set(primary, step);
       }

@@ -1,5 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, majorityOf, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import { FairTime, majorityOf, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 
 /**
@@ -102,6 +102,7 @@ class ContinuedHeartbeats implements Monitor {
           this.fairTime.countFairMs(ms, timeMs) <= heartbeatMsMax ||
           this.lastMajorityMs(node, term) < ms
         ) continue;
+        const heartbeat = RAFT_CALLS.send(peer, "AppendEntries", "another AppendEntries in time");
         return {
           message: `${node} led term ${term}, but after step ${step} it sent ${peer} no ` +
             `AppendEntries for more than ${heartbeatMsMax} ms.`,
@@ -109,6 +110,7 @@ class ContinuedHeartbeats implements Monitor {
           nodes: [node, peer],
           label: "heartbeats stop",
           idleNodes: [node],
+          awaited: { ...heartbeat, nodes: [node], sinceStep: step + 1 },
         };
       }
     }

@@ -1,5 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import { FairTime, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, readMessage } from "./cluster.ts";
 
 /**
@@ -128,12 +128,14 @@ class ElectionAfterSilence implements Monitor {
         `${this.silenceMsMax} ms, ${rule}.`
       : `At step ${step}, n1 sent AppendEntries for term ${lastHeartbeat.term}, as only its leader does. Then it received ${receivedText}. ` +
         `For ${this.silenceMsMax} ms, it sent neither a vote request nor a heartbeat.`;
+    const call = lastHeartbeat === undefined ? RAFT_CALLS.election : RAFT_CALLS.heartbeat;
     return {
       message,
       steps: [step],
       nodes: ["n1", ...[...this.ignorableMessages.values()].map(({ from }) => from)],
       label: "no election follows",
       idleNodes: ["n1"],
+      awaited: { ...call, what: `${call.what} in time`, nodes: ["n1"], sinceStep: step + 1 },
     };
   }
 }

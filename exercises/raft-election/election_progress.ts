@@ -1,4 +1,5 @@
 import {
+  type AwaitedCall,
   formatMs,
   type Moment,
   type Monitor,
@@ -6,7 +7,7 @@ import {
   type Observation,
   type Violation,
 } from "@/engine/mod.ts";
-import { joinNames, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import { joinNames, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import type { ElectionProperty, ElectionScenario } from "./cluster.ts";
 import { LeaderAgreement } from "./leader_agreement.ts";
 
@@ -69,7 +70,32 @@ class ElectionProgress implements Monitor {
       nodes: this.scenario.nodes,
       label: "no agreement on a leader",
       idleNodes: [],
+      awaited: this.findAwaited(),
     };
+  }
+
+  /** Returns undefined for two leaders in one term: no call is missing there. */
+  private findAwaited(): AwaitedCall | undefined {
+    const { leader, rival, elections, heartbeatStep } = this.leaderAgreement;
+    const sinceStep = this.settledStep;
+    if (rival !== undefined) return;
+    if (leader !== undefined) {
+      const [follower] = this.listUninformed(leader.node);
+      return { ...RAFT_CALLS.send(follower, "AppendEntries"), nodes: [leader.node], sinceStep };
+    }
+    if (elections.size === 0) return { ...RAFT_CALLS.election, nodes: [], sinceStep };
+    return {
+      ...RAFT_CALLS.heartbeat,
+      nodes: [],
+      sinceStep: Math.max(sinceStep, heartbeatStep + 1),
+    };
+  }
+
+  private listUninformed(leader: NodeId): NodeId[] {
+    const { scenario: { nodes, scriptedPeers }, leaderAgreement: { lastHeardSteps } } = this;
+    return nodes.filter((node) =>
+      node !== leader && !scriptedPeers.includes(node) && !lastHeardSteps.has(node)
+    );
   }
 
   private describeJumps(): string {
@@ -82,18 +108,14 @@ class ElectionProgress implements Monitor {
 
   private describeDisagreement(): string {
     const { scenario: { nodes, scriptedPeers }, leaderAgreement: agreement } = this;
-    const { leader, term, lastHeardSteps, elections, rival } = agreement;
+    const { leader, term, elections, rival } = agreement;
     if (rival !== undefined) {
       return `${leader?.node} and ${rival} both sent AppendEntries for term ${term}`;
     }
     const learnerNodes = nodes.filter((node) => !scriptedPeers.includes(node));
     if (leader !== undefined) {
-      const uninformed = learnerNodes.filter((node) =>
-        node !== leader.node && !lastHeardSteps.has(node)
-      );
-      return `${leader.node} led term ${term}, but ${
-        joinNames(uninformed)
-      } received no AppendEntries from it`;
+      const uninformed = joinNames(this.listUninformed(leader.node));
+      return `${leader.node} led term ${term}, but ${uninformed} received no AppendEntries from it`;
     }
     if (elections.size === 0) return `${joinNames(learnerNodes)} sent no valid RequestVote`;
     const electionCounts = learnerNodes.map((node) => {

@@ -1,5 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { RAFT_TIMING, type RaftMessage } from "@/engine/raft/mod.ts";
+import { RAFT_CALLS, RAFT_TIMING, type RaftMessage } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 import { describeComparison, findLogEnd, isUpToDate } from "./compare_logs.ts";
 import { ELECTION_RESTRICTION } from "./election_restriction.ts";
@@ -118,12 +118,14 @@ class ExpectedVotes implements Monitor {
       const message = `${
         describeVoteRequest(expectedVote)
       } Within ${answerMsMax} ms, n1 sent no valid vote.`;
+      const vote = RAFT_CALLS.send(expectedVote.to, "RequestVoteReply", "a valid vote");
       return {
         message,
         steps: [step],
         nodes: [expectedVote.to, "n1"],
         label: "no vote follows",
         idleNodes: ["n1"],
+        awaited: { ...vote, flags: { voteGranted: true }, nodes: ["n1"], sinceStep: step },
       };
     }
     return {

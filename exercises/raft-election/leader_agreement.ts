@@ -21,6 +21,8 @@ export class LeaderAgreement {
   readonly elections = new Map<NodeId, { term: number; times: number; ms: number }>();
   /** Number of elections that collided with one of another node. */
   collisions = 0;
+  /** The last step at which a node sent AppendEntries for the highest term. */
+  heartbeatStep = 0;
 
   constructor(readonly scenario: ElectionScenario) {}
 
@@ -59,6 +61,7 @@ export class LeaderAgreement {
       this.forgetLeader();
     }
     if (message.kind !== "append" || message.term !== this.term) return;
+    this.heartbeatStep = step;
     this.leader ??= { node, step };
     if (this.leader.node !== node) this.rival = node;
   }

@@ -16,6 +16,7 @@ import {
   leaderReplies,
   proposeUnreplicated,
   RAFT_ADAPTER,
+  RAFT_CALLS,
   RAFT_PROPERTIES,
   RAFT_TIMING,
   raftCheck,
@@ -273,6 +274,7 @@ export const suite: Suite = {
           what: "n1 answered its leader's AppendEntries",
           withinMs: RAFT_TIMING.answerMsMax,
           withinWords: "the time for an answer",
+          awaited: { ...RAFT_CALLS.send("n2", "AppendEntriesReply"), nodes: ["n1"] },
           isAsked: ({ kind }, { node }) => kind === "deliver" && node === "n1",
           isGood: (observation) =>
             observation.kind === "send" &&

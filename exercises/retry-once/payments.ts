@@ -217,6 +217,9 @@ class OrderLog implements TaskLog {
         nodes: [shop, BANK_ID],
         label: isCharged ? "order never confirmed" : "order never charged",
         node: shop,
+        awaited: isCharged
+          ? { what: `confirm order ${number}`, name: "reply", target: id }
+          : { what: `charge order ${number}`, name: "apply", nodes: [BANK_ID] },
       };
     }
   }

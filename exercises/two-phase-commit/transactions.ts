@@ -252,7 +252,9 @@ export class OutcomeLog implements TaskLog {
     for (const [id, { step, missing: [node] }] of this.open) {
       const words = `${node} neither committed nor aborted ${id}, which a client had asked ` +
         `${COORDINATOR_ID} for at step ${step}`;
-      return { words, step, nodes: [node, COORDINATOR_ID], label: "transaction stays open", node };
+      const nodes = [node, COORDINATOR_ID];
+      const awaited = { what: `commit or abort ${id}`, name: "reply", target: id };
+      return { words, step, nodes, label: "transaction stays open", node, awaited };
     }
   }
 }

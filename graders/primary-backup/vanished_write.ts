@@ -69,14 +69,14 @@ class VanishedWrite implements Monitor {
   constructor(readonly progress: Monitor, readonly views: ViewLog) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    const violation = this.progress.observe(moment, observation) && this.findLoss();
+    const violation = this.findLoss(this.progress.observe(moment, observation));
     this.views.observe(moment, observation);
     if (moment.node !== VIEW_SERVICE_ID) this.record(moment, observation);
     return violation;
   }
 
   finish(): Violation | undefined {
-    return this.progress.finish!() && this.findLoss();
+    return this.findLoss(this.progress.finish!());
   }
 
   private record({ node, step }: Moment, observation: Observation): void {
@@ -95,7 +95,8 @@ class VanishedWrite implements Monitor {
     }
   }
 
-  private findLoss(): Violation | undefined {
+  private findLoss(stall: Violation | undefined): Violation | undefined {
+    if (stall === undefined) return;
     const { write, confirmation, crash } = this;
     const primary = this.views.findPrimary();
     if (!write || !confirmation || !crash || !primary || this.informed.size > 0) return;
@@ -110,6 +111,7 @@ class VanishedWrite implements Monitor {
       nodes: [...new Set([confirmation.node, crash.node, primary])],
       label: "confirmed write lost",
       idleNodes: [primary],
+      awaited: stall.awaited,
     };
   }
 }

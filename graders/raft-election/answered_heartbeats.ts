@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import { FairTime, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, readMessage } from "@/exercises/raft-election/cluster.ts";
 
 /**
@@ -72,6 +72,7 @@ class AnsweredHeartbeats implements Monitor {
     if (this.unanswered === undefined) return;
     const { from, step, ms } = this.unanswered;
     if (this.fairTime.countFairMs(ms, timeMs) <= answerMsMax) return;
+    const reply = RAFT_CALLS.send(from, "AppendEntriesReply", "a valid reply");
     return {
       message: `At step ${step}, n1 received AppendEntries from ${from}, the leader of term ` +
         `${this.term}. Within ${answerMsMax} ms, it sent no valid AppendEntriesReply.`,
@@ -79,6 +80,7 @@ class AnsweredHeartbeats implements Monitor {
       nodes: ["n1", from],
       label: "no reply follows",
       idleNodes: ["n1"],
+      awaited: { ...reply, nodes: ["n1"], sinceStep: step },
     };
   }
 }

@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, joinNames, majorityOf, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import { FairTime, joinNames, majorityOf, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import {
   type ElectionProperty,
   type ElectionScenario,
@@ -121,9 +121,12 @@ class LeadershipAfterElection implements Monitor {
       `${this.scenario.nodes.length} nodes`;
     const nodes = ["n1", ...this.voters, ...silent];
     const missingText = `no valid AppendEntries to ${joinNames([...silent])}`;
+    const heartbeat = RAFT_CALLS.send([...silent][0], "AppendEntries", "a valid AppendEntries");
+    const awaited = { ...heartbeat, nodes: ["n1"], sinceStep: step };
     if (nextElection === undefined) {
       const message = `${electedText}. In the next ${this.waitMsMax} ms, it sent ${missingText}.`;
-      return { message, steps: [step], nodes, label: "no heartbeat follows", idleNodes: ["n1"] };
+      const label = "no heartbeat follows";
+      return { message, steps: [step], nodes, label, idleNodes: ["n1"], awaited };
     }
     return {
       message:
@@ -131,6 +134,7 @@ class LeadershipAfterElection implements Monitor {
         `step ${nextElection.step}.`,
       steps: [step, nextElection.step],
       nodes,
+      awaited,
     };
   }
 }

@@ -49,7 +49,8 @@ class ForgottenCommitLog extends OutcomeLog {
       const words = `${forgetter} crashed, and nothing on its disk names the transaction ${id} ` +
         `from step ${step}. ${committer} committed it, but ${node} never did`;
       const nodes = [...new Set([forgetter, committer, node])];
-      return { words, step, nodes, label: "commit is forgotten", node };
+      const awaited = { what: `commit ${id}`, name: "reply", target: id };
+      return { words, step, nodes, label: "commit is forgotten", node, awaited };
     }
   }
 
