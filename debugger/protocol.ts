@@ -16,13 +16,13 @@ export type DebugQuestion =
   | { readonly kind: "values"; readonly step: number }
   /** Why did the event that the check waited for not happen? */
   | { readonly kind: "stall" }
-  /** Why did this statement not run in this step, or with `isOnward`, from this step on? */
+  /** Why did this statement not run in this step, or in any step from it to `lastStep`? */
   | {
     readonly kind: "not run";
     readonly site: number;
     readonly nodes: readonly NodeId[];
     readonly step: number;
-    readonly isOnward?: boolean;
+    readonly lastStep?: number;
   }
   /** Why this value? */
   | { readonly kind: "value"; readonly step: number; readonly id: number };

@@ -1,0 +1,82 @@
+/** Finds what kept a function from reaching some of its code. */
+import { type Sentence, words } from "@/explanations/sentence.ts";
+import {
+  type Code,
+  findChild,
+  isInside,
+  isStatement,
+  listAroundInFunction,
+} from "../recording/code_tree.ts";
+import { listDeciding, listOperands } from "../recording/operands.ts";
+import { findReport, type Frame, type Report, stepOf } from "../recording/recording.ts";
+import { type Fact, factAt } from "./fact.ts";
+
+export interface Blocker {
+  /** The value that decided. Without one, the last statement on the way. */
+  readonly report: Report;
+  /** The statement that left the function or loop early. */
+  readonly exit?: Code;
+}
+
+/** Returns the last decision on the way to some code that did not run in a frame. */
+export function findBlocker(target: Code, frame: Frame): Blocker {
+  const end = { frame, place: frame.reports.length };
+  for (const code of listAroundInFunction(target)) {
+    const earlier = code.parent!.children.findLast((each) =>
+      each.id < code.id && each.role === code.role && findReport(each, end) !== undefined
+    );
+    if (earlier !== undefined && isStatement(earlier)) return findExit(earlier, frame);
+    const decider = code.parent!.kind === "logic" ? earlier : findDecider(code.parent!);
+    const report = findReport(decider, end);
+    if (report !== undefined) return { report };
+    const around = isStatement(code.parent!) ? findReport(code.parent, end) : undefined;
+    if (around !== undefined) return { report: around };
+  }
+  return { report: frame.reports[0] };
+}
+
+/**
+ * Of the blockers that let a function get furthest, returns the latest that the reader's trace has.
+ * If its values are a repetition, returns the first one with them.
+ */
+export function describeBlockers(blockers: readonly Blocker[], shownStepCount: number): Fact {
+  const furthest = blockers.reduce((id, { report }) => Math.max(id, report.code.id), 0);
+  const atFurthest = blockers.filter(({ report }) => report.code.id === furthest);
+  const latest = atFurthest.findLast(({ report }) => stepOf(report) <= shownStepCount) ??
+    atFurthest[0];
+  const alike = atFurthest.filter(({ exit }) => exit === latest.exit);
+  const blocker = alike.find((each) => listValues(each) === listValues(latest))!;
+  const total = alike.length > 1 ? words`, and in ${alike.length} calls in all` : [];
+  return factAt(blocker.report, describeDecision(blocker), total);
+}
+
+/** Finds out why the code after a statement did not run. */
+function findExit(statement: Code, frame: Frame): Blocker {
+  const last = frame.reports.findLast(({ kind, code }) =>
+    kind === "statement" && isInside(code, statement)
+  )!;
+  if (last.code.kind !== "exit") return { report: last };
+  const test = listAroundInFunction(last.code).filter((code) => isInside(code, statement))
+    .map(findDecider).find((code) => code !== undefined);
+  return { report: findReport(test, last) ?? last, exit: last.code };
+}
+
+function findDecider(code: Code): Code | undefined {
+  if (code.kind === "case") return findChild(code, "guard");
+  return findChild(code, "test") ?? findChild(code, "subject");
+}
+
+function listValues({ report }: Blocker): string {
+  const values = listDeciding(report).flatMap((test) => [test, ...listOperands(test)]);
+  return [report.frame.turn.node, ...values.map(({ value }) => value.object ?? value.brief)].join();
+}
+
+function describeDecision({ report: { kind, code }, exit }: Blocker): Sentence {
+  const keyword = { code: /^raise\b/.test(exit?.text ?? "") ? "raise" : exit?.name ?? "" };
+  if (kind !== "value") {
+    return exit ? words`ran a ${keyword} first` : ["was the closest line that ran"];
+  }
+  if (exit !== undefined) return words`led to a ${keyword} first`;
+  const isEmpty = code.role === "subject" && code.parent?.kind === "loop";
+  return [isEmpty ? "had nothing to loop over" : "decided against it"];
+}

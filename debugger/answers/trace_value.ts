@@ -1,0 +1,212 @@
+/** Follows a value back through the copies that were made of it, to the line that chose it. */
+import { words } from "@/explanations/sentence.ts";
+import { findChild, findFunction, isSelf, listChildren } from "../recording/code_tree.ts";
+import {
+  findSource,
+  listArguments,
+  listDeciding,
+  listOperands,
+  readField,
+} from "../recording/operands.ts";
+import { findReport, type Frame, isSameValue, type Report } from "../recording/recording.ts";
+import { type Fact, factAt, mentionCode, mentionFunction } from "./fact.ts";
+import type { History } from "./history.ts";
+import { findOriginOfInput, findOriginOnDisk, type Origin } from "./origins.ts";
+
+/** Maximum number of values that one question follows. */
+const VISITS_MAX = 200;
+
+/** A part of an object whose origin is sought: the keys that lead to it, and where it was read. */
+interface Part {
+  readonly path: readonly string[];
+  readonly read: Report;
+}
+
+/** Collects the facts about one value. Each write that it names had the value that was read. */
+export class ValueTracer {
+  readonly facts: Fact[] = [];
+  /** The fields that were read on the way, each with the write or change that it got its value from. */
+  readonly fields: { readonly read: Report; readonly write: Report }[] = [];
+  readonly #history: History;
+  #visitCount = 0;
+
+  constructor(history: History) {
+    this.#history = history;
+  }
+
+  /** Adds the facts behind the value of an expression, a write or a change. */
+  trace(report: Report | undefined): void {
+    if (report === undefined || isSelf(report.code) || this.#visitCount++ > VISITS_MAX) return;
+    const { kind, code, frame, place } = report;
+    if (kind === "write") return this.#traceWrite(report);
+    if (kind === "change") {
+      const call = frame.reports[place + 1];
+      if (call?.code.kind === "call") listArguments(call).forEach((each) => this.trace(each));
+      return this.trace(findReport(code, report));
+    }
+    if (this.#traceResult(report) || this.#follow(findOriginOnDisk(this.#history, report))) return;
+    if (code.kind === "name") return this.#traceVariable(report);
+    if (code.kind === "field") return this.#traceField(report);
+    const operands = code.kind === "logic" ? listDeciding(report) : listOperands(report);
+    for (const operand of operands) this.trace(operand);
+  }
+
+  /** Names the `return` of the program's function that gave a call its value. */
+  #traceResult({ callee, value }: Report): boolean {
+    if (callee?.code?.name === undefined) return false;
+    const result = callee.reports.findLast(({ code }) => code.parent?.kind === "exit");
+    if (result === undefined || !isSameValue(result.value, value)) return false;
+    this.facts.push(factAt(result, words`returned from ${mentionFunction(callee.code)}`));
+    return true;
+  }
+
+  #traceVariable(read: Report): void {
+    const declaration = this.#history.recording.tree[read.code.variable ?? -1];
+    if (declaration === undefined || this.#traceChange(read)) return;
+    const owner = findFunction(declaration);
+    const call = listCallers(read.frame).find(({ code }) => code !== undefined && code === owner);
+    const write = this.#history.listWrites(read).findLast(({ frame }) =>
+      call ? listCallers(frame).includes(call) : frame.turn.node === read.frame.turn.node
+    );
+    if (write !== undefined && isSameValue(write.value, read.value)) return this.#addWrite(write);
+    if (owner !== undefined || declaration.role !== "target") return;
+    const sentence = words`defines ${mentionCode(declaration)} at the top level.`;
+    this.facts.push({ code: declaration, sentence });
+  }
+
+  #traceField(read: Report): void {
+    const { object, key } = readField(read);
+    if (/\b(context|ctx)\b/.test(read.code.text) || this.#traceChange(read)) return;
+    const count = this.facts.length;
+    if (object?.value.object !== undefined && key !== undefined) {
+      this.#tracePart(object, { path: [key], read });
+    }
+    if (this.facts.length === count) listOperands(read).forEach((each) => this.trace(each));
+  }
+
+  /** Names the last change of a collection or other object, if it had one. */
+  #traceChange(read: Report): boolean {
+    const change = this.#history.listChanges(read).at(-1);
+    if (change !== undefined) this.#addFieldWrite(change, read);
+    return change !== undefined;
+  }
+
+  /** Finds the line that put a part into an object, as the object was at a moment. */
+  #tracePart(object: Report, { path: [key, ...rest], read }: Part, moment = object): void {
+    if (this.#visitCount++ > VISITS_MAX) return;
+    const changes = this.#history.listChanges(object, moment);
+    const write = changes.findLast((each) => each.kind === "write" && readField(each).key === key);
+    if (write && rest.length > 0) return this.#tracePart(write, { path: rest, read }, moment);
+    if (write && mayBeCopy(write, read)) return this.#addFieldWrite(write, read);
+    // A method such as `sort` may have moved the part.
+    if (write !== undefined || changes.some(({ kind }) => kind === "change")) return;
+    const first = this.#history.findFirstSight(object);
+    const part = { path: [key, ...rest], read };
+    if (first.kind === "write") return this.#traceWrite(first, part);
+    if (this.#follow(findOriginOnDisk(this.#history, first), part)) return;
+    const outer = first.code.kind === "field" ? readField(first) : {};
+    if (outer.object !== undefined && outer.key !== undefined) {
+      return this.#tracePart(outer.object, { path: [outer.key, ...part.path], read });
+    }
+    const operands = listOperands(first);
+    const field = operands.findLast(({ code }) => code.key === key);
+    const spread = operands.findLast(({ code }) => code.isSpread && first.code.kind === "record");
+    if (field === undefined) return spread && this.#tracePart(spread, part);
+    if (rest.length > 0) return this.#tracePart(field, { path: rest, read }, moment);
+    if (!mayBeCopy(field, read)) return;
+    this.facts.push(factAt(field, words`filled in ${{ code: key }}`));
+    this.fields.push({ read, write: field });
+  }
+
+  /** Goes on from a write to what was written, or to a part of that. */
+  #traceWrite(write: Report, inner?: Part): void {
+    const { code, frame } = write;
+    const part = { path: [...code.path ?? [], ...inner?.path ?? []], read: inner?.read ?? write };
+    if (code.role === "parameter" && frame.caller?.code === undefined) {
+      return void this.#follow(findOriginOfInput(this.#history, write), part);
+    }
+    const argument = code.role === "parameter" ? findArgument(write) : undefined;
+    const source = argument ?? findSource(write);
+    const isItem = argument === undefined && !["assignment", "case"].includes(code.parent!.kind);
+    const count = this.facts.length;
+    if (source && !isItem && part.path.length > 0) this.#tracePart(source, part);
+    if (this.facts.length > count) return;
+    if (argument !== undefined) {
+      this.facts.push(factAt(argument, words`passed it to ${mentionFunction(frame.code!)}`));
+    }
+    this.trace(source ?? findCollection(frame));
+    // `+=` reads its target, too.
+    if (code.parent?.kind === "assignment" && code.parent.name !== undefined) {
+      this.#addPreviousWrite(write);
+    }
+  }
+
+  #addPreviousWrite(write: Report): void {
+    const { object, key } = readField(write);
+    const previous = object === undefined
+      ? this.#history.listWrites(write).at(-1)
+      : this.#history.listChanges(object, write)
+        .findLast((each) => each.kind === "write" && readField(each).key === key);
+    if (previous !== undefined) this.facts.push(describeWrite(previous));
+  }
+
+  #addWrite(write: Report): void {
+    if (write.code.role !== "parameter") this.facts.push(describeWrite(write));
+    this.#traceWrite(write);
+  }
+
+  #addFieldWrite(write: Report, read: Report): void {
+    this.facts.push(describeWrite(write));
+    this.fields.push({ read, write });
+    // After a restart, the question is what the disk had.
+    if (write.frame.turn.input.kind === "start" && write.frame.turn.step > 0) this.trace(write);
+  }
+
+  #follow(origin: Origin | undefined, part?: Part): boolean {
+    this.facts.push(...origin?.facts ?? []);
+    if (origin?.original && part?.path.length) this.#tracePart(origin.original, part);
+    return origin !== undefined;
+  }
+}
+
+export function describeWrite(write: Report): Fact {
+  return factAt(
+    write,
+    words`${write.kind === "write" ? "set" : "changed"} ${mentionCode(write.code)}`,
+  );
+}
+
+/** Messages and the disk copy objects, so only simple values can be compared. */
+function mayBeCopy({ value }: Report, read: Report): boolean {
+  return (value.object !== undefined && read.value.object !== undefined) ||
+    isSameValue(value, read.value);
+}
+
+/** Returns a frame and the frames that wait for it, the innermost first. */
+function listCallers(frame: Frame): Frame[] {
+  const frames = [frame];
+  while (frames.at(-1)!.caller) frames.push(frames.at(-1)!.caller!);
+  return frames;
+}
+
+/** Returns the argument that the program has passed for a parameter. */
+function findArgument({ code, value, frame }: Report): Report | undefined {
+  const entry = { frame: frame.caller!, place: frame.callerPlace };
+  const call = entry.frame.reports[entry.place - 1]?.code.parent;
+  if (call?.kind !== "call" || frame.code?.role === "argument") return undefined;
+  const all = listChildren(call, "argument");
+  const argument = findReport(
+    all.find(({ key }) => key === code.name) ?? all[code.position ?? -1],
+    entry,
+  );
+  const fits = code.path?.length
+    ? call.name === frame.code?.name
+    : argument && isSameValue(argument.value, value);
+  return fits ? argument : undefined;
+}
+
+/** Returns `list` for a call of the function in `list.filter((item) => …)`. */
+function findCollection({ code, caller, callerPlace }: Frame): Report | undefined {
+  const collection = findChild(findChild(code?.parent, "callee"), "object");
+  return caller && findReport(collection, { frame: caller, place: callerPlace });
+}

@@ -1,0 +1,68 @@
+/** Turns what a check waited for into the first question about its run. */
+import type { AwaitedCall } from "@/engine/types.ts";
+import { words } from "@/explanations/sentence.ts";
+import { type Code, findFunction, isInside, isSameName } from "../recording/code_tree.ts";
+import { stepOf } from "../recording/recording.ts";
+import { type Findings, mentionFunction } from "./fact.ts";
+import type { History, Scope } from "./history.ts";
+import { describeCall, listContextCalls, listSenders, type Target, toTargets } from "./targets.ts";
+import { describeRuns, findChain, listRuns } from "./why_not_run.ts";
+
+/** @param lastStep the last step in which the call would have counted. */
+export function explainStall(history: History, awaited: AwaitedCall, lastStep: number): Findings {
+  const { what, nodes, sinceStep, name, messageType } = awaited;
+  const title = nodes.length === 1
+    ? words`Why did ${nodes[0]} not ${what}?`
+    : words`Why did ${nodes.length === 0 ? "no node" : `none of ${nodes.join(", ")}`} ${what}?`;
+  const scope = {
+    nodes: nodes.length > 0 ? nodes : history.recording.nodes,
+    from: sinceStep,
+    to: Math.min(lastStep, history.recording.lastStep),
+  };
+  const all = listTargets(history, awaited, scope);
+  if (all.length === 0) {
+    const deed = messageType
+      ? words`sends ${{ code: messageType }}`
+      : words`calls ${{ code: `${name}()` }}`;
+    return { title, facts: [{ sentence: words`No line was found that ${deed}.` }], followUps: [] };
+  }
+  const fitting = all.filter(({ code }) => !contradicts(history, code, awaited));
+  const targets = fitting.length > 0 ? fitting : all;
+  const [latest] = targets.map((target) => ({ target, runs: listRuns(history, target) }))
+    .filter(({ runs }) => runs.length > 0)
+    .sort((one, other) => other.runs.at(-1)!.order - one.runs.at(-1)!.order);
+  if (latest === undefined) return { title, ...findChain(history, targets) };
+  // The call was made, but not as the check needed it. If it then stopped, ask about the time after.
+  const from = stepOf(latest.runs.at(-1)!) + 1;
+  const hasStopped = scope.to - from >= from - scope.from - 2 && from <= scope.to;
+  const ran = describeRuns(history, latest.target, latest.runs);
+  if (!hasStopped) return { title, facts: [ran], followUps: [] };
+  const later = targets.map((target) => ({ ...target, scope: { ...target.scope, from } }));
+  const chain = findChain(history, later);
+  return { title, ...chain, facts: [ran, ...chain.facts] };
+}
+
+function listTargets(history: History, { name, messageType }: AwaitedCall, scope: Scope): Target[] {
+  if (name === "send") return listSenders(history, messageType ? [messageType] : [], scope);
+  const { tree } = history.recording;
+  const method = tree.find((code) =>
+    code.kind === "function" && isSameName(code.name, name) &&
+    history.listRuns(code).some(({ frame }) => frame.caller?.code === undefined)
+  );
+  if (method === undefined) {
+    return toTargets(history, listContextCalls(history, name), scope, describeCall);
+  }
+  const results = tree.filter((code) =>
+    code.parent?.kind === "exit" && findFunction(code) === method
+  );
+  return toTargets(history, results, scope, () => words`returns from ${mentionFunction(method)}`);
+}
+
+/** Returns whether code spells out the opposite of a flag that the check needed. */
+function contradicts(history: History, code: Code, { flags = {} }: AwaitedCall): boolean {
+  return Object.entries(flags).some(([flag, value]) =>
+    history.recording.tree.some((each) =>
+      isInside(each, code) && isSameName(each.key, flag) && isSameName(each.text, String(!value))
+    )
+  );
+}

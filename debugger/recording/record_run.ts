@@ -1,0 +1,186 @@
+import { MessageLog } from "@/engine/counterexamples/message_log.ts";
+import { replay } from "@/engine/counterexamples/replay.ts";
+import { createWorld } from "@/engine/schedulers/run_scenario.ts";
+import type { Context, Moment, Monitor, Observation, Violation } from "@/engine/types.ts";
+import { LimitExceededError } from "@/engine/world/guest.ts";
+import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { Probe } from "@/languages/probe.ts";
+import { selectFailingCalls } from "./select_failing_calls.ts";
+import type { Recording, Request, Turn } from "./recording.ts";
+import type { ReportLog } from "./report_log.ts";
+import type { CheckedRun, Survey } from "./survey_run.ts";
+
+const REQUEST_KINDS: readonly Request["kind"][] = [
+  "send",
+  "setTimer",
+  "clearTimer",
+  "save",
+  "write",
+  "sync",
+  "load",
+  "apply",
+  "reply",
+];
+
+/** A monitor returns this to end its run. */
+const STOP: Violation = { message: "", steps: [] };
+
+/** A run whose program reports to `log`. */
+export interface ProbedRun extends CheckedRun {
+  readonly log: ReportLog;
+  readonly survey: Survey;
+}
+
+export interface RecordOptions {
+  readonly lastStep: number;
+  /** Returns how much to record of a step. */
+  readonly wants: (step: number) => Probe["wants"];
+}
+
+/** Replays a run and records it, up to a step or a limit. */
+export function recordRun(run: ProbedRun, options: RecordOptions): Recording {
+  run.log.reset();
+  const turnLog = new TurnLog(run, options);
+  const spawn: typeof run.scenario.spawn = (context, program) =>
+    run.scenario.spawn(turnLog.watchContext(context), program);
+  let world: World | undefined;
+  let isCut = false;
+  try {
+    const scenario = { ...run.scenario, spawn };
+    world = createWorld({ ...run, scenario, monitors: [turnLog], recorder: turnLog });
+    replay(world, run.schedule);
+  } catch (error) {
+    if (!(error instanceof LimitExceededError)) throw error;
+    isCut = true;
+  }
+  isCut ||= run.log.isFull;
+  const { turns, messages } = turnLog;
+  // The last turn of a recording that is cut may be incomplete.
+  const lastStep = isCut ? (turns.at(-1)?.step ?? 0) - 1 : Math.min(world!.step, turnLog.lastStep);
+  return {
+    tree: run.log.tree,
+    nodes: run.survey.nodes,
+    turns: turns.filter(({ step }) => step <= lastStep),
+    messages,
+    lastStep,
+    isCut,
+  };
+}
+
+/** Divides a run into turns, and lets the probe listen only while a node runs the program. */
+class TurnLog extends MessageLog implements Monitor {
+  readonly turns: Turn[] = [];
+  readonly lastStep: number;
+  readonly #run: ProbedRun;
+  readonly #wants: RecordOptions["wants"];
+  readonly #monitor: Monitor | undefined;
+  #monitorCallCount = 0;
+  #turn: Turn | undefined;
+  #sentStep = 0;
+
+  constructor(run: ProbedRun, { lastStep, wants }: RecordOptions) {
+    super(run.runContext.guest);
+    const { survey } = run;
+    const failedStep = survey.violation?.steps.at(-1) ?? Infinity;
+    // A check may call the program long after the step that it blames.
+    const needsCheck = failedStep <= lastStep && survey.violation?.awaited === undefined;
+    this.lastStep = needsCheck ? Math.max(lastStep, survey.lastStep) : lastStep;
+    this.#run = run;
+    this.#wants = wants;
+    this.#monitor = run.monitor?.(run.runContext, run.scenario);
+  }
+
+  /** Returns a context that also notes each request. */
+  watchContext(context: Context): Context {
+    const methods = REQUEST_KINDS.map((kind) => {
+      const method = (...values: unknown[]) => {
+        const result = Reflect.apply(context[kind], undefined, values);
+        const request = { kind, name: values[0], turn: this.#turn! };
+        request.turn.requests.push(request);
+        this.#run.log.onRequest(request);
+        return result;
+      };
+      return [kind, Object.freeze(method)];
+    });
+    return Object.freeze({ ...context, ...Object.fromEntries(methods) });
+  }
+
+  override deliver(world: World, message: PendingEvent): void {
+    super.deliver(world, message);
+    this.#sentStep = message.causeStep;
+  }
+
+  override afterHandler(world: World): void {
+    super.afterHandler(world);
+    this.#run.log.wants = "nothing";
+  }
+
+  observe(moment: Moment, seen: Observation): Violation | undefined {
+    const { log } = this.#run;
+    log.wants = "nothing";
+    if (log.isFull || moment.step > this.lastStep) {
+      // The handler of this step still runs, and must not add its requests to the last turn.
+      this.#turn = createTurn({ ...moment, input: { kind: "check" } });
+      return STOP;
+    }
+    this.#callMonitor(() => this.#monitor?.observe(moment, seen));
+    switch (seen.kind) {
+      case "start":
+      case "deliver":
+      case "fire":
+      case "command":
+      case "crash":
+        this.#beginTurn(moment, seen);
+        break;
+      case "threw":
+        this.#turn!.hasThrown = true;
+        break;
+      case "settle":
+      case "skew":
+        break;
+      default: {
+        const request = this.#turn?.requests.find((each) =>
+          each.kind === seen.kind && !each.effect
+        );
+        if (request !== undefined) request.effect = seen;
+      }
+    }
+  }
+
+  finish(): undefined {
+    this.#callMonitor(() => this.#monitor?.finish?.());
+  }
+
+  #beginTurn({ step, node }: Moment, input: Turn["input"]): void {
+    const { log, survey } = this.#run;
+    const sentStep = input.kind === "deliver" ? this.#sentStep : undefined;
+    this.#turn = createTurn({ step, node, input, sentStep });
+    if (!log.isFull) this.turns.push(this.#turn);
+    // A node of the test may use the program too, but what it does with it belongs to the grader.
+    if (survey.nodes.includes(node) && input.kind !== "crash") {
+      log.listen(this.#turn, this.#wants(step));
+    }
+  }
+
+  /** Of all the calls that a check makes, records only those that show its failure. */
+  #callMonitor(call: () => void): void {
+    const { log, survey: { violation, monitorCallCount, lastStep } } = this.#run;
+    if (++this.#monitorCallCount > monitorCallCount) return;
+    if (this.#monitorCallCount < monitorCallCount || violation === undefined) return call();
+    const step = violation.steps.at(-1) ?? lastStep;
+    const node = this.turns.findLast((turn) => turn.step === step)?.node ?? "";
+    const turn = createTurn({ step, node, input: { kind: "check" } });
+    log.listen(turn, this.#wants(step));
+    try {
+      call();
+    } finally {
+      log.wants = "nothing";
+      turn.reports = selectFailingCalls(turn.reports, violation);
+      if (turn.reports.length > 0) this.turns.push(turn);
+    }
+  }
+}
+
+function createTurn(turn: Omit<Turn, "reports" | "requests">): Turn {
+  return { ...turn, reports: [], requests: [] };
+}

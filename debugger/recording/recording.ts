@@ -1,0 +1,88 @@
+/** Everything that a program did in a replay. */
+import type { LoggedMessage } from "@/engine/counterexamples/message_log.ts";
+import type { Effect, NodeId, Observation } from "@/engine/types.ts";
+import type { ProbedValue } from "@/languages/probe.ts";
+import type { Code } from "./code_tree.ts";
+
+export interface Recording {
+  readonly tree: readonly Code[];
+  /** The nodes that run the program. */
+  readonly nodes: readonly NodeId[];
+  readonly turns: readonly Turn[];
+  readonly messages: readonly LoggedMessage[];
+  readonly lastStep: number;
+  /** True if the recording reached a limit, so that the run goes on after `lastStep`. */
+  readonly isCut: boolean;
+}
+
+/** What happened at one node because of one input, or in the calls that show a check's failure. */
+export interface Turn {
+  readonly step: number;
+  readonly node: NodeId;
+  readonly input:
+    | Extract<Observation, { kind: "start" | "deliver" | "fire" | "command" | "crash" }>
+    | { readonly kind: "check" };
+  /** For a delivery: the step in which the message was sent. */
+  readonly sentStep?: number;
+  reports: Report[];
+  readonly requests: Request[];
+  hasThrown?: boolean;
+}
+
+/** One call of a function. The first values of a class's fields may get a frame without a function. */
+export interface Frame {
+  readonly code?: Code;
+  readonly turn: Turn;
+  readonly caller?: Frame;
+  /** Number of reports that the caller had when this call began. */
+  readonly callerPlace: number;
+  /** Without those of the functions that it calls. */
+  readonly reports: Report[];
+}
+
+/** One report of a `Probe`. */
+export interface Report {
+  readonly kind: "enter" | "statement" | "value" | "write" | "change";
+  readonly code: Code;
+  readonly frame: Frame;
+  /** Its index among the reports of its frame. */
+  readonly place: number;
+  /** Its number in its step, which is the same in every recording of the run. */
+  readonly id: number;
+  /** Its number in this recording. */
+  readonly order: number;
+  value: ProbedValue;
+  /** The last function of the program that ran between the frame's previous report and this one. */
+  readonly callee?: Frame;
+}
+
+/** A call of the context, by the program or by the exercise's code around it. */
+export interface Request {
+  readonly kind: Effect["kind"] | "load";
+  /** The first argument: a receiver, the name of a timer, or a key. */
+  readonly name: unknown;
+  readonly turn: Turn;
+  /** The program's call that caused it. */
+  call?: Report;
+  /** Absent for "load", and if a crash has prevented it. */
+  effect?: Effect;
+}
+
+/** Returns the last report of some code in a frame, before a place. */
+export function findReport(
+  code: Code | undefined,
+  { frame, place }: Pick<Report, "frame" | "place">,
+): Report | undefined {
+  for (let index = place - 1; index >= 0 && code !== undefined; index--) {
+    const report = frame.reports[index];
+    if (report.code === code && report.kind !== "change") return report;
+  }
+}
+
+export function isSameValue(one: ProbedValue, other: ProbedValue): boolean {
+  return one.object === other.object && (one.object !== undefined || one.brief === other.brief);
+}
+
+export function stepOf(report: Report): number {
+  return report.frame.turn.step;
+}
