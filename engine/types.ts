@@ -259,8 +259,8 @@ export interface AwaitedCall {
   readonly target?: string | number;
   /** For "send": the message's type, if the API fixes it. */
   readonly messageType?: string;
-  /** Flags that the message or answer needed, such as `{ ok: true }`. */
-  readonly flags?: Readonly<Record<string, boolean>>;
+  /** Fields that the second argument needed, such as `{ ok: true }` or `{ id: "m2" }`. */
+  readonly flags?: Readonly<Record<string, boolean | string>>;
   /** The nodes of which one should have made the call. Empty if any could have. */
   readonly nodes: readonly NodeId[];
   /** The first step in which the call would have counted, such as that of the request. */

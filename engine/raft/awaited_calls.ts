@@ -4,7 +4,7 @@ import type { AwaitedCall, NodeId } from "../types.ts";
 type Call = Omit<AwaitedCall, "nodes" | "sinceStep">;
 
 export const RAFT_CALLS = {
-  election: { what: "start an election", name: "send", messageType: "RequestVote" },
+  election: { what: "start a new election", name: "send", messageType: "RequestVote" },
   heartbeat: { what: "send AppendEntries", name: "send", messageType: "AppendEntries" },
   confirmation: { what: "confirm the client's command", name: "reply", flags: { ok: true } },
   apply: (index: number): Call => ({ what: `apply entry ${index}`, name: "apply", target: index }),

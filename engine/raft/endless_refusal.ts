@@ -42,9 +42,9 @@ export class EndlessRefusal {
 
   /** Returns the answer that a follower did not give. */
   describeAwaited(follower: NodeId, sinceStep: number): AwaitedCall {
-    const { from, index } = this.lastAppends.get(follower)!;
+    const { from } = this.lastAppends.get(follower)!;
     const reply = RAFT_CALLS.send(from, "AppendEntriesReply");
-    const what = `accept ${from}'s entries from index ${index + 1} on`;
+    const what = `accept ${from}'s repeated AppendEntries`;
     return { ...reply, what, flags: { success: true }, nodes: [follower], sinceStep };
   }
 

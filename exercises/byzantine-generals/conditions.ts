@@ -284,6 +284,7 @@ class EverybodyDecides implements Monitor {
     const node = this.loyal.find((lieutenant) => !this.actions.get(lieutenant)?.isInTime);
     if (node === undefined) return;
     const contact = this.contactedLieutenants.has(node) ? "had heard from" : "heard nothing from";
+    const call = { what: "obey an order in time", name: "obey" };
     return {
       message: `${node} ${contact} ${COMMANDER_ID}, and had neither attacked nor retreated ` +
         `${OBEYED_WITHIN_MS} ms after the order at step ${this.orderStep}.`,
@@ -291,6 +292,7 @@ class EverybodyDecides implements Monitor {
       nodes: [node, COMMANDER_ID],
       label: "no order obeyed in time",
       idleNodes: [node],
+      awaited: { ...call, nodes: [node], sinceStep: this.orderStep },
     };
   }
 }

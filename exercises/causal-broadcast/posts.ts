@@ -128,6 +128,7 @@ class EveryPostDelivered implements Monitor {
       nodes: task.nodes,
       label: task.label,
       idleNodes: [task.node!],
+      awaited: { ...task.awaited!, nodes: [task.node!], sinceStep: task.step },
     };
   }
 }
@@ -185,6 +186,7 @@ class DeliveryLog implements TaskLog {
         nodes: [lackingNode, node],
         label: "post never delivered",
         node: lackingNode,
+        awaited: { what: `deliver ${post.id}`, name: "apply", flags: { id: post.id } },
       };
     }
   }

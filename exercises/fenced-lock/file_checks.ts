@@ -195,11 +195,21 @@ export function everyLineAdded(): Monitor {
   return allDoneWithin(new JobLog(), ADDED_WITHIN_MS);
 }
 
+/** A worker's requests in their order, each with the answer that lets it go on. */
+const STAGES = [
+  { request: "acquire", service: LOCK_SERVICE_ID, answer: "granted", words: "a usable lease" },
+  { request: "read", service: STORAGE_ID, answer: "content", words: "a usable copy of the file" },
+  { request: "write", service: STORAGE_ID, answer: "written", words: "a usable confirmation" },
+];
+
 class JobLog implements TaskLog {
   readonly keepsDeadlines = true;
   readonly openJobs = new Map<string, Job>();
   /** By worker: the last message from the learner's program that the worker could not read. */
   readonly unreadableMessages = new Map<NodeId, string>();
+  /** By worker: the furthest stage of its current line without faults, and when that began. */
+  readonly stages = new Map<NodeId, { readonly index: number; readonly step: number }>();
+  isSettled = false;
 
   observe({ node, step }: Moment, observation: Observation): void {
     if (observation.kind === "command") {
@@ -207,6 +217,12 @@ class JobLog implements TaskLog {
       this.openJobs.set(id, { worker: node, line: body, step });
     } else if (observation.kind === "reply") {
       if (this.openJobs.get(observation.id)?.worker === node) this.openJobs.delete(observation.id);
+      this.stages.delete(node);
+    } else if (observation.kind === "settle") {
+      this.isSettled = true;
+    } else if (observation.kind === "send" && this.isSettled) {
+      const index = STAGES.findIndex(({ request }) => request === Object(observation.message).type);
+      if (index > (this.stages.get(node)?.index ?? -1)) this.stages.set(node, { index, step });
     } else if (observation.kind === "crash" && observation.isTorn) {
       // The worker crashed while it handled the command, so it may not have saved it.
       for (const [id, job] of this.openJobs) {
@@ -233,6 +249,14 @@ class JobLog implements TaskLog {
     const words = `${subject} could not add the line ${formatValue(JSON.stringify(line))}, which ` +
       `a client had sent at step ${step}`;
     const nodes = [worker, LOCK_SERVICE_ID, STORAGE_ID];
-    return { words, step, nodes, label: "line never added", node: worker };
+    const awaited = this.findAwaited(job);
+    return { words, step, nodes, label: "line never added", node: worker, awaited };
+  }
+
+  private findAwaited({ worker, step }: Job): OpenTask["awaited"] {
+    const { index, step: sinceStep } = this.stages.get(worker) ?? { index: 0, step };
+    const { service, answer, words } = STAGES[index];
+    const what = `send ${worker} ${words}`;
+    return { what, name: "send", target: worker, messageType: answer, nodes: [service], sinceStep };
   }
 }

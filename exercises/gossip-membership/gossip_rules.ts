@@ -45,7 +45,8 @@ export class NewerWins implements Rule {
     const news = this.findNewer(message.news);
     if (news === undefined) return;
     const what = `heard from ${from} that ${this.describeGap(news)}`;
-    return reportTurn(this.view, turn, { what, peers: [from, news.node] });
+    const call = { what: `report this news of ${news.node}`, name: "report" };
+    return reportTurn(this.view, turn, { what, peers: [from, news.node], call });
   }
 
   private checkSentNews(turn: Turn): Violation | undefined {

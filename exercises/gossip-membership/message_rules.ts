@@ -10,6 +10,7 @@ import {
   wasInterrupted,
 } from "./probe_log.ts";
 import {
+  awaitSend,
   countOnTimeMs,
   type Instant,
   type MemberView,
@@ -59,7 +60,8 @@ export class ProbesEveryone implements Rule {
       const [did, missing] = since === view.start
         ? ["started", `probed ${peer}`]
         : [`probed ${peer}`, "probed it again"];
-      return reportDeadline(view, now, { peer, since, limitMs, did, missing });
+      const call = awaitSend(peer, "ping", `probe ${peer} in time`);
+      return reportDeadline(view, now, { peer, since, limitMs, did, missing, call });
     }
   }
 }
@@ -123,7 +125,8 @@ export class Answers implements Rule {
     const ack = { to: from, seq: message.seq };
     if (hasSentAck(turn, ack)) return this.checkOtherAcks(turn, [ack]);
     const what = `got a ping from ${from}, but did not answer with an ack with seq ${ack.seq}`;
-    return reportTurn(this.view, turn, { what, peers: [from] });
+    const call = awaitSend(from, "ack", `answer ${from} with a matching ack`);
+    return reportTurn(this.view, turn, { what, peers: [from], call });
   }
 
   private checkRequest(turn: Turn, from: NodeId, request: PingRequest): Violation | undefined {
@@ -131,7 +134,8 @@ export class Answers implements Rule {
     const pings = listPingsToTarget(turn);
     if (pings.length === 0) {
       const what = `got a ping-req from ${from}, but did not ping ${target}`;
-      return reportTurn(this.view, turn, { what, peers: [from, target] });
+      const call = awaitSend(target, "ping", `ping ${target}`);
+      return reportTurn(this.view, turn, { what, peers: [from, target], call });
     }
     const { step, timeMs } = turn;
     const seqs = new Set(pings.map(({ message }) => message.seq));
@@ -145,7 +149,8 @@ export class Answers implements Rule {
       if (!relay.isDue || turn.timeMs - relay.timeMs >= RELAY_MS) continue;
       const what = `got the ack of ${from}, which it had pinged for ${relay.to} at step ` +
         `${relay.step}. It did not send ${relay.to} an ack with seq ${relay.seq}`;
-      return reportTurn(this.view, turn, { what, peers: [from, relay.to], cause: relay });
+      const call = awaitSend(relay.to, "ack", `send ${relay.to} a matching ack`);
+      return reportTurn(this.view, turn, { what, peers: [from, relay.to], cause: relay, call });
     }
   }
 

@@ -4,6 +4,7 @@ import type { NodeId, Status } from "./api.ts";
 import { includesNews } from "./news.ts";
 import { ACK_WAIT_MS, type Probe, PROBE_MS_MAX, ProbeLog, wasInterrupted } from "./probe_log.ts";
 import {
+  awaitReport,
   countOnTimeMs,
   type Instant,
   type MemberView,
@@ -169,7 +170,7 @@ export class Detects implements Rule {
       if (requests.length === 0 || opinion.status !== "alive" || lastStep >= step) continue;
       const did = `pinged ${peer} with seq ${probe.seq}, and got no ack for that`;
       const missed = { peer, since: probe, limitMs: PROBE_MS_MAX, did, missing: "suspected it" };
-      return reportDeadline(this.view, now, missed);
+      return reportDeadline(this.view, now, { ...missed, call: awaitReport(peer, "suspect") });
     }
   }
 
@@ -183,7 +184,7 @@ export class Detects implements Rule {
       if (isSuspect && countOnTimeMs(opinion, now) > suspicionMax.ms) {
         const [did, missing] = [`suspected ${peer}`, "declared it dead"];
         const missed = { peer, since: opinion, limitMs: suspicionMax.ms, did, missing };
-        return reportDeadline(view, now, missed);
+        return reportDeadline(view, now, { ...missed, call: awaitReport(peer, "dead") });
       }
       const since = this.lastSigns.get(peer) ?? view.start;
       if (isSuspect) dueMs = Math.min(dueMs, opinion.timeMs + suspicionMax.ms);
@@ -193,7 +194,7 @@ export class Detects implements Rule {
         ? `started, and never heard from ${peer}`
         : `had the last sign of life from ${peer}`;
       const missed = { peer, since, limitMs: detection.ms, did, missing: "declared it dead" };
-      return reportDeadline(view, now, missed);
+      return reportDeadline(view, now, { ...missed, call: awaitReport(peer, "dead") });
     }
     this.opinionsDueMs = dueMs;
   }
@@ -210,7 +211,7 @@ export class Recovers implements Rule {
   checkDeadlines({ settled, timeMs }: Now): Violation | undefined {
     if (settled === undefined || timeMs - settled.timeMs <= recovery.ms) return;
     const { id, opinions } = this.view;
-    for (const { node, status, incarnation } of opinions.values()) {
+    for (const { node, status, incarnation, step } of opinions.values()) {
       if (status === "alive") continue;
       return {
         message:
@@ -219,6 +220,7 @@ export class Recovers implements Rule {
         steps: [settled.step],
         nodes: [id, node],
         idleNodes: [id, node],
+        awaited: { ...awaitReport(node, "alive"), nodes: [id], sinceStep: step + 1 },
       };
     }
   }

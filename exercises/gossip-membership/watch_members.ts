@@ -1,4 +1,5 @@
 import {
+  type AwaitedCall,
   formatMs,
   type Moment,
   type Monitor,
@@ -63,16 +64,36 @@ export function countOnTimeMs(since: Instant, now: Now): number {
   return now.timeMs - Math.max(since.timeMs, now.overdueMs);
 }
 
-/** Returns the violation of a rule in a handler. `what` follows "At step 3, n1". */
+/** The call that a node has left out. */
+type Call = Omit<AwaitedCall, "nodes" | "sinceStep">;
+
+export function awaitSend(to: NodeId, messageType: "ping" | "ack", what: string): Call {
+  return { what, name: "send", target: to, messageType };
+}
+
+export function awaitReport(peer: NodeId, status: News["status"]): Call {
+  return { what: `report ${peer} as ${status}`, name: "report" };
+}
+
+interface BrokenRule {
+  /** Follows "At step 3, n1". */
+  readonly what: string;
+  readonly peers: readonly NodeId[];
+  readonly cause?: Instant;
+  readonly call?: Call;
+}
+
+/** Returns the violation of a rule in a handler. */
 export function reportTurn(
   { id }: MemberView,
   { step }: Instant,
-  { what, peers, cause }: { what: string; peers: readonly NodeId[]; cause?: Instant },
+  { what, peers, cause, call }: BrokenRule,
 ): Violation {
   return {
     message: `At step ${step}, ${id} ${what}.`,
     steps: cause === undefined || cause.step === step ? [step] : [cause.step, step],
     nodes: [...new Set([id, ...peers])],
+    ...call && { awaited: { ...call, nodes: [id], sinceStep: step } },
   };
 }
 
@@ -84,11 +105,12 @@ interface MissedDeadline {
   readonly did: string;
   /** The action that should have followed: "declared it dead". */
   readonly missing: string;
+  readonly call: Call;
 }
 
 /** Returns the violation of a deadline. */
 export function reportDeadline({ id }: MemberView, now: Now, missed: MissedDeadline): Violation {
-  const { peer, since, limitMs, did, missing } = missed;
+  const { peer, since, limitMs, did, missing, call } = missed;
   const cause = since.step === 0 ? `${id} ${did}` : `At step ${since.step}, ${id} ${did}`;
   const limit = formatMs(limitMs);
   const delay = now.isEnd
@@ -100,6 +122,7 @@ export function reportDeadline({ id }: MemberView, now: Now, missed: MissedDeadl
     nodes: [id, peer],
     label: "deadline missed",
     ...now.isEnd && { idleNodes: [id] },
+    awaited: { ...call, nodes: [id], sinceStep: since.step + 1 },
   };
 }
 

@@ -266,11 +266,13 @@ class CommandLog implements TaskLog {
   }
 
   findOpenTask(): OpenTask | undefined {
-    const firstOpen = this.openCommands.values().next().value;
+    const firstOpen = this.openCommands.entries().next().value;
     if (firstOpen === undefined) return;
-    const { node, request, step } = firstOpen;
+    const [id, { node, request, step }] = firstOpen;
     const requestText = request.op === "read" ? "read" : `write of ${quote(request.value)}`;
     const words = `${node} still had not answered the ${requestText} of step ${step}`;
-    return { words, step, nodes: [node], label: `${request.op} still had not answered`, node };
+    const awaited = { what: `answer the ${request.op}`, name: "reply", target: id };
+    const label = `${request.op} still had not answered`;
+    return { words, step, nodes: [node], label, node, awaited };
   }
 }

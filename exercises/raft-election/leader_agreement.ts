@@ -21,7 +21,7 @@ export class LeaderAgreement {
   readonly elections = new Map<NodeId, { term: number; times: number; ms: number }>();
   /** Number of elections that collided with one of another node. */
   collisions = 0;
-  /** The last step at which a node sent AppendEntries for the highest term. */
+  /** The last step at which a node sent AppendEntries. */
   heartbeatStep = 0;
 
   constructor(readonly scenario: ElectionScenario) {}
@@ -56,12 +56,12 @@ export class LeaderAgreement {
     const message = readMessage(data);
     if (message === undefined) return;
     if (message.kind === "vote request") this.recordElection(moment, message.term);
+    if (message.kind === "append") this.heartbeatStep = step;
     if (message.term > this.term) {
       this.term = message.term;
       this.forgetLeader();
     }
     if (message.kind !== "append" || message.term !== this.term) return;
-    this.heartbeatStep = step;
     this.leader ??= { node, step };
     if (this.leader.node !== node) this.rival = node;
   }

@@ -334,6 +334,7 @@ const STEADY_AFTER_MS = 4 * ELECTION_TIMEOUT_MS;
 interface Request {
   readonly command: Command;
   readonly nodes: Set<NodeId>;
+  readonly firstStep: number;
   /** Time at which it first reached the last of these nodes. Retries do not change it. */
   sentMs: number;
   answeredMs: number;
@@ -363,10 +364,11 @@ class EveryCommandAnswered implements Monitor {
 
   finish(): Violation | undefined {
     const { startStep, startMs } = this.fairTime;
-    for (const { command, nodes, sentMs, answeredMs } of this.requests.values()) {
+    for (const { command, nodes, firstStep, sentMs, answeredMs } of this.requests.values()) {
       if (answeredMs <= sentMs + ANSWERED_WITHIN_MS || sentMs < startMs) continue;
       if (!this.aliveNodes.every((node) => nodes.has(node))) continue;
       if (this.fairTime.countFairMs(sentMs) < ANSWERED_WITHIN_MS) continue;
+      const call = { what: `answer "${command.id}" in time`, name: "reply", target: command.id };
       return {
         message:
           `There were no faults after step ${startStep}. After ${formatMs(sentMs - startMs)}, ` +
@@ -377,15 +379,16 @@ class EveryCommandAnswered implements Monitor {
         nodes: this.aliveNodes,
         label: "command never answered",
         idleNodes: [],
+        awaited: { ...call, nodes: [], sinceStep: firstStep },
       };
     }
   }
 
-  private recordCommand({ node, timeMs }: Moment, { body }: EngineCommand): void {
+  private recordCommand({ node, step, timeMs }: Moment, { body }: EngineCommand): void {
     if (this.fairTime.countFairMs(this.lastElectionMs, timeMs) < STEADY_AFTER_MS) return;
     const command = body as Command;
     const request = this.requests.get(command.id) ??
-      { command, nodes: new Set(), sentMs: timeMs, answeredMs: Infinity };
+      { command, nodes: new Set(), firstStep: step, sentMs: timeMs, answeredMs: Infinity };
     if (request.nodes.has(node)) return;
     request.nodes.add(node);
     request.sentMs = timeMs;

@@ -17,6 +17,7 @@ import {
   joinNames,
   LastCrashes,
   RAFT_ADAPTER,
+  RAFT_CALLS,
   RAFT_TIMING,
   raftMessageShape,
   RECOVERY_MS,
@@ -294,6 +295,7 @@ class ConfirmedEntriesKept implements Monitor {
   finish(): Violation | undefined {
     const { index } = this.machines.of(LEARNER_NODE_ID);
     if (index >= this.committedIndex) return;
+    const apply = RAFT_CALLS.apply(index + 1);
     return {
       message:
         `At step ${this.committedStep}, ${LEARNER_NODE_ID} accepted entry ${this.committedIndex} as ` +
@@ -302,6 +304,7 @@ class ConfirmedEntriesKept implements Monitor {
       nodes: [LEARNER_NODE_ID],
       label: "entry never applied",
       idleNodes: [LEARNER_NODE_ID],
+      awaited: { ...apply, nodes: [LEARNER_NODE_ID], sinceStep: this.committedStep },
     };
   }
 
@@ -397,7 +400,9 @@ class RecoveryAfterFaults implements Monitor {
     const refusalText = this.endlessRefusal.observe(node, observation);
     if (refusalText !== undefined) {
       const message = `There were no faults after step ${this.healedStep}. But ${refusalText}.`;
-      return { message, steps: [this.healedStep], nodes: this.endlessRefusal.listNodes(node) };
+      const nodes = this.endlessRefusal.listNodes(node);
+      const awaited = this.endlessRefusal.describeAwaited(node, this.healedStep);
+      return { message, steps: [this.healedStep], nodes, awaited };
     }
     if (observation.kind === "send") this.recordSnapshot(observation.to, observation.message);
     if (observation.kind !== "command") return;
@@ -414,6 +419,10 @@ class RecoveryAfterFaults implements Monitor {
     ) return;
     const lackingText = this.describeLacking();
     if (lackingText === undefined) return;
+    const last = this.lastIndex();
+    const idleNodes = nodes.filter((node) => this.machines.of(node).index < last);
+    const behind = last > this.indexBeforeCommands ? idleNodes[0] : undefined;
+    const index = behind ? this.machines.of(behind).index : last;
     return {
       message:
         `There were no faults after step ${this.healedStep}. After ${formatMs(RECOVERY_MS)} ` +
@@ -422,7 +431,12 @@ class RecoveryAfterFaults implements Monitor {
       steps: [this.healedStep],
       nodes,
       label: "command not applied everywhere",
-      idleNodes: nodes.filter((node) => this.machines.of(node).index < this.lastIndex()),
+      idleNodes,
+      awaited: {
+        ...RAFT_CALLS.apply(index + 1),
+        nodes: behind ? [behind] : [],
+        sinceStep: this.healedStep,
+      },
     };
   }
 

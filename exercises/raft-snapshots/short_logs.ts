@@ -41,6 +41,7 @@ interface Life {
   readonly received: Set<string>;
   readonly applied: Set<string>;
   hasLed: boolean;
+  lastApplyStep: number;
 }
 
 class ShortLogs implements Monitor {
@@ -72,9 +73,11 @@ class ShortLogs implements Monitor {
           received: new Set(),
           applied: new Set(),
           hasLed: false,
+          lastApplyStep: 0,
         });
         return;
       case "apply":
+        this.lives.get(node)!.lastApplyStep = step;
         for (const text of listCommands(observation.command)) {
           this.lives.get(node)!.applied.add(text);
         }
@@ -110,11 +113,12 @@ class ShortLogs implements Monitor {
   }
 
   private checkPlace(node: NodeId, content: Data, place: string): Violation | undefined {
-    const { sent, applied } = this.lives.get(node)!;
+    const { sent, applied, lastApplyStep } = this.lives.get(node)!;
     const commands = listCommands(content).filter((text) => sent.has(text) && applied.has(text));
     // Tolerate one more, since some programs keep the last entry that the snapshot includes.
     const spareCount = this.countSinceSnapshot(node) <= APPLIED_COMMANDS_MAX ? 1 : 0;
     if (commands.length <= APPLIED_COMMANDS_MAX + spareCount) return;
+    const call = { what: "shorten its log enough", name: "snapshot" };
     return {
       message:
         `There were no faults after step ${this.healedStep}. But ${formatMs(DONE_WITHIN_MS)} ` +
@@ -124,6 +128,7 @@ class ShortLogs implements Monitor {
       nodes: [node],
       label: "log stays long",
       idleNodes: [node],
+      awaited: { ...call, nodes: [node], sinceStep: lastApplyStep },
     };
   }
 

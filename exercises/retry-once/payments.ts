@@ -219,7 +219,7 @@ class OrderLog implements TaskLog {
         node: shop,
         awaited: isCharged
           ? { what: `confirm order ${number}`, name: "reply", target: id }
-          : { what: `charge order ${number}`, name: "apply", nodes: [BANK_ID] },
+          : { what: `charge order ${number}`, name: "apply", flags: { number }, nodes: [BANK_ID] },
       };
     }
   }

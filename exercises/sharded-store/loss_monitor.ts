@@ -75,12 +75,14 @@ class LossMonitor implements Monitor {
     if (this.isDone) return;
     this.nowMs = moment.timeMs;
     // The deadline has passed before this step, so no handler is halfway through its effects.
-    if (this.progress.observe(moment, observation)) return this.findLoss();
+    const stall = this.progress.observe(moment, observation);
+    if (stall !== undefined) return this.findLoss(stall);
     if (moment.node !== CONTROLLER) this.record(moment, observation);
   }
 
   finish(): Violation | undefined {
-    return !this.isDone && this.progress.finish!() ? this.findLoss() : undefined;
+    const stall = this.isDone ? undefined : this.progress.finish!();
+    return stall && this.findLoss(stall);
   }
 
   private record({ node: group, step, timeMs }: Moment, observation: Observation): void {
@@ -105,7 +107,7 @@ class LossMonitor implements Monitor {
     }
   }
 
-  private findLoss(): Violation | undefined {
+  private findLoss({ awaited }: Violation): Violation | undefined {
     this.isDone = true;
     const { guest, cluster } = this.readSetting();
     const openIds = new Set(this.openCommands.keys());
@@ -120,7 +122,7 @@ class LossMonitor implements Monitor {
         const search = { guest, key: write.value.key, openIds };
         if (callGuest(guest, () => mayHoldKey(holders, search))) continue;
         const removal = findLastRemoval(cluster, this.saves, search);
-        if (removal !== undefined) return reportLoss(write, removal);
+        if (removal !== undefined) return { ...reportLoss(write, removal), awaited };
       }
     } catch (error) {
       // The search proves nothing then.

@@ -157,6 +157,7 @@ class ProgressMonitor implements Monitor {
     const shutDownText = shutDown === undefined
       ? ""
       : ` ${shutDown[0]} was shut down at step ${shutDown[1]}, but the shard has not moved since.`;
+    const call = { what: `answer "${command.id}"`, name: "reply", target: command.id };
     return {
       message:
         `At step ${step}, a client sent ${describeCommand(command)} to ${group}, and got no ` +
@@ -166,6 +167,7 @@ class ProgressMonitor implements Monitor {
       nodes: [group, shutDown?.[0] ?? group],
       label: "command never answered",
       idleNodes: [group],
+      awaited: { ...call, nodes: [group], sinceStep: step },
     };
   }
 }

@@ -5,6 +5,7 @@ import { GAP_MS_PER_PEER } from "@/exercises/gossip-membership/message_rules.ts"
 import { listOwnPings, PROBE_MS_MAX } from "@/exercises/gossip-membership/probe_log.ts";
 import { Detects } from "@/exercises/gossip-membership/suspicion_rules.ts";
 import {
+  awaitReport,
   countOnTimeMs,
   type Now,
   reportDeadline,
@@ -45,7 +46,8 @@ export class DetectsInTime extends Detects {
         ? `started, and never heard from ${peer}`
         : `had the last sign of life from ${peer}`;
       const missing = "suspected it, although its pings got no ack";
-      return reportDeadline(view, now, { peer, since, limitMs, did, missing });
+      const call = awaitReport(peer, "suspect");
+      return reportDeadline(view, now, { peer, since, limitMs, did, missing, call });
     }
   }
 

@@ -73,7 +73,9 @@ class OpenCommands implements TaskLog {
 
   findOpenTask(): OpenTask | undefined {
     for (const [id, { node, step }] of this.open) {
-      return { words: `${node} never answered ${id} (step ${step})`, step, nodes: [node] };
+      const words = `${node} never answered ${id} (step ${step})`;
+      const awaited = { what: `answer ${id}`, name: "reply", target: id };
+      return { words, step, nodes: [node], node, awaited };
     }
   }
 }
