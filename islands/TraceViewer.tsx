@@ -143,7 +143,7 @@ function Branch(props: BranchProps) {
   const event = events[steps.row];
   const ranLines = useRanLines(run, event, { onLines, selection: steps });
   const canSave = culprit > 0 && !isExample;
-  const { items, result } = useRunActions(shared, { submission, canSave });
+  const { items, result } = useRunActions(shared, { ...props, canSave });
   const menuGroups = [
     { label: "Steps shown", items: shown.viewItems },
     { label: "Keep this run", items },

@@ -158,7 +158,7 @@ export class ChildProcess {
 
   async #readResults(job: ChildJob, hooks: ChildHooks): Promise<JobOutcome | undefined> {
     const { outputBytes, playedBytes } = this.#limits;
-    const bytesMax = job.play === undefined ? outputBytes : playedBytes;
+    const bytesMax = job.play && !job.play.debug ? playedBytes : outputBytes;
     let bytes = 0;
     let unfinishedLine = "";
     const decoder = new TextDecoder();

@@ -24,7 +24,15 @@ const WARMING_RUNS_MAX = 12;
 const LOAD_ALL_ARGUMENT = "--load-all";
 
 /** Source folders bundled into every child process, in addition to its graders. */
-const BUNDLED_FOLDERS = ["engine", "sandbox", "languages", "exercises", "lib"];
+export const BUNDLED_FOLDERS = [
+  "debugger",
+  "engine",
+  "exercises",
+  "explanations",
+  "languages",
+  "lib",
+  "sandbox",
+];
 
 /** The files with an exercise's task and hints, and an import of one. */
 const TEXT_FILE = /^exercises\/.*(?:\.md|\/exercise\.ts)$/;
@@ -207,15 +215,16 @@ async function bundleSources(
  * lockdown must come before the engine: its error classes would otherwise extend the untamed `Error`.
  */
 function createEntryPoint(slugs: readonly string[], folder: string): string {
-  const graders = slugs.map((slug) =>
-    `${JSON.stringify(slug)}: () => import("@/${folder}/${slug}/grader.ts")`
-  );
+  const listLoaders = (top: string, file: string) =>
+    slugs.map((slug) => `${JSON.stringify(slug)}: () => import("@/${top}/${slug}/${file}")`).join();
+  // The graders of tests have no exercises.
+  const publicSuites = folder === "graders" ? listLoaders("exercises", "examples.ts") : "";
   return [
     ...CHILD_MODULES.map((path) => `await import("@/${path}");`),
     `const { loadEverything, serveOneJob } = await import("@/sandbox/child_main.ts");`,
-    `const graders = {${graders.join()}};`,
+    `const graders = {${listLoaders(folder, "grader.ts")}};`,
     `if (Deno.args[0] === "${LOAD_ALL_ARGUMENT}") await loadEverything(graders);`,
-    `await serveOneJob(graders);`,
+    `await serveOneJob(graders, {${publicSuites}});`,
   ].join("\n");
 }
 

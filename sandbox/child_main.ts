@@ -27,17 +27,17 @@ const REASON_LENGTH_MAX = 8_000;
 /** CPU time after which a verdict counts as slow, unless the job is a first look. */
 const QUICK_VERDICT_MS = 250;
 
-/** Graders by slug, loaded only when needed. */
-export type Graders = Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>;
+/** Suites by slug, loaded only when needed. */
+export type Suites = Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>;
 
 type AnswerFields<Kind extends ChildMessage["kind"]> = Omit<
   Extract<ChildMessage, { kind: Kind }>,
   "nonce" | "kind"
 >;
 
-/** Loads all graders and languages, so that Deno caches their compiled code. */
-export async function loadEverything(graders: Graders): Promise<void> {
-  const loaders = [...Object.values(graders), ...Object.values(RUNTIME_LOADERS)];
+/** Loads all graders, languages and the debugger, so that Deno caches their compiled code. */
+export async function loadEverything(graders: Suites): Promise<void> {
+  const loaders = [...Object.values(graders), ...Object.values(RUNTIME_LOADERS), loadDebugJob];
   await Promise.allSettled(loaders.map((load) => load()));
 }
 
@@ -45,19 +45,20 @@ export async function loadEverything(graders: Graders): Promise<void> {
  * Main function of a child process: reads one job, grades it, and writes one result per line. Exits
  * at the end, before any promise of the program can run.
  */
-export async function serveOneJob(graders: Graders): Promise<void> {
+export async function serveOneJob(graders: Suites, publicSuites: Suites): Promise<void> {
   const job = await readJob();
   // The parent closed stdin without sending a job: it no longer needs this process.
   if (job === undefined) return exit(0);
   const send: SendAnswer = (kind, fields) => writeAnswer({ nonce: job.nonce, kind, ...fields });
   send("accepted", {});
   try {
-    const loadGrader = graders[job.slug];
-    if (loadGrader === undefined) throw new Error(`No grader for ${job.slug}`);
-    const { suite } = await loadGrader();
+    const loadSuite = (job.play?.isPublic ? publicSuites : graders)[job.slug];
+    if (loadSuite === undefined) throw new Error(`No grader for ${job.slug}`);
+    const { suite } = await loadSuite();
     const openRuntime = await RUNTIME_LOADERS[job.language ?? DEFAULT_LANGUAGE.name]();
     const loadedJob = { ...job, openRuntime };
     if (job.wantsSignature) signatureJob(suite, loadedJob, send);
+    else if (job.play?.debug) (await loadDebugJob())(suite, loadedJob, send);
     else if (job.play !== undefined) replayJob(suite, loadedJob, send);
     else gradeJob(suite, loadedJob, send);
   } catch (error) {
@@ -157,6 +158,18 @@ function replayJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
     if (!(error instanceof LimitExceededError)) throw error;
     send("not gradable", { reason: error.message });
   }
+}
+
+/** Loads the debugger, which a verdict never needs. The returned job runs without waiting. */
+async function loadDebugJob(): Promise<typeof replayJob> {
+  const { debugRun } = await import("@/debugger/debug_run.ts");
+  return (suite, job, send) => {
+    const { claim, debug } = job.play!;
+    const [createGuest, program] = openProgram(suite, job);
+    const load = createGuest.bind(null, program);
+    const reply = debugRun({ ...debug!, claim }, { suite, seed: job.seed, load });
+    send("debugged", { reply: reply ?? null });
+  };
 }
 
 function signatureJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {

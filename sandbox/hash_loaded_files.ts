@@ -50,7 +50,8 @@ export async function listLoadedFiles(
     outdir: "unwritten",
     write: false,
     metafile: true,
-    external: ["node:*", "esbuild"],
+    // No verdict loads the debugger, so a change to it must outdate none.
+    external: ["node:*", "esbuild", resolve(root, "debugger/debug_run.ts")],
     // Not `minifySyntax`, which inlines constants and then leaves out the files that define them.
     minifyWhitespace: true,
   });

@@ -6,6 +6,7 @@ import type {
   TraceEvent,
 } from "@/engine/types.ts";
 import { WARNING_LENGTH_MAX, WARNINGS_MAX } from "@/engine/world/guest.ts";
+import { readDebugReply } from "./debug_readers.ts";
 import type { ChildMessage } from "./protocol.ts";
 import {
   choiceReader,
@@ -371,6 +372,11 @@ const ANSWER_READERS = {
     kind: choiceReader("played"),
     played: nullableReader(readReplay),
     choices: nullableReader(listReader(readAction, LIST_LENGTH_MAX)),
+  }),
+  debugged: objectReader({
+    nonce: readNonce,
+    kind: choiceReader("debugged"),
+    reply: nullableReader(readDebugReply),
   }),
   signature: objectReader({
     nonce: readNonce,

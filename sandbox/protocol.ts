@@ -1,3 +1,4 @@
+import type { DebugReply, DebugRequest } from "@/debugger/protocol.ts";
 import type { ReplayRequest, ReplayResult } from "@/engine/counterexamples/replay_request.ts";
 import type { CounterexampleRef } from "@/engine/counterexamples/reproduce_failure.ts";
 import type { MoreRuns } from "@/engine/run_suite.ts";
@@ -41,9 +42,16 @@ export interface ChildJob {
   /** If set, the child process makes these runs instead of the suite's usual ones. */
   readonly moreRuns?: MoreRuns;
   /** If set, the child process replays a schedule and returns no verdict. */
-  readonly play?: ReplayRequest;
+  readonly play?: ChildReplay;
   /** If true, the child process lists the failures in the suite's scripts and returns no verdict. */
   readonly wantsSignature?: boolean;
+}
+
+export interface ChildReplay extends ReplayRequest {
+  /** If set, the child process returns only the debugger's reply to this question. */
+  readonly debug?: Omit<DebugRequest, "claim">;
+  /** True if the run belongs to the public suite. */
+  readonly isPublic?: boolean;
 }
 
 /** A check that a program fails in a script. All of these together are its signature. */
@@ -104,6 +112,7 @@ export type ChildMessage =
     readonly times: ChildTimes;
   }
   | ({ readonly nonce: string; readonly kind: "played" } & ReplayResult)
+  | { readonly nonce: string; readonly kind: "debugged"; readonly reply: DebugReply | null }
   | {
     readonly nonce: string;
     readonly kind: "signature";

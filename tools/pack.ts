@@ -45,7 +45,6 @@ const PACKAGE_FILES = [
 const SOURCE_FILES = [
   "components",
   "content",
-  "explanations",
   "fresh",
   "islands",
   "main.ts",

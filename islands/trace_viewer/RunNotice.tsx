@@ -26,6 +26,7 @@ export function RunNotice({ result, slug }: { result: ActionResult | undefined; 
           </a>
         </>
       )}
+      {result instanceof Error && <span class="text-warn">{result.message}</span>}
       {result === "not saved" && <span class="text-warn">This browser could not save it.</span>}
     </p>
   );

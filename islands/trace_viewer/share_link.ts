@@ -10,7 +10,7 @@ import {
   isText,
 } from "@/lib/data_shapes.ts";
 
-/** Data in a link to a counterexample: everything except the program and its output. */
+/** Data in a link to a counterexample. Only a short link can have the program. */
 export interface SharedRun {
   /** The property that the check tests, as a sentence. `message` says how the run broke it. */
   readonly promise: string;
@@ -23,13 +23,22 @@ export interface SharedRun {
 /** Maximum length of a list: that of the longest branch. A link can contain anything. */
 const LIST_LENGTH_MAX = 2 * EVENTS_MAX;
 
-/** Encodes a counterexample as a URL fragment: JSON, deflated, in base64url. */
-export async function encodeSharedRun(shared: SharedRun): Promise<string> {
-  const { counterexample } = shared;
-  const withoutProgram = { ...counterexample, program: "", output: undefined };
-  const text = JSON.stringify({ ...shared, counterexample: withoutProgram });
+/** Encodes a counterexample as a URL fragment, without its program. */
+export function encodeSharedRun(shared: SharedRun): Promise<string> {
+  return packSharedRun(removeProgram(shared));
+}
+
+export function removeProgram(shared: SharedRun): SharedRun {
+  return {
+    ...shared,
+    counterexample: { ...shared.counterexample, program: "", output: undefined },
+  };
+}
+
+/** Packs all of a run: JSON, deflated, in base64url. */
+export async function packSharedRun(shared: SharedRun): Promise<string> {
   const bytes = await transformBytes(
-    new TextEncoder().encode(text),
+    new TextEncoder().encode(JSON.stringify(shared)),
     new CompressionStream("deflate-raw"),
   );
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))

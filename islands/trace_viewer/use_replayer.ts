@@ -1,4 +1,5 @@
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { createContext } from "preact";
+import { useContext, useEffect, useMemo, useRef } from "preact/hooks";
 import type { DebugRequest } from "@/debugger/protocol.ts";
 import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type { LanguageName } from "@/languages/languages.ts";
@@ -18,9 +19,12 @@ export interface Replayer {
   debug(source: string, request: DebugRequest): Promise<ClientDebugOutcome>;
 }
 
+/** The short link that a page shows, if it has a program. */
+export const SharedProgram = createContext<{ id: string; source: string } | undefined>(undefined);
+
 /**
- * Returns a replayer that uses a worker for public checks, and the server for checks of a
- * submission, because only the server knows hidden plans.
+ * Returns a replayer that uses a worker for public checks. It uses the server for a submission, whose
+ * plans are hidden, and for a shared program, which must not run in a visitor's browser.
  */
 export function useReplayer(
   slug: string,
@@ -29,30 +33,36 @@ export function useReplayer(
 ): Replayer {
   const replays = useMemo(() => getReplayQueue(slug, language).open(), [slug, language]);
   useEffect(() => () => replays.close(), [replays]);
+  const link = useContext(SharedProgram);
   const lastReplay = useRef<Promise<unknown>>(Promise.resolve());
+  const isLocal = (source: string) => submission === undefined && source !== link?.source;
+  const askServer = <Outcome>(
+    source: string,
+    { check, schedule }: ReplayRequest["claim"],
+    fields: object,
+  ) => {
+    const request = { check, schedule, ...source !== "" && { source }, ...fields };
+    const send = () => replayOnServer<Outcome>(link?.id ?? submission!, request, link && "shares");
+    // Send one request after another, since the server limits the number of concurrent replays.
+    const replay = lastReplay.current.then(send).catch(
+      toFault,
+    );
+    lastReplay.current = replay;
+    return replay;
+  };
   return {
     canPlay: (source) => source !== "" || submission !== undefined,
     play(source, request) {
-      if (submission === undefined) return replays.play(source, request);
-      // Send one request after another, since the server limits the number of concurrent replays.
-      const replay = lastReplay.current.then(() => replayWithServer(submission, source, request));
-      lastReplay.current = replay;
-      return replay;
+      const { claim, ...fields } = request;
+      return isLocal(source) ? replays.play(source, request) : askServer(source, claim, fields);
     },
-    debug: replays.debug,
+    debug(source, request) {
+      const { claim, ...debug } = request;
+      return isLocal(source) ? replays.debug(source, request) : askServer(source, claim, { debug });
+    },
   };
 }
 
-async function replayWithServer(
-  submission: string,
-  source: string,
-  { claim, ...rest }: ReplayRequest,
-): Promise<ClientReplayOutcome> {
-  const { check, schedule } = claim;
-  try {
-    const program = source === "" ? {} : { source };
-    return await replayOnServer(submission, { check, schedule, ...program, ...rest });
-  } catch (error) {
-    return { kind: "our fault", reason: error instanceof ApiError ? error.message : String(error) };
-  }
+function toFault(error: unknown): { kind: "our fault"; reason: string } {
+  return { kind: "our fault", reason: error instanceof ApiError ? error.message : String(error) };
 }

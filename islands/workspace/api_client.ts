@@ -218,18 +218,29 @@ export async function readDeepCheck(id: string): Promise<Submission["deepCheck"]
 }
 
 /**
- * Replays the run of a submission's failed check on the server: see `server/submissions/grader/replays.ts`.
+ * Replays a run on the server: see `server/submissions/grader/replays.ts`.
  *
  * @throws ApiError
  */
-export async function replayOnServer(
+export async function replayOnServer<Outcome = ReplayOutcome>(
   id: string,
   replayRequest: Readonly<Record<string, unknown>>,
-): Promise<ReplayOutcome> {
-  return await request(`/api/submissions/${id}/plays`, {
-    method: "POST",
-    body: JSON.stringify(replayRequest),
-  }) as ReplayOutcome;
+  of: "submissions" | "shares" = "submissions",
+): Promise<Outcome> {
+  const body = JSON.stringify(replayRequest);
+  return await request(`/api/${of}/${id}/plays`, { method: "POST", body }) as Outcome;
+}
+
+/**
+ * Stores a run under a short link, and returns its path.
+ *
+ * @throws ApiError
+ */
+export async function storeSharedRun(
+  run: { shared: string; program?: string; submission?: string },
+): Promise<string> {
+  const body = JSON.stringify(run);
+  return (await request("/api/shares", { method: "POST", body }) as { url: string }).url;
 }
 
 /**

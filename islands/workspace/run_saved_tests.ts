@@ -25,7 +25,7 @@ export interface SavedTestsRunOptions extends RunListener {
   /** Returns false once the result is no longer needed. */
   readonly isLatest: () => boolean;
   /** Replays a failed check of a submission. Overridable for tests. */
-  readonly replay?: typeof replayOnServer;
+  readonly replay?: typeof replayOnServer<ReplayOutcome>;
 }
 
 /**

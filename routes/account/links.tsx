@@ -25,8 +25,9 @@ export default define.page<typeof handler>(({ data: { links, revoked } }) => (
     <Breadcrumbs trail={[{ href: "/exercises", label: "Exercises" }]} />
     <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Shared links</h1>
     <p class="mt-4 max-w-[56ch] font-serif text-lg leading-relaxed text-muted">
-      Anyone with the link to a run can see the run, but not your program. Anyone with the link to a
-      program can read it, and try to break it in the Raft lab. You can stop sharing at any time.
+      Anyone with the link to a run can see the run, and your program only if you included it.
+      Anyone with the link to a program can read it, and try to break it in the Raft lab. You can
+      stop sharing at any time.
     </p>
     {links.length === 0
       ? (

@@ -3,10 +3,11 @@ import type { Counterexample } from "@/engine/types.ts";
 import { toPublicCounterexample } from "@/server/submissions/public_submission.ts";
 import { decodeSource } from "@/server/submissions/decode_source.ts";
 import { type NewShare, SHARE_LENGTH_MAX } from "@/server/submissions/shares/shares.ts";
+import { findSharedSubmission } from "@/server/submissions/shares/stored_run.ts";
 import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
 import { whyNotShareable } from "@/server/submissions/shares/why_not_shareable.ts";
 import {
-  encodeSharedRun,
+  packSharedRun,
   type SharedRun,
   unpackSharedRun,
 } from "@/islands/trace_viewer/share_link.ts";
@@ -32,22 +33,30 @@ export const handler = define.handlers({
   /**
    * Stores a counterexample or a program under a short link. Body: `{ shared }`, the text in the
    * fragment of a long link, or `{ slug, source, language }`. Returns 201 with id and URL. Sharing
-   * the same content again returns the same link.
+   * the same content again returns the same link. A counterexample can come with its `program`, and
+   * then with the `submission` whose hidden check found it.
    */
   async POST(ctx) {
     const { db, grading, shares } = ctx.state.services;
-    const { shared, slug, source, language } = await readJsonBody(ctx.req).catch(
-      explainTooLarge(TOO_LARGE_MESSAGE),
-    );
+    const { shared, program, submission, slug, source, language } = await readJsonBody(ctx.req)
+      .catch(
+        explainTooLarge(TOO_LARGE_MESSAGE),
+      );
     const { learner, headers } = await ensureLearner(ctx);
     // Count the request first: validating a large counterexample may take a second.
     await shares.countRequest(learner.id);
+    const origin = program === undefined ? undefined : {
+      program: decodeSource(String(program)),
+      submission: submission === undefined
+        ? undefined
+        : (await findSharedSubmission(grading, String(submission), learner.id)).id,
+    };
     const run = source === undefined
-      ? await toSharedCounterexample(await readSharedRun(shared))
+      ? await toSharedCounterexample(await readSharedRun(shared), origin)
       : undefined;
     const exercise = await grading.exercise(run?.slug ?? String(slug));
     if (exercise === undefined) throw new HttpError(404, "There is no such exercise.");
-    if (run === undefined) {
+    if (run === undefined || origin !== undefined) {
       const reason = await whyNotShareable(db, { learnerId: learner.id, slug: exercise.slug });
       if (reason !== undefined) throw new HttpError(403, reason);
     }
@@ -97,13 +106,14 @@ async function readSharedRun(encoded: unknown): Promise<SharedRun> {
   };
 }
 
-/** Returns the counterexample as it is stored, without the program. */
+/** Returns the counterexample as it is stored. Only `origin` can add a program. */
 async function toSharedCounterexample(
   { promise, message, counterexample: sentCounterexample, language }: SharedRun,
+  origin?: { readonly program: string; readonly submission?: string },
 ): Promise<NewShare> {
   const counterexample = toPublicCounterexample({
     ...sentCounterexample,
-    program: "",
+    program: origin?.program ?? "",
     output: undefined,
   });
   // Stored links to runs of TypeScript programs have a hash without the language.
@@ -112,12 +122,14 @@ async function toSharedCounterexample(
     message,
     counterexample,
     ...language !== DEFAULT_LANGUAGE.name && { language },
+    submission: origin?.submission,
   };
   return {
     kind: "run",
     slug: counterexample.trace.slug,
     promise,
-    content: await encodeSharedRun(publicRun),
+    language,
+    content: await packSharedRun(publicRun),
     // Hash the data instead of `content`: browsers may compress the same data to different texts.
     hash: await sha256(JSON.stringify(publicRun)),
   };

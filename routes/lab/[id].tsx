@@ -2,11 +2,10 @@ import { HttpError, page } from "fresh";
 import { Chevron } from "@/components/Chevron.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import { SourceCode } from "@/components/SourceCode.tsx";
-import { whyNotShareable } from "@/server/submissions/shares/why_not_shareable.ts";
+import { mayReadSharedProgram } from "@/server/submissions/shares/why_not_shareable.ts";
 import RaftLab from "@/islands/RaftLab.tsx";
 import { parseLabQuery } from "@/islands/raft_lab/lab.ts";
 import { SHARED_PROGRAM_KEY } from "@/islands/raft_lab/use_lab.ts";
-import { isStaffOfLearner } from "@/server/classes/cohort_staff.ts";
 import { define } from "@/server/site/define.ts";
 import { ignoresWrites } from "@/server/practice/runs_in_lab.ts";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
@@ -16,12 +15,9 @@ export const handler = define.handlers({
   /** Shows a learner's program in the lab to anyone with the link. */
   async GET(ctx) {
     const link = await findSharedLink(ctx);
-    const { id, kind, learner_id, slug } = link.share;
+    const { id, kind } = link.share;
     if (kind !== "program") throw new HttpError(404, LINK_GONE_MESSAGE);
-    // Check again: since the program was shared, the class's rules may have changed, or the learner
-    // may have joined another class.
-    const reason = await whyNotShareable(ctx.state.services.db, { learnerId: learner_id, slug });
-    if (reason !== undefined && !link.isOwn && !await isStaffOfLearner(ctx, learner_id)) {
+    if (!await mayReadSharedProgram(ctx, link.share)) {
       throw new HttpError(403, SOLUTION_CLOSED_MESSAGE);
     }
     const lab = parseLabQuery(ctx.url.searchParams, {

@@ -4,6 +4,8 @@ import SharedTraceViewer from "@/islands/SharedTraceViewer.tsx";
 import { define } from "@/server/site/define.ts";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
 import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
+import { packSharedRun } from "@/islands/trace_viewer/share_link.ts";
+import { readStoredRun } from "@/server/submissions/shares/stored_run.ts";
 
 export const handler = define.handlers({
   /** Shows a shared run to anyone with the link. */
@@ -11,7 +13,12 @@ export const handler = define.handlers({
     const link = await findSharedLink(ctx);
     if (link.share.kind === "program") return ctx.redirect(`/lab/${link.share.id}`, 303);
     if (link.share.kind === "core") return ctx.redirect(`/progress/core/${link.share.id}`, 303);
-    return page({ link }, { headers: { "Cache-Control": "no-store" } });
+    const run = await readStoredRun(ctx, link.share);
+    const encodedRun = run ? await packSharedRun(run) : "";
+    const note = `Anyone with this link can see it${
+      run?.counterexample.program ? ", and your program" : ""
+    }.`;
+    return page({ link, encodedRun, note }, { headers: { "Cache-Control": "no-store" } });
   },
 
   /** Revokes the shared link. */
@@ -26,7 +33,7 @@ export const handler = define.handlers({
   },
 });
 
-export default define.page<typeof handler>(({ data: { link } }) => (
+export default define.page<typeof handler>(({ data: { link, encodedRun, note } }) => (
   <div class="trace-page">
     <PageHead
       title="A run, step by step"
@@ -35,8 +42,8 @@ export default define.page<typeof handler>(({ data: { link } }) => (
     />
     <div class="trace-page-head flex flex-wrap items-center justify-between gap-x-3">
       <p>A shared run, step by step</p>
-      <RevokeSharedLink link={link} note="Anyone with this link can see it." />
+      <RevokeSharedLink link={link} note={note} />
     </div>
-    <SharedTraceViewer encodedRun={link.share.content} />
+    <SharedTraceViewer encodedRun={encodedRun} id={link.share.id} />
   </div>
 ));

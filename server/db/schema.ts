@@ -258,7 +258,7 @@ export interface ShareTable {
   promise: string;
   /** The compressed counterexample (see `encodeSharedRun`), the program, or a `SharedCore`. */
   content: string;
-  /** Language of the program. Other kinds have the default. */
+  /** Language of the program. A link without one may have the default. */
   language: Generated<LanguageName>;
   created_at: string;
 }

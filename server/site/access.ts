@@ -60,6 +60,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/api/owner": "anyone",
   "/api/path": "anyone",
   "/api/shares": "anyone",
+  "/api/shares/:id/plays": "anyone",
   "/api/passkeys": "anyone",
   "/api/passkeys/enter": "anyone",
   "/api/passkeys/options": "anyone",

@@ -1,6 +1,7 @@
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import type { HiddenNamesRule } from "@/server/db/schema.ts";
 import type { Submission } from "./grading_service.ts";
+import type { ReplayAnswer } from "./grader/replays.ts";
 import type { SubmissionVerdict } from "./grader/verdict.ts";
 import type { DeepCheckState } from "@/lib/deep_check_state.ts";
 import type { DeepCheck } from "./deep_checks/read_deep_check.ts";
@@ -99,6 +100,27 @@ function hideCheckName(check: CheckResult, place: number): CheckResult {
     name,
     promise: HIDDEN_CHECK_PROMISE,
     counterexample: counterexample === null ? null : { ...counterexample, check: name },
+  };
+}
+
+/**
+ * Removes the results of other checks from a replay. The requested check gets the name that the
+ * learner sees.
+ */
+export function hideOtherChecks(answer: ReplayAnswer, shownCheckName: string): ReplayAnswer {
+  if (answer.kind !== "played" || answer.played === null) return answer;
+  const { counterexample, judgements } = answer.played;
+  return {
+    ...answer,
+    played: {
+      ...answer.played,
+      counterexample: { ...counterexample, check: shownCheckName },
+      judgements: judgements.slice(0, 1).map((each) => ({
+        ...each,
+        name: shownCheckName,
+        promise: shownCheckName === each.name ? each.promise : HIDDEN_CHECK_PROMISE,
+      })),
+    },
   };
 }
 

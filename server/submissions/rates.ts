@@ -13,8 +13,8 @@ export interface LearnerRates {
 /**
  * Default rate limits. Submissions: ten at once, then one every six seconds, which is faster than
  * anyone reads verdicts. Drafts: saved while typing, maybe on several pages. Replays: one for each
- * alternative that a learner explores. The setting SUBMISSIONS_PER_MINUTE sets other limits for
- * submissions.
+ * alternative that a learner explores, and for each question to the debugger. The setting
+ * SUBMISSIONS_PER_MINUTE sets other limits for submissions.
  */
 export const DEFAULT_LEARNER_RATES: LearnerRates = {
   submissions: { burst: 10, perMinute: 10 },

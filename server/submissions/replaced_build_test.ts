@@ -3,6 +3,7 @@ import { relative } from "node:path";
 import { listFiles } from "@/lib/hash_files.ts";
 import { buildChildBundle, listBundleFiles } from "@/sandbox/child_bundle.ts";
 import { copyFiles } from "@/tests/support/copy_files.ts";
+import { BUNDLED_FOLDERS } from "@/sandbox/child_bundle.ts";
 import { openGrader } from "./grader/grader.ts";
 
 const SLUG = "lamport-clock";
@@ -12,7 +13,7 @@ async function copyProject(): Promise<string> {
   const root = await Deno.makeTempDir();
   const bundle = (await listBundleFiles(await buildChildBundle(Deno.cwd())))
     .map((path) => relative(Deno.cwd(), path));
-  const folders = ["engine", "sandbox", "exercises", "graders", "languages", "lib"];
+  const folders = [...BUNDLED_FOLDERS, "graders"];
   copyFiles(["deno.json", ...bundle, ...await listFiles(Deno.cwd(), folders)], root);
   return root;
 }

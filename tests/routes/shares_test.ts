@@ -281,3 +281,36 @@ Deno.test("a shared run keeps the language of its program", () =>
     assert.equal((await decodeSharedRun(content))?.language, "python");
     assert.equal((await share(site, await pack({ ...sharedWith(), language: "go" }))).status, 400);
   }));
+
+Deno.test("a link replays only its own program, and only while the class allows sharing it", () =>
+  withFakeSite(async (site) => {
+    const post = (path: string, body: object, cookie = "") =>
+      site.post(path, {
+        headers: { "content-type": "application/json", cookie },
+        body: JSON.stringify(body),
+      });
+    const replay = (url: string) =>
+      post(`${url.replace("/t/", "/api/shares/")}/plays`, { source: "another program" });
+    const { url: plainUrl, cookie } = await shareNew(site);
+    const body = { shared: await pack(sharedWith()), program: PROGRAM };
+    const { id, url } = await (await post("/api/shares", body, cookie)).json();
+    const readProgram = async () => {
+      const [encoded] = (await (await site.get(url)).text()).match(/[\w-]{200,}/)!;
+      return (await decodeSharedRun(encoded))!.counterexample.program;
+    };
+    Object.assign(site.grading, { replay: (_: unknown, __: unknown, request: unknown) => request });
+
+    assert.equal(await readProgram(), PROGRAM);
+    assert.equal((await (await replay(url)).json()).source, PROGRAM);
+    assert.equal((await replay(plainUrl)).status, 404);
+
+    const { learner_id } = (await findShare(site.db, id))!;
+    await joinClass(site.db, learner_id, {
+      slug: FAKE_EXERCISE.slug,
+      solutionsOpen: "never",
+      dueAt: null,
+    });
+    assert.equal(await readProgram(), "");
+    assert.equal((await replay(url)).status, 404);
+    assert.equal((await post("/api/shares", body, cookie)).status, 403);
+  }));

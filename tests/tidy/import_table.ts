@@ -18,6 +18,7 @@ const SITE_FOLDERS = [
   "components",
   "content",
   "type debugger",
+  "type debugger",
   "engine",
   "exercises",
   "explanations",
@@ -152,7 +153,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     because: "a language runs in the browser too, and knows neither exercises nor the sandbox",
   },
   sandbox: {
-    may: ["debugger", "engine", "languages", "lib", "sandbox/inner"],
+    may: ["debugger", "engine", "type explanations", "languages", "lib", "sandbox/inner"],
     because: "the sandbox must not depend on exercises",
   },
   "sandbox/inner": {

@@ -6,7 +6,7 @@
  */
 import { existsSync } from "node:fs";
 import { hashFiles, sha256 } from "@/lib/hash_files.ts";
-import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+import { buildChildBundle, BUNDLED_FOLDERS } from "@/sandbox/child_bundle.ts";
 import type { BuildManifest, BuiltFile, OfflineList } from "@/server/assets/build_manifest.ts";
 import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { BuildActivity } from "./build_activity.ts";
@@ -62,7 +62,7 @@ const BUILD_STEPS: BuildStep[] = [
 ];
 
 /** Folders with the source of the grader's child processes. */
-const CHILD_BUNDLE_SOURCES = ["engine", "exercises", "graders", "languages", "lib", "sandbox"];
+const CHILD_BUNDLE_SOURCES = [...BUNDLED_FOLDERS, "graders"];
 
 /** Hashes of source folders and files, by path. */
 export type SourceHashes = Map<string, Promise<string>>;

@@ -19,7 +19,7 @@ addEventListener("unload", () => Deno.removeSync(root, { recursive: true }));
 const folders = ["exercises", "graders", "solutions"].flatMap((top) =>
   SLUGS.map((slug) => `${top}/${slug}`)
 )
-  .concat("engine", "languages", "lib", "sandbox", "server", "tools");
+  .concat("debugger", "engine", "languages", "lib", "sandbox", "server", "tools");
 copyFiles(["deno.json", "package.json", ...await listFiles(ROOT, folders)], root);
 
 /** Edits some files of the copy, and lists the hashes that change, such as "gcounter grader". */
@@ -58,7 +58,7 @@ Deno.test("a score has the hashes of verdicts, whatever the folder and the other
 
 Deno.test("files that grading does not load change no hash", async () => {
   const paths = [
-    ...await listFiles(ROOT, ["engine/check", "engine/deprecated"]),
+    ...await listFiles(ROOT, ["debugger", "engine/check", "engine/deprecated"]),
     ...["README.md", "hints.md", "api.ts", "exercise.ts"].map((name) =>
       `exercises/${CRDT}/${name}`
     ),

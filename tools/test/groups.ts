@@ -38,7 +38,15 @@ export const TEST_GROUPS: readonly TestGroup[] = [
   },
   {
     name: "compartment",
-    folders: ["sandbox/inner", "islands", "exercises", "graders", "languages", "tests/tidy"],
+    folders: [
+      "sandbox/inner",
+      "debugger",
+      "islands",
+      "exercises",
+      "graders",
+      "languages",
+      "tests/tidy",
+    ],
     // SES, its dependencies, Lezer and TypeScript read environment variables.
     permissions: () => ["--allow-read=.", "--allow-env"],
   },

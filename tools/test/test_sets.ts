@@ -12,6 +12,7 @@ export type TestSet = "quick" | "essential" | "nightly";
 export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
   quick: [
     "components",
+    "debugger",
     "engine",
     "explanations",
     "fresh",

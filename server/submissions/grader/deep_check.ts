@@ -36,7 +36,10 @@ export async function runSlice(grading: GradingJob, slice: number): Promise<Veri
   const outcome = await run({ ...job, moreRuns, nonce: crypto.randomUUID() }, {
     onCheck: (check) => check.counterexample !== null && reported.set(check.name, check),
   });
-  if (outcome.kind === "played" || outcome.kind === "signature" || outcome.kind === "stopped") {
+  if (
+    outcome.kind === "played" || outcome.kind === "debugged" || outcome.kind === "signature" ||
+    outcome.kind === "stopped"
+  ) {
     return reportIncident(`A child of the deep check ended with "${outcome.kind}"`, NO_TIMES);
   }
   const isDone = outcome.kind === "done";

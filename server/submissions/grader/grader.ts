@@ -1,4 +1,3 @@
-import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type { Stats } from "@/engine/types.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -12,7 +11,7 @@ import type { ChildCounts } from "@/sandbox/child_pool.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
 import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
 import { detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
-import type { ScriptFailure } from "@/sandbox/protocol.ts";
+import type { ChildReplay, ScriptFailure } from "@/sandbox/protocol.ts";
 import { holdFile, removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { MistakeNamer } from "../mistakes/mistake_namer.ts";
 import {
@@ -132,7 +131,7 @@ export interface Grader {
   replay(
     slug: string,
     source: string,
-    request: ReplayRequest,
+    request: ChildReplay,
     language?: LanguageName,
   ): Promise<JobOutcome>;
   /**
@@ -328,15 +327,17 @@ function addCounts(one: ChildCounts, other: ChildCounts): ChildCounts {
 
 async function replayProgram(
   { slug, source, language }: GradedProgram,
-  play: ReplayRequest,
+  play: ChildReplay,
   log: NonNullable<GraderOptions["log"]>,
 ): Promise<JobOutcome> {
-  const job = { slug, source, play, nonce: crypto.randomUUID(), seed: HIDDEN_SUITE_SEED };
+  const seed = play.isPublic ? play.claim.seed : HIDDEN_SUITE_SEED;
+  const job = { slug, source, play, nonce: crypto.randomUUID(), seed };
   const outcome = await language.run("replay", job);
   if (outcome.kind === "our fault" || outcome.kind === "died") {
     log({ level: "error", event: "not-played", slug, reason: outcome.reason });
   }
-  return language.translate(slug, outcome);
+  // The debugger's replies are already in the program's language.
+  return outcome.kind === "debugged" ? outcome : language.translate(slug, outcome);
 }
 
 async function readSignature(

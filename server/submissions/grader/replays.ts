@@ -1,9 +1,12 @@
+import type { DebugReply } from "@/debugger/protocol.ts";
+import type { CounterexampleRef } from "@/engine/counterexamples/find_plan.ts";
 import type { ReplayResult } from "@/engine/counterexamples/replay_request.ts";
 import { EVENTS_MAX } from "@/engine/counterexamples/events_shown.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
 import type { TraceEvent } from "@/engine/types.ts";
 import { getLanguage, locateFiles } from "@/languages/languages.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
+import { readDebugQuestion } from "@/sandbox/debug_readers.ts";
 import { readAction } from "@/sandbox/parse_child_message.ts";
 import type { ProgramQuestion } from "@/sandbox/questions/question.ts";
 import {
@@ -23,6 +26,8 @@ import type { MakeQuestions } from "../questions/question_maker.ts";
 import type { Grader, GraderOptions } from "./grader.ts";
 import { type Asker, createReplayError, createReplayQueue } from "./replay_queue.ts";
 
+/** Maximum size of a request, which contains a program and the schedule of a long run. */
+export const REPLAY_REQUEST_BYTES_MAX = 1024 * 1024;
 /** Maximum length of a schedule: longer than any counterexample, with room for branches. */
 const ACTIONS_MAX = 2 * EVENTS_MAX;
 const STEP_NUMBER_MAX = 10_000_000;
@@ -30,6 +35,7 @@ const STEP_NUMBER_MAX = 10_000_000;
 /** Result of replaying a counterexample of a submission. */
 export type ReplayAnswer =
   | ({ readonly kind: "played" } & ReplayResult)
+  | { readonly kind: "debugged"; readonly reply: DebugReply | null }
   /** The program cannot be loaded, or exceeded a limit. `reason` explains it to the learner. */
   | { readonly kind: "not gradable" | "ran out"; readonly reason: string };
 
@@ -69,10 +75,12 @@ export interface ReplayService {
   ): Promise<readonly ProgramQuestion[]>;
 }
 
-type ReplayedSubmission = Pick<
-  Submission,
-  "slug" | "language" | "source" | "verdict" | "firstFailure" | "deepCheck"
->;
+interface ReplayedSubmission
+  extends
+    Pick<Submission, "slug" | "language" | "source" | "verdict" | "firstFailure" | "deepCheck"> {
+  /** For a shared program that was never submitted: its run of a public check. */
+  readonly publicRun?: CounterexampleRef;
+}
 
 export interface ReplayServiceOptions {
   readonly root: string;
@@ -99,10 +107,11 @@ export function createReplayService(
     isReplaying: () => requestCount > 0,
     async replay(asker, submission, request) {
       const { check, source, language, schedule, ...rest } = readReplayRequest(request);
-      const storedRef = findCounterexampleRef(submission, check);
+      const storedRef = submission.publicRun ?? findCounterexampleRef(submission, check);
       const fullRequest = {
         ...rest,
         claim: { ...storedRef, schedule: schedule ?? storedRef.schedule },
+        isPublic: submission.publicRun !== undefined,
       };
       const program = decodeSource(source ?? submission.source);
       const programLanguage = source === undefined
@@ -172,6 +181,7 @@ const parseReplayRequest = objectReader({
     then: choiceReader("rest", "calm", "nothing"),
   })),
   tellsLines: optionalField(readFlag),
+  debug: optionalField(objectReader({ stepCount: readStep, question: readDebugQuestion })),
 });
 
 function readReplayRequest(value: unknown): ReturnType<typeof parseReplayRequest> {
@@ -195,6 +205,8 @@ function toReplayAnswer(outcome: JobOutcome): ReplayAnswer {
       const { kind, played, choices } = outcome;
       return { kind, played, choices };
     }
+    case "debugged":
+      return { kind: outcome.kind, reply: outcome.reply };
     case "not gradable":
     case "ran out":
       return { kind: outcome.kind, reason: outcome.reason };

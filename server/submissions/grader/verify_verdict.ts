@@ -39,8 +39,8 @@ export interface PhaseTimes {
 }
 
 /** The outcome that a child process reports, without the nonce. */
-type ChildOutcome = Exclude<JobOutcome, { kind: "played" | "signature" }> extends infer Each
-  ? Each extends unknown ? Omit<Each, "nonce"> : never
+type ChildOutcome = Exclude<JobOutcome, { kind: "played" | "debugged" | "signature" }> extends
+  infer Each ? Each extends unknown ? Omit<Each, "nonce"> : never
   : never;
 
 /** CPU time of the two child processes, in milliseconds. */
@@ -101,7 +101,9 @@ export async function gradeAndVerify(request: VerificationRequest): Promise<Veri
   });
   await firstReport;
   const startTimes = { ...NO_TIMES, start: startupMs };
-  if (firstOutcome.kind === "played") return reportIncident(UNEXPECTED_REPLAY, startTimes);
+  if (firstOutcome.kind === "played" || firstOutcome.kind === "debugged") {
+    return reportIncident(UNEXPECTED_REPLAY, startTimes);
+  }
   if (firstOutcome.kind === "signature") return reportIncident(UNEXPECTED_SIGNATURE, startTimes);
   if (firstOutcome.kind === "stopped" && firstLookMs === undefined) {
     return reportIncident("A child stopped although it had to finish", startTimes);
@@ -159,7 +161,9 @@ async function confirmResults(
     { onCheck: (check) => confirmedChecks.push(check) },
   );
   const allTimes = { ...times, confirm: performance.now() - startMs };
-  if (confirmation.kind === "played") return reportIncident(UNEXPECTED_REPLAY, allTimes);
+  if (confirmation.kind === "played" || confirmation.kind === "debugged") {
+    return reportIncident(UNEXPECTED_REPLAY, allTimes);
+  }
   if (confirmation.kind === "signature") return reportIncident(UNEXPECTED_SIGNATURE, allTimes);
   if (confirmation.kind === "stopped") return reportIncident("The second child stopped", allTimes);
   if (confirmation.kind === "not gradable" || confirmation.kind === "our fault") {

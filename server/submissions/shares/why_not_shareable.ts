@@ -5,6 +5,9 @@ import {
 } from "@/server/classes/cohort_rules.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
+import { isStaffOfLearner } from "@/server/classes/cohort_staff.ts";
+import type { RequestContext } from "@/server/learners/request_context.ts";
+import type { StoredShare } from "./shares.ts";
 
 /**
  * Returns why a learner may not share a program for an exercise, or undefined. Others in their
@@ -23,6 +26,19 @@ export async function whyNotShareable(
   return cohortRules.map(({ cohortId, cohortName }) =>
     describeSharingRule(cohortName, rules.find((rule) => rule.cohortId === cohortId)!, nowMs)
   ).find((reason) => reason !== undefined);
+}
+
+/**
+ * Returns whether the visitor may read a link's program. Since it was shared, the class's rules may
+ * have changed, or its owner may have joined another class.
+ */
+export async function mayReadSharedProgram(
+  ctx: RequestContext,
+  { learner_id: learnerId, slug }: StoredShare,
+): Promise<boolean> {
+  const reason = await whyNotShareable(ctx.state.services.db, { learnerId, slug });
+  return reason === undefined || learnerId === ctx.state.learner?.id ||
+    await isStaffOfLearner(ctx, learnerId);
 }
 
 function describeSharingRule(
