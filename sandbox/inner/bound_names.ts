@@ -2,17 +2,21 @@ import { type AstNode, childrenOf, nameOf, walkSyntax } from "./syntax_tree.ts";
 
 /** Returns the names that a pattern binds: `{ a, b: [c = d] }` binds a and c. */
 export function boundNames(pattern: AstNode): string[] {
+  return boundIdentifiers(pattern).map(({ name }) => name as string);
+}
+
+export function boundIdentifiers(pattern: AstNode): AstNode[] {
   switch (pattern.type) {
     case "Identifier":
-      return [pattern.name as string];
+      return [pattern];
     case "AssignmentPattern":
-      return boundNames(pattern.left as AstNode);
+      return boundIdentifiers(pattern.left as AstNode);
     case "Property":
-      return boundNames(pattern.value as AstNode);
+      return boundIdentifiers(pattern.value as AstNode);
     case "MemberExpression":
       return [];
     default:
-      return childrenOf(pattern).flatMap(boundNames);
+      return childrenOf(pattern).flatMap(boundIdentifiers);
   }
 }
 

@@ -8,11 +8,13 @@ import {
   LimitExceededError,
 } from "@/engine/world/guest.ts";
 import { KNOWN_GLOBALS } from "./known_globals.ts";
+import type { ProgramListeners } from "@/languages/language.ts";
 import { LoadError } from "@/languages/load_error.ts";
 import { METER, Meter } from "./meter.ts";
 import { createNodeGlobals, type NodeSources } from "./node_globals.ts";
 import { NodeInstances } from "./node_instances.ts";
 import { prepare, type PreparedProgram } from "./prepare.ts";
+import { REPORTER } from "./probe/reporter.ts";
 import { HAS_CALL_SITES, PROGRAM_URL } from "./stack_frames.ts";
 
 declare const Compartment: new (options: Readonly<Record<string, unknown>>) => {
@@ -29,7 +31,7 @@ const NAME_LENGTH_MAX = 40;
 /** The description of an error with a message of `describeUnknownName`. */
 const MISSING_GLOBAL_TEXT = /^ReferenceError: \w+ is not available here/;
 
-export interface GuestOptions {
+export interface GuestOptions extends ProgramListeners {
   /**
    * True: evaluates the program again for each node, even if the program has no state of its own.
    * Used in benchmarks.
@@ -39,10 +41,6 @@ export interface GuestOptions {
   readonly tracksLines?: boolean;
   /** Maximum fuel of all calls together. Default: `FUEL_TOTAL`. */
   readonly fuelTotal?: number;
-  /** Called with the line number of each statement before it runs. Slows the program down. */
-  readonly onLine?: (line: number) => void;
-  /** Called with the values that the program logs. Default: `console` does nothing. */
-  readonly onLog?: (...values: unknown[]) => void;
 }
 
 /** A guest (the learner's program that plays the nodes), with a result of static analysis. */
@@ -62,8 +60,8 @@ export function createGuest(
   exports: Readonly<Record<string, "function" | "class">>,
   options: GuestOptions = {},
 ): SandboxedGuest {
-  const { onLine, onLog, tracksLines = !HAS_CALL_SITES } = options;
-  const prepared = prepare(source, { tellsLines: onLine !== undefined, tracksLines });
+  const { onLine, onLog, probe, tracksLines = !HAS_CALL_SITES } = options;
+  const prepared = prepare(source, { tellsLines: onLine !== undefined, tracksLines, probe });
   const meter = new Meter(onLine, options.fuelTotal);
   const explain = createExplain(meter, prepared);
   const evaluate = compile(prepared, meter, onLog);
@@ -163,11 +161,12 @@ function compile(
   );
   const sharedNames = [...prepared.statelessNames ?? []];
   // The prefix shares a line with the beginning of the program, so that line numbers stay the same.
-  const code = `(function(${METER},${names.join()}){"use strict";return function(){${prepared.code}
+  const code =
+    `(function(${METER},${REPORTER},${names.join()}){"use strict";return function(){${prepared.code}
 ;return{exports:{${exportFields.join()}},shared:[${sharedNames.join()}]}}})\n//# sourceURL=${PROGRAM_URL}`;
   const evaluator = evaluateText(compartment, code);
   const bind = (values: Readonly<Record<string, unknown>>) =>
-    evaluator(meter, ...names.map((name) => values[name])) as () => Evaluated;
+    evaluator(meter, prepared.reporter, ...names.map((name) => values[name])) as () => Evaluated;
   const evaluate = bind(globals);
   return (sources, options) => {
     isMuted = options?.isMuted ?? false;

@@ -38,6 +38,14 @@ export class Edits {
     this.#replacements.push({ start, end, text });
   }
 
+  /** Returns the texts that are inserted before exactly this range, from the outside in. */
+  listOpenings(range: Pick<WrappedRange, "start" | "end">): string[] {
+    return this.#wrappedRanges.filter(({ start, end }) =>
+      start === range.start && end === range.end
+    )
+      .map(({ before }) => before);
+  }
+
   apply(): string {
     const changesByPosition = this.#collectInsertions();
     for (const { start, end, text } of this.#replacements) {

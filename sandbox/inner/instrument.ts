@@ -3,6 +3,7 @@ import type { Edits } from "./edits.ts";
 import { findRecursive } from "./find_recursive.ts";
 import { describeUnknownName, KNOWN_GLOBALS } from "./known_globals.ts";
 import { METER } from "./meter.ts";
+import type { ReportPlan } from "./probe/report_plan.ts";
 import {
   type AstNode,
   hasOptionalChaining,
@@ -20,6 +21,8 @@ export interface InstrumentOptions {
   readonly tellsLines?: boolean;
   /** True: keeps the meter's `line` up to date, for the messages of errors. */
   readonly tracksLines?: boolean;
+  /** The code that reports to a probe. */
+  readonly plan?: ReportPlan;
 }
 
 const USE_FUEL_CODE = `if(--${METER}.fuel<0)${METER}.throwOutOfFuel();`;
@@ -61,13 +64,14 @@ const COUNTED_BY_RESULT = new Set(
 export function instrument(
   program: AstNode,
   edits: Edits,
-  { tellsLines = false, tracksLines = false }: InstrumentOptions = {},
+  { tellsLines = false, tracksLines = false, plan }: InstrumentOptions = {},
 ): void {
   const recursive = findRecursive(program);
   const declared = allDeclaredNames(program);
   walkSyntax(program, (node, ancestors) => {
     if (tellsLines) reportLine(node, ancestors, edits);
     if (tracksLines) trackLine(node, ancestors, edits);
+    plan?.apply(node, edits);
     if (node.type === "CallExpression" || node.type === "NewExpression") {
       countSlowBuiltIn(node, edits);
     }
@@ -133,14 +137,12 @@ function registerPrivateFields(body: AstNode, edits: Edits): void {
 /** Makes every exception pass through the meter before the program can catch or discard it. */
 function instrumentTry(node: AstNode, edits: Edits): void {
   const handler = node.handler as AstNode | null;
-  const finalizer = node.finalizer as AstNode | null;
-  if (handler !== null) instrumentCatch(handler, edits);
-  if (finalizer === null) return;
   // `finally { return }` discards an exception without catching it.
   const catchCode = `catch(${METER}_){${METER}.rethrowLimitError(${METER}_);throw ${METER}_}`;
-  const end = (handler ?? node.block as AstNode).end;
-  if (handler === null) edits.wrap(node.start, end, "", catchCode);
-  else edits.wrap((node.block as AstNode).start, end, "{try", `}${catchCode}`);
+  const block = node.block as AstNode;
+  if (handler === null) return edits.wrap(node.start, block.end, "", catchCode);
+  if (node.finalizer !== null) edits.wrap(block.start, handler.end, "{try", `}${catchCode}`);
+  instrumentCatch(handler, edits);
 }
 
 function instrumentCatch(handler: AstNode, edits: Edits): void {

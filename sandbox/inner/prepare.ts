@@ -8,9 +8,14 @@ import { findRefusals } from "./find_refusals.ts";
 import { instrument, type InstrumentOptions } from "./instrument.ts";
 import { findStatelessDeclarations } from "./is_stateless.ts";
 import { createSyntaxError, type LoadError } from "@/languages/load_error.ts";
+import type { Probe } from "@/languages/probe.ts";
+import { attachProbe } from "./probe/attach_probe.ts";
+import type { Reporter } from "./probe/reporter.ts";
 import { usesNodeGlobals } from "./uses_node_globals.ts";
 import { isTooDeep, type StrippedProgram, stripTypes } from "./strip_types.ts";
 import { type AstNode, walkSyntax } from "./syntax_tree.ts";
+
+type PrepareOptions = Omit<InstrumentOptions, "plan"> & { readonly probe?: Probe };
 
 /** A program that is ready to be evaluated. */
 export interface PreparedProgram {
@@ -19,6 +24,8 @@ export interface PreparedProgram {
    * file.
    */
   readonly code: string;
+  /** With a probe: the object to which the code reports. */
+  readonly reporter?: Reporter;
   /** For each exported name, the local name of its value. */
   readonly exports: ReadonlyMap<string, string>;
   /**
@@ -42,7 +49,7 @@ export interface PreparedProgram {
  *
  * @throws GuestError with line and column, for the learner.
  */
-export function prepare(source: string, options?: InstrumentOptions): PreparedProgram {
+export function prepare(source: string, options?: PrepareOptions): PreparedProgram {
   try {
     return prepareText(source, options);
   } catch (error) {
@@ -54,7 +61,7 @@ export function prepare(source: string, options?: InstrumentOptions): PreparedPr
   }
 }
 
-function prepareText(source: string, options?: InstrumentOptions): PreparedProgram {
+function prepareText(source: string, options?: PrepareOptions): PreparedProgram {
   const stripped = stripTypes(source);
   const tokens: Token[] = [];
   const comments: Comment[] = [];
@@ -64,11 +71,14 @@ function prepareText(source: string, options?: InstrumentOptions): PreparedProgr
   const edits = new Edits(stripped.code);
   const exports = extractExports(program, edits);
   escapeSesFalsePositives(stripped.code, tokens, comments, edits);
-  instrument(program, edits, options);
+  const probed = options?.probe &&
+    attachProbe(options.probe, { program, stripped, comments }, edits);
+  instrument(program, edits, { ...options, plan: probed?.plan });
   const stateless = findStatelessDeclarations(program);
   const isCopyable = stateless !== undefined && !hasPrivateNames(program);
   return {
     code: edits.apply(),
+    reporter: probed?.reporter,
     exports,
     statelessNames: stateless,
     isCopyable,

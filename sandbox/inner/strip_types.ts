@@ -22,10 +22,11 @@ export function stripTypes(source: string): StrippedProgram {
   refuseFences(source);
   try {
     const { code } = transform(source, SUCRASE_OPTIONS);
+    let locate: StrippedProgram["locate"] | undefined;
     return {
       code,
       namespaces: findNamespaces(source, code),
-      locate: (line, column) => findOriginalPosition(mappingsOf(source), line, column),
+      locate: (line, column) => (locate ??= createLocate(source, code))(line, column),
     };
   } catch (error) {
     if (isTooDeep(error)) throw error;
@@ -74,30 +75,29 @@ function findNamespaces(source: string, code: string): Required<SourcePosition>[
   });
 }
 
-type Mappings = ReturnType<typeof decode>;
-
 /** Builds the source map. Called only when needed, since most programs have no errors. */
-function mappingsOf(source: string): Mappings {
+function createLocate(source: string, code: string): StrippedProgram["locate"] {
   const sourceMapOptions = { compiledFilename: "program.js" };
-  return decode(
+  const mappings = decode(
     transform(source, { ...SUCRASE_OPTIONS, sourceMapOptions }).sourceMap?.mappings ?? "",
   );
+  const [sourceLines, codeLines] = [source.split("\n"), code.split("\n")];
+  return (line, column) => {
+    const [original = "", stripped = ""] = [sourceLines[line - 1], codeLines[line - 1]];
+    const segments = mappings[line - 1] ?? [];
+    const shiftOf = (segment?: number[]) => segment && segment[3] - segment[0];
+    const before = shiftOf(segments.findLast(([start]) => start <= column)) ?? 0;
+    // The map puts a token that follows a type at the start of that type.
+    const after = shiftOf(segments.find(([start]) => start > column)) ??
+      original.length - stripped.length;
+    const shift = [before, after].find((each) => original[column + each] === stripped[column]);
+    return { line, column: column + (shift ?? before) + 1 };
+  };
 }
 
 /** Returns whether an error means that a recursive walk of the syntax tree overflowed the stack. */
 export function isTooDeep(error: unknown): boolean {
   return error instanceof Error && /call stack|too much recursion/.test(error.message);
-}
-
-function findOriginalPosition(
-  mappings: Mappings,
-  line: number,
-  column: number,
-): Required<SourcePosition> {
-  const precedingSegments = (mappings[line - 1] ?? []).filter((segment) => segment[0] <= column);
-  const segment = precedingSegments.at(-1);
-  const columnShift = segment?.[3] === undefined ? 0 : segment[3] - segment[0];
-  return { line, column: column + columnShift + 1 };
 }
 
 function convertSucraseError(error: unknown, source: string): GuestError {

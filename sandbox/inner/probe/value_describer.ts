@@ -1,0 +1,190 @@
+/** Reads values only through descriptors and built-ins, so none of the program's code runs. */
+import { escapeConfusingCharacters } from "@/engine/monitors/canonical_text.ts";
+import { BRIEF_LENGTH_MAX, FULL_LENGTH_MAX, type ProbedValue } from "@/languages/probe.ts";
+
+/** Maximum number of parts that are read of one object, and during a whole replay. */
+const PARTS_MAX = 200;
+const PARTS_TOTAL = 2_000_000;
+const DEPTH_MAX = 8;
+/** Maximum length of a string that is read. Reading any part of it may copy all of it. */
+const STRING_LENGTH_MAX = 20_000;
+const BIGINT_MAX = 1e300;
+/** Length to which a part may be cut to make room for the parts after it. */
+const PART_LENGTH_MIN = 12;
+
+const IDENTIFIER = /^[A-Za-z_$][\w$]{0,29}$/;
+const PLAIN_TEXT = /^[\w .:-]*$/;
+/** Stands for the value of a getter. */
+const UNREAD = Symbol();
+const TYPED_ARRAY = Object.getPrototypeOf(Int8Array);
+
+/** The parts of an object that have been read, the most telling first. */
+interface Contents {
+  readonly kind: "list" | "Set" | "Map" | "record";
+  readonly size: number;
+  readonly entries: readonly (readonly [key: unknown, value: unknown])[];
+}
+
+/** Describes the values of one replay. */
+export class ValueDescriber {
+  readonly #identities = new WeakMap<object, ProbedValue>();
+  /** The first keys of large objects. JavaScript can only list all of them, which takes long. */
+  readonly #firstKeys = new WeakMap<object, string[]>();
+  #objectCount = 0;
+  #remainingParts = PARTS_TOTAL;
+
+  /** @param hidingClasses names of the classes with `#` fields, which cannot be read from outside. */
+  constructor(private readonly hidingClasses: ReadonlySet<string | undefined>) {}
+
+  describe(value: unknown, wantsContents: boolean): ProbedValue {
+    const identity = isObject(value) ? this.#identify(value) : undefined;
+    if (!wantsContents) return identity ?? { brief: formatPrimitive(value, BRIEF_LENGTH_MAX) };
+    const full = this.#format(value, FULL_LENGTH_MAX, []);
+    if (full.length <= BRIEF_LENGTH_MAX) return { ...identity, brief: full };
+    return { ...identity, brief: this.#format(value, BRIEF_LENGTH_MAX, []), full };
+  }
+
+  #identify(value: object): ProbedValue {
+    if (!this.#identities.has(value)) {
+      this.#identities.set(value, { brief: "", object: ++this.#objectCount });
+    }
+    return this.#identities.get(value)!;
+  }
+
+  /** Formats a value in `room` characters, or in the few that its shortest form needs. */
+  #format(value: unknown, room: number, ancestors: readonly object[]): string {
+    if (!isObject(value)) return formatPrimitive(value, room);
+    if (typeof value === "function") return `function ${readName(value) ?? ""}`.trim();
+    const isOpen = room > 0 && ancestors.length < DEPTH_MAX && !ancestors.includes(value);
+    if (this.#remainingParts < 0) return "…";
+    const contents = this.#read(value, isOpen ? Math.min(PARTS_MAX, Math.ceil(room / 3)) : 0);
+    const { kind, size } = contents;
+    const name = kind === "list" ? "" : nameClass(value, kind);
+    const enclose = (parts: readonly string[]): string =>
+      kind === "list" ? `[${parts.toReversed().join(", ")}]` : `${name}{${parts.join(", ")}}`;
+    const inside = room - enclose([]).length;
+    const parts = this.#formatParts(contents, inside, ancestors.concat([value]));
+    if (parts.length === size && !this.hidingClasses.has(name.trim())) return enclose(parts);
+    const formatRest = (): string => {
+      if (kind === "record" || inside < PART_LENGTH_MIN || size === 1) return "…";
+      return `… ${size - parts.length} ${parts.length > 0 ? "more" : "items"}`;
+    };
+    while (parts.length > 0 && enclose(parts.concat(formatRest())).length > room) parts.pop();
+    const text = enclose(parts.concat(formatRest()));
+    return text.length <= room ? text : enclose(["…"]);
+  }
+
+  /** Formats the parts that fit. A record's objects get the room that its other fields leave. */
+  #formatParts({ kind, entries }: Contents, room: number, ancestors: readonly object[]): string[] {
+    const formatEntry = ([key, value]: Contents["entries"][number], length: number): string => {
+      let label = "";
+      if (kind === "Map") label = `${this.#format(key, length / 2, ancestors)} => `;
+      if (kind === "record") label = `${formatKey(key as string)}: `;
+      return label + this.#format(value, length - label.length, ancestors);
+    };
+    const needs = entries.map((entry) => kind === "record" ? formatEntry(entry, 0).length + 2 : 0);
+    let reserved = needs.reduce((sum, need) => sum + need, 0);
+    const parts: string[] = [];
+    for (const [index, entry] of entries.entries()) {
+      reserved -= needs[index];
+      const part = formatEntry(entry, room - reserved);
+      if (part.length > room) break;
+      parts.push(part);
+      room -= part.length + ", ".length;
+    }
+    return parts;
+  }
+
+  #read(value: object, count: number): Contents {
+    const contents = readCollection(value, count) ?? this.#readRecord(value, count);
+    this.#remainingParts -= 1 + contents.entries.length;
+    return contents;
+  }
+
+  #readRecord(value: object, count: number): Contents {
+    const keys = this.#firstKeys.get(value) ?? Object.keys(value);
+    const isLarge = keys.length > PARTS_MAX;
+    if (isLarge) this.#firstKeys.set(value, keys.slice(0, PARTS_MAX + 1));
+    else if (value instanceof Error && !keys.includes("message")) keys.unshift("message");
+    const entries = keys.slice(0, count).filter((key) => Object.hasOwn(value, key))
+      .map((key) => [key, readOwn(value, key)] as const);
+    return { kind: "record", size: keys.length, entries };
+  }
+}
+
+/** Returns the value of an object's own field, without calling a getter. */
+export function readOwn(object: unknown, key: PropertyKey): unknown {
+  const descriptor = isObject(object) ? Object.getOwnPropertyDescriptor(object, key) : undefined;
+  return descriptor?.get === undefined ? descriptor?.value : UNREAD;
+}
+
+export function isCollection(value: unknown): boolean {
+  return Array.isArray(value) || [Map, Set, TYPED_ARRAY].some((type) => value instanceof type);
+}
+
+function readCollection(value: object, count: number): Contents | undefined {
+  if (!isCollection(value)) return undefined;
+  try {
+    if (value instanceof Map || value instanceof Set) {
+      const kind = value instanceof Map ? "Map" : "Set";
+      const { prototype } = kind === "Map" ? Map : Set;
+      const size = Reflect.get(prototype, "size", value);
+      const iterator = prototype.entries.call(value);
+      const length = Math.min(size, count);
+      return { kind, size, entries: Array.from({ length }, () => iterator.next().value!) };
+    }
+    const size: number = Array.isArray(value)
+      ? value.length
+      : Reflect.get(TYPED_ARRAY.prototype, "length", value);
+    // The end of a list has its newest items.
+    const indexes = Array.from({ length: Math.min(size, count) }, (_, index) => size - 1 - index);
+    return { kind: "list", size, entries: indexes.map((index) => [index, readOwn(value, index)]) };
+  } catch {
+    // The object only inherits from a collection.
+    return undefined;
+  }
+}
+
+/** Returns the text before an object's braces. */
+function nameClass(value: object, kind: Contents["kind"]): string {
+  if (kind !== "record") return `${kind} `;
+  const name = readName(readOwn(Object.getPrototypeOf(value), "constructor"));
+  return name === undefined || name === "Object" ? "" : `${name} `;
+}
+
+function readName(value: unknown): string | undefined {
+  const name = readOwn(value, "name");
+  return typeof name === "string" && IDENTIFIER.test(name) ? name : undefined;
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "function" || (typeof value === "object" && value !== null);
+}
+
+function formatKey(key: string): string {
+  return IDENTIFIER.test(key) ? key : formatString(key, BRIEF_LENGTH_MAX);
+}
+
+function formatPrimitive(value: unknown, room: number): string {
+  if (typeof value === "string") return formatString(value, Math.max(room, 2 * PART_LENGTH_MIN));
+  if (typeof value === "symbol") return value === UNREAD ? "…" : "Symbol(…)";
+  if (typeof value !== "bigint") return Object.is(value, -0) ? "-0" : String(value);
+  const digits = value > -BIGINT_MAX && value < BIGINT_MAX ? String(value) : "…";
+  const length = Math.max(room, PART_LENGTH_MIN);
+  return digits.length < length ? `${digits}n` : `${digits.slice(0, length - 2)}…n`;
+}
+
+function formatString(text: string, room: number): string {
+  if (text.length > STRING_LENGTH_MAX) return `"…" (${text.length} characters)`;
+  if (text.length + 2 <= room && PLAIN_TEXT.test(text)) return `"${text}"`;
+  const code = escapeConfusingCharacters(JSON.stringify(text.slice(0, room)))
+    .replace(/\p{Default_Ignorable_Code_Point}/gu, (found) => found.replace(/./g, escapeUnit));
+  if (code.length <= room) return code;
+  // Cut neither an escape nor a surrogate pair in half.
+  const [start] = /^(?:\\u.{4}|\\[^u]|[^\\\p{Surrogate}])*/u.exec(code.slice(0, room - 2))!;
+  return `${start}…"`;
+}
+
+function escapeUnit(unit: string): string {
+  return `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+}
