@@ -17,6 +17,8 @@ export const FUEL_PER_STEP = 400;
 export class FuelMeter {
   /** The limit that has interrupted the interpreter. It cannot run again after that. */
   exceeded: LimitExceededError | undefined;
+  /** The fuel of one call. */
+  perCall = FUEL_PER_CALL;
   readonly #python: Interpreter;
   #isOn = false;
   #amount = 0;
@@ -26,7 +28,7 @@ export class FuelMeter {
     this.#python = python;
   }
 
-  start(amount = FUEL_PER_CALL): void {
+  start(amount = this.perCall): void {
     this.#isOn = true;
     this.#python.refuel(this.#amount = amount);
   }

@@ -111,10 +111,10 @@ export class ObjectStore {
       usedFuel - this.#fuelAtLastSweep >= FUEL_BETWEEN_SWEEPS;
   }
 
-  /** Unloads the objects that were not used since the last sweep, except for one. */
-  sweep(usedFuel: number, kept: Handle | undefined): void {
+  /** Unloads the objects that were not used since the last sweep, unless they are to be kept. */
+  sweep(usedFuel: number, isKept: (handle: Handle) => boolean): void {
     const isIdle = (handle: Handle) =>
-      (!handle.isRecent || handle.instance.isDiscarded) && handle !== kept;
+      (!handle.isRecent || handle.instance.isDiscarded) && !isKept(handle);
     const idle = this.#loaded.filter(isIdle);
     this.#loaded = this.#loaded.filter((handle) => !isIdle(handle));
     // Pickling an object may add to its globals, so these come last.

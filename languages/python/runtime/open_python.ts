@@ -31,7 +31,11 @@ export const openPython: OpenRuntime = (bytes) => {
     const keep = (text: unknown) =>
       topLevelLogs.length < TOP_LEVEL_LOGS_MAX && topLevelLogs.push(text);
     try {
-      const started = new RestartingProgram(image, restoreAliases(program), topLevelLogs, keep);
+      const started = new RestartingProgram(image, restoreAliases(program), topLevelLogs, {
+        onLog: keep,
+        probe: listeners.probe,
+      });
+      listeners.probe?.onOutline(started.running.outline!);
       return createGuest(started, listeners);
     } catch (error) {
       for (const text of topLevelLogs) listeners.onLog?.(text);
@@ -58,25 +62,33 @@ class RestartingProgram {
   hasMetRefusal = false;
   /** By exported name: the class that stands for it in the engine. */
   readonly classes = new Map<string, typeof PythonObject>();
+  #unprobed: RestartingProgram | undefined;
 
   /** @param topLevelLogs is filled by `onLog`. The top level runs only once, unlike in TypeScript. */
   constructor(
     readonly image: Image,
     readonly program: Program,
     readonly topLevelLogs: readonly unknown[],
-    onLog: ProgramListeners["onLog"],
+    readonly listeners: ProgramListeners,
   ) {
-    this.running = new RunningProgram(image, program, 0, onLog);
+    this.running = new RunningProgram(image, program, 0, listeners);
     for (const [name, kind] of Object.entries(program.exports)) {
       if (kind === "class") this.classes.set(name, defineClass(this.running.loaded.exports[name]));
     }
+  }
+
+  /** Returns the program without a probe's hooks, which change the order in which lines end. */
+  withoutProbe(): RestartingProgram {
+    if (this.listeners.probe === undefined) return this;
+    return this.#unprobed ??= new RestartingProgram(this.image, this.program, [], {});
   }
 
   ensureRunning(): RunningProgram {
     const { exceeded, used, total } = this.running.meter;
     if (exceeded === undefined) return this.running;
     if (used > total) throw exceeded;
-    return this.running = new RunningProgram(this.image, this.program, used);
+    const { probe } = this.listeners;
+    return this.running = new RunningProgram(this.image, this.program, used, { probe });
   }
 }
 
@@ -109,7 +121,7 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
       return description;
     },
     locate: (thrown) => findException(thrown)?.position,
-    withLineListener: (onLine) => createGuest(program, { onLine }),
+    withLineListener: (onLine) => createGuest(program.withoutProbe(), { onLine }),
     withLogListener: (onLog) =>
       PRINTING_WORDS.test(program.program.source) || program.topLevelLogs.length > 0
         ? createGuest(program, { onLog })

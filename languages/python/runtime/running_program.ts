@@ -1,6 +1,7 @@
 import type { Data } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { Program, ProgramListeners } from "../../language.ts";
+import type { Outline } from "../../probe.ts";
 import type { Pointer } from "./c_api.ts";
 import { DataReader } from "./data_reader.ts";
 import { DataWriter } from "./data_writer.ts";
@@ -16,11 +17,14 @@ import { listNoticed } from "./list_warnings.ts";
 import { type LoadedProgram, loadProgram, type Signature, type Use } from "./load_program.ts";
 import { Mirrors } from "./mirrors.ts";
 import { Handle, type Instance, ObjectStore, type Pickled } from "./object_store.ts";
+import { ProbeHooks } from "./probe_hooks.ts";
 import { Shapes } from "./shapes.ts";
 import { StateReader } from "./state_reader.ts";
 
 /** Fuel for pickling all idle objects. */
 const SWEEP_FUEL = 50 * FUEL_PER_CALL;
+/** Fuel for a call that also reports to a probe. */
+const PROBED_CALL_FUEL = 10 * FUEL_PER_CALL;
 
 /** The variables outside of objects, which belong to one call of `instantiate`. */
 export class Globals extends Handle {
@@ -43,6 +47,9 @@ export class RunningProgram {
   readonly meter: FuelMeter;
   readonly loaded: LoadedProgram;
   readonly shapes: Shapes;
+  /** Set if the program was compiled for a probe. */
+  readonly outline: Outline | undefined;
+  readonly #hooks: ProbeHooks | undefined;
   readonly #python: Interpreter;
   readonly #module: Pointer;
   readonly #store: ObjectStore;
@@ -61,15 +68,20 @@ export class RunningProgram {
   #listeners: ProgramListeners;
 
   /**
-   * @param onLog receives what the top level of the file prints.
+   * @param listeners `onLog` receives what the top level of the file prints.
    * @throws GuestError, LimitExceededError
    */
-  constructor(image: Image, program: Program, usedFuel: number, onLog?: ProgramListeners["onLog"]) {
-    this.#listeners = { onLog };
+  constructor(image: Image, program: Program, usedFuel: number, listeners: ProgramListeners) {
+    this.#listeners = { onLog: listeners.onLog };
     const python = this.#python = new Interpreter(image);
     const meter = this.meter = new FuelMeter(python, usedFuel, program.fuelTotal);
     this.#connect();
+    if (listeners.probe !== undefined) {
+      meter.perCall = PROBED_CALL_FUEL;
+      this.#hooks = meter.guard(() => new ProbeHooks(python));
+    }
     this.loaded = loadProgram(python, meter, program);
+    this.outline = meter.guard(() => this.#hooks?.readOutline(program.source));
     const shapes = this.shapes = meter.guard(() => new Shapes(python));
     const writer = this.#writer = new DataWriter(python, shapes);
     const reader = this.#reader = meter.guard(() => new DataReader(python, shapes));
@@ -107,7 +119,10 @@ export class RunningProgram {
   enter(listeners: ProgramListeners): void {
     const { meter } = this;
     if (this.#store.isSweepDue(meter.used)) {
-      meter.guard(() => this.#store.sweep(meter.used, this.#installedGlobals), SWEEP_FUEL);
+      // A probe would take an object that was pickled and loaded again for a new one.
+      const isKept = (handle: Handle) =>
+        handle === this.#installedGlobals || this.#hooks !== undefined;
+      meter.guard(() => this.#store.sweep(meter.used, isKept), SWEEP_FUEL);
     }
     if (listeners !== this.#listeners) {
       const flags = [listeners.onLine !== undefined, listeners.onLog !== undefined];
@@ -150,7 +165,8 @@ export class RunningProgram {
   callFunction(globals: Globals, signature: Signature, values: readonly unknown[]): unknown {
     const call = () => this.call({ globals, handle: globals, engineValues: [] }, signature, values);
     const known = this.#knownAnswers.get(signature.name);
-    const isWatched = this.#listeners.onLine !== undefined || this.#listeners.onLog !== undefined;
+    const { onLine, onLog, probe } = this.#listeners;
+    const isWatched = onLine !== undefined || onLog !== undefined || probe !== undefined;
     return known === undefined || isWatched ? call() : known.get(values[0], values[1], call);
   }
 
@@ -221,7 +237,7 @@ export class RunningProgram {
     try {
       return this.meter.guard(() => {
         if (this.loaded.hasState) this.#installGlobals(receiver.globals);
-        return body();
+        return this.#hooks === undefined ? body() : this.#hooks.watch(this.#listeners.probe, body);
       });
     } finally {
       this.#caller = outerCaller;
@@ -243,7 +259,7 @@ export class RunningProgram {
       : this.#mirrors.read(handle, pointer, name);
   }
 
-  /** Gives Python the only four functions that lead out of it. */
+  /** Gives Python the only four functions that lead out of it, apart from a probe's hooks. */
   #connect(): void {
     const python = this.#python;
     const callEngine = (values: readonly Pointer[]) =>

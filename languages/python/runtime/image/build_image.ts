@@ -95,9 +95,11 @@ function findTrampoline(script: string): Uint8Array {
 function createStartScript(root: string): string {
   const folder = `${root}/languages/python/runtime/inside`;
   const read = (name: string) => Deno.readTextFileSync(`${folder}/${name}.py`);
-  const standIns = Array.from(Deno.readDirSync(`${folder}/stand_ins`), ({ name }) => name)
-    .filter((file) => file.endsWith(".py")).sort().map((file) => file.slice(0, -".py".length))
-    .map((name) => [name, read(`stand_ins/${name}`)]);
+  const archived = ["stand_ins", "probe"].flatMap((part) =>
+    Array.from(Deno.readDirSync(`${folder}/${part}`), ({ name }) => name)
+      .filter((file) => file.endsWith(".py")).sort().map((file) => file.slice(0, -".py".length))
+      .map((name) => [name, read(`${part}/${name}`)])
+  );
   // The archive comes first, so that the other modules reuse the memory that compiling it leaves.
   return `
 import sys, types
@@ -105,7 +107,7 @@ def load(name, source):
     module = sys.modules[name] = types.ModuleType(name)
     exec(compile(source, f"<{name}>", "exec"), vars(module))
     return module
-load("archive", ${JSON.stringify(read("archive"))}).fill(dict(${JSON.stringify(standIns)}))
+load("archive", ${JSON.stringify(read("archive"))}).fill(dict(${JSON.stringify(archived)}))
 for name, source in ${JSON.stringify(INSIDE_MODULES.map((name) => [name, read(name)]))}:
     module = load(name, source)
 module.finish_image(${JSON.stringify(WORKING_MODULES)})

@@ -27,9 +27,9 @@ def add(name: str, source: str | bytes) -> None:
     codes[name] = zlib.compress(marshal.dumps(compile(source, f"<{name}>", "exec")), 9)
 
 
-def fill(stand_ins: dict[str, str]) -> None:
-    """Adds the files of the library, and the sources in `stand_ins/` by their names."""
-    for name, source in stand_ins.items():
+def fill(sources: dict[str, str]) -> None:
+    """Adds the files of the library, and the sources in `stand_ins/` and `probe/` by their names."""
+    for name, source in sources.items():
         add(name, source)
     zipped = zipimport.zipimporter(next(path for path in sys.path if path.endswith(".zip")))
     for file in FILES.split():

@@ -49,6 +49,8 @@ program = sys.modules["program"] = types.ModuleType("program")
 # Stays None in an interpreter that only reads the source.
 call_engine: Any = None
 context_class: Any = None
+# The module `probe/probing.py`, if the debugger watches the program.
+probing: Any = None
 code: types.CodeType
 nodes: list[ast.AST] = []
 program_source: str
@@ -106,16 +108,29 @@ def load_api(source: str) -> None:
     saving.add_constants(shapes.api_classes.values())
 
 
-def compile_program(source: str) -> None:
+def load_probing() -> types.ModuleType:
+    global probing
+    probing = importlib.import_module("probing")
+    return probing
+
+
+def read_outline() -> str:
+    return probing.sites.to_json(vars(program))
+
+
+def compile_program(text: str) -> None:
     global code, nodes, program_source
-    source = program_source = source.removeprefix("\ufeff")
+    source = program_source = text.removeprefix("\ufeff")
     code = compile(source, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
     tree = ast.parse(source, optimize=0)
     nodes = built_ins.nodes = list(ast.walk(tree))
     has_async = any(type(node) is ast.AsyncFunctionDef for node in nodes)
     lacks_loop = has_async and not built_ins.has_own_loop(source)
-    if forgiven.rewrite(source, nodes) or lacks_loop:
+    if probing:
+        probing.find_sites(text, tree)
+    if forgiven.rewrite(source, nodes) or lacks_loop or probing:
         tree = built_ins.refuse_async_calls(tree) if lacks_loop else tree
+        tree = probing.instrument(tree) if probing else tree
         code = compile(tree, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
 
 
@@ -125,6 +140,9 @@ def load_imports() -> list[type]:
 
 def run_program() -> None:
     builtins = built_ins.create_builtins() | forgiven.BUILTINS
+    if probing:
+        builtins |= probing.hooks
+        probing.watch_functions(code)
     vars(program).update(__builtins__=builtins, __file__=saving.FILE_NAME)
     saving.program_globals = vars(program)
     saving.add_constants(saving.list_code(code))

@@ -1,0 +1,157 @@
+import type { Outline, Probe, ProbedValue, Site } from "../../probe.ts";
+import type { Pointer } from "./c_api.ts";
+import { findException } from "./errors.ts";
+import type { HostFunction, Interpreter } from "./interpreter.ts";
+import { ProbedValues } from "./probed_values.ts";
+
+/** The last expression that has got its value in a running function. */
+interface Latest {
+  readonly site: number;
+  readonly value: ProbedValue;
+}
+
+type Hook = (probe: Probe, site: number, pointer: Pointer) => void;
+
+/**
+ * The functions that a program calls after `inside/probe/instrumenting.py` has rewritten it. A
+ * program that calls them itself can only garble its own recording.
+ */
+export class ProbeHooks {
+  /** Set while the engine calls the program, if the probe wants anything. */
+  #probe: Probe | undefined;
+  readonly #python: Interpreter;
+  readonly #module: Pointer;
+  readonly #values: ProbedValues;
+  /** The program's code objects, with their sites if they are functions. */
+  readonly #functions = new Map<Pointer, number | undefined>();
+  #sites: readonly Site[] = [];
+  #latest: Latest | undefined;
+  readonly #latestOfCallers: (Latest | undefined)[] = [];
+
+  /** Call it before the program is compiled. */
+  constructor(python: Interpreter) {
+    this.#python = python;
+    this.#module = python.run("load_probing");
+    this.#values = new ProbedValues(python, this.#module);
+    const hooks: Record<string, HostFunction> = {
+      register: ([site, code]) => {
+        if (this.#sites.length === 0) this.#functions.set(code, python.readSmallInt(site));
+        return python.none;
+      },
+      enter: (values) => this.#enter(values[0]),
+      leave: (values) => this.#leave(values[0]),
+      statement: this.#wrap((probe, site) => probe.onStatement(site)),
+      value: this.#wrap((_, site, pointer) => this.#report(site, this.#read(site, pointer))),
+      chosen: this.#wrap((_, site) => this.#reportChosen(site)),
+      write: this.#wrap((probe, site, pointer) => probe.onWrite(site, this.#read(site, pointer))),
+      change: this.#wrap((probe, site, pointer) =>
+        probe.onChange(site, this.#values.read(pointer, probe.wants === "contents"))
+      ),
+      target: this.#wrap(() => {}, "create_target"),
+      receiver: this.#wrap(() => {}, "create_receiver"),
+    };
+    this.#run("connect", ...Object.entries(hooks).map(([name, f]) => python.newFunction(name, f)));
+  }
+
+  /** Call it once the program has loaded. Its top level may have tampered with the outline. */
+  readOutline(source: string): Outline {
+    const { code, sites } = this.#python.ask<Outline>("read_outline");
+    this.#sites = sites.map(dropNulls);
+    const isInside = ({ parent = -1, start, end, line, endLine }: Site, index: number) =>
+      isAscending(-1, parent, index - 1) && isAscending(0, start, end, source.length) &&
+      isAscending(1, line, endLine, source.length);
+    if (code.length !== source.length || !this.#sites.every(isInside)) {
+      throw new Error("its outline does not match its code");
+    }
+    return { code, sites: this.#sites };
+  }
+
+  /** Runs a call of the engine. The program reports nothing at other times, as when it is copied. */
+  watch<Result>(probe: Probe | undefined, call: () => Result): Result {
+    const outer = this.#probe;
+    this.#probe = probe?.wants === "nothing" ? undefined : probe;
+    try {
+      return call();
+    } finally {
+      this.#probe = outer;
+    }
+  }
+
+  /** @param standIn the function of `probing.py` that replaces the value while the probe listens. */
+  #wrap(hook: Hook, standIn?: string): HostFunction {
+    const python = this.#python;
+    return (values) => {
+      const pointer = values[1] ?? python.none;
+      if (this.#probe === undefined || this.#values.isDescribing) return python.hold(pointer);
+      const site = python.readSmallInt(values[0]) ?? -1;
+      if (site < 0 || site >= this.#sites.length) return python.hold(pointer);
+      try {
+        hook(this.#probe, site, pointer);
+        if (standIn === undefined) return python.hold(pointer);
+        return this.#run(standIn, python.newInt(site), python.hold(pointer));
+      } catch (error) {
+        // It unwinds the interpreter, so it must not pass for an exception of the program.
+        throw findException(error) === undefined ? error : new Error("its recording has failed");
+      }
+    };
+  }
+
+  #enter(code: Pointer): Pointer {
+    if (this.#values.isDescribing && this.#functions.has(code)) {
+      return this.#python.raise("TypeError", "Describing a value must not run the program");
+    }
+    const site = this.#findReported(code);
+    if (site !== undefined) {
+      this.#latestOfCallers.push(this.#latest);
+      this.#probe!.onEnter(site);
+    }
+    return this.#python.none;
+  }
+
+  #leave(code: Pointer): Pointer {
+    if (this.#findReported(code) !== undefined && this.#latestOfCallers.length > 0) {
+      this.#latest = this.#latestOfCallers.pop();
+      this.#probe!.onLeave();
+    }
+    return this.#python.none;
+  }
+
+  #findReported(code: Pointer): number | undefined {
+    if (this.#probe === undefined || this.#values.isDescribing) return undefined;
+    const site = this.#functions.get(code);
+    return site !== undefined && this.#sites[site]?.kind === "function" ? site : undefined;
+  }
+
+  #report(site: number, value: ProbedValue): void {
+    const { kind, role } = this.#sites[site];
+    this.#latest = { site, value };
+    if (kind !== "function" && role !== "callee") this.#probe!.onValue(site, value);
+  }
+
+  /** Gives the last operand's value to each `and`, `or` and choice around it, up to `outermost`. */
+  #reportChosen(outermost: number): void {
+    while (this.#latest !== undefined) {
+      const { parent = -1 } = this.#sites[this.#latest.site];
+      if (parent < outermost) return;
+      this.#report(parent, this.#latest.value);
+    }
+  }
+
+  #read(site: number, pointer: Pointer): ProbedValue {
+    const { kind, name, role } = this.#sites[site];
+    const isShown = kind !== "name" || name !== "self" || role !== "object";
+    return this.#values.read(pointer, isShown && this.#probe!.wants === "contents");
+  }
+
+  #run(name: string, ...values: Pointer[]): Pointer {
+    return this.#python.call(this.#module, this.#python.name(name), values);
+  }
+}
+
+function dropNulls(site: Site): Site {
+  return Object.fromEntries(Object.entries(site).filter(([, value]) => value !== null)) as Site;
+}
+
+function isAscending(...numbers: number[]): boolean {
+  return numbers.every((each, index) => Number.isInteger(each) && !(each < numbers[index - 1]));
+}
