@@ -31,7 +31,7 @@ const QUESTION_READERS: Readonly<Record<DebugQuestion["kind"], Reader<DebugQuest
     site: readNumber,
     nodes: listReader(readText, ITEMS_MAX),
     step: readNumber,
-    isOnward: optionalField(choiceReader(true, false)),
+    lastStep: numberField,
   }),
   value: objectReader({ kind: choiceReader("value"), step: readNumber, id: readNumber }),
 };

@@ -19,6 +19,7 @@ import { readProgram } from "./grade/read_program.ts";
 import { toGradescope } from "./grade/to_gradescope.ts";
 import { ROOT } from "@/lib/root.ts";
 import { REPORT_LINES_MAX } from "./terminal/fit_report.ts";
+import { inspectFailure, type Inspection } from "./terminal/inspect_failure.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 import { countLines, detectScreen } from "./terminal/wrap_text.ts";
@@ -77,8 +78,8 @@ async function gradeFile(args: GradeArguments): Promise<number> {
     throw error;
   }
   const language = findLanguageOfFile(file).name;
-  const { verdict, notices } = await gradeSource(source, language, args);
-  const options = { ...await readGuidance(slug, language), title, isUnfolded };
+  const { verdict, inspection, notices } = await gradeSource(source, language, args);
+  const options = { ...await readGuidance(slug, language), title, isUnfolded, inspection };
   if (format === "text") printVerdict(verdict, notices, options);
   else {
     const fileName = basename(file);
@@ -100,8 +101,8 @@ async function findExercise(slug: string) {
 async function gradeSource(
   source: string,
   language: LanguageName,
-  { slug, seed, judgesAllChecks, isDeep }: GradeArguments,
-): Promise<{ verdict: DeepVerdict; notices: string[] }> {
+  { slug, format, seed, judgesAllChecks, isDeep }: GradeArguments,
+): Promise<{ verdict: DeepVerdict; inspection?: Inspection; notices: string[] }> {
   const notices: string[] = [];
   const notify = (notice: string) => {
     notices.push(notice);
@@ -116,13 +117,19 @@ async function gradeSource(
   try {
     const sandboxGap = describeSandboxGap(grader);
     if (sandboxGap !== undefined) notify(sandboxGap);
-    const verdict = await grader.grade(slug, source, { seed, language, judgesAllChecks }).catch(
+    const usual = await grader.grade(slug, source, { seed, language, judgesAllChecks }).catch(
       throwCrashError,
     );
-    if (!isDeep || verdict.verdict !== "passed") return { verdict, notices };
     const checkSlice = (slice: number) =>
       grader.checkSlice(slug, source, { slice, seed, language }).catch(throwCrashError);
-    return { verdict: await checkDeeply(verdict, checkSlice, notify), notices };
+    const goesDeep = isDeep && usual.verdict === "passed";
+    const verdict = goesDeep ? await checkDeeply(usual, checkSlice, notify) : usual;
+    if (format === "json") return { verdict, notices };
+    const inspection = await inspectFailure(verdict.checks, async ({ claim, ...debug }) => {
+      const outcome = await grader.replay(slug, source, { claim, debug, seed }, language);
+      return outcome.kind === "debugged" ? outcome.reply : undefined;
+    });
+    return { verdict, inspection, notices };
   } finally {
     await grader.close();
   }

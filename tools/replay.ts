@@ -2,6 +2,7 @@
  * Tells the stories of counterexamples, replays them, and checks that the result is
  * identical. See `deno task replay --help`.
  */
+import { debugRun } from "@/debugger/debug_run.ts";
 import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
@@ -27,6 +28,7 @@ import { ROOT } from "@/lib/root.ts";
 import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
 import { fitReport } from "./terminal/fit_report.ts";
 import { listCheckParts } from "./terminal/format_checks.ts";
+import { inspectFailure } from "./terminal/inspect_failure.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 import { detectScreen, joinLines, wrapText } from "./terminal/wrap_text.ts";
@@ -170,11 +172,21 @@ async function printReplays(
   replays: readonly ReplayReport[],
   isUnfolded: boolean,
 ): Promise<void> {
-  const { slug } = failures[0].counterexample.trace;
+  const { program, trace: { slug } } = failures[0].counterexample;
   const format = { ...await readGuidance(slug, language), ...detectScreen(), isUnfolded };
   const checks = await Promise.all(failures.map(toCheckResult));
+  const inspection = await inspectFailure(checks, async (request) => {
+    const { check, plan, seed } = request.claim;
+    // The values of a different run would not fit the story.
+    if (replays.some((replay) => replay.check === check && !replay.isSame)) return undefined;
+    const { suite } = await findPlan(slug, check, plan);
+    const { load } = await loadGuest(program, suite, language);
+    return debugRun(request, { suite, seed, load });
+  });
   const comparison = wrapText(describeReplays(failures, replays), format, { head: "" });
-  console.log(fitReport([...listCheckParts(checks, format), comparison], format));
+  console.log(
+    fitReport([...listCheckParts(checks, { ...format, inspection }), comparison], format),
+  );
 }
 
 async function toCheckResult({ counterexample, message }: Failure): Promise<CheckResult> {

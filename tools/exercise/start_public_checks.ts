@@ -3,7 +3,13 @@ import { createInterface } from "node:readline";
 import { serialize } from "node:v8";
 import type { RunAnswer, RunOutcome } from "@/islands/run/protocol.ts";
 import { SILENT_WORKER_OUTCOME, WORKER_SILENCE_MS_MAX } from "@/islands/run/run_client.ts";
+import type { Inspection } from "../terminal/inspect_failure.ts";
 import type { ProgramInput } from "./runtime_input.ts";
+
+export type CheckAnswer = RunAnswer | {
+  readonly kind: "inspected";
+  readonly inspection?: Inspection;
+};
 
 /** A running process that tests a program with the public checks. */
 export interface PublicCheckRun {
@@ -22,7 +28,7 @@ export interface CheckCommand {
 export function startPublicChecks(
   { program, args, env }: CheckCommand,
   input: ProgramInput,
-  onAnswer: (answer: RunAnswer) => void,
+  onAnswer: (answer: CheckAnswer) => void,
 ): PublicCheckRun {
   const child = spawn(program, args, { env, stdio: "pipe" });
   let isStopped = false;
@@ -41,7 +47,7 @@ export function startPublicChecks(
 async function readAnswers(
   child: ChildProcessWithoutNullStreams,
   input: ProgramInput,
-  onAnswer: (answer: RunAnswer) => void,
+  onAnswer: (answer: CheckAnswer) => void,
   kill: () => void,
 ): Promise<RunOutcome> {
   const processExit = new Promise((resolve) => child.once("close", resolve));
@@ -63,7 +69,7 @@ async function readAnswers(
   restartSilenceTimer();
   for await (const line of createInterface({ input: child.stdout })) {
     restartSilenceTimer();
-    const answer = JSON.parse(line) as RunAnswer;
+    const answer = JSON.parse(line) as CheckAnswer;
     onAnswer(answer);
     if (isOutcome(answer)) outcome = answer;
   }
@@ -74,6 +80,6 @@ async function readAnswers(
   return hasTimedOut ? SILENT_WORKER_OUTCOME : { kind: "our fault", reason: errorText };
 }
 
-function isOutcome(answer: RunAnswer): answer is RunOutcome & { readonly id: number } {
+function isOutcome(answer: CheckAnswer): answer is RunOutcome & { readonly id: number } {
   return ["done", "not gradable", "ran out", "our fault"].includes(answer.kind);
 }

@@ -10,6 +10,7 @@ import { readProgram } from "../grade/read_program.ts";
 import { fitReport, type ReportFormat, type ReportPart } from "../terminal/fit_report.ts";
 import { listCheckParts } from "../terminal/format_checks.ts";
 import { formatOutput } from "../terminal/format_output.ts";
+import type { Inspection } from "../terminal/inspect_failure.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { detectScreen, joinLines, type Screen, wrapText } from "../terminal/wrap_text.ts";
 import { describeMisnamedCopy } from "./program_file.ts";
@@ -86,12 +87,19 @@ function startChecks(
   const startMs = performance.now();
   showProgressLine("Running the public checks ...");
   const input = { ...options.runtime, source, staging: reporter.staging };
+  let inspection: Inspection | undefined;
   const run = startPublicChecks(options.command, input, (answer) => {
     if (answer.kind === "progress") showProgress(answer.stats);
+    if (answer.kind === "inspected") inspection = answer.inspection;
   });
   run.outcome.then((outcome) => {
     if (outcome.kind !== "stopped") {
-      printResults(outcome, { ...options, reporter, tookMs: performance.now() - startMs });
+      printResults(outcome, {
+        ...options,
+        reporter,
+        inspection,
+        tookMs: performance.now() - startMs,
+      });
     }
   });
   return run;
@@ -107,8 +115,9 @@ function showProgress({ schedules, events }: Stats): void {
 
 function printResults(
   outcome: RunOutcome,
-  { nextCommand, readme, checkHints, isUnfolded, reporter, tookMs }: WatchOptions & {
+  { nextCommand, readme, checkHints, isUnfolded, reporter, inspection, tookMs }: WatchOptions & {
     readonly reporter: StageReporter;
+    readonly inspection?: Inspection;
     readonly tookMs: number;
   },
 ): void {
@@ -127,7 +136,7 @@ function printResults(
   printReport([
     output,
     formatHeadline(`${headline} (${totals}, ${seconds} s)`, limits, format),
-    ...listCheckParts(checks, format),
+    ...listCheckParts(checks, { ...format, inspection }),
     ...report?.parts ?? [],
     formatWarnings(outcome.warnings, format),
     isFinished ? `To run the hidden checks: ${nextCommand}` : "",

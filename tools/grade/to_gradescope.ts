@@ -37,7 +37,7 @@ interface GradescopeTest {
   readonly output: string;
 }
 
-interface GradescopeOptions extends Guidance {
+interface GradescopeOptions extends Guidance, Pick<FailureFormat, "inspection"> {
   readonly title: string;
   /** True: every failure has its run, with all steps. */
   readonly isUnfolded?: boolean;

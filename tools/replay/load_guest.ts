@@ -1,4 +1,5 @@
 import "@/sandbox/inner/lockdown.ts";
+import type { DebugOptions } from "@/debugger/debug_run.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { type Guest, GuestError } from "@/engine/world/guest.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
@@ -9,7 +10,7 @@ import { listLanguagesOf } from "@/server/exercises/language_files.ts";
 import { loadCheckoutRuntime } from "../exercise/load_checkout_runtime.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 
-export interface LoadedGuest {
+export interface LoadedGuest extends Pick<DebugOptions, "load"> {
   readonly guest: Guest;
   /** Gives a result the names of the program's language. */
   translate<Result>(result: Result): Result;
@@ -31,9 +32,10 @@ export async function loadGuest(
     const { api = "", image } = await loadCheckoutRuntime(slug, name);
     const tried = getLanguage(name);
     try {
-      const guest = RUNTIMES[name](image)({ source, exports, api });
+      const load = RUNTIMES[name](image).bind(null, { source, exports, api });
+      const guest = load();
       guest.instantiate();
-      return { guest, translate: (result) => translateResult(result, tried, api) };
+      return { guest, load, translate: (result) => translateResult(result, tried, api) };
     } catch (error) {
       if (!(error instanceof GuestError)) throw error;
       reasons.push(`As ${tried.title}: ${error.message}`);

@@ -1,3 +1,5 @@
+import type { DebugReply, DebugRequest } from "@/debugger/protocol.ts";
+import { readDebugReply } from "@/sandbox/debug_readers.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingStatus } from "@/islands/live/follow_submission.ts";
 import { EVENT_SILENCE_MS_MAX } from "@/islands/live/listen_to_events.ts";
@@ -148,6 +150,28 @@ export async function awaitVerdict(
     `The connection to ${site.server} is lost. The submission is stored, and its verdict will be at ` +
       `${site.server}${url}`,
   );
+}
+
+/** A verdict should not wait longer for its values. */
+const DEBUG_REQUEST_MS_MAX = 30_000;
+
+/** Asks the site's debugger about a submission. Returns undefined if the site is busy, or has none. */
+export async function fetchDebugReply(
+  site: SiteLogin,
+  id: string,
+  { claim, ...debug }: DebugRequest,
+): Promise<DebugReply | undefined> {
+  try {
+    const response = await sendRequest(site, `/api/submissions/${encodeURIComponent(id)}/plays`, {
+      method: "POST",
+      body: JSON.stringify({ check: claim.check, schedule: claim.schedule, debug }),
+      headers: { "Content-Type": "application/json" },
+      signal: AbortSignal.timeout(DEBUG_REQUEST_MS_MAX),
+    });
+    return readDebugReply((await readJson(response)).reply, "");
+  } catch {
+    return undefined;
+  }
 }
 
 /** A server-sent event: https://html.spec.whatwg.org/multipage/server-sent-events.html */

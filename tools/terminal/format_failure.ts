@@ -6,9 +6,11 @@ import { chooseTaskRule, type TaskRule } from "@/explanations/rules/task_rules.t
 import { formatSentence } from "@/explanations/sentence.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { fitReport, type ReportFormat, type ReportPart } from "./fit_report.ts";
+import { listInspectionParts } from "./format_inspection.ts";
 import { formatOperations } from "./format_operations.ts";
 import { formatStalledNodes } from "./format_raw_data.ts";
 import { createStoryPart } from "./format_story.ts";
+import type { Inspection } from "./inspect_failure.ts";
 import { createPaint } from "./paint.ts";
 import { joinLines, wrapText } from "./wrap_text.ts";
 
@@ -18,7 +20,9 @@ export interface Guidance {
   readonly taskRules?: readonly TaskRule[];
 }
 
-export interface FailureFormat extends ReportFormat, Guidance {}
+export interface FailureFormat extends ReportFormat, Guidance {
+  readonly inspection?: Inspection;
+}
 
 /** Formats a failed check as a report of its own. */
 export function formatFailure(check: CheckResult, format: FailureFormat): string {
@@ -30,10 +34,12 @@ export function listFailureParts(check: CheckResult, format: FailureFormat): Rep
   const { counterexample: run, message } = check;
   const explanation = [formatHeadline(check, format), formatGuidance(check, format)];
   if (run === null) return explanation;
+  const { inspection } = format;
   return [
     ...explanation,
     run.operations ? formatOperations(run.operations, format) : "",
     createStoryPart(run, message, format),
+    ...inspection?.check === run.check ? listInspectionParts(inspection, run.program, format) : [],
     format.isUnfolded ? formatStalledNodes(run, format) : "",
   ];
 }

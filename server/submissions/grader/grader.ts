@@ -96,6 +96,8 @@ export interface GradeOptions {
   readonly firstLookMs?: number;
 }
 
+type SeededReplay = ChildReplay & Pick<GradeOptions, "seed">;
+
 export interface SliceOptions extends Pick<GradeOptions, "language" | "seed"> {
   /** From 0 to `DEEP_SLICE_COUNT - 1`. */
   readonly slice: number;
@@ -131,7 +133,7 @@ export interface Grader {
   replay(
     slug: string,
     source: string,
-    request: ChildReplay,
+    request: SeededReplay,
     language?: LanguageName,
   ): Promise<JobOutcome>;
   /**
@@ -327,10 +329,9 @@ function addCounts(one: ChildCounts, other: ChildCounts): ChildCounts {
 
 async function replayProgram(
   { slug, source, language }: GradedProgram,
-  play: ChildReplay,
+  { seed = HIDDEN_SUITE_SEED, ...play }: SeededReplay,
   log: NonNullable<GraderOptions["log"]>,
 ): Promise<JobOutcome> {
-  const seed = play.isPublic ? play.claim.seed : HIDDEN_SUITE_SEED;
   const job = { slug, source, play, nonce: crypto.randomUUID(), seed };
   const outcome = await language.run("replay", job);
   if (outcome.kind === "our fault" || outcome.kind === "died") {

@@ -111,7 +111,7 @@ export function createReplayService(
       const fullRequest = {
         ...rest,
         claim: { ...storedRef, schedule: schedule ?? storedRef.schedule },
-        isPublic: submission.publicRun !== undefined,
+        ...submission.publicRun && { isPublic: true, seed: storedRef.seed },
       };
       const program = decodeSource(source ?? submission.source);
       const programLanguage = source === undefined

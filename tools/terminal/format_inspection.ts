@@ -1,0 +1,91 @@
+import type { Answer, Link, Note, StepValues } from "@/debugger/protocol.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import type { ReportFormat, ReportPart } from "./fit_report.ts";
+import type { Inspection } from "./inspect_failure.ts";
+import { countLines, joinLines, wrapText } from "./wrap_text.ts";
+
+/** The values of a step matter less than the story and the chain, so they get less of the room. */
+const VALUES_SHARE = 2 / 3;
+
+interface CodeFormat extends ReportFormat {
+  /** The lines of the program. */
+  readonly code: readonly string[];
+}
+
+/** Returns the parts of a report with the opening step's values, and the first chain. */
+export function listInspectionParts(
+  { steps, answer, notice = "" }: Inspection,
+  program: string,
+  reportFormat: ReportFormat,
+): ReportPart[] {
+  const format = { ...reportFormat, code: program.split("\n") };
+  // All nodes start in step 0, and a failure stops the last one.
+  const values = steps.findLast(({ notes }) => notes.length > 0);
+  return [
+    values ? createValuesPart(values, answer?.links[answer.focus]?.note, format) : "",
+    answer ? formatChain(answer, format) : "",
+    wrapText(notice, format, { color: "dim" }),
+  ];
+}
+
+/** Lists notes in the order of execution. Keeps those before `focus`, or else the last ones. */
+function createValuesPart(
+  { step, node, notes, omittedCount }: StepValues,
+  focus: Note | undefined,
+  format: CodeFormat,
+): ReportPart {
+  const title = wrapText(`Values at ${node} in step ${step}:`, format, { color: "bold" });
+  const gap = (count: number | undefined, reason: string) =>
+    count
+      ? wrapText(`(${formatCount(count, "more value")} ${reason})`, format, { color: "dim" })
+      : "";
+  const write = (start: number, end: number) =>
+    joinLines([
+      title,
+      gap(start, "with --unfold"),
+      ...notes.slice(start, end).map((note, index, shown) =>
+        formatLine(note.line === shown[index - 1]?.line ? undefined : note.line, note, format)
+      ),
+      gap(notes.length - end, "with --unfold"),
+      gap(omittedCount, "in long loops"),
+    ]);
+  if (format.isUnfolded) return write(0, notes.length);
+  return (linesMax) => {
+    const fits = (text: string) => countLines(text, format) <= linesMax * VALUES_SHARE;
+    let end = notes.findIndex(({ id }) => id === focus?.id) + 1 || notes.length;
+    let start = end - 1;
+    while (start > 0 && fits(write(start - 1, end))) start--;
+    while (end < notes.length && fits(write(start, end + 1))) end++;
+    return write(start, end);
+  };
+}
+
+function formatChain({ title, links }: Answer, format: CodeFormat): string {
+  return joinLines([
+    wrapText(formatSentence(title), format, { color: "bold" }),
+    ...links.map((link) => formatLink(link, format)),
+  ]);
+}
+
+function formatLink({ line, sentence, note }: Link, format: CodeFormat): string {
+  const text = (line === undefined ? "" : `Line ${line} `) + formatSentence(sentence).trimStart();
+  return joinLines([wrapText(text, format, { head: "  - " }), formatLine(line, note, format)]);
+}
+
+/** Quotes a line of the program, with a note beside it if that fits, and otherwise below it. */
+function formatLine(line: number | undefined, note: Note | undefined, format: CodeFormat): string {
+  const head = `${String(line ?? "").padStart(7)}  `;
+  const code = line === undefined
+    ? ""
+    : wrapText(format.code[line - 1]?.trim() ?? "", format, { head });
+  if (note === undefined) return code;
+  const parts = note.parts.map((part) =>
+    typeof part === "string" ? part : (format.isUnfolded && part.full) || part.brief
+  );
+  const text = parts.join("") + (note.remark ? ` (${note.remark})` : "");
+  const mark = `${" ".repeat(head.length)}│ `;
+  const below = wrapText(text, format, { head: mark, indent: mark, color: "cyan" });
+  const beside = `${code}  ${below.trimStart()}`;
+  return code !== "" && countLines(beside, format) === 1 ? beside : joinLines([code, below]);
+}
