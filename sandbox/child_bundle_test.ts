@@ -31,7 +31,7 @@ function readWithImports(url: URL): string {
   return text + imports.map(([, path]) => readWithImports(new URL(path, url))).join();
 }
 
-Deno.test("a child process loads the engine only after lockdown, and no grader or Python with it", async () => {
+Deno.test("a child process loads the engine only after lockdown, and no grader, debugger or Python with it", async () => {
   const url = pathToFileURL(await buildChildBundle(Deno.cwd()));
 
   const [, lockdown, main] = [...Deno.readTextFileSync(url).matchAll(/import\("(.+?)"\)/g)]
@@ -41,6 +41,7 @@ Deno.test("a child process loads the engine only after lockdown, and no grader o
   const hasEngine = (text: string) => text.includes("LimitExceededError");
   assert.deepEqual([readWithImports(url), lockdown, main].map(hasEngine), [false, false, true]);
   assert.ok(!main.includes("AppendEntries") && !main.includes("WebAssembly.Instance"));
+  assert.ok(!main.includes("function debugRun("));
 });
 
 Deno.test("a copy of the project does not reuse the code cache, in which Deno would find nothing", () => {

@@ -1,4 +1,4 @@
-import type { Answer, Link, Note, StepValues } from "@/debugger/protocol.ts";
+import type { Answer, Note, StepValues } from "@/debugger/protocol.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import type { ReportFormat, ReportPart } from "./fit_report.ts";
@@ -7,6 +7,7 @@ import { countLines, joinLines, wrapText } from "./wrap_text.ts";
 
 /** The values of a step matter less than the story and the chain, so they get less of the room. */
 const VALUES_SHARE = 2 / 3;
+const NOTE_COLUMN = 46;
 
 interface CodeFormat extends ReportFormat {
   /** The lines of the program. */
@@ -24,7 +25,7 @@ export function listInspectionParts(
   const values = steps.findLast(({ notes }) => notes.length > 0);
   return [
     values ? createValuesPart(values, answer?.links[answer.focus]?.note, format) : "",
-    answer ? formatChain(answer, format) : "",
+    answer ? createChainPart(answer, format) : "",
     wrapText(notice, format, { color: "dim" }),
   ];
 }
@@ -36,19 +37,15 @@ function createValuesPart(
   format: CodeFormat,
 ): ReportPart {
   const title = wrapText(`Values at ${node} in step ${step}:`, format, { color: "bold" });
-  const gap = (count: number | undefined, reason: string) =>
-    count
-      ? wrapText(`(${formatCount(count, "more value")} ${reason})`, format, { color: "dim" })
-      : "";
   const write = (start: number, end: number) =>
     joinLines([
       title,
-      gap(start, "with --unfold"),
+      formatGap(start, "more value", format),
       ...notes.slice(start, end).map((note, index, shown) =>
         formatLine(note.line === shown[index - 1]?.line ? undefined : note.line, note, format)
       ),
-      gap(notes.length - end, "with --unfold"),
-      gap(omittedCount, "in long loops"),
+      formatGap(notes.length - end, "more value", format),
+      omittedCount ? "  (without the middle rounds of long loops)" : "",
     ]);
   if (format.isUnfolded) return write(0, notes.length);
   return (linesMax) => {
@@ -61,16 +58,31 @@ function createValuesPart(
   };
 }
 
-function formatChain({ title, links }: Answer, format: CodeFormat): string {
-  return joinLines([
-    wrapText(formatSentence(title), format, { color: "bold" }),
-    ...links.map((link) => formatLink(link, format)),
-  ]);
+/** If the chain does not fit, quotes only the lines with notes, and then leaves out its start. */
+function createChainPart({ title, links, focus }: Answer, format: CodeFormat): ReportPart {
+  const write = (start: number, quotesAll: boolean) =>
+    joinLines([
+      wrapText(formatSentence(title), format, { color: "bold" }),
+      formatGap(start, "more fact", format),
+      ...links.slice(start).flatMap(({ line, sentence, note }, index, shown) => {
+        const text = (line === undefined ? "" : `Line ${line} `) + formatSentence(sentence);
+        const isQuoted = note !== undefined || (quotesAll && line !== shown[index + 1]?.line);
+        return [
+          wrapText(text, format, { head: "  - " }),
+          isQuoted ? formatLine(line, note, format) : "",
+        ];
+      }),
+    ]);
+  const texts = [
+    write(0, true),
+    ...links.slice(0, focus + 1).map((_, start) => write(start, false)),
+  ];
+  return (linesMax) => texts.find((text) => countLines(text, format) <= linesMax) ?? texts.at(-1)!;
 }
 
-function formatLink({ line, sentence, note }: Link, format: CodeFormat): string {
-  const text = (line === undefined ? "" : `Line ${line} `) + formatSentence(sentence).trimStart();
-  return joinLines([wrapText(text, format, { head: "  - " }), formatLine(line, note, format)]);
+function formatGap(count: number, noun: string, format: CodeFormat): string {
+  const text = `(${formatCount(count, noun)} with --unfold)`;
+  return count > 0 ? wrapText(text, format, { color: "dim" }) : "";
 }
 
 /** Quotes a line of the program, with a note beside it if that fits, and otherwise below it. */
@@ -86,6 +98,6 @@ function formatLine(line: number | undefined, note: Note | undefined, format: Co
   const text = parts.join("") + (note.remark ? ` (${note.remark})` : "");
   const mark = `${" ".repeat(head.length)}│ `;
   const below = wrapText(text, format, { head: mark, indent: mark, color: "cyan" });
-  const beside = `${code}  ${below.trimStart()}`;
+  const beside = `${code.padEnd(NOTE_COLUMN)}  ${below.trimStart()}`;
   return code !== "" && countLines(beside, format) === 1 ? beside : joinLines([code, below]);
 }
