@@ -84,6 +84,7 @@ Deno.test("a program behaves as without a probe, and reports in the order of exe
     ["a = [1, 2]\ndel a[:1]\na.append(3)", "a is now [2]; a → [2]; a is now [2, 3]"],
     ["return [y for x in [1] if (y := x + 1)], y", "x = 1; x → 1; x + 1 → 2; y = 2"],
     ["return [x for x in {32, 8, 0, 16, 24, 40}], [*{32, 8, 0, 16, 24, 40}]", "x = 8"],
+    ["return [x for x in {'n54', 'n52', 'n89', 'n26'}]", 'x = "n54"'],
     ["c = contextlib.nullcontext\nwith c(1) as a, c(a) as b: pass", "a = 1; a → 1"],
     ["try: {}[1]\nexcept KeyError as e: e.a(\n1)", "e = KeyError(1)"],
     ["def f(a=1):\n  'doc'\n  yield from [a]\nreturn next(f()), f.__doc__", "a = 1; a → 1"],

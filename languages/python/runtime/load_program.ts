@@ -47,19 +47,35 @@ export interface LoadedProgram {
 }
 
 /**
- * Compiles a program and runs its top level. `connect` in `inside/host.py` must have been called.
+ * Compiles a program. `connect` in `inside/host.py` must have been called.
+ *
+ * @throws GuestError with a message for the learner, LimitExceededError
+ */
+export function compileProgram(
+  python: Interpreter,
+  meter: FuelMeter,
+  { source, api = "" }: Program,
+): void {
+  const { strings } = python;
+  meter.guard(() => python.run("load_api", strings.write(api)), COMPILE_FUEL);
+  try {
+    meter.guard(() => python.run("compile_program", strings.write(source)), COMPILE_FUEL);
+  } catch (error) {
+    throw toLoadError(error);
+  }
+}
+
+/**
+ * Runs the top level of the compiled program.
  *
  * @throws GuestError with a message for the learner, LimitExceededError
  */
 export function loadProgram(
   python: Interpreter,
   meter: FuelMeter,
-  { source, api = "", exports }: Program,
+  { exports }: Program,
 ): LoadedProgram {
-  const { strings } = python;
-  meter.guard(() => python.run("load_api", strings.write(api)), COMPILE_FUEL);
   try {
-    meter.guard(() => python.run("compile_program", strings.write(source)), COMPILE_FUEL);
     meter.guard(() => freezeClasses(python, python.run("load_imports")), COMPILE_FUEL);
     meter.guard(() => python.run("run_program"));
   } catch (error) {
@@ -69,7 +85,7 @@ export function loadProgram(
     return meter.guard(() => {
       const loaded = python.ask<LoadedProgram>(
         "describe_program",
-        strings.write(JSON.stringify(exports)),
+        python.strings.write(JSON.stringify(exports)),
       );
       freezeClasses(python, python.run("list_frozen_classes"));
       return loaded;

@@ -28,10 +28,10 @@ export class ProbeHooks {
   #latest: Latest | undefined;
   readonly #latestOfCallers: (Latest | undefined)[] = [];
 
-  /** Call it before the program is compiled. */
-  constructor(python: Interpreter) {
+  /** Compiles a program a second time. Call it before the top level runs. */
+  constructor(python: Interpreter, source: string) {
     this.#python = python;
-    this.#module = python.run("load_probing");
+    this.#module = python.run("import_module", python.strings.write("probing"));
     this.#values = new ProbedValues(python, this.#module);
     const hooks: Record<string, HostFunction> = {
       register: ([site, code]) => {
@@ -50,12 +50,14 @@ export class ProbeHooks {
       target: this.#wrap(() => {}, "create_target"),
       receiver: this.#wrap(() => {}, "create_receiver"),
     };
-    this.#run("connect", ...Object.entries(hooks).map(([name, f]) => python.newFunction(name, f)));
+    const functions = Object.entries(hooks).map(([name, f]) => python.newFunction(name, f));
+    this.#run("compile_again", python.strings.write(source), ...functions);
   }
 
   /** Call it once the program has loaded. Its top level may have tampered with the outline. */
   readOutline(source: string): Outline {
-    const { code, sites } = this.#python.ask<Outline>("read_outline");
+    const json = this.#python.strings.read(this.#run("read_outline"));
+    const { code, sites }: Outline = JSON.parse(json);
     this.#sites = sites.map(dropNulls);
     const isInside = ({ parent = -1, start, end, line, endLine }: Site, index: number) =>
       isAscending(-1, parent, index - 1) && isAscending(0, start, end, source.length) &&

@@ -14,7 +14,13 @@ import { Interpreter } from "./interpreter.ts";
 import { LabeledFieldsReader } from "./labeled_fields_reader.ts";
 import { isComparison, KnownAnswers } from "./known_answers.ts";
 import { listNoticed } from "./list_warnings.ts";
-import { type LoadedProgram, loadProgram, type Signature, type Use } from "./load_program.ts";
+import {
+  compileProgram,
+  type LoadedProgram,
+  loadProgram,
+  type Signature,
+  type Use,
+} from "./load_program.ts";
 import { Mirrors } from "./mirrors.ts";
 import { Handle, type Instance, ObjectStore, type Pickled } from "./object_store.ts";
 import { ProbeHooks } from "./probe_hooks.ts";
@@ -76,9 +82,10 @@ export class RunningProgram {
     const python = this.#python = new Interpreter(image);
     const meter = this.meter = new FuelMeter(python, usedFuel, program.fuelTotal);
     this.#connect();
+    compileProgram(python, meter, program);
     if (listeners.probe !== undefined) {
       meter.perCall = PROBED_CALL_FUEL;
-      this.#hooks = meter.guard(() => new ProbeHooks(python));
+      this.#hooks = meter.guard(() => new ProbeHooks(python, program.source));
     }
     this.loaded = loadProgram(python, meter, program);
     this.outline = meter.guard(() => this.#hooks?.readOutline(program.source));

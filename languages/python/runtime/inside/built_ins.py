@@ -145,8 +145,8 @@ def refuse_unstarted(result: object) -> None:
         result.throw(RuntimeError(describe_async(result.__name__)))
 
 
-def refuse_async_calls(tree: ast.Module) -> ast.Module:
-    """Returns a program in which each `async def` raises an error, since nothing would run it."""
+def refuse_async_calls(tree: ast.Module) -> None:
+    """Makes each `async def` raise an error, since nothing would run it."""
 
     class Transformer(ast.NodeTransformer):
         def visit_AsyncFunctionDef(self, node: ast.AsyncFunctionDef) -> ast.AST:
@@ -155,4 +155,4 @@ def refuse_async_calls(tree: ast.Module) -> ast.Module:
             fields: Any = dict(ast.iter_fields(node)) | {"body": [ast.Raise(error)]}
             return ast.copy_location(ast.FunctionDef(**fields), node)
 
-    return ast.fix_missing_locations(Transformer().visit(tree))
+    ast.fix_missing_locations(Transformer().visit(tree))

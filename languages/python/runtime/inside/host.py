@@ -49,9 +49,9 @@ program = sys.modules["program"] = types.ModuleType("program")
 # Stays None in an interpreter that only reads the source.
 call_engine: Any = None
 context_class: Any = None
-# The module `probe/probing.py`, if the debugger watches the program.
-probing: Any = None
 code: types.CodeType
+# The functions that the program calls if `probe/probing.py` has compiled it.
+hooks: dict[str, Any] = {}
 nodes: list[ast.AST] = []
 program_source: str
 state: SharedState
@@ -77,6 +77,7 @@ list_refused_uses = refused_uses.list_refused_uses
 list_slips = slips.list_slips
 collect_garbage = gc.collect
 format_int = hex
+import_module = importlib.import_module
 
 
 def connect(engine: Any, on_raise: Any, on_line: Any, printer: Any) -> None:
@@ -108,30 +109,24 @@ def load_api(source: str) -> None:
     saving.add_constants(shapes.api_classes.values())
 
 
-def load_probing() -> types.ModuleType:
-    global probing
-    probing = importlib.import_module("probing")
-    return probing
-
-
-def read_outline() -> str:
-    return probing.sites.to_json(vars(program))
-
-
-def compile_program(text: str) -> None:
+def compile_program(source: str) -> None:
     global code, nodes, program_source
-    source = program_source = text.removeprefix("\ufeff")
+    source = program_source = source.removeprefix("\ufeff")
     code = compile(source, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
     tree = ast.parse(source, optimize=0)
     nodes = built_ins.nodes = list(ast.walk(tree))
-    has_async = any(type(node) is ast.AsyncFunctionDef for node in nodes)
-    lacks_loop = has_async and not built_ins.has_own_loop(source)
-    if probing:
-        probing.find_sites(text, tree)
-    if forgiven.rewrite(source, nodes) or lacks_loop or probing:
-        tree = built_ins.refuse_async_calls(tree) if lacks_loop else tree
-        tree = probing.instrument(tree) if probing else tree
+    if rewrite(tree, nodes):
         code = compile(tree, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
+
+
+def rewrite(tree: ast.Module, nodes: list[ast.AST]) -> bool:
+    """Changes the program's syntax tree in place. Returns False if there was nothing to change."""
+    has_changed = forgiven.rewrite(program_source, nodes)
+    has_async = any(type(node) is ast.AsyncFunctionDef for node in nodes)
+    if has_async and not built_ins.has_own_loop(program_source):
+        built_ins.refuse_async_calls(tree)
+        return True
+    return has_changed
 
 
 def load_imports() -> list[type]:
@@ -139,10 +134,7 @@ def load_imports() -> list[type]:
 
 
 def run_program() -> None:
-    builtins = built_ins.create_builtins() | forgiven.BUILTINS
-    if probing:
-        builtins |= probing.hooks
-        probing.watch_functions(code)
+    builtins = built_ins.create_builtins() | forgiven.BUILTINS | hooks
     vars(program).update(__builtins__=builtins, __file__=saving.FILE_NAME)
     saving.program_globals = vars(program)
     saving.add_constants(saving.list_code(code))

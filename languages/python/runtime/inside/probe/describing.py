@@ -14,12 +14,13 @@ from collections.abc import Iterable
 from typing import Any
 
 import parts
+import shapes
 from simulator import hide_addresses
 
 DEPTH_MAX = 20
 INT_BITS_MAX = 6_000
 SORTED_COUNT_MAX = 100
-# A text is left out if less than this would remain of it.
+# A string is left out if less than this would remain of it.
 CUT_LENGTH_MIN = 12
 # The room that a long field leaves for each field after it.
 FIELD_LENGTH = 50
@@ -32,7 +33,7 @@ BRACKETS: dict[Any, str] = {
 }
 del BRACKETS[types.MappingProxyType]
 CONTAINERS = tuple(BRACKETS)
-UNNAMED = (list, tuple, dict, set, collections.defaultdict)
+UNNAMED = (list, tuple, dict, set, collections.defaultdict, shapes.Record)
 SCALARS = (enum.Enum, type, str, bytes, int, float, types.NoneType)
 RECORDS = (types.SimpleNamespace, BaseException, collections.UserDict, collections.UserList)
 FUNCTIONS = (types.FunctionType, types.MethodType, types.BuiltinFunctionType)
@@ -58,7 +59,7 @@ def describe(value: Any, room: int, outer: tuple[int, ...] = ()) -> str:
     cls = type(value)
     try:
         if cls is int or cls is str or classify(cls) != "object":
-            return cut(describe_whole(value, room), room)
+            return cut(describe_whole(value, room), room, not outer)
         opening, entries, count, closing = split(value)
         room -= len(opening) + len(closing)
         if room < min(count, 1):
@@ -67,14 +68,15 @@ def describe(value: Any, room: int, outer: tuple[int, ...] = ()) -> str:
             return f"{opening}…{closing}"
         return opening + join(entries, count, room, (*outer, id(value))) + closing
     except Exception:  # noqa: BLE001 - the program must not notice that it is watched
-        return cut("<" + str.__str__(read_name(cls)) + " …>", room)
+        return cut("<" + str.__str__(read_name(cls)) + " …>", room, not outer)
 
 
-def cut(text: str, room: int) -> str:
+def cut(text: str, room: int, is_outermost: bool) -> str:
     if len(text) <= room:
         return text
-    ending = '…"' if text.endswith('"') else "…"
-    return text[: room - len(ending)].rstrip("\\") + ending if room >= CUT_LENGTH_MIN else "…"
+    if text.endswith('"') and room >= CUT_LENGTH_MIN:
+        return text[: room - 2].rstrip("\\") + '…"'
+    return text[: room - 1] + "…" if is_outermost else "…"
 
 
 def describe_whole(value: Any, room: int) -> str:
@@ -97,7 +99,7 @@ def describe_whole(value: Any, room: int) -> str:
     if cls in (bytes, bytearray):
         return repr(value[:room])
     if issubclass(cls, type):
-        return f"{read_name(value)}"
+        return "None" if value is types.NoneType else f"{read_name(value)}"
     if cls is typing.Union:
         return " | ".join(describe_whole(each, room) for each in value.__args__)
     if cls is slice:
@@ -166,7 +168,7 @@ def join(entries: Iterable[Entry], count: int, room: int, outer: tuple[int, ...]
             free -= min(count * FIELD_LENGTH, free // 2)
         label = describe(key, free, outer) + sign if sign == ": " else sign and key + sign
         text = describe(part, free - len(label), outer)
-        if text == "…":
+        if text == "…" or label == "…: ":
             return ", ".join([*texts, text])
         texts.append(label + text)
         room -= len(texts[-1]) + len(", ")

@@ -45,7 +45,7 @@ class Instrumenter:
         first = node.body if type(node) is ast.Lambda else node.body[0]
         mark: Any = FUNCTION_MARK, self._numbers[node]
         start = [call("value", mark, first), *self._report_captures(node, first)]
-        if type(node) is ast.Lambda:
+        if isinstance(node, ast.Lambda):
             start.append(call("statement", self._numbers[first] - 1, first))
             return copy.replace(node, body=evaluate_after(start, self._copy(first)))
         outer, self._attributes = self._attributes, []

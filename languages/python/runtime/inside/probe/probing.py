@@ -6,35 +6,51 @@ import types
 from typing import Any
 
 import describing
+import host
 import saving
+from host import hooks
 from instrumenting import FUNCTION_MARK, Instrumenter
 from sites import Sites
 
 TOOL = 1
 EVENTS = sys.monitoring.events
 
-# The host's functions, under names that no program can write.
-hooks: dict[str, Any] = {}
 sites: Sites
 
 classify = describing.classify
 describe = describing.describe
 
 
-def connect(*functions: Any) -> None:
+def compile_again(source: str, *functions: Any) -> None:
+    """Replaces the program's code with code that calls the host's functions."""
+    global sites
+    # No program can write these names.
     hooks.update((f"<{each.__name__}>", each) for each in functions)
     # A stand-in adds a frame to a call, and describing needs some at the deepest point.
-    sys.setrecursionlimit(3 * sys.getrecursionlimit())
-
-
-def find_sites(source: str, tree: ast.Module) -> None:
-    """Call it before anything rewrites the tree."""
-    global sites
+    sys.setrecursionlimit(3 * host.DEPTH_MAX)
+    tree = ast.parse(host.program_source, optimize=0)
     sites = Sites(source, tree)
+    host.rewrite(tree, list(ast.walk(tree)))
+    tree = Instrumenter(sites).copy_unreported(tree)
+    code = compile(tree, saving.FILE_NAME, "exec", dont_inherit=True, optimize=0)
+    constants = (part for each in saving.list_code(host.code) for part in each.co_consts)
+    sets = {frozenset(map(repr, each)): each for each in constants if type(each) is frozenset}
+    host.code = restore_sets(code, sets)
+    watch_functions(host.code)
 
 
-def instrument(tree: ast.Module) -> ast.Module:
-    return Instrumenter(sites).copy_unreported(tree)
+def restore_sets(constant: Any, sets: dict[frozenset[str], Any]) -> Any:
+    """Keeps the first compilation's sets. Their order depends on the strings interned before."""
+    if type(constant) is types.CodeType:
+        parts = (restore_sets(each, sets) for each in constant.co_consts)
+        return constant.replace(co_consts=tuple(parts))
+    if type(constant) is frozenset:
+        return sets.get(frozenset(map(repr, constant)), constant)
+    return constant
+
+
+def read_outline() -> str:
+    return sites.to_json(saving.program_globals)
 
 
 def watch_functions(program: types.CodeType) -> None:
@@ -100,6 +116,8 @@ class Receiver(tuple[int, Any]):
             hooks["<change>"](site, method.__self__)
             return result
 
+        # An error about its arguments has this name.
+        call.__module__, call.__qualname__ = method.__module__, method.__qualname__
         return call
 
 

@@ -140,6 +140,9 @@ class Sites:
         match node:
             case ast.Expr(ast.Constant(str())) | ast.AnnAssign(value=None):
                 pass
+            case ast.FunctionDef() if "coroutine" in map(read_name, node.decorator_list):
+                # `types.coroutine` replaces its code, so Python would not tell when it starts.
+                pass
             case _ if type(node) in FORMS:
                 self._visit_form(node, site, NAMES.get(type(node)))
             case ast.Assign(targets) | ast.AnnAssign(targets) | ast.AugAssign(targets):
