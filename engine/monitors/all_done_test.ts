@@ -13,7 +13,9 @@ class CommandLog implements TaskLog {
 
   findOpenTask() {
     const first = this.open.entries().next().value;
-    return first && { words: `n1 never answered ${first[0]} (step ${first[1]})`, step: first[1] };
+    const awaited = { what: "answer", name: "reply" };
+    return first &&
+      { words: `n1 never answered ${first[0]} (step ${first[1]})`, step: first[1], awaited };
   }
 }
 
@@ -40,6 +42,7 @@ Deno.test("allDone() reports the first task that is not done at the end of a fai
       "n1 never answered c2 (step 2), although there were no faults for 500 ms after step 4.",
     steps: [2, 4],
     idleNodes: [],
+    awaited: { what: "answer", name: "reply", nodes: [], sinceStep: 2 },
   });
 });
 

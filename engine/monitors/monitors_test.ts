@@ -179,6 +179,7 @@ const PROGRESS = {
   what: "something was applied",
   withinMs: 500,
   withinWords: "5 timeouts",
+  awaited: { what: "apply anything", name: "apply" },
   isGood: (observation: Observation) => observation.kind === "apply",
 };
 
@@ -189,6 +190,7 @@ Deno.test("eventually() only judges what happens after the faults end, and withi
   assert.equal(watch(eventually(PROGRESS), [at(1, apply("n1", 1))]), undefined);
   assert.equal(watch(eventually(PROGRESS), [...early, at(510, apply("n1", 2))]), undefined);
   assert.ok(watch(eventually(PROGRESS), [...early, at(511, apply("n1", 2))]));
+  assert.equal(watch(eventually(PROGRESS), early)?.awaited?.sinceStep, 2);
   assert.equal(
     watch(eventually(PROGRESS), early)?.message,
     "There were no faults after step 2, but in the next 500 ms (5 timeouts) " +
