@@ -47,7 +47,8 @@ export function debugRun(
       schedule: claim.schedule,
       monitor: found.check.monitor,
     };
-    const run = { ...checkedRun, log, survey: surveyRun(checkedRun) };
+    const survey = surveyRun(checkedRun);
+    const run = { ...checkedRun, log, survey, lastStep: Math.max(survey.lastStep, stepCount) };
     const reply = question.kind === "values"
       ? showValues(run, question.step)
       : answer(run, question, stepCount);
@@ -76,9 +77,9 @@ function answer(
   question: Exclude<DebugQuestion, { kind: "values" }>,
   stepCount: number,
 ): Reply {
-  const { survey } = run;
+  const { survey, lastStep } = run;
   if (question.kind === "stall" && survey.violation?.awaited === undefined) return { steps: [] };
-  const lastStep = Math.max(survey.lastStep, stepCount);
+
   const isShort = lastStep <= SHORT_RUN_STEPS;
   const recording = recordRun(run, { lastStep, wants: () => isShort ? "contents" : "identities" });
   const notice = recording.isCut && {
@@ -102,5 +103,5 @@ function answer(
 /** Records only some steps, with the contents of their objects. */
 function recordSteps(run: ProbedRun, steps: readonly number[]): Recording {
   const wants = (step: number) => steps.includes(step) ? "contents" : "nothing";
-  return recordRun(run, { lastStep: Math.max(0, ...steps), wants });
+  return recordRun(run, { lastStep: Math.min(run.lastStep, Math.max(0, ...steps)), wants });
 }

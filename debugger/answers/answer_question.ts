@@ -5,7 +5,8 @@ import { stepOf } from "../recording/recording.ts";
 import type { Survey } from "../recording/survey_run.ts";
 import { describeSteps, factAt, type Findings, nameAnyOf } from "./fact.ts";
 import type { History } from "./history.ts";
-import { findChain, listRuns } from "./why_not_run.ts";
+import { listRuns } from "./targets.ts";
+import { findChain } from "./why_not_run.ts";
 import { explainStall } from "./why_stall.ts";
 import { explainValue } from "./why_value.ts";
 
@@ -55,7 +56,7 @@ function explainLine(
     from: before ? stepOf(before) + 1 : 0,
     to: after ? step : recording.lastStep,
   };
-  const isAboutStep = chain.isConclusive && chain.focus?.turn?.step === step;
+  const isAboutStep = chain.ending !== undefined && chain.focus?.turn?.step === step;
   const best = isAboutStep ? chain : findChain(history, [{ code, scope: gap }]);
   const nearest = after ?? before;
   return { title, ...best, facts: [...best.facts, ...nearest ? [factAt(nearest, ["ran"])] : []] };

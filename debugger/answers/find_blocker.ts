@@ -1,5 +1,6 @@
 /** Finds what kept a function from reaching some of its code. */
 import { type Sentence, words } from "@/explanations/sentence.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import {
   type Code,
   findChild,
@@ -39,15 +40,28 @@ export function findBlocker(target: Code, frame: Frame): Blocker {
  * Of the blockers that let a function get furthest, returns the latest that the reader's trace has.
  * If its values are a repetition, returns the first one with them.
  */
-export function describeBlockers(blockers: readonly Blocker[], shownStepCount: number): Fact {
+export function chooseBlocker(
+  blockers: readonly Blocker[],
+  shownStepCount: number,
+): { blocker: Blocker; fact: Fact } {
   const furthest = blockers.reduce((id, { report }) => Math.max(id, report.code.id), 0);
   const atFurthest = blockers.filter(({ report }) => report.code.id === furthest);
-  const latest = atFurthest.findLast(({ report }) => stepOf(report) <= shownStepCount) ??
-    atFurthest[0];
-  const alike = atFurthest.filter(({ exit }) => exit === latest.exit);
-  const blocker = alike.find((each) => listValues(each) === listValues(latest))!;
-  const total = alike.length > 1 ? words`, and in ${alike.length} calls in all` : [];
-  return factAt(blocker.report, describeDecision(blocker), total);
+  const candidates = atFurthest.some(isStop) ? atFurthest.filter(isStop) : atFurthest;
+  const latest = candidates.findLast(({ report }) => stepOf(report) <= shownStepCount) ??
+    candidates[0];
+  const values = listValues(latest);
+  const blocker = candidates.find((each) => listValues(each) === values)!;
+  const others = atFurthest.filter(({ exit }) => exit === blocker.exit).length - 1;
+  const total = others > 0 ? [`, as in ${formatCount(others, "other call")}`] : [];
+  return { blocker, fact: factAt(blocker.report, describeDecision(blocker), total) };
+}
+
+/** Returns whether a node got an input, and then sent nothing, and set no timer after the decision. */
+export function isStop({ report: { order, frame: { turn } } }: Blocker): boolean {
+  return turn.input.kind !== "start" &&
+    !turn.requests.some(({ kind, call }) =>
+      call && (kind === "send" || kind === "reply" || (kind === "setTimer" && call.order > order))
+    );
 }
 
 /** Finds out why the code after a statement did not run. */
@@ -68,15 +82,18 @@ function findDecider(code: Code): Code | undefined {
 
 function listValues({ report }: Blocker): string {
   const values = listDeciding(report).flatMap((test) => [test, ...listOperands(test)]);
-  return [report.frame.turn.node, ...values.map(({ value }) => value.object ?? value.brief)].join();
+  return [
+    report.frame.turn.node,
+    ...values.map(({ value }) => value.object === undefined && value.brief),
+  ].join();
 }
 
 function describeDecision({ report: { kind, code }, exit }: Blocker): Sentence {
   const keyword = { code: /^raise\b/.test(exit?.text ?? "") ? "raise" : exit?.name ?? "" };
   if (kind !== "value") {
-    return exit ? words`ran a ${keyword} first` : ["was the closest line that ran"];
+    return exit ? words`ran an early ${keyword}` : ["was the closest line that ran"];
   }
-  if (exit !== undefined) return words`led to a ${keyword} first`;
+  if (exit !== undefined) return words`led to an early ${keyword}`;
   const isEmpty = code.role === "subject" && code.parent?.kind === "loop";
   return [isEmpty ? "had nothing to loop over" : "decided against it"];
 }

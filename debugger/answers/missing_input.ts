@@ -1,24 +1,39 @@
 /** Explains why the message or timer that leads to a line did not come. */
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
+import type { NodeId } from "@/engine/types.ts";
 import { describePayload } from "@/engine/world/notation.ts";
 import { nameMessageType } from "@/explanations/format_trace_data.ts";
 import { countTimes, mentionStep, type Sentence, words } from "@/explanations/sentence.ts";
-import { findChild, findFunction } from "../recording/code_tree.ts";
+import { type Code, findChild, findFunction } from "../recording/code_tree.ts";
 import type { Request, Turn } from "../recording/recording.ts";
-import { admits, findConstant, findInputKind, listTestedLabels, namesLabel } from "./dispatch.ts";
+import {
+  admits,
+  findConstant,
+  findInputKind,
+  findMadeLabel,
+  listTestedLabels,
+  namesLabel,
+} from "./dispatch.ts";
 import { describeSteps, type Fact, factAt, mentionString, nameAnyOf, shorten } from "./fact.ts";
-import type { History } from "./history.ts";
+import type { History, Scope } from "./history.ts";
 import { describeCall, listContextCalls, listSenders, type Target, toTargets } from "./targets.ts";
 
 /** Maximum number of labels that a sentence names. */
 const LABELS_MAX = 4;
 
+/**
+ * - "stop": a node did nothing more after a test, or what it waits for does not exist.
+ * - "turn": after a test, a node did something else. That is often the normal way.
+ * - "ran": the line ran, though not as it was needed.
+ */
+export type Ending = "stop" | "turn" | "ran";
+
 /** One step of a chain: facts, and the code to ask about next. */
 export interface Reason {
   readonly facts: readonly Fact[];
   readonly next: readonly Target[];
-  /** True if the facts say little about the program, such as that no client called it. */
-  readonly isWeak?: boolean;
+  /** For the end of a chain: how much it says about the program. Absent if nothing. */
+  readonly ending?: Ending;
 }
 
 /** Returns the name of a turn's timer, or the type of its message as the program writes it. */
@@ -42,21 +57,30 @@ export function explainMissingInput(history: History, target: Target): Reason | 
 }
 
 /** Returns the labels that a handler tests for, and those that the program can send or set. */
-function listLabels(history: History, { code }: Target): string[] {
+function listLabels(history: History, { code, scope }: Target): string[] {
   const { tree, messages } = history.recording;
   const handler = findFunction(code);
   const isTimer = findInputKind(handler) === "fire";
   const seen = isTimer
-    ? history.requests.filter(({ kind, call }) => kind === "setTimer" && call)
+    ? history.requests.filter(({ kind, call, turn }) =>
+      kind === "setTimer" && call && scope.nodes.includes(turn.node)
+    )
       .map(({ name }) => String(name))
-    : messages.map(({ payload }) => findMessageLabel(payload));
+    : messages.filter(({ to }) => scope.nodes.includes(to)).map(({ payload }) =>
+      findMessageLabel(payload)
+    );
   const labels = [...new Set(seen)];
   const tested = tree.filter((each) => findFunction(each) === handler)
     .flatMap((each) => listTestedLabels(each, tree));
+  const isOwn = (each: Code) => history.selectNodes(each, scope.nodes).length > 0;
+  const isOthers = (each: Code) => history.selectNodes(each, listPeers(history, scope)).length > 0;
   const made = isTimer
-    ? listContextCalls(history, "setTimer").map((call) => findChild(call, "argument"))
-    : tree.filter(({ key }) => key === "type");
-  for (const constant of [...tested, ...made.flatMap((each) => findConstant(each, tree) ?? [])]) {
+    ? listContextCalls(history, "setTimer").filter(isOwn)
+      .map((call) => findConstant(findChild(call, "argument"), tree))
+    : tree.filter((each) => each.kind === "record" && isOthers(each)).map((each) =>
+      findMadeLabel(each, tree)
+    );
+  for (const constant of [...tested, ...made.filter((each) => each !== undefined)]) {
     if (!labels.some((label) => namesLabel(constant, label))) labels.push(constant.name ?? "");
   }
   return labels.filter((label) => label !== "");
@@ -67,7 +91,7 @@ function explainMessage(history: History, { scope }: Target, types: string[]): R
   const names = listAlternatives(types.map((type) => [{ code: shorten(type) }]));
   const steps = describeSteps(scope, recording);
   const absence = words`No message${names} reached ${nameAnyOf(scope.nodes)} ${steps}.`;
-  const senders = recording.nodes.filter((node) => scope.nodes.some((other) => other !== node));
+  const senders = listPeers(history, scope);
   const last = recording.messages.findLast(({ to, payload, sentStep }) =>
     scope.nodes.includes(to) && sentStep <= scope.to &&
     (types.length === 0 || types.includes(findMessageLabel(payload)))
@@ -79,7 +103,8 @@ function explainMessage(history: History, { scope }: Target, types: string[]): R
     )?.call;
   if (!last || !call) {
     const next = listSenders(history, types, { ...scope, nodes: senders });
-    return { facts: [{ sentence: absence }], next, isWeak: senders.length === 0 };
+    const isUnsent = senders.length > 0 && next.length === 0;
+    return { facts: [{ sentence: absence }], next, ...isUnsent && { ending: "turn" } };
   }
   const fate = last.dropStep === undefined
     ? [", but it had not arrived by then"]
@@ -107,7 +132,8 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
     const next = toTargets(history, setters, { ...scope, from: 0 }, describeCall);
     const never = words`No timer${timers} was set on ${nameAnyOf(scope.nodes)}`;
     const steps = describeSteps({ ...scope, from: 0 }, recording);
-    return { facts: names.length > 0 ? [{ sentence: words`${never} ${steps}.` }] : facts, next };
+    if (names.length > 0) facts[0] = { sentence: words`${never} ${steps}.` };
+    return { facts, next, ...next.length === 0 && { ending: "stop" } };
   }
   const later = { ...scope, nodes: [set.turn.node], from: set.turn.step };
   const end = findEndOfTimer(set, history.listTurns(later));
@@ -117,7 +143,9 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
     ? words`, and ${countTimes(count - 1)} before`
     : [];
   facts.push(factAt(set.call!, words`set the timer ${mentionString(set.name)}`, addition));
-  if (end === undefined) return { facts, next: [] };
+  if (end === undefined) {
+    return { facts, next: [], ending: scope.from < scope.to ? "turn" : undefined };
+  }
   const next = toTargets(history, setters, { ...later, from: set.turn.step + 1 }, describeCall);
   return { facts: [...facts, end], next };
 }
@@ -137,6 +165,11 @@ function findEndOfTimer(set: Request, turns: readonly Turn[]): Fact | undefined 
       .find(({ kind, name, effect }) => kind === "clearTimer" && name === set.name && effect);
     if (clearing?.call) return factAt(clearing.call, ["cleared that timer"]);
   }
+}
+
+/** Returns the nodes that run the program, and can send to another node of a scope. */
+function listPeers({ recording }: History, { nodes }: Scope): NodeId[] {
+  return recording.nodes.filter((node) => nodes.some((other) => other !== node));
 }
 
 function findMessageLabel(message: unknown): string {

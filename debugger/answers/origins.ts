@@ -1,6 +1,6 @@
 /** Follows a value beyond its handler: to the sender of a message, a timer's setter, or the disk. */
 import { encode } from "@/engine/world/encode.ts";
-import { mentionStep, words } from "@/explanations/sentence.ts";
+import { mentionStep, type Sentence, words } from "@/explanations/sentence.ts";
 import { listArguments } from "../recording/operands.ts";
 import type { Report, Request, Turn } from "../recording/recording.ts";
 import { findInputKind } from "./dispatch.ts";
@@ -20,9 +20,7 @@ export function findOriginOfInput(history: History, parameter: Report): Origin {
   const { input, node, sentStep = 0 } = turn;
   const isHandler = findInputKind(code) === input.kind;
   const set = isHandler ? findTimerSetter(history, turn) : undefined;
-  if (set?.call) {
-    return { facts: [factAt(set.call, words`set the timer ${mentionString(set.name)}`)] };
-  }
+  if (set !== undefined) return { facts: [set] };
   if (isHandler && input.kind === "deliver") {
     const send = history.listTurns({ nodes: [input.from], from: sentStep, to: sentStep })
       .flatMap(({ requests }) => requests).find(({ effect }) =>
@@ -43,15 +41,14 @@ export function findOriginOfInput(history: History, parameter: Report): Origin {
   return { facts: [fact, factAt(result, deed)], original: result };
 }
 
-/** Returns the request that set the timer of a turn. */
-export function findTimerSetter(
-  history: History,
-  { input, node, step }: Turn,
-): Request | undefined {
-  return history.requests.findLast(({ effect, turn }) =>
-    effect?.kind === "setTimer" && input.kind === "fire" && effect.name === input.timer &&
-    turn.node === node && turn.step < step
-  );
+/** Names the line that set the timer of a turn. */
+export function findTimerSetter(history: History, { input, node, step }: Turn): Fact | undefined {
+  if (input.kind !== "fire") return undefined;
+  const call = history.requests.findLast(({ effect, turn }) =>
+    effect?.kind === "setTimer" && effect.name === input.timer && turn.node === node &&
+    turn.step < step
+  )?.call;
+  return call && factAt(call, words`set the timer ${mentionString(input.timer)}`);
 }
 
 /** Explains the result of a call of `load`. Returns undefined for any other call. */
@@ -59,7 +56,7 @@ export function findOriginOnDisk(history: History, call: Report): Origin | undef
   const { turn } = call.frame;
   const load = turn.requests.find((request) => request.call === call && request.kind === "load");
   if (load === undefined || call.code.name !== "load") return undefined;
-  const key = [{ code: listArguments(call)[0]?.value.brief ?? "" }];
+  const key = mentionKey(call);
   const earlier = history.requests.slice(0, history.requests.indexOf(load))
     .filter((request) => request.turn.node === turn.node);
   const writes = earlier.filter(({ kind, name }) =>
@@ -79,7 +76,19 @@ export function findOriginOnDisk(history: History, call: Report): Origin | undef
   }
   const state = kept === undefined ? "had nothing" : "had data from the test";
   facts.push({ turn, sentence: words`The disk ${state} under ${key} ${describeTurn(turn)}.` });
+  // A key that is saved and never loaded is worth seeing beside one that is loaded and never saved.
+  const isLoaded = (name: unknown) =>
+    history.requests.some((each) => each.kind === "load" && each.name === name);
+  const other = earlier.findLast(({ kind, name, effect, call }) =>
+    kind === "save" && effect && call && !isLoaded(name)
+  )?.call;
+  if (other !== undefined) facts.push(factAt(other, words`stored ${mentionKey(other)}`));
   return { facts };
+}
+
+/** Quotes a key as the program has passed it. The exercise may add a prefix on the disk. */
+function mentionKey(call: Report): Sentence {
+  return [{ code: listArguments(call)[0]?.value.brief ?? "" }];
 }
 
 /** Returns the crash, before a turn, that kept a write from reaching the disk. */

@@ -10,6 +10,7 @@ import {
   isSameName,
   isSelf,
 } from "../recording/code_tree.ts";
+import type { Report } from "../recording/recording.ts";
 import { findMadeLabel, namesLabel } from "./dispatch.ts";
 import { mentionFunction, shorten } from "./fact.ts";
 import type { History, Scope } from "./history.ts";
@@ -79,4 +80,10 @@ export function listSenders(history: History, types: readonly string[], scope: S
 
 export function describeCall(call: Code): Sentence {
   return words`calls ${mentionFunction(call)}`;
+}
+
+/** Returns each time that a target ran, with its value if it has one. */
+export function listRuns(history: History, { code, scope }: Target): readonly Report[] {
+  const runs = history.listRuns(code, scope);
+  return runs.length > 0 ? runs : history.listRuns(findSkippable(code), scope);
 }

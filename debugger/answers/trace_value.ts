@@ -8,13 +8,23 @@ import {
   listOperands,
   readField,
 } from "../recording/operands.ts";
-import { findReport, type Frame, isSameValue, type Report } from "../recording/recording.ts";
+import {
+  findReport,
+  type Frame,
+  isRestart,
+  isSameValue,
+  type Report,
+} from "../recording/recording.ts";
 import { type Fact, factAt, mentionCode, mentionFunction } from "./fact.ts";
 import type { History } from "./history.ts";
 import { findOriginOfInput, findOriginOnDisk, type Origin } from "./origins.ts";
+import type { StoredValue } from "./writers.ts";
 
 /** Maximum number of values that one question follows. */
 const VISITS_MAX = 200;
+
+/** Methods whose result says more about their collection than about their argument. */
+const LOOKUPS = ["get", "has", "includes"];
 
 /** A part of an object whose origin is sought: the keys that lead to it, and where it was read. */
 interface Part {
@@ -25,8 +35,8 @@ interface Part {
 /** Collects the facts about one value. Each write that it names had the value that was read. */
 export class ValueTracer {
   readonly facts: Fact[] = [];
-  /** The fields that were read on the way, each with the write or change that it got its value from. */
-  readonly fields: { readonly read: Report; readonly write: Report }[] = [];
+  /** The variables, fields and keys that were read on the way. */
+  readonly stored: StoredValue[] = [];
   readonly #history: History;
   #visitCount = 0;
 
@@ -44,23 +54,32 @@ export class ValueTracer {
       if (call?.code.kind === "call") listArguments(call).forEach((each) => this.trace(each));
       return this.trace(findReport(code, report));
     }
-    if (this.#traceResult(report) || this.#follow(findOriginOnDisk(this.#history, report))) return;
+    if (this.#traceResult(report)) return;
+    if (this.#follow(findOriginOnDisk(this.#history, report))) {
+      return void this.stored.push({ read: report, write: report });
+    }
     if (code.kind === "name") return this.#traceVariable(report);
     if (code.kind === "field") return this.#traceField(report);
     const operands = code.kind === "logic" ? listDeciding(report) : listOperands(report);
-    for (const operand of operands) this.trace(operand);
+    const isLookup = code.kind === "call" && LOOKUPS.includes(code.name ?? "");
+    for (const operand of isLookup ? operands.slice(0, 1) : operands) this.trace(operand);
   }
 
   /** Names the `return` of the program's function that gave a call its value. */
   #traceResult({ callee, value }: Report): boolean {
-    if (callee?.code?.name === undefined) return false;
-    const result = callee.reports.findLast(({ code }) => code.parent?.kind === "exit");
-    if (result === undefined || !isSameValue(result.value, value)) return false;
-    this.facts.push(factAt(result, words`returned from ${mentionFunction(callee.code)}`));
-    return true;
+    const result = callee?.reports.findLast(({ code }) => code.parent?.kind === "exit");
+    if (callee?.code === undefined || result === undefined) return false;
+    const isCallback = callee.code.role === "argument";
+    if (!isCallback && !isSameValue(result.value, value)) return false;
+    const deed = isCallback
+      ? ["gave its last result"]
+      : words`returned from ${mentionFunction(callee.code)}`;
+    this.facts.push(factAt(result, deed));
+    this.trace(result);
+    return !isCallback;
   }
 
-  #traceVariable(read: Report): void {
+  #traceVariable(read: Report, { goesOn } = { goesOn: true }): void {
     const declaration = this.#history.recording.tree[read.code.variable ?? -1];
     if (declaration === undefined || this.#traceChange(read)) return;
     const owner = findFunction(declaration);
@@ -68,7 +87,13 @@ export class ValueTracer {
     const write = this.#history.listWrites(read).findLast(({ frame }) =>
       call ? listCallers(frame).includes(call) : frame.turn.node === read.frame.turn.node
     );
-    if (write !== undefined && isSameValue(write.value, read.value)) return this.#addWrite(write);
+    if (write !== undefined && isSameValue(write.value, read.value)) {
+      this.stored.push({ read, write });
+      const isCopy = write.code.role === "parameter" || write.code.path?.length;
+      if (!isCopy) this.facts.push(describeWrite(write));
+      if (goesOn) this.#traceWrite(write);
+      return;
+    }
     if (owner !== undefined || declaration.role !== "target") return;
     const sentence = words`defines ${mentionCode(declaration)} at the top level.`;
     this.facts.push({ code: declaration, sentence });
@@ -81,14 +106,23 @@ export class ValueTracer {
     if (object?.value.object !== undefined && key !== undefined) {
       this.#tracePart(object, { path: [key], read });
     }
-    if (this.facts.length === count) listOperands(read).forEach((each) => this.trace(each));
+    if (this.facts.length === count) this.#traceWhole(listOperands(read)[0], read);
+  }
+
+  /** Follows an object in place of a part that no line has written, such as a list's length. */
+  #traceWhole(object: Report | undefined, read: Report): void {
+    this.trace(object);
+    if (object !== undefined) {
+      this.stored.push({ read, write: this.#history.findFirstSight(object) });
+    }
   }
 
   /** Names the last change of a collection or other object, if it had one. */
   #traceChange(read: Report): boolean {
     const change = this.#history.listChanges(read).at(-1);
-    if (change !== undefined) this.#addFieldWrite(change, read);
-    return change !== undefined;
+    if (change === undefined || !["name", "field"].includes(change.code.kind)) return false;
+    this.#addFieldWrite(change, read);
+    return true;
   }
 
   /** Finds the line that put a part into an object, as the object was at a moment. */
@@ -115,7 +149,9 @@ export class ValueTracer {
     if (rest.length > 0) return this.#tracePart(field, { path: rest, read }, moment);
     if (!mayBeCopy(field, read)) return;
     this.facts.push(factAt(field, words`filled in ${{ code: key }}`));
-    this.fields.push({ read, write: field });
+    this.stored.push({ read, write: field });
+    if (field.code.kind === "name") this.#traceVariable(field, { goesOn: false });
+    else if (isRestart(field)) this.trace(object);
   }
 
   /** Goes on from a write to what was written, or to a part of that. */
@@ -131,7 +167,7 @@ export class ValueTracer {
     const count = this.facts.length;
     if (source && !isItem && part.path.length > 0) this.#tracePart(source, part);
     if (this.facts.length > count) return;
-    if (argument !== undefined) {
+    if (argument !== undefined && !["name", "field"].includes(argument.code.kind)) {
       this.facts.push(factAt(argument, words`passed it to ${mentionFunction(frame.code!)}`));
     }
     this.trace(source ?? findCollection(frame));
@@ -150,16 +186,11 @@ export class ValueTracer {
     if (previous !== undefined) this.facts.push(describeWrite(previous));
   }
 
-  #addWrite(write: Report): void {
-    if (write.code.role !== "parameter") this.facts.push(describeWrite(write));
-    this.#traceWrite(write);
-  }
-
   #addFieldWrite(write: Report, read: Report): void {
     this.facts.push(describeWrite(write));
-    this.fields.push({ read, write });
+    this.stored.push({ read, write });
     // After a restart, the question is what the disk had.
-    if (write.frame.turn.input.kind === "start" && write.frame.turn.step > 0) this.trace(write);
+    if (isRestart(write)) this.trace(write);
   }
 
   #follow(origin: Origin | undefined, part?: Part): boolean {
@@ -169,7 +200,7 @@ export class ValueTracer {
   }
 }
 
-export function describeWrite(write: Report): Fact {
+function describeWrite(write: Report): Fact {
   return factAt(
     write,
     words`${write.kind === "write" ? "set" : "changed"} ${mentionCode(write.code)}`,

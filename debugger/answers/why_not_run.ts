@@ -4,7 +4,14 @@
  * the Whyline (Ko and Myers, ICSE 2008).
  */
 import { countTimes, type Sentence, words } from "@/explanations/sentence.ts";
-import { type Code, findFunction, findSkippable, isConstructor } from "../recording/code_tree.ts";
+import {
+  type Code,
+  findFunction,
+  findReceiver,
+  findSkippable,
+  isConstructor,
+  isInside,
+} from "../recording/code_tree.ts";
 import { listDeciding } from "../recording/operands.ts";
 import { type Report, stepOf } from "../recording/recording.ts";
 import { admits, findInputKind, isDispatch } from "./dispatch.ts";
@@ -14,21 +21,19 @@ import {
   factAt,
   type Findings,
   mentionFunction,
-  mentionString,
   nameAnyOf,
 } from "./fact.ts";
-import { type Blocker, describeBlockers, findBlocker } from "./find_blocker.ts";
+import { type Blocker, chooseBlocker, findBlocker, isStop } from "./find_blocker.ts";
 import type { History, Scope } from "./history.ts";
-import { explainMissingInput, findLabel, type Reason } from "./missing_input.ts";
+import { type Ending, explainMissingInput, findLabel, type Reason } from "./missing_input.ts";
 import { findTimerSetter } from "./origins.ts";
-import { describeCall, listCalls, type Target, toTargets } from "./targets.ts";
+import { describeCall, listCalls, listRuns, type Target, toTargets } from "./targets.ts";
 
 /** Maximum number of targets that one question looks at. */
 const TARGETS_MAX = 100;
 
 export interface Chain extends Omit<Findings, "title"> {
-  /** False if no chain ends on a fact about the program. */
-  readonly isConclusive: boolean;
+  readonly ending?: Ending;
 }
 
 /** A target with its reason, and the way that led to it. */
@@ -37,8 +42,12 @@ interface Branch extends Reason {
   readonly previous?: Branch;
 }
 
-/** Returns the shortest chain from one of the targets. The other branches become follow-ups. */
-export function findChain(history: History, targets: readonly Target[]): Chain {
+/**
+ * Returns the shortest chain from one of the targets to a stop. The other branches become follow-ups.
+ *
+ * @param known code in a test that the reader has come from. No chain ends on that test.
+ */
+export function findChain(history: History, targets: readonly Target[], known?: Code): Chain {
   const branches: Branch[] = [];
   const asked = new Set<string>();
   const ask = (target: Target, previous?: Branch) => {
@@ -50,8 +59,9 @@ export function findChain(history: History, targets: readonly Target[]): Chain {
   for (const target of targets) ask(target);
   // The list grows during the loop, so the search is breadth first.
   for (const branch of branches) for (const target of branch.next) ask(target, branch);
-  const end = branches.find(({ next, isWeak }) => next.length === 0 && !isWeak);
-  const way = listWayTo(end ?? branches.findLast(({ facts }) => facts.length > 1) ?? branches[0]);
+  const isKnown = ({ shown }: Fact) => known && shown && isInside(known, shown.code);
+  const end = chooseEnd(branches.filter(({ facts }) => !facts.some(isKnown)));
+  const way = listWayTo(end);
   const facts = way.flatMap(({ facts }) => facts);
   const others = branches.filter((branch) =>
     !way.some(({ target }) => target.code === branch.target.code) &&
@@ -61,7 +71,7 @@ export function findChain(history: History, targets: readonly Target[]): Chain {
     facts,
     focus: way.at(-1)?.facts.find(({ shown }) => shown) ?? facts.findLast(({ turn }) => turn),
     followUps: offerTargets(history, others.map(({ target }) => target)),
-    isConclusive: end !== undefined,
+    ending: end?.ending,
   };
 }
 
@@ -76,19 +86,22 @@ export function offerTargets(history: History, targets: readonly Target[]): Chai
   });
 }
 
-/** Returns each time that a target ran, with its value if it has one. */
-export function listRuns(history: History, { code, scope }: Target): readonly Report[] {
-  const runs = history.listRuns(code, scope);
-  return runs.length > 0 ? runs : history.listRuns(findSkippable(code), scope);
-}
-
 /** Says that a target did run. */
 export function describeRuns(history: History, target: Target, runs: readonly Report[]): Fact {
   const run = runs.findLast((each) => stepOf(each) <= history.shownStepCount) ?? runs[0];
   const steps = describeSteps(target.scope, history.recording);
   const count = runs.filter(({ frame }) => frame.turn.node === run.frame.turn.node).length;
-  const total = count > 1 ? words`, and ${countTimes(count)} in all ${steps}` : [];
+  const total = count > 1 ? words`. It ran there ${countTimes(count)} ${steps}` : [];
   return factAt(run, target.purpose ? words`${target.purpose}, and ran` : ["ran"], total);
+}
+
+/** Returns the nearest end of the most telling kind. If all chains go in circles, cuts one short. */
+function chooseEnd(branches: readonly Branch[]): Branch | undefined {
+  const ends = branches.filter(({ ending }) => ending !== undefined);
+  return ends.find(({ ending }) => ending === "stop") ??
+    ends.find(({ facts }) => facts.at(-1)?.turn?.input.kind === "deliver") ?? ends[0] ??
+    branches.find(({ previous }) => previous?.facts.some(({ turn }) => turn)) ??
+    branches.filter(({ facts }) => facts.length > 1).slice(0, 2).at(-1) ?? branches[0];
 }
 
 function listWayTo(branch: Branch | undefined): Branch[] {
@@ -97,7 +110,9 @@ function listWayTo(branch: Branch | undefined): Branch[] {
 
 function explainTarget(history: History, target: Target, previousScope?: Scope): Reason {
   const runs = listRuns(history, target);
-  if (runs.length > 0) return { facts: [describeRuns(history, target, runs)], next: [] };
+  if (runs.length > 0) {
+    return { facts: [describeRuns(history, target, runs)], next: [], ending: "ran" };
+  }
   const { code, scope, purpose } = target;
   const skipped = findSkippable(code);
   const isPartOfLine = skipped.parent?.line === code.line;
@@ -109,7 +124,7 @@ function explainTarget(history: History, target: Target, previousScope?: Scope):
     : words`on ${nameAnyOf(scope.nodes)} ${describeSteps(scope, history.recording)}`;
   const fact = { code, sentence: words`${subject}did not run ${where}.` };
   const owner = findFunction(skipped);
-  if (owner === undefined) return { facts: [fact], next: [], isWeak: true };
+  if (owner === undefined) return { facts: [fact], next: [] };
   const reason = explainInFunction(history, { ...target, code: skipped }, owner);
   return { ...reason, facts: [fact, ...reason.facts] };
 }
@@ -119,17 +134,23 @@ function explainInFunction(history: History, target: Target, owner: Code): Reaso
   const blockers = history.listRuns(owner, target.scope)
     .map(({ frame }) => findBlocker(target.code, frame));
   const relevant = blockers.filter((blocker) => !isForOtherInput(history, blocker, target));
-  if (relevant.length > 0) return { facts: [describeBlockers(relevant, shownStepCount)], next: [] };
+  if (relevant.length > 0) return endAt(relevant, shownStepCount);
   const missing = findInputKind(owner) && explainMissingInput(history, target);
   if (blockers.length === 0) return missing ?? explainMissingCall(history, target, owner);
   if (missing !== undefined && missing.next.length > 0) return missing;
+
+  if (missing !== undefined && missing.facts.length > 1) return missing;
   // Nothing in the program provides the input, so show what came instead.
-  const instead = describeBlockers(blockers, shownStepCount);
-  if (missing === undefined) return { facts: [instead], next: [] };
-  if (missing.facts.length > 1) return missing;
-  const set = findTimerSetter(history, instead.turn!);
-  const setter = set?.call && factAt(set.call, words`set the timer ${mentionString(set.name)}`);
-  return { ...missing, facts: [...missing.facts, instead, ...setter ? [setter] : []] };
+  const ignored = blockers.filter(isStop);
+  const instead = endAt(ignored.length > 0 ? ignored : blockers, shownStepCount);
+  const set = findTimerSetter(history, instead.facts[0].turn!);
+  const facts = [...missing?.facts ?? [], ...instead.facts, ...set ? [set] : []];
+  return { ...instead, facts, ending: missing?.ending ?? instead.ending };
+}
+
+function endAt(blockers: readonly Blocker[], shownStepCount: number): Reason {
+  const { blocker, fact } = chooseBlocker(blockers, shownStepCount);
+  return { facts: [fact], next: [], ending: isStop(blocker) ? "stop" : "turn" };
 }
 
 /** Returns whether a handler was busy with a message or timer that cannot lead to the target. */
@@ -142,12 +163,7 @@ function isForOtherInput(history: History, { report }: Blocker, target: Target):
 }
 
 function explainMissingCall(history: History, { scope }: Target, owner: Code): Reason {
-  if (owner.name === undefined) {
-    return {
-      facts: [],
-      next: toTargets(history, [owner.parent ?? owner], scope, () => ["contains it"]),
-    };
-  }
+  if (owner.name === undefined) return explainCallback(history, scope, owner);
   const next = toTargets(history, listCalls(history, owner), scope, describeCall);
   if (next.length > 0) return { facts: [], next };
   const isEntry = isConstructor(owner) || /^on_?(start|command|message|timer)$/i.test(owner.name) ||
@@ -157,5 +173,17 @@ function explainMissingCall(history: History, { scope }: Target, owner: Code): R
   );
   const ending = isEntry || isMentioned ? "was not called then" : "no line of the program names";
   const sentence = words`begins ${mentionFunction(owner)}, which ${ending}.`;
-  return { facts: [{ code: owner, sentence }], next, isWeak: isEntry };
+  return { facts: [{ code: owner, sentence }], next, ...!isEntry && { ending: "stop" } };
+}
+
+/** Explains why a function without a name, such as that in `list.forEach(…)`, was not called. */
+function explainCallback(history: History, scope: Scope, callback: Code): Reason {
+  const outer = findFunction(callback);
+  if (outer === undefined) return { facts: [], next: [] };
+  const code = findReceiver(callback.parent!) ?? callback.parent!;
+  const [run] = listRuns(history, { code, scope });
+  if (run === undefined) {
+    return explainInFunction(history, { code: findSkippable(code), scope }, outer);
+  }
+  return { facts: [factAt(run, ["ran without calling that function"])], next: [], ending: "stop" };
 }

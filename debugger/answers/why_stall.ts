@@ -1,16 +1,24 @@
 /** Turns what a check waited for into the first question about its run. */
 import type { AwaitedCall } from "@/engine/types.ts";
 import { words } from "@/explanations/sentence.ts";
+import { hasNote } from "../notes/list_notes.ts";
 import { type Code, findFunction, isInside, isSameName } from "../recording/code_tree.ts";
-import { stepOf } from "../recording/recording.ts";
-import { type Findings, mentionFunction } from "./fact.ts";
+import { type Report, stepOf } from "../recording/recording.ts";
+import { describeSteps, type Fact, factAt, type Findings, mentionFunction } from "./fact.ts";
 import type { History, Scope } from "./history.ts";
-import { describeCall, listContextCalls, listSenders, type Target, toTargets } from "./targets.ts";
-import { describeRuns, findChain, listRuns } from "./why_not_run.ts";
+import {
+  describeCall,
+  listContextCalls,
+  listRuns,
+  listSenders,
+  type Target,
+  toTargets,
+} from "./targets.ts";
+import { type Chain, describeRuns, findChain } from "./why_not_run.ts";
 
 /** @param lastStep the last step in which the call would have counted. */
 export function explainStall(history: History, awaited: AwaitedCall, lastStep: number): Findings {
-  const { what, nodes, sinceStep, name, messageType } = awaited;
+  const { what, nodes, sinceStep } = awaited;
   const title = nodes.length === 1
     ? words`Why did ${nodes[0]} not ${what}?`
     : words`Why did ${nodes.length === 0 ? "no node" : `none of ${nodes.join(", ")}`} ${what}?`;
@@ -19,27 +27,79 @@ export function explainStall(history: History, awaited: AwaitedCall, lastStep: n
     from: sinceStep,
     to: Math.min(lastStep, history.recording.lastStep),
   };
+  const chain = explainAwaited(history, awaited, scope);
+  const last = findLastProgress(history, scope);
+  const isNews = last !== undefined &&
+    !chain.facts.some(({ code, turn }) => turn && code?.line === last.code?.line);
+  const facts = isNews ? [...chain.facts, last] : chain.facts;
+  const focus = chain.ending && chain.focus?.shown
+    ? chain.focus
+    : facts.findLast(({ turn }) => turn);
+  return { title, facts, focus, followUps: chain.followUps };
+}
+
+function explainAwaited(history: History, awaited: AwaitedCall, scope: Scope): Chain {
+  const { name, messageType } = awaited;
   const all = listTargets(history, awaited, scope);
   if (all.length === 0) {
     const deed = messageType
       ? words`sends ${{ code: messageType }}`
       : words`calls ${{ code: `${name}()` }}`;
-    return { title, facts: [{ sentence: words`No line was found that ${deed}.` }], followUps: [] };
+    return { facts: [{ sentence: words`No line was found that ${deed}.` }], followUps: [] };
   }
   const fitting = all.filter(({ code }) => !contradicts(history, code, awaited));
   const targets = fitting.length > 0 ? fitting : all;
   const [latest] = targets.map((target) => ({ target, runs: listRuns(history, target) }))
     .filter(({ runs }) => runs.length > 0)
     .sort((one, other) => other.runs.at(-1)!.order - one.runs.at(-1)!.order);
-  if (latest === undefined) return { title, ...findChain(history, targets) };
+  if (latest === undefined) return findChain(history, targets);
   // The call was made, but not as the check needed it. If it then stopped, ask about the time after.
   const from = stepOf(latest.runs.at(-1)!) + 1;
-  const hasStopped = scope.to - from >= from - scope.from - 2 && from <= scope.to;
   const ran = describeRuns(history, latest.target, latest.runs);
-  if (!hasStopped) return { title, facts: [ran], followUps: [] };
+  const flag = ran.shown && findWrongFlag(ran.shown, awaited);
+  if (flag !== undefined) {
+    const focus = factAt(flag, words`filled in ${{ code: flag.code.key! }}`);
+    return { facts: [ran, focus], focus, followUps: [], ending: "ran" };
+  }
+  const hasStopped = from <= scope.to &&
+    (latest.runs.length <= 3 || scope.to - from > from - scope.from);
+  if (!hasStopped) return { facts: [ran], focus: ran, followUps: [], ending: "ran" };
   const later = targets.map((target) => ({ ...target, scope: { ...target.scope, from } }));
   const chain = findChain(history, later);
-  return { title, ...chain, facts: [ran, ...chain.facts] };
+  return { ...chain, facts: [ran, ...chain.facts] };
+}
+
+function findWrongFlag({ frame }: Report, { flags = {} }: AwaitedCall): Report | undefined {
+  return frame.turn.reports.findLast(({ code, value }) =>
+    Object.entries(flags).some(([flag, needed]) =>
+      isSameName(code.key, flag) && typeof needed === "boolean" &&
+      isSameName(value.brief, String(!needed))
+    )
+  );
+}
+
+/**
+ * Returns where a run got furthest: the end of the last turn that ran a new line. Missing code leaves
+ * no test to point at, but it often belongs there.
+ */
+function findLastProgress(history: History, scope: Scope): Fact | undefined {
+  const seen = new Set<Code>();
+  let last: Report | undefined;
+  for (const { reports } of history.listTurns({ ...scope, nodes: history.recording.nodes })) {
+    const lines = reports.filter(({ kind }) => kind === "statement" || kind === "enter");
+    if (lines.some(({ code }) => !seen.has(code))) last = lines.at(-1);
+    for (const { code } of lines) seen.add(code);
+  }
+  if (last === undefined) return undefined;
+  const { code, frame } = last;
+  const rest = { ...scope, from: frame.turn.step + 1 };
+  const addition = rest.from > rest.to
+    ? []
+    : words`. No new line ran ${describeSteps(rest, history.recording)}`;
+  const shown = frame.reports.slice(last.place).findLast((each) =>
+    hasNote(each) && isInside(each.code, code)
+  );
+  return { ...factAt(last, ["was the last to run"], addition), shown };
 }
 
 function listTargets(history: History, { name, messageType }: AwaitedCall, scope: Scope): Target[] {
@@ -62,7 +122,8 @@ function listTargets(history: History, { name, messageType }: AwaitedCall, scope
 function contradicts(history: History, code: Code, { flags = {} }: AwaitedCall): boolean {
   return Object.entries(flags).some(([flag, value]) =>
     history.recording.tree.some((each) =>
-      isInside(each, code) && isSameName(each.key, flag) && isSameName(each.text, String(!value))
+      typeof value === "boolean" && isInside(each, code) && isSameName(each.key, flag) &&
+      isSameName(each.text, String(!value))
     )
   );
 }

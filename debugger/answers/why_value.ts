@@ -1,95 +1,77 @@
-/** Answers "Why this value?": where it came from, and which lines could have changed it since. */
-import { mentionStep, words } from "@/explanations/sentence.ts";
-import {
-  type Code,
-  findChild,
-  findFunction,
-  findReceiver,
-  isConstructor,
-} from "../recording/code_tree.ts";
-import { type Report, stepOf } from "../recording/recording.ts";
+/** Answers "Why this value?": where it came from, and why no other line has changed it. */
+import { words } from "@/explanations/sentence.ts";
+import { findChild, isInside } from "../recording/code_tree.ts";
+import type { Report } from "../recording/recording.ts";
 import { describeTurn, type Fact, factAt, type Findings, mentionCode } from "./fact.ts";
 import type { History } from "./history.ts";
-import { type Target, toTargets } from "./targets.ts";
+import type { Target } from "./targets.ts";
 import { ValueTracer } from "./trace_value.ts";
-import { findChain, listRuns, offerTargets } from "./why_not_run.ts";
+import { findChain, offerTargets } from "./why_not_run.ts";
+import { findWriteBeforeCrash, listWriters } from "./writers.ts";
 
-/** Methods that change a collection, in both languages. */
-const CHANGING_METHOD =
-  /^(push|pop|shift|unshift|splice|add|set|delete|clear|append|extend|remove|discard|update|popleft)$/;
+/** Maximum number of facts about a line that did not run. A longer chain is offered as a question. */
+const CHAIN_LENGTH_MAX = 6;
 
 export function explainValue(history: History, report: Report): Findings {
+  const { code, value, frame: { turn } } = report;
   const tracer = new ValueTracer(history);
   tracer.trace(report);
-  const { code, value, frame: { turn } } = report;
+  const hasOrigin = tracer.facts.length > 0;
+  const stored = hasOrigin ? tracer.stored : [{ read: report, write: report }];
+  const writers = stored.flatMap((each) => listWriters(history, each));
   const isComputed = report.kind === "value" && code.kind === "arithmetic";
   const facts = [
     ...isComputed ? [factAt(report, ["computed it"])] : [],
-    ...tracer.facts,
-    ...tracer.fields.flatMap(({ write }) => findWriteBeforeCrash(history, write) ?? []),
+    ...hasOrigin ? tracer.facts : explainConstant(report),
+    ...stored.flatMap(({ write }) => findWriteBeforeCrash(history, write) ?? []),
+    ...explainLikeliestWriter(history, writers, report),
   ];
-  const writers = tracer.fields.flatMap(({ read, write }) => listWriters(history, read, write));
-  const unused = writers.filter((writer) => listRuns(history, widen(writer)).length === 0);
-  const chain = findChain(history, unused);
-  if (chain.isConclusive) facts.push(...chain.facts);
-  if (facts.length === 0) {
-    facts.push(
-      factAt(report, ["had this value"], [". The recording shows no earlier line for it"]),
-    );
-  }
+  const others = writers.filter((writer) => !facts.some(({ code }) => code === writer.code));
   const subject = value.object === undefined
     ? words`was ${mentionCode(code)} ${{ code: value.brief }}`
     : words`did ${mentionCode(code)} have this value`;
-  return {
-    title: words`Why ${subject} ${describeTurn(turn)}?`,
-    facts,
-    followUps: offerTargets(
-      history,
-      writers.filter(({ code }) => !facts.some((f) => f.code === code)),
-    ),
+  const title = words`Why ${subject} ${describeTurn(turn)}?`;
+  return { title, facts, followUps: offerTargets(history, others) };
+}
+
+/** Returns the chain for one of the lines that could have changed a value, if one stands out. */
+function explainLikeliestWriter(
+  history: History,
+  writers: readonly Target[],
+  asked: Report,
+): readonly Fact[] {
+  const { tree, lastStep } = history.recording;
+  const idle = writers.filter(({ scope }) => scope.to === lastStep);
+  const setsTestedString = ({ code }: Target) => {
+    const { kind, name } = findChild(code.parent, "value") ?? {};
+    return name !== undefined &&
+      tree.some((each) =>
+        each.line === asked.code.line && each.kind === kind && each.name === name
+      );
   };
+  const groups = [
+    idle.filter(setsTestedString),
+    writers.filter(({ code }) => code.role === "object"),
+    idle.filter(({ scope }) => scope.from === 0),
+    idle,
+  ];
+  for (const group of groups) {
+    const { facts, ending } = findChain(history, group, asked.code);
+    if ((ending === "stop" || ending === "turn") && facts.length <= CHAIN_LENGTH_MAX) return facts;
+  }
+  return [];
 }
 
-function widen(target: Target): Target {
-  return { ...target, scope: { ...target.scope, from: 0 } };
-}
-
-/** Returns the lines that can change a field, for the time between its write and a read. */
-function listWriters(history: History, read: Report, write: Report): Target[] {
-  const { node, step } = read.frame.turn;
-  if (write.frame.turn.node !== node || stepOf(write) === step) return [];
-  const writers = listWritingCode(history, findFieldName(read.code))
-    .filter((code) => !isConstructor(findFunction(code)) && code !== write.code);
-  const scope = { nodes: [node], from: stepOf(write) + 1, to: step };
-  return toTargets(history, writers, scope, (code) => words`can change ${mentionCode(code)}`);
-}
-
-/** If a field was set during a restart, returns its last write before that. */
-function findWriteBeforeCrash(history: History, write: Report): Fact | undefined {
-  const { input, node, step } = write.frame.turn;
-  if (input.kind !== "start" || step === 0) return undefined;
-  const scope = { nodes: [node], from: 0, to: step - 1 };
-  const codes = new Set(listWritingCode(history, findFieldName(write.code)));
-  const turns = history.listTurns(scope);
-  const last = turns.filter(({ input }) => input.kind !== "start").flatMap(({ reports }) => reports)
-    .findLast(({ kind, code }) => kind !== "value" && codes.has(code));
-  const crash = last &&
-    turns.find(({ input, step }) => input.kind === "crash" && step >= stepOf(last));
-  if (last === undefined || crash === undefined) return undefined;
-  const addition = words`, before the crash at ${mentionStep(crash.step)}`;
-  return factAt(last, words`changed ${mentionCode(last.code)} in memory`, addition);
-}
-
-/** Returns the targets and collections that have the name of a field. */
-function listWritingCode(history: History, name: string | undefined): Code[] {
-  return history.recording.tree.flatMap((code) => {
-    const isChange = code.kind === "call" && CHANGING_METHOD.test(code.name ?? "");
-    const written = code.role === "target" ? code : isChange ? findReceiver(code) : undefined;
-    return written && name !== undefined && findFieldName(written) === name ? [written] : [];
-  });
-}
-
-/** Returns "next" for both `this.next` and `this.next[peer]`. */
-function findFieldName(code: Code | undefined): string | undefined {
-  return code?.kind === "field" ? code.name ?? findFieldName(findChild(code, "object")) : undefined;
+/** If no earlier line has a part in a value, the reason for it is the test that led to its line. */
+function explainConstant(report: Report): Fact[] {
+  const own = factAt(report, ["had this value"]);
+  let { frame, place } = report;
+  while (frame.caller !== undefined) {
+    const test = frame.reports.slice(0, place).findLast(({ kind, code }) =>
+      kind === "value" && code.role === "test" && !isInside(code, report.code)
+    );
+    if (test !== undefined) return [own, factAt(test, ["made the last test on the way"])];
+    [frame, place] = [frame.caller, frame.callerPlace];
+  }
+  return [own];
 }

@@ -18,7 +18,7 @@ export const NOTES_MAX = 400;
 /** Returns what the program did in the turns of one step and node. */
 export function describeStep(turns: readonly Turn[]): StepValues {
   const reports = turns.flatMap(({ reports }) => reports);
-  const noted = reports.filter((report) => chooseKind(report) !== undefined);
+  const noted = reports.filter(hasNote);
   const kept = new Set(thinOut(noted));
   const rounds = new Rounds();
   const notes = reports.flatMap((report) => {
@@ -39,6 +39,10 @@ export function createNote(report: Report, isAlone = false): Note {
   const remark = findRemark(report);
   const parts = joinTexts(spell(report, kind, isAlone));
   return { kind, id, site: code.id, line: code.line, within: [], parts, ...remark && { remark } };
+}
+
+export function hasNote(report: Report): boolean {
+  return chooseKind(report) !== undefined;
 }
 
 function spell(report: Report, kind: Note["kind"], isAlone: boolean): Note["parts"] {

@@ -80,7 +80,9 @@ function isFormula(report: Report): boolean {
 function isPlainCall(report: Report): boolean {
   const { code, callee, value, frame, place } = report;
   return code.kind === "call" && callee === undefined && value.object === undefined &&
-    !code.children.some(({ kind }) => kind === "function" || kind === "expression") &&
+    !code.children.some(({ kind, isSpread }) =>
+      isSpread || kind === "function" || kind === "expression"
+    ) &&
     code.children.length > 1 && frame.reports[place - 1].kind !== "change" &&
     !frame.turn.requests.some(({ call }) => call === report);
 }
@@ -105,6 +107,21 @@ function fillIn(report: Report): Parts {
     end = part.end;
   }
   copyUpTo(code.end);
+  return code.kind === "call" ? parts : dropParentheses(parts);
+}
+
+/** Writes `3` for `(3)`, which is what remains of `(a ?? b)` or of a cast. */
+function dropParentheses(parts: Parts[number][]): Parts {
+  for (let index = 1; index + 1 < parts.length; index++) {
+    const [before, value, after] = parts.slice(index - 1);
+    if (typeof before !== "string" || typeof value === "string" || typeof after !== "string") {
+      continue;
+    }
+    if (!/(?<![\w.])\($/.test(before) || !/^ ?\)/.test(after) || value.brief.startsWith("-")) {
+      continue;
+    }
+    parts.splice(index - 1, 3, before.slice(0, -1), value, after.replace(/^ ?\)/, ""));
+  }
   return parts;
 }
 

@@ -29,6 +29,8 @@ const STOP: Violation = { message: "", steps: [] };
 export interface ProbedRun extends CheckedRun {
   readonly log: ReportLog;
   readonly survey: Survey;
+  /** The last step that the check or the reader has seen. */
+  readonly lastStep: number;
 }
 
 export interface RecordOptions {

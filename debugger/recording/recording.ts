@@ -86,3 +86,7 @@ export function isSameValue(one: ProbedValue, other: ProbedValue): boolean {
 export function stepOf(report: Report): number {
   return report.frame.turn.step;
 }
+
+export function isRestart({ frame: { turn: { input } } }: Report): boolean {
+  return input.kind === "start" && input.restarted;
+}
