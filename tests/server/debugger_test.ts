@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { encodeSharedRun } from "@/islands/trace_viewer/share_link.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
+import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { createBrowserClient } from "./create_browser_client.ts";
 import { startSite } from "./start_site.ts";
 
@@ -18,8 +19,7 @@ Deno.test("only its owner can debug a submission, until they share a run with it
     };
   });
   try {
-    const solution = await Deno.readTextFile("solutions/raft-election/solution.ts");
-    const source = solution.replace('setTimer("heartbeat"', 'setTimer("heartBeat"');
+    const source = await readMutant("raft-election", "silent_leader");
     const { id } = await owner("submissions", { slug: "raft-election", source });
     const { checks } = await waitUntil(
       "a verdict",
@@ -30,7 +30,7 @@ Deno.test("only its owner can debug a submission, until they share a run with it
     const path = `submissions/${id}/plays`;
 
     const { reply } = await owner(path, request);
-    assert.match(JSON.stringify(reply.answer.links), /heartBeat/);
+    assert.match(JSON.stringify(reply.answer.title), /Why did .*AppendEntries/);
     assert.equal((await visitor(path, request)).status, 404);
     assert.equal(
       (await owner(path, { check, debug: { stepCount: 9, question: null } })).status,

@@ -16,7 +16,7 @@ Deno.test("startPublicChecks() runs the public checks and prints the result", as
   const end = await outcome;
 
   assert.equal(end.kind === "done" && end.verdict, "failed");
-  assert.equal(kinds[0], "ready");
+  assert.equal(kinds.at(-1), "inspected");
   assert.ok(kinds.includes("check"));
 });
 

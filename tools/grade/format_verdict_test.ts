@@ -192,3 +192,24 @@ Deno.test("a failure that was printed early is neither repeated nor replaced by 
   assert.match(text, /no-exception fails in another run, .*: n1 threw\./);
   assert.doesNotMatch(text, /n1 and n2 differ|▸/);
 });
+
+Deno.test("formatVerdict() keeps the focus of a long step and a long chain, and escapes values", () => {
+  const notes = countTo(90).map((id) => {
+    const parts = [{ id, code: "x", brief: `\x1b[2J<${id}>`, full: `all of ${id}` }];
+    return { kind: "test" as const, id, site: id, line: id, within: [], parts };
+  });
+  const links = notes.slice(0, 40).map((note) => ({ line: note.line, sentence: ["ran."], note }));
+  const answer = { title: ["Why?"], links, focus: 39, followUps: [] };
+  const inspection = {
+    check: failed.name,
+    steps: [{ step: 2, node: "n1", ran: [], notes }],
+    answer,
+  };
+  const [text, all] = [false, true].map((isUnfolded) =>
+    formatVerdict(verdictWith([failed]), { ...options, inspection, isUnfolded })
+  );
+
+  assert.ok(text.split("\n").length <= 60 && !text.includes("\x1b"));
+  assert.match(text, /in step 2:[^]*<40>\n.*50 more values[^]*more facts[^]*Line 40 ran/);
+  assert.match(all, /all of 1\n[^]*all of 90\n[^]*Line 1 ran/);
+});

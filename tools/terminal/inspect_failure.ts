@@ -34,7 +34,7 @@ export async function inspectFailure(
   const stepCount = run.trace.events.length;
   const ask = (question: DebugQuestion) =>
     askDebugger({ claim: { check, plan, seed, schedule }, stepCount, question });
-  const first = run.stall && await ask({ kind: "stall" });
+  const first = await ask({ kind: "stall" });
   const answer = first?.answer;
   const step = answer?.links[answer.focus]?.step ?? (stepCount === 0 ? 0 : findStartStep(run));
   const isOpening = (values: StepValues) => values.step === step;
