@@ -1,7 +1,7 @@
 import type { Output } from "@/engine/types.ts";
 import { listOutputRows } from "@/explanations/results/list_output_rows.ts";
 
-/** The one place on a page for what a program has printed. */
+/** A box with what a program has printed. */
 export function ProgramOutput({ output, about, class: className = "" }: {
   output: Output | undefined;
   /** Says which run it belongs to. */

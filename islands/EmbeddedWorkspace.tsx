@@ -25,14 +25,17 @@ export default function EmbeddedWorkspace({ exercise }: { exercise: ExerciseWork
 function EmbeddedPanes({ exercise }: { exercise: ExerciseWork }) {
   const { hints } = exercise;
   const root = useRef<HTMLDivElement>(null);
+  const code = useRef<HTMLDivElement>(null);
   const result = useRef<HTMLDivElement>(null);
   const [isInUse, setInUse] = useState(false);
   const [resultRequests, setResultRequests] = useState(0);
   const workspace = useWorkspace(exercise, {
-    // The editor and the stages come into view by themselves when they get the focus.
-    open: (part) => part === "result" && setResultRequests((count) => count + 1),
+    // The stages come into view by themselves when they get the focus.
+    open(part) {
+      if (part === "result") setResultRequests((count) => count + 1);
+      if (part === "code") code.current!.scrollIntoView({ block: "nearest" });
+    },
     isInUse,
-    marksLines: false,
     keyScope: root,
   });
   useEffect(() => {
@@ -50,6 +53,7 @@ function EmbeddedPanes({ exercise }: { exercise: ExerciseWork }) {
     >
       <StageBar workspace={workspace} class="border-t border-line" />
       <div
+        ref={code}
         role="group"
         aria-label="Code"
         onFocusIn={() => setInUse(true)}

@@ -5,21 +5,23 @@ import { DataLanguage } from "@/components/DataText.tsx";
 import { FailureCause } from "@/components/failure/FailureCause.tsx";
 import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp.tsx";
 import { OperationBars } from "@/components/OperationBars.tsx";
+import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
-import type { Counterexample, TraceEvent } from "@/engine/types.ts";
-import { runsProgram } from "@/engine/world/provided_code.ts";
+import type { Counterexample, Output } from "@/engine/types.ts";
 import type { StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { getLanguage } from "@/languages/languages.ts";
+import { AnswerPanel } from "./debugger/AnswerPanel.tsx";
+import type { CodeDisplay } from "./debugger/shown_step.ts";
+import { useDebugger } from "./debugger/use_debugger.ts";
+import { WithProgram } from "./debugger/WithProgram.tsx";
 import { getLearnerStorage } from "./owner/get_learner_storage.ts";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
 import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
-import { findLinesBeforeCrash } from "./trace_viewer/find_lines_before_crash.ts";
 import { RunNotice } from "./trace_viewer/RunNotice.tsx";
 import { RunPanels } from "./trace_viewer/RunPanels.tsx";
 import { SelectableStory } from "./trace_viewer/SelectableStory.tsx";
 import type { SharedRun } from "./trace_viewer/share_link.ts";
-import { SourceLines } from "./trace_viewer/SourceLines.tsx";
 import { DETAILS_PANEL, usePanels } from "./trace_viewer/use_panels.ts";
 import { type Replayer, useReplayer } from "./trace_viewer/use_replayer.ts";
 import { useRunActions } from "./trace_viewer/use_run_actions.ts";
@@ -29,21 +31,17 @@ import {
   useRunBranches,
 } from "./trace_viewer/use_run_branches.ts";
 import { type ShownRows, useShownRows } from "./trace_viewer/use_shown_rows.ts";
-import { type StepSelection, useSteps } from "./trace_viewer/use_steps.ts";
+import { useSteps } from "./trace_viewer/use_steps.ts";
 import type { ReplayProgram } from "./trace_viewer/WhatIf.tsx";
 import { createDrafts } from "./workspace/drafts.ts";
-import type { RanLines } from "./workspace/ran_lines.ts";
 
 export interface TraceViewerProps extends SharedRun {
   /** The submission whose hidden check found the run; undefined for a run in the browser. */
   readonly submission?: string;
   /** Returns the current program in the editor. Default: the program of the run. */
   readonly readProgram?: () => string;
-  /**
-   * Called with the lines that ran in the selected step, and with undefined if they are unknown.
-   * Without this callback, the viewer shows the lines itself.
-   */
-  readonly onLines?: (ran: RanLines | undefined) => void;
+  /** The editor that shows the selected step's values. Default: a read-only copy of the program. */
+  readonly display?: CodeDisplay;
   /** The exercise's rules and hints. */
   readonly help?: ExerciseHelp;
   /** Content below the failure's message. Default: the check's rule and hint in `help`. */
@@ -66,24 +64,25 @@ export default function TraceViewer(props: TraceViewerProps) {
   const { counterexample, help } = props;
   const hint = props.hint ??
     (help && <FailureHelp help={help} failure={{ ...props, name: counterexample.check }} />);
-  if (counterexample.trace.events.length > 0) {
-    const hasTypes = counterexample.trace.events.some(({ types }) => types);
-    return (
-      <DataLanguage.Provider value={hasTypes ? undefined : props.language}>
-        <Run {...props} hint={hint} />
-      </DataLanguage.Provider>
-    );
-  }
+  const { events } = counterexample.trace;
+  const Viewer = events.length > 0 ? Run : FailedStart;
+  const renderRun = (display: CodeDisplay) => (
+    <DataLanguage.Provider value={events.some(({ types }) => types) ? undefined : props.language}>
+      <Viewer {...props} hint={hint} display={display} />
+    </DataLanguage.Provider>
+  );
+  if (props.display !== undefined) return renderRun(props.display);
   return (
-    <section aria-label="The run" class="bg-panel">
-      <FailureCause failure={props}>{hint}</FailureCause>
-      <EmptyTrace counterexample={counterexample} />
-    </section>
+    <WithProgram source={counterexample.program} language={props.language}>{renderRun}</WithProgram>
   );
 }
 
-function Run(props: TraceViewerProps) {
-  const { submission, readProgram, onLines, hint, isExample, promise, message, counterexample } =
+interface RunProps extends TraceViewerProps {
+  readonly display: CodeDisplay;
+}
+
+function Run(props: RunProps) {
+  const { submission, readProgram, display, hint, isExample, promise, message, counterexample } =
     props;
   const { language } = props;
   const shared = { promise, message, counterexample, language };
@@ -113,7 +112,7 @@ function Run(props: TraceViewerProps) {
         replayer={replayer}
         submission={submission}
         listPrograms={listPrograms}
-        onLines={onLines}
+        display={display}
         hint={hint}
         isExample={isExample}
         isOthers={props.isOthers ?? isExample}
@@ -124,7 +123,7 @@ function Run(props: TraceViewerProps) {
 }
 
 interface BranchProps
-  extends Pick<TraceViewerProps, "submission" | "onLines" | "hint" | "isExample" | "isOthers"> {
+  extends Pick<RunProps, "submission" | "display" | "hint" | "isExample" | "isOthers"> {
   readonly branches: RunBranches;
   readonly replayer: Replayer;
   readonly listPrograms: () => readonly ReplayProgram[];
@@ -133,7 +132,7 @@ interface BranchProps
 
 /** Shows one run: the original one, or a branch of it. */
 function Branch(props: BranchProps) {
-  const { branches, replayer, submission, listPrograms, onLines, hint, isExample = false } = props;
+  const { branches, replayer, submission, listPrograms, display, hint, isExample = false } = props;
   const { run, depth } = branches;
   const { promise, message, counterexample } = run;
   const { trace: { events }, culprit } = counterexample;
@@ -141,7 +140,7 @@ function Branch(props: BranchProps) {
   const { story, steps, shown } = useStory(props);
   const panels = usePanels();
   const event = events[steps.row];
-  const ranLines = useRanLines(run, event, { onLines, selection: steps });
+  const debug = useDebugger({ run, replayer, display, steps, panels });
   const canSave = culprit > 0 && !isExample;
   const { items, result } = useRunActions(shared, { ...props, canSave });
   const menuGroups = [
@@ -157,7 +156,10 @@ function Branch(props: BranchProps) {
   return (
     <>
       {depth === 0 && (
-        <FailureCause failure={shared} onStep={(step) => steps.go(step - 1)}>{hint}</FailureCause>
+        <FailureCause failure={shared} onStep={(step) => steps.go(step - 1)}>
+          {hint}
+          <ProgramOutput output={findOtherOutput(run, shown)} />
+        </FailureCause>
       )}
       <p class="sr-only" role="status">
         {steps.hasMoved && (
@@ -187,8 +189,7 @@ function Branch(props: BranchProps) {
           steps={steps}
           story={story}
           isExample={isExample}
-          ranLines={ranLines}
-          showsLines={onLines === undefined}
+          debug={debug}
         />
       </div>
     </>
@@ -211,30 +212,20 @@ function useStory({ branches: { run, depth, hasReturned }, isOthers, isVisible }
   return { story, steps, shown };
 }
 
-/**
- * Returns the lines that the selected step executed, and undefined if they are unknown. If the node
- * crashed in it, returns only those before the crash. Also passes them to `onLines`.
- */
-function useRanLines(
-  { lines, source, counterexample }: RunBranch,
-  event: TraceEvent,
-  { onLines, selection }: Pick<TraceViewerProps, "onLines"> & { readonly selection: StepSelection },
-): RanLines["lines"] | undefined {
-  const { step, effects, torn: crashes = false } = event;
-  const ranLines = useMemo(() => {
-    if (lines.length === 0) return undefined;
-    // A node of the test runs the program only to learn the form of its messages.
-    const isOwn = runsProgram(counterexample.trace.provided?.[event.node ?? ""]);
-    const executedLines = isOwn ? lines[step] ?? [] : [];
-    return crashes ? findLinesBeforeCrash(source, executedLines, effects) : executedLines;
-  }, [lines, event]);
-  // Selecting the same event again passes its lines again, so that the editor scrolls to them.
-  useEffect(() => {
-    const isSelected = selection.hasMoved;
-    onLines?.(ranLines && { lines: ranLines, source, step, crashes, isSelected });
-  }, [ranLines, selection.selectionCount]);
-  useEffect(() => () => onLines?.(undefined), []);
-  return ranLines;
+/** Returns the printed lines that the story does not show below their steps. */
+function findOtherOutput(
+  { counterexample, logs, isLoading }: RunBranch,
+  shown: ShownRows,
+): Output | undefined {
+  const { lines = [], gapAt } = counterexample.output ?? {};
+  const isInStory = (step: number) =>
+    (step === 0 || shown.hasRow(step)) && (isLoading || logs[step]?.length > 0);
+  const others = lines.filter(({ step }) => step === undefined || !isInStory(step));
+  if (others.length === 0) return undefined;
+  return {
+    lines: others,
+    gapAt: gapAt && others.filter((line) => lines.indexOf(line) < gapAt).length,
+  };
 }
 
 /** Lists the programs with which the reader can continue a run. */
@@ -260,25 +251,35 @@ function listReplayPrograms(
 }
 
 /** Shows a run that failed before its first step: the initial state of each node, and the error. */
-function EmptyTrace({ counterexample }: { counterexample: Counterexample }) {
-  const { program, position, exception, trace: { nodes } } = counterexample;
+function FailedStart(props: RunProps) {
+  const { counterexample, language, submission, display } = props;
+  const { program: source, exception, trace: { slug, nodes } } = counterexample;
+  const replayer = useReplayer(slug, getLanguage(language).name, submission);
+  const run = { counterexample, source, isLoading: false, replayProblem: "" };
+  const debug = useDebugger({ run, replayer, display, panels: usePanels() });
   return (
-    <div class="space-y-5 px-4 py-4">
-      <p>
-        It fails at step 0, while the nodes start.
-      </p>
-      <ul class="flex flex-wrap gap-x-6 gap-y-2">
-        {nodes.map((id) => (
-          <li key={id}>
-            <span class="rounded-md bg-sunken px-2.5 py-1 font-mono text-sm font-semibold">
-              {id}
-            </span>
-            {id === exception?.node && " "}
-            {id === exception?.node && <CulpritMark />}
-          </li>
-        ))}
-      </ul>
-      {program !== "" && position && <SourceLines source={program} lines={[position.line]} />}
-    </div>
+    <section aria-label="The run" class="bg-panel">
+      <FailureCause failure={props}>
+        {props.hint}
+        <ProgramOutput output={counterexample.output} />
+      </FailureCause>
+      <div class="space-y-5 px-4 py-4">
+        <p>
+          It fails at step 0, while the nodes start.
+        </p>
+        <ul class="flex flex-wrap gap-x-6 gap-y-2">
+          {nodes.map((id) => (
+            <li key={id}>
+              <span class="rounded-md bg-sunken px-2.5 py-1 font-mono text-sm font-semibold">
+                {id}
+              </span>
+              {id === exception?.node && " "}
+              {id === exception?.node && <CulpritMark />}
+            </li>
+          ))}
+        </ul>
+        {debug.inquiries.length > 0 && <AnswerPanel debug={debug} source={source} />}
+      </div>
+    </section>
   );
 }

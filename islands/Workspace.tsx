@@ -34,7 +34,7 @@ export interface WorkspaceProps {
  */
 export default function Workspace({ exercise, taskHtml, section }: WorkspaceProps) {
   const panes = usePanes();
-  const workspace = useWorkspace(exercise, { open: panes.open, isInUse: true, marksLines: true });
+  const workspace = useWorkspace(exercise, { open: panes.open, isInUse: true });
   const { language, showNewestAttempt } = workspace;
   const taskTabs = {
     task: <Task workspace={workspace} html={taskHtml} />,

@@ -45,7 +45,8 @@ export function FailureHeadline({ failure, onStep }: FailureHeadlineProps) {
   );
 }
 
-function StepButton({ mention: { step, text, before, after }, onStep }: {
+/** A step that a sentence names, as a button. */
+export function StepButton({ mention: { step, text, before, after }, onStep }: {
   mention: StepMention;
   onStep: (step: number) => void;
 }) {

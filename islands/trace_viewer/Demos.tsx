@@ -5,7 +5,7 @@ import type { DemoAnswer, DemoRun } from "../run/protocol.ts";
 import { getReplayQueue } from "../run/replay_queue.ts";
 import type { TraceViewerProps } from "../TraceViewer.tsx";
 
-export interface DemosProps extends Pick<TraceViewerProps, "onLines"> {
+export interface DemosProps extends Pick<TraceViewerProps, "display"> {
   readonly slug: string;
   readonly language: LanguageName;
   /** Returns the program to run. */
@@ -26,7 +26,7 @@ interface ShownDemo {
  * Runs the exercise's demos with the learner's own program ("Watch it work"). The page only shows
  * this once the program has passed, or one of its stages has.
  */
-export function Demos({ slug, language, readProgram, onLines, opening, offersOthers }: DemosProps) {
+export function Demos({ slug, language, readProgram, display, opening, offersOthers }: DemosProps) {
   const replays = useMemo(() => getReplayQueue(slug, language).open(), [slug, language]);
   const [demos, setDemos] = useState<DemoAnswer["demos"]>([]);
   const [shown, setShown] = useState<ShownDemo>();
@@ -81,7 +81,7 @@ export function Demos({ slug, language, readProgram, onLines, opening, offersOth
         <span role="status">{status}</span>
       </p>
       {shown !== undefined && (
-        <shown.Viewer key={shown} {...shown.props} language={language} onLines={onLines} />
+        <shown.Viewer key={shown} {...shown.props} language={language} display={display} />
       )}
     </section>
   );

@@ -3,7 +3,7 @@ import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useHydration } from "../figures/kit/use_is_hydrated.ts";
 import { useElementId } from "../workspace/id_prefix.ts";
 import { type MenuGroup, MoreMenu } from "./MoreMenu.tsx";
-import { DETAILS_PANEL, type Panels } from "./use_panels.ts";
+import { ANSWER_PANEL, DETAILS_PANEL, type Panels } from "./use_panels.ts";
 
 export interface PanelBarProps {
   readonly panels: Panels;
@@ -18,27 +18,28 @@ export interface PanelBarProps {
 }
 
 /**
- * The bar below a story, and the panel that is open. The details have a button in the bar, and so
- * does the last panel that the reader chose in the menu.
+ * The bar below a story, and the panel that is open. An answer and the details have a button in the
+ * bar, and so does the last panel that the reader chose in the menu.
  */
 export function PanelBar({ panels, contents, controls, menuGroups, notice }: PanelBarProps) {
   const id = useElementId(useId());
   const isHydrated = useHydration();
   const frame = useRef<HTMLDivElement>(null);
-  const [buttonLabels, setButtonLabels] = useState([DETAILS_PANEL]);
-  const { current, opened, open, close } = panels;
+  const [chosenLabel, setChosenLabel] = useState<string>();
+  const { current, opened, attention, open, close } = panels;
   useLayoutEffect(() => {
-    if (current !== undefined) frame.current!.scrollIntoView({ block: "nearest" });
-  }, [opened]);
-  // A choice in the menu moves the focus to its panel.
-  useLayoutEffect(() => {
+    if (attention !== "none") frame.current!.scrollIntoView({ block: "nearest" });
+    if (attention !== "focus") return;
     frame.current!.querySelector<HTMLElement>(":scope > :not([hidden])")?.focus();
-  }, [buttonLabels]);
-  const items = Object.keys(contents).filter((label) => label !== DETAILS_PANEL).map((label) => ({
+  }, [opened]);
+  const labels = Object.keys(contents);
+  const isInBar = (label: string) => label === ANSWER_PANEL || label === DETAILS_PANEL;
+  const buttonLabels = labels.filter((label) => isInBar(label) || label === chosenLabel);
+  const items = labels.filter((label) => !isInBar(label)).map((label) => ({
     label,
     choose() {
-      open(label);
-      setButtonLabels([DETAILS_PANEL, label]);
+      open(label, "focus");
+      setChosenLabel(label);
     },
   }));
   return (

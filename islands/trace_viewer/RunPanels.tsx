@@ -4,13 +4,15 @@ import { collectMessages } from "@/components/story/collect_messages.ts";
 import { FinalStates } from "@/components/story/FinalStates.tsx";
 import { StepData } from "@/components/story/StepData.tsx";
 import type { Story } from "@/explanations/story/story.ts";
+import { AnswerPanel } from "../debugger/AnswerPanel.tsx";
+import type { Debugger } from "../debugger/use_debugger.ts";
 import { CheckStrip } from "./CheckStrip.tsx";
 import { PanelBar, type PanelBarProps } from "./PanelBar.tsx";
 import { RunComparison } from "./RunComparison.tsx";
 import { NodeStates } from "./NodeStates.tsx";
-import { SourceLines } from "./SourceLines.tsx";
+import { PRINTED_LINES_MAX } from "./SelectableStory.tsx";
 import { computeClusterState, findCurrentNode } from "./cluster_state.ts";
-import { DETAILS_PANEL } from "./use_panels.ts";
+import { ANSWER_PANEL, DETAILS_PANEL } from "./use_panels.ts";
 import type { Replayer } from "./use_replayer.ts";
 import type { RunBranches } from "./use_run_branches.ts";
 import type { StepSelection } from "./use_steps.ts";
@@ -24,10 +26,7 @@ export interface RunPanelsProps {
   readonly listPrograms: () => readonly ReplayProgram[];
   readonly steps: StepSelection;
   readonly story: Story;
-  /** Lines that ran in the selected event; undefined if unknown. */
-  readonly ranLines: readonly number[] | undefined;
-  /** True to show the executed lines here, because the page has no editor that marks them. */
-  readonly showsLines: boolean;
+  readonly debug: Debugger;
   /** True to leave out the comparison with a correct program. */
   readonly isExample: boolean;
 }
@@ -35,10 +34,13 @@ export interface RunPanelsProps {
 /** The panels of a run: the selected step's details, the comparison and others. */
 export function RunPanels(props: RunPanelsProps) {
   const { branches, replayer, submission, listPrograms, steps, story, bar, isExample } = props;
-  const { counterexample, judgements, isDemo } = branches.run;
+  const { counterexample, judgements, isDemo, source } = branches.run;
   const { culprit, trace: { events } } = counterexample;
   const canCompare = branches.depth === 0 && culprit !== 0 && !isExample;
   const contents = {
+    ...props.debug.inquiries.length > 0 && {
+      [ANSWER_PANEL]: <AnswerPanel debug={props.debug} source={source} />,
+    },
     [DETAILS_PANEL]: steps.endRow
       ? <FinalStates run={counterexample} />
       : <StepDetails {...props} />,
@@ -61,8 +63,8 @@ export function RunPanels(props: RunPanelsProps) {
 }
 
 /** The raw data of the selected step, and the state of the nodes after it. */
-function StepDetails({ branches, steps: { row }, ranLines, showsLines }: RunPanelsProps) {
-  const { counterexample, start, source, logs, isLoading } = branches.run;
+function StepDetails({ branches, steps: { row } }: RunPanelsProps) {
+  const { counterexample, start, logs, isLoading } = branches.run;
   const { trace } = counterexample;
   const event = trace.events[row];
   const messages = useMemo(() => collectMessages(trace), [trace]);
@@ -78,7 +80,7 @@ function StepDetails({ branches, steps: { row }, ranLines, showsLines }: RunPane
     <>
       <div role="group" aria-label="This step">
         <StepData event={event} trace={trace} />
-        <ConsoleOutput logs={logs[event.step] ?? []} />
+        <ConsoleOutput logs={logs[event.step]?.slice(PRINTED_LINES_MAX) ?? []} />
       </div>
       {isLoading ? <p class="text-sm text-muted">Loading the state…</p> : (
         <NodeStates
@@ -87,9 +89,6 @@ function StepDetails({ branches, steps: { row }, ranLines, showsLines }: RunPane
           inFlight={inFlight}
           currentNode={findCurrentNode(state, trace.events, row)}
         />
-      )}
-      {showsLines && source !== "" && ranLines !== undefined && (
-        <SourceLines source={source} lines={ranLines} crashes={event.torn ?? false} />
       )}
     </>
   );

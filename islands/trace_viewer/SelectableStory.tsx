@@ -10,8 +10,8 @@ import type { StoryRow } from "@/explanations/story/story.ts";
 import { useSelectionInView } from "./use_selection_in_view.ts";
 import type { StepSelection } from "./use_steps.ts";
 
-/** Maximum number of printed lines below a row. The step's details have all of them. */
-const PRINTED_LINES_MAX = 3;
+/** Maximum number of printed lines below a row. The step's details have the rest. */
+export const PRINTED_LINES_MAX = 3;
 
 interface SelectableStoryProps {
   readonly trace: Trace;

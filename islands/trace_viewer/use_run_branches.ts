@@ -9,6 +9,7 @@ import type {
 } from "@/engine/counterexamples/replay_request.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { collectMessages } from "@/components/story/collect_messages.ts";
+import type { ClientReplayOutcome } from "../run/run_client.ts";
 import { describeBranch } from "./describe_choice.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";
 import { listShownNodes } from "./list_shown_nodes.ts";
@@ -26,8 +27,8 @@ export interface RunBranch extends SharedRun {
   readonly startRow?: number;
   /** Program of the run; empty if it is not available. */
   readonly source: string;
-  /** Executed lines by step; empty if unknown. */
-  readonly lines: readonly (readonly number[])[];
+  /** Reason why a replay did not give this run, or "". */
+  readonly replayProblem: string;
   /** The program's log output by step; empty if unknown. */
   readonly logs: readonly (readonly LoggedValues[])[];
   readonly judgements: readonly CheckOutcome[];
@@ -74,7 +75,8 @@ const EMPTY_LIST: readonly never[] = [];
 /** Manages the original run and the branches that the reader created by other choices. */
 export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches {
   const { counterexample } = shared;
-  const replayedRun = useReplayedRun(counterexample, replayer);
+  const replay = useReplay(counterexample, replayer);
+  const replayedRun = replay?.run;
   const [branches, setBranches] = useState<readonly RunBranch[]>([]);
   /** Index of the event that the reader returned to from a branch. */
   const [returnRow, setReturnRow] = useState<number>();
@@ -85,11 +87,11 @@ export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches
   const originalRun: RunBranch = {
     ...shared,
     source: counterexample.program,
-    lines: replayedRun?.lines ?? EMPTY_LIST,
+    replayProblem: replay?.problem ?? "",
     logs: replayedRun?.logs ?? EMPTY_LIST,
     judgements: replayedRun?.judgements ?? [createOwnJudgement(shared)],
     start: replayedRun?.start ?? EMPTY_LIST,
-    isLoading: replayedRun === undefined,
+    isLoading: replay === undefined,
     isDemo: counterexample.culprit === 0,
     isTruncated: false,
     endReason: "",
@@ -130,34 +132,36 @@ export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches
   };
 }
 
-/**
- * Replays a run to get what its trace does not contain. Returns undefined until that is done, and
- * null if the run cannot be replayed.
- */
-function useReplayedRun(
-  counterexample: Counterexample,
-  replayer: Replayer,
-): ReplayedRun | null | undefined {
+/** The replayed run, or the reason why there is none. */
+interface Replay {
+  readonly run?: ReplayedRun;
+  readonly problem?: string;
+}
+
+/** Replays a run to get what its trace does not contain. Returns undefined until that is done. */
+function useReplay(counterexample: Counterexample, replayer: Replayer): Replay | undefined {
   const { program } = counterexample;
-  const [replayedRun, setReplayedRun] = useState<ReplayedRun | null | undefined>(
-    replayer.canPlay(program) ? undefined : null,
+  const [replay, setReplay] = useState<Replay | undefined>(
+    replayer.canPlay(program) ? undefined : {},
   );
   useEffect(() => {
     if (!replayer.canPlay(program)) return;
     let isCancelled = false;
-    replayer.play(program, { claim: toCounterexampleRef(counterexample), tellsLines: true }).then(
-      (outcome) => {
-        // If the replayed run differs, its lines do not belong to the run that is shown.
-        const isSame = outcome.kind === "played" && outcome.played !== null &&
-          isSameRun(outcome.played.counterexample, counterexample);
-        if (!isCancelled) setReplayedRun(isSame ? outcome.played : null);
-      },
-    );
+    replayer.play(program, { claim: toCounterexampleRef(counterexample), tellsLines: true })
+      .then((outcome) => isCancelled || setReplay(readReplay(outcome, counterexample)));
     return () => {
       isCancelled = true;
     };
   }, [counterexample]);
-  return replayedRun;
+  return replay;
+}
+
+function readReplay(outcome: ClientReplayOutcome, original: Counterexample): Replay {
+  if (outcome.kind === "stopped") return { problem: "The replay was stopped." };
+  if (outcome.kind !== "played") return { problem: outcome.reason };
+  if (outcome.played === null) return { problem: HIDDEN_CHECK_TEXT };
+  if (isSameRun(outcome.played.counterexample, original)) return { run: outcome.played };
+  return { problem: "A replay of this run goes differently, so its values are unknown." };
 }
 
 /** Message for runs that cannot be continued here, since only the server has their check. */
@@ -188,7 +192,7 @@ function createBranch(
     readonly played: ReplayedRun;
   },
 ): RunBranch {
-  const { counterexample, lines, logs = [], start, isCut } = played;
+  const { counterexample, logs = [], start, isCut } = played;
   const { step, isInstead, choice } = branching;
   const row = Math.min(counterexample.trace.events.length - 1, isInstead ? step - 1 : step);
   const judgements = sortJudgements(played.judgements, from);
@@ -202,7 +206,7 @@ function createBranch(
     choicesText: describeBranch(from, branching),
     startRow: Math.max(0, row),
     source,
-    lines,
+    replayProblem: "",
     logs,
     judgements,
     start,

@@ -3,11 +3,11 @@ import { useEffect, useState } from "preact/hooks";
 import { Chevron } from "@/components/Chevron.tsx";
 import { FailureCause } from "@/components/failure/FailureCause.tsx";
 import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp.tsx";
-import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { describeCoverage } from "@/explanations/results/describe_coverage.ts";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import type { SourcePosition } from "@/engine/types.ts";
 import type { LanguageName } from "@/languages/languages.ts";
+import { DebuggerTip } from "../debugger/DebuggerTip.tsx";
 import type { RunCheckResult } from "../run/protocol.ts";
 import type { TraceViewerProps } from "../TraceViewer.tsx";
 import { useElementId } from "./id_prefix.ts";
@@ -26,8 +26,7 @@ export interface CheckRunsProps {
   readonly startsClosed?: boolean;
   readonly readProgram: () => string;
   readonly jump: (place: SourcePosition) => void;
-  /** Marks the program's lines that the selected step executed. Without it, the run lists them. */
-  readonly markLines: Workspace["markLines"];
+  readonly display: Workspace["display"];
   readonly help: ExerciseHelp;
   /** Shown with the hint of the first failed check, since the pane scrolls to that check. */
   readonly mistakeHint?: ComponentChildren;
@@ -104,14 +103,14 @@ function OpenableCheck(
     toggle: () => void;
   },
 ) {
-  const { check, isFirst, isOpen, toggle, readProgram, jump, markLines, help } = props;
+  const { check, isFirst, isOpen, toggle, readProgram, jump, display, help } = props;
   const { name, promise, verdict, message, counterexample, submission = props.submission } = check;
   const hint = (
     <>
       {verdict === "failed" && <FailureHelp help={help} failure={check} />}
       {isFirst && props.mistakeHint}
       <JumpButton place={counterexample?.position ?? check.position} jump={jump} />
-      <ProgramOutput output={counterexample?.output} />
+      {counterexample !== null && <DebuggerTip />}
     </>
   );
   const id = useElementId(`check-${name}`);
@@ -141,7 +140,7 @@ function OpenableCheck(
           submission={submission}
           readProgram={readProgram}
           hint={hint}
-          onLines={markLines}
+          display={display}
         />
       )}
     </li>

@@ -8,6 +8,8 @@ const EDITOR_KEYS = [
   ["F12", "go to the definition (or Ctrl-click)"],
   ["F2", "rename"],
   ["F8", "go to the next error"],
+  ["F4", "go to the next line that ran (Shift: previous)"],
+  ["F9", "go to the line's values and question (Esc: back)"],
   ["Ctrl F", "find and replace"],
   ["Ctrl D", "select the next occurrence too"],
   ["Ctrl /", "comment lines out"],

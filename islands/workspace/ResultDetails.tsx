@@ -28,7 +28,7 @@ export interface ResultDetailsProps {
 /** Everything below the summary of a result: each check with its run, and where to go next. */
 export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
   const { slug } = workspace.exercise;
-  const { status, language, help, jump, markLines, program: { read } } = workspace;
+  const { status, language, help, jump, display, program: { read } } = workspace;
   const graded = status.kind === "graded" ? status : undefined;
   const deepCheck = useDeepCheck(graded?.submission);
   const checks = useMemo(() => listOrderedChecks(status), [status])
@@ -61,7 +61,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
           slug={slug}
           language={language}
           readProgram={read}
-          onLines={markLines}
+          display={display}
           opening={stages?.demo}
           offersOthers={!stages?.hasMore}
         />
@@ -81,7 +81,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
             <MistakeHint submissionId={graded.submission.id} class="min-w-0 leading-snug" />
           )}
           jump={jump}
-          markLines={markLines}
+          display={display}
         />
       )}
     </>
@@ -103,7 +103,7 @@ function listOrderedChecks(status: RunStatus): CheckResult[] {
 function Finding(
   { workspace, submission: { id, deepCheck } }: { workspace: Workspace; submission: Submission },
 ) {
-  const { exercise, language, help, jump, markLines, program: { read } } = workspace;
+  const { exercise, language, help, jump, display, program: { read } } = workspace;
   if (deepCheck?.state !== "failed") return null;
   return (
     <div class="mb-3 border-b border-line">
@@ -121,7 +121,7 @@ function Finding(
         readProgram={read}
         help={help}
         jump={jump}
-        markLines={markLines}
+        display={display}
       />
     </div>
   );

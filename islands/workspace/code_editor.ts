@@ -5,6 +5,8 @@ import { EditorView, keymap } from "@codemirror/view";
 import { basicSetup } from "codemirror";
 import type { SourcePosition } from "@/engine/types.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import type { ShownStep } from "../debugger/shown_step.ts";
+import { showStep, valuesExtension } from "../debugger/values_extension.ts";
 import { attachLanguage, type TypeCheckState } from "../language/attach_language.ts";
 import { listProblems } from "../language/problem_list.ts";
 import type { Definition } from "../language/protocol.ts";
@@ -12,7 +14,6 @@ import { drawnSelectionTheme, editorTheme } from "./editor_theme.ts";
 import { syntaxExtension } from "./syntax_extension.ts";
 import { typeOverSelection } from "./type_over_selection.ts";
 import { readHistory, writeHistory } from "./undo_history.ts";
-import { markRanLines, type RanLines, ranLinesExtension, rememberRun } from "./ran_lines.ts";
 import { wrapLines } from "./wrap_lines.ts";
 
 export interface EditorOptions {
@@ -60,10 +61,8 @@ export interface CodeEditor {
   /** Opens the list of type errors below the program, and goes to the first error. */
   listProblems(): void;
   jump(place: SourcePosition): void;
-  /** Must be called when the program is run, so that its lines can be marked later. */
-  rememberRun(): void;
-  /** Marks the lines that a step executed: see `markRanLines`. */
-  markLines(ran: RanLines | undefined): void;
+  /** Shows the values of a step, or removes them. */
+  showStep(step: ShownStep | undefined): void;
   focus(): void;
   destroy(): void;
 }
@@ -95,8 +94,7 @@ export function createEditor(options: EditorOptions): CodeEditor {
     checkTypes: () => whenIdle(startTypeChecker),
     listProblems: () => void listProblems(view),
     jump: (place) => jump(view, place),
-    rememberRun: () => rememberRun(view),
-    markLines: (ran) => markRanLines(view, ran),
+    showStep: (step) => showStep(view, step),
     focus: () => view.focus(),
     destroy() {
       typeChecker.close();
@@ -147,7 +145,7 @@ function createExtensions(options: EditorOptions): Extension {
       if (update.docChanged) options.onChange(update.state.doc.toString());
     }),
     typeOverSelection,
-    ranLinesExtension,
+    valuesExtension,
     drawnSelectionTheme,
     editorTheme,
   ];

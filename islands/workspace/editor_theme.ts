@@ -30,25 +30,6 @@ const theme = EditorView.theme({
   ".cm-gutters": { color: color("muted"), backgroundColor: color("sunken"), border: "none" },
   ".cm-activeLine, .cm-activeLineGutter": { backgroundColor: color("line", "0.35") },
   ".cm-activeLineGutter": { color: color("ink") },
-  ".cm-ran, .cm-ran-note": {
-    backgroundColor: color("accent", "0.07"),
-    boxShadow: `inset 3px 0 ${color("accent", "0.5")}`,
-  },
-  ".cm-ran-crash": {
-    backgroundColor: color("bad", "0.12"),
-    boxShadow: `inset 3px 0 ${color("bad")}`,
-  },
-  ".cm-ran-note": {
-    display: "flex",
-    gap: "0 0.75rem",
-    padding: "0.2rem 0.75rem",
-    fontFamily: "var(--font-sans)",
-  },
-  ".cm-ran-note button": {
-    color: color("accent"),
-    textDecoration: "underline",
-    textUnderlineOffset: "0.2em",
-  },
   "&.cm-focused .cm-matchingBracket": { backgroundColor: color("accent", "0.14") },
   ".cm-selectionMatch": { backgroundColor: color("accent", "0.08") },
   ".cm-foldPlaceholder": {

@@ -6,10 +6,10 @@ import type { TaskRule } from "@/explanations/rules/task_rules.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
+import type { CodeDisplay } from "../debugger/shown_step.ts";
 import type { Definition } from "../language/protocol.ts";
 import type { NextStop } from "../path/next_stop.ts";
 import type { HintsProps } from "./Hints.tsx";
-import type { RanLines } from "./ran_lines.ts";
 import { useDraftSync } from "./use_draft_sync.ts";
 import { type ProgramEditor, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
@@ -54,8 +54,6 @@ export interface WorkspaceLayout {
   open(part: "task" | "code" | "result"): void;
   /** False while the learner is only reading. The type checker and the workers wait until then. */
   readonly isInUse: boolean;
-  /** True if the code stays in view beside a run, so that the editor can mark a step's lines. */
-  readonly marksLines: boolean;
   /** The element in which shortcuts work. Default: the whole page. */
   readonly keyScope?: RefObject<HTMLElement>;
 }
@@ -97,7 +95,6 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
   const start = (operation: () => void): void => {
     if (files === undefined) return;
     layout.open("result");
-    program.editor.current?.rememberRun();
     operation();
   };
   const run = (): void => start(result.run);
@@ -114,7 +111,6 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
       (program.editor.current ?? program.textarea.current)?.focus();
     },
   }, layout.keyScope);
-  const markLines = (ran: RanLines | undefined) => program.editor.current?.markLines(ran);
   return {
     ...work,
     ...result,
@@ -132,7 +128,26 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
       openProgram();
       program.jump(place);
     },
-    /** Marks the lines that the selected step executed, and none if they are unknown. */
-    markLines: layout.marksLines ? markLines : undefined,
+    display: createDisplay(program, layout, openProgram),
+  };
+}
+
+/** Lets a run show its steps in the editor. */
+function createDisplay(
+  program: ProgramEditor,
+  layout: WorkspaceLayout,
+  openProgram: () => void,
+): CodeDisplay {
+  return {
+    show: (step) => program.editor.current?.showStep(step),
+    open(part) {
+      if (part === "result") return layout.open(part);
+      const host = program.host.current!;
+      // The code may take the place of the result, and so hide the link that has the focus.
+      if (host.clientHeight === 0) {
+        requestAnimationFrame(() => host.querySelector<HTMLElement>(".values-line")?.focus());
+      }
+      openProgram();
+    },
   };
 }

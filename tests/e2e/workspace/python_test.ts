@@ -72,6 +72,7 @@ Deno.test("a learner chooses Python, runs it, and goes on offline", async (t) =>
       await click(page, "Run");
       const error = page.getByText(`KeyError: 'nobody' (line ${FAILING_LINE})`).first();
       await page.getByRole("list", { name: "Console" }).getByText("merging None").waitFor();
+      await page.locator(".cm-notes").getByText(/^state = /).waitFor();
       await choose(page, "TypeScript");
       assert.equal(await error.count(), 0);
       await choose(page, "Python");

@@ -81,32 +81,22 @@ async function runStall(page: Page): Promise<void> {
   await pasteProgram(page, writeUpToStage(5).replace("else this.lead();", ""));
   await page.getByRole("radio", { name: "Whole task" }).check();
   await page.getByRole("button", { name: "Run", exact: true }).click();
-  await waitForRoom(page, "in a stall");
+  await page.locator(".why-chain").waitFor();
 }
 
-test("a stall's promise, rule, hint and twelve steps are in view together", async (page) => {
+test("a stall's promise, rule, hint, step and chain are in view together", async (page) => {
   await runStall(page);
 
   await assertInView(page.getByText(/^From the task: Send heartbeats/));
   await assertInView(page.getByText(/^Hint: /));
-  const rows = await page.locator("#result .story-line").all();
-  assert.ok(rows.length >= 12);
-  for (const row of rows) await assertInView(row);
+  await assertInView(page.locator("#result [aria-current=step]"));
+  await assertInView(page.locator(".why-chain"));
 });
 
-test("a screen reader hears why Run failed, and gets to the marked lines", async (page) => {
+test("a screen reader hears why Run failed", async (page) => {
   await runStall(page);
   const summary = await page.locator("#result").getByRole("status").first().innerText();
   assert.ok(summary.includes(await page.locator(".failure-headline").innerText()), summary);
-
-  // The editor soon removes what it has announced.
-  await page.locator(".cm-announced").evaluate((node: HTMLElement) =>
-    new MutationObserver(() => node.title += node.textContent).observe(node, { childList: true })
-  );
-  await page.getByRole("button", { name: "Show them" }).press("Enter");
-
-  await page.locator(".cm-content:focus .cm-ran.cm-activeLine").waitFor();
-  assert.match(await page.locator(".cm-announced").getAttribute("title") ?? "", /Marked lines: \d/);
 });
 
 test("Output shows what a program prints, as text, whether it fails or passes", async (page) => {

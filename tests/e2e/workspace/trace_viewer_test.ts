@@ -40,7 +40,7 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     await page.keyboard.press("End");
     await waitForSelection(page, "caused by merge");
     await page.keyboard.press("Enter");
-    await page.getByRole("group", { name: "The lines that ran" }).waitFor();
+    await page.getByRole("group", { name: "This step" }).waitFor();
     await assertPartAccessible(page, "main");
     // The focus follows the selection from row to row.
     await locateStep(page, 1).click();

@@ -179,41 +179,30 @@ test("What if shows the run without its crash", async (page) => {
   await branch.getByText("The check passes on this branch.").waitFor();
 });
 
-test("an event shows what it logs, and its lines stay marked after a change", async (page) => {
+test("an event shows what it logs, once", async (page) => {
   const head = "private electionTimeout(): void {";
   await runElection(
     page,
     writeUpToStage(3).replace(head, `${head} console.log("standing", [this.term]);`),
   );
   await page.getByRole("list", { name: "Console" }).getByText("standing [0]").waitFor();
-  const ran = page.locator(".cm-ran", { hasText: "this.term += 1;" });
-  await ran.waitFor();
-  await page.getByText("Step 2 ran the marked lines.").waitFor();
-
-  await page.locator(".cm-line").first().click();
-  await page.keyboard.press("Control+Home");
-  await page.keyboard.type("// A new first line.\n");
-  await ran.waitFor();
-  await assertPartAccessible(page, "#code");
-
-  await page.keyboard.press("Control+A");
-  await page.keyboard.press("Delete");
-  await page.getByText("Step 2 ran the marked lines.").waitFor({ state: "detached" });
+  assert.equal(await page.locator("#result").getByText(/standing \[ ?0/).count(), 1);
 });
 
 /** Opens a run that ends in step 4, far down in the program. */
 async function runVotes(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.getByRole("button", { name: /A node refuses requests from a term/ }).click();
-  await page.getByText("Step 4 ran the marked lines.").waitFor({ state: "attached" });
+  await page.getByText(/Values on \w+ at step 4/).waitFor({ state: "attached" });
 }
 
 /** Returns whether the first lines of the program are out of view. */
 const hasScrolled = () => document.querySelector("#code .cm-scroller")!.scrollTop > 50;
 
-test("the program scrolls to an event's lines only when the reader selects it", async (page) => {
+test("the program scrolls to a step's lines, but not while the cursor is in it", async (page) => {
   await runVotes(page);
-  assert.equal(await page.evaluate(hasScrolled), false);
+  await page.waitForFunction(hasScrolled);
+  await page.locator(".cm-scroller").evaluate((scroller) => scroller.scrollTop = 0);
 
   // Press the step that is selected already.
   await page.getByRole("button", { name: "step 4", exact: true }).click();
@@ -222,8 +211,7 @@ test("the program scrolls to an event's lines only when the reader selects it", 
   await page.getByRole("button", { name: "Play" }).click();
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+Home");
-  await page.keyboard.type("// ");
-  await page.getByText("Step 2 ran the marked lines.").waitFor();
+  await page.getByText(/Values on \w+ at step 2/).waitFor();
   assert.equal(await page.evaluate(hasScrolled), false, "it stays where the learner types");
 });
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { findMarkToScrollTo } from "./ran_lines.ts";
+import { findMarkToScrollTo } from "./scroll_to_values.ts";
 
 Deno.test("findMarkToScrollTo() finds where most marked lines are", () => {
   assert.equal(findMarkToScrollTo([10, 300, 320, 340, 900], 100, 0), 1);
@@ -8,6 +8,5 @@ Deno.test("findMarkToScrollTo() finds where most marked lines are", () => {
 
 Deno.test("findMarkToScrollTo() leaves the view where it is if it shows half of them", () => {
   assert.equal(findMarkToScrollTo([10, 20, 300, 320, 340], 100, 0), undefined);
-  assert.equal(findMarkToScrollTo([10, 20, 300, 320, 340], 100), 2);
-  assert.equal(findMarkToScrollTo([], 100), undefined);
+  assert.equal(findMarkToScrollTo([], 100, 0), undefined);
 });

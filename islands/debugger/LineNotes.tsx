@@ -1,0 +1,84 @@
+import type { EditorView } from "@codemirror/view";
+import { formatNote, NoteText } from "./NoteText.tsx";
+import type { LineNote } from "./shown_step.ts";
+import { changeValues, findQuestion, type ShownValues, valuesField } from "./values_field.ts";
+
+const QUESTION = "Why did this not run?";
+
+/** Widths of the parts of a note around its text, in characters. */
+const WIDTHS = { frame: 1, rounds: 10, more: 4 };
+
+interface LineNotesProps {
+  readonly view: EditorView;
+  readonly line: number;
+  /** Number of characters that fit beside the code. Absent in the strip, which has room for all. */
+  readonly room?: number;
+}
+
+/** The notes of a line, and its question if it is selected. */
+export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
+  const values = view.state.field(valuesField);
+  const { ask } = values.shown!;
+  const notes = values.notes.get(line) ?? [];
+  // The keyboard reaches the same buttons in the strip.
+  const tabindex = room === Infinity ? undefined : -1;
+  const spareRoom = room - measureNotes(values, line);
+  if (spareRoom < 0) {
+    const text = notes.map(formatNote).join("; ");
+    return (
+      <button
+        type="button"
+        tabindex={-1}
+        class="value-note note-shortened"
+        data-in-answer={notes.some(({ isInAnswer }) => isInAnswer) || undefined}
+        title={`${text}\nClick to open it below the code`}
+        onClick={() => view.dispatch({ effects: changeValues.of({ line }) })}
+      >
+        {shorten(text, room - WIDTHS.frame)}
+      </button>
+    );
+  }
+  const question = line === values.line && spareRoom >= QUESTION.length && findQuestion(values);
+  return (
+    <>
+      {notes.map((note) => (
+        <NoteText
+          key={note.note.site}
+          {...note}
+          ask={ask}
+          tabindex={tabindex}
+          onRound={(round) => view.dispatch({ effects: changeValues.of({ line, round }) })}
+        />
+      ))}
+      {question && (
+        <button
+          type="button"
+          tabindex={tabindex}
+          class="why-link"
+          onClick={() => ask(question)}
+        >
+          {values.ranLines.includes(line) ? "Why did the rest not run?" : QUESTION}
+        </button>
+      )}
+    </>
+  );
+}
+
+/** Returns the room that the notes of a line need, in characters. */
+export function measureNotes({ notes }: ShownValues, line: number): number {
+  return (notes.get(line) ?? []).reduce((sum, note) => sum + measureNote(note), 0);
+}
+
+function measureNote(shown: LineNote): number {
+  const longValues = shown.note.parts.filter((part) => typeof part !== "string" && part.full);
+  const roundsWidth = shown.rounds.length > 1 ? WIDTHS.rounds : 0;
+  return formatNote(shown).length + WIDTHS.frame + roundsWidth + longValues.length * WIDTHS.more;
+}
+
+/** Cuts a text to a length, but keeps the outcome of a test if there is room. */
+function shorten(text: string, length: number): string {
+  if (text.length < length) return `${text}…`;
+  const outcome = / → \w+$/.exec(text)?.[0] ?? "";
+  const end = [`…${outcome}`, outcome.trim()].find((end) => end.length <= length) || "…";
+  return text.slice(0, Math.max(0, length - end.length)) + end;
+}

@@ -1,0 +1,129 @@
+import { useEffect, useMemo, useState } from "preact/hooks";
+import type { DebugQuestion, Link } from "@/debugger/protocol.ts";
+import { ANSWER_PANEL, type Panels } from "../trace_viewer/use_panels.ts";
+import type { Replayer } from "../trace_viewer/use_replayer.ts";
+import type { StepSelection } from "../trace_viewer/use_steps.ts";
+import type { CodeDisplay, Target } from "./shown_step.ts";
+import { canDebug, type DebuggedRun, type Reply, useRecording } from "./use_recording.ts";
+
+/** A question, and its reply once that has arrived. */
+export interface Inquiry {
+  readonly question: DebugQuestion;
+  readonly reply?: Reply;
+}
+
+/** A step, a line or both. */
+export type Place = Omit<Link, "sentence">;
+
+export interface Debugger {
+  /** The questions that led to the open one, which is the last. */
+  readonly inquiries: readonly Inquiry[];
+  /** The link that the code shows. */
+  readonly chosen: Place | undefined;
+  ask(question: DebugQuestion): void;
+  back(): void;
+  /** Shows a place in the story and in the code. */
+  choose(place: Place): void;
+}
+
+interface DebuggerOptions {
+  readonly run: DebuggedRun;
+  readonly replayer: Replayer;
+  readonly display: CodeDisplay;
+  /** Absent for a run that fails while its nodes start. */
+  readonly steps?: StepSelection;
+  readonly panels: Panels;
+}
+
+/** Shows the selected step's values in the code, and stores the reader's questions. */
+export function useDebugger({ run, replayer, display, steps, panels }: DebuggerOptions): Debugger {
+  const { step, node, target, chosen, choose } = usePlace(run, steps);
+  const [inquiries, setInquiries] = useState<readonly Inquiry[]>([]);
+  const [stall, setStall] = useState<Reply>();
+  const recording = useRecording(run, replayer, step);
+  const ask = async (question: DebugQuestion): Promise<void> => {
+    const asked: Inquiry = { question };
+    setInquiries((all) => [...all.filter(({ reply }) => reply?.answer), asked]);
+    steps?.pause();
+    display.open("result");
+    panels.open(ANSWER_PANEL, "focus");
+    const reply = await recording.request(question);
+    setInquiries((all) => all.map((each) => each === asked ? { question, reply } : each));
+  };
+  useEffect(() => {
+    if (run.counterexample.culprit === 0 || !canDebug(run)) return;
+    recording.request({ kind: "stall" }).then(setStall);
+  }, [canDebug(run)]);
+  useEffect(() => {
+    if (stall?.answer === undefined) return;
+    setInquiries((all) => [{ question: { kind: "stall" }, reply: stall }, ...all]);
+    if (panels.current === undefined) panels.open(ANSWER_PANEL, "none");
+  }, [stall]);
+
+  const answer = inquiries.at(-1)?.reply?.answer;
+  // An answer that arrives late must not take the reader away from a step that they have selected.
+  const countAtQuestion = useMemo(() => steps?.selectionCount, [
+    inquiries.findLast(({ question }) => question.kind !== "stall")?.question,
+  ]);
+  useEffect(() => {
+    const link = answer?.links[answer.focus];
+    if (link !== undefined && steps?.selectionCount === countAtQuestion) choose(link);
+  }, [answer]);
+
+  const { statements, notice, retry } = recording;
+  const values = recording.values.find((each) => each.node === node) ?? recording.values.at(0);
+  const links = panels.current === ANSWER_PANEL ? answer?.links : undefined;
+  useEffect(() => {
+    const { source } = run;
+    display.show({
+      source,
+      step,
+      statements,
+      values,
+      notice,
+      retry,
+      links: links ?? [],
+      target,
+      ask,
+    });
+  }, [values, notice, links, target]);
+  useEffect(() => () => display.show(undefined), []);
+  return {
+    inquiries,
+    chosen,
+    ask,
+    back() {
+      setInquiries(inquiries.slice(0, -1));
+      panels.open(ANSWER_PANEL, "focus");
+    },
+    choose(place) {
+      choose(place);
+      if (place.line !== undefined) display.open("code");
+    },
+  };
+}
+
+/**
+ * Returns the place that the code shows: a chosen link, until the reader selects a step in the story.
+ * A link can also lead to step 0, or past the story's end.
+ */
+function usePlace({ counterexample }: DebuggedRun, steps: StepSelection | undefined) {
+  const { trace, culprit, exception, position } = counterexample;
+  const [choice, setChoice] = useState<{ place: Place; step: number; selectionCount?: number }>();
+  const current = choice?.selectionCount === steps?.selectionCount ? choice : undefined;
+  const step = current?.step ?? (steps === undefined ? 0 : steps.row + 1);
+  const thrownAt: Place = step === culprit ? { node: exception?.node, line: position?.line } : {};
+  const { node, line, note } = current?.place ?? thrownAt;
+  const isOpening = current === undefined && !steps?.hasMoved;
+  const target = useMemo((): Target => ({ line, note, isOpening }), [
+    current,
+    step,
+    steps?.selectionCount,
+  ]);
+  const choose = (place: Place): void => {
+    const to = place.step ?? step;
+    steps?.go(to >= 1 && to <= trace.events.length ? to - 1 : steps.row);
+    setChoice({ place, step: to, selectionCount: steps && steps.selectionCount + 1 });
+  };
+  return { step, node, target, chosen: current?.place, choose };
+}

@@ -1,0 +1,136 @@
+/** The values of a step in the code, and the questions about them. */
+import assert from "node:assert/strict";
+import type { Locator, Page } from "playwright-core";
+import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
+import { chooseInMenu } from "../choose_in_menu.ts";
+import { pasteProgram } from "../edit_program.ts";
+import { locateStep, waitForSelection } from "../locate_story.ts";
+import { openSharedSite } from "../shared_site.ts";
+import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
+
+/** A leader that waits for the wrong timer, whose name looks like markup. */
+const PROGRAM = writeUpToStage(5).replace("else this.lead", `if (name === "<i>") this.lead`);
+const COMPARISON = `"heartbeat" === "<i>" → false`;
+
+const site = await openSharedSite();
+
+function test(name: string, body: (page: Page) => Promise<void>, width = 1280): void {
+  Deno.test(name, async () => {
+    const { page, errors, close } = await visit(site.browser, { viewport: { width, height: 800 } });
+    try {
+      await page.goto(`${site.url}/exercises/raft-election`);
+      await page.getByRole("radio", { name: "Whole task" }).check();
+      if (width < 960) await page.getByRole("tab", { name: "Code" }).click();
+      await pasteProgram(page, PROGRAM);
+      await body(page);
+      assert.deepEqual(errors, []);
+    } finally {
+      await close();
+    }
+  });
+}
+
+const button = (parent: Page | Locator, name: string | RegExp) =>
+  parent.getByRole("button", { name, exact: true });
+const answer = (page: Page) => page.getByRole("region", { name: "Why", exact: true });
+const strip = (page: Page) => page.getByRole("group", { name: "Values", exact: true });
+const nameLine = (code: string) => `Line ${PROGRAM.split(code)[0].split("\n").length}`;
+const notes = (page: Page, code: string) =>
+  page.getByRole("group", { name: nameLine(code), exact: true });
+
+async function waitForStall(page: Page): Promise<void> {
+  await answer(page).getByText(COMPARISON).waitFor();
+  await page.locator(".values-line", { hasText: COMPARISON }).waitFor({ state: "attached" });
+}
+
+test("a stall opens at its chain, and the mouse leads to further answers", async (page) => {
+  await button(page, "Run").click();
+  await waitForStall(page);
+  await page.getByRole("note").getByText("Select a step").waitFor();
+  await assertPartAccessible(page, ".workspace");
+
+  await button(notes(page, "<i>"), /^"heartbeat".*Why this value/).click();
+  await button(answer(page), nameLine(`setTimer("heartbeat", 50`)).click();
+  await waitForSelection(page, "becomes leader");
+  await button(page, "Back to the previous answer").click();
+  await waitForStall(page);
+
+  await page.locator(".cm-skipped", { hasText: "this.electionTimeout();" }).click();
+  await page.locator(".cm-content:focus").waitFor();
+  await button(strip(page), /not run\?$/).click();
+  await answer(page).getByText(`"heartbeat" === "election" → false`).waitFor();
+
+  await button(page, "Run").click();
+  await waitForStall(page);
+  assert.equal(await page.getByRole("note").count(), 0, "the tip appears once");
+});
+
+test("the keyboard steps through a loop, opens a long value, and asks about one", async (page) => {
+  await button(page, "Run").click();
+  await waitForStall(page);
+  await locateStep(page, 2).press("Enter");
+  await page.locator(".cm-line", { hasText: "for (const peer" }).first().click();
+  await page.keyboard.press("F4");
+  await strip(page).getByText("2 of 2").waitFor();
+  await page.keyboard.press("F9");
+  await page.keyboard.press("Enter");
+  await notes(page, "for (const peer").getByText("1 of 2").waitFor();
+
+  await button(strip(page), /^Show all/).press("Enter");
+  await page.getByRole("dialog").getByText("lastLogTerm: 0").waitFor();
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Enter");
+  await answer(page).and(page.locator(":focus")).getByRole("status").getByText("step 2").waitFor();
+});
+
+test("notes never move the code, and go when it changes", async (page) => {
+  const measure = () => page.locator(".cm-line").last().boundingBox();
+  await page.locator(".cm-scroller").evaluate((node) => node.scrollTop = node.scrollHeight);
+  const before = await measure();
+  await page.keyboard.press("Control+Enter");
+  await waitForStall(page);
+  assert.deepEqual(await measure(), before);
+
+  await page.keyboard.type(" ");
+  await strip(page).getByText("The code has changed").waitFor();
+  await page.locator("#code :is(.value-note, .cm-ran, .cm-skipped)").first().waitFor({
+    state: "detached",
+  });
+  assert.deepEqual(await measure(), before);
+});
+
+test("on a phone, a link leads to the code, and a question to its answer", async (page) => {
+  await button(page, "Run").click();
+  await answer(page).getByText(`if (name === "<i>")`).waitFor();
+  await assertPartAccessible(page, "#result");
+  await button(answer(page), nameLine("<i>")).click();
+  await strip(page).locator(":focus").waitFor();
+  await button(strip(page), /^"heartbeat"/).click();
+  await answer(page).and(page.locator(":focus")).getByText(`setTimer("heartbeat", 50);`).waitFor();
+}, 390);
+
+test("a submission has values for its author, for staff, and in a link", async (page) => {
+  await button(page, "Submit").click();
+  await page.getByText(/^Not yet: /).waitFor();
+  await waitForStall(page);
+  await page.getByRole("link", { name: "Submission page" }).click();
+  await page.getByRole("link", { name: "Watch it step by step" }).first().click();
+  await waitForStall(page);
+  await assertAccessible(page);
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await chooseInMenu(page, "Copy link with program");
+  await page.getByText("Copied.").waitFor();
+
+  const other = await visit(site.browser);
+  try {
+    await other.page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+    await waitForStall(other.page);
+    await other.page.goto(`${site.url}/teach/open#${site.token}`);
+    await other.page.getByRole("heading", { name: "Classes" }).waitFor();
+    await other.page.goto(page.url().replace("/submissions", "/teach/submissions"));
+    await waitForStall(other.page);
+  } finally {
+    await other.close();
+  }
+});
