@@ -40,7 +40,9 @@ export function buildAnswer(
   { title, facts, focus, followUps }: Findings,
   findShown: (fact: Fact) => Report | undefined,
 ): Answer {
-  const isSame = (one: Fact, other: Fact) => one.shown !== undefined && one.shown === other.shown;
+  const isSame = (one: Fact, other: Fact) =>
+    one.shown === other.shown && one.code === other.code &&
+    (one.shown !== undefined || formatSentence(one.sentence) === formatSentence(other.sentence));
   const kept = facts.filter((fact, index) =>
     !facts.slice(0, index).some((each) => isSame(each, fact))
   )

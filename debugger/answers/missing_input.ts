@@ -24,7 +24,7 @@ const LABELS_MAX = 4;
 /**
  * - "stop": a node did nothing more after a test, or what it waits for does not exist.
  * - "turn": after a test, a node did something else. That is often the normal way.
- * - "ran": the line ran, though not as it was needed.
+ * - "ran": a line ran, though not as it was needed. For example, its timer is still running.
  */
 export type Ending = "stop" | "turn" | "ran";
 
@@ -144,7 +144,7 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
     : [];
   facts.push(factAt(set.call!, words`set the timer ${mentionString(set.name)}`, addition));
   if (end === undefined) {
-    return { facts, next: [], ending: scope.from < scope.to ? "turn" : undefined };
+    return { facts, next: [], ending: "ran" };
   }
   const next = toTargets(history, setters, { ...later, from: set.turn.step + 1 }, describeCall);
   return { facts: [...facts, end], next };

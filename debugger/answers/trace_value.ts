@@ -15,7 +15,7 @@ import {
   isSameValue,
   type Report,
 } from "../recording/recording.ts";
-import { type Fact, factAt, mentionCode, mentionFunction } from "./fact.ts";
+import { type Fact, factAt, mentionCode, mentionFunction, shorten } from "./fact.ts";
 import type { History } from "./history.ts";
 import { findOriginOfInput, findOriginOnDisk, type Origin } from "./origins.ts";
 import type { StoredValue } from "./writers.ts";
@@ -106,15 +106,17 @@ export class ValueTracer {
     if (object?.value.object !== undefined && key !== undefined) {
       this.#tracePart(object, { path: [key], read });
     }
-    if (this.facts.length === count) this.#traceWhole(listOperands(read)[0], read);
+    if (this.facts.length === count) this.#traceWhole(read);
   }
 
   /** Follows an object in place of a part that no line has written, such as a list's length. */
-  #traceWhole(object: Report | undefined, read: Report): void {
+  #traceWhole(read: Report): void {
+    const [object, key] = listOperands(read);
+    if (object === undefined) return;
     this.trace(object);
-    if (object !== undefined) {
-      this.stored.push({ read, write: this.#history.findFirstSight(object) });
-    }
+    if (key?.code.kind !== "name") this.trace(key);
+    if (object.value.object === undefined) return;
+    this.stored.push({ read, write: this.#history.findFirstSight(object) });
   }
 
   /** Names the last change of a collection or other object, if it had one. */
@@ -143,12 +145,13 @@ export class ValueTracer {
       return this.#tracePart(outer.object, { path: [outer.key, ...part.path], read });
     }
     const operands = listOperands(first);
-    const field = operands.findLast(({ code }) => code.key === key);
+    const field = findPartIn(first, key);
     const spread = operands.findLast(({ code }) => code.isSpread && first.code.kind === "record");
     if (field === undefined) return spread && this.#tracePart(spread, part);
-    if (rest.length > 0) return this.#tracePart(field, { path: rest, read }, moment);
-    if (!mayBeCopy(field, read)) return;
-    this.facts.push(factAt(field, words`filled in ${{ code: key }}`));
+    const count = this.facts.length;
+    if (rest.length > 0) this.#tracePart(field, { path: rest, read }, moment);
+    if (this.facts.length > count || (rest.length === 0 && !mayBeCopy(field, read))) return;
+    this.facts.push(factAt(field, words`filled in ${{ code: shorten(key) }}`));
     this.stored.push({ read, write: field });
     if (field.code.kind === "name") this.#traceVariable(field, { goesOn: false });
     else if (isRestart(field)) this.trace(object);
@@ -190,7 +193,7 @@ export class ValueTracer {
     this.facts.push(describeWrite(write));
     this.stored.push({ read, write });
     // After a restart, the question is what the disk had.
-    if (isRestart(write)) this.trace(write);
+    if (isRestart(write) && write.frame.turn !== read.frame.turn) this.trace(write);
   }
 
   #follow(origin: Origin | undefined, part?: Part): boolean {
@@ -205,6 +208,19 @@ function describeWrite(write: Report): Fact {
     write,
     words`${write.kind === "write" ? "set" : "changed"} ${mentionCode(write.code)}`,
   );
+}
+
+/** Returns the operand that became a part of a new object. */
+function findPartIn(object: Report, key: string): Report | undefined {
+  const { kind, name = "" } = object.code;
+  const operands = listOperands(object);
+  const named = operands.findLast(({ code }) => code.key === key);
+  if (named !== undefined || operands.some(({ code }) => code.isSpread)) return named;
+  if (kind === "list") return operands[Number(key)];
+  // The outline does not have the fields of a dataclass, so an argument must show its field by name.
+  return kind === "call" && /^[A-Z]/.test(name)
+    ? operands.find(({ code }) => code.name === key && !code.key)
+    : undefined;
 }
 
 /** Messages and the disk copy objects, so only simple values can be compared. */

@@ -27,7 +27,14 @@ import { type Blocker, chooseBlocker, findBlocker, isStop } from "./find_blocker
 import type { History, Scope } from "./history.ts";
 import { type Ending, explainMissingInput, findLabel, type Reason } from "./missing_input.ts";
 import { findTimerSetter } from "./origins.ts";
-import { describeCall, listCalls, listRuns, type Target, toTargets } from "./targets.ts";
+import {
+  describeCall,
+  listCalls,
+  listContextCalls,
+  listRuns,
+  type Target,
+  toTargets,
+} from "./targets.ts";
 
 /** Maximum number of targets that one question looks at. */
 const TARGETS_MAX = 100;
@@ -137,15 +144,16 @@ function explainInFunction(history: History, target: Target, owner: Code): Reaso
   if (relevant.length > 0) return endAt(relevant, shownStepCount);
   const missing = findInputKind(owner) && explainMissingInput(history, target);
   if (blockers.length === 0) return missing ?? explainMissingCall(history, target, owner);
-  if (missing !== undefined && missing.next.length > 0) return missing;
-
-  if (missing !== undefined && missing.facts.length > 1) return missing;
-  // Nothing in the program provides the input, so show what came instead.
   const ignored = blockers.filter(isStop);
+  const hasIgnoredTimer = ignored.length > 0 && findInputKind(owner) === "fire";
+  if (missing && (missing.facts.length > 1 || (missing.next.length > 0 && !hasIgnoredTimer))) {
+    return missing;
+  }
+  // The input was never under way, so show what came instead.
   const instead = endAt(ignored.length > 0 ? ignored : blockers, shownStepCount);
   const set = findTimerSetter(history, instead.facts[0].turn!);
   const facts = [...missing?.facts ?? [], ...instead.facts, ...set ? [set] : []];
-  return { ...instead, facts, ending: missing?.ending ?? instead.ending };
+  return { facts, next: missing?.next ?? [], ending: missing?.ending ?? instead.ending };
 }
 
 function endAt(blockers: readonly Blocker[], shownStepCount: number): Reason {
@@ -166,7 +174,9 @@ function explainMissingCall(history: History, { scope }: Target, owner: Code): R
   if (owner.name === undefined) return explainCallback(history, scope, owner);
   const next = toTargets(history, listCalls(history, owner), scope, describeCall);
   if (next.length > 0) return { facts: [], next };
+  const isLibrary = listContextCalls(history, "send").length === 0;
   const isEntry = isConstructor(owner) || /^on_?(start|command|message|timer)$/i.test(owner.name) ||
+    isLibrary ||
     history.listRuns(owner).length > 0;
   const isMentioned = history.recording.tree.some((code) =>
     code !== owner && code.name === owner.name

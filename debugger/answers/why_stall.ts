@@ -1,11 +1,12 @@
 /** Turns what a check waited for into the first question about its run. */
 import type { AwaitedCall } from "@/engine/types.ts";
 import { words } from "@/explanations/sentence.ts";
-import { hasNote } from "../notes/list_notes.ts";
+
 import { type Code, findFunction, isInside, isSameName } from "../recording/code_tree.ts";
 import { type Report, stepOf } from "../recording/recording.ts";
-import { describeSteps, type Fact, factAt, type Findings, mentionFunction } from "./fact.ts";
+import { type Fact, factAt, type Findings, mentionFunction } from "./fact.ts";
 import type { History, Scope } from "./history.ts";
+import { findLastProgress } from "./last_progress.ts";
 import {
   describeCall,
   listContextCalls,
@@ -29,12 +30,12 @@ export function explainStall(history: History, awaited: AwaitedCall, lastStep: n
   };
   const chain = explainAwaited(history, awaited, scope);
   const last = findLastProgress(history, scope);
-  const isNews = last !== undefined &&
-    !chain.facts.some(({ code, turn }) => turn && code?.line === last.code?.line);
+  const isSamePlace = ({ code, turn }: Fact) =>
+    turn && code && (code.line === last?.code?.line || code.parent === last?.code?.parent);
+  const isNews = last !== undefined && !chain.facts.some(isSamePlace);
   const facts = isNews ? [...chain.facts, last] : chain.facts;
-  const focus = chain.ending && chain.focus?.shown
-    ? chain.focus
-    : facts.findLast(({ turn }) => turn);
+  const isTelling = chain.ending && chain.focus?.shown && chain.focus.turn!.step >= scope.from;
+  const focus = isTelling ? chain.focus : facts.findLast(({ turn }) => turn);
   return { title, facts, focus, followUps: chain.followUps };
 }
 
@@ -76,30 +77,6 @@ function findWrongFlag({ frame }: Report, { flags = {} }: AwaitedCall): Report |
       isSameName(value.brief, String(!needed))
     )
   );
-}
-
-/**
- * Returns where a run got furthest: the end of the last turn that ran a new line. Missing code leaves
- * no test to point at, but it often belongs there.
- */
-function findLastProgress(history: History, scope: Scope): Fact | undefined {
-  const seen = new Set<Code>();
-  let last: Report | undefined;
-  for (const { reports } of history.listTurns({ ...scope, nodes: history.recording.nodes })) {
-    const lines = reports.filter(({ kind }) => kind === "statement" || kind === "enter");
-    if (lines.some(({ code }) => !seen.has(code))) last = lines.at(-1);
-    for (const { code } of lines) seen.add(code);
-  }
-  if (last === undefined) return undefined;
-  const { code, frame } = last;
-  const rest = { ...scope, from: frame.turn.step + 1 };
-  const addition = rest.from > rest.to
-    ? []
-    : words`. No new line ran ${describeSteps(rest, history.recording)}`;
-  const shown = frame.reports.slice(last.place).findLast((each) =>
-    hasNote(each) && isInside(each.code, code)
-  );
-  return { ...factAt(last, ["was the last to run"], addition), shown };
 }
 
 function listTargets(history: History, { name, messageType }: AwaitedCall, scope: Scope): Target[] {

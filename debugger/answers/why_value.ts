@@ -2,7 +2,7 @@
 import { words } from "@/explanations/sentence.ts";
 import { findChild, isInside } from "../recording/code_tree.ts";
 import type { Report } from "../recording/recording.ts";
-import { describeTurn, type Fact, factAt, type Findings, mentionCode } from "./fact.ts";
+import { describeTurn, type Fact, factAt, type Findings, mentionCode, shorten } from "./fact.ts";
 import type { History } from "./history.ts";
 import type { Target } from "./targets.ts";
 import { ValueTracer } from "./trace_value.ts";
@@ -11,6 +11,8 @@ import { findWriteBeforeCrash, listWriters } from "./writers.ts";
 
 /** Maximum number of facts about a line that did not run. A longer chain is offered as a question. */
 const CHAIN_LENGTH_MAX = 6;
+/** Maximum number of lines whose chains are compared. */
+const WRITERS_MAX = 8;
 
 export function explainValue(history: History, report: Report): Findings {
   const { code, value, frame: { turn } } = report;
@@ -27,9 +29,10 @@ export function explainValue(history: History, report: Report): Findings {
     ...explainLikeliestWriter(history, writers, report),
   ];
   const others = writers.filter((writer) => !facts.some(({ code }) => code === writer.code));
+  const name = code.key === undefined ? mentionCode(code) : [{ code: shorten(code.key) }];
   const subject = value.object === undefined
-    ? words`was ${mentionCode(code)} ${{ code: value.brief }}`
-    : words`did ${mentionCode(code)} have this value`;
+    ? words`did ${name} have the value ${{ code: value.brief }}`
+    : words`did ${name} have this value`;
   const title = words`Why ${subject} ${describeTurn(turn)}?`;
   return { title, facts, followUps: offerTargets(history, others) };
 }
@@ -53,11 +56,14 @@ function explainLikeliestWriter(
     idle.filter(setsTestedString),
     writers.filter(({ code }) => code.role === "object"),
     idle.filter(({ scope }) => scope.from === 0),
-    idle,
   ];
   for (const group of groups) {
-    const { facts, ending } = findChain(history, group, asked.code);
-    if ((ending === "stop" || ending === "turn") && facts.length <= CHAIN_LENGTH_MAX) return facts;
+    const [shortest] = group.slice(0, WRITERS_MAX).map((writer) =>
+      findChain(history, [writer], asked.code)
+    )
+      .filter(({ ending, facts }) => ending && ending !== "ran" && facts.length <= CHAIN_LENGTH_MAX)
+      .sort((one, other) => one.facts.length - other.facts.length);
+    if (shortest !== undefined) return shortest.facts;
   }
   return [];
 }

@@ -1,7 +1,7 @@
 /** Chooses the reports that get a note beside their line. */
 import type { Note, StepValues } from "../protocol.ts";
-import { type Code, isSelf, listAroundInFunction } from "../recording/code_tree.ts";
-import type { Frame, Report, Turn } from "../recording/recording.ts";
+import { type Code, findChild, isSelf, listAroundInFunction } from "../recording/code_tree.ts";
+import { findReport, type Frame, type Report, type Turn } from "../recording/recording.ts";
 import {
   isCondition,
   isRecord,
@@ -58,7 +58,9 @@ function chooseKind(report: Report): Note["kind"] | undefined {
   if (kind !== "value") return code.role === "parameter" ? "parameters" : "assignment";
   if (isLastBeforeException(report)) return "result";
   const { parent, role } = code;
-  if (parent === undefined || code.kind === "literal") return undefined;
+  if (parent === undefined || code.kind === "literal" || code.kind === "assignment") {
+    return undefined;
+  }
   if (role === "test" || role === "guard" || role === "subject") return "test";
   if (code.kind === "call" && isCalledForEffect(report)) {
     const hasChanged = report.frame.reports[report.place - 1]?.kind === "change";
@@ -82,13 +84,22 @@ function isCalledForEffect(report: Report): boolean {
 
 function isLastBeforeException(report: Report): boolean {
   const { hasThrown = false, reports } = report.frame.turn;
-  return hasThrown && reports.at(-1) === report;
+  const last = reports.at(-1)!;
+  // For an index that is out of range, the list matters too.
+  return hasThrown &&
+    (last === report ||
+      (last.code.role === "key" &&
+        findReport(findChild(last.code.parent, "object"), last) === report));
 }
 
 function findRemark(report: Report): string | undefined {
   const { input, requests } = report.frame.turn;
-  if (input.kind === "check") return "called by the check";
-  if (isLastBeforeException(report)) return "the last value before the exception";
+  if (input.kind === "check") {
+    return report.frame.caller?.code === undefined && report === report.frame.reports.find(hasNote)
+      ? "called by the check"
+      : undefined;
+  }
+  if (isLastBeforeException(report)) return "just before the exception";
   const own = requests.filter(({ call, kind }) => call === report && kind !== "load");
   const isPrevented = own.length > 0 && own.every(({ effect }) => effect === undefined);
   return isPrevented && !report.frame.turn.hasThrown ? "the crash prevented this" : undefined;

@@ -72,7 +72,8 @@ function spellArgument(argument: Report, opensAll: boolean): Parts {
 }
 
 function isFormula(report: Report): boolean {
-  const { kind } = report.code;
+  const { kind, name } = report.code;
+  if (kind === "logic" && name === "default") return listOperands(report).length > 1;
   return kind === "comparison" || kind === "logic" || kind === "arithmetic" || isPlainCall(report);
 }
 
