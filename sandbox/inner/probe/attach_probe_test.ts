@@ -25,7 +25,8 @@ const PROGRAMS: readonly (readonly [string, string])[] = [
   ["const a = {}; for (const b of a.c);", ""],
   ["const a = new Map(); for (const b of a.get(1));", ""],
   ["const a = new Map(); const { b } = a.get(1)", ""],
-  ["const a = {}; const [b] = a.c", ""],
+  ["let a; const [b] = a", ""],
+  ["let a; for (const b of a?.c);", ""],
   ["const f = () => f(); f()", ""],
 ];
 
@@ -38,6 +39,10 @@ const VALUES: readonly (readonly [string, string])[] = [
   ["[Object.create(Set.prototype), new class A { #b }]", "[{}, A {…}]"],
   ["{ log: Array(50).fill(1000), term: 1 }", "{log: [… 47 more, 1000, 1000, 1000], term: 1}"],
   ["Object.assign([], { [4e9]: 1 })", "[… 3999999998 more, undefined, undefined, 1]"],
+  [
+    "{ entries: [1], type: 'AppendEntries', term: 3, at: 2 }",
+    '{type: "AppendEntries", term: 3, at: 2, …}',
+  ],
   ["{}; value.a = value", "{a: {…}}"],
   ["[]; for (let i = 0; i < 99; i++) value = [value]", "[[[[[[[[[…]]]]]]]]]"],
   ["'😀'.repeat(99)", `"${"😀".repeat(22)}…"`],

@@ -92,16 +92,13 @@ export class ReportPlan {
   }
 
   #addExpression(each: SyntaxSite): void {
-    const { number, node, site, children } = each;
+    const { node, site, children } = each;
     const owner = this.#parents.get(node)!;
     // Without parentheses, `new` would apply to the first added call.
     if (site.role === "callee" && owner.type === "NewExpression") this.#wrap(node, "(", ")");
     const isInnerLink = hasOptionalChaining(node) && owner.type !== "ChainExpression";
     if (isInnerLink) return;
-    if (this.#hasValue(each, owner)) {
-      if (owner.shorthand) this.#wrap(node, `["${site.key}"]:`, "");
-      this.#wrap(node, ` ${REPORTER}.values[${number}]((`, "))");
-    }
+    if (this.#hasValue(each, owner)) this.#addValue(each, owner);
     if (site.kind === "assignment") this.#addAssignment(each);
     else if (node.operator === "delete") this.#addChange(node, children[0], "deleted");
     else if (site.kind === "call" && CHANGING_METHOD.test(site.name ?? "")) {
@@ -110,6 +107,19 @@ export class ReportPlan {
       this.#wrap(node, ` ${FRAME}.enter(`, node.argument ? ")" : ` ${FRAME}.leave())`);
       if (node.argument) this.#wrap(node.argument as AstNode, ` ${FRAME}.leave((`, "))");
     }
+  }
+
+  #addValue({ number, node, site }: SyntaxSite, owner: AstNode): void {
+    const report = ` ${REPORTER}.values[${number}]`;
+    // In these two places, V8 would choose another message for a call that is not iterable.
+    if (node.name && (owner.id as AstNode | null)?.type === "ArrayPattern") {
+      return this.#wrap(owner, `{}=[${report}(${node.name})],`, "");
+    }
+    const hasBranches = site.kind === "logic" || site.kind === "choice" ||
+      hasOptionalChaining(node);
+    if (site.role === "subject" && hasBranches) this.#wrap(node, "[", "]?.[0]");
+    if (owner.shorthand) this.#wrap(node, `["${site.key}"]:`, "");
+    this.#wrap(node, `${report}((`, "))");
   }
 
   #hasValue({ node, site: { kind, role } }: SyntaxSite, owner: AstNode): boolean {

@@ -7,6 +7,7 @@ import { readOwn } from "./value_describer.ts";
 /** A call of `Reporter.values`, as an engine quotes it. */
 const QUOTED_REPORT =
   /\$meter\$reporter\.values\[(\d+)\](?:\(\.\.\.\))?( is not a function or its return value)?/g;
+const UNQUOTED = "(intermediate value)";
 
 /**
  * Gives an error the message that it has without a probe. Engines quote code in messages such as
@@ -51,9 +52,15 @@ function quote(node: AstNode, edits: Edits): string {
     case "BinaryExpression":
     case "LogicalExpression":
       return `(${part("left")} ${node.operator} ${part("right")})`;
+    case "UnaryExpression":
+      return `${node.operator}${part("argument")}`;
+    case "ConditionalExpression":
+      return UNQUOTED.repeat(3);
+    case "ObjectExpression":
+      return `{${UNQUOTED.repeat((node.properties as AstNode[]).length)}}`;
     case "ArrayExpression":
       return `[${(node.elements as (AstNode | null)[]).map((item) => item && quote(item, edits))}]`;
     default:
-      return "(intermediate value)";
+      return UNQUOTED;
   }
 }

@@ -2,21 +2,26 @@
 import { escapeConfusingCharacters } from "@/engine/monitors/canonical_text.ts";
 import { BRIEF_LENGTH_MAX, FULL_LENGTH_MAX, type ProbedValue } from "@/languages/probe.ts";
 
-/** Maximum number of parts that are read of one object, and during a whole replay. */
+/** Maximum number of parts that are read of one object. */
 const PARTS_MAX = 200;
-const PARTS_TOTAL = 2_000_000;
+/** Maximum number of characters that a replay formats, drafts included. Later values are cut. */
+const CHARACTERS_TOTAL = 20_000_000;
+/** Maximum depth of the parts that are shown, and of the prototypes that are searched. */
 const DEPTH_MAX = 8;
 /** Maximum length of a string that is read. Reading any part of it may copy all of it. */
 const STRING_LENGTH_MAX = 20_000;
 const BIGINT_MAX = 1e300;
-/** Length to which a part may be cut to make room for the parts after it. */
-const PART_LENGTH_MIN = 12;
+/** Length to which a string may be cut to make room for other parts. */
+const TEXT_LENGTH_MIN = 24;
+const REST_LENGTH = ", … 10 more".length;
 
 const IDENTIFIER = /^[A-Za-z_$][\w$]{0,29}$/;
 const PLAIN_TEXT = /^[\w .:-]*$/;
 /** Stands for the value of a getter. */
 const UNREAD = Symbol();
 const TYPED_ARRAY = Object.getPrototypeOf(Int8Array);
+const COLLECTIONS = [Map, Set, TYPED_ARRAY];
+const OPAQUE_CLASSES = [String, RegExp, WeakMap, WeakSet, ArrayBuffer, DataView];
 
 /** The parts of an object that have been read, the most telling first. */
 interface Contents {
@@ -31,7 +36,7 @@ export class ValueDescriber {
   /** The first keys of large objects. JavaScript can only list all of them, which takes long. */
   readonly #firstKeys = new WeakMap<object, string[]>();
   #objectCount = 0;
-  #remainingParts = PARTS_TOTAL;
+  #remainingCharacters = CHARACTERS_TOTAL;
 
   /** @param hidingClasses names of the classes with `#` fields, which cannot be read from outside. */
   constructor(private readonly hidingClasses: ReadonlySet<string | undefined>) {}
@@ -39,7 +44,9 @@ export class ValueDescriber {
   describe(value: unknown, wantsContents: boolean): ProbedValue {
     const identity = isObject(value) ? this.#identify(value) : undefined;
     if (!wantsContents) return identity ?? { brief: formatPrimitive(value, BRIEF_LENGTH_MAX) };
-    const full = this.#format(value, FULL_LENGTH_MAX, []);
+    const room = this.#remainingCharacters < 0 ? BRIEF_LENGTH_MAX : FULL_LENGTH_MAX;
+    const full = this.#format(value, room, []);
+    this.#remainingCharacters -= full.length;
     if (full.length <= BRIEF_LENGTH_MAX) return { ...identity, brief: full };
     return { ...identity, brief: this.#format(value, BRIEF_LENGTH_MAX, []), full };
   }
@@ -56,17 +63,18 @@ export class ValueDescriber {
     if (!isObject(value)) return formatPrimitive(value, room);
     if (typeof value === "function") return `function ${readName(value) ?? ""}`.trim();
     const isOpen = room > 0 && ancestors.length < DEPTH_MAX && !ancestors.includes(value);
-    if (this.#remainingParts < 0) return "…";
-    const contents = this.#read(value, isOpen ? Math.min(PARTS_MAX, Math.ceil(room / 3)) : 0);
+    if (this.#remainingCharacters < 0) return "…";
+    const count = isOpen ? Math.min(PARTS_MAX, Math.ceil(room / "0, ".length)) : 0;
+    const contents = readCollection(value, count) ?? this.#readRecord(value, count);
     const { kind, size } = contents;
-    const name = kind === "list" ? "" : nameClass(value, kind);
+    const name = nameClass(value, kind);
     const enclose = (parts: readonly string[]): string =>
       kind === "list" ? `[${parts.toReversed().join(", ")}]` : `${name}{${parts.join(", ")}}`;
     const inside = room - enclose([]).length;
     const parts = this.#formatParts(contents, inside, ancestors.concat([value]));
     if (parts.length === size && !this.hidingClasses.has(name.trim())) return enclose(parts);
     const formatRest = (): string => {
-      if (kind === "record" || inside < PART_LENGTH_MIN || size === 1) return "…";
+      if (kind === "record" || inside < REST_LENGTH || size === 1) return "…";
       return `… ${size - parts.length} ${parts.length > 0 ? "more" : "items"}`;
     };
     while (parts.length > 0 && enclose(parts.concat(formatRest())).length > room) parts.pop();
@@ -80,32 +88,32 @@ export class ValueDescriber {
       let label = "";
       if (kind === "Map") label = `${this.#format(key, length / 2, ancestors)} => `;
       if (kind === "record") label = `${formatKey(key as string)}: `;
-      return label + this.#format(value, length - label.length, ancestors);
+      const text = label + this.#format(value, length - label.length, ancestors);
+      this.#remainingCharacters -= text.length;
+      return text;
     };
     const needs = entries.map((entry) => kind === "record" ? formatEntry(entry, 0).length + 2 : 0);
     let reserved = needs.reduce((sum, need) => sum + need, 0);
+    const showsOnlyScalars = reserved > room + 2 && entries.some(([, value]) => !isObject(value));
     const parts: string[] = [];
     for (const [index, entry] of entries.entries()) {
       reserved -= needs[index];
-      const part = formatEntry(entry, room - reserved);
-      if (part.length > room) break;
+      if (showsOnlyScalars && isObject(entry[1])) continue;
+      const isItem = kind !== "record" && entries.length > 1;
+      const part = formatEntry(entry, room - (isItem ? REST_LENGTH : reserved));
+      if (part.length > room || (isItem && index > 0 && /^.….$/.test(part))) break;
       parts.push(part);
       room -= part.length + ", ".length;
     }
     return parts;
   }
 
-  #read(value: object, count: number): Contents {
-    const contents = readCollection(value, count) ?? this.#readRecord(value, count);
-    this.#remainingParts -= 1 + contents.entries.length;
-    return contents;
-  }
-
   #readRecord(value: object, count: number): Contents {
+    if (findClass(value, OPAQUE_CLASSES)) return { kind: "record", size: Infinity, entries: [] };
     const keys = this.#firstKeys.get(value) ?? Object.keys(value);
-    const isLarge = keys.length > PARTS_MAX;
-    if (isLarge) this.#firstKeys.set(value, keys.slice(0, PARTS_MAX + 1));
-    else if (value instanceof Error && !keys.includes("message")) keys.unshift("message");
+    this.#remainingCharacters -= keys.length;
+    if (keys.length > PARTS_MAX) this.#firstKeys.set(value, keys.slice(0, PARTS_MAX + 1));
+    else if (findClass(value, [Error]) && !keys.includes("message")) keys.unshift("message");
     const entries = keys.slice(0, count).filter((key) => Object.hasOwn(value, key))
       .map((key) => [key, readOwn(value, key)] as const);
     return { kind: "record", size: keys.length, entries };
@@ -119,14 +127,24 @@ export function readOwn(object: unknown, key: PropertyKey): unknown {
 }
 
 export function isCollection(value: unknown): boolean {
-  return Array.isArray(value) || [Map, Set, TYPED_ARRAY].some((type) => value instanceof type);
+  return Array.isArray(value) || findClass(value, COLLECTIONS) !== undefined;
+}
+
+/** Like `instanceof`, which would follow a chain of prototypes of any length. */
+function findClass(value: unknown, classes: readonly { prototype: unknown }[]): object | undefined {
+  for (let depth = 0; isObject(value) && depth < DEPTH_MAX; depth++) {
+    value = Object.getPrototypeOf(value);
+    const found = classes.find(({ prototype }) => prototype === value);
+    if (found !== undefined) return found;
+  }
 }
 
 function readCollection(value: object, count: number): Contents | undefined {
   if (!isCollection(value)) return undefined;
   try {
-    if (value instanceof Map || value instanceof Set) {
-      const kind = value instanceof Map ? "Map" : "Set";
+    const type = findClass(value, [Map, Set]);
+    if (type !== undefined) {
+      const kind = type === Map ? "Map" : "Set";
       const { prototype } = kind === "Map" ? Map : Set;
       const size = Reflect.get(prototype, "size", value);
       const iterator = prototype.entries.call(value);
@@ -166,11 +184,11 @@ function formatKey(key: string): string {
 }
 
 function formatPrimitive(value: unknown, room: number): string {
-  if (typeof value === "string") return formatString(value, Math.max(room, 2 * PART_LENGTH_MIN));
+  const length = Math.max(room, TEXT_LENGTH_MIN);
+  if (typeof value === "string") return formatString(value, length);
   if (typeof value === "symbol") return value === UNREAD ? "…" : "Symbol(…)";
   if (typeof value !== "bigint") return Object.is(value, -0) ? "-0" : String(value);
   const digits = value > -BIGINT_MAX && value < BIGINT_MAX ? String(value) : "…";
-  const length = Math.max(room, PART_LENGTH_MIN);
   return digits.length < length ? `${digits}n` : `${digits.slice(0, length - 2)}…n`;
 }
 
