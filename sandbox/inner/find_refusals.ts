@@ -14,7 +14,6 @@ export interface Refusal {
   /** True for a global, which does no harm in code that never runs, such as the file's own tests. */
   readonly isGlobal?: boolean;
   readonly line: number;
-  /** Slow, since it needs a source map. */
   locate(): Required<SourcePosition>;
 }
 

@@ -1,4 +1,3 @@
-import { decode } from "@jridgewell/sourcemap-codec";
 import { type Options, transform } from "sucrase";
 import type { SourcePosition } from "@/engine/types.ts";
 import { GuestError } from "@/engine/world/guest.ts";
@@ -33,6 +32,8 @@ export function stripTypes(source: string): StrippedProgram {
     throw convertSucraseError(error, source);
   }
 }
+
+const TOKEN = /[\w$]+|\S/g;
 
 const SUCRASE_OPTIONS: Options = {
   transforms: ["typescript"],
@@ -75,24 +76,30 @@ function findNamespaces(source: string, code: string): Required<SourcePosition>[
   });
 }
 
-/** Builds the source map. Called only when needed, since most programs have no errors. */
+/** Compares the lines, since Sucrase's source map has wrong columns after most template strings. */
 function createLocate(source: string, code: string): StrippedProgram["locate"] {
-  const sourceMapOptions = { compiledFilename: "program.js" };
-  const mappings = decode(
-    transform(source, { ...SUCRASE_OPTIONS, sourceMapOptions }).sourceMap?.mappings ?? "",
-  );
   const [sourceLines, codeLines] = [source.split("\n"), code.split("\n")];
+  const shiftsByLine: number[][] = [];
   return (line, column) => {
-    const [original = "", stripped = ""] = [sourceLines[line - 1], codeLines[line - 1]];
-    const segments = mappings[line - 1] ?? [];
-    const shiftOf = (segment?: number[]) => segment && segment[3] - segment[0];
-    const before = shiftOf(segments.findLast(([start]) => start <= column)) ?? 0;
-    // The map puts a token that follows a type at the start of that type.
-    const after = shiftOf(segments.find(([start]) => start > column)) ??
-      original.length - stripped.length;
-    const shift = [before, after].find((each) => original[column + each] === stripped[column]);
-    return { line, column: column + (shift ?? before) + 1 };
+    shiftsByLine[line] ??= listShifts(sourceLines[line - 1] ?? "", codeLines[line - 1] ?? "");
+    return { line, column: column + (shiftsByLine[line][column] ?? 0) + 1 };
   };
+}
+
+/** Returns for each column of a line without types how much further right it was with them. */
+function listShifts(original: string, stripped: string): number[] {
+  const tokens = original.matchAll(TOKEN);
+  const shifts = new Array<number>(stripped.length);
+  for (const { 0: text, index } of stripped.matchAll(TOKEN)) {
+    let found = tokens.next().value;
+    while (found !== undefined && found[0] !== text) found = tokens.next().value;
+    shifts.fill((found?.index ?? index) - index, index, index + text.length);
+  }
+  // A token may also occur in the type before it, so count the end of the line from the right.
+  const shift = original.length - stripped.length;
+  let start = stripped.length;
+  while (start > 0 && stripped[start - 1] === original[start - 1 + shift]) start--;
+  return shifts.fill(shift, start);
 }
 
 /** Returns whether an error means that a recursive walk of the syntax tree overflowed the stack. */

@@ -64,7 +64,7 @@ for (const [code, brief] of VALUES) {
 }
 
 Deno.test("an outline has the scopes and the columns of the learner's file", () => {
-  const { sites } = record("let a: 1; { a; let a }\nlet b: number; a").outline;
+  const { sites } = record("let a: 1; { a; let a = `${1}` }\nlet b: number; a").outline;
   const variables = sites.filter(({ name }) => name === "a").map(({ variable }) => variable);
   assert.deepEqual(variables, [3, 8, 8, 3]);
   assert.deepEqual([sites.at(-2)!.line, sites.at(-2)!.column], [2, 15]);

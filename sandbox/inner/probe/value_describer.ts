@@ -21,7 +21,9 @@ const PLAIN_TEXT = /^[\w .:-]*$/;
 const UNREAD = Symbol();
 const TYPED_ARRAY = Object.getPrototypeOf(Int8Array);
 const COLLECTIONS = [Map, Set, TYPED_ARRAY];
-const OPAQUE_CLASSES = [String, RegExp, WeakMap, WeakSet, ArrayBuffer, DataView];
+const ITERATOR = { prototype: Object.getPrototypeOf(Object.getPrototypeOf([].values())) };
+/** Classes whose contents are not in ordinary fields. */
+const OPAQUE_CLASSES = [ITERATOR, String, RegExp, WeakMap, WeakSet, ArrayBuffer, DataView];
 
 /** The parts of an object that have been read, the most telling first. */
 interface Contents {
