@@ -131,7 +131,7 @@ export interface ProbedValue {
  * the engine. The statements at the top level of the file are not reported.
  */
 export interface Probe {
-  /** What the probe needs. It changes only between calls into the program. */
+  /** What the probe needs. During a call into the program, it can only change to "nothing". */
   readonly wants: "nothing" | "identities" | "contents";
   /** Called before any report. */
   onOutline(outline: Outline): void;

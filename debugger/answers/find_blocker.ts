@@ -64,6 +64,19 @@ export function isStop({ report: { order, frame: { turn } } }: Blocker): boolean
     );
 }
 
+/** Names the last test before a report, or what a loop ran over, in its function or a caller. */
+export function findLastTest(report: Report): Fact | undefined {
+  let { frame, place } = report;
+  while (frame.caller !== undefined) {
+    const test = frame.reports.slice(0, place).findLast(({ kind, code }) =>
+      kind === "value" && (code.role === "test" || code.role === "subject") &&
+      !isInside(code, report.code)
+    );
+    if (test !== undefined) return factAt(test, ["made the last decision before it"]);
+    [frame, place] = [frame.caller, frame.callerPlace];
+  }
+}
+
 /** Finds out why the code after a statement did not run. */
 function findExit(statement: Code, frame: Frame): Blocker {
   const last = frame.reports.findLast(({ kind, code }) =>

@@ -1,5 +1,5 @@
 import type { NodeId } from "@/engine/types.ts";
-import { type Code, findClassName } from "../recording/code_tree.ts";
+import { type Code, findClassName, findReceiver } from "../recording/code_tree.ts";
 import { readField } from "../recording/operands.ts";
 import type { Recording, Report, Request, Turn } from "../recording/recording.ts";
 
@@ -62,7 +62,7 @@ export class History {
     if (value.object !== undefined && !this.#firstSights.has(value.object)) {
       this.#firstSights.set(value.object, report);
     }
-    if (kind === "change") append(this.#byObject, value.object, report);
+    if (kind === "change" || isAssignCall(report)) append(this.#byObject, value.object, report);
     else if (kind === "write" && code.kind === "name") {
       append(this.#byVariable, code.variable, report);
     } else if (kind === "write") {
@@ -74,8 +74,13 @@ export class History {
   }
 }
 
-export function isInScope({ node, step }: Turn, { nodes, from, to }: Scope): boolean {
+function isInScope({ node, step }: Turn, { nodes, from, to }: Scope): boolean {
   return from <= step && step <= to && nodes.includes(node);
+}
+
+/** `Object.assign` changes the object that it returns. Programs restore their saved fields with it. */
+export function isAssignCall({ code }: Report): boolean {
+  return code.name === "assign" && code.kind === "call" && findReceiver(code)?.name === "Object";
 }
 
 function append<Key>(lists: Map<Key, Report[]>, key: Key, report: Report): void {

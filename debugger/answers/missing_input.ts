@@ -109,8 +109,10 @@ function explainMessage(history: History, { scope }: Target, types: string[]): R
   const fate = last.dropStep === undefined
     ? [", but it had not arrived by then"]
     : words`, but it was lost at ${mentionStep(last.dropStep)}`;
+  const when = describeSteps({ ...scope, from: last.sentStep, to: last.sentStep }, recording);
+  const sentence = words`sent one from ${last.from} to ${last.to} ${when}${fate}.`;
   return {
-    facts: [{ sentence: absence }, factAt(call, words`sent ${last.to} one`, fate)],
+    facts: [{ sentence: absence }, { ...factAt(call, []), sentence }],
     next: listSenders(history, types, { ...scope, nodes: [last.from], from: last.sentStep + 1 }),
   };
 }

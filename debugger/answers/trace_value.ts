@@ -1,6 +1,12 @@
 /** Follows a value back through the copies that were made of it, to the line that chose it. */
 import { words } from "@/explanations/sentence.ts";
-import { findChild, findFunction, isSelf, listChildren } from "../recording/code_tree.ts";
+import {
+  findChild,
+  findFunction,
+  isSelf,
+  listAround,
+  listChildren,
+} from "../recording/code_tree.ts";
 import {
   findSource,
   listArguments,
@@ -16,7 +22,7 @@ import {
   type Report,
 } from "../recording/recording.ts";
 import { type Fact, factAt, mentionCode, mentionFunction, shorten } from "./fact.ts";
-import type { History } from "./history.ts";
+import { type History, isAssignCall } from "./history.ts";
 import { findOriginOfInput, findOriginOnDisk, type Origin } from "./origins.ts";
 import type { StoredValue } from "./writers.ts";
 
@@ -89,7 +95,8 @@ export class ValueTracer {
     );
     if (write !== undefined && isSameValue(write.value, read.value)) {
       this.stored.push({ read, write });
-      const isCopy = write.code.role === "parameter" || write.code.path?.length;
+      const isCopy = write.code.role === "parameter" ||
+        (write.code.path?.length && findSource(write)?.code.kind === "name");
       if (!isCopy) this.facts.push(describeWrite(write));
       if (goesOn) this.#traceWrite(write);
       return;
@@ -100,11 +107,17 @@ export class ValueTracer {
   }
 
   #traceField(read: Report): void {
-    const { object, key } = readField(read);
-    if (/\b(context|ctx)\b/.test(read.code.text) || this.#traceChange(read)) return;
+    if (/\b(context|ctx)\.(id|peers)\b/.test(read.code.text) || this.#traceChange(read)) return;
+    const [object] = listOperands(read);
+    // The inner links of `a?.b.c` have no reports.
+    const links = listAround(object?.code.parent).filter(({ id }) => id > read.code.id);
+    const path = [
+      ...links.map(({ kind, name }) => kind === "field" ? name : undefined),
+      readField(read).key,
+    ];
     const count = this.facts.length;
-    if (object?.value.object !== undefined && key !== undefined) {
-      this.#tracePart(object, { path: [key], read });
+    if (object?.value.object !== undefined && path.every((key) => key !== undefined)) {
+      this.#tracePart(object, { path, read });
     }
     if (this.facts.length === count) this.#traceWhole(read);
   }
@@ -132,12 +145,26 @@ export class ValueTracer {
     if (this.#visitCount++ > VISITS_MAX) return;
     const changes = this.#history.listChanges(object, moment);
     const write = changes.findLast((each) => each.kind === "write" && readField(each).key === key);
+    const part = { path: [key, ...rest], read };
+    const assign = changes.findLast(isAssignCall);
+    if (assign !== undefined && assign.order > (write?.order ?? -1)) {
+      this.facts.push(factAt(assign, ["copied fields into the object"]));
+      const source = listArguments(assign).at(-1)!;
+      if (source.value.object === undefined) this.trace(source);
+      else this.#tracePart(source, part);
+    }
     if (write && rest.length > 0) return this.#tracePart(write, { path: rest, read }, moment);
     if (write && mayBeCopy(write, read)) return this.#addFieldWrite(write, read);
+    const change = changes.findLast(({ kind }) => kind === "change");
+    if (change && object.code !== findChild(read.code, "object")) this.#addFieldWrite(change, read);
     // A method such as `sort` may have moved the part.
-    if (write !== undefined || changes.some(({ kind }) => kind === "change")) return;
+    if (write === undefined && change === undefined) this.#traceFirstPart(object, part, moment);
+  }
+
+  /** Follows a part that an object has had since the program made it or got it. */
+  #traceFirstPart(object: Report, part: Part, moment: Report): void {
+    const { path: [key, ...rest], read } = part;
     const first = this.#history.findFirstSight(object);
-    const part = { path: [key, ...rest], read };
     if (first.kind === "write") return this.#traceWrite(first, part);
     if (this.#follow(findOriginOnDisk(this.#history, first), part)) return;
     const outer = first.code.kind === "field" ? readField(first) : {};
@@ -151,7 +178,12 @@ export class ValueTracer {
     const count = this.facts.length;
     if (rest.length > 0) this.#tracePart(field, { path: rest, read }, moment);
     if (this.facts.length > count || (rest.length === 0 && !mayBeCopy(field, read))) return;
-    this.facts.push(factAt(field, words`filled in ${{ code: shorten(key) }}`));
+    this.facts.push(
+      factAt(
+        field,
+        words`filled in ${{ code: first.code.kind === "list" ? `[${key}]` : shorten(key) }}`,
+      ),
+    );
     this.stored.push({ read, write: field });
     if (field.code.kind === "name") this.#traceVariable(field, { goesOn: false });
     else if (isRestart(field)) this.trace(object);
@@ -183,7 +215,9 @@ export class ValueTracer {
   #addPreviousWrite(write: Report): void {
     const { object, key } = readField(write);
     const previous = object === undefined
-      ? this.#history.listWrites(write).at(-1)
+      ? this.#history.listWrites(write).findLast(({ frame }) =>
+        frame.turn.node === write.frame.turn.node
+      )
       : this.#history.listChanges(object, write)
         .findLast((each) => each.kind === "write" && readField(each).key === key);
     if (previous !== undefined) this.facts.push(describeWrite(previous));

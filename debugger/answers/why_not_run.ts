@@ -181,7 +181,7 @@ function explainMissingCall(history: History, { scope }: Target, owner: Code): R
   const isMentioned = history.recording.tree.some((code) =>
     code !== owner && code.name === owner.name
   );
-  const ending = isEntry || isMentioned ? "was not called then" : "no line of the program names";
+  const ending = isEntry || isMentioned ? "was not called either" : "no line of the program names";
   const sentence = words`begins ${mentionFunction(owner)}, which ${ending}.`;
   return { facts: [{ code: owner, sentence }], next, ...!isEntry && { ending: "stop" } };
 }

@@ -5,6 +5,7 @@ import { words } from "@/explanations/sentence.ts";
 import { type Code, findFunction, isInside, isSameName } from "../recording/code_tree.ts";
 import { type Report, stepOf } from "../recording/recording.ts";
 import { type Fact, factAt, type Findings, mentionFunction } from "./fact.ts";
+import { findLastTest } from "./find_blocker.ts";
 import type { History, Scope } from "./history.ts";
 import { findLastProgress } from "./last_progress.ts";
 import {
@@ -16,6 +17,9 @@ import {
   toTargets,
 } from "./targets.ts";
 import { type Chain, describeRuns, findChain } from "./why_not_run.ts";
+
+/** A call that was made more often counts as stopped only if it misses the second half of the wait. */
+const FEW_RUNS = 3;
 
 /** @param lastStep the last step in which the call would have counted. */
 export function explainStall(history: History, awaited: AwaitedCall, lastStep: number): Findings {
@@ -62,12 +66,28 @@ function explainAwaited(history: History, awaited: AwaitedCall, scope: Scope): C
     const focus = factAt(flag, words`filled in ${{ code: flag.code.key! }}`);
     return { facts: [ran, focus], focus, followUps: [], ending: "ran" };
   }
+  if (
+    name === "send" && awaited.target !== undefined &&
+    !latest.runs.some((run) => sendsTo(run, awaited.target))
+  ) {
+    const test = findLastTest(latest.runs.at(-1)!);
+    return {
+      facts: [ran, ...test ? [test] : []],
+      focus: test ?? ran,
+      followUps: [],
+      ending: "ran",
+    };
+  }
   const hasStopped = from <= scope.to &&
-    (latest.runs.length <= 3 || scope.to - from > from - scope.from);
+    (latest.runs.length <= FEW_RUNS || scope.to - from > from - scope.from);
   if (!hasStopped) return { facts: [ran], focus: ran, followUps: [], ending: "ran" };
   const later = targets.map((target) => ({ ...target, scope: { ...target.scope, from } }));
   const chain = findChain(history, later);
   return { ...chain, facts: [ran, ...chain.facts] };
+}
+
+function sendsTo({ frame }: Report, receiver: AwaitedCall["target"]): boolean {
+  return frame.turn.requests.some(({ kind, name }) => kind === "send" && name === receiver);
 }
 
 function findWrongFlag({ frame }: Report, { flags = {} }: AwaitedCall): Report | undefined {

@@ -1,8 +1,9 @@
 /** Answers "Why this value?": where it came from, and why no other line has changed it. */
 import { words } from "@/explanations/sentence.ts";
-import { findChild, isInside } from "../recording/code_tree.ts";
+import { findChild } from "../recording/code_tree.ts";
 import type { Report } from "../recording/recording.ts";
 import { describeTurn, type Fact, factAt, type Findings, mentionCode, shorten } from "./fact.ts";
+import { findLastTest } from "./find_blocker.ts";
 import type { History } from "./history.ts";
 import type { Target } from "./targets.ts";
 import { ValueTracer } from "./trace_value.ts";
@@ -70,14 +71,6 @@ function explainLikeliestWriter(
 
 /** If no earlier line has a part in a value, the reason for it is the test that led to its line. */
 function explainConstant(report: Report): Fact[] {
-  const own = factAt(report, ["had this value"]);
-  let { frame, place } = report;
-  while (frame.caller !== undefined) {
-    const test = frame.reports.slice(0, place).findLast(({ kind, code }) =>
-      kind === "value" && code.role === "test" && !isInside(code, report.code)
-    );
-    if (test !== undefined) return [own, factAt(test, ["made the last test on the way"])];
-    [frame, place] = [frame.caller, frame.callerPlace];
-  }
-  return [own];
+  const test = findLastTest(report);
+  return [factAt(report, ["had this value"]), ...test ? [test] : []];
 }

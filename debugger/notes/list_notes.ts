@@ -1,6 +1,13 @@
 /** Chooses the reports that get a note beside their line. */
 import type { Note, StepValues } from "../protocol.ts";
-import { type Code, findChild, isSelf, listAroundInFunction } from "../recording/code_tree.ts";
+import {
+  type Code,
+  findChild,
+  findFunction,
+  isConstructor,
+  isSelf,
+  listAroundInFunction,
+} from "../recording/code_tree.ts";
 import { findReport, type Frame, type Report, type Turn } from "../recording/recording.ts";
 import {
   isCondition,
@@ -54,7 +61,7 @@ function spell(report: Report, kind: Note["kind"], isAlone: boolean): Note["part
 
 function chooseKind(report: Report): Note["kind"] | undefined {
   const { kind, code } = report;
-  if (kind === "enter" || kind === "statement" || isSelf(code)) return undefined;
+  if (kind === "enter" || kind === "statement" || isSelf(code) || isEcho(code)) return undefined;
   if (kind !== "value") return code.role === "parameter" ? "parameters" : "assignment";
   if (isLastBeforeException(report)) return "result";
   const { parent, role } = code;
@@ -64,7 +71,8 @@ function chooseKind(report: Report): Note["kind"] | undefined {
   if (role === "test" || role === "guard" || role === "subject") return "test";
   if (code.kind === "call" && isCalledForEffect(report)) {
     const hasChanged = report.frame.reports[report.place - 1]?.kind === "change";
-    const isTelling = report.callee === undefined && !hasChanged;
+    const isTelling = report.callee === undefined && !hasChanged &&
+      findChild(code, "argument")?.kind !== "function";
     return isTelling ? "call" : undefined;
   }
   if (parent.kind === "exit") return "result";
@@ -72,6 +80,12 @@ function chooseKind(report: Report): Note["kind"] | undefined {
   // A condition inside another one, or in an assignment, is part of that note.
   const isShownAround = parent.kind === "logic" || parent.kind === "assignment";
   return isCondition(code) && !isShownAround ? "test" : undefined;
+}
+
+/** Returns whether code is the field of a parameter property, whose parameter has a note already. */
+function isEcho(code: Code): boolean {
+  return code.role === "target" && findChild(code, "object")?.text === "" &&
+    isConstructor(findFunction(code));
 }
 
 function isCalledForEffect(report: Report): boolean {

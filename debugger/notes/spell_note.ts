@@ -19,8 +19,10 @@ export function spellValue(report: Report): Parts {
 /** Like `spellValue`, but names a value that would stand alone, and opens an object's fields. */
 export function spellNamedValue(report: Report): Parts {
   const { kind, key } = report.code;
-  const parts = kind === "record" ? spellArgument(report, true) : spellValue(report);
-  if (key !== undefined) return [`${key}: `, ...parts];
+  const parts = isRecord(report.code) ? spellArgument(report, true) : spellValue(report);
+  if (key !== undefined) {
+    return [report.code.parent?.kind === "call" ? `${key}=` : `${key}: `, ...parts];
+  }
   return parts.length > 1 || kind === "literal" ? parts : [`${quote(report.code)} → `, ...parts];
 }
 
@@ -73,6 +75,12 @@ function spellArgument(argument: Report, opensAll: boolean): Parts {
 
 function isFormula(report: Report): boolean {
   const { kind, name } = report.code;
+  // `!false → true` says less than the code.
+  if (kind === "logic" && name === "not") {
+    return listOperands(report).some((each) =>
+      isFormula(each) || !/^(true|false)$/i.test(each.value.brief)
+    );
+  }
   if (kind === "logic" && name === "default") return listOperands(report).length > 1;
   return kind === "comparison" || kind === "logic" || kind === "arithmetic" || isPlainCall(report);
 }

@@ -94,6 +94,7 @@ export function isConstructor(code: Code | undefined): boolean {
 
 /** Returns a site's code on one line, shortened if it is long. */
 export function quote(code: Code): string {
-  const text = code.text.replace(/\s*\n\s*/g, " ").trim() || (code.name ?? "");
+  const text = code.text.replace(/(?<=\()\s+/g, "").replace(/\s*\n\s*/g, " ").trim() ||
+    (code.name ?? "");
   return text.length <= QUOTE_LENGTH_MAX ? text : `${text.slice(0, QUOTE_LENGTH_MAX - 1)}…`;
 }

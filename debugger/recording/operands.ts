@@ -26,7 +26,8 @@ export function listDeciding(test: Report): Report[] {
   const { kind, name } = test.code;
   if (kind !== "logic") return [test];
   const operands = listOperands(test);
-  const hasOneReason = name === (FALSE_TEXT.test(test.value.brief) ? "and" : "or");
+  const hasOneReason = operands.length < test.code.children.length ||
+    name === (FALSE_TEXT.test(test.value.brief) ? "and" : "or");
   return (hasOneReason ? operands.slice(-1) : operands).flatMap(listDeciding);
 }
 
@@ -34,8 +35,12 @@ export function listDeciding(test: Report): Report[] {
 export function findSource(write: Report): Report | undefined {
   const { parent } = write.code;
   if (parent === undefined || write.code.role !== "target") return undefined;
+  if (parent.kind === "case") return findReport(findChild(parent.parent, "subject"), write);
   if (parent.kind !== "assignment") {
-    return findReport(findChild(parent.kind === "case" ? parent.parent : parent, "subject"), write);
+    return findReport(
+      parent.children.find(({ role, id }) => role === "subject" && id > write.code.id),
+      write,
+    );
   }
   return listOperands({ ...write, code: parent }).find(({ code }) => code.role === "value");
 }

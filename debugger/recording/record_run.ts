@@ -5,7 +5,7 @@ import type { Context, Moment, Monitor, Observation, Violation } from "@/engine/
 import { LimitExceededError } from "@/engine/world/guest.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { Probe } from "@/languages/probe.ts";
-import { selectFailingCalls } from "./select_failing_calls.ts";
+import { hasFailingCalls, selectFailingCalls } from "./select_failing_calls.ts";
 import type { Recording, Request, Turn } from "./recording.ts";
 import type { ReportLog } from "./report_log.ts";
 import type { CheckedRun, Survey } from "./survey_run.ts";
@@ -85,7 +85,7 @@ class TurnLog extends MessageLog implements Monitor {
     const { survey } = run;
     const failedStep = survey.violation?.steps.at(-1) ?? Infinity;
     // A check may call the program long after the step that it blames.
-    const needsCheck = failedStep <= lastStep && survey.violation?.awaited === undefined;
+    const needsCheck = failedStep <= lastStep && hasFailingCalls(survey.violation);
     this.lastStep = needsCheck ? Math.max(lastStep, survey.lastStep) : lastStep;
     this.#run = run;
     this.#wants = wants;
@@ -168,7 +168,7 @@ class TurnLog extends MessageLog implements Monitor {
   #callMonitor(call: () => void): void {
     const { log, survey: { violation, monitorCallCount, lastStep } } = this.#run;
     if (++this.#monitorCallCount > monitorCallCount) return;
-    if (this.#monitorCallCount < monitorCallCount || violation === undefined) return call();
+    if (this.#monitorCallCount < monitorCallCount || !hasFailingCalls(violation)) return call();
     const step = violation.steps.at(-1) ?? lastStep;
     const node = this.turns.findLast((turn) => turn.step === step)?.node ?? "";
     const turn = createTurn({ step, node, input: { kind: "check" } });

@@ -35,7 +35,7 @@ export class ReportLog implements Probe {
 
   /** Adds the next reports to a turn. */
   listen(turn: Turn, wants: Probe["wants"]): void {
-    this.wants = wants;
+    this.wants = this.isFull ? "nothing" : wants;
     this.#frame = { turn, callerPlace: 0, reports: [] };
     this.#callee = undefined;
     this.#requests = [];
@@ -81,7 +81,7 @@ export class ReportLog implements Probe {
   }
 
   get #openFrame(): Frame | undefined {
-    return this.wants === "nothing" || this.isFull ? undefined : this.#frame;
+    return this.wants === "nothing" ? undefined : this.#frame;
   }
 
   #add(kind: Report["kind"], site: number, value = NO_VALUE): void {
@@ -97,6 +97,7 @@ export class ReportLog implements Probe {
     this.#countsByStep[turn.step] = id + 1;
     this.#textLength += value.brief.length + (value.full?.length ?? 0);
     this.#callee = undefined;
+    if (this.isFull) this.wants = "nothing";
     if (this.#requests.length === 0) return;
     for (const request of this.#requests.splice(0)) {
       if (code.kind === "call") request.call = report;

@@ -5,9 +5,14 @@ import type { Frame, Report } from "./recording.ts";
 /** Maximum number of a check's calls, as in a trace. */
 const CALLS_MAX = 40;
 
+/** Returns whether a check has found its violation by calling the program itself. */
+export function hasFailingCalls(violation: Violation | undefined): violation is Violation {
+  return (violation?.lastCalls ?? violation?.lastObjects ?? violation?.position) !== undefined;
+}
+
 /**
- * Keeps the reports of those calls by a check that its violation names, or else of the last call of
- * each function. The other calls would reveal what the grader tries.
+ * Keeps the reports of those calls by a check that its violation names, and that its trace shows. The
+ * other calls would reveal what the grader tries.
  */
 export function selectFailingCalls(reports: readonly Report[], violation: Violation): Report[] {
   const calls = reports.filter(({ kind, frame }) => kind === "enter" && !frame.caller?.code)
@@ -22,8 +27,7 @@ function selectCalls(calls: Frame[], { lastCalls, lastObjects, position }: Viola
     const objects = [...new Set(calls.flatMap((call) => findSelf(call) ?? []))].slice(-lastObjects);
     return calls.filter((call) => objects.includes(findSelf(call) ?? NaN));
   }
-  const counts = lastCalls ?? Object.fromEntries(calls.map(({ code }) => [code?.name, 1]));
-  return Object.entries<number>(counts).flatMap(([name, count]) =>
+  return Object.entries(lastCalls ?? {}).flatMap(([name, count]) =>
     calls.filter(({ code }) => isSameName(code?.name, name)).slice(-count)
   );
 }
