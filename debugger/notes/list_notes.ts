@@ -7,6 +7,7 @@ import {
   isConstructor,
   isSelf,
   listAroundInFunction,
+  listChildren,
 } from "../recording/code_tree.ts";
 import { findReport, type Frame, type Report, type Turn } from "../recording/recording.ts";
 import {
@@ -84,8 +85,11 @@ function chooseKind(report: Report): Note["kind"] | undefined {
 
 /** Returns whether code is the field of a parameter property, whose parameter has a note already. */
 function isEcho(code: Code): boolean {
-  return code.role === "target" && findChild(code, "object")?.text === "" &&
-    isConstructor(findFunction(code));
+  const owner = code.role === "target" && code.kind === "field" ? findFunction(code) : undefined;
+  return isConstructor(owner) &&
+    listChildren(owner!, "parameter").some(({ name, line }) =>
+      name === code.name && line === code.line
+    );
 }
 
 function isCalledForEffect(report: Report): boolean {
