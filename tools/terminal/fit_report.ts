@@ -23,11 +23,15 @@ export function fitReport(parts: readonly ReportPart[], format: ReportFormat): s
       .map((text) => cutText(text, partLinesMax, format))
       .join("\n\n");
   if (isUnfolded) return join(Infinity);
-  for (let partLinesMax = linesMax; partLinesMax > 1; partLinesMax--) {
-    const report = join(partLinesMax);
-    if (countLines(report, format) <= linesMax) return report;
+  // A binary search that starts at the top, since most reports fit, and folding a run takes time.
+  let [fitting, tooMany] = [1, linesMax + 1];
+  let best: string | undefined;
+  for (let tried = linesMax; tried > fitting; tried = (fitting + tooMany) >> 1) {
+    const report = join(tried);
+    if (countLines(report, format) <= linesMax) [fitting, best] = [tried, report];
+    else tooMany = tried;
   }
-  return join(1);
+  return best ?? join(1);
 }
 
 export function writePart(part: ReportPart, linesMax: number): string {

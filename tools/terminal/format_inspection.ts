@@ -7,6 +7,7 @@ import { countLines, joinLines, wrapText } from "./wrap_text.ts";
 
 /** The values of a step matter less than the story and the chain, so they get less of the room. */
 const VALUES_SHARE = 2 / 3;
+const VALUES_LINES_MAX = 20;
 const NOTE_COLUMN = 46;
 
 interface CodeFormat extends ReportFormat {
@@ -41,7 +42,7 @@ function createValuesPart(
     joinLines([
       title,
       formatGap(start, "more value", format),
-      ...notes.slice(start, end).map((note, index, shown) =>
+      ...notes.slice(start, end).map(mergeRemarks).map((note, index, shown) =>
         formatLine(note.line === shown[index - 1]?.line ? undefined : note.line, note, format)
       ),
       formatGap(notes.length - end, "more value", format),
@@ -49,13 +50,23 @@ function createValuesPart(
     ]);
   if (format.isUnfolded) return write(0, notes.length);
   return (linesMax) => {
-    const fits = (text: string) => countLines(text, format) <= linesMax * VALUES_SHARE;
+    const fits = (text: string) =>
+      countLines(text, format) <= Math.min(linesMax * VALUES_SHARE, VALUES_LINES_MAX);
     let end = notes.findIndex(({ id }) => id === focus?.id) + 1 || notes.length;
     let start = end - 1;
     while (start > 0 && fits(write(start - 1, end))) start--;
     while (end < notes.length && fits(write(start, end + 1))) end++;
     return write(start, end);
   };
+}
+
+/** Says a remark once for consecutive notes that have it. */
+function mergeRemarks(note: Note, index: number, notes: readonly Note[]): Note {
+  const { remark } = note;
+  if (!remark || remark === notes[index - 1]?.remark) return { ...note, remark: undefined };
+  let count = 0;
+  while (notes[index + count + 1]?.remark === remark) count++;
+  return count === 0 ? note : { ...note, remark: `${remark}; also the next ${count}` };
 }
 
 /** If the chain does not fit, quotes only the lines with notes, and then leaves out its start. */
