@@ -75,10 +75,10 @@ function record(body: string): Recorder {
 
 Deno.test("a program behaves as without a probe, and reports in the order of execution", () => {
   const cases = [
-    ["s = Spy()\nif s and 1 or not s: pass", "s and 1 → Spy(); s → Spy(); not s → True"],
-    ["s = Spy()\nx = (s and 1) or 2, not (s and 1)", "s and 1 → Spy(); (s and 1) or 2 → 2"],
-    ["s = Spy()\nwhile s < 1 < 2 or (s and 1 if 1 else 2): pass", "s and 1 if 1 else 2 → Spy()"],
-    ["Spy().size += 2", "Spy() → Spy(); Spy().size = 3"],
+    ["s = Spy()\nif s and 1 or not s: pass", "s and 1 → Spy([]); s → Spy([]); not s → True"],
+    ["s = Spy()\nx = (s and 1) or 2, not (s and 1)", "s and 1 → Spy([]); (s and 1) or 2 → 2"],
+    ["s = Spy()\nwhile s < 1 < 2 or (s and 1 if 1 else 2): pass", "s and 1 if 1 else 2 → Spy([])"],
+    ["Spy().size += 2", "Spy() → Spy([]); Spy().size = 3"],
     ["self.__a, (b, *c) = 1, 'xy'\nreturn vars(self)", 'self.__a = 1; b = "x"; c = ["y"]'],
     ["self.a = 1\nreturn Thing.__static_attributes__, [*locals()]", "self.a = 1"],
     ["a = [1, 2]\ndel a[:1]\na.append(3)", "a is now [2]; a → [2]; a is now [2, 3]"],
@@ -109,6 +109,8 @@ Deno.test("a value reads as Python, is bounded, and runs none of the program's c
     ["'a' * 10**7", `"${"a".repeat(45)}…"`],
     ["'😀' * 40", `"${"😀".repeat(23)}…`],
     ["1 << 10**6", "<int …>"],
+    ["[1]; x = [True]", "[True]"],
+    ["{1: 2, 10**50: 3}", "{1: 2, …}"],
     ["[]; x += [x]", "[[…]]"],
     ["Spy([1]), collections.Counter('a')", '(Spy([1]), Counter({"a": 1}))'],
     ["Meta('Odd', (), {})()", "<Odd …>"],

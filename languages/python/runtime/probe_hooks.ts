@@ -17,8 +17,8 @@ type Hook = (probe: Probe, site: number, pointer: Pointer) => void;
  * program that calls them itself can only garble its own recording.
  */
 export class ProbeHooks {
-  /** Set while the engine calls the program, if the probe wants anything. */
-  #probe: Probe | undefined;
+  /** Set while the engine calls the program. */
+  #watcher: Probe | undefined;
   readonly #python: Interpreter;
   readonly #module: Pointer;
   readonly #values: ProbedValues;
@@ -70,13 +70,19 @@ export class ProbeHooks {
 
   /** Runs a call of the engine. The program reports nothing at other times, as when it is copied. */
   watch<Result>(probe: Probe | undefined, call: () => Result): Result {
-    const outer = this.#probe;
-    this.#probe = probe?.wants === "nothing" ? undefined : probe;
+    const outer = this.#watcher;
+    this.#watcher = probe;
     try {
       return call();
     } finally {
-      this.#probe = outer;
+      this.#watcher = outer;
     }
+  }
+
+  /** The probe, if it is to get reports now. */
+  get #probe(): Probe | undefined {
+    const isPaused = this.#watcher?.wants === "nothing" || this.#values.isDescribing;
+    return isPaused ? undefined : this.#watcher;
   }
 
   /** @param standIn the function of `probing.py` that replaces the value while the probe listens. */
@@ -84,7 +90,7 @@ export class ProbeHooks {
     const python = this.#python;
     return (values) => {
       const pointer = values[1] ?? python.none;
-      if (this.#probe === undefined || this.#values.isDescribing) return python.hold(pointer);
+      if (this.#probe === undefined) return python.hold(pointer);
       const site = python.readSmallInt(values[0]) ?? -1;
       if (site < 0 || site >= this.#sites.length) return python.hold(pointer);
       try {
@@ -119,7 +125,7 @@ export class ProbeHooks {
   }
 
   #findReported(code: Pointer): number | undefined {
-    if (this.#probe === undefined || this.#values.isDescribing) return undefined;
+    if (this.#probe === undefined) return undefined;
     const site = this.#functions.get(code);
     return site !== undefined && this.#sites[site]?.kind === "function" ? site : undefined;
   }
@@ -127,7 +133,7 @@ export class ProbeHooks {
   #report(site: number, value: ProbedValue): void {
     const { kind, role } = this.#sites[site];
     this.#latest = { site, value };
-    if (kind !== "function" && role !== "callee") this.#probe!.onValue(site, value);
+    if (kind !== "function" && role !== "callee") this.#probe?.onValue(site, value);
   }
 
   /** Gives the last operand's value to each `and`, `or` and choice around it, up to `outermost`. */
@@ -141,7 +147,8 @@ export class ProbeHooks {
 
   #read(site: number, pointer: Pointer): ProbedValue {
     const { kind, name, role } = this.#sites[site];
-    const isShown = kind !== "name" || name !== "self" || role !== "object";
+    const isSelf = kind === "name" && name === "self";
+    const isShown = !isSelf || (role !== "object" && role !== "parameter");
     return this.#values.read(pointer, isShown && this.#probe!.wants === "contents");
   }
 

@@ -7,6 +7,7 @@ name is shown.
 
 import collections
 import enum
+import functools
 import itertools
 import types
 import typing
@@ -52,6 +53,23 @@ def classify(cls: type) -> str:
     module = read_namespace(cls).get("__module__")
     is_own = type(module) is str and module in ("program", "api")
     return "object" if is_own or issubclass(cls, (CONTAINERS, RECORDS)) else "opaque"
+
+
+def describe_cached(value: Any, room: int) -> str:
+    """Remembers the texts of flat dicts and lists, such as a clock that a loop reads many times."""
+    cls = type(value)
+    if (cls is dict or cls is list) and len(value) <= room:
+        items = tuple(value)
+        values = tuple(value.values()) if cls is dict else None
+        # Hashing or comparing the classes themselves could call a metaclass.
+        if {id(str), id(int)}.issuperset(map(id, map(type, items + (values or ())))):
+            return describe_flat(items, values, room)
+    return describe(value, room)
+
+
+@functools.lru_cache(maxsize=16)
+def describe_flat(items: tuple[object, ...], values: tuple[object, ...] | None, room: int) -> str:
+    return describe(list(items) if values is None else dict(zip(items, values)), room)
 
 
 def describe(value: Any, room: int, outer: tuple[int, ...] = ()) -> str:
@@ -139,7 +157,7 @@ def split(value: Any) -> tuple[str, Iterable[Entry], int, str]:
         return f"{name}(", zip(itertools.repeat("="), fields, fields.values()), len(fields), ")"
     base = cls if cls in BRACKETS else next(each for each in BRACKETS if issubclass(cls, each))
     count, (opening, closing) = base.__len__(value), BRACKETS[base]
-    if count == 0 and (cls is set or cls not in UNNAMED):
+    if count == 0 and base in (set, frozenset):
         return f"{name}(", (), 0, ")"
     if base is tuple and count == 1:
         closing = ",)"
@@ -169,7 +187,7 @@ def join(entries: Iterable[Entry], count: int, room: int, outer: tuple[int, ...]
         label = describe(key, free, outer) + sign if sign == ": " else sign and key + sign
         text = describe(part, free - len(label), outer)
         if text == "…" or label == "…: ":
-            return ", ".join([*texts, text])
+            return ", ".join([*texts, "…"])
         texts.append(label + text)
         room -= len(texts[-1]) + len(", ")
     return ", ".join(texts)

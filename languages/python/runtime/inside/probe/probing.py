@@ -18,7 +18,7 @@ EVENTS = sys.monitoring.events
 sites: Sites
 
 classify = describing.classify
-describe = describing.describe
+describe = describing.describe_cached
 
 
 def compile_again(source: str, *functions: Any) -> None:

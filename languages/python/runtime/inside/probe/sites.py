@@ -98,8 +98,7 @@ class Sites:
             if "key" in site:
                 site["key"] = resolve_key(site["key"], variables)
             if "path" in site:
-                path = [resolve_key(key, variables) for key in site["path"]]
-                site["path"] = path if path and None not in path else None
+                site["path"] = [resolve_key(key, variables) or "…" for key in site["path"]] or None
         return json.dumps({"code": self._text.blank_comments(), "sites": self._sites})
 
     def _add(self, kind: str, node: ast.AST, site: dict[str, Any], name: str | None = None) -> int:
@@ -269,7 +268,7 @@ class Sites:
             paths = {path for other, _, path in captures if other == name}
             inner = [*ast.iter_child_nodes(node)]
             target = self._capture(case, name, find_end(inner[-1]) if inner else find_start(node))
-            path = paths.pop() if len(paths) == 1 else ()
+            path = paths.pop() if len(paths) == 1 else (None,)
             is_spread = type(node) is not ast.MatchAs
             self._visit(target, number, "target", path=path, isSpread=is_spread or None)
         self._visit(case.guard, number, "guard")
