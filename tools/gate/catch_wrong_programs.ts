@@ -61,7 +61,7 @@ async function checkHintFacts(
 }
 
 /** Returns a name that is unique in the exercise, such as `python/votes_twice`. */
-function nameProgram({ path, slug }: TestProgram): string {
+export function nameProgram({ path, slug }: TestProgram): string {
   return path.replace(`solutions/${slug}/`, "").replace("mutants.ts: ", "");
 }
 

@@ -97,7 +97,7 @@ export const TEST_GROUPS: readonly TestGroup[] = [
   },
   {
     name: "programs",
-    folders: ["tests/exercises", "tests/python"],
+    folders: ["tests/debugger", "tests/exercises", "tests/python"],
     permissions: createGradingPermissions,
     programs: SANDBOX_TOOLS,
   },

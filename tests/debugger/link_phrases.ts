@@ -1,0 +1,248 @@
+/** The phrases of which links consist, each with what must be true of the run. */
+import type { Link } from "@/debugger/protocol.ts";
+import type { Observation } from "@/engine/types.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
+import { typeOf } from "@/tools/gate/explanations/check_sentences.ts";
+import { below, between, matches, oneOf, type Pattern } from "@/tools/gate/explanations/facts.ts";
+import type { Turn, Witness } from "./witness_run.ts";
+
+/** What the words in capitals stand for. */
+const PLACEHOLDERS: Readonly<Record<string, string>> = {
+  CODE: "`(.*?)`",
+  CALL: "`([^`]*)\\(\\)`",
+  NAMES: "((?: (?:or )?`[^`]*`)*)",
+  NODES: "(\\w+(?:(?:, \\w+)* or \\w+)?)",
+  NODE: "(\\w+)",
+  STEP: "step (\\d+)",
+  TIMES: "(once|\\d+)(?: times)?",
+  PERIOD: "(in this run|(?:at|after|before|between) (?:the start|step \\d+)(?: and step \\d+)?)",
+};
+
+/** At each place in a sentence, the first phrase that matches counts. */
+const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => boolean>> = {
+  // Where and when.
+  "on NODE at STEP": (it, node, step) => it.ranAt(node, +step),
+  "when NODE started": (it, node) => it.ranAt(node, 0),
+  "when NODE restarted at STEP": (it, node, step) => it.ranAt(node, +step) && it.has("start"),
+  "in a call by the check at STEP": (it) => it.countRuns([it.witness.checkTurn]).some(Boolean),
+  "It ran there TIMES PERIOD": (it, times, period) =>
+    it.countRuns(it.listTurns(it.node, period)).includes(+times),
+  "as in (\\d+) other calls?": (it, times) =>
+    it.countRuns([...it.listTurns(...it.scope), it.witness.checkTurn]).some((count) =>
+      count > +times
+    ),
+
+  // What a line is for, and that it did not run.
+  "calls CALL": (it, name) => it.selectSites(name, "call"),
+  "(?:makes the message|can change) CODE": (it, code) => it.selectSites(code),
+  "(?:(?:returns|returned|returned an equal value) from|ran last in) CALL": (it, name) =>
+    it.isInFunction(name),
+  "(has a part that |but that part )?(?:but )?did not run (?:either|on NODES PERIOD)": (
+    it,
+    part,
+    nodes,
+    period,
+  ) => {
+    if (nodes) it.scope = [nodes, period];
+    const counts = it.countRuns(it.listTurns(...it.scope));
+    return counts.includes(0) && (part !== undefined || !counts.some(Boolean));
+  },
+  "begins CALL, which (?:was not called either|no line of the program names)": (it, name) =>
+    it.selectSites("", "function") && it.isInFunction(name) &&
+    it.countRuns(it.listTurns(...it.scope)).includes(0),
+  "decided against it|ran without calling that function|was the closest line that ran": (it) =>
+    matches(it, readScope(...it.scope)),
+  "(?:led to|ran) an early CODE": (it, keyword) =>
+    [...it.turn.values.keys()].some((site) => it.quote(site).startsWith(keyword)),
+  "No new line ran PERIOD": (it, period) => {
+    const { turns, run, checkTurn } = it.witness;
+    const earlier = turns.values().filter((turn) => turn.step <= it.step && turn !== checkTurn);
+    const known = new Set(earlier.flatMap(({ lines }) => lines));
+    return it.listTurns(run.facts.nodes.join(", "), period).every(({ lines }) =>
+      lines.isSubsetOf(known)
+    );
+  },
+
+  // Messages.
+  "No messageNAMES reached NODES PERIOD": (it, names, nodes, period) =>
+    !it.has("deliver", {
+      ...readScope(nodes, period),
+      message: (data: unknown) => isNamed(names)(typeOf(data)),
+    }),
+  "sent one from NODE to NODE PERIOD": (it, from, to, period) =>
+    matches(it, readScope(from, period)) && it.ranAt(from, it.step) && it.has("send", { to }),
+  "sent the message": (it) => it.has("send"),
+  "and it reached NODE at STEP": (it, node, step) =>
+    it.isFateOfSend("deliver", +step) && it.has("deliver", { node, step: +step }),
+  "but it was lost at STEP": (it, step) => it.isFateOfSend("drop", +step),
+  "got the message from NODE": (it, from) => it.has("deliver", { from }),
+
+  // Timers.
+  "No timerNAMES fired on NODES PERIOD": (it, names, nodes, period) =>
+    !it.has("fire", { ...readScope(nodes, period), timer: isNamed(names) }),
+  "No timerNAMES was set on NODES PERIOD": (it, names, nodes, period) =>
+    !it.has("setTimer", { ...readScope(nodes, period), name: isNamed(names) }),
+  "set the timer CODE": (it, name) => it.has("setTimer", { name: it.name = JSON.parse(name) }),
+  "and TIMES before": (it, times) =>
+    it.count("setTimer", { name: it.name, step: between(0, it.step) }) - 1 === (+times || 1),
+  "That timer fired at STEP": (it, step) => it.has("fire", { timer: it.name, step: +step }),
+  "cleared that timer": (it) => it.has("clearTimer", { name: it.name }),
+
+  // Crashes and the disk.
+  "NODE crashed at STEP, which ended its timers": (it, node, step) =>
+    it.has("crash", { node, step: +step }),
+  "before the crash at STEP": (it, step) => it.step <= +step && it.has("crash", { step: +step }),
+  "stored CODE": (it, key) =>
+    it.has("save", { key: isKey(key) }) || it.has("write", { key: isKey(key) }),
+  "tried to store CODE": (it, key) => Boolean(it.name = key),
+  "but the crash at STEP prevented that": (it, step) =>
+    it.step === +step &&
+    (it.witness.run.events[+step - 1].prevented ?? []).some(({ name }) => isKey(it.name)(name)),
+  "but the crash at STEP came before a sync": (it, step) =>
+    it.has("write", { key: isKey(it.name) }) &&
+    it.has("crash", { step: +step, losesUnsynced: true }) &&
+    !it.has("sync", { step: between(it.step + 1, +step) }),
+  "The disk had nothing under CODE": (it, key) =>
+    !it.has("save", { key: isKey(key), step: below(it.step) }),
+  "The disk had data from the test under CODE": (it, key) =>
+    it.has("save", { key: isKey(key), step: between(0, it.step) }),
+
+  // Values.
+  "(?:set|changed) CODE(?: in memory)?": (it, code) => it.selectSites(code),
+  "defines CODE at the top level": (it, name) => it.selectSites(name) && !it.isInFunction(),
+  "passed it to CALL": (it, name) =>
+    [...it.turn.values.keys()].some((site) => it.witness.outline.sites[site].name === name),
+
+  // Only the rest of their sentences is checked.
+  "(?:and )?ran|contains it|computed it|filled in CODE|gave its last result|had this value": () =>
+    true,
+  "got it from outside your program|made the last decision before it": () => true,
+  "had nothing to loop over|copied fields into the object|but it had not arrived by then": () =>
+    true,
+  "No line was found that (?:sends|calls) CODE": () => true,
+};
+
+const PATTERNS = Object.entries(PHRASES).map(([phrase, isTrue]) => {
+  const source = phrase.replace(/[A-Z]{4,}/g, (word) => PLACEHOLDERS[word]);
+  return { pattern: new RegExp(`^(?:${source})[ ,.]+`), isTrue };
+});
+
+/** Reads the links of one answer in order, since a link may refer to earlier ones. */
+export class LinkReader {
+  node = "";
+  step = NaN;
+  turn: Turn;
+  /** The sites on the link's line that its sentence can mean. */
+  sites: number[] = [];
+  /** The words of the last "did not run". */
+  scope: [nodes: string, period: string] = ["", ""];
+  /** The timer or key that was named last. */
+  name = "";
+
+  constructor(readonly witness: Witness) {
+    this.turn = witness.checkTurn;
+  }
+
+  /** Returns a complaint about the first phrase that is false or unknown. */
+  check({ line, node = "", step = NaN, sentence }: Link): string | undefined {
+    const { witness } = this;
+    let rest = formatSentence(sentence);
+    [this.node, this.step] = [node, step];
+    this.turn = rest.includes("by the check") ? witness.checkTurn : witness.findTurn(node, step);
+    this.sites = witness.outline.sites.flatMap((site, index) =>
+      site.line === line && site.role !== "callee" ? index : []
+    );
+    if (line !== undefined && this.sites.length === 0) return "no code on the line";
+    while (rest !== "") {
+      const known = PATTERNS.find(({ pattern }) => pattern.test(rest));
+      if (known === undefined) return `unknown phrase "${rest}"`;
+      const [phrase, ...words] = known.pattern.exec(rest)!;
+      if (!known.isTrue(this, ...words)) return `false phrase "${phrase}"`;
+      rest = rest.slice(phrase.length);
+    }
+  }
+
+  /** Counts what the engine saw. Default: at the link's node and step. */
+  count(kind: Observation["kind"], pattern?: Pattern): number {
+    return this.witness.run.facts.list(kind, { node: this.node, step: this.step, ...pattern })
+      .length;
+  }
+
+  has(kind: Observation["kind"], pattern?: Pattern): boolean {
+    return this.count(kind, pattern) > 0;
+  }
+
+  isFateOfSend(kind: "deliver" | "drop", step: number): boolean {
+    const event = this.witness.run.events[step - 1];
+    return event?.kind === kind && event.from === this.node &&
+      (this.step === 0 || event.causes.includes(this.step));
+  }
+
+  ranAt(node: string, step: number): boolean {
+    return node === this.node && step === this.step &&
+      (this.sites.length === 0 || this.countRuns([this.turn]).some(Boolean));
+  }
+
+  listTurns(nodes: string, period: string): Turn[] {
+    const scope = readScope(nodes, period);
+    return [...this.witness.turns.values()].filter((
+      { node, step },
+    ) => (scope.node(node) && scope.step(step)));
+  }
+
+  /** Returns how often each of the sites ran. */
+  countRuns(turns: readonly Turn[]): number[] {
+    return this.sites.map((site) =>
+      turns.reduce((sum, { values }) => sum + (values.get(site)?.length ?? 0), 0)
+    );
+  }
+
+  /** Keeps the sites that contain some code, and returns whether there are any. */
+  selectSites(code: string, kind?: string): boolean {
+    this.sites = this.sites.filter((site) =>
+      this.quote(site).includes(code.replace(/…$/, "")) &&
+      (!kind || this.witness.outline.sites[site].kind === kind)
+    );
+    return this.sites.length > 0;
+  }
+
+  isInFunction(name?: string): boolean {
+    const { sites } = this.witness.outline;
+    const { line } = sites[this.sites[0]];
+    return sites.some((site) =>
+      site.kind === "function" && (!name || site.name === name) && site.line <= line &&
+      line <= site.endLine
+    );
+  }
+
+  quote(site: number): string {
+    const { code, sites } = this.witness.outline;
+    return code.slice(sites[site].start, sites[site].end).replace(/\s*\n\s*/g, " ");
+  }
+}
+
+function readScope(nodes: string, period: string) {
+  const [first, second] = period.replace("the start", "0").match(/\d+/g)?.map(Number) ?? [];
+  const tests: Record<string, (step: number) => boolean> = {
+    in: () => true,
+    at: (step) => step === first,
+    after: (step) => step > first,
+    before: (step) => step < first,
+    between: (step) => step > first && step < second,
+  };
+  return {
+    node: oneOf(nodes.split(/, | or /)),
+    step: tests[period.split(" ")[0]] ?? (() => false),
+  };
+}
+
+/** A list without names stands for all. Python's class `PutAck` has the type "put-ack". */
+function isNamed(names: string): (name?: string) => boolean {
+  const simplify = (text: string) => text.replace(/["_-]/g, "").toLowerCase();
+  return (name) => names === "" || simplify(names).includes(simplify(`\`${name}\``));
+}
+
+/** An exercise may put a prefix before the program's keys. */
+function isKey(quoted: string): (key?: string) => boolean {
+  return (key = "") => key.endsWith(quoted.slice(1, -1));
+}
