@@ -104,10 +104,12 @@ export function describeRuns(history: History, target: Target, runs: readonly Re
 
 /** Returns the nearest end of the most telling kind. If all chains go in circles, cuts one short. */
 function chooseEnd(branches: readonly Branch[]): Branch | undefined {
-  const ends = branches.filter(({ ending }) => ending !== undefined);
-  return ends.find(({ ending }) => ending === "stop") ??
-    ends.find(({ facts }) => facts.at(-1)?.turn?.input.kind === "deliver") ?? ends[0] ??
-    branches.find(({ previous }) => previous?.facts.some(({ turn }) => turn)) ??
+  const turns = branches.filter(({ ending }) => ending === "turn");
+  const eventful = branches.filter(({ facts }) => facts.some(({ turn }) => turn));
+  return branches.find(({ ending }) => ending === "stop") ??
+    turns.find(({ facts }) => facts.at(-1)?.turn?.input.kind === "deliver") ??
+    branches.find(({ ending }) => ending) ?? eventful[1] ??
+    branches.find(({ previous }) => previous && previous === eventful[0]) ??
     branches.filter(({ facts }) => facts.length > 1).slice(0, 2).at(-1) ?? branches[0];
 }
 
@@ -117,10 +119,13 @@ function listWayTo(branch: Branch | undefined): Branch[] {
 
 function explainTarget(history: History, target: Target, previousScope?: Scope): Reason {
   const runs = listRuns(history, target);
-  if (runs.length > 0) {
-    return { facts: [describeRuns(history, target, runs)], next: [], ending: "ran" };
-  }
   const { code, scope, purpose } = target;
+  if (runs.length > 0) {
+    // A line on the way has run without the needed effect, so the question is why it did not run again.
+    const from = stepOf(runs.at(-1)!) + 1;
+    const next = previousScope && from < scope.to ? [{ ...target, scope: { ...scope, from } }] : [];
+    return { facts: [describeRuns(history, target, runs)], next, ending: "ran" };
+  }
   const skipped = findSkippable(code);
   const isPartOfLine = skipped.parent?.line === code.line;
   const subject: Sentence = purpose === undefined

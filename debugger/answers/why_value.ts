@@ -11,7 +11,7 @@ import { findChain, offerTargets } from "./why_not_run.ts";
 import { findWriteBeforeCrash, listWriters } from "./writers.ts";
 
 /** Maximum number of facts about a line that did not run. A longer chain is offered as a question. */
-const CHAIN_LENGTH_MAX = 6;
+const CHAIN_LENGTH_MAX = 8;
 /** Maximum number of lines whose chains are compared. */
 const WRITERS_MAX = 8;
 
