@@ -26,10 +26,10 @@ async function openFailedRun(page: Page): Promise<void> {
 }
 
 /** Copies the link to the open run, and checks it against a pattern. */
-async function copyLink(page: Page, pattern: RegExp): Promise<string> {
+async function copyLink(page: Page, pattern: RegExp, item = "Copy link"): Promise<string> {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.evaluate(() => navigator.clipboard.writeText(""));
-  await chooseInMenu(page, "Copy link");
+  await chooseInMenu(page, item);
   await page.getByText("Copied.").waitFor();
   const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
   const link = await waitUntil("a link is copied", async () => await readClipboard() || null);
@@ -61,6 +61,11 @@ Deno.test("a long run has a short link; others can save it as a test, until it i
     await owner.page.getByText("None yet.").waitFor();
     const answer = await friend.page.goto(link);
     assert.equal(answer?.status(), 404);
+
+    await openFailedRun(owner.page);
+    await friend.page.goto(await copyLink(owner.page, /\/t\//, "Copy link with program"));
+    await friend.page.locator(".values-line").first().waitFor();
+    assert.deepEqual(friend.page.workers(), [], "the program runs on the server");
     // The browser logs the aborted request, and the response with status 404.
     assert.deepEqual(owner.errors.filter((error) => !error.includes("ERR_FAILED")), []);
     assert.deepEqual(friend.errors.filter((error) => !error.includes("404")), []);
