@@ -46,6 +46,7 @@ export function debugRun(
       seed: claim.seed,
       schedule: claim.schedule,
       monitor: found.check.monitor,
+      exports: suite.exports,
     };
     const survey = surveyRun(checkedRun);
     const run = { ...checkedRun, log, survey, lastStep: Math.max(survey.lastStep, stepCount) };

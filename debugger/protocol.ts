@@ -68,7 +68,7 @@ export interface Note {
   /** Notes with the same site are rounds of a loop, or repeated calls. A line can have several sites. */
   readonly site: number;
   readonly line: number;
-  /** Ids of the calls and rounds around it, the outermost first. */
+  /** Ids of the calls and rounds around it, the outermost first. Empty in a link. */
   readonly within: readonly number[];
   readonly parts: readonly (string | ShownValue)[];
   /** Such as "a crash prevented this", or "called by the check". */

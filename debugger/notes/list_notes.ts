@@ -102,12 +102,12 @@ function isCalledForEffect(report: Report): boolean {
 
 function isLastBeforeException(report: Report): boolean {
   const { hasThrown = false, reports } = report.frame.turn;
+  if (!hasThrown) return false;
   const last = reports.at(-1)!;
   // For an index that is out of range, the list matters too.
-  return hasThrown &&
-    (last === report ||
-      (last.code.role === "key" &&
-        findReport(findChild(last.code.parent, "object"), last) === report));
+  return (last === report ||
+    (last.code.role === "key" &&
+      findReport(findChild(last.code.parent, "object"), last) === report));
 }
 
 function findRemark(report: Report): string | undefined {

@@ -68,7 +68,8 @@ export function isRecord({ kind, name = "", children }: Code): boolean {
 }
 
 function spellArgument(argument: Report, opensAll: boolean): Parts {
-  const { code } = argument;
+  const { code, value } = argument;
+  if (code.kind === "literal") return [value.brief];
   const parts = isRecord(code) && (opensAll || code.line === code.endLine) ? fillIn(argument) : [];
   return parts.length > 0 && parts.length <= PARTS_MAX ? parts : [show(argument)];
 }
@@ -140,7 +141,9 @@ function spellOperand(operand: Report, outer: Code): Parts {
   const isNested = outer.kind === "logic"
     ? isCondition(code) || (isCondition(outer) && isPlainCall(operand))
     : outer.kind === "arithmetic" && code.kind === "arithmetic";
-  return isNested ? fillIn(operand) : [show(operand)];
+  if (isNested) return fillIn(operand);
+  const isNegative = outer.kind === "arithmetic" && value.brief.startsWith("-");
+  return isNegative ? ["(", show(operand), ")"] : [show(operand)];
 }
 
 /** Returns whether a name says more than its value, like `this`, `Math` or a class. */

@@ -5,10 +5,9 @@ import type { Context, Moment, Monitor, Observation, Violation } from "@/engine/
 import { LimitExceededError } from "@/engine/world/guest.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { Probe } from "@/languages/probe.ts";
-import { hasFailingCalls, selectFailingCalls } from "./select_failing_calls.ts";
 import type { Recording, Request, Turn } from "./recording.ts";
 import type { ReportLog } from "./report_log.ts";
-import type { CheckedRun, Survey } from "./survey_run.ts";
+import { type CheckedRun, createMonitor, type Survey } from "./survey_run.ts";
 
 const REQUEST_KINDS: readonly Request["kind"][] = [
   "send",
@@ -75,8 +74,11 @@ class TurnLog extends MessageLog implements Monitor {
   readonly lastStep: number;
   readonly #run: ProbedRun;
   readonly #wants: RecordOptions["wants"];
-  readonly #monitor: Monitor | undefined;
-  #monitorCallCount = 0;
+  /** A node keeps its context when it restarts, and exercises rely on that. */
+  readonly #contexts = new Map<Context, Context>();
+  /** Undefined once the check has failed. */
+  #monitor: Monitor | undefined;
+  #checkCallCount = 0;
   #turn: Turn | undefined;
   #sentStep = 0;
 
@@ -85,15 +87,16 @@ class TurnLog extends MessageLog implements Monitor {
     const { survey } = run;
     const failedStep = survey.violation?.steps.at(-1) ?? Infinity;
     // A check may call the program long after the step that it blames.
-    const needsCheck = failedStep <= lastStep && hasFailingCalls(survey.violation);
+    const needsCheck = failedStep <= lastStep && survey.failingCalls.size > 0;
     this.lastStep = needsCheck ? Math.max(lastStep, survey.lastStep) : lastStep;
     this.#run = run;
     this.#wants = wants;
-    this.#monitor = run.monitor?.(run.runContext, run.scenario);
+    this.#monitor = createMonitor(run, ({ proceed }) => this.#callForCheck(proceed));
   }
 
   /** Returns a context that also notes each request. */
   watchContext(context: Context): Context {
+    if (this.#contexts.has(context)) return this.#contexts.get(context)!;
     const methods = REQUEST_KINDS.map((kind) => {
       const method = (...values: unknown[]) => {
         const result = Reflect.apply(context[kind], undefined, values);
@@ -104,7 +107,9 @@ class TurnLog extends MessageLog implements Monitor {
       };
       return [kind, Object.freeze(method)];
     });
-    return Object.freeze({ ...context, ...Object.fromEntries(methods) });
+    const watched = Object.freeze({ ...context, ...Object.fromEntries(methods) });
+    this.#contexts.set(context, watched);
+    return watched;
   }
 
   override deliver(world: World, message: PendingEvent): void {
@@ -125,7 +130,7 @@ class TurnLog extends MessageLog implements Monitor {
       this.#turn = createTurn({ ...moment, input: { kind: "check" } });
       return STOP;
     }
-    this.#callMonitor(() => this.#monitor?.observe(moment, seen));
+    if (this.#monitor?.observe(moment, seen) !== undefined) this.#monitor = undefined;
     switch (seen.kind) {
       case "start":
       case "deliver":
@@ -150,7 +155,7 @@ class TurnLog extends MessageLog implements Monitor {
   }
 
   finish(): undefined {
-    this.#callMonitor(() => this.#monitor?.finish?.());
+    this.#monitor?.finish?.();
   }
 
   #beginTurn({ step, node }: Moment, input: Turn["input"]): void {
@@ -164,21 +169,18 @@ class TurnLog extends MessageLog implements Monitor {
     }
   }
 
-  /** Of all the calls that a check makes, records only those that show its failure. */
-  #callMonitor(call: () => void): void {
-    const { log, survey: { violation, monitorCallCount, lastStep } } = this.#run;
-    if (++this.#monitorCallCount > monitorCallCount) return;
-    if (this.#monitorCallCount < monitorCallCount || !hasFailingCalls(violation)) return call();
-    const step = violation.steps.at(-1) ?? lastStep;
-    const node = this.turns.findLast((turn) => turn.step === step)?.node ?? "";
-    const turn = createTurn({ step, node, input: { kind: "check" } });
+  /** A call that shows the failure is a turn of the step that the check blames. */
+  #callForCheck(call: () => unknown): unknown {
+    const { log, survey: { violation, failingCalls, failedNode, lastStep } } = this.#run;
+    if (!failingCalls.has(this.#checkCallCount++)) return call();
+    const step = violation?.steps.at(-1) ?? lastStep;
+    const turn = createTurn({ step, node: failedNode, input: { kind: "check" } });
+    if (!log.isFull) this.turns.push(turn);
     log.listen(turn, this.#wants(step));
     try {
-      call();
+      return call();
     } finally {
       log.wants = "nothing";
-      turn.reports = selectFailingCalls(turn.reports, violation);
-      if (turn.reports.length > 0) this.turns.push(turn);
     }
   }
 }

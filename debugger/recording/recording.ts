@@ -15,7 +15,7 @@ export interface Recording {
   readonly isCut: boolean;
 }
 
-/** What happened at one node because of one input, or in the calls that show a check's failure. */
+/** What happened at one node because of one input, or in a call that shows a check's failure. */
 export interface Turn {
   readonly step: number;
   readonly node: NodeId;

@@ -1,13 +1,16 @@
+import { selectFailingCalls } from "@/engine/counterexamples/add_calls.ts";
 import type { RepeatableRun } from "@/engine/counterexamples/find_stall.ts";
+import { interceptCalls, type InterceptedCall } from "@/engine/counterexamples/intercept_calls.ts";
 import { replay } from "@/engine/counterexamples/replay.ts";
 import { createWorld } from "@/engine/schedulers/run_scenario.ts";
-import type { MonitorFactory } from "@/engine/suite.ts";
+import type { MonitorFactory, Suite } from "@/engine/suite.ts";
 import type { Monitor, NodeId, Violation } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
 
 /** A run with the monitor of its check. */
 export interface CheckedRun extends RepeatableRun {
   readonly monitor: MonitorFactory | undefined;
+  readonly exports: Suite["exports"];
 }
 
 /** What must be known about a run before it is recorded. */
@@ -16,36 +19,59 @@ export interface Survey {
   readonly nodes: readonly NodeId[];
   readonly lastStep: number;
   readonly violation?: Violation;
-  /** Number of calls of the monitor. The last one has found the violation, if there is one. */
-  readonly monitorCallCount: number;
+  /** The node of the step that the violation blames, or "". */
+  readonly failedNode: NodeId;
+  /**
+   * The check's own calls of the program that show its failure, counted from 0. The others stay
+   * unrecorded, since they would reveal what the grader tries.
+   */
+  readonly failingCalls: ReadonlySet<number>;
   /** The last step whose effects the monitor has seen. */
   readonly lastJudgedStep: number;
 }
 
 /** Replays a run until its check fails. */
 export function surveyRun(run: CheckedRun): Survey {
-  const monitor = run.monitor?.(run.runContext, run.scenario);
-  let monitorCallCount = 0;
+  const calls: { name: string; object?: number; index: number }[] = [];
+  const monitor = createMonitor(run, ({ name, object, proceed }) => {
+    calls.push({ name, object, index: calls.length });
+    return proceed();
+  });
+  const nodesByStep: NodeId[] = [];
   let lastJudgedStep = 0;
-  const counter: Monitor = {
+  const watcher: Monitor = {
     observe(moment, observation) {
-      monitorCallCount++;
+      nodesByStep[moment.step] = moment.node;
       const isInput = ["deliver", "fire", "command"].includes(observation.kind);
       lastJudgedStep = moment.step - Number(isInput);
       return monitor?.observe(moment, observation);
     },
     finish() {
-      monitorCallCount++;
       lastJudgedStep = world.step;
       return monitor?.finish?.();
     },
   };
-  const world = createWorld({ ...run, monitors: [counter] });
+  const world = createWorld({ ...run, monitors: [watcher] });
   replay(world, run.schedule);
   const nodes = world.nodes.filter((_, index) => {
     const { provided } = world.states[index];
     return runsProgram(provided) && !provided?.staysDown;
   });
   const [violation] = world.violations;
-  return { nodes, lastStep: world.step, violation, monitorCallCount, lastJudgedStep };
+  const failingCalls = new Set(
+    violation && selectFailingCalls(calls, violation).map(({ index }) => index),
+  );
+  const failedNode = nodesByStep[violation?.steps.at(-1) ?? world.step] ?? "";
+  return { nodes, lastStep: world.step, violation, failedNode, failingCalls, lastJudgedStep };
+}
+
+/** Creates the check's monitor, whose own calls of the program go through `onCall`. */
+export function createMonitor(
+  { monitor, runContext, scenario, exports }: CheckedRun,
+  onCall: (call: InterceptedCall) => unknown,
+): Monitor | undefined {
+  return monitor?.(
+    { ...runContext, guest: interceptCalls(runContext.guest, exports, onCall) },
+    scenario,
+  );
 }

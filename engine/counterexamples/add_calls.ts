@@ -79,12 +79,10 @@ function appendOrCount(log: LoggedCall[], call: LoggedCall): void {
 function recordCheckCalls(options: CallOptions): TraceCall[] {
   const { runContext, scenario, exports, schedule, monitor, violation } = options;
   if (monitor === undefined || violation === undefined) return [];
-  const { lastCalls, lastObjects, position } = violation;
-  const needsAllCalls = lastObjects !== undefined || position !== undefined;
-  if (!needsAllCalls && lastCalls === undefined) return [];
+  if (!hasFailingCalls(violation)) return [];
   const log: LoggedCall[] = [];
   const guest = interceptCalls(runContext.guest, exports, (call) => {
-    if (!needsAllCalls && lastCalls?.[call.name] === undefined) return call.proceed();
+    if (!mayShowFailure(call, violation)) return call.proceed();
     if (log.length === CHECK_CALLS_MAX) log.shift();
     return logCall(call, (logged) => log.push(logged));
   });
@@ -92,12 +90,30 @@ function recordCheckCalls(options: CallOptions): TraceCall[] {
   const world = createWorld({ ...options, monitors });
   replay(world, schedule);
   if (world.violations[0]?.message !== violation.message) return [];
-  return renumberObjects(selectEvidence(log, violation)).map((call) => toTraceCall(call, guest));
+  const evidence = selectFailingCalls(log, violation)
+    .filter(({ outcome }) => violation.position === undefined || "thrown" in outcome);
+  return renumberObjects(evidence).map((call) => toTraceCall(call, guest));
 }
 
-function selectEvidence(log: readonly LoggedCall[], violation: Violation): LoggedCall[] {
+/** Returns whether a check has found its violation by calling the program itself. */
+function hasFailingCalls({ lastCalls, lastObjects, position }: Violation): boolean {
+  return (lastCalls ?? lastObjects ?? position) !== undefined;
+}
+
+type NamedCall = Pick<LoggedCall, "name" | "object">;
+
+function mayShowFailure({ name }: NamedCall, violation: Violation): boolean {
+  return (violation.lastObjects ?? violation.position ?? violation.lastCalls?.[name]) !== undefined;
+}
+
+/** Of all calls that a check has made, returns those that its violation names. */
+export function selectFailingCalls<Call extends NamedCall>(
+  calls: readonly Call[],
+  violation: Violation,
+): Call[] {
   const { lastCalls = {}, lastObjects, position } = violation;
-  if (position !== undefined) return log.slice(-1).filter(({ outcome }) => "thrown" in outcome);
+  const log = calls.filter((call) => mayShowFailure(call, violation)).slice(-CHECK_CALLS_MAX);
+  if (position !== undefined) return log.slice(-1);
   if (lastObjects !== undefined) {
     const objects = listObjects(log).slice(-lastObjects);
     return log.filter(({ object = -1 }) => objects.includes(object));
@@ -114,7 +130,7 @@ function renumberObjects(calls: readonly LoggedCall[]): LoggedCall[] {
   );
 }
 
-function listObjects(calls: readonly LoggedCall[]): number[] {
+function listObjects(calls: readonly NamedCall[]): number[] {
   return [...new Set(calls.flatMap(({ object }) => object ?? []))].sort((a, b) => a - b);
 }
 
