@@ -13,7 +13,7 @@ const FAILURES: Readonly<Record<string, string>> = {
   "a statement": "nothing();\n(undefined as any).foo; // here",
   "a statement after its call has returned": "const a = 1;\nreturn nothing().foo; // here",
   "a statement after a constructor": "class A {\nx = 1;\n}\nreturn (new A() as any).y.z; // here",
-  "a called function": "const f = () =>\nnothing().foo; // here\nf();",
+  "a called function": "const f = () =>\nnothing().foo; // here\n f();",
   "a function of the site": "nothing();\nreturn structuredClone(nothing); // here",
   "a comparison": "[1, 2].sort((a: any) => {\nreturn a.b.c; // here\n});",
   "a loop's condition": "let a: any = { b: 1 };\nwhile (a.b) { // here\na = null;\n}",
@@ -22,7 +22,7 @@ const FAILURES: Readonly<Record<string, string>> = {
   "a try with a finally": "try {\nthrow new Error('x'); // here\n} finally {\nnothing();\n}",
   "a try that throws again": "try {\nnothing().a; // here\n} catch (e) {\nthrow e;\n}",
   "an endless loop": "let n = 0;\nwhile (true) { // here\nn++;\n}",
-  "an endless recursion": "function f(): any { // here\nconst a = 1;\nreturn f() + a;\n}\nf();",
+  "an endless recursion": "function f(): any { // here\nconst a = 1;\nreturn f() + a;\n}\n f();",
   "a growing text": "let s = 'x';\nfor (;;) {\ns += s; // here\n}",
 };
 
