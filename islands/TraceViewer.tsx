@@ -11,7 +11,7 @@ import type { Counterexample, Output } from "@/engine/types.ts";
 import type { StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import { AnswerPanel } from "./debugger/AnswerPanel.tsx";
+import { AnswerPanel, AnswerShortcut } from "./debugger/AnswerPanel.tsx";
 import type { CodeDisplay } from "./debugger/shown_step.ts";
 import { useDebugger } from "./debugger/use_debugger.ts";
 import { WithProgram } from "./debugger/WithProgram.tsx";
@@ -157,6 +157,7 @@ function Branch(props: BranchProps) {
     <>
       {depth === 0 && (
         <FailureCause failure={shared} onStep={(step) => steps.go(step - 1)}>
+          <AnswerShortcut debug={debug} panels={panels} />
           {hint}
           <ProgramOutput output={findOtherOutput(run, shown)} />
         </FailureCause>

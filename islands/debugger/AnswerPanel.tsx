@@ -1,7 +1,9 @@
+import { useEffect, useRef } from "preact/hooks";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
 import { StepButton } from "@/components/failure/FailureHeadline.tsx";
 import type { Link } from "@/debugger/protocol.ts";
 import type { StepMention } from "@/engine/types.ts";
+import { ANSWER_PANEL, type Panels } from "../trace_viewer/use_panels.ts";
 import { NoteText } from "./NoteText.tsx";
 import type { Debugger } from "./use_debugger.ts";
 
@@ -15,18 +17,16 @@ export function AnswerPanel({ debug, source }: AnswerPanelProps) {
   const { question, reply } = debug.inquiries.at(-1)!;
   const answer = reply?.answer;
   const fallback = reply === undefined ? "Replaying the run…" : "The run has no record of this.";
+  const panel = useRef<HTMLDivElement>(null);
+  // The panel grows with its answer. If the reader is waiting there, bring all of it into view.
+  useEffect(() => {
+    panel.current!.closest(":focus")?.scrollIntoView({ block: "nearest" });
+  }, [reply]);
+  const title = answer && <SentenceWithSteps sentence={answer.title} debug={debug} />;
   return (
-    <div class="why-answer">
+    <div ref={panel} class="why-answer">
       <header>
-        <p role="status">
-          {answer
-            ? (
-              <strong>
-                <SentenceText sentence={answer.title} />
-              </strong>
-            )
-            : reply?.notice ?? fallback}
-        </p>
+        <p role="status">{title ? <b>{title}</b> : reply?.notice ?? fallback}</p>
         {reply?.hasFailed && (
           <button
             type="button"
@@ -75,12 +75,6 @@ export function AnswerPanel({ debug, source }: AnswerPanelProps) {
 
 function Fact({ link, debug, source }: AnswerPanelProps & { link: Link }) {
   const { line, step, sentence, note } = link;
-  const renderStep = (mention: StepMention) => (
-    <StepButton
-      mention={mention}
-      onStep={(to) => debug.choose(to === step ? link : { step: to })}
-    />
-  );
   return (
     <li>
       {(line ?? step) !== undefined && (
@@ -94,11 +88,35 @@ function Fact({ link, debug, source }: AnswerPanelProps & { link: Link }) {
       )}
       <div>
         <p>
-          <SentenceText sentence={sentence} renderStep={renderStep} />
+          <SentenceWithSteps sentence={sentence} link={link} debug={debug} />
         </p>
         {line !== undefined && <code class="why-code">{source.split("\n")[line - 1]?.trim()}</code>}
         {note && <NoteText note={note} step={step!} rounds={[note]} isInAnswer ask={debug.ask} />}
       </div>
     </li>
+  );
+}
+
+/** A sentence whose steps are buttons. The step of `link` also leads to its line. */
+function SentenceWithSteps(
+  { sentence, link, debug }: Pick<Link, "sentence"> & { link?: Link; debug: Debugger },
+) {
+  const onStep = (step: number) => debug.choose(step === link?.step ? link : { step });
+  const renderStep = (mention: StepMention) => <StepButton mention={mention} onStep={onStep} />;
+  return <SentenceText sentence={sentence} renderStep={renderStep} />;
+}
+
+/** Leads from a failure to the answer, where the story between them would hide it. */
+export function AnswerShortcut({ debug, panels }: { debug: Debugger; panels: Panels }) {
+  const title = debug.inquiries.at(-1)?.reply?.answer?.title;
+  if (title === undefined) return null;
+  return (
+    <button
+      type="button"
+      class="why-link why-shortcut"
+      onClick={() => panels.open(ANSWER_PANEL, "focus")}
+    >
+      <SentenceText sentence={title} />
+    </button>
   );
 }

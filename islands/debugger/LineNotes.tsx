@@ -75,10 +75,13 @@ function measureNote(shown: LineNote): number {
   return formatNote(shown).length + WIDTHS.frame + roundsWidth + longValues.length * WIDTHS.more;
 }
 
-/** Cuts a text to a length, but keeps the outcome of a test if there is room. */
-function shorten(text: string, length: number): string {
-  if (text.length < length) return `${text}…`;
+/** Cuts a note to a length. It drops the name that the line already has, and keeps a test's outcome. */
+function shorten(note: string, length: number): string {
+  const text = note.length <= length ? note : note.replace(/^[\w.]+(?::| =| →) /, "");
+  if (text.length <= length) return text;
   const outcome = / → \w+$/.exec(text)?.[0] ?? "";
-  const end = [`…${outcome}`, outcome.trim()].find((end) => end.length <= length) || "…";
+  // The operands say more than the outcome, if all of them fit.
+  const keepsOutcome = outcome.length < length && text.length - outcome.length >= length;
+  const end = keepsOutcome ? `…${outcome}` : "…";
   return text.slice(0, Math.max(0, length - end.length)) + end;
 }

@@ -8,6 +8,10 @@ import { valuesField } from "./values_field.ts";
 const FONT_SCALE = 12 / 13;
 /** Space between a line and its notes, in pixels. */
 const GAP = 10;
+/** Width of the arrow before notes that have moved down a line, in characters. */
+const ARROW_WIDTH = 2;
+/** Notes that fit on neither line move down only if they gain this many characters. */
+const GAIN_MIN = 24;
 
 /**
  * Editor extension that draws notes after their lines. They are in a layer above the text, so they
@@ -42,8 +46,9 @@ function placeNotes(view: EditorView, line: number): LayerMarker | undefined {
   const width = measureNotes(values, line);
   const isNextFree = !values.notes.has(line + 1) && values.line !== line + 1;
   const next = own.room < width && isNextFree ? measureSpace(view, line + 1) : undefined;
-  const isBelow = next !== undefined && next.room >= Math.min(width + 2, 2 * own.room + 8);
-  const { left, middle, room } = isBelow ? { ...next, room: next.room - 2 } : own;
+  const isBelow = next !== undefined &&
+    next.room >= Math.min(width, own.room + GAIN_MIN) + ARROW_WIDTH;
+  const { left, middle, room } = isBelow ? { ...next, room: next.room - ARROW_WIDTH } : own;
   const update = (element: HTMLElement): boolean => {
     element.role = "group";
     element.ariaLabel = `Line ${line}`;

@@ -55,7 +55,8 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
     recording.request({ kind: "stall" }).then(setStall);
   }, [canDebug(run)]);
   useEffect(() => {
-    if (stall?.answer === undefined) return;
+    // Most failures are no stalls, and have no answer. A stall says why it has none.
+    if (!stall?.answer && !(stall?.notice && run.counterexample.stall)) return;
     setInquiries((all) => [{ question: { kind: "stall" }, reply: stall }, ...all]);
     if (panels.current === undefined) panels.open(ANSWER_PANEL, "none");
   }, [stall]);
@@ -67,26 +68,18 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
   ]);
   useEffect(() => {
     const link = answer?.links[answer.focus];
-    if (link !== undefined && steps?.selectionCount === countAtQuestion) choose(link);
+    const staysAtBranch = answer === stall?.answer && run.startRow !== undefined;
+    if (link && !staysAtBranch && steps?.selectionCount === countAtQuestion) choose(link);
   }, [answer]);
 
   const { statements, notice, retry } = recording;
   const values = recording.values.find((each) => each.node === node) ?? recording.values.at(0);
-  const links = panels.current === ANSWER_PANEL ? answer?.links : undefined;
+  const isAnswerOpen = panels.current === ANSWER_PANEL;
   useEffect(() => {
     const { source } = run;
-    display.show({
-      source,
-      step,
-      statements,
-      values,
-      notice,
-      retry,
-      links: links ?? [],
-      target,
-      ask,
-    });
-  }, [values, notice, links, target]);
+    const links = isAnswerOpen ? answer?.links ?? [] : [];
+    display.show({ source, step, statements, values, notice, retry, links, target, ask });
+  }, [values, notice, answer, isAnswerOpen, target]);
   useEffect(() => () => display.show(undefined), []);
   return {
     inquiries,

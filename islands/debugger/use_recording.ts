@@ -9,7 +9,7 @@ import {
 
 export type DebuggedRun = Pick<
   RunBranch,
-  "counterexample" | "source" | "isLoading" | "replayProblem"
+  "counterexample" | "source" | "isLoading" | "replayProblem" | "startRow"
 >;
 
 /** A reply, or the reason for a failed request as its notice. */

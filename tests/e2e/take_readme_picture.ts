@@ -20,11 +20,15 @@ const site = running.adopt(await startSite(), async (site) => void await site.st
 const { browser, close } = await openBrowser(["--hide-scrollbars"]);
 running.defer(close);
 
-const { page } = await visit(browser, { viewport: { width: 1400, height: 660 } });
+const { page } = await visit(browser, { viewport: { width: 1400, height: 900 } });
 await page.goto(`${site.url}/exercises/raft-election`);
 await pasteProgram(page, PROGRAM);
 await page.getByRole("radio", { name: "Whole task" }).check();
 await page.getByRole("button", { name: "Run", exact: true }).click();
-await page.getByRole("button", { name: "Show them" }).click();
+await page.locator(".cm-ran", { hasText: "const isFree" }).click();
+await page.locator(".values-line .note-value", { hasText: "null" }).first().click();
+await page.locator(".why-chain").waitFor();
+await page.locator(".failure-headline button", { hasText: "step 6" }).click();
+await page.locator(".cm-ran", { hasText: "const isFree" }).click();
 await page.locator(".failure-rule").click();
 await page.screenshot({ path: "docs/failed-check.png" });
