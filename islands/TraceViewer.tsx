@@ -20,7 +20,7 @@ import { BranchBar } from "./trace_viewer/BranchBar.tsx";
 import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
 import { RunNotice } from "./trace_viewer/RunNotice.tsx";
 import { RunPanels } from "./trace_viewer/RunPanels.tsx";
-import { SelectableStory } from "./trace_viewer/SelectableStory.tsx";
+import { fitsBelowRow, SelectableStory } from "./trace_viewer/SelectableStory.tsx";
 import type { SharedRun } from "./trace_viewer/share_link.ts";
 import { DETAILS_PANEL, usePanels } from "./trace_viewer/use_panels.ts";
 import { type Replayer, useReplayer } from "./trace_viewer/use_replayer.ts";
@@ -220,8 +220,8 @@ function findOtherOutput(
 ): Output | undefined {
   const { lines = [], gapAt } = counterexample.output ?? {};
   const isInStory = (step: number) =>
-    (step === 0 || shown.hasRow(step)) && (isLoading || logs[step]?.length > 0);
-  const others = lines.filter(({ step }) => step === undefined || !isInStory(step));
+    step === 0 ? logs[0]?.length > 0 : shown.hasRow(step) && fitsBelowRow(logs[step]);
+  const others = lines.filter(({ step }) => step === undefined || !(isLoading || isInStory(step)));
   if (others.length === 0) return undefined;
   return {
     lines: others,

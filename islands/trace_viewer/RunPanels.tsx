@@ -10,7 +10,7 @@ import { CheckStrip } from "./CheckStrip.tsx";
 import { PanelBar, type PanelBarProps } from "./PanelBar.tsx";
 import { RunComparison } from "./RunComparison.tsx";
 import { NodeStates } from "./NodeStates.tsx";
-import { PRINTED_LINES_MAX } from "./SelectableStory.tsx";
+import { fitsBelowRow } from "./SelectableStory.tsx";
 import { computeClusterState, findCurrentNode } from "./cluster_state.ts";
 import { ANSWER_PANEL, DETAILS_PANEL } from "./use_panels.ts";
 import type { Replayer } from "./use_replayer.ts";
@@ -80,7 +80,7 @@ function StepDetails({ branches, steps: { row } }: RunPanelsProps) {
     <>
       <div role="group" aria-label="This step">
         <StepData event={event} trace={trace} />
-        <ConsoleOutput logs={logs[event.step]?.slice(PRINTED_LINES_MAX) ?? []} />
+        {!fitsBelowRow(logs[event.step]) && <ConsoleOutput logs={logs[event.step] ?? []} />}
       </div>
       {isLoading ? <p class="text-sm text-muted">Loading the state…</p> : (
         <NodeStates

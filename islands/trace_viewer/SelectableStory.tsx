@@ -10,8 +10,8 @@ import type { StoryRow } from "@/explanations/story/story.ts";
 import { useSelectionInView } from "./use_selection_in_view.ts";
 import type { StepSelection } from "./use_steps.ts";
 
-/** Maximum number of printed lines below a row. The step's details have the rest. */
-export const PRINTED_LINES_MAX = 3;
+/** Maximum number of printed lines below a row. Longer output is in the step's details. */
+const PRINTED_LINES_MAX = 3;
 
 interface SelectableStoryProps {
   readonly trace: Trace;
@@ -89,11 +89,16 @@ function isUnrelated(row: StoryRow, causes: ReadonlySet<number> | undefined): bo
 }
 
 function Printed({ logs }: { logs: readonly LoggedValues[] }) {
-  const hiddenCount = logs.length - PRINTED_LINES_MAX;
   return (
     <div class="story-details">
-      <ConsoleOutput logs={logs.slice(0, PRINTED_LINES_MAX)} />
-      {hiddenCount > 0 && <p class="text-muted">and {hiddenCount} more in the step's details</p>}
+      {fitsBelowRow(logs)
+        ? <ConsoleOutput logs={logs} />
+        : <p class="text-muted">It prints {logs.length} lines.</p>}
     </div>
   );
+}
+
+/** Returns whether the story shows what a step has printed. */
+export function fitsBelowRow(logs: readonly LoggedValues[] = []): boolean {
+  return logs.length > 0 && logs.length <= PRINTED_LINES_MAX;
 }

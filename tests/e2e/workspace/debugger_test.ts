@@ -102,12 +102,13 @@ test("notes never move the code, and go when it changes", async (page) => {
 
 test("on a phone, a link leads to the code, and a question to its answer", async (page) => {
   await button(page, "Run").click();
-  await answer(page).getByText(`if (name === "<i>")`).waitFor();
+  await answer(page).getByText(`if (name === "<i>")`).last().waitFor();
   await assertPartAccessible(page, "#result");
-  await button(answer(page), nameLine("<i>")).click();
+  await button(answer(page), nameLine("<i>")).last().click();
   await strip(page).locator(":focus").waitFor();
   await button(strip(page), /^"heartbeat"/).click();
-  await answer(page).and(page.locator(":focus")).getByText(`setTimer("heartbeat", 50);`).waitFor();
+  await answer(page).and(page.locator(":focus")).getByText(`setTimer("heartbeat", 50);`).first()
+    .waitFor();
 }, 390);
 
 test("a submission has values for its author, for staff, and in a link", async (page) => {

@@ -6,6 +6,7 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { locateStory } from "../locate_story.ts";
+import { locateStep } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
 
@@ -208,10 +209,12 @@ test("the program scrolls to a step's lines, but not while the cursor is in it",
   await page.getByRole("button", { name: "step 4", exact: true }).click();
   await page.waitForFunction(hasScrolled);
 
-  await page.getByRole("button", { name: "Play" }).click();
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+Home");
+  // As in playback, the step changes while the editor keeps the focus.
+  await locateStep(page, 2).dispatchEvent("click");
   await page.getByText(/Values on \w+ at step 2/).waitFor();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
   assert.equal(await page.evaluate(hasScrolled), false, "it stays where the learner types");
 });
 
