@@ -34,7 +34,7 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
         title={`${text}\nClick to open it below the code`}
         onClick={() => view.dispatch({ effects: changeValues.of({ line }) })}
       >
-        {shorten(text, room - WIDTHS.frame)}
+        {shorten(notes, room - WIDTHS.frame)}
       </button>
     );
   }
@@ -75,13 +75,13 @@ function measureNote(shown: LineNote): number {
   return formatNote(shown).length + WIDTHS.frame + roundsWidth + longValues.length * WIDTHS.more;
 }
 
-/** Cuts a note to a length. It drops the name that the line already has, and keeps a test's outcome. */
-function shorten(note: string, length: number): string {
-  const text = note.length <= length ? note : note.replace(/^[\w.]+(?::| =| →) /, "");
+/** Cuts notes to a length. It drops the names that the line already has, and keeps a test's outcome. */
+function shorten(notes: readonly LineNote[], length: number): string {
+  const text = notes.map((note) => formatNote(note).replace(/^[\w.]+(?::| =| →) /, "")).join("; ");
   if (text.length <= length) return text;
   const outcome = / → \w+$/.exec(text)?.[0] ?? "";
   // The operands say more than the outcome, if all of them fit.
   const keepsOutcome = outcome.length < length && text.length - outcome.length >= length;
   const end = keepsOutcome ? `…${outcome}` : "…";
-  return text.slice(0, Math.max(0, length - end.length)) + end;
+  return text.slice(0, Math.max(0, length - end.length)).replace(/[… ]+$/, "") + end;
 }

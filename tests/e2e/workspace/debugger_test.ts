@@ -58,7 +58,7 @@ test("a stall opens at its chain, and the mouse leads to further answers", async
   await page.locator(".cm-skipped", { hasText: "this.electionTimeout();" }).click();
   await page.locator(".cm-content:focus").waitFor();
   await button(strip(page), /not run\?$/).click();
-  await answer(page).getByText(`"heartbeat" === "election" → false`).waitFor();
+  await answer(page).getByRole("status").getByText(nameLine("this.electionTimeout();")).waitFor();
 
   await button(page, "Run").click();
   await waitForStall(page);

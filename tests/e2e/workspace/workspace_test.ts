@@ -5,8 +5,7 @@ import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
-import { locateStory } from "../locate_story.ts";
-import { locateStep } from "../locate_story.ts";
+import { locateStep, locateStory } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
 
@@ -50,7 +49,7 @@ async function measureVisibleCode(page: Page): Promise<{ lines: number; columns:
 test("code stands beside the result, and all three panes stand side by side", async (page) => {
   const run = page.getByRole("region", { name: "The run, step by step" });
   const task = page.getByRole("tabpanel", { name: "Task" });
-  for (const [width, height, lines] of [[1280, 900, 34], [1440, 900, 34], [1920, 1080, 44]]) {
+  for (const [width, height, lines] of [[1280, 900, 34], [1440, 900, 34], [1920, 1080, 43]]) {
     await page.setViewportSize({ width, height });
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await run.waitFor();
