@@ -34,7 +34,7 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
         title={`${text}\nClick to open it below the code`}
         onClick={() => view.dispatch({ effects: changeValues.of({ line }) })}
       >
-        {shorten(notes, room - WIDTHS.frame)}
+        {text.length < room ? text : shorten(notes, room - WIDTHS.frame)}
       </button>
     );
   }

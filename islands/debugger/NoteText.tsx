@@ -47,9 +47,9 @@ export function NoteText(props: NoteTextProps) {
           {renderArrow("Next round", "›", 1)}
         </span>
       )}
-      {origin && <small>{origin}{" "}</small>}
+      {origin && <small>{`${origin} `}</small>}
       {note.parts.map((part) => typeof part === "string" ? part : renderValue(part))}
-      {note.remark && <small>{" "}({note.remark})</small>}
+      {note.remark && <small>{` (${note.remark})`}</small>}
     </span>
   );
 }

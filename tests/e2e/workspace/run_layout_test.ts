@@ -114,7 +114,8 @@ test("Output shows what a program prints, as text, whether it fails or passes", 
 
 test("the story stays in view below the output", async (page) => {
   await page.goto(`${site.url}/exercises/judge-election`);
-  await page.locator(".cm-content").waitFor();
+  const starter = await Deno.readTextFile("exercises/judge-election/starter.ts");
+  await pasteProgram(page, starter.replace("console.log", "for (const _ of [1, 2]) $&"));
   await page.getByRole("button", { name: "Run", exact: true }).click();
   const output = page.getByRole("group", { name: "Output", exact: true });
   await output.waitFor();
