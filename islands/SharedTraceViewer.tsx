@@ -34,7 +34,7 @@ export default function SharedTraceViewer(
         <h1>{loadedRun.promise}</h1>
         {source === "" && <p>The program is not shared, so you cannot see its lines or values.</p>}
       </div>
-      <TraceViewer key={loadedRun} {...loadedRun} />
+      <TraceViewer key={loadedRun} {...loadedRun} isOthers={source !== ""} />
     </SharedProgram.Provider>
   );
 }

@@ -1,10 +1,9 @@
-import { useContext, useEffect, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { createSavedTests, SAVED_TESTS_EVENT, toSavedTest } from "../workspace/saved_tests.ts";
 import { copyRunLink, type RunOrigin } from "./copy_run_link.ts";
 import type { MenuItem } from "./MoreMenu.tsx";
 import type { SharedRun } from "./share_link.ts";
-import { SharedProgram } from "./use_replayer.ts";
 
 export type ActionResult = "copied" | "copied short link" | "saved" | "not saved" | Error;
 
@@ -45,7 +44,7 @@ export function useRunActions(shared: SharedRun, { submission, canSave, isOthers
     setResult(isSaved ? "saved" : "not saved");
   };
   const { program } = shared.counterexample;
-  const isOwnProgram = useContext(SharedProgram) === undefined && !isOthers && program !== "";
+  const isOwnProgram = !isOthers && program !== "";
   const copyWithProgram = {
     label: "Copy link with program",
     title: "Anyone with the link can read your program, and see its values",

@@ -118,7 +118,7 @@ Deno.test("a wrong program gets its verdict's points, with a hint, a story and i
     assert.equal(tests.length, verdict.checks.length);
     assert.match(
       tests.find(({ status }) => status === "failed")!.output,
-      /Hint: [^]*your code[^]*▸ [^]*Values at [^]*with their data/,
+      /Hint: [^]*your code[^]*▸ [^]*Values on [^]*with their data/,
     );
   } finally {
     await Deno.remove(file);

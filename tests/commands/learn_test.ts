@@ -175,7 +175,7 @@ Deno.test("Python is downloaded and checked on Node, and program.py is submitted
       const source = await Deno.readTextFile(program);
       await Deno.writeTextFile(program, source.replace("def create()", "def create(self)"));
     }
-    assert.match(output, /^Wrote vector-clock\/program\.py[^]*public checks[^]*Hint:[^]*Values at/);
+    assert.match(output, /^Wrote vector-clock\/program\.py[^]*public checks[^]*Hint:[^]*Values on/);
     assert.match(output, /Warning, line \d+: `create` is a function and not a method/);
 
     await Deno.writeTextFile(program, "def broken(:\n");

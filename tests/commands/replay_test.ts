@@ -26,7 +26,7 @@ Deno.test("a .py file is graded, and its counterexample replays with or without 
 
     for (const { code, output } of [await replay(verdict), await replay(counterexample)]) {
       assert.equal(code, 0, output);
-      assert.match(output, /vote_granted[^]*Values at [^]*Run again: the same/);
+      assert.match(output, /vote_granted[^]*Values on [^]*Run again: the same/);
       assert.doesNotMatch(output, /has changed/);
     }
   } finally {

@@ -41,7 +41,7 @@ Deno.test("a program is submitted, graded and reported under its learner's name"
   const failed = await submitWrong(TRUTHLAB_TOKEN);
   assert.equal(failed.code, 1, failed.output);
   // The output contains the counterexample up to the failing step.
-  assert.match(failed.output, /▸ +\d+ +\d+ ms +n\d[^]*Values at n\d/);
+  assert.match(failed.output, /▸ +\d+ +\d+ ms +n\d[^]*Values on n\d/);
   const [, url] = failed.output.match(/(\/submissions\/\w+)\s*$/)!;
   const page = await fetch(site.url + url, { headers: { cookie } });
   assert.equal(page.status, 200);

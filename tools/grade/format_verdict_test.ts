@@ -210,6 +210,6 @@ Deno.test("formatVerdict() keeps the focus of a long step and a long chain, and 
   );
 
   assert.ok(text.split("\n").length <= 60 && !text.includes("\x1b"));
-  assert.match(text, /in step 2:[^]*<40>\n.*50 more values[^]*more facts[^]*Line 40 ran/);
+  assert.match(text, /at step 2:[^]*<40>\n.*50 more values[^]*more facts[^]*Line 40 ran/);
   assert.match(all, /all of 1\n[^]*all of 90\n[^]*Line 1 ran/);
 });

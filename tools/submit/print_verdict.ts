@@ -13,7 +13,7 @@ import { countLines } from "../terminal/wrap_text.ts";
 import { awaitVerdict, fetchDebugReply, type SiteLogin } from "./site_client.ts";
 
 /** Room for a failure that arrives before its verdict. The verdict gets the rest. */
-const EARLY_FAILURE_LINES_MAX = 42;
+const EARLY_FAILURE_LINES_MAX = 37;
 
 /**
  * Waits for a verdict. Prints the first failing run as soon as the site has it, and then the verdict.

@@ -37,7 +37,7 @@ function createValuesPart(
   focus: Note | undefined,
   format: CodeFormat,
 ): ReportPart {
-  const title = wrapText(`Values at ${node} in step ${step}:`, format, { color: "bold" });
+  const title = wrapText(`Values on ${node} at step ${step}:`, format, { color: "bold" });
   const write = (start: number, end: number) =>
     joinLines([
       title,
