@@ -54,9 +54,9 @@ class Interview {
     const { isChangedByProbe, outline: { code, sites }, turns, checkTurn } = this.#witness;
     this.#expect(!isChangedByProbe, "the probe changes the trace");
     for (const [site, { kind, line, start, parent }] of sites.entries()) {
-      // The listener misses the body of an arrow function, and Python's `if (` on a line of its own.
+      // The listener misses an arrow function's body, and in Python a line that only opens a bracket.
       const isHeard = /[^>\s]\s*\n\s*$/.test(code.slice(Math.max(0, start - 200), start)) &&
-        !/^\w+ (not )?\(\n/.test(code.slice(start));
+        !/^(\w+ (not )?\(|\S+ = \{)\n/.test(code.slice(start));
       if (!STATEMENT_KINDS.includes(kind) || parent === undefined || !isHeard) continue;
       const turn = turns.values().find((turn) =>
         turn !== checkTurn && turn.lines.has(line) !== turn.values.has(site)
@@ -111,10 +111,14 @@ class Interview {
       if (!isRead || !link || !formatSentence(link.sentence).startsWith(`set \`${value.code}\``)) {
         continue;
       }
+      const owner = this.failure.claim.trace.provided?.[node!]?.field;
       const field = /^(?:this|self)\.(.*)/.exec(value.code)?.[1];
       const isOutdated = this.#witness.run.events.slice(link.step, Math.max(0, step - 1)).some((
         event,
-      ) => event.node === node && event.changes.some(({ path }) => path === field));
+      ) =>
+        event.node === node &&
+        event.changes.some(({ path }) => path === (owner ? `${owner}.${field}` : field))
+      );
       this.#expect(
         !isOutdated && link.step! <= step && listValues(link.note).at(-1)?.brief === value.brief,
         `not the last write: ${formatSentence(link.sentence)} Read at step ${step}`,

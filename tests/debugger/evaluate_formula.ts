@@ -13,7 +13,7 @@ lambda code: repr(eval(code))`),
 
 /** Returns whether a note such as `votes = 1 + 2 → 3` is false, or no valid code. */
 export function isFalseFormula(note: string, language: LanguageName = "typescript"): boolean {
-  const [, formula, result] = /^(?:returns |\w+: |.*? = )?(.*) → (.*)$/.exec(note)!;
+  const [, formula, result] = /^(?:returns |\w+: |\w+=(?!=)|.*? = )?(.*) → (.*)$/.exec(note)!;
   const evaluate = EVALUATORS[language];
   try {
     return evaluate(formula.replaceAll("…", "skipped()")) !== evaluate(result);

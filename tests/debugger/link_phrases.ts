@@ -180,7 +180,7 @@ export class LinkReader {
 
   ranAt(node: string, step: number): boolean {
     return node === this.node && step === this.step &&
-      (this.sites.length === 0 || this.countRuns([this.turn]).some(Boolean));
+      (this.sites.length === 0 || this.countRuns([this.turn]).some(Boolean) || this.has("threw"));
   }
 
   listTurns(nodes: string, period: string): Turn[] {

@@ -1,4 +1,5 @@
 /** Replays a run without the debugger: plainly, with the line listener, and with a bare probe. */
+import { isDeepStrictEqual } from "node:util";
 import type { debugRun } from "@/debugger/debug_run.ts";
 import { findPlan } from "@/engine/counterexamples/find_plan.ts";
 import { replay } from "@/engine/counterexamples/replay.ts";
@@ -51,7 +52,7 @@ export class Witness {
       onChange: add,
     };
     this.run = this.#replay({});
-    this.isChangedByProbe = JSON.stringify(this.#replay({ probe })) !== JSON.stringify(this.run);
+    this.isChangedByProbe = !isDeepStrictEqual(this.#replay({ probe }), this.run);
     this.#replay({ onLine: (line) => void this.#turn.lines.add(line) });
   }
 
