@@ -203,7 +203,7 @@ async function bundleSources(
     minifyWhitespace: true,
     splitting: true,
     outdir: dirname(path),
-    chunkNames: `${basename(findPartsFolder(path))}/[name]-[hash]`,
+    chunkNames: `${basename(findPartsFolder(path))}/[hash]`,
     write: false,
   });
   const main = outputFiles.find((file) => basename(file.path) === "stdin.js")!;
@@ -215,16 +215,20 @@ async function bundleSources(
  * lockdown must come before the engine: its error classes would otherwise extend the untamed `Error`.
  */
 function createEntryPoint(slugs: readonly string[], folder: string): string {
-  const listLoaders = (top: string, file: string) =>
-    slugs.map((slug) => `${JSON.stringify(slug)}: () => import("@/${top}/${slug}/${file}")`).join();
-  // The graders of tests have no exercises.
-  const publicSuites = folder === "graders" ? listLoaders("exercises", "examples.ts") : "";
+  const graders = slugs.map((slug) => {
+    // Both suites share a part, since each further file slows down the start of every child process.
+    const hidden = `export { suite } from "@/${folder}/${slug}/grader.ts";`;
+    const examples = `export { suite as publicSuite } from "@/exercises/${slug}/examples.ts";`;
+    // The graders of tests have no exercises.
+    const code = folder === "graders" ? hidden + examples : hidden;
+    return `${JSON.stringify(slug)}: () => import("data:text/javascript,${encodeURI(code)}")`;
+  });
   return [
     ...CHILD_MODULES.map((path) => `await import("@/${path}");`),
     `const { loadEverything, serveOneJob } = await import("@/sandbox/child_main.ts");`,
-    `const graders = {${listLoaders(folder, "grader.ts")}};`,
+    `const graders = {${graders.join()}};`,
     `if (Deno.args[0] === "${LOAD_ALL_ARGUMENT}") await loadEverything(graders);`,
-    `await serveOneJob(graders, {${publicSuites}});`,
+    `await serveOneJob(graders);`,
   ].join("\n");
 }
 

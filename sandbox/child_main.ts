@@ -27,8 +27,8 @@ const REASON_LENGTH_MAX = 8_000;
 /** CPU time after which a verdict counts as slow, unless the job is a first look. */
 const QUICK_VERDICT_MS = 250;
 
-/** Suites by slug, loaded only when needed. */
-export type Suites = Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>>;
+/** Graders by slug, loaded only when needed. */
+export type Graders = Readonly<Record<string, () => Promise<{ suite: Suite; publicSuite: Suite }>>>;
 
 type AnswerFields<Kind extends ChildMessage["kind"]> = Omit<
   Extract<ChildMessage, { kind: Kind }>,
@@ -36,7 +36,7 @@ type AnswerFields<Kind extends ChildMessage["kind"]> = Omit<
 >;
 
 /** Loads all graders, languages and the debugger, so that Deno caches their compiled code. */
-export async function loadEverything(graders: Suites): Promise<void> {
+export async function loadEverything(graders: Graders): Promise<void> {
   const loaders = [...Object.values(graders), ...Object.values(RUNTIME_LOADERS), loadDebugJob];
   await Promise.allSettled(loaders.map((load) => load()));
 }
@@ -45,16 +45,17 @@ export async function loadEverything(graders: Suites): Promise<void> {
  * Main function of a child process: reads one job, grades it, and writes one result per line. Exits
  * at the end, before any promise of the program can run.
  */
-export async function serveOneJob(graders: Suites, publicSuites: Suites): Promise<void> {
+export async function serveOneJob(graders: Graders): Promise<void> {
   const job = await readJob();
   // The parent closed stdin without sending a job: it no longer needs this process.
   if (job === undefined) return exit(0);
   const send: SendAnswer = (kind, fields) => writeAnswer({ nonce: job.nonce, kind, ...fields });
   send("accepted", {});
   try {
-    const loadSuite = (job.play?.isPublic ? publicSuites : graders)[job.slug];
-    if (loadSuite === undefined) throw new Error(`No grader for ${job.slug}`);
-    const { suite } = await loadSuite();
+    const loadGrader = graders[job.slug];
+    if (loadGrader === undefined) throw new Error(`No grader for ${job.slug}`);
+    const suites = await loadGrader();
+    const suite = job.play?.isPublic ? suites.publicSuite : suites.suite;
     const openRuntime = await RUNTIME_LOADERS[job.language ?? DEFAULT_LANGUAGE.name]();
     const loadedJob = { ...job, openRuntime };
     if (job.wantsSignature) signatureJob(suite, loadedJob, send);
