@@ -2,7 +2,7 @@
 import { loadPyodide } from "pyodide";
 import type { LanguageName } from "@/languages/languages.ts";
 
-/** Each returns a value as text. `skipped()` throws. */
+/** Each returns a value as text. */
 const EVALUATORS: Record<LanguageName, (code: string) => string> = {
   typescript: (code) => Deno.inspect(new Function(`return ${code}`)()),
   python: (await loadPyodide()).runPython(`
@@ -16,6 +16,7 @@ export function isFalseFormula(note: string, language: LanguageName = "typescrip
   const [, formula, result] = /^(?:returns |\w+: |\w+=(?!=)|.*? = )?(.*) → (.*)$/.exec(note)!;
   const evaluate = EVALUATORS[language];
   try {
+    // An operand that is shown as skipped throws if it is needed.
     return evaluate(formula.replaceAll("…", "skipped()")) !== evaluate(result);
   } catch (error) {
     // A formula may name one of the program's classes.
