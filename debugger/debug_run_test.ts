@@ -95,7 +95,7 @@ Deno.test("a line has a note for each round of its loop", () => {
 Deno.test("a stall leads to the test that kept the awaited call from running", () => {
   assert.deepEqual(open(ROUND_TRIP).tell({ kind: "stall" }), [
     "25 calls `reply()`, but that part did not run on n1 in this run.",
-    "25 decided against it on n1 at step 4. 1 === 0.5 → false",
+    "25 skipped that part on n1 at step 4. 1 === 0.5 → false",
   ]);
 });
 
@@ -108,7 +108,7 @@ Deno.test("a chain goes through messages and calls to a misspelled timer", () =>
     "17 makes the message `Ask`, but did not run on n1 in this run.",
     "13 calls `ask()`, but that part did not run either.",
     'No timer `"asc"` was set on n1 in this run.',
-    '13 decided against it on n1 at step 2. "ask" === "asc" → false',
+    '13 skipped that part on n1 at step 2. "ask" === "asc" → false',
     '10 set the timer `"ask"` on n1 at step 1. setTimer("ask", 10)',
   ]);
 });
@@ -117,6 +117,17 @@ Deno.test("a chain names a lost message, and a crash that ended a timer", () => 
   const tell = (...schedule: Action[]) => open(schedule).tell({ kind: "stall" }).join("\n");
   assert.match(tell(COMMAND, FIRE, pass("drop", "n1", "n2")), /^17 sent .* lost at step 3/m);
   assert.match(tell(COMMAND, CRASH, RESTART), /^n1 crashed at step 2, which ended its timers/m);
+});
+
+Deno.test("a line that did not run leads to the test of its own step, or else to another step", () => {
+  const { ask, tell } = open(ROUND_TRIP);
+  const { statements } = ask({ kind: "values", step: 1 });
+  const whyNot = (line: number, node: string, step: number) => {
+    const { site } = statements.findLast((each) => each.line === line)!;
+    return tell({ kind: "not run", site, nodes: [node], step }).at(-1);
+  };
+  assert.equal(whyNot(24, "n2", 3), '21 skipped line 24 on n2 at step 3. "Ask" === "Ask" → true');
+  assert.equal(whyNot(25, "n1", 1), "25 skipped that part on n1 at step 4. 1 === 0.5 → false");
 });
 
 Deno.test("a value is followed to its sender, and a size to the last change", () => {

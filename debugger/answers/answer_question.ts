@@ -1,11 +1,12 @@
-import { words } from "@/explanations/sentence.ts";
+import { type Sentence, words } from "@/explanations/sentence.ts";
 import type { DebugQuestion } from "../protocol.ts";
 import { findFunction } from "../recording/code_tree.ts";
 import { stepOf } from "../recording/recording.ts";
 import type { Survey } from "../recording/survey_run.ts";
-import { describeSteps, factAt, type Findings, nameAnyOf } from "./fact.ts";
+import { describeSteps, type Findings, nameAnyOf } from "./fact.ts";
+import { chooseBlocker, listBlockers } from "./find_blocker.ts";
 import type { History } from "./history.ts";
-import { listRuns } from "./targets.ts";
+import { listRuns, type Target } from "./targets.ts";
 import { findChain } from "./why_not_run.ts";
 import { explainStall } from "./why_stall.ts";
 import { explainValue } from "./why_value.ts";
@@ -30,10 +31,6 @@ export function answerQuestion(
   return report && explainValue(history, report);
 }
 
-/**
- * Explains a line that the reader has chosen. If its step had nothing to do with it, the question
- * becomes one about the whole time in which the line did not run.
- */
 function explainLine(
   history: History,
   { site, nodes: askedNodes, step, lastStep }: Extract<DebugQuestion, { kind: "not run" }>,
@@ -44,20 +41,38 @@ function explainLine(
   if (code === undefined || !findFunction(code) || nodes.length === 0) return undefined;
   if (step > recording.lastStep && lastStep === undefined) return undefined;
   const scope = { nodes, from: step, to: Math.min(lastStep ?? step, recording.lastStep) };
-  const where = words`on ${nameAnyOf(nodes)} ${describeSteps(scope, recording)}`;
-  const title = words`Why did line ${code.line} not run ${where}?`;
-  const chain = findChain(history, [{ code, scope }]);
-  if (lastStep !== undefined) return { title, ...chain };
-  const runs = listRuns(history, { code, scope: { nodes, from: 0, to: recording.lastStep } });
-  const before = runs.findLast((run) => stepOf(run) < step);
-  const after = runs.find((run) => stepOf(run) > step);
-  const gap = {
-    nodes,
-    from: before ? stepOf(before) + 1 : 0,
-    to: after ? step : recording.lastStep,
-  };
-  const isAboutStep = chain.ending !== undefined && chain.focus?.turn?.step === step;
-  const best = isAboutStep ? chain : findChain(history, [{ code, scope: gap }]);
-  const nearest = after ?? before;
-  return { title, ...best, facts: [...best.facts, ...nearest ? [factAt(nearest, ["ran"])] : []] };
+  const target = { code, scope };
+  if (lastStep === undefined) return explainInStep(history, target);
+  return { title: askAbout(history, target), ...findChain(history, [target]) };
+}
+
+/**
+ * Shows the test that skipped a line in one step. If that step had nothing to do with the line, the
+ * question becomes one about the whole time in which it did not run.
+ */
+function explainInStep(history: History, target: Target): Findings {
+  const { code, scope: { nodes, from: step } } = target;
+  const { lastStep } = history.recording;
+  const steps = listRuns(history, { code, scope: { nodes, from: 0, to: lastStep } }).map(stepOf);
+  const from = (steps.findLast((each) => each < step) ?? -1) + 1;
+  const to = (steps.find((each) => each > step) ?? lastStep + 1) - 1;
+  const gap = { code, scope: { nodes, from, to } };
+  const chain = findChain(history, [target]);
+  const title = askAbout(history, target);
+  if (steps.includes(step)) return { title, ...chain };
+  const question = { kind: "not run", site: code.id, nodes, step: from, lastStep: to } as const;
+  const followUps = from < to ? [{ text: askAbout(history, gap), question }] : [];
+  const blockers = listBlockers(history, target);
+  if (blockers.length > 0) {
+    return { title, facts: [chain.facts[0], chooseBlocker(blockers, step).fact], followUps };
+  }
+  const isAboutStep = chain.ending !== undefined && chain.ending !== "ran" &&
+    chain.focus?.turn?.step === step;
+  if (isAboutStep) return { title, ...chain, followUps: [...followUps, ...chain.followUps] };
+  return { title: askAbout(history, gap), ...findChain(history, [gap]) };
+}
+
+function askAbout({ recording }: History, { code, scope }: Target): Sentence {
+  const where = words`on ${nameAnyOf(scope.nodes)} ${describeSteps(scope, recording)}`;
+  return words`Why did line ${code.line} not run ${where}?`;
 }

@@ -4,6 +4,7 @@ import { formatCount } from "@/lib/format_count.ts";
 import {
   type Code,
   findChild,
+  findFunction,
   isInside,
   isStatement,
   listAroundInFunction,
@@ -11,16 +12,28 @@ import {
 import { listDeciding, listOperands } from "../recording/operands.ts";
 import { findReport, type Frame, type Report, stepOf } from "../recording/recording.ts";
 import { type Fact, factAt } from "./fact.ts";
+import type { History } from "./history.ts";
+import type { Target } from "./targets.ts";
 
 export interface Blocker {
+  readonly skipped: Code;
   /** The value that decided. Without one, the last statement on the way. */
   readonly report: Report;
   /** The statement that left the function or loop early. */
   readonly exit?: Code;
 }
 
-/** Returns the last decision on the way to some code that did not run in a frame. */
-export function findBlocker(target: Code, frame: Frame): Blocker {
+/** Returns, for each call of a target's function, the last decision on the way to the target. */
+export function listBlockers(history: History, { code, scope }: Target): Blocker[] {
+  return history.listRuns(findFunction(code)!, scope).map(({ frame }) => ({
+    skipped: code,
+    ...findDecision(code, frame),
+  }));
+}
+
+type Decision = Omit<Blocker, "skipped">;
+
+function findDecision(target: Code, frame: Frame): Decision {
   const end = { frame, place: frame.reports.length };
   for (const code of listAroundInFunction(target)) {
     const earlier = code.parent!.children.findLast((each) =>
@@ -78,7 +91,7 @@ export function findLastTest(report: Report): Fact | undefined {
 }
 
 /** Finds out why the code after a statement did not run. */
-function findExit(statement: Code, frame: Frame): Blocker {
+function findExit(statement: Code, frame: Frame): Decision {
   const last = frame.reports.findLast(({ kind, code }) =>
     kind === "statement" && isInside(code, statement)
   )!;
@@ -101,12 +114,12 @@ function listValues({ report }: Blocker): string {
   ].join();
 }
 
-function describeDecision({ report: { kind, code }, exit }: Blocker): Sentence {
+function describeDecision({ report: { kind, code }, exit, skipped }: Blocker): Sentence {
   const keyword = { code: /^raise\b/.test(exit?.text ?? "") ? "raise" : exit?.name ?? "" };
   if (kind !== "value") {
     return exit ? words`ran an early ${keyword}` : ["was the closest line that ran"];
   }
   if (exit !== undefined) return words`led to an early ${keyword}`;
-  const isEmpty = code.role === "subject" && code.parent?.kind === "loop";
-  return [isEmpty ? "had nothing to loop over" : "decided against it"];
+  if (code.role === "subject" && code.parent?.kind === "loop") return ["had nothing to loop over"];
+  return [skipped.line === code.line ? "skipped that part" : `skipped line ${skipped.line}`];
 }

@@ -23,7 +23,7 @@ import {
   mentionFunction,
   nameAnyOf,
 } from "./fact.ts";
-import { type Blocker, chooseBlocker, findBlocker, isStop } from "./find_blocker.ts";
+import { type Blocker, chooseBlocker, isStop, listBlockers } from "./find_blocker.ts";
 import type { History, Scope } from "./history.ts";
 import { type Ending, explainMissingInput, findLabel, type Reason } from "./missing_input.ts";
 import { findTimerSetter } from "./origins.ts";
@@ -143,8 +143,7 @@ function explainTarget(history: History, target: Target, previousScope?: Scope):
 
 function explainInFunction(history: History, target: Target, owner: Code): Reason {
   const { shownStepCount } = history;
-  const blockers = history.listRuns(owner, target.scope)
-    .map(({ frame }) => findBlocker(target.code, frame));
+  const blockers = listBlockers(history, target);
   const relevant = blockers.filter((blocker) => !isForOtherInput(history, blocker, target));
   if (relevant.length > 0) return endAt(relevant, shownStepCount);
   const missing = findInputKind(owner) && explainMissingInput(history, target);

@@ -29,18 +29,23 @@ export function explainStall(history: History, awaited: AwaitedCall, lastStep: n
     : words`Why did ${nodes.length === 0 ? "no node" : `none of ${nodes.join(", ")}`} ${what}?`;
   const scope = {
     nodes: nodes.length > 0 ? nodes : history.recording.nodes,
-    from: sinceStep,
+    // "In this run" reads better than "after the start".
+    from: sinceStep === 1 ? 0 : sinceStep,
     to: Math.min(lastStep, history.recording.lastStep),
   };
   const chain = explainAwaited(history, awaited, scope);
   const last = findLastProgress(history, scope);
-  const isSamePlace = ({ code, turn }: Fact) =>
-    turn && code && (code.line === last?.code?.line || code.parent === last?.code?.parent);
-  const isNews = last !== undefined && !chain.facts.some(isSamePlace);
+  const isNews = last !== undefined && !chain.facts.some((fact) => isSamePlace(fact, last.code!));
   const facts = isNews ? [...chain.facts, last] : chain.facts;
-  const isTelling = chain.ending && chain.focus?.shown && chain.focus.turn!.step >= scope.from;
+  const isTelling = chain.ending && chain.focus?.shown && chain.focus.turn!.step >= sinceStep;
   const focus = isTelling ? chain.focus : facts.findLast(({ turn }) => turn);
   return { title, facts, focus, followUps: chain.followUps };
+}
+
+/** Returns whether a fact is about the same line as some code, or about the test before that `return`. */
+function isSamePlace({ code, turn }: Fact, other: Code): boolean {
+  if (code === undefined || turn === undefined) return false;
+  return code.line === other.line || (other.kind === "exit" && isInside(code, other.parent!));
 }
 
 function explainAwaited(history: History, awaited: AwaitedCall, scope: Scope): Chain {

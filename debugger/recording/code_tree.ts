@@ -72,10 +72,15 @@ export function findReceiver(call: Code): Code | undefined {
 
 /** Returns the smallest code around a site that can be skipped: a statement, or `b` in `a && b`. */
 export function findSkippable(code: Code): Code {
-  return listAround(code).find((each) =>
-    isStatement(each) || each.role === "then" || each.role === "else" ||
-    (each.parent?.kind === "logic" && each.parent.children[0] !== each)
-  ) ?? code;
+  return listAround(code).find((each) => isStatement(each) || isConditional(each)) ?? code;
+}
+
+function isConditional(code: Code): boolean {
+  const { role, parent } = code;
+  if (parent?.kind === "logic") return parent.children[0] !== code;
+  if (parent?.kind === "assignment") return /^(\?\?|\|\||&&)/.test(parent.name ?? "");
+  const isInComprehension = parent?.kind === "expression" && (role === "value" || role === "test");
+  return isInComprehension || role === "then" || role === "else";
 }
 
 /** Compares names regardless of a language's style: `set_timer` is `setTimer`. */

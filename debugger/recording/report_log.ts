@@ -1,5 +1,5 @@
 import type { Outline, Probe, ProbedValue } from "@/languages/probe.ts";
-import { buildTree, type Code } from "./code_tree.ts";
+import { buildTree, type Code, isSameName } from "./code_tree.ts";
 import type { Frame, Report, Request, Turn } from "./recording.ts";
 
 /** Maximum number of reports in a recording. They take about 80 MB. */
@@ -100,7 +100,9 @@ export class ReportLog implements Probe {
     if (this.isFull) this.wants = "nothing";
     if (this.#requests.length === 0) return;
     for (const request of this.#requests.splice(0)) {
-      if (code.kind === "call") request.call = report;
+      // A wrapper may set timers of its own during a call such as `append`.
+      const isForeign = request.kind.endsWith("Timer") && !isSameName(code.name, request.kind);
+      if (code.kind === "call" && !isForeign) request.call = report;
     }
   }
 }

@@ -50,8 +50,8 @@ const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => b
   "begins CALL, which (?:was not called either|no line of the program names)": (it, name) =>
     it.selectSites("", "function") && it.isInFunction(name) &&
     it.countRuns(it.listTurns(...it.scope)).includes(0),
-  "decided against it|ran without calling that function|was the closest line that ran": (it) =>
-    matches(it, readScope(...it.scope)),
+  "skipped (?:that part|line \\d+)|ran without calling that function|was the closest line that ran":
+    (it) => matches(it, readScope(...it.scope)),
   "(?:led to|ran) an early CODE": (it, keyword) =>
     [...it.turn.values.keys()].some((site) => it.quote(site).startsWith(keyword)),
   "No new line ran PERIOD": (it, period) => {
