@@ -139,7 +139,7 @@ test("an exception while the nodes start is shown with its line", async (page) =
   await result(page).getByText(message).first().waitFor();
   const start = page.getByRole("region", { name: "The run", exact: true });
   await start.getByText("n1 fails here").waitFor();
-  await start.getByText('throw new Error("no clock");').waitFor();
+  await page.locator(".cm-ran", { hasText: 'throw new Error("no clock");' }).waitFor();
   await assertPartAccessible(page, "#result");
   await result(page).getByRole("button", { name: `Go to line ${line}`, exact: true }).click();
   await page.locator(".cm-activeLine", { hasText: "no clock" }).waitFor();
