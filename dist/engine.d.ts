@@ -244,6 +244,8 @@ export interface Violation {
 	 * if any node could have. Default: empty if that step ends all faults, otherwise absent.
 	 */
 	readonly idleNodes?: readonly NodeId[];
+	/** For a failure of progress: what the check waited for. The debugger asks why it did not happen. */
+	readonly awaited?: AwaitedCall;
 	/** The place in the program that threw an exception, if that is the violation. */
 	readonly position?: SourcePosition;
 	/** The exception, if a node's handler threw it. */
@@ -258,6 +260,27 @@ export interface Violation {
 	/** Like `lastCalls`: the trace gets the calls of this many objects that the monitor created last. */
 	readonly lastObjects?: number;
 }
+/** A call that a check waited for in vain. */
+export interface AwaitedCall {
+	/** Completes the question "Why did n2 not …?", without steps: "send n1 another AppendEntries". */
+	readonly what: string;
+	/**
+	 * The method of the context that the program should have called, as in `api.ts`: "send", "reply".
+	 * Or a method of the program, if the check waited for another result from it.
+	 */
+	readonly name: string;
+	/** The call's first argument, if the check knows it: a receiver, a command's id or an index. */
+	readonly target?: string | number;
+	/** For "send": the message's type, if the API fixes it. */
+	readonly messageType?: string;
+	/** Fields that the second argument needed, such as `{ ok: true }` or `{ id: "m2" }`. */
+	readonly flags?: Readonly<Record<string, boolean | string>>;
+	/** The nodes of which one should have made the call. Empty if any could have. */
+	readonly nodes: readonly NodeId[];
+	/** The first step in which the call would have counted, such as that of the request. */
+	readonly sinceStep: number;
+}
+type AwaitedCallOptions = Pick<AwaitedCall, "what" | "name"> & Partial<AwaitedCall>;
 type SentencePart = string | StepMention | NodeMention;
 interface StepMention {
 	readonly step: number;
@@ -2239,6 +2262,8 @@ export interface OpenTask {
 	readonly label?: string;
 	/** The node that should have done it. Default: the first one that `words` names. */
 	readonly node?: NodeId;
+	/** The call that would have done it. Default: at `node`, from `step` on. */
+	readonly awaited?: AwaitedCallOptions;
 }
 /** Records what the nodes have to do, and what they have done. */
 export interface TaskLog {
@@ -2376,6 +2401,8 @@ interface EventuallyOptions {
 	 * that no correct program may ignore: a follower, for example, may drop a command.
 	 */
 	readonly isAsked?: (observation: Observation, moment: Moment) => boolean;
+	/** The call that causes the expected event. Default: at any node, from the start of the wait. */
+	readonly awaited?: AwaitedCallOptions;
 }
 /**
  * Progress: after all faults have ended and the network is fair, the expected event happens within

@@ -7916,12 +7916,10 @@ function appendOrCount(log, call) {
 function recordCheckCalls(options) {
   const { runContext, scenario, exports, schedule, monitor, violation } = options;
   if (monitor === void 0 || violation === void 0) return [];
-  const { lastCalls, lastObjects, position } = violation;
-  const needsAllCalls = lastObjects !== void 0 || position !== void 0;
-  if (!needsAllCalls && lastCalls === void 0) return [];
+  if (!hasFailingCalls(violation)) return [];
   const log = [];
   const guest = interceptCalls(runContext.guest, exports, (call) => {
-    if (!needsAllCalls && lastCalls?.[call.name] === void 0) return call.proceed();
+    if (!mayShowFailure(call, violation)) return call.proceed();
     if (log.length === CHECK_CALLS_MAX) log.shift();
     return logCall(call, (logged) => log.push(logged));
   });
@@ -7929,11 +7927,19 @@ function recordCheckCalls(options) {
   const world = createWorld({ ...options, monitors });
   replay(world, schedule);
   if (world.violations[0]?.message !== violation.message) return [];
-  return renumberObjects(selectEvidence(log, violation)).map((call) => toTraceCall(call, guest));
+  const evidence = selectFailingCalls(log, violation).filter(({ outcome }) => violation.position === void 0 || "thrown" in outcome);
+  return renumberObjects(evidence).map((call) => toTraceCall(call, guest));
 }
-function selectEvidence(log, violation) {
+function hasFailingCalls({ lastCalls, lastObjects, position }) {
+  return (lastCalls ?? lastObjects ?? position) !== void 0;
+}
+function mayShowFailure({ name }, violation) {
+  return (violation.lastObjects ?? violation.position ?? violation.lastCalls?.[name]) !== void 0;
+}
+function selectFailingCalls(calls, violation) {
   const { lastCalls = {}, lastObjects, position } = violation;
-  if (position !== void 0) return log.slice(-1).filter(({ outcome }) => "thrown" in outcome);
+  const log = calls.filter((call) => mayShowFailure(call, violation)).slice(-CHECK_CALLS_MAX);
+  if (position !== void 0) return log.slice(-1);
   if (lastObjects !== void 0) {
     const objects = listObjects(log).slice(-lastObjects);
     return log.filter(({ object = -1 }) => objects.includes(object));
@@ -12023,11 +12029,13 @@ var AllDoneWithin = class {
     return fromMs + this.withinMs + extraMs;
   }
 };
-function readDetails({ nodes, label, node }) {
+function readDetails({ nodes, label, node, step, awaited }) {
+  const idleNodes = node === void 0 ? [] : [node];
   return {
     ...nodes && { nodes },
     ...label !== void 0 && { label },
-    idleNodes: node === void 0 ? [] : [node]
+    idleNodes,
+    ...awaited && { awaited: { nodes: idleNodes, sinceStep: step, ...awaited } }
   };
 }
 
@@ -12298,6 +12306,7 @@ var Eventually = class {
   /** Virtual time at which the fair part of the run ends. */
   fairUntilMs = -1;
   waitingSinceMs = -1;
+  waitingSinceStep = -1;
   /** The node at which the waiting began; "" if it began with the end of the faults. */
   askedNode = "";
   /** Virtual time that passed until the expected event; -1 before it. */
@@ -12309,6 +12318,7 @@ var Eventually = class {
     const { isAsked, isGood, withinMs } = this.options;
     if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
       this.waitingSinceMs = moment.timeMs;
+      this.waitingSinceStep = moment.step;
       this.askedNode = moment.node;
     }
     if (this.waitingSinceMs < 0) return;
@@ -12327,10 +12337,11 @@ var Eventually = class {
     this.settledStep = moment.step;
   }
   reportMissingEvent() {
-    const { what, withinMs, withinWords } = this.options;
+    const { what, withinMs, withinWords, awaited } = this.options;
     const violation = {
       message: `There were no faults after step ${this.settledStep}, but in the next ${formatMs(withinMs)} (${withinWords}) it never happened that ${what}.`,
-      steps: [this.settledStep]
+      steps: [this.settledStep],
+      ...awaited && { awaited: { nodes: [], sinceStep: this.waitingSinceStep, ...awaited } }
     };
     return nameAwaitedNodes(violation, this.cluster, this.askedNode);
   }
