@@ -1,6 +1,7 @@
 /** Answers "Why this value?": where it came from, and why no other line has changed it. */
 import { words } from "@/explanations/sentence.ts";
 import { findChild } from "../recording/code_tree.ts";
+import { listDeciding, listOperands } from "../recording/operands.ts";
 import type { Report } from "../recording/recording.ts";
 import { describeTurn, type Fact, factAt, type Findings, mentionCode, shorten } from "./fact.ts";
 import { findLastTest } from "./find_blocker.ts";
@@ -22,9 +23,8 @@ export function explainValue(history: History, report: Report): Findings {
   const hasOrigin = tracer.facts.length > 0;
   const stored = hasOrigin ? tracer.stored : [{ read: report, write: report }];
   const writers = stored.flatMap((each) => listWriters(history, each));
-  const isComputed = report.kind === "value" && code.kind === "arithmetic";
   const facts = [
-    ...isComputed ? [factAt(report, ["computed it"])] : [],
+    ...listCalculations(report),
     ...hasOrigin ? tracer.facts : explainConstant(report),
     ...stored.flatMap(({ write }) => findWriteBeforeCrash(history, write) ?? []),
     ...explainLikeliestWriter(history, writers, report),
@@ -36,6 +36,16 @@ export function explainValue(history: History, report: Report): Findings {
     : words`did ${name} have this value`;
   const title = words`Why ${subject} ${describeTurn(turn)}?`;
   return { title, facts, followUps: offerTargets(history, others) };
+}
+
+/** Opens the arithmetic of which a note shows only the result. */
+function listCalculations(report: Report): Fact[] {
+  if (report.kind !== "value") return [];
+  if (report.code.kind === "arithmetic") return [factAt(report, ["computed it"])];
+  return listDeciding(report).filter(({ code }) => code.kind === "comparison").flatMap(listOperands)
+    .filter(({ code }) => code.kind === "arithmetic").map((side) =>
+      factAt(side, ["computed one side"])
+    );
 }
 
 /** Returns the chain for one of the lines that could have changed a value, if one stands out. */

@@ -114,7 +114,7 @@ const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => b
     [...it.turn.values.keys()].some((site) => it.witness.outline.sites[site].name === name),
 
   // Only the rest of their sentences is checked.
-  "(?:and )?ran|contains it|computed it|filled in CODE|gave its last result|had this value": () =>
+  "(?:and )?ran|computed (?:it|one side)|filled in CODE|gave its last result|had this value": () =>
     true,
   "got it from outside your program|made the last decision before it": () => true,
   "had nothing to loop over|copied fields into the object|but it had not arrived by then": () =>
