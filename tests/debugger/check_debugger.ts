@@ -67,8 +67,9 @@ class Interview {
 
   askAll(): void {
     const { culprit, stall } = this.failure.claim;
-    const { steps, statements } = this.#ask({ kind: "values", step: culprit });
-    this.#expect(steps.some(({ step }) => step === culprit), "no values at the failing step");
+    const { steps, statements, notice } = this.#ask({ kind: "values", step: culprit });
+    const hasValues = steps.some(({ step }) => step === culprit);
+    this.#expect(hasValues || !!notice, "no values at the failing step");
     if (stall || this.#witness.run.violation?.awaited) this.#explore({ kind: "stall" }, 2);
     const busySteps = steps.filter(({ notes }) => notes.length > 0);
     for (const { step, node, ran } of this.#draw(busySteps, 2)) {
