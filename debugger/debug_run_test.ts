@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Suite } from "@/engine/suite.ts";
 import type { Action, AwaitedCall } from "@/engine/types.ts";
+import { callGuest } from "@/engine/world/guest.ts";
 import { markProvided } from "@/engine/world/provided_code.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
@@ -47,15 +48,21 @@ function pass(kind: "deliver" | "drop", from: string, to: string): Action {
   return { kind, message: { from, to, ordinal: 1, digest: 0 }, atMs: 0 };
 }
 
+const waitInVain = () => ({ observe() {}, finish: () => ({ steps: [1], awaited: AWAITED }) });
+
 /** Opens a run of three nodes. The test plays n3, with the help of the program. */
-function open(schedule: readonly Action[], source = PROGRAM) {
+function open(schedule: readonly Action[], source = PROGRAM, monitor: unknown = waitInVain) {
   const scenario = {
     nodes: ["n1", "n2", "n3"],
     spawn: (context, { Counter }) =>
       context.id === "n3" ? markProvided(new Counter(context)) : new Counter(context),
   };
-  const monitor = () => ({ observe() {}, finish: () => ({ steps: [1], awaited: AWAITED }) });
-  const suite = { checks: [{ name: "answers", monitor, plans: [{ name: "plan", scenario }] }] };
+
+  const exports = { Counter: "class" } as const;
+  const suite = {
+    exports,
+    checks: [{ name: "answers", monitor, plans: [{ name: "plan", scenario }] }],
+  };
   const ask = (question: DebugQuestion) =>
     debugRun({
       claim: { check: "answers", plan: "plan", seed: 1, schedule },
@@ -64,7 +71,7 @@ function open(schedule: readonly Action[], source = PROGRAM) {
     }, {
       suite: suite as unknown as Suite,
       seed: 1,
-      load: (listeners) => createGuest(source, { Counter: "class" }, listeners),
+      load: (listeners) => createGuest(source, exports, listeners),
     })!;
   const listNotes = (step: number, line: number) =>
     ask({ kind: "values", step }).steps[0].notes.filter((note) => note.line === line);
@@ -153,6 +160,21 @@ Deno.test("what a node of the test does with the program is not recorded", () =>
   assert.deepEqual(steps[0], { step: 3, node: "", ran: [], notes: [] });
   assert.deepEqual(steps.filter(({ step }) => step === 0).map(({ node }) => node), ["n1", "n2"]);
   assert.equal(ask({ kind: "value", step: 3, id: 1 }).answer, undefined);
+});
+
+Deno.test("of a check's many calls, only those that show its failure are recorded", () => {
+  const monitor = ({ guest }) => ({
+    observe() {},
+    finish() {
+      const { Counter } = guest.instantiate();
+      const counter = callGuest(guest, () => new Counter({ load() {} }));
+      for (let count = 1; count <= 100_000; count++) callGuest(guest, () => counter.onTimer(count));
+      return { steps: [1], lastCalls: { onTimer: 1 } };
+    },
+  });
+  assert.deepEqual(open([COMMAND], PROGRAM, monitor).listNotes(1, 12).map(spell), [
+    "name = 100000",
+  ]);
 });
 
 Deno.test("a long loop keeps its first and last rounds, and a huge one says that it is", () => {

@@ -93,24 +93,39 @@ export function offerTargets(history: History, targets: readonly Target[]): Chai
   });
 }
 
-/** Says that a target did run. */
-export function describeRuns(history: History, target: Target, runs: readonly Report[]): Fact {
-  const run = runs.findLast((each) => stepOf(each) <= history.shownStepCount) ?? runs[0];
+/** Says that a target did run, and shows one of the `preferred` runs if there are any. */
+export function describeRuns(
+  history: History,
+  target: Target,
+  runs: readonly Report[],
+  preferred: readonly Report[] = [],
+): Fact {
+  const candidates = preferred.length > 0 ? preferred : runs;
+  const run = candidates.findLast((each) => stepOf(each) <= history.shownStepCount) ??
+    candidates[0];
   const steps = describeSteps(target.scope, history.recording);
   const count = runs.filter(({ frame }) => frame.turn.node === run.frame.turn.node).length;
   const total = count > 1 ? words`. It ran there ${countTimes(count)} ${steps}` : [];
   return factAt(run, target.purpose ? words`${target.purpose}, and ran` : ["ran"], total);
 }
 
-/** Returns the nearest end of the most telling kind. If all chains go in circles, cuts one short. */
+/** Returns the nearest end of the most telling kind. */
 function chooseEnd(branches: readonly Branch[]): Branch | undefined {
-  const turns = branches.filter(({ ending }) => ending === "turn");
-  const eventful = branches.filter(({ facts }) => facts.some(({ turn }) => turn));
-  return branches.find(({ ending }) => ending === "stop") ??
-    turns.find(({ facts }) => facts.at(-1)?.turn?.input.kind === "deliver") ??
-    branches.find(({ ending }) => ending) ?? eventful[1] ??
-    branches.find(({ previous }) => previous && previous === eventful[0]) ??
-    branches.filter(({ facts }) => facts.length > 1).slice(0, 2).at(-1) ?? branches[0];
+  const isTurnAtMessage = ({ ending, facts }: Branch) =>
+    ending === "turn" && facts.at(-1)?.turn?.input.kind === "deliver";
+  return branches.find(({ ending }) => ending === "stop") ?? branches.find(isTurnAtMessage) ??
+    branches.find(({ ending }) => ending) ?? cutCircle(branches);
+}
+
+/**
+ * If nodes only wait for each other, no chain has an end. Returns a branch soon after the first thing
+ * that did happen, such as a loss, or else the second missing input.
+ */
+function cutCircle(branches: readonly Branch[]): Branch | undefined {
+  const [event, nextEvent] = branches.filter(({ facts }) => facts.some(({ turn }) => turn));
+  const afterEvent = event && branches.find(({ previous }) => previous === event);
+  const [input, nextInput] = branches.filter(({ facts }) => facts.length > 1);
+  return nextEvent ?? afterEvent ?? nextInput ?? input ?? branches[0];
 }
 
 function listWayTo(branch: Branch | undefined): Branch[] {

@@ -1,7 +1,6 @@
 /** Turns what a check waited for into the first question about its run. */
 import type { AwaitedCall } from "@/engine/types.ts";
 import { words } from "@/explanations/sentence.ts";
-
 import { type Code, findFunction, isInside, isSameName } from "../recording/code_tree.ts";
 import { type Report, stepOf } from "../recording/recording.ts";
 import { type Fact, factAt, type Findings, mentionFunction } from "./fact.ts";
@@ -65,15 +64,15 @@ function explainAwaited(history: History, awaited: AwaitedCall, scope: Scope): C
   if (latest === undefined) return findChain(history, targets);
   // The call was made, but not as the check needed it. If it then stopped, ask about the time after.
   const from = stepOf(latest.runs.at(-1)!) + 1;
-  const ran = describeRuns(history, latest.target, latest.runs);
+  const concerned = latest.runs.filter((run) => concerns(run, awaited));
+  const ran = describeRuns(history, latest.target, latest.runs, concerned);
   const flag = ran.shown && findWrongFlag(ran.shown, awaited);
   if (flag !== undefined) {
     const focus = factAt(flag, words`filled in ${{ code: flag.code.key! }}`);
     return { facts: [ran, focus], focus, followUps: [], ending: "ran" };
   }
   if (
-    name === "send" && awaited.target !== undefined &&
-    !latest.runs.some((run) => sendsTo(run, awaited.target))
+    name === "send" && awaited.target !== undefined && concerned.length === 0
   ) {
     const test = findLastTest(latest.runs.at(-1)!);
     return {
@@ -91,8 +90,15 @@ function explainAwaited(history: History, awaited: AwaitedCall, scope: Scope): C
   return { ...chain, facts: [ran, ...chain.facts] };
 }
 
-function sendsTo({ frame }: Report, receiver: AwaitedCall["target"]): boolean {
-  return frame.turn.requests.some(({ kind, name }) => kind === "send" && name === receiver);
+/** Returns whether a turn made the call for the receiver, command or item that the check had in mind. */
+function concerns({ frame }: Report, { name, target, flags = {} }: AwaitedCall): boolean {
+  const ids = Object.entries(flags).filter(([, value]) => typeof value === "string");
+  return frame.turn.requests.some((request) =>
+    request.kind === name && (target === undefined || request.name === target) &&
+    ids.every(([field, id]) =>
+      Object.values(request.effect ?? {}).some((data) => Object(data)[field] === id)
+    )
+  );
 }
 
 function findWrongFlag({ frame }: Report, { flags = {} }: AwaitedCall): Report | undefined {
