@@ -18,7 +18,6 @@ const SITE_FOLDERS = [
   "components",
   "content",
   "type debugger",
-  "type debugger",
   "engine",
   "exercises",
   "explanations",
