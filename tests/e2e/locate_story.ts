@@ -15,3 +15,11 @@ export async function waitForSelection(page: Page, stepOrText: number | string):
   const hasText = typeof stepOrText === "number" ? new RegExp(`^Step ${stepOrText} `) : stepOrText;
   await locateStory(page).locator("[aria-current=step]", { hasText }).waitFor();
 }
+
+/** Waits for a stall's first answer, and closes it. While it is open, a click on a step keeps it. */
+export async function closeAnswer(page: Page): Promise<void> {
+  const answer = page.getByRole("region", { name: "Why", exact: true });
+  await answer.waitFor();
+  await page.getByRole("button", { name: /^Why/, expanded: true }).click();
+  await answer.waitFor({ state: "hidden" });
+}

@@ -38,9 +38,7 @@ Deno.test("one choice of a language changes the chapter's code, tasks and progra
     await page.getByRole("radio", { name: /return$/ }).press("Space");
     await page.getByRole("radio", { name: /the same news twice/ }).press("Space");
     await page.getByRole("button", { name: "Check my answer" }).press("Enter");
-    const run = page.getByRole("region", { name: "The run, step by step" });
-    await run.getByRole("button", { name: "Details" }).press("Enter");
-    await run.getByText(/self\.context\.note/).first().waitFor();
+    await page.locator(".program-view").getByText(/self\.context\.note/).first().waitFor();
     assert.deepEqual(errors, []);
   } finally {
     await close();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { pasteProgram } from "../edit_program.ts";
-import { locateStep, locateStory } from "../locate_story.ts";
+import { closeAnswer, locateStep, locateStory } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, SCREEN_WIDTHS, visit } from "../visit.ts";
 import { createLongRunLink } from "./long_run.ts";
@@ -29,7 +29,7 @@ async function runStall(page: Page): Promise<void> {
   await pasteProgram(page, solution.replace("else this.sendHeartbeats();", ""));
   await page.getByRole("radio", { name: "Whole task" }).check();
   await page.getByRole("button", { name: "Run", exact: true }).click();
-  await locateStory(page).waitFor();
+  await closeAnswer(page);
   await page.evaluate(async () => void await document.fonts.ready);
 }
 

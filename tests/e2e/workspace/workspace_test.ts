@@ -5,7 +5,7 @@ import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
-import { locateStep, locateStory } from "../locate_story.ts";
+import { closeAnswer, locateStep, locateStory } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
 
@@ -143,7 +143,7 @@ test("with a hint open in a low window, the run's panels come into view", async 
   await runElection(page);
   const run = page.getByRole("region", { name: "The run, step by step" });
   const state = run.getByRole("region", { name: "Details" });
-  await locateStory(run).waitFor();
+  await closeAnswer(page);
 
   await page.locator(".cm-content").click();
   await page.keyboard.press("Alt+Enter");
