@@ -105,7 +105,8 @@ async function writeBundle(path: string, root: string, graders: string): Promise
     await Deno.mkdir(findPartsFolder(path), { recursive: true });
     const slugs = [...Deno.readDirSync(`${root}/${graders}`)]
       .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();
-    const { main, parts } = await bundleSources(path, root, createEntryPoint(slugs, graders));
+    const entryPoint = await createEntryPoint(root, slugs, graders);
+    const { main, parts } = await bundleSources(path, root, entryPoint);
     for (const part of parts) await writeAtomically(part.path, part.text);
     // This file comes last, so its presence means that the bundle is complete.
     const hashes = await hashChild(root, slugs, graders);
@@ -214,15 +215,21 @@ async function bundleSources(
  * Creates the bundle's entry point. Only dynamic imports keep their order in a split bundle, and
  * lockdown must come before the engine: its error classes would otherwise extend the untamed `Error`.
  */
-function createEntryPoint(slugs: readonly string[], folder: string): string {
-  const graders = slugs.map((slug) => {
+async function createEntryPoint(
+  root: string,
+  slugs: readonly string[],
+  folder: string,
+): Promise<string> {
+  const graders = await Promise.all(slugs.map(async (slug) => {
     // Both suites share a part, since each further file slows down the start of every child process.
-    const hidden = `export { suite } from "@/${folder}/${slug}/grader.ts";`;
-    const examples = `export { suite as publicSuite } from "@/exercises/${slug}/examples.ts";`;
-    // The graders of tests have no exercises.
-    const code = folder === "graders" ? hidden + examples : hidden;
+    let code = `export { suite } from "@/${folder}/${slug}/grader.ts";`;
+    // Tests and authors' workspaces have graders without an exercise.
+    const examples = `exercises/${slug}/examples.ts`;
+    if (await exists(`${root}/${examples}`)) {
+      code += `export { suite as publicSuite } from "@/${examples}";`;
+    }
     return `${JSON.stringify(slug)}: () => import("data:text/javascript,${encodeURI(code)}")`;
-  });
+  }));
   return [
     ...CHILD_MODULES.map((path) => `await import("@/${path}");`),
     `const { loadEverything, serveOneJob } = await import("@/sandbox/child_main.ts");`,
