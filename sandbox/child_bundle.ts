@@ -222,11 +222,11 @@ async function createEntryPoint(
 ): Promise<string> {
   const graders = await Promise.all(slugs.map(async (slug) => {
     // Both suites share a part, since each further file slows down the start of every child process.
-    let code = `export { suite } from "@/${folder}/${slug}/grader.ts";`;
-    // Tests and authors' workspaces have graders without an exercise.
+    let code = `export * from "@/${folder}/${slug}/grader.ts";`;
+    // Tests and authors' workspaces have empty graders, or graders without an exercise.
     const examples = `exercises/${slug}/examples.ts`;
     if (await exists(`${root}/${examples}`)) {
-      code += `export { suite as publicSuite } from "@/${examples}";`;
+      code += `export * as examples from "@/${examples}";`;
     }
     return `${JSON.stringify(slug)}: () => import("data:text/javascript,${encodeURI(code)}")`;
   }));

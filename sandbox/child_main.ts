@@ -28,7 +28,9 @@ const REASON_LENGTH_MAX = 8_000;
 const QUICK_VERDICT_MS = 250;
 
 /** Graders by slug, loaded only when needed. */
-export type Graders = Readonly<Record<string, () => Promise<{ suite: Suite; publicSuite: Suite }>>>;
+export type Graders = Readonly<
+  Record<string, () => Promise<{ suite: Suite; examples: { suite: Suite } }>>
+>;
 
 type AnswerFields<Kind extends ChildMessage["kind"]> = Omit<
   Extract<ChildMessage, { kind: Kind }>,
@@ -55,7 +57,7 @@ export async function serveOneJob(graders: Graders): Promise<void> {
     const loadGrader = graders[job.slug];
     if (loadGrader === undefined) throw new Error(`No grader for ${job.slug}`);
     const suites = await loadGrader();
-    const suite = job.play?.isPublic ? suites.publicSuite : suites.suite;
+    const suite = job.play?.isPublic ? suites.examples.suite : suites.suite;
     const openRuntime = await RUNTIME_LOADERS[job.language ?? DEFAULT_LANGUAGE.name]();
     const loadedJob = { ...job, openRuntime };
     if (job.wantsSignature) signatureJob(suite, loadedJob, send);
