@@ -136,6 +136,10 @@ export class ValueTracer {
   #traceChange(read: Report): boolean {
     const change = this.#history.listChanges(read).at(-1);
     if (change === undefined || !["name", "field"].includes(change.code.kind)) return false;
+    // For `a[b]`, a write under another key explains nothing.
+    const isIndexed = read.code.role === "object" &&
+      findChild(read.code.parent, "key") !== undefined;
+    if (isIndexed && change.kind === "write") return false;
     this.#addFieldWrite(change, read);
     return true;
   }

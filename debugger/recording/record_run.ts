@@ -91,7 +91,9 @@ class TurnLog extends MessageLog implements Monitor {
     this.lastStep = needsCheck ? Math.max(lastStep, survey.lastStep) : lastStep;
     this.#run = run;
     this.#wants = wants;
-    this.#monitor = createMonitor(run, ({ proceed }) => this.#callForCheck(proceed));
+    this.#monitor = survey.failingCalls.size === 0
+      ? run.monitor?.(run.runContext, run.scenario)
+      : createMonitor(run, ({ proceed }) => this.#callForCheck(proceed));
   }
 
   /** Returns a context that also notes each request. */

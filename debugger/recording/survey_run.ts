@@ -1,4 +1,4 @@
-import { selectFailingCalls } from "@/engine/counterexamples/add_calls.ts";
+import { hasFailingCalls, selectFailingCalls } from "@/engine/counterexamples/add_calls.ts";
 import type { RepeatableRun } from "@/engine/counterexamples/find_stall.ts";
 import { interceptCalls, type InterceptedCall } from "@/engine/counterexamples/intercept_calls.ts";
 import { replay } from "@/engine/counterexamples/replay.ts";
@@ -32,11 +32,7 @@ export interface Survey {
 
 /** Replays a run until its check fails. */
 export function surveyRun(run: CheckedRun): Survey {
-  const calls: { name: string; object?: number; index: number }[] = [];
-  const monitor = createMonitor(run, ({ name, object, proceed }) => {
-    calls.push({ name, object, index: calls.length });
-    return proceed();
-  });
+  const monitor = run.monitor?.(run.runContext, run.scenario);
   const nodesByStep: NodeId[] = [];
   let lastJudgedStep = 0;
   const watcher: Monitor = {
@@ -58,14 +54,28 @@ export function surveyRun(run: CheckedRun): Survey {
     return runsProgram(provided) && !provided?.staysDown;
   });
   const [violation] = world.violations;
-  const failingCalls = new Set(
-    violation && selectFailingCalls(calls, violation).map(({ index }) => index),
-  );
+  const failingCalls = new Set(violation && listFailingCalls(run, violation));
   const failedNode = nodesByStep[violation?.steps.at(-1) ?? world.step] ?? "";
   return { nodes, lastStep: world.step, violation, failedNode, failingCalls, lastJudgedStep };
 }
 
-/** Creates the check's monitor, whose own calls of the program go through `onCall`. */
+function listFailingCalls(run: CheckedRun, violation: Violation): number[] {
+  if (!hasFailingCalls(violation)) return [];
+  const calls: { name: string; object?: number; index: number }[] = [];
+  const monitor = createMonitor(run, ({ name, object, proceed }) => {
+    calls.push({ name, object, index: calls.length });
+    return proceed();
+  });
+  const world = createWorld({ ...run, monitors: [monitor!] });
+  replay(world, run.schedule);
+  if (world.violations[0]?.message !== violation.message) return [];
+  return selectFailingCalls(calls, violation).map(({ index }) => index);
+}
+
+/**
+ * Creates the check's monitor, whose own calls of the program go through `onCall`. It no longer sees
+ * the fields of the program's objects, so it may judge differently.
+ */
 export function createMonitor(
   { monitor, runContext, scenario, exports }: CheckedRun,
   onCall: (call: InterceptedCall) => unknown,

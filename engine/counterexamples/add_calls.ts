@@ -96,7 +96,7 @@ function recordCheckCalls(options: CallOptions): TraceCall[] {
 }
 
 /** Returns whether a check has found its violation by calling the program itself. */
-function hasFailingCalls({ lastCalls, lastObjects, position }: Violation): boolean {
+export function hasFailingCalls({ lastCalls, lastObjects, position }: Violation): boolean {
   return (lastCalls ?? lastObjects ?? position) !== undefined;
 }
 
