@@ -137,6 +137,19 @@ Deno.test("a line that did not run leads to the test of its own step, or else to
   assert.equal(whyNot(25, "n1", 1), "25 skipped that part on n1 at step 4. 1 === 0.5 → false");
 });
 
+Deno.test("a timer that is set through an alias does not count as never set", () => {
+  const source = PROGRAM.replace(
+    "this.context.setTimer(",
+    "const arm = this.context.setTimer; arm(",
+  );
+  const { ask, tell } = open([COMMAND], source);
+  const { site } = ask({ kind: "values", step: 1 }).statements.findLast(({ line }) => line === 13)!;
+  assert.equal(
+    tell({ kind: "not run", site, nodes: ["n1"], step: 0, lastStep: 1 })[1],
+    'No timer `"ask"` fired on n1 in this run.',
+  );
+});
+
 Deno.test("a value is followed to its sender, and a size to the last change", () => {
   const { whyValue } = open(ROUND_TRIP);
   assert.match(whyValue(3, 22)[0], /^17 sent the message on n1 at step 2, and it reached n2/);

@@ -28,7 +28,7 @@ export type DebugQuestion =
   | { readonly kind: "value"; readonly step: number; readonly id: number };
 
 export interface DebugReply {
-  /** The statements inside the program's functions and classes, outer ones first. */
+  /** The statements inside the program's functions, outer ones first. */
   readonly statements: readonly Statement[];
   /** The steps whose values this reply has. With an answer, those of its links as far as they fit. */
   readonly steps: readonly StepValues[];

@@ -261,7 +261,7 @@ export interface AwaitedCall {
   readonly messageType?: string;
   /** Fields that the second argument needed, such as `{ ok: true }` or `{ id: "m2" }`. */
   readonly flags?: Readonly<Record<string, boolean | string>>;
-  /** The nodes of which one should have made the call. Empty if any could have. */
+  /** One of these nodes should have made the call. Empty if any node could have. */
   readonly nodes: readonly NodeId[];
   /** The first step in which the call would have counted, such as that of the request. */
   readonly sinceStep: number;

@@ -127,7 +127,7 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
     return name === undefined || names.some((each) => namesLabel(name, each));
   });
   const requests = history.listTurns({ ...scope, from: 0 }).flatMap(({ requests }) => requests)
-    .filter(({ name, effect, call }) => effect && call && names.includes(String(name)));
+    .filter(({ name, effect }) => effect && names.includes(String(name)));
   const sets = requests.filter(({ kind }) => kind === "setTimer");
   const set = sets.at(-1);
   if (set === undefined) {
@@ -137,6 +137,8 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
     if (names.length > 0) facts[0] = { sentence: words`${never} ${steps}.` };
     return { facts, next, ...next.length === 0 && { ending: "stop" } };
   }
+  // A timer that was set through an alias of `setTimer` has no known line.
+  if (set.call === undefined) return { facts, next: [] };
   const later = { ...scope, nodes: [set.turn.node], from: set.turn.step };
   const end = findEndOfTimer(set, history.listTurns(later));
   const count = sets.filter(({ name, turn }) => name === set.name && turn.node === set.turn.node)
@@ -144,7 +146,7 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
   const addition = end === undefined && count > 1
     ? words`, and ${countTimes(count - 1)} before`
     : [];
-  facts.push(factAt(set.call!, words`set the timer ${mentionString(set.name)}`, addition));
+  facts.push(factAt(set.call, words`set the timer ${mentionString(set.name)}`, addition));
   if (end === undefined) {
     return { facts, next: [], ending: "ran" };
   }

@@ -10,7 +10,7 @@ import type { History } from "./history.ts";
 /** Where a value has come from. */
 export interface Origin {
   readonly facts: readonly Fact[];
-  /** The value of which it is a copy, if the program had that. */
+  /** The value it was copied from, if that was recorded. */
   readonly original?: Report;
 }
 

@@ -38,7 +38,7 @@ export function explainValue(history: History, report: Report): Findings {
   return { title, facts, followUps: offerTargets(history, others) };
 }
 
-/** Opens the arithmetic of which a note shows only the result. */
+/** Spells out arithmetic when a note shows only its result. */
 function listCalculations(report: Report): Fact[] {
   if (report.kind !== "value") return [];
   if (report.code.kind === "arithmetic") return [factAt(report, ["computed it"])];

@@ -1,4 +1,4 @@
-/** The phrases of which links consist, each with what must be true of the run. */
+/** The phrases that make up links, and what each one claims about the run. */
 import type { Link } from "@/debugger/protocol.ts";
 import type { Observation } from "@/engine/types.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
