@@ -1,6 +1,8 @@
+import { changeByHand, describeCell } from "./entries.ts";
 import { prepareLaunch } from "./launches.ts";
 import {
   type Column,
+  type ColumnSettings,
   type ContentItem,
   type CourseState,
   type Grade,
@@ -13,8 +15,8 @@ import {
   listColumnsOf,
   openCell,
   type Person,
-  type PlatformKind,
   type PlatformState,
+  requireKind,
   type Role,
   takeId,
 } from "./state.ts";
@@ -49,6 +51,8 @@ export interface Course extends Enrollments, Links, Gradebook {
   copy(fields: NewCourse): Course;
   /** Ends the course, or opens it again with false. Canvas only. */
   conclude(isConcluded?: boolean): void;
+  /** Deletes the course, so that its services answer 404. Moodle only. */
+  delete(): void;
 }
 
 interface Enrollments {
@@ -82,13 +86,12 @@ interface Gradebook {
   readGradebook(): GradebookColumn[];
   /** Deletes a column. A link's column takes its link along. */
   deleteColumn(column: Named): void;
-  /** Changes a column's settings. Only Canvas has due times and attempts. */
-  editColumn(
-    column: Named,
-    settings: Partial<Pick<Column, "label" | "maximum" | "dueAt" | "allowedAttempts">>,
-  ): void;
+  /** Changes a column's settings. Only the tool's scores in a Moodle link's column are rescaled. */
+  editColumn(column: Named, settings: ColumnSettings): void;
   /** Enters a grade as a teacher. In a Moodle link's column, it overrides all later scores. */
   gradeByHand(column: Named, person: Named, grade: Pick<Grade, "points" | "comment">): void;
+  /** Canvas empties the grade until the next one arrives. Moodle excludes it from the total. */
+  excuse(column: Named, person: Named): void;
   /** Deletes all grades, as a reset of the course does. Moodle only. */
   resetGrades(): void;
   /** Locks a column, or one person's grade in it. Moodle only. */
@@ -128,6 +131,11 @@ export function createCourse(state: PlatformState, fields: NewCourse): Course {
     conclude(isConcluded = true) {
       requireKind(state, "canvas", "concluded courses");
       course.isConcluded = isConcluded;
+    },
+    delete() {
+      requireKind(state, "moodle", "deleted courses");
+      for (const items of [course.enrollments, course.links, course.columns]) items.clear();
+      state.courses.delete(course.id);
     },
   };
 }
@@ -198,11 +206,18 @@ function manageGradebook(state: PlatformState, course: CourseState): Gradebook {
       if (settings.dueAt !== undefined || settings.allowedAttempts !== undefined) {
         requireKind(state, "canvas", "due times and attempts");
       }
-      Object.assign(find(course.columns, column), settings);
+      if (settings.multiplicator !== undefined) requireKind(state, "moodle", "multiplicators");
+      state.rules.editColumn(state, find(course.columns, column), settings);
     },
     gradeByHand(named, person, grade) {
       const column = find(course.columns, named);
-      state.rules.gradeByHand(state, column, openCell(column, person.id), grade);
+      const place = { course, column, personId: person.id };
+      changeByHand(state, place, (cell) => state.rules.gradeByHand(state, column, cell, grade));
+    },
+    excuse(named, person) {
+      const column = find(course.columns, named);
+      const place = { course, column, personId: person.id };
+      changeByHand(state, place, (cell) => state.rules.excuse(state, column, cell));
     },
     // Source: the reset in lib/gradelib.php.
     resetGrades() {
@@ -222,7 +237,7 @@ function readColumn(state: PlatformState, course: CourseState, column: Column): 
   const { cells, link, ...settings } = column;
   const grades = [...cells]
     .filter(([personId]) => course.enrollments.get(personId)?.role.endsWith("student"))
-    .map(([personId, cell]) => [personId, state.rules.readGrade(course, column, cell)]);
+    .map(([personId, cell]) => [personId, describeCell(state, { course, column, personId }, cell)]);
   return {
     ...settings,
     url: state.rules.formatColumnUrl(state, course, column),
@@ -244,8 +259,4 @@ function find<T>(items: ReadonlyMap<string, T>, { id }: Named): T {
   const item = items.get(id);
   if (item === undefined) throw new Error(`The course has no such item with the ID ${id}.`);
   return item;
-}
-
-function requireKind(state: PlatformState, kind: PlatformKind, feature: string): void {
-  if (state.kind !== kind) throw new Error(`Only ${kind} has ${feature}.`);
 }

@@ -36,6 +36,7 @@
  * | a concluded course             |                    | 422                             |
  * | a submission in the future     | ignored            | 400                             |
  * | a grade that a teacher entered | kept in a link's   | replaced                        |
+ * | an excused student             | stays excluded     | ends the excuse, if with points |
  *
  * Nobody has compared the Canvas mode with a running Canvas. Its OpenID configuration, its further
  * login fields, its roles in the institution and the wording of its token errors are
@@ -52,16 +53,18 @@ import { SCOPES } from "./lti_names.ts";
 import { MOODLE } from "./moodle/rules.ts";
 import { REGISTRATION_TOKEN } from "./registration.ts";
 import {
+  type Overwrite,
   type Person,
   type PlatformKind,
   type PlatformState,
   type Privacy,
+  requireKind,
   takeId,
   type Tool,
 } from "./state.ts";
 
 export type { Course, GradebookColumn } from "./create_course.ts";
-export type { Grade, LaunchOptions, Link, Person, PlatformKind, Role } from "./state.ts";
+export type { Grade, LaunchOptions, Link, Overwrite, Person, PlatformKind, Role } from "./state.ts";
 
 export interface PlatformOptions {
   readonly kind: PlatformKind;
@@ -79,9 +82,12 @@ export interface PlatformOptions {
  * - unreachable: `handle()` rejects with a TypeError, as `fetch()` does.
  * - lost answers: the same, but after the platform has acted on the request.
  * - maintenance: 503 with a page.
+ * - database: 500 with Moodle's page for a failed database connection.
  * - rate limit: 429 with `Retry-After: 60`.
  */
-export type Outage = "unreachable" | "lost answers" | "maintenance" | "rate limit";
+export type Outage = "unreachable" | "lost answers" | "maintenance" | "database" | "rate limit";
+
+type ChooseOutage = (request: Omit<LoggedRequest, "status">) => Outage | undefined;
 
 export interface LoggedRequest {
   readonly time: number;
@@ -92,18 +98,27 @@ export interface LoggedRequest {
   readonly status?: number;
 }
 
-export interface Platform {
+interface Server {
+  /** All requests, oldest first. */
+  readonly requests: readonly LoggedRequest[];
+  /** Refusals that a correct tool never gets, such as for a malformed score. */
+  readonly mistakes: readonly string[];
+  handle(request: Request): Promise<Response>;
+  /** Starts an outage, or ends it with undefined. */
+  setOutage(outage: Outage | undefined): void;
+  /** Lets a function fail single service and token requests while there is no outage. */
+  failRequests(choose: ChooseOutage | undefined): void;
+}
+
+export interface Platform extends Server {
   readonly kind: PlatformKind;
   readonly issuer: string;
   readonly clientId: string;
   readonly deploymentId: string;
   /** URLs that an owner enters in the tool to connect the platform by hand. */
   readonly urls: Readonly<Record<"configuration" | "authorization" | "token" | "keys", string>>;
-  /** All requests, oldest first. */
-  readonly requests: readonly LoggedRequest[];
-  /** Refusals that a correct tool never gets, such as for a malformed score. */
-  readonly mistakes: readonly string[];
-  handle(request: Request): Promise<Response>;
+  /** People's entries that the tool replaced or destroyed, oldest first. */
+  readonly overwrites: readonly Overwrite[];
   /** Returns the URL that the administrator's browser opens for a tool's registration link. */
   registrationUrl(link: string): string;
   /** Installs a tool by hand, with all scopes by default. */
@@ -113,8 +128,12 @@ export interface Platform {
   /** Creates an account. By default, the last word of the name is the family name. */
   addPerson(person: Pick<Person, "name"> & Partial<Person>): Person;
   addCourse(course: NewCourse): Course;
-  /** Starts an outage, or ends it with undefined. */
-  setOutage(outage: Outage | undefined): void;
+  /** Withholds or grants the scope for changing columns, and ends all tokens. Moodle only. */
+  setGradeService(service: "sync only" | "full"): void;
+  /** Gives a person a new ID in results, while all else keeps the old one. Canvas only. */
+  mergeUser(person: Pick<Person, "id">): void;
+  /** Leaves out results without a score, as section 3.3.5 of AGS 2.0 allows. */
+  omitEmptyResults(omits: boolean): void;
   /** Returns the URL of a page that shows another one in a frame, for real browsers. */
   frameUrl(url: string): string;
 }
@@ -129,10 +148,8 @@ export function createPlatform(options: PlatformOptions): Platform {
   const { kind, origin } = options;
   const { clientId, deploymentId, paths } = RULES[kind];
   const state = createState(options);
-  const requests: LoggedRequest[] = [];
-  const mistakes: string[] = [];
-  let currentOutage: Outage | undefined;
   return {
+    ...createServer(state),
     kind,
     issuer: origin,
     clientId,
@@ -143,20 +160,7 @@ export function createPlatform(options: PlatformOptions): Platform {
       token: origin + paths.token,
       keys: origin + paths.keys,
     },
-    requests,
-    mistakes,
-    async handle(request) {
-      const { method, url, headers } = request;
-      const [time, outage] = [state.now(), currentOutage];
-      const body = await request.text();
-      const call = { method, url: new URL(url), headers, body, ids: [] };
-      const response = outage === undefined || outage === "lost answers"
-        ? await answer(state, call, mistakes)
-        : answerDuring(outage);
-      requests.push({ time, method, url, body, status: response?.status });
-      if (!response || outage === "lost answers") throw new Unreachable(`Cannot reach ${origin}`);
-      return response;
-    },
+    overwrites: state.overwrites,
     registrationUrl(link) {
       const url = new URL(link);
       url.searchParams.set("openid_configuration", origin + paths.configuration);
@@ -172,10 +176,57 @@ export function createPlatform(options: PlatformOptions): Platform {
     },
     addPerson: (person) => createPerson(state, person),
     addCourse: (course) => createCourse(state, course),
+    setGradeService(service) {
+      requireKind(state, "moodle", "a setting for the grade service");
+      const scopes = state.tool!.scopes.filter((scope) => scope !== SCOPES.columns);
+      if (service === "full") scopes.push(SCOPES.columns);
+      state.tool = { ...state.tool!, scopes };
+      for (const token of state.tokens.values()) token.expiresAt = -Infinity;
+    },
+    // Source: results_serializer.rb, and user in gradebook_services.rb.
+    mergeUser({ id }) {
+      requireKind(state, "canvas", "merged users");
+      state.mergedIds.set(id, state.rules.formatPersonId(takeId(state, "person")));
+    },
+    omitEmptyResults(omits) {
+      state.omitsEmptyResults = omits;
+    },
+    frameUrl: (url) => `${origin}/frame?${new URLSearchParams({ src: url })}`,
+  };
+}
+
+function createServer(state: PlatformState): Server {
+  const { origin, rules } = state;
+  const requests: LoggedRequest[] = [];
+  const mistakes: string[] = [];
+  let currentOutage: Outage | undefined;
+  let chooseOutage: ChooseOutage | undefined;
+  return {
+    requests,
+    mistakes,
+    async handle(request) {
+      const { method, url, headers } = request;
+      const time = state.now();
+      let outage = currentOutage;
+      const body = await request.text();
+      const call = { method, url: new URL(url), headers, body, ids: [] };
+      const { pathname } = call.url;
+      if (pathname === rules.paths.token || pathname.startsWith(rules.servicesPath)) {
+        outage ??= chooseOutage?.({ time, method, url, body });
+      }
+      const response = outage === undefined || outage === "lost answers"
+        ? await answer(state, call, mistakes)
+        : answerDuring(outage);
+      requests.push({ time, method, url, body, status: response?.status });
+      if (!response || outage === "lost answers") throw new Unreachable(`Cannot reach ${origin}`);
+      return response;
+    },
     setOutage(outage) {
       currentOutage = outage;
     },
-    frameUrl: (url) => `${origin}/frame?${new URLSearchParams({ src: url })}`,
+    failRequests(choose) {
+      chooseOutage = choose;
+    },
   };
 }
 
@@ -188,6 +239,9 @@ function createState(options: PlatformOptions): PlatformState {
     tokens: new Map(),
     usedAssertions: new Set(),
     lastIds: { person: 0, course: 0, link: 0, column: 0 },
+    overwrites: [],
+    mergedIds: new Map(),
+    omitsEmptyResults: false,
     privacy: { sharesNames: true, sharesEmails: true },
   };
 }
@@ -227,5 +281,6 @@ function matchRoute({ methods, path }: Route, { method, url }: Call): string[] |
 function answerDuring(outage: Outage): Response | undefined {
   if (outage === "unreachable") return undefined;
   if (outage === "maintenance") return sendPage("<p>This site is under maintenance.</p>", 503);
+  if (outage === "database") return sendPage("<p>Error: Database connection failed</p>", 500);
   return new Response("Rate Limit Exceeded", { status: 429, headers: { "retry-after": "60" } });
 }

@@ -93,6 +93,16 @@ Deno.test("during an outage, only a request whose answer is lost has an effect",
   ]);
 });
 
+Deno.test("a single request can fail, and a deleted course is not found", async () => {
+  const { platform, course, score } = setUpCourse("moodle");
+
+  platform.failRequests(({ body }) => body.includes('"scoreGiven":80') ? "database" : undefined);
+  assert.deepEqual([(await score()).status, (await score({ scoreGiven: 9 })).status], [500, 200]);
+  platform.failRequests(undefined);
+  course.delete();
+  assert.match((await score()).body.reason, /Not Found: Course/);
+});
+
 Deno.test("an action that a platform does not have throws an error", () => {
   const [moodle, canvas] = [setUpCourse("moodle"), setUpCourse("canvas")];
 

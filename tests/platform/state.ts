@@ -53,13 +53,46 @@ export interface ContentItem {
   readonly submission?: { readonly endDateTime?: string };
 }
 
+/** What the results service says about a cell. */
+export interface Result {
+  readonly resultScore?: number;
+  readonly resultMaximum?: number;
+  readonly comment?: string;
+}
+
+/** The parts of a cell that people entered. An emptied grade counts as a grade. */
+export interface Entry {
+  readonly parts: Set<"grade" | "feedback" | "excuse">;
+  /** The result before the first and after the last action that changed it. */
+  readonly results?: { readonly before?: Result; readonly after?: Result };
+}
+
+/** A person's entry that a request of the tool replaced or destroyed. */
+export interface Overwrite {
+  readonly courseId: string;
+  readonly columnId: string;
+  readonly personId: string;
+  readonly before: Grade;
+  /** Empty if the tool deleted the column. */
+  readonly after: Grade;
+  /** True if the entry had changed the cell's result in more than its timestamp. */
+  readonly wasVisible: boolean;
+}
+
 /** A cell of the gradebook. Times are in milliseconds. */
 export interface Cell {
   /** Points out of the column's maximum, before any late penalty. */
   points?: number;
   comment?: string;
-  /** The last comment that came with a score. Canvas only. */
-  toolComment?: string;
+  isExcused?: boolean;
+  entry?: Entry;
+  /** The column's maximum when the cell was last written. Moodle only. */
+  maximum?: number;
+  /** The tool's points in a link's column, out of the cell's maximum. Moodle only. */
+  rawPoints?: number;
+  /** Canvas stores the result apart from the grade, and scales it if a person graded last. */
+  result?: Result;
+  isGraderPerson?: boolean;
   /** The time with which the next score's timestamp is compared. */
   modifiedAt?: number;
   isLocked?: boolean;
@@ -75,6 +108,10 @@ export interface Column {
   readonly link?: Link;
   label: string;
   maximum: number;
+  /** Number of items in the column's scale. In Canvas, 2 stands for complete/incomplete. */
+  scale?: number;
+  /** Moodle multiplies the tool's scores by this, but only in a link's column. */
+  multiplicator?: number;
   resourceId?: string;
   tag?: string;
   isLocked?: boolean;
@@ -83,6 +120,10 @@ export interface Column {
   /** Cells by person. */
   readonly cells: Map<string, Cell>;
 }
+
+export type ColumnSettings = Partial<
+  Pick<Column, "label" | "maximum" | "scale" | "multiplicator" | "dueAt" | "allowedAttempts">
+>;
 
 export interface LatePolicy {
   /** Percent of the column's maximum that each started interval costs. */
@@ -108,6 +149,10 @@ export interface Grade {
   /** Points out of the column's maximum, after any late penalty. Missing if the cell is empty. */
   readonly points?: number;
   readonly comment?: string;
+  /** Canvas's "Excused", or Moodle's "Excluded". */
+  readonly isExcused?: true;
+  /** Set while the cell holds a person's grade, emptied grade, feedback or excuse. */
+  readonly isByHand?: true;
   /** Moodle only. */
   readonly isOverridden?: boolean;
   /** Canvas only, like the following fields. */
@@ -156,9 +201,13 @@ export interface PlatformState {
   readonly keys?: CryptoKeyPair;
   readonly courses: Map<string, CourseState>;
   readonly launches: Launch[];
-  readonly tokens: Map<string, { readonly scopes: readonly string[]; readonly expiresAt: number }>;
+  readonly tokens: Map<string, { readonly scopes: readonly string[]; expiresAt: number }>;
   readonly usedAssertions: Set<string>;
   readonly lastIds: Record<"person" | "course" | "link" | "column", number>;
+  readonly overwrites: Overwrite[];
+  /** New IDs of merged users, by their old ones. */
+  readonly mergedIds: Map<string, string>;
+  omitsEmptyResults: boolean;
   privacy: Privacy;
   tool?: Tool;
   toolKeys?: readonly JWK[];
@@ -169,6 +218,8 @@ export interface Rules {
   readonly clientId: string;
   readonly deploymentId: string;
   readonly paths: Readonly<Record<"configuration" | "authorization" | "token" | "keys", string>>;
+  /** The prefix of all paths of the grade and membership services. */
+  readonly servicesPath: string;
   readonly roles: readonly Role[];
   /** True if unenrolling a person deletes their grades. */
   readonly deletesGradesOnUnenrollment: boolean;
@@ -189,6 +240,10 @@ export interface Rules {
   isInGradebook(column: Column): boolean;
   readGrade(course: CourseState, column: Column, cell: Cell): Grade;
   gradeByHand(state: PlatformState, column: Column, cell: Cell, grade: Grade): void;
+  excuse(state: PlatformState, column: Column, cell: Cell): void;
+  editColumn(state: PlatformState, column: Column, settings: ColumnSettings): void;
+  /** Returns undefined if the results service does not list the cell. */
+  readResult(column: Column, cell: Cell): Result | undefined;
 }
 
 export interface LinkPlan {
@@ -246,4 +301,8 @@ export function openCell({ cells }: Column, personId: string): Cell {
 export function findActiveRole(course: CourseState, personId: string): Role | undefined {
   const enrollment = course.enrollments.get(personId);
   return enrollment?.isSuspended ? undefined : enrollment?.role;
+}
+
+export function requireKind(state: PlatformState, kind: PlatformKind, feature: string): void {
+  if (state.kind !== kind) throw new Error(`Only ${kind} has ${feature}.`);
 }

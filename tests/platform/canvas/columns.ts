@@ -1,4 +1,5 @@
 /** Canvas's line items. Source: line_items_controller.rb and app/models/lti/line_item.rb. */
+import { deleteByTool } from "../entries.ts";
 import { type Call, readJson, Refusal, sendJson } from "../http.ts";
 import { MEDIA_TYPES, SCOPES } from "../lti_names.ts";
 import { type Column, type CourseState, insertColumn, type PlatformState } from "../state.ts";
@@ -56,9 +57,9 @@ export function updateColumn(state: PlatformState, call: Call): Response {
 /** Deletes only columns that the tool created through this service. */
 export function deleteColumn(state: PlatformState, call: Call): Response {
   const course = openGradebook(state, call, [SCOPES.columns]);
-  const { id, owner } = findColumn(course, call);
-  if (owner === "link") throw new Refusal(new Response(null, { status: 401 }));
-  course.columns.delete(id);
+  const column = findColumn(course, call);
+  if (column.owner === "link") throw new Refusal(new Response(null, { status: 401 }));
+  deleteByTool(state, course, column);
   return new Response(null, { status: 204 });
 }
 

@@ -4,7 +4,7 @@ const INTERVAL_SECONDS = { hour: 3600, day: 86_400 };
 
 /** Returns a grade with its lateness. Source: submission.rb and late_policy.rb in app/models. */
 export function readGrade({ latePolicy }: CourseState, column: Column, cell: Cell): Grade {
-  const { points, comment, attempts, submittedAt } = cell;
+  const { points, comment = cell.result?.comment, attempts, submittedAt } = cell;
   const secondsLate = submittedAt === undefined || column.dueAt === undefined
     ? 0
     : Math.max(Math.floor((submittedAt - column.dueAt) / 1000), 0);

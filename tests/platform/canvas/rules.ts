@@ -1,4 +1,5 @@
 import type { Rules } from "../state.ts";
+import { editColumn, excuse, gradeByHand, readResult } from "./cells.ts";
 import { makeClaims } from "./claims.ts";
 import { createColumn, deleteColumn, listColumns, showColumn, updateColumn } from "./columns.ts";
 import {
@@ -20,13 +21,14 @@ const PATHS = {
   keys: "/api/lti/security/jwks",
 };
 
-const service = (path: string) =>
-  new RegExp(`^/api/lti/courses/(\\d+)${path.replace("*", "(\\d+)")}$`);
+const SERVICES = "/api/lti/courses";
+const service = (path: string) => new RegExp(`^${SERVICES}/(\\d+)${path.replace("*", "(\\d+)")}$`);
 
 export const CANVAS: Rules = {
   clientId: "10000000000042",
   deploymentId: "7:8865aa05b4b79b64a91a86042e43af5ea8ae79eb",
   paths: PATHS,
+  servicesPath: SERVICES,
   roles: ["teacher", "assistant", "student", "designer", "observer", "test student"],
   // A result belongs to a line item and a user, not to an enrollment. Source: result.rb.
   deletesGradesOnUnenrollment: false,
@@ -73,7 +75,8 @@ export const CANVAS: Rules = {
   // Only an assignment's first line item sets its grade. Source: scores_controller.rb.
   isInGradebook: ({ owner, link }) => owner === "link" || !link,
   readGrade,
-  gradeByHand(_state, _column, cell, { points, comment = cell.comment }) {
-    Object.assign(cell, { points, comment });
-  },
+  gradeByHand,
+  excuse,
+  editColumn,
+  readResult,
 };

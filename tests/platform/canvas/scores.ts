@@ -1,7 +1,9 @@
 /** Canvas's scores and results. Source: scores_controller.rb, results_controller.rb, result.rb. */
+import { changeByTool } from "../entries.ts";
 import { type Call, readJson, sendJson, type Unchecked } from "../http.ts";
 import { MEDIA_TYPES, SCOPES } from "../lti_names.ts";
-import { type Cell, type Column, findActiveRole, openCell, type PlatformState } from "../state.ts";
+import { findResults } from "../results.ts";
+import { type Cell, type Column, findActiveRole, type PlatformState } from "../state.ts";
 import { findColumn, openGradebook, refuse, refuseMistake, takePage } from "./services.ts";
 import { formatColumnUrl } from "./urls.ts";
 
@@ -40,33 +42,27 @@ export function acceptScore(state: PlatformState, call: Call): Response {
     throw refuseMistake(422, "gradingProgress is unknown");
   }
 
-  const cell = openCell(column, score.userId);
-  if (isNewSubmission(score) && score.activityProgress !== "Initialized") submit(cell, submittedAt);
-  grade(column, cell, score);
+  const isSubmitted = isNewSubmission(score) && score.activityProgress !== "Initialized";
+  changeByTool(state, { course, column, personId: score.userId }, (cell) => {
+    if (isSubmitted) submit(cell, submittedAt);
+    grade(column, cell, score);
+  });
   const resultUrl = `${formatColumnUrl(state, course, column)}/results/${score.userId}`;
   return sendJson({ [SUBMISSION_EXTENSION]: { content_items: [] }, resultUrl }, MEDIA_TYPES.score);
 }
 
-/**
- * Lists the cells that the tool has scored, with any grade that a teacher entered there later, but
- * without teachers' comments. Source: results_serializer.rb, and update_line_item_result in
- * submission.rb.
- */
+/** Results have no time, and never show teachers' comments. Source: results_serializer.rb. */
 export function listResults(state: PlatformState, call: Call): Response {
   const course = openGradebook(state, call, [SCOPES.results]);
   const column = findColumn(course, call);
   const scoreOf = formatColumnUrl(state, course, column);
-  const wanted = call.url.searchParams.get("user_id");
-  const cells = [...column.cells].filter(([id, { modifiedAt }]) =>
-    modifiedAt !== undefined && (wanted ?? id) === id
-  );
-  const { page, link } = takePage(cells, call);
-  const results = page.map(([userId, { points, toolComment: comment }]) => ({
+  const { page, link } = takePage(findResults(state, column, call), call);
+  const results = page.map(({ userId, resultScore, resultMaximum, comment }) => ({
     id: `${scoreOf}/results/${userId}`,
     scoreOf,
     userId,
-    resultScore: points,
-    resultMaximum: column.maximum,
+    resultScore,
+    resultMaximum,
     comment,
   }));
   return sendJson(results, MEDIA_TYPES.results, { link });
@@ -123,11 +119,17 @@ function submit(cell: Cell, submittedAt: number): void {
 function grade(column: Column, cell: Cell, score: Unchecked): void {
   const { preserve_score, prioritize_non_tool_grade } = score[SUBMISSION_EXTENSION] ?? {};
   cell.modifiedAt = Date.parse(score.timestamp);
-  cell.comment = score.comment || cell.comment;
-  cell.toolComment = score.comment || cell.toolComment;
+  // The result takes the tool's numbers, whatever happens to the grade.
+  cell.result = {
+    resultScore: score.scoreGiven ?? undefined,
+    resultMaximum: score.scoreMaximum,
+    comment: score.comment ?? cell.result?.comment,
+  };
   if (preserve_score) return;
   if (!hasPoints(score)) cell.points = undefined;
   else if (!prioritize_non_tool_grade || cell.points === undefined) {
-    cell.points = score.scoreGiven * (column.maximum / score.scoreMaximum || 1);
+    const scaled = score.scoreGiven * (column.maximum / score.scoreMaximum || 1);
+    const points = column.scale && scaled > 0 ? column.maximum : scaled;
+    Object.assign(cell, { points, isExcused: false, isGraderPerson: false });
   }
 }

@@ -41,7 +41,10 @@ export function openCourse(
   return course;
 }
 
-/** Returns the course in the URL for a grade service, which refuses concluded ones. */
+/**
+ * Returns the course in the URL for a grade service, which refuses concluded ones. A Canvas without
+ * the flag ags_improved_course_concluded_response_codes answers 404 instead.
+ */
 export function openGradebook(
   state: PlatformState,
   call: Call,

@@ -2,9 +2,11 @@
  * Moodle's line items. Source: lineitems.php, lineitem.php and gradebookservices.php in
  * mod/lti/service/gradebookservices.
  */
+import { changeByTool, deleteByTool } from "../entries.ts";
 import { type Call, readContentType, readJson, sendJson, type Unchecked } from "../http.ts";
 import { MEDIA_TYPES, SCOPES } from "../lti_names.ts";
 import { type Column, type CourseState, insertColumn, type PlatformState } from "../state.ts";
+import { rescale } from "./cells.ts";
 import {
   findColumn,
   formatGradeLink,
@@ -51,17 +53,19 @@ export function updateColumn(state: PlatformState, call: Call): Response {
   const course = openCourse(state, call, [SCOPES.columns]);
   const column = findColumn(course, call);
   const body = readColumn(call);
-  for (const cell of column.cells.values()) {
-    if (cell.points !== undefined) cell.points = cell.points * body.scoreMaximum / column.maximum;
-  }
+  const factor = body.scoreMaximum / column.maximum;
   Object.assign(column, readSettings(body));
+  for (const personId of factor === 1 ? [] : column.cells.keys()) {
+    const place = { course, column, personId };
+    changeByTool(state, place, (cell) => rescale(column, cell, factor, state.now()));
+  }
   return sendJson({ ...body, id: formatColumnUrl(state, course, column) }, MEDIA_TYPES.column);
 }
 
 /** Deletes any column of the tool with its grades, even a link's or a locked one. */
 export function deleteColumn(state: PlatformState, call: Call): Response {
   const course = openCourse(state, call, [SCOPES.columns]);
-  course.columns.delete(findColumn(course, call).id);
+  deleteByTool(state, course, findColumn(course, call));
   return new Response(null, { status: 204 });
 }
 

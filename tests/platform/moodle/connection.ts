@@ -104,7 +104,8 @@ export async function grantToken(state: PlatformState, call: Call): Promise<Resp
   const claims = await readCurrentClaims(state, assertion);
   if (claims?.sub !== state.rules.clientId) throw refuse("invalid_client");
   const scopes = scope.split(" ").filter((each) => state.tool!.scopes.includes(each));
-  if (scopes.length === 0) throw refuse("invalid_scope");
+  // This is no mistake, because the administrator can withdraw a scope at any time.
+  if (scopes.length === 0) throw new Refusal(refuse("invalid_scope").response);
   return issueAccessToken(state, scopes);
 }
 

@@ -166,7 +166,8 @@ Deno.test("Moodle answers as recorded with overrides, locks and a deleted activi
   course.lock({ id: "4" }, jorg);
   course.lock({ id: "5" });
   await replayUntil("19:16:30");
-  assert.deepEqual(read("2")[zoe.id], { points: 42, comment: "See me", isOverridden: true });
+  const override = { points: 42, comment: "See me", isOverridden: true, isByHand: true };
+  assert.deepEqual(read("2")[zoe.id], override);
   assert.deepEqual(read("30")[jorg.id], { points: 95, comment: undefined, isOverridden: false });
 
   addExercise(course, "pncounter", "36");

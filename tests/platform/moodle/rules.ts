@@ -1,4 +1,5 @@
 import type { Rules } from "../state.ts";
+import { editColumn, excuse, gradeByHand, readResult } from "./cells.ts";
 import { makeClaims } from "./claims.ts";
 import { createColumn, deleteColumn, listColumns, showColumn, updateColumn } from "./columns.ts";
 import {
@@ -9,7 +10,7 @@ import {
   returnFromDeepLinking,
 } from "./connection.ts";
 import { listMembers } from "./members.ts";
-import { acceptScore, gradeByHand, listResults } from "./scores.ts";
+import { acceptScore, listResults } from "./scores.ts";
 import { formatColumnUrl, SERVICES, TYPE_ID } from "./urls.ts";
 
 const PATHS = {
@@ -25,6 +26,7 @@ export const MOODLE: Rules = {
   clientId: "4Wu4jg6iKvYAXcS",
   deploymentId: TYPE_ID,
   paths: PATHS,
+  servicesPath: SERVICES,
   roles: ["teacher", "assistant", "student"],
   // Source: lib/gradelib.php. By default, enrolling does not recover them.
   deletesGradesOnUnenrollment: true,
@@ -73,4 +75,7 @@ export const MOODLE: Rules = {
     isOverridden,
   }),
   gradeByHand,
+  excuse,
+  editColumn,
+  readResult,
 };

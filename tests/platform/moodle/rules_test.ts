@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { GRADES_CLAIM, MEMBERS_CLAIM } from "../lti_names.ts";
+import { GRADES_CLAIM, MEMBERS_CLAIM, SCOPES } from "../lti_names.ts";
 import { setUpCourse } from "../set_up_course.ts";
 
 const CLEAR = { scoreGiven: undefined, activityProgress: "Initialized" };
@@ -110,4 +110,20 @@ Deno.test("Moodle pages only on request, and its header for columns is malformed
   const names = [first, second].flatMap(({ body }) => body.members).map(({ name }) => name);
   assert.deepEqual(names, ["Ada Birch", "Eve Elm"]);
   assert.equal(second.headers.get("link"), null);
+});
+
+// The refusals were recorded from Moodle 4.5.5.
+Deno.test("Moodle's grade sync only ends tokens, and withholds one scope", async () => {
+  const { platform, course, ada, link, columnsUrl, ...tool } = setUpCourse("moodle");
+  const { access_token: token } = (await tool.requestToken(SCOPES.columns)).body;
+
+  platform.setGradeService("sync only");
+
+  assert.equal((await tool.call("GET", columnsUrl, undefined, token)).status, 401);
+  assert.deepEqual((await tool.requestToken(SCOPES.columns)).body, { error: "invalid_scope" });
+  assert.deepEqual([(await tool.score()).status, platform.mistakes], [200, []]);
+  const { scope } = (await tool.launch(course.launchUrl(ada, link)))[GRADES_CLAIM];
+  assert.deepEqual(scope, [SCOPES.readColumns, SCOPES.results, SCOPES.scores]);
+  platform.setGradeService("full");
+  assert.equal((await tool.requestToken(SCOPES.columns)).status, 200);
 });
