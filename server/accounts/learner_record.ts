@@ -89,6 +89,11 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_LEARNER,
     exportedColumns: ["kind", "slug", "text", "created_at", "read_at"],
   },
+  // A teacher's feedback is the platform's to show, and may be hidden there.
+  cell_changes: {
+    ...ROWS_OF_LEARNER,
+    exportedColumns: ["slug", "old_score", "new_score", "reason", "created_at"],
+  },
   sent_scores: {
     ...ROWS_OF_LEARNER,
     exportedColumns: ["cohort_id", "slug", "score", "sent_at", "found_score"],

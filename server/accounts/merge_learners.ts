@@ -67,6 +67,7 @@ export const MERGED_TABLES: readonly string[] = [
   // A learner with rows in these tables is never merged into another.
   "course_people",
   "sent_scores",
+  "cell_changes",
 ];
 
 /**

@@ -42,6 +42,7 @@ import * as deletedLearners from "./migrations/0039_deleted_learners.ts";
 import * as rulesSince from "./migrations/0040_rules_since.ts";
 import * as comparedGradebooks from "./migrations/0041_compared_gradebooks.ts";
 import * as deepChecks from "./migrations/0042_deep_checks.ts";
+import * as gradebookDecisions from "./migrations/0043_gradebook_decisions.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -92,6 +93,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0040_rules_since": rulesSince,
   "0041_compared_gradebooks": comparedGradebooks,
   "0042_deep_checks": deepChecks,
+  "0043_gradebook_decisions": gradebookDecisions,
 };
 
 /**

@@ -7,6 +7,7 @@ export interface PlatformTables {
   course_people: CoursePersonTable;
   line_items: LineItemTable;
   sent_scores: SentScoreTable;
+  cell_changes: CellChangeTable;
 }
 
 /**
@@ -67,7 +68,18 @@ export interface CourseTable {
   outage_error: string | null;
   /** Findings of the last update of the roster, as JSON: see `UpdateFindings`. */
   update_findings: string | null;
+  hold: CourseHold | null;
+  /** Time of the last score or launch: see `noteActivity`. Null before the first score. */
+  active_at: string | null;
+  /** Number of things that needed the attention of staff when the sender last looked. */
+  notified_count: Generated<number>;
 }
+
+/**
+ * A surprise in a course. After a "reset", all changes to its gradebook wait for approval. After an
+ * "upgrade", or if there are "many", only those without new work do.
+ */
+export type CourseHold = "reset" | "upgrade" | "many";
 
 /**
  * A person's role in a course.
@@ -89,8 +101,6 @@ export interface CoursePersonTable {
   course_id: string;
   learner_id: string;
   role: CourseRole;
-  /** 1 if the student has come from the course since the site last checked their grades there. */
-  has_returned: Generated<number>;
 }
 
 /** A column of a course's gradebook. An exercise can have several. */
@@ -105,21 +115,31 @@ export interface LineItemTable {
   was_listed: number;
   /** The resource id in that list when it was last read. It changes when the link is changed. */
   listed_slug: string | null;
-  /**
-   * Set if the site added this column, and has not deleted it although the exercise has a link's
-   * column: it "waits" for staff, or they have "declined" to delete it.
-   */
-  replacement: "waits" | "declined" | null;
+  /** The platform's id of its link. */
+  link_id: string | null;
+  /** 1 if the gradebook no longer has it. Its row stays for the decisions and changes in it. */
+  is_deleted: Generated<number>;
+  /** 1 if staff know that its exercise has other columns too. */
+  is_double_accepted: Generated<number>;
+  maximum: number | null;
+  /** The maximum before a change that staff have not dealt with; null if there is none. */
+  earlier_maximum: number | null;
+  /** Time of the last score in the exercise's other columns, when the site found this one. */
+  sent_elsewhere_at: string | null;
   /** Time of the next comparison, in milliseconds since 1970; 0 if it is wanted at once. */
   compare_at_ms: Generated<number>;
   compared_at: string | null;
-  /** Reason why the site could not read the column's grades; null after a success. */
+  /** Cause of the last comparison's failure, and the platform's answer; null after a success. */
+  results_refusal: RefusalCause | null;
   results_error: string | null;
+  /** Time from which the site counts as not permitted to read it; null after a successful read. */
+  unreadable_at_ms: number | null;
 }
 
 /** Reason why a gradebook did not take a score. */
 export type RefusalCause =
   | "outage"
+  | "error"
   | "not a student"
   | "locked"
   | "unpublished"
@@ -130,13 +150,20 @@ export type RefusalCause =
   | "unknown";
 
 /**
- * The way in which a cell differs from the last score that it accepted.
- *
- * - "missing": the score is gone, or may be
- * - "changed": a person has entered another value or feedback, or emptied the cell
- * - "kept": the same, and staff have chosen to keep it
+ * The way in which a cell differs from the site's last value. It is "missing" if the platform no
+ * longer lists it, and "changed" if it has another value or feedback, or was emptied.
  */
-export type Finding = "missing" | "changed" | "kept";
+export type Finding = "missing" | "changed";
+
+/**
+ * The decision of staff about a cell.
+ *
+ * - "keep": leave it alone
+ * - "ask again": it was kept, and then the gradebook lost its value
+ * - "send": write the site's score once
+ * - "restore": write an earlier value, and keep it
+ */
+export type Decision = "keep" | "ask again" | "send" | "restore";
 
 /** A cell of a gradebook: the last score that it accepted, and the attempts since then. */
 export interface SentScoreTable {
@@ -156,8 +183,17 @@ export interface SentScoreTable {
   is_automatic: Generated<number>;
   /** Result of the last comparison; null if it found no difference, or a score was sent since. */
   finding: Finding | null;
-  /** Value of a changed cell, on the site's scale; null if it is empty. */
+  /**
+   * The value that the cell showed last, on the site's scale; null if it was empty. Without a
+   * finding, it differs from `score` only if the gradebook converts scores.
+   */
   found_score: number | null;
+  found_feedback: string | null;
+  decision: Decision | null;
+  /** The site's score when staff decided, or the value to restore. */
+  decided_score: number | null;
+  decided_feedback: string | null;
+  decided_by: string | null;
   /** Score of the last attempt; null if it was to empty the cell. */
   tried_score: number | null;
   /** Timestamp of the last attempt, in milliseconds since 1970. Each attempt has a later one. */
@@ -169,4 +205,36 @@ export interface SentScoreTable {
   failures: number;
   /** Earliest time for sending `tried_score` again, in milliseconds since 1970. */
   next_try_at_ms: number;
+}
+
+/** The reason for a change to a cell. "lost" is the only one that the site did not make. */
+export type ChangeReason =
+  | "submission"
+  | "manual grade"
+  | "recalculated"
+  | "sent again"
+  | "no score"
+  | "zero"
+  | "zero withdrawn"
+  | "changed link"
+  | "restored"
+  | "lost";
+
+/** A change to a cell of a gradebook. Scores are on the site's scale, and null for an empty cell. */
+export interface CellChangeTable {
+  id: string;
+  line_item_id: string;
+  learner_id: string;
+  slug: string;
+  old_score: number | null;
+  old_feedback: string | null;
+  /** 0 if the site may not read the cell, so that the old value is only the last one it knew. */
+  was_read: number;
+  new_score: number | null;
+  reason: ChangeReason;
+  /** The member of staff who approved it; null if it was automatic. */
+  decided_by: string | null;
+  /** Timestamp of the attempt that made it: see `SentScoreTable`. */
+  timestamp_ms: number | null;
+  created_at: string;
 }

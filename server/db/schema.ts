@@ -388,8 +388,8 @@ export interface TestStudentTable {
 export interface NotificationTable {
   id: string;
   learner_id: string;
-  kind: "comment" | "grade" | "checkoff" | "due" | "announcement" | "finding";
-  /** Slug of the exercise; null for announcements. */
+  kind: "comment" | "grade" | "checkoff" | "due" | "announcement" | "finding" | "gradebook";
+  /** Slug of the exercise; null for announcements and gradebooks. */
   slug: string | null;
   /** Path of the page that shows what is new. Opening it marks the notification as read. */
   path: string;

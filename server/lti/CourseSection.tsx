@@ -10,7 +10,7 @@ import {
   listCourses,
   moveCoursesToCohort,
 } from "./courses.ts";
-import { retryFailedScores } from "./failed_scores.ts";
+import { submitGradebookForm } from "./decisions.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { LtiContext } from "./platform_context.ts";
 import { type FieldReader, readSeenValues } from "@/server/forms/posted_form.ts";
@@ -102,7 +102,7 @@ export async function changeCourseGradebook(
   const { db } = ctx.state.services;
   const course = await loadCourse(db, cohortId, readField("course"));
   if (readField("deed") === "retry scores") {
-    return await retryFailedScores(db, course, actorIdOf(ctx));
+    return await submitGradebookForm(db, { course, actorId: actorIdOf(ctx), readField });
   }
   await saveForm(db, {
     readField,
@@ -184,7 +184,10 @@ function listGradebookSettings(course: CohortCourse) {
       isOn: course.sends_zeros === 1,
       label: "Send 0 for missing work once it is due",
       hint:
-        "Only for students who have opened Truthlab. The 0 is removed if the work is no longer due.",
+        "Only for students who have opened Truthlab. The 0 is removed if the work is no longer due." +
+        (course.product === "moodle"
+          ? ""
+          : " A 0 can overwrite “Excused”, so you confirm zeros on the Exports page."),
     },
   ];
 }

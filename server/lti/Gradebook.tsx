@@ -1,141 +1,144 @@
-import { Button } from "@/components/Button.tsx";
-import { listPeople } from "@/server/classes/roster/list_people.ts";
+import { Button, ButtonLink } from "@/components/Button.tsx";
+import { Timestamp } from "@/components/Timestamp.tsx";
+import { formatCount } from "@/lib/format_count.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { ComparisonSection, type CourseComparison, readComparison } from "./Comparison.tsx";
-import { type CohortCourse, listCourses } from "./courses.ts";
-import { type FailedScore, listFailedScores } from "./failed_scores.ts";
-import { type GradebookProblem, PROBLEM_TEXTS } from "./refusals.ts";
+import { rosterName } from "@/server/people/roster_names.ts";
+import { formatValue, groupCells } from "./cell_groups.ts";
+import { CellGroupForm, type CourseProps, Deeds, GradebookBox } from "./CellGroupForm.tsx";
+import type { CohortCourse } from "./courses.ts";
+import { type GradebookReport, readReport } from "./gradebook_report.ts";
+import { isUnreadable } from "./line_items.ts";
+import { PROBLEM_TEXTS } from "./refusals.ts";
 import { listNames } from "./RosterUpdateNotes.tsx";
 
-/** The gradebooks of a cohort's courses. */
-export interface CourseGradebook {
-  readonly courses: readonly {
-    course: CohortCourse;
-    failed: readonly FailedScore[];
-    comparison: CourseComparison;
-  }[];
-  /** Names of the members by id, if any score has failed or differs. */
-  readonly names: ReadonlyMap<string | undefined, string>;
-}
+type ReportProps = CourseProps & { readonly report: GradebookReport };
 
-/** Maximum number of students to name for one problem and exercise. */
+/** Maximum number of students to name for one exercise. */
 const STUDENTS_SHOWN_MAX = 10;
 
-/** Returns a cohort's gradebooks; undefined if no learning platform has opened the cohort. */
-export async function readCourseGradebook(
-  db: Database,
-  cohortId: string,
-): Promise<CourseGradebook | undefined> {
-  const courses = await Promise.all((await listCourses(db, cohortId))
-    .map(async (course) => ({
-      course,
-      failed: await listFailedScores(db, course),
-      comparison: await readComparison(db, course),
-    })));
-  if (courses.length === 0) return undefined;
-  const needsNames = courses.some(({ failed, comparison }) =>
-    failed.length + comparison.differences.length > 0
-  );
-  const people = needsNames ? await listPeople(db, cohortId) : [];
-  return { courses, names: new Map(people.map(({ member, name }) => [member?.id, name])) };
+export async function readGradebook(db: Database, course: CohortCourse) {
+  const report = await readReport(db, course);
+  const people = await db.selectFrom("course_people").where("course_id", "=", course.id)
+    .innerJoin("learners", "learners.id", "course_people.learner_id")
+    .select(["learners.id", rosterName([course.cohort_id]).as("name")]).execute();
+  const names = new Map(people.map(({ id, name }) => [id, name]));
+  return { course, report, groups: await groupCells(db, report), names };
 }
 
-/** Returns, for example, "2 scores have not reached the gradebook". */
-export function describeFailedScores(count: number): string {
-  return `${count === 1 ? "1 score has" : `${count} scores have`} not reached the gradebook`;
-}
-
-interface GradebookProps {
-  readonly gradebook: CourseGradebook;
-  readonly isArchived: boolean;
-  /** True if the reader has just chosen "Send all scores again". */
-  readonly isSendingAll: boolean;
-  /** Titles of the exercises by slug. */
-  readonly titles: ReadonlyMap<string, string>;
-}
-
-/** Shows whether scores arrive in the gradebooks, and what to do if they do not. */
-export function GradebookSection(props: GradebookProps) {
-  const { courses, names } = props.gradebook;
-  const settingsPath = `/teach/cohorts/${courses[0].course.cohort_id}/settings`;
+/** Shows whether scores arrive in a course's gradebook, and what waits for staff. */
+export function GradebookSection({ gradebook: { course, report, groups, names }, titleOf }: {
+  gradebook: Awaited<ReturnType<typeof readGradebook>>;
+  titleOf: CourseProps["titleOf"];
+}) {
+  const props = { course, report, titleOf, nameOf: (id: string) => names.get(id) ?? "" };
+  const changesUrl = `/teach/cohorts/${course.cohort_id}/exports/changes?course=${course.id}`;
+  const isLive = course.archivedAt === null;
   return (
-    <section class="mt-10 max-w-3xl">
-      <h2 class="text-2xl font-semibold tracking-tight">Gradebook of your course</h2>
-      <p class="mt-2 text-[0.9375rem] text-muted">
-        Truthlab sends each new score to{" "}
-        {courses.map(({ course }) => `${course.title} (${course.platform})`).join(" and ")}{" "}
-        by itself, for students who opened Truthlab from there. Every hour, it compares the
-        gradebook with its own scores and sends those that are missing. The{" "}
-        <a href={settingsPath} class="underline underline-offset-4">settings</a>{" "}
-        say whether it adds columns and sends zeros.
+    <section class="mt-10 max-w-3xl break-words text-[0.9375rem]">
+      <h2 class="text-2xl font-semibold tracking-tight">Gradebook of {course.title}</h2>
+      <p class="mt-2 text-muted">
+        {`Truthlab sends new scores to ${course.platform} for students who came from there. `}
+        If it finds a value that it did not send, it asks you here. All values are out of 100.
+        {(course.line_items_url === null || course.columns_error !== null) &&
+          " It cannot list or add columns now, so an exercise needs a link that somebody has opened."}
       </p>
-      {props.isSendingAll && (
-        <p role="status" class="mt-4 font-medium text-good">
-          Truthlab is sending all scores again. Any that the gradebook refuses will be listed here.
-        </p>
-      )}
-      {props.isArchived
-        ? (
-          <p class="mt-4 text-[0.9375rem]">
-            Nothing is sent or compared while the class is archived.
-          </p>
-        )
-        : courses.map(({ course, comparison }) => (
-          <ComparisonSection
-            key={course.id}
-            course={course}
-            comparison={comparison}
-            names={names}
-            titles={props.titles}
-          />
-        ))}
-      {courses.filter(({ failed }) => failed.length > 0).map(({ course, failed }) => (
-        <div
-          key={course.id}
-          role="alert"
-          class="mt-4 break-words rounded-xl border border-warn px-5 py-4 text-[0.9375rem]"
-        >
-          <h3 class="text-lg font-semibold">
-            {`${describeFailedScores(failed.length)} of ${course.title}`}
-          </h3>
-          {[...Map.groupBy(failed, ({ problem }) => problem)].map(([problem, scores]) => (
-            <Problem key={problem} {...props} problem={problem} scores={scores} />
-          ))}
-          <form method="post" action={settingsPath} class="mt-5 flex flex-wrap items-center gap-3">
-            <input type="hidden" name="course" value={course.id} />
-            <Button kind="secondary" name="deed" value="retry scores">Try again now</Button>
-            <span class="text-muted">Truthlab also tries by itself, at least once an hour.</span>
-          </form>
-        </div>
-      ))}
+      <form method="post" class="mt-4 flex flex-wrap items-center gap-3">
+        <input type="hidden" name="course" value={course.id} />
+        {isLive && <Button kind="secondary" name="deed" value="compare">Compare now</Button>}
+        <ButtonLink kind="secondary" href={changesUrl}>List of changes</ButtonLink>
+        <span class="min-w-0 flex-1 basis-64 text-muted">{describeProgress(props)}</span>
+      </form>
+      {isLive && <ColumnNotes {...props} />}
+      {isLive && <ReadingProblem {...props} />}
+
+      {isLive &&
+        groups.map((group) => <CellGroupForm key={group.explanation} {...props} group={group} />)}
     </section>
   );
 }
 
-function Problem(
-  { gradebook: { names }, titles, problem, scores }: GradebookProps & {
-    problem: GradebookProblem;
-    scores: readonly FailedScore[];
-  },
-) {
-  const { what, advice } = PROBLEM_TEXTS[problem];
-  const describe = ({ learnerId, score }: FailedScore) =>
-    `${names.get(learnerId) ?? "A former member"} (${score ?? "withdrawn"})`;
+function describeProgress({ course, report: { columns, cells, failed } }: ReportProps) {
+  const count = cells.filter(({ plan }) => plan === "send").length - failed.length;
+  if (course.archivedAt !== null) return "Nothing is sent or compared while the class is archived.";
+  if (course.outage_error !== null) return "The platform does not answer. Truthlab keeps trying.";
+  if (count > 0) return `Sending ${formatCount(count, "score")}. Reload to see the result.`;
+  if (columns.length === 0) return "Truthlab knows of no column yet.";
+  if (columns.some((each) => each.compare_at_ms === 0)) {
+    return "Comparing. Reload to see the result.";
+  }
+  const [oldest] = columns.flatMap(({ compared_at }) => compared_at ?? []).sort();
+  return oldest && (
+    <>
+      Last compared: <Timestamp iso={oldest} />
+    </>
+  );
+}
+
+function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
+  const converted = Map.groupBy(report.converted, ({ slug }) => titleOf(slug));
   return (
-    <div class="mt-4">
+    <>
+      {report.doubled.map(({ 0: { id, slug }, length }) => (
+        <GradebookBox key={id} course={course} title={`${titleOf(slug)} has ${length} columns`}>
+          <input type="hidden" name="column" value={id} />
+          <p>
+            Each gets every student’s new scores, even if its link is for one group, so the exercise
+            can count more than once in the course total. In the gradebook, let only one of them
+            count, or delete the others. Truthlab never deletes a column.
+          </p>
+          <Deeds labels={{ "keep column": "Keep these columns" }} />
+        </GradebookBox>
+      ))}
+      {report.rescaled.map(({ id, slug, maximum, earlier_maximum }) => (
+        <GradebookBox key={id} course={course} title={`${titleOf(slug)} has a new maximum`}>
+          <input type="hidden" name="column" value={id} />
+          <p>
+            {`It was ${earlier_maximum} and is now ${maximum}. New scores are scaled to it. `}
+            Earlier grades are wrong unless the gradebook has rescaled them. Sending them again
+            corrects that, except for any that are listed below.
+          </p>
+          <Deeds labels={{ "send all": "Send its scores again", "keep maximum": "Leave them" }} />
+        </GradebookBox>
+      ))}
+      {[...converted].map(([title, cells]) => (
+        <GradebookBox key={title} course={course} title={`${title} shows other values`} isCalm>
+          <p>
+            The gradebook accepts the scores, but reports other numbers. Either the column has a
+            scale or a multiplier, or these grades are overridden there. Check that you want that.
+          </p>
+          <p class="text-muted">
+            {listNames(
+              cells.map(({ learnerId, sent }) =>
+                `${nameOf(learnerId)}: ${formatValue(sent.score)} became ${
+                  formatValue(sent.found_score)
+                }`
+              ),
+              STUDENTS_SHOWN_MAX,
+            )}
+          </p>
+        </GradebookBox>
+      ))}
+    </>
+  );
+}
+
+function ReadingProblem({ course, report: { columns }, titleOf }: ReportProps) {
+  const unread = columns.filter(({ results_refusal }) => results_refusal !== null);
+  if (unread.length === 0) return null;
+  const { what, advice } = PROBLEM_TEXTS[unread[0].results_refusal!];
+  const isRefused = unread.every(isUnreadable);
+  const exercises = [...new Set(unread.map(({ slug }) => titleOf(slug)))].join(", ");
+  const title = isRefused ? "Truthlab may not read the grades" : "The last comparison failed";
+  return (
+    <GradebookBox course={course} title={title} isCalm>
       <p>
-        <strong class="font-semibold">{what}.</strong> {advice}
+        {unread.length < columns.length && `This affects ${exercises}. `}
+        {!isRefused ? `${what}. ${advice}` : "Ask the platform’s administrator to let it read " +
+          "results. Until then, it does not notice lost grades. A new score, or sending all " +
+          "scores again, can overwrite what a teacher entered."}
       </p>
-      <ul class="mt-2 list-disc space-y-1 pl-5">
-        {[...Map.groupBy(scores, ({ slug }) => slug)].map(([slug, ofExercise]) => (
-          <li key={slug}>
-            {`${titles.get(slug) ?? slug}: ${
-              listNames(ofExercise.map(describe), STUDENTS_SHOWN_MAX)
-            }`}
-          </li>
-        ))}
-      </ul>
-      <p class="mt-2 text-sm text-muted">{scores[0].error}</p>
-    </div>
+      <p class="text-sm text-muted">{unread[0].results_error}</p>
+      {isRefused && <Deeds labels={{ "send all": "Send all scores again" }} />}
+    </GradebookBox>
   );
 }

@@ -1,7 +1,7 @@
 import type { PlatformTable } from "@/server/db/platform_tables.ts";
 import { type PlatformClient, PlatformError, readPlatformJson } from "./platform_client.ts";
 import type { LtiKey } from "./lti_key.ts";
-import { readJsonText, RESULT_SCOPE, toJsonObject } from "./claims.ts";
+import { readJsonText, toJsonObject } from "./claims.ts";
 
 interface PlatformToken {
   readonly text: string;
@@ -24,7 +24,7 @@ export type SendRequest = (
   init: { readonly method?: string; readonly headers: HeadersInit; readonly body?: string },
 ) => Promise<Response>;
 
-/** The platform does not let the site read grades, in any course. */
+/** The platform withholds a permission, in all courses. */
 export class ScopeRefusal extends PlatformError {}
 
 export function createRequestSender(options: ServiceOptions): SendRequest {
@@ -34,9 +34,7 @@ export function createRequestSender(options: ServiceOptions): SendRequest {
     const cachedToken = tokens.get(cacheKey);
     const token = cachedToken !== undefined && cachedToken.usableUntilMs > Date.now()
       ? cachedToken
-      : await requestToken(options, platform, scope).catch((error) =>
-        throwTokenError(error, scope)
-      );
+      : await requestToken(options, platform, scope).catch(throwTokenError);
     tokens.set(cacheKey, token);
     const headers = new Headers(init.headers);
     headers.set("Authorization", `Bearer ${token.text}`);
@@ -53,14 +51,13 @@ export function createRequestSender(options: ServiceOptions): SendRequest {
   return send;
 }
 
-/**
- * Without an access token, no request to the platform can succeed. Reading grades is the exception:
- * a platform may withhold that permission, and earlier releases did not ask for it.
- */
-function throwTokenError(error: unknown, scope: string): never {
+/** A refused scope stops only the requests that need it. A failure to sign in stops all. */
+function throwTokenError(error: unknown): never {
   if (!(error instanceof PlatformError)) throw error;
-  if (scope === RESULT_SCOPE && !error.isOutage) {
-    throw new ScopeRefusal(`No permission to read grades: ${error.message}`);
+  const { isOutage, status = 0, message } = error;
+  if (!isOutage && [400, 401, 403].includes(status) && !/invalid_(client|grant)/.test(message)) {
+    const Refusal = /scope/i.test(message) ? ScopeRefusal : PlatformError;
+    throw new Refusal(`No permission: ${message}`, { status: 403 });
   }
   const options = { isOutage: true, retryAfterMs: error.retryAfterMs };
   throw new PlatformError(`No access token: ${error.message}`, options);

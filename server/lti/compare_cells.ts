@@ -1,125 +1,127 @@
-/**
- * Compares the cells of a gradebook with the scores that it has accepted, and stores the findings.
- * It writes nothing to the platform.
- */
+/** Reads the cells of a gradebook, and stores what they hold. It writes nothing to the platform. */
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import type { Finding, SentScoreTable } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { forgetAttempt, recordChange } from "./cell_changes.ts";
+import { type SentScore, storeSentScore, toSentScore } from "./cells.ts";
 import { type Course, selectCoursePeople, touchCourse } from "./courses.ts";
-import type { LineItem } from "./line_items.ts";
-import type { PlatformConnection } from "./read_pages.ts";
-import { holdsOnly, readResults, type Result, toScore } from "./results.ts";
+import { scheduleComparison } from "./line_items.ts";
+import {
+  holdsScore,
+  readResults,
+  type Result,
+  type ResultQuery,
+  type ResultSource,
+  toScore,
+} from "./results.ts";
 
-type Connection = PlatformConnection & { readonly db: Database };
-
-export interface Comparison {
-  /** Findings of the compared cells, by learner. Null: the cell holds what the site sent. */
-  readonly findings: ReadonlyMap<string, Finding | null>;
-  /** True if the results are complete, and the site sent everything in them. */
-  readonly holdsOnlySentScores: boolean;
-  /** True if the column has more results than the site reads. */
-  readonly isCut: boolean;
-}
-
-type KnownCell = Awaited<ReturnType<typeof listKnownCells>>[number];
-type CellFinding = Pick<SentScoreTable, "finding" | "found_score">;
+type Reading = Pick<SentScore, "finding" | "found_score" | "found_feedback">;
 
 /**
  * Compares a column, or one person's cell in it.
  *
+ * @returns the ids of the learners whose cells it has compared. It leaves out cells that another
+ *   process was writing.
  * @throws PlatformError if the results cannot be read.
  */
-export async function compareCells(
-  connection: Connection,
-  course: Course,
-  { column, subject }: {
-    readonly column: Pick<LineItem, "id" | "url">;
-    readonly subject?: string;
-  },
-): Promise<Comparison> {
-  const { db } = connection;
-  // Read the site's side first. A score that is sent meanwhile changes its row's timestamp.
-  const cells = await listKnownCells(db, course, { lineItemId: column.id, subject });
-  const query = { url: column.url, product: course.product, subject };
-  const { results, isCut } = await readResults(connection, query);
-  // A cell in doubt may hold anything that the site has tried, and is written again anyway.
-  const found = cells
-    .filter((cell) => cell.is_in_doubt !== 1 && (!isCut || results.has(cell.subject)))
-    .map((cell) => ({ cell, next: judgeCell(cell, results.get(cell.subject)) }));
-  const changed = found.filter(({ cell, next }) =>
-    next.finding !== cell.finding || next.found_score !== cell.found_score
-  );
-  if (changed.length > 0) {
-    await inTransaction(db, async (transaction) => {
-      const item = await transaction.selectFrom("line_items").where("id", "=", column.id)
-        .select(["id", "slug"]).executeTakeFirst();
-      if (item === undefined) return;
-      for (const { cell, next } of changed) {
-        await storeFinding(transaction, { ...cell, item, cohortId: course.cohort_id }, next);
-      }
-      await touchCourse(transaction, course.id);
-    });
+export async function compareCells(source: ResultSource, query: ResultQuery): Promise<Set<string>> {
+  const { course, column } = query;
+  const before = await listKnownCells(source.db, query);
+  const { results, isCut } = await readResults(source, query);
+  // After a merge of users, Canvas lists a person under an id that the site does not know.
+  const mayLackSome = query.subject === undefined &&
+    (isCut || results.keys().some((subject) => !before.has(subject)));
+  for (const [subject, { sent, role }] of mayLackSome ? before : []) {
+    if (results.has(subject) || sent.found_score === null || role !== "student") continue;
+    const result = (await readResults(source, { ...query, subject })).results.get(subject);
+    if (result !== undefined) results.set(subject, result);
   }
-  const cellsBySubject = new Map(cells.map((cell) => [cell.subject, cell]));
-  return {
-    findings: new Map(found.map(({ cell, next }) => [cell.learnerId, next.finding])),
-    holdsOnlySentScores: !isCut &&
-      results.entries().every(([subject, result]) => wasSent(cellsBySubject.get(subject), result)),
-    isCut,
-  };
+  const graded = [...before].filter(([, { sent }]) =>
+    sent.score !== null && sent.finding !== "missing"
+  );
+  const lostCount = graded.filter(([subject]) => !results.has(subject)).length;
+  // Only the whole column shows whether one grade is lost, or all of them.
+  if (lostCount > 0 && query.subject !== undefined) return compareCells(source, { course, column });
+  return await inTransaction(source.db, async (transaction) => {
+    if (lostCount > Math.max(1, graded.length / 2)) {
+      await touchCourse(transaction, course.id, { hold: "reset" });
+      if (course.hold !== "reset") await scheduleComparison(transaction, course.id);
+    }
+    const learnerIds = new Set<string>();
+    for (const [subject, { sent }] of await listKnownCells(transaction, query)) {
+      const earlier = before.get(subject)?.sent;
+      if (earlier?.timestamp_ms !== sent.timestamp_ms || isBeingWritten(earlier)) continue;
+      await storeReading(transaction, query, sent, results.get(subject));
+      learnerIds.add(sent.learner_id);
+    }
+    return learnerIds;
+  });
 }
 
-function listKnownCells(
-  db: Database,
-  course: Course,
-  { lineItemId, subject }: { readonly lineItemId: string; readonly subject: string | undefined },
-) {
-  return selectCoursePeople(db, course)
+function isBeingWritten({ is_in_doubt, refusal, next_try_at_ms }: SentScore): boolean {
+  return is_in_doubt === 1 && refusal === null && next_try_at_ms > Date.now();
+}
+
+async function listKnownCells(db: Database, { course, column, subject }: ResultQuery) {
+  const rows = await selectCoursePeople(db, course)
     .leftJoin("sent_scores", (join) =>
-      join.on("sent_scores.line_item_id", "=", lineItemId)
+      join.on("sent_scores.line_item_id", "=", column.id)
         .onRef("sent_scores.learner_id", "=", "course_people.learner_id"))
     .$if(subject !== undefined, (query) => query.where("identities.subject", "=", subject!))
-    .select(["score", "tried_score", "is_in_doubt", "timestamp_ms", "finding", "found_score"])
+    .select("course_people.role").selectAll("sent_scores")
     .execute();
+  const key = { line_item_id: column.id, cohort_id: course.cohort_id, slug: column.slug };
+  return new Map(
+    rows.map((
+      { learnerId: learner_id, subject, role, ...row },
+    ) => [subject, { role, sent: toSentScore(row, { ...key, learner_id }) }]),
+  );
 }
 
-/**
- * Moodle drops a result when it deletes the grade, as it does on unenrollment and in a reset. A
- * cell that a person has emptied stays in the list.
- */
-function judgeCell(cell: KnownCell, result: Result | undefined): CellFinding {
-  if (result === undefined) {
-    return { finding: cell.score === null ? null : "missing", found_score: null };
-  }
-  if (holdsOnly(result, cell.score)) return { finding: null, found_score: null };
-  const found_score = toScore(result);
-  const isKept = cell.finding === "kept" && cell.found_score === found_score;
-  return { finding: isKept ? "kept" : "changed", found_score };
-}
-
-/** An empty cell does not count as sent: Moodle leaves out the feedback of a cell without a grade. */
-function wasSent(cell: KnownCell | undefined, result: Result): boolean {
-  if (cell === undefined || result.points === null) return false;
-  return holdsOnly(result, cell.score) ||
-    (cell.is_in_doubt === 1 && holdsOnly(result, cell.tried_score));
-}
-
-/** Stores a finding, unless a score was sent to the cell since the site read it. */
-async function storeFinding(
+async function storeReading(
   db: Database,
-  cell: KnownCell & { readonly item: Pick<LineItem, "id" | "slug">; readonly cohortId: string },
-  finding: CellFinding,
+  { course, column }: ResultQuery,
+  sent: SentScore,
+  result: Result | undefined,
 ): Promise<void> {
-  await db.insertInto("sent_scores")
-    .values({
-      ...{ line_item_id: cell.item.id, learner_id: cell.learnerId },
-      ...{ cohort_id: cell.cohortId, slug: cell.item.slug, ...finding },
-      ...{ is_in_doubt: 0, timestamp_ms: 0, failures: 0, next_try_at_ms: 0 },
-    })
-    .onConflict((conflict) =>
-      conflict.columns(["line_item_id", "learner_id"]).doUpdateSet(finding)
-        .where("sent_scores.timestamp_ms", "=", cell.timestamp_ms ?? -1)
-        .where("sent_scores.is_in_doubt", "=", 0)
-    )
-    .execute();
+  const reading = judgeCell(course, sent, result);
+  const isUnchanged = reading.finding === sent.finding &&
+    reading.found_score === sent.found_score && reading.found_feedback === sent.found_feedback;
+  if (sent.is_in_doubt === 1) {
+    const { tried_score: score, decided_feedback: found_feedback } = sent;
+    if (holdsScore(result, score, found_feedback)) {
+      // Only the answer was lost. The doubt stays until the same request has succeeded.
+      const arrived = { score, finding: null, found_score: score, found_feedback };
+      return await storeSentScore(db, sent, arrived);
+    }
+    if (isUnchanged) await forgetAttempt(db, sent);
+  } else if (isUnchanged) return;
+  const isKept = sent.decision === "keep" || sent.decision === "ask again";
+  const isLost = reading.finding === "missing" && sent.finding !== "missing";
+  if (isLost && (isKept || sent.finding === "changed")) {
+    await recordChange(db, sent, { slug: column.slug, new_score: null, reason: "lost" });
+  }
+  await storeSentScore(db, sent, {
+    ...reading,
+    is_in_doubt: 0,
+    ...!isUnchanged && !isKept && { decision: null, decided_feedback: null },
+    ...isLost && isKept && { decision: "ask again" },
+  });
+  await touchCourse(db, course.id);
+}
+
+function judgeCell({ product }: Course, sent: SentScore, result: Result | undefined): Reading {
+  const { finding, found_score, found_feedback } = sent;
+  if (result === undefined) {
+    const wasEmpty = finding === null && sent.score === null;
+    return { finding: wasEmpty ? null : "missing", found_score, found_feedback };
+  }
+  // These two list an empty cell only if somebody has written it. It may have feedback.
+  const isByPerson = sent.sent_at === null && sent.score === null &&
+    (product === "moodle" || product === "canvas");
+  const own = (finding === null ? [sent.score, found_score] : [sent.score])
+    .find((score) => holdsScore(result, score));
+  if (own !== undefined && !isByPerson) {
+    return { finding: null, found_score: own, found_feedback: null };
+  }
+  return { finding: "changed", found_score: toScore(result), found_feedback: result.feedback };
 }

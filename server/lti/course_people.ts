@@ -38,16 +38,6 @@ export async function storeCourseRole(
     .onConflict((conflict) => conflict.columns(["course_id", "learner_id"]).doUpdateSet({ role }))
     .execute();
   await touchCourse(db, key.courseId);
-  if (role === "student") await noteReturn(db, key);
-}
-
-/** Makes the sender check the grades of a student who may have been unenrolled for a while. */
-export async function noteReturn(
-  db: Database,
-  { courseId, learnerId }: CoursePersonKey,
-): Promise<void> {
-  await db.updateTable("course_people").set({ has_returned: 1 })
-    .where("course_id", "=", courseId).where("learner_id", "=", learnerId).execute();
 }
 
 /** Lists all accounts from a course's platform, with their last known role in the course. */

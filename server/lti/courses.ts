@@ -24,6 +24,25 @@ export async function findCourse(db: Database, key: CourseKey): Promise<Course |
     .executeTakeFirst();
 }
 
+export function reloadCourse(db: Database, id: string): Promise<Course | undefined> {
+  return db.selectFrom("courses").where("id", "=", id).selectAll().executeTakeFirst();
+}
+
+/** Time without a score or a launch after which a course may have ended. */
+export const QUIET_DAYS = 30;
+
+export function isLongAgo(time: string | null): boolean {
+  return time !== null && Date.parse(time) < Date.now() - QUIET_DAYS * 86_400_000;
+}
+
+/** Notes that a course with scores is in use. Once it has been quiet, only staff can say that. */
+export async function noteActivity(db: Database, id: string, kind: "score" | "launch") {
+  const activeAt = (await reloadCourse(db, id))?.active_at ?? null;
+  if (isLongAgo(activeAt) || (activeAt === null && kind === "launch")) return;
+  await db.updateTable("courses").set({ active_at: new Date().toISOString() })
+    .where("id", "=", id).execute();
+}
+
 /** Adds a course, or updates its title and the URLs of its services. */
 export async function storeCourse(
   db: Database,
@@ -91,16 +110,18 @@ export async function changeGradebookSettings(
 /** A course of a learning platform that belongs to a cohort, with the platform's name. */
 export interface CohortCourse extends Course {
   readonly platform: string;
+  readonly archivedAt: string | null;
 }
 
 export async function listCourses(db: Database, cohortId: string): Promise<CohortCourse[]> {
   return await db.selectFrom("courses")
     .innerJoin("platforms", "platforms.id", "courses.platform_id")
+    .innerJoin("cohorts", "cohorts.id", "courses.cohort_id")
     .where("cohort_id", "=", cohortId)
     .orderBy("title")
     .orderBy("context_id")
     .selectAll("courses")
-    .select("platforms.name as platform")
+    .select(["platforms.name as platform", "cohorts.archived_at as archivedAt"])
     .execute();
 }
 
@@ -115,7 +136,8 @@ export async function moveCoursesToCohort(
   actorId: string,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
-    await transaction.updateTable("courses").set({ cohort_id: otherId })
+    await transaction.updateTable("courses")
+      .set({ cohort_id: otherId, hold: null, active_at: null, notified_count: 0 })
       .where("cohort_id", "=", cohortId)
       .execute();
     const detail = { from: cohortId, to: otherId };

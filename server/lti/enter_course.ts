@@ -7,7 +7,7 @@ import { isStaffOfCohort } from "@/server/classes/roster/staff_members.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { findLearner } from "@/server/learners/learners.ts";
-import { followCourseRole, noteReturn } from "./course_people.ts";
+import { followCourseRole } from "./course_people.ts";
 import {
   completeRosterEntries,
   type CoursePerson,
@@ -15,7 +15,13 @@ import {
   takeOffRoster,
   toRosterEntry,
 } from "./course_roster.ts";
-import { type Course, type CourseDescription, findCourse, storeCourse } from "./courses.ts";
+import {
+  type Course,
+  type CourseDescription,
+  findCourse,
+  noteActivity,
+  storeCourse,
+} from "./courses.ts";
 import { storeLinkColumn } from "./line_items.ts";
 
 /** A person who opens the site from a course of a learning platform. */
@@ -59,9 +65,7 @@ export async function enterCourse(
     if (lineItem !== undefined) await storeLinkColumn(transaction, course.id, lineItem);
     await replaceGeneratedName(transaction, person);
     const cohortRole = await followCourseRole(transaction, course, learnerId, person.role);
-    if (person.role === "student") {
-      await noteReturn(transaction, { courseId: course.id, learnerId });
-    }
+    await noteActivity(transaction, course.id, "launch");
     if ((await findCohort(transaction, cohortId))?.archived_at === null) {
       if (cohortRole !== "student") await takeOffRoster(transaction, cohortId, [person], learnerId);
       else if (person.role === "student") await enrollStudent(transaction, course, person);

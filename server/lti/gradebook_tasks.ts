@@ -1,24 +1,29 @@
-import type { Database } from "@/server/db/schema.ts";
+import { sql } from "kysely";
+import { IS_STAFF_MEMBER } from "@/server/classes/roster/staff_members.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
-import { tryToCompare } from "./compare_tasks.ts";
+import type { Cell } from "./cells.ts";
+import { compareCells } from "./compare_cells.ts";
 import { storeCourseRole } from "./course_people.ts";
-import { type Course, selectCoursePeople, touchCourse } from "./courses.ts";
-import { forgetLineItem, listLineItems, updateLineItem } from "./line_items.ts";
+import { type Course, isIdentityAt, touchCourse } from "./courses.ts";
+import { listLineItems, selectLineItemIds, updateLineItem } from "./line_items.ts";
 import { listParticipants } from "./participants.ts";
-import { PlatformError } from "./platform_client.ts";
-import type { PlatformConnection } from "./read_pages.ts";
-import { type Cell, recordEmptyCell, sendScore } from "./send_score.ts";
-import { mayOverwrite, selectPlatformMembers, type UnsentScore } from "./unsent_scores.ts";
+import { PlatformError, toPlatformError } from "./platform_client.ts";
+import { findRefusalCause } from "./refusals.ts";
+import type { ResultSource } from "./results.ts";
 import { addColumn, type ColumnService, updateColumns } from "./update_columns.ts";
+import { writeCell } from "./write_cell.ts";
 
 /** The context of one round's tasks. Each task throws a PlatformError if it fails. */
-export interface TaskContext extends PlatformConnection {
-  readonly db: Database;
+export interface TaskContext extends ResultSource {
   readonly grading: ExerciseCatalog;
   /** Columns that this round has added. A 404 does not replace them, or it might never end. */
   readonly addedColumnIds: Set<string>;
+  /** Columns that this round has read as a whole before a zero. */
+  readonly readColumnIds: Set<string>;
 }
 
+/** Interval at which the site compares each column, and the delay after an error. */
+const COMPARE_MS = { usual: 60 * 60_000, afterError: 5 * 60_000 };
 /** Interval at which the site looks for columns that were added, duplicated or deleted. */
 const COLUMNS_INTERVAL_MS = 10 * 60_000;
 /** Time that a process has to add a column. After that, another process may try. */
@@ -28,40 +33,54 @@ const ADDING_MS = 60_000;
 export async function deliverScore(
   context: TaskContext,
   course: Course,
-  score: UnsentScore,
+  cell: Cell,
 ): Promise<void> {
-  const { addedColumnIds } = context;
-  const { lineItemId, slug } = score;
-  if (lineItemId === null) return await ensureColumn(context, course, slug);
-  const cell = score as Cell;
-  if (!await needsWriting(context, course, cell)) return;
+  const { addedColumnIds, readColumnIds } = context;
+  if (cell.column === undefined) return await ensureColumn(context, course, cell.slug);
+  const { id } = cell.column;
+  // A new student's empty cell does not show that the course was reset for their term.
+  const readsColumn = cell.isAutomatic && !readColumnIds.has(id);
   try {
-    await sendScore(context, course.cohort_id, cell);
-    // A person's value may have outlasted the score, as an overridden grade does in Moodle.
-    const wasChanged = cell.finding === "changed" || cell.finding === "kept";
-    if (wasChanged) await updateLineItem(context.db, lineItemId, { compare_at_ms: 0 });
+    await writeCell(context, course, cell, readsColumn);
+    if (readsColumn) readColumnIds.add(id);
   } catch (error) {
-    const isMissing = error instanceof PlatformError && error.status === 404;
-    if (isMissing && !addedColumnIds.has(lineItemId)) {
-      await forgetIfDeleted(context, course, lineItemId);
-    }
+    const isMissing = toPlatformError(error).status === 404;
+    if (isMissing && !addedColumnIds.has(id)) await checkIfDeleted(context, course, id);
     throw error;
   }
 }
 
-/**
- * Reads a cell just before the site writes something that must not replace a person's value. The
- * last comparison may be an hour old.
- */
-async function needsWriting(context: TaskContext, course: Course, cell: Cell): Promise<boolean> {
-  if (mayOverwrite(cell) || cell.resultsError !== null) return true;
-  const column = { id: cell.lineItemId, url: cell.url };
-  const comparison = await tryToCompare(context, course, { column, subject: cell.subject });
-  const finding = comparison?.findings.get(cell.learnerId);
-  if (finding === "changed" || finding === "kept") return false;
-  if (finding !== "missing" || cell.score !== null) return true;
-  await recordEmptyCell(context.db, cell);
-  return false;
+/** Compares the column that has been due for longest, unless another process has taken it. */
+export async function compareNextColumn(context: TaskContext, course: Course): Promise<void> {
+  const { db } = context;
+  const next = selectLineItemIds(db, course.id).where("is_deleted", "=", 0)
+    .orderBy("compare_at_ms").orderBy("id").limit(1);
+  const column = await db.updateTable("line_items")
+    .set({ compare_at_ms: Date.now() + COMPARE_MS.usual })
+    .where("id", "=", next).where("compare_at_ms", "<=", Date.now())
+    .returningAll().executeTakeFirst();
+  if (column === undefined) return;
+  const outcome = await compareCells(context, { course, column }).catch(toPlatformError);
+  if (!(outcome instanceof PlatformError)) {
+    const compared_at = new Date().toISOString();
+    return updateLineItem(db, column.id, {
+      compared_at,
+      results_refusal: null,
+      results_error: null,
+    });
+  }
+  const cause = findRefusalCause(outcome);
+  const isLasting = cause !== "error" && cause === column.results_refusal;
+  await updateLineItem(
+    db,
+    column.id,
+    outcome.isOutage ? { compare_at_ms: Date.now() } : {
+      results_refusal: cause,
+      results_error: outcome.message,
+      compare_at_ms: Date.now() + (isLasting ? COMPARE_MS.usual : COMPARE_MS.afterError),
+    },
+  );
+  throw outcome;
 }
 
 /** Brings the stored columns of a course up to date. */
@@ -70,20 +89,28 @@ export async function checkColumns(context: TaskContext, course: Course): Promis
 }
 
 /**
- * Finds people who are students of a course, but have not opened the site from it since they
- * enrolled. Reads the list of participants only if there can be any.
+ * Finds members who have enrolled in a course without opening the site from it, and students whose
+ * grades are missing because they have left. Reads the participants only if there can be any.
  */
-export async function findStudents(context: TaskContext, course: Course): Promise<void> {
+export async function followEnrollments(context: TaskContext, course: Course): Promise<void> {
   const { db } = context;
-  const candidates = [
-    ...await selectPlatformMembers(db, course).where("course_people.role", "is", null).execute(),
-    ...await selectCoursePeople(db, course).where("course_people.role", "=", "absent").execute(),
-  ];
+  const memberIds = db.selectFrom("memberships").where("cohort_id", "=", course.cohort_id)
+    .where(({ not }) => not(IS_STAFF_MEMBER)).select("learner_id");
+  const losingIds = db.selectFrom("sent_scores").where("finding", "=", "missing")
+    .where("line_item_id", "in", selectLineItemIds(db, course.id)).select("learner_id");
+  const candidates = await db.selectFrom("identities").where(isIdentityAt(course))
+    .leftJoin("course_people", (join) =>
+      join.on("course_id", "=", course.id)
+        .onRef("course_people.learner_id", "=", "identities.learner_id"))
+    .where(sql<boolean>`(role = 'absent' or (role is null and identities.learner_id in ${memberIds})
+      or (role = 'student' and identities.learner_id in ${losingIds}))`)
+    .select(["identities.learner_id as learnerId", "subject", "role"]).execute();
   if (candidates.length === 0 || course.members_url === null) return;
-  const { participants } = await listParticipants(context, course.members_url);
-  for (const { learnerId, subject } of candidates) {
-    if (participants.get(subject)?.role !== "student") continue;
-    await storeCourseRole(db, { courseId: course.id, learnerId }, "student");
+  const { participants, isCut } = await listParticipants(context, course.members_url);
+  for (const { learnerId, subject, role } of candidates) {
+    const [key, listed] = [{ courseId: course.id, learnerId }, participants.get(subject)];
+    if (listed?.role === "student") await storeCourseRole(db, key, "student");
+    else if (role === "student" && !listed && !isCut) await storeCourseRole(db, key, "absent");
   }
 }
 
@@ -110,9 +137,9 @@ async function ensureColumn(context: TaskContext, course: Course, slug: string):
 }
 
 /** Canvas also answers 404 for a concluded course, so the list of columns decides if there is one. */
-async function forgetIfDeleted(context: TaskContext, course: Course, id: string): Promise<void> {
+async function checkIfDeleted(context: TaskContext, course: Course, id: string): Promise<void> {
   if (course.line_items_url === null) {
-    await forgetLineItem(context.db, id);
+    await updateLineItem(context.db, id, { is_deleted: 1 });
     await touchCourse(context.db, course.id);
   } else if (course.columns_error === null) {
     await changeColumns(context, course, (service) => updateColumns(service, id));

@@ -1,5 +1,6 @@
-import type { Selectable, Updateable } from "kysely";
+import type { Insertable, Selectable, Updateable } from "kysely";
 import { newId } from "@/lib/new_id.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { LineItemTable } from "@/server/db/platform_tables.ts";
 import { touchCourse } from "./courses.ts";
@@ -7,34 +8,48 @@ import { touchCourse } from "./courses.ts";
 export type LineItem = Selectable<LineItemTable>;
 
 export async function listLineItems(db: Database, courseId: string): Promise<LineItem[]> {
-  return await db.selectFrom("line_items").where("course_id", "=", courseId).orderBy("id")
-    .selectAll().execute();
+  return await db.selectFrom("line_items").where("course_id", "=", courseId)
+    .where("is_deleted", "=", 0).orderBy("id").selectAll().execute();
 }
 
 export function selectLineItemIds(db: Database, courseId: string) {
   return db.selectFrom("line_items").where("course_id", "=", courseId).select("id");
 }
 
-/** Adds a column of a course's gradebook, or updates the one with this URL. Returns its id. */
-export async function storeLineItem(
-  db: Database,
-  item:
-    & Pick<LineItem, "course_id" | "url" | "slug" | "has_link" | "was_listed">
-    & Partial<Pick<LineItem, "listed_slug">>,
-): Promise<string> {
-  const { slug, has_link, was_listed, listed_slug } = item;
-  const { id } = await db.insertInto("line_items").values({ ...item, id: newId() })
-    .onConflict((conflict) =>
-      conflict.columns(["course_id", "url"]).doUpdateSet({
-        slug,
-        has_link,
-        was_listed,
-        listed_slug,
-      })
-    )
-    .returning("id")
-    .executeTakeFirstOrThrow();
-  return id;
+/** Returns whether the platform has refused the permission to read a column's grades. */
+export function isUnreadable({ unreadable_at_ms }: LineItem): boolean {
+  return unreadable_at_ms !== null && unreadable_at_ms <= Date.now();
+}
+
+/**
+ * Adds a column of a course's gradebook, or updates the one with this URL. Returns its id. A new
+ * column may take the place of another, so it inherits what teachers entered or kept there.
+ */
+export function storeLineItem(db: Database, item: Omit<Insertable<LineItemTable>, "id">) {
+  const { course_id, slug, url } = item;
+  return inTransaction(db, async (transaction): Promise<string> => {
+    const known = await transaction.updateTable("line_items").set({ ...item, is_deleted: 0 })
+      .where((each) => each.and({ course_id, url })).returning("id").executeTakeFirst();
+    if (known !== undefined) return known.id;
+    const id = newId();
+    const others = await transaction.selectFrom("sent_scores")
+      .where("line_item_id", "in", selectLineItemIds(db, course_id).where("slug", "=", slug))
+      .orderBy("line_item_id").selectAll().execute();
+    const sent_elsewhere_at = others.flatMap(({ sent_at }) => sent_at ?? []).sort().at(-1);
+    await transaction.insertInto("line_items").values({ ...item, id, sent_elsewhere_at }).execute();
+    // For each learner, the newest column counts.
+    for (const row of new Map(others.map((each) => [each.learner_id, each])).values()) {
+      const { learner_id, cohort_id, found_score, found_feedback } = row;
+      const isKept = row.decision !== null && row.decision !== "send";
+      if (row.finding === null && !isKept) continue;
+      await transaction.insertInto("sent_scores").values({
+        ...{ line_item_id: id, learner_id, cohort_id, slug, decision: isKept ? "ask again" : null },
+        ...{ finding: "changed", found_score, found_feedback },
+        ...{ is_in_doubt: 0, timestamp_ms: 0, failures: 0, next_try_at_ms: 0 },
+      }).execute();
+    }
+    return id;
+  });
 }
 
 export async function updateLineItem(
@@ -63,13 +78,8 @@ export async function storeLinkColumn(
   if (known?.slug === link.slug && known.has_link === 1) return;
   const item = { course_id: courseId, url, slug: link.slug, has_link: 1 };
   await storeLineItem(transaction, { ...item, was_listed: known?.was_listed ?? 0 });
-  // Read the list of columns now, since this one may replace a column that the site made.
+  // Read the list of columns now, since this one may replace a column that was deleted.
   await touchCourse(transaction, courseId, { columns_due_at_ms: 0 });
-}
-
-/** Forgets a column, and the scores that were sent to it. */
-export async function forgetLineItem(db: Database, id: string): Promise<void> {
-  await db.deleteFrom("line_items").where("id", "=", id).execute();
 }
 
 /** Removes the slash at the end of a URL's path, so that a column has only one URL. */

@@ -16,6 +16,12 @@ export class PlatformError extends Error {
   }
 }
 
+/** Returns a caught error if it is the platform's, and throws it again otherwise. */
+export function toPlatformError(error: unknown): PlatformError {
+  if (error instanceof PlatformError) return error;
+  throw error;
+}
+
 type PlatformErrorOptions =
   & ErrorOptions
   & Partial<Pick<PlatformError, "status" | "isOutage" | "retryAfterMs">>;
@@ -99,7 +105,7 @@ function readRetryAfter(text: string): number | undefined {
 }
 
 /** Returns the beginning of a platform's answer as plain text, since it can be an HTML page. */
-function toPlainText(answer: string): string {
+export function toPlainText(answer: string): string {
   const text = answer.replace(/<(style|script)\b[^]*?<\/\1>|<[^>]*>/gi, " ");
   return text.replace(/\s+/g, " ").trim().slice(0, REASON_LENGTH_MAX);
 }

@@ -17,14 +17,24 @@ const CAUSES_BY_STATUS: Readonly<Record<number, RefusalCause>> = {
   403: "not allowed",
   404: "closed",
   409: "newer grade",
-  500: "locked",
 };
 
-/** Returns the most likely reason why a gradebook did not take a score. */
-export function findRefusalCause({ isOutage, message, status = 0 }: PlatformError): RefusalCause {
+/** Returns the most likely reason why a gradebook refused to show a cell, or to change it. */
+export function findRefusalCause(
+  { isOutage, message, status = 500 }: PlatformError,
+  step: "read" | "write" = "read",
+): RefusalCause {
   if (isOutage) return "outage";
+  // For a lock, Moodle's answer is empty. Its other errors come with a page.
+  if (status >= 500) return step === "write" && message.endsWith(" 500") ? "locked" : "error";
+  if (step === "read" && status === 400) return "unknown";
   return CAUSES_BY_ANSWER.find(([pattern]) => pattern.test(message))?.[1] ??
     CAUSES_BY_STATUS[status] ?? "unknown";
+}
+
+/** Returns, for example, "2 scores have not reached the gradebook". */
+export function describeFailedScores(count: number): string {
+  return `${count === 1 ? "1 score has" : `${count} scores have`} not reached the gradebook`;
 }
 
 /** A refusal of a score, or of the column that it needs. */
@@ -39,14 +49,18 @@ export const PROBLEM_TEXTS: Readonly<
     advice: "The scores follow when it is back. If this lasts, show its administrator the answer " +
       "below.",
   },
+  "error": {
+    what: "The platform had an error",
+    advice: "This usually ends by itself. If it lasts, show its administrator the answer below.",
+  },
   "not a student": {
     what: "The platform does not know these people as students of the course",
-    advice: "Enroll them again if they still take part. If they have left, update the roster " +
-      "from the course, or remove them from it.",
+    advice: "If they have left, update the roster from the course. If they still take part, " +
+      "enroll them again.",
   },
   "locked": {
     what: "The grade or its column is probably locked",
-    advice: "Unlock it in the gradebook. To keep that grade, first set it by hand here too. " +
+    advice: "Unlock it in the gradebook, or keep that grade. " +
       "If nothing is locked, the platform has an error: tell its administrator.",
   },
   "unpublished": {
@@ -58,11 +72,11 @@ export const PROBLEM_TEXTS: Readonly<
     advice: "Each better submission uses one. Allow unlimited attempts in its settings.",
   },
   "closed": {
-    what: "The course or the column is closed",
+    what: "The course or the column is closed or deleted",
     advice: "If the course has ended, archive this class. Otherwise, open the course again.",
   },
   "not allowed": {
-    what: "Truthlab is not allowed to write to this gradebook",
+    what: "Truthlab is not allowed to use this gradebook",
     advice: "Ask the platform's administrator to turn on Truthlab and its grade service for the " +
       "course.",
   },
@@ -79,7 +93,7 @@ export const PROBLEM_TEXTS: Readonly<
       "archive this class.",
   },
   "unknown": {
-    what: "The platform refuses the scores for another reason",
+    what: "The platform refuses for another reason",
     advice: "Show its administrator the answer below.",
   },
 };

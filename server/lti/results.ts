@@ -1,29 +1,26 @@
 /** The grades in a gradebook's column (LTI Assignment and Grade Services 2.0, section 3.3). */
 import { SCORE_MAX } from "@/lib/score_max.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { ScopeRefusal } from "./authorized_requests.ts";
 import { readJsonText, RESULT_SCOPE, toJsonObject } from "./claims.ts";
-import { PlatformError } from "./platform_client.ts";
+import type { Course } from "./courses.ts";
+import type { LineItem } from "./line_items.ts";
+import { PlatformError, toPlatformError } from "./platform_client.ts";
 import { type PlatformConnection, readPages } from "./read_pages.ts";
+import { findRefusalCause } from "./refusals.ts";
 
-/** A cell that somebody has written. Moodle and Canvas list no others. */
+export type ResultSource = PlatformConnection & { readonly db: Database };
+
 export interface Result {
   /** Points out of `maximum`; null if the cell is empty. */
   readonly points: number | null;
   readonly maximum: number;
-  readonly hasFeedback: boolean;
-}
-
-export interface ResultList {
-  /** Results by the platform's id of the person. */
-  readonly results: ReadonlyMap<string, Result>;
-  /** True if the column has more results than the site reads. */
-  readonly isCut: boolean;
+  readonly feedback: string | null;
 }
 
 export interface ResultQuery {
-  /** URL of the column. */
-  readonly url: string;
-  /** The platform's software, such as "moodle". */
-  readonly product: string | null;
+  readonly course: Course;
+  readonly column: LineItem;
   /** The platform's id of the only person to read. Default: everybody. */
   readonly subject?: string;
 }
@@ -32,37 +29,69 @@ export interface ResultQuery {
 const CANVAS_PAGE_SIZE = 50;
 /** Largest error of a gradebook that rounds points to two decimals. */
 const ROUNDING_MAX = 0.00501;
+/** Time for which a status 401 or 403 must last to count as a missing permission. */
+const REFUSAL_MS_MIN = 60_000;
 
-/** @throws PlatformError if the platform refuses, or its answer is not a list of results. */
-export async function readResults(
-  connection: PlatformConnection,
-  { url, product, subject }: ResultQuery,
-): Promise<ResultList> {
+/**
+ * Reads results by the platform's id of the person, and notes whether the column may be read.
+ *
+ * @throws PlatformError if the platform refuses, or its answer is not a list of results.
+ */
+export async function readResults(source: ResultSource, query: ResultQuery) {
+  const answer = await requestResults(source, query).catch(toPlatformError);
+  const update = source.db.updateTable("line_items").where("id", "=", query.column.id);
+  if (!(answer instanceof PlatformError)) {
+    await update.set({ unreadable_at_ms: null }).where("unreadable_at_ms", "is not", null)
+      .execute();
+    return answer;
+  }
+  if (findRefusalCause(answer) === "not allowed") {
+    const atMs = Date.now() + (answer instanceof ScopeRefusal ? 0 : REFUSAL_MS_MIN);
+    await update.set({ unreadable_at_ms: atMs }).where("unreadable_at_ms", "is", null).execute();
+  }
+  throw answer;
+}
+
+/** Returns whether a cell holds exactly this score and feedback. Null stands for none. */
+export function holdsScore(
+  result: Result | undefined,
+  score: number | null,
+  feedback: string | null = null,
+): boolean {
+  if (result === undefined) return score === null;
+  const points = score === null ? null : score * result.maximum / SCORE_MAX;
+  return result.feedback === feedback && isSameScore(result.points, points);
+}
+
+export function isSameScore(one: number | null, other: number | null): boolean {
+  return one === null || other === null ? one === other : Math.abs(one - other) <= ROUNDING_MAX;
+}
+
+/** Converts a result to the site's scale, precisely enough to put it back. */
+export function toScore({ points, maximum }: Result): number | null {
+  return points === null ? null : Number((points * SCORE_MAX / maximum).toFixed(6));
+}
+
+async function requestResults(
+  source: ResultSource,
+  { course, column: { url }, subject }: ResultQuery,
+) {
   const parameters = new URLSearchParams({
     ...subject !== undefined && { user_id: subject },
     // Moodle gets no limit: it sends everything at once, and its links to pages are malformed.
-    ...product === "canvas" && { limit: String(CANVAS_PAGE_SIZE) },
+    ...course.product === "canvas" && { limit: String(CANVAS_PAGE_SIZE) },
   });
   const query = parameters.size === 0 ? "" : `${url.includes("?") ? "&" : "?"}${parameters}`;
-  const { pages, isCut } = await readPages(connection, {
+  const { pages, isCut } = await readPages(source, {
     url: url.replace(/\?|$/, "/results$&") + query,
     scope: RESULT_SCOPE,
     mediaType: "application/vnd.ims.lis.v2.resultcontainer+json",
   });
   if (!pages.every(Array.isArray)) throw new PlatformError("The gradebook sent no list of grades");
-  return { results: new Map(pages.flat().map(readResult)), isCut };
-}
-
-/** Returns whether a cell holds nothing but a score of the site. Null stands for an empty cell. */
-export function holdsOnly({ points, maximum, hasFeedback }: Result, score: number | null): boolean {
-  if (hasFeedback) return false;
-  if (points === null || score === null) return points === score;
-  return Math.abs(points - score * maximum / SCORE_MAX) <= ROUNDING_MAX;
-}
-
-/** Converts a result to the site's scale, with two decimals. */
-export function toScore({ points, maximum }: Result): number | null {
-  return points === null ? null : Number((points * SCORE_MAX / maximum).toFixed(2));
+  const results = pages.flat().map(readResult);
+  // The answer about one person is theirs, whatever id it names.
+  if (subject !== undefined && results.length === 1) results[0][0] = subject;
+  return { results: new Map(results), isCut };
 }
 
 function readResult(json: unknown): [subject: string, Result] {
@@ -75,5 +104,5 @@ function readResult(json: unknown): [subject: string, Result] {
   if (subject === undefined || !Number.isFinite((points ?? 0) * SCORE_MAX / maximum)) {
     throw new PlatformError("The gradebook sent a grade that Truthlab cannot read");
   }
-  return [subject, { points, maximum, hasFeedback: readJsonText(item, "comment") !== undefined }];
+  return [subject, { points, maximum, feedback: readJsonText(item, "comment") ?? null }];
 }

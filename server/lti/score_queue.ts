@@ -1,6 +1,8 @@
 import type { Database } from "@/server/db/schema.ts";
+import type { Cell } from "./cells.ts";
 import type { Course } from "./courses.ts";
-import { listUnsentScores, type UnsentScore } from "./unsent_scores.ts";
+import { notifyStaff, readReport } from "./gradebook_report.ts";
+import { findReason } from "./plan_cells.ts";
 
 /** A course, with the newest changes that may concern its gradebook. */
 export interface WatchedCourse extends Course {
@@ -9,18 +11,18 @@ export interface WatchedCourse extends Course {
   readonly lastAuditId: string | null;
   /** Time at which its next column is to be compared; null if it has no column. */
   readonly compareAtMs: number | null;
-  /** A student whose grades are to be checked, if there is one. */
-  readonly returnedLearnerId: string | null;
 }
 
-/** The unsent scores of a course. It is only a cache of what `listUnsentScores` returns. */
+/** The unsent scores of a course. It is only a cache of what `planCourse` returns. */
 export interface ScoreQueue {
   readonly course: WatchedCourse;
   readonly comparedAtMs: number;
   /** Scores that were never tried. The newest is last, and leaves first. */
-  readonly fresh: UnsentScore[];
+  readonly fresh: Cell[];
   /** Scores that were tried. The one that is due first is last. */
-  readonly waiting: UnsentScore[];
+  readonly waiting: Cell[];
+  /** Number of cells whose grade the gradebook has lost. */
+  readonly missingCount: number;
 }
 
 /** Work becomes late on the full minute, so a new minute may bring new zeros. */
@@ -43,14 +45,13 @@ export async function listWatchedCourses(
         .select((row) => row.fn.max("updated_at").as("last")).as("lastStandingAt"),
       each.selectFrom("audit").select((row) => row.fn.max("audit.id").as("last")).as("lastAuditId"),
       each.selectFrom("line_items").whereRef("line_items.course_id", "=", "courses.id")
+        .where("is_deleted", "=", 0)
         .select((row) => row.fn.min("compare_at_ms").as("first")).as("compareAtMs"),
-      each.selectFrom("course_people").whereRef("course_people.course_id", "=", "courses.id")
-        .where("has_returned", "=", 1).select("learner_id").limit(1).as("returnedLearnerId"),
     ])
     .execute();
 }
 
-/** Returns the queue of a course. Compares its gradebook again only if something has changed. */
+/** Returns the queue of a course. If something has changed, plans it again and notifies staff. */
 export async function refreshQueue(
   db: Database,
   course: WatchedCourse,
@@ -60,23 +61,33 @@ export async function refreshQueue(
   const isCurrent = queue !== undefined &&
     describeState(queue.course, queue.comparedAtMs) === describeState(course, nowMs);
   if (isCurrent) return { ...queue, course };
-  const scores = (await listUnsentScores(db, course, nowMs))
-    .filter(({ lineItemId }) => lineItemId !== null || course.columns_error === null);
-  // A withdrawn grade goes first. Zeros and old exercises' scores go last, since they may be sent
-  // or taken back for a whole class at once.
-  const urgencyOf = ({ changedAt, score, wasAutomatic, slug, sentSlug }: UnsentScore) => {
-    if (changedAt !== null) return Date.parse(changedAt);
-    return score === null && wasAutomatic !== 1 && slug === sentSlug ? nowMs : 0;
+  const report = await readReport(db, course);
+  if (report.hold !== course.hold) {
+    await db.updateTable("courses").set({ hold: report.hold })
+      .where("id", "=", course.id).where("version", "=", course.version).execute();
+  }
+  await notifyStaff(db, course, report);
+  const cells = report.cells.filter(({ plan, column }) =>
+    plan === "send" && (column !== undefined || course.columns_error === null)
+  );
+  // A withdrawn grade goes first. Zeros go last, since a whole class may get them at once.
+  const urgencyOf = (cell: Cell) => {
+    if (cell.changedAt !== null) return Date.parse(cell.changedAt);
+    return findReason(cell) === "no score" ? nowMs : 0;
   };
-  const isFresh = ({ nextTryAtMs, score, triedScore, refusal }: UnsentScore) =>
-    score !== triedScore || (!nextTryAtMs && refusal === null);
   return {
     course,
     comparedAtMs: nowMs,
-    fresh: scores.filter(isFresh).sort((one, other) => urgencyOf(one) - urgencyOf(other)),
-    waiting: scores.filter((score) => !isFresh(score))
-      .sort((one, other) => other.nextTryAtMs! - one.nextTryAtMs!),
+    fresh: cells.filter(isFresh).sort((one, other) => urgencyOf(one) - urgencyOf(other)),
+    waiting: cells.filter((cell) => !isFresh(cell))
+      .sort((one, other) => other.sent.next_try_at_ms - one.sent.next_try_at_ms),
+    missingCount: report.cells.filter(({ sent }) => sent.finding === "missing").length,
   };
+}
+
+function isFresh({ score, sent }: Cell): boolean {
+  if (sent.refusal === null) return sent.next_try_at_ms === 0;
+  return score !== sent.tried_score && sent.is_in_doubt === 0 && sent.decision !== "restore";
 }
 
 /** Returns whether another standing could have changed unnoticed, within the same millisecond. */

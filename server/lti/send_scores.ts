@@ -1,24 +1,23 @@
 import type { PlatformTable } from "@/server/db/platform_tables.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { CommonServices } from "@/server/learners/request_context.ts";
-import { compareNextColumn, comparePerson } from "./compare_tasks.ts";
 import type { Course } from "./courses.ts";
-import { checkColumns, deliverScore, findStudents, type TaskContext } from "./gradebook_tasks.ts";
+import {
+  checkColumns,
+  compareNextColumn,
+  deliverScore,
+  followEnrollments,
+  type TaskContext,
+} from "./gradebook_tasks.ts";
 import { endOutage, pausePlatform } from "./outages.ts";
-import { PlatformError } from "./platform_client.ts";
+import { type PlatformError, toPlatformError } from "./platform_client.ts";
 import type { PlatformIntegration } from "./platform_integration.ts";
 import { listPlatforms } from "./platforms.ts";
-import {
-  listWatchedCourses,
-  mayMissChange,
-  refreshQueue,
-  type ScoreQueue,
-  type WatchedCourse,
-} from "./score_queue.ts";
+import { listWatchedCourses, mayMissChange, refreshQueue, type ScoreQueue } from "./score_queue.ts";
 
 /**
- * Sends every score that a gradebook has not accepted, or has lost since. So no score is lost if
- * the site or a platform is down, whatever changed it.
+ * Sends every score that a gradebook has not accepted and may get: see `planCell`. So no score is
+ * lost if the site or a platform is down, whatever changed it.
  */
 export interface ScoreSender {
   /** Runs one round: sends until nothing more is due now. It never waits for a later time. */
@@ -98,7 +97,8 @@ async function servePlatform(
   state: PlatformState,
   isOpen: () => boolean,
 ): Promise<void> {
-  const context = { db, grading, send, platform, addedColumnIds: new Set<string>() };
+  const [addedColumnIds, readColumnIds] = [new Set<string>(), new Set<string>()];
+  const context = { db, grading, send, platform, addedColumnIds, readColumnIds };
   const { queues } = state;
   const loggedErrors = new Set<string>();
   while (isOpen()) {
@@ -106,7 +106,12 @@ async function servePlatform(
     const ids = new Set(courses.map(({ id }) => id));
     for (const id of queues.keys()) if (!ids.has(id)) queues.delete(id);
     for (const course of courses) {
-      queues.set(course.id, await refreshQueue(db, course, queues.get(course.id)));
+      const earlier = queues.get(course.id);
+      const queue = await refreshQueue(db, course, earlier);
+      if (queue.missingCount > (earlier?.missingCount ?? 0)) {
+        state.studentsDueAtMs.delete(course.id);
+      }
+      queues.set(course.id, queue);
     }
     const task = takeNextTask(state);
     if (task === undefined) break;
@@ -135,42 +140,26 @@ function takeNextTask({ queues, studentsDueAtMs }: PlatformState): Task | undefi
       return { course, run: (context) => checkColumns(context, course) };
     }
   }
-  const comparison = findComparison([...queues.values()].map(({ course }) => course), nowMs);
-  if (comparison !== undefined) return comparison;
+  const [course] = [...queues.values()].map((queue) => queue.course)
+    .filter(({ compareAtMs }) => compareAtMs !== null && compareAtMs <= nowMs)
+    .sort((one, other) => one.compareAtMs! - other.compareAtMs!);
+  if (course !== undefined) return { course, run: (context) => compareNextColumn(context, course) };
   const withDue = queues.values().find(({ waiting }) =>
-    waiting.length > 0 && waiting.at(-1)!.nextTryAtMs! <= nowMs
+    waiting.length > 0 && waiting.at(-1)!.sent.next_try_at_ms <= nowMs
   );
   if (withDue !== undefined) return takeScore(withDue, "waiting");
   for (const { course } of queues.values()) {
     if ((studentsDueAtMs.get(course.id) ?? 0) > nowMs) continue;
     studentsDueAtMs.set(course.id, nowMs + STUDENTS_INTERVAL_MS);
-    return { course, run: (context) => findStudents(context, course) };
+    return { course, run: (context) => followEnrollments(context, course) };
   }
   return undefined;
-}
-
-/** Students who have returned go first, then the column that has been due for longest. */
-function findComparison(courses: readonly WatchedCourse[], nowMs: number): Task | undefined {
-  for (const course of courses) {
-    const learnerId = course.returnedLearnerId;
-    if (learnerId === null) continue;
-    return { course, run: (context) => comparePerson(context, course, learnerId) };
-  }
-  const [course] = courses.filter(({ compareAtMs }) => compareAtMs !== null && compareAtMs <= nowMs)
-    .sort((one, other) => one.compareAtMs! - other.compareAtMs!);
-  return course && { course, run: (context) => compareNextColumn(context, course) };
 }
 
 /** Runs a task, and pauses the platform after an outage. Returns the platform's error, if any. */
 async function runTask(context: TaskContext, task: Task): Promise<PlatformError | undefined> {
   const { course } = task;
-  let failure: PlatformError | undefined;
-  try {
-    await task.run(context);
-  } catch (error) {
-    if (!(error instanceof PlatformError)) throw error;
-    failure = error;
-  }
+  const failure = await task.run(context).then(() => undefined, toPlatformError);
   if (failure?.isOutage) await pausePlatform(context.db, course, failure);
   else if (course.outages > 0) await endOutage(context.db, course);
   return failure;

@@ -64,47 +64,34 @@ test(BOTH, "the grade of a removed member stays", async (school, course) => {
   assert.deepEqual(course.readPoints(ada), [70]);
 });
 
-test(BOTH, "a duplicated link gets the scores before anybody opens it", async (school, course) => {
-  await course.grade(course.ada, 70);
+test(
+  BOTH,
+  "a duplicated link is reported, and gets older scores once approved",
+  async (school, course) => {
+    await course.grade(course.ada, 70);
+    await school.sendScores();
+    // These columns put the copy on a later page of Canvas's list.
+    for (let count = 0; count < 60; count++) addExerciseLink(course.course, "unknown");
+    course.course.publish(course.course.duplicateLink(course.link));
+    await school.sendScores(10 * MINUTE_MS);
+    assert.deepEqual(course.readPoints(course.ada), [70, null]);
+
+    await course.decide("Vector clocks has 2 columns", "keep column");
+    await course.decide("Older scores", "replace");
+    await school.sendScores();
+    assert.deepEqual(course.readPoints(course.ada), [70, 70]);
+    assert.doesNotMatch(await course.read(""), /gradebook/);
+  },
+);
+
+test(BOTH, "a new score replaces a deleted column", async (school, course) => {
+  await course.grade(course.ada, 70, "gcounter");
   await school.sendScores();
-  // These columns put the copy on a later page of Canvas's list.
-  for (let count = 0; count < 60; count++) addExerciseLink(course.course, "gcounter");
-  course.course.publish(course.course.duplicateLink(course.link));
-  await school.sendScores(10 * MINUTE_MS);
-  assert.deepEqual(course.readPoints(course.ada), [70, 70]);
-});
-
-test(["moodle"], "a link's column replaces the site's own, and a deleted one is forgotten", async (
-  school,
-  { course, ada, grade, readPoints },
-) => {
-  const listOwners = () => course.readGradebook().slice(1).map(({ owner }) => owner);
-  await grade(ada, 70, "gcounter");
+  course.course.deleteColumn(course.course.readGradebook()[1]);
+  school.advance(1_000);
+  await course.grade(course.ada, 80, "gcounter");
   await school.sendScores();
-  assert.deepEqual([listOwners(), readPoints(ada, "gcounter")], [["tool"], [70]]);
-
-  const link = addExerciseLink(course, "gcounter");
-  await school.sendScores(10 * MINUTE_MS);
-  assert.deepEqual([listOwners(), readPoints(ada, "gcounter")], [["link"], [70]]);
-
-  course.deleteLink(link);
-  await grade(ada, 80, "gcounter");
-  await school.sendScores();
-  assert.deepEqual([listOwners(), readPoints(ada, "gcounter")], [["tool"], [80]]);
-});
-
-test(BOTH, "a column that is deleted right after the site added it comes back", async (
-  school,
-  { course, ada, grade, readPoints },
-) => {
-  await school.sendScores();
-  await grade(ada, 70, "gcounter");
-  await school.sendScores();
-
-  course.deleteColumn(course.readGradebook().at(-1)!);
-  await school.sendScores(10 * MINUTE_MS);
-
-  assert.deepEqual(readPoints(ada, "gcounter"), [70]);
+  assert.deepEqual(course.readPoints(course.ada, "gcounter"), [80]);
 });
 
 test(["moodle"], "a listed column without a resource id is found by its title", async (
@@ -114,7 +101,7 @@ test(["moodle"], "a listed column without a resource id is found by its title", 
   addExerciseLink(course, "unknown");
   const { url } = course.readGradebook()[1];
   const listed = { id: url.replace("?", "/?"), label: "Counters", resourceLinkId: "7" };
-  school.intercept(({ method }) => method === "GET" ? Response.json([listed]) : undefined);
+  school.intercept(({ url }) => url.includes("/lineitems?") ? Response.json([listed]) : undefined);
   await grade(ada, 70, "gcounter");
   await school.sendScores();
   const points = course.readGradebook().map(({ grades }) => grades[ada.id]?.points);
@@ -136,7 +123,7 @@ test(BOTH, "each of two courses gets the scores of its own students", async (sch
   assert.deepEqual(second.readPoints(first.ada), [70]);
 });
 
-test(BOTH, "the settings turn columns off and zeros on", async (school, course) => {
+test(["moodle"], "the settings turn columns off and zeros on", async (school, course) => {
   const { ada, cohortId, courseId, readPoints } = course;
   const due_at = new Date(Date.now() + HOUR_MS).toISOString();
   const exercise = { cohort_id: cohortId, slug: LINKED_SLUG, opens_at: null, due_at };
@@ -197,7 +184,8 @@ test(["moodle"], "refused scores delay no other", async (school, course) => {
   const positionOf = (score: number) =>
     listScoreRequests(school).findIndex(({ body }) => JSON.parse(body).scoreGiven === score);
   // New scores appear during the first attempts at the refused ones, and during their retries.
-  school.intercept(async () => {
+  school.intercept(async ({ url }) => {
+    if (!url.includes("/scores")) return undefined;
     const count = listScoreRequests(school).length;
     if (count !== 10 && count !== 150) return undefined;
     school.advance(1);
@@ -232,8 +220,8 @@ test(["moodle"], "lasting refusals are explained, and retried rarely or on reque
   assert.equal(listScoreRequests(school).length, 2 * 5);
   assert.match(await course.read(""), /2 scores have not reached/);
   const html = await course.read("/exports");
-  assert.match(html, /probably locked.*?Unlock it.*?Vector clocks: Ada Birch \(70\)/);
-  assert.match(html, /students of the course.*?Vector clocks: Bob Reed \(60\)/);
+  assert.match(html, /probably locked.*?Unlock it.*?Ada Birch.*?Truthlab: 70/);
+  assert.match(html, /students of the course.*?Bob Reed.*?Truthlab: 60/);
 
   moodle.unlock(moodle.readGradebook()[0], ada);
   await course.post("/settings", { deed: "retry scores", course: courseId });
@@ -293,12 +281,12 @@ test(BOTH, "a score whose answer was lost is cleared when it is withdrawn", asyn
 ) => {
   await grade(ada, 70, "gcounter");
   await school.sendScores();
-  school.platform.setOutage("lost answers");
+  school.platform.failRequests(({ url }) => url.includes("/scores") ? "lost answers" : undefined);
   await grade(ada, 70);
   await school.sendScores();
   assert.deepEqual(readPoints(ada), [70]);
   await grade(ada, null);
-  school.platform.setOutage(undefined);
+  school.platform.failRequests(undefined);
   await school.sendScores(MINUTE_MS);
   assert.deepEqual(readPoints(ada), [null]);
 });

@@ -1,10 +1,8 @@
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { LINE_ITEM_SCOPE, readJsonText, toJsonObject } from "./claims.ts";
-import { tryToCompare } from "./compare_tasks.ts";
 import type { Course } from "./courses.ts";
 import {
-  forgetLineItem,
   type LineItem,
   listLineItems,
   normalizeColumnUrl,
@@ -31,46 +29,51 @@ interface ListedColumn {
   readonly resourceId: string | undefined;
   /** True if it has the title of the exercise that its resource id names. */
   readonly hasMatchingTitle: boolean;
-  readonly hasLink: boolean;
-  /** True if it looks like a column that the site made: for an exercise, but not for a link. */
-  readonly looksOwn: boolean;
+  readonly linkId: string | undefined;
+  readonly maximum: number | null;
 }
 
 /**
- * Reads a gradebook's list of columns. Stores new ones, follows changed ones, forgets deleted ones,
- * and deletes the site's own column of an exercise that has a link's column now.
+ * Reads a gradebook's list of columns, and stores which ones are new, changed or deleted.
  *
  * @param missingId a column for which the platform has answered 404.
  */
 export async function updateColumns(service: ColumnService, missingId?: string): Promise<void> {
-  const { db, course: { id: courseId } } = service;
+  const { db, course: { id: course_id } } = service;
   // Read the stored columns first: one that a launch adds meanwhile may not be in the list.
-  const knownItems = await listLineItems(db, courseId);
+  const knownItems = await listLineItems(db, course_id);
   const { columns, isCut } = await listColumns(service);
   for (const { id, url, was_listed } of knownItems) {
     // Some platforms do not list the columns of links, so absence alone proves nothing.
     const isGone = (was_listed === 1 && !isCut) || id === missingId;
-    if (isGone && !columns.has(url)) await forgetLineItem(db, id);
+    if (isGone && !columns.has(url)) await updateLineItem(db, id, { is_deleted: 1 });
   }
-  const itemsByUrl = new Map((await listLineItems(db, courseId)).map((item) => [item.url, item]));
-  for (const { url, hasLink, ...column } of columns.values()) {
-    const known = itemsByUrl.get(url);
-    const slug = chooseSlug(known, column);
-    const has_link = Math.max(known?.has_link ?? 0, Number(hasLink));
-    const listed_slug = column.resourceId ?? known?.listed_slug ?? null;
-    const isStored = known?.was_listed === 1 && known.has_link === has_link &&
-      known.listed_slug === listed_slug;
-    if (slug === undefined || isStored) continue;
+  const items = await db.selectFrom("line_items").where("course_id", "=", course_id).orderBy("id")
+    .selectAll().execute();
+  for (const column of columns.values()) {
+    const { url, linkId, maximum } = column;
+    const known = items.find((item) => item.url === url);
+    // After a reset, Moodle gives a link a new column without a resource id.
+    const slug = chooseSlug(known, column) ??
+      items.findLast((item) => item.link_id === linkId)?.slug;
+    if (slug === undefined) continue;
     await storeLineItem(db, {
-      course_id: courseId,
-      url,
-      slug,
-      has_link,
-      was_listed: 1,
-      listed_slug,
+      ...{ course_id, url, slug, was_listed: 1, link_id: linkId, listed_slug: column.resourceId },
+      has_link: Math.max(known?.has_link ?? 0, Number(linkId !== undefined)),
+      maximum,
+      ...known && await noteNewMaximum(db, known, column),
     });
   }
-  await deleteReplacedColumns(service, columns);
+}
+
+/** Returns the fields that tell staff of a changed maximum, if the column already had scores. */
+async function noteNewMaximum(db: Database, known: LineItem, { maximum, linkId }: ListedColumn) {
+  const earlier = known.maximum ??
+    (linkId === undefined && known.has_link === 0 ? SCORE_MAX : null);
+  if (earlier === null || maximum === null || earlier === maximum) return undefined;
+  const scored = await db.selectFrom("sent_scores").where("line_item_id", "=", known.id)
+    .where("score", ">", 0).select("score").limit(1).executeTakeFirst();
+  return scored && { earlier_maximum: earlier, compare_at_ms: 0 };
 }
 
 /** Adds a column for an exercise to the gradebook. Returns its id. */
@@ -100,7 +103,7 @@ export async function addColumn(service: ColumnService, slug: string): Promise<s
  */
 function chooseSlug(
   known: LineItem | undefined,
-  { slug, resourceId, hasMatchingTitle }: Omit<ListedColumn, "url" | "hasLink">,
+  { slug, resourceId, hasMatchingTitle }: ListedColumn,
 ): string | undefined {
   if (known === undefined) return slug;
   // Earlier releases did not store the resource id, so the title must confirm a change.
@@ -130,45 +133,7 @@ function readColumn(json: unknown, titles: ColumnService["titles"]): ListedColum
   const slug = [...titles].find(([slug, title]) =>
     resourceId === undefined ? title === label : slug === resourceId
   )?.[0];
-  const hasLink = linkId !== undefined;
-  const looksOwn = !hasLink && resourceId !== undefined;
+  const maximum = typeof item?.scoreMaximum === "number" ? item.scoreMaximum : null;
   const hasMatchingTitle = label !== undefined && titles.get(resourceId ?? "") === label;
-  return { url: normalizeColumnUrl(id), slug, resourceId, hasMatchingTitle, hasLink, looksOwn };
-}
-
-async function deleteReplacedColumns(
-  service: ColumnService,
-  columns: ReadonlyMap<string, ListedColumn>,
-): Promise<void> {
-  const { db, course } = service;
-  const items = await listLineItems(db, course.id);
-  // A link that is not in the list may have been deleted, and then replaces nothing.
-  const linkedSlugs = items.filter(({ has_link, url }) => has_link === 1 && columns.has(url))
-    .map(({ slug }) => slug);
-  for (const item of items) {
-    const { id, url, slug, has_link, replacement } = item;
-    if (has_link === 1 || !columns.get(url)?.looksOwn || !linkedSlugs.includes(slug)) {
-      if (replacement !== null) await updateLineItem(db, id, { replacement: null });
-    } else if (replacement === null) {
-      // A column that stays keeps getting scores, so it does not go stale.
-      if (await deleteIfUntouched(service, item)) await forgetLineItem(db, id);
-      else await updateLineItem(db, id, { replacement: "waits" });
-    }
-  }
-}
-
-/** Deletes a column if its results prove that it holds only the site's scores. */
-async function deleteIfUntouched(service: ColumnService, column: LineItem): Promise<boolean> {
-  const { send, platform, course } = service;
-  // Canvas's results leave out teachers' comments, so they prove nothing.
-  if (course.product === "canvas") return false;
-  if (!(await tryToCompare(service, course, { column }))?.holdsOnlySentScores) return false;
-  try {
-    const init = { method: "DELETE", headers: {} };
-    await (await send(platform, LINE_ITEM_SCOPE, column.url, init)).body?.cancel();
-    return true;
-  } catch (error) {
-    if (!(error instanceof PlatformError) || error.isOutage) throw error;
-    return false;
-  }
+  return { url: normalizeColumnUrl(id), slug, resourceId, hasMatchingTitle, linkId, maximum };
 }

@@ -121,6 +121,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach/cohorts/:id/extensions": { read: "assistant", write: "instructor" },
   "/teach/cohorts/:id/exports": "instructor",
   "/teach/cohorts/:id/exports/archive": "instructor",
+  "/teach/cohorts/:id/exports/changes": "instructor",
   "/teach/cohorts/:id/exports/checkoffs": "instructor",
   "/teach/cohorts/:id/exports/grades": "instructor",
   "/teach/cohorts/:id/learners": "assistant",

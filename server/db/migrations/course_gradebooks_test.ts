@@ -1,12 +1,14 @@
 import assert from "node:assert/strict";
 import { type Kysely, sql } from "kysely";
 import { listCourses } from "@/server/lti/courses.ts";
-import { listUnsentScores } from "@/server/lti/unsent_scores.ts";
+import { planCourse } from "@/server/lti/plan_cells.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import type { Database } from "../schema.ts";
+import { stopClock } from "@/tests/support/stop_clock.ts";
 import * as learningPlatforms from "./0023_learning_platforms.ts";
 import * as courseGradebooks from "./0030_course_gradebooks.ts";
 import * as comparedGradebooks from "./0041_compared_gradebooks.ts";
+import * as gradebookDecisions from "./0043_gradebook_decisions.ts";
 
 const AT = "2026-11-01T00:00:00.000Z";
 const URL = "https://moodle.example/mod/lti/services.php";
@@ -40,7 +42,16 @@ const RELEASED_ROWS = [
 ];
 
 async function restoreReleasedTables(db: Database): Promise<void> {
-  for (const table of ["sent_scores", "line_items", "course_people", "courses", "platforms"]) {
+  for (
+    const table of [
+      "cell_changes",
+      "sent_scores",
+      "line_items",
+      "course_people",
+      "courses",
+      "platforms",
+    ]
+  ) {
     await db.schema.dropTable(table).execute();
   }
   await learningPlatforms.up(db as unknown as Kysely<never>);
@@ -53,6 +64,7 @@ Deno.test("the migration gives columns and people to their courses, and sends no
 
     await courseGradebooks.up(db as unknown as Kysely<never>);
     await comparedGradebooks.up(db as unknown as Kysely<never>);
+    await gradebookDecisions.up(db as unknown as Kysely<never>);
 
     const courses = [...await listCourses(db, "one"), ...await listCourses(db, "two")];
     const summaries = await Promise.all(courses.map(async (course) => {
@@ -60,11 +72,11 @@ Deno.test("the migration gives columns and people to their courses, and sends no
         .orderBy("learner_id").selectAll().execute();
       const items = await db.selectFrom("line_items").where("course_id", "=", course.id)
         .select("url").execute();
-      const unsent = await listUnsentScores(db, course, Date.parse(AT));
+      const { cells: unsent } = await planCourse(db, course);
       return [
         people.map(({ learner_id, role }) => `${learner_id} ${role}`),
         items.map(({ url }) => url.match(/lineitems\/(\d)/)![1]),
-        unsent.map(({ learnerId, score, error }) => `${learnerId} ${score} ${error}`),
+        unsent.map(({ learnerId, score, sent }) => `${learnerId} ${score} ${sent.error}`),
       ];
     }));
     assert.deepEqual(summaries, [
@@ -89,4 +101,28 @@ Deno.test("a zero from an earlier release counts as automatic unless a grade exp
     const rows = await db.selectFrom("sent_scores").where("cohort_id", "=", "one")
       .orderBy("learner_id").select("is_automatic").execute();
     assert.deepEqual(rows.map(({ is_automatic }) => is_automatic), [0, 1]);
+  }));
+
+Deno.test("after an upgrade, new work is sent, a kept grade stays, and other changes wait", () =>
+  withDatabase(async (db) => {
+    await restoreReleasedTables(db);
+    await courseGradebooks.up(db as unknown as Kysely<never>);
+    await comparedGradebooks.up(db as unknown as Kysely<never>);
+    await sql`update sent_scores set finding = 'kept', found_score = 5
+      where learner_id = 'ada' and cohort_id = 'one'`.execute(db);
+    await sql`update sent_scores set score = 0, is_automatic = 1 where cohort_id = 'two'`.execute(
+      db,
+    );
+    await sql`delete from cohort_exercises where cohort_id = 'two'`.execute(db);
+
+    await gradebookDecisions.up(db as unknown as Kysely<never>);
+
+    using clock = stopClock(Date.parse(AT));
+    const courses = [...await listCourses(db, "one"), ...await listCourses(db, "two")];
+    const readPlans = async () =>
+      (await Promise.all(courses.map((course) => planCourse(db, course))))
+        .flatMap(({ cells }) => cells.map(({ learnerId, plan }) => `${learnerId} ${plan}`));
+    assert.deepEqual(await readPlans(), ["ada kept", "bob send", "ada upgrade"]);
+    clock.nowMs += 31 * 86_400_000;
+    assert.deepEqual(await readPlans(), ["ada kept", "bob quiet", "ada quiet"]);
   }));

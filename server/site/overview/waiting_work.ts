@@ -2,9 +2,8 @@ import { formatCount } from "@/lib/format_count.ts";
 import type { CohortExerciseEntry } from "@/server/classes/load_cohort.ts";
 import { selectStaffMemberIds } from "@/server/classes/roster/staff_members.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { countGradebookDifferences } from "@/server/lti/differences.ts";
-import { countFailedScores } from "@/server/lti/failed_scores.ts";
-import { describeFailedScores } from "@/server/lti/Gradebook.tsx";
+import { countGradebookWork } from "@/server/lti/gradebook_report.ts";
+import { describeFailedScores } from "@/server/lti/refusals.ts";
 import { countClassFindings } from "@/server/submissions/deep_checks/class_findings.ts";
 import { findRegrade, listOpenRegrades } from "@/server/submissions/regrades/regrades.ts";
 
@@ -36,12 +35,11 @@ export async function listWaitingWork(
 
 async function listGradebookWork(db: Database, cohortId: string): Promise<WaitingWork[]> {
   const href = `/teach/cohorts/${cohortId}/exports`;
-  const failed = await countFailedScores(db, cohortId);
-  const differences = await countGradebookDifferences(db, cohortId);
-  const differencesText = `${formatCount(differences, "difference")} in the gradebook to review`;
+  const { failures, questions } = await countGradebookWork(db, cohortId);
+  const text = `${formatCount(questions, "decision")} to make about the gradebook`;
   return [
-    ...failed === 0 ? [] : [{ text: describeFailedScores(failed), href, isUrgent: true }],
-    ...differences === 0 ? [] : [{ text: differencesText, href }],
+    ...failures === 0 ? [] : [{ text: describeFailedScores(failures), href, isUrgent: true }],
+    ...questions === 0 ? [] : [{ text, href, isUrgent: true }],
   ];
 }
 

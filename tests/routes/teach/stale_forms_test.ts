@@ -92,7 +92,7 @@ const CLASHES: readonly Clash[] = [{
 const TESTED_ELSEWHERE = [
   `${CLASS}/people/import`,
   `${CLASS}/checkoffs/:slug/:learner`,
-  `${CLASS}/exports`, // server/lti/compare_cells_test.ts
+  `${CLASS}/exports`, // server/lti/write_cell_test.ts
   "/teach/platforms", // tests/terms/stale_course_forms_test.ts
 ];
 

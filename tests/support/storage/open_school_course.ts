@@ -46,20 +46,37 @@ export async function openSchoolCourse(school: TestSchool, title = "Systems", te
   return {
     ...{ course, link, eve, ada, cohortId, courseId, cohortUrl, launch, enroll },
     ...changeGrades(school, cohortId),
-    /** Returns a page of the cohort as the teacher sees it. */
-    read: async (path: string) => (await browser.visit(cohortUrl + path)).text,
-    /** Posts a form of the cohort as the teacher. */
-    async post(path: string, fields: Record<string, string>) {
-      const body = new URLSearchParams(fields);
-      const response = await browser.fetch(cohortUrl + path, { method: "POST", body });
-      assert.equal(response.status, 303, await response.text());
-    },
+    ...actAsTeacher(browser, cohortUrl),
     /** Returns a person's points in each column of an exercise. */
     readPoints: (person: Person, slug = LINKED_SLUG) =>
       course.readGradebook().filter(({ resourceId }) => resourceId === slug)
         .map(({ grades }) => grades[person.id]?.points ?? null),
     readRoster: async () => (await listPeople(db, cohortId)).map(({ name }) => name),
   };
+}
+
+function actAsTeacher(browser: ReturnType<typeof createBrowser>, cohortUrl: string) {
+  const read = async (path: string) => (await browser.visit(cohortUrl + path)).text;
+  const post = async (path: string, fields: Record<string, string>) => {
+    const body = new URLSearchParams(fields);
+    const response = await browser.fetch(cohortUrl + path, { method: "POST", body });
+    assert.equal(response.status, 303, await response.text());
+  };
+  /** Returns the fields of the form with some text, with its first checkbox ticked. */
+  const readChoice = async (text: string, path = "/exports") => {
+    const form = (await read(path)).split("<form").find((html) => html.includes(text));
+    assert(form, `No form says "${text}"`);
+    const hidden = [...form.matchAll(/type="hidden" name="(.*?)" value="(.*?)"/g)];
+    const box = form.match(/type="checkbox" name="(.*?)"/)?.[1];
+    return {
+      ...Object.fromEntries(hidden.map((match) => match.slice(1))),
+      ...box && { [box]: "on" },
+    };
+  };
+  /** Presses a button of the gradebook's form with some text. */
+  const decide = async (text: string, deed: string, path?: string) =>
+    await post("/exports", { ...await readChoice(text, path), deed });
+  return { browser, read, post, readChoice, decide };
 }
 
 export function addExerciseLink(course: Course, slug: string) {

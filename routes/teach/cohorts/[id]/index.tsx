@@ -26,7 +26,7 @@ export const handler = define.handlers({
   },
 });
 
-export default define.page<typeof handler>(({ data, state, url }) => {
+export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, joinUrl } = data;
   const viewer = { role: state.learner!.role, otherInstructorNames: state.otherInstructorNames };
   if (data.view !== undefined) {
@@ -36,13 +36,6 @@ export default define.page<typeof handler>(({ data, state, url }) => {
   return (
     <Page title={cohort.name}>
       <CohortHeader cohort={cohort} currentTab="" {...viewer} />
-      {url.searchParams.has("retrying") && (
-        <p role="status" class="mt-6 font-medium text-good">
-          Truthlab is sending the scores again. In a moment,{" "}
-          <a href={`${path}/exports`} class="underline underline-offset-4">Exports</a>{" "}
-          lists any that are still refused.
-        </p>
-      )}
       {Number(cohort.members) > 0
         ? <Overview cohort={cohort} overview={data.overview} isInstructor={state.isInstructor} />
         : (

@@ -11,9 +11,11 @@ import {
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
 import { define } from "@/server/site/define.ts";
-import { submitComparisonForm } from "@/server/lti/Comparison.tsx";
+import { listCourses } from "@/server/lti/courses.ts";
+import { submitGradebookForm } from "@/server/lti/decisions.ts";
 import { loadCourse } from "@/server/lti/CourseSection.tsx";
-import { GradebookSection, readCourseGradebook } from "@/server/lti/Gradebook.tsx";
+import { GradebookSection, readGradebook } from "@/server/lti/Gradebook.tsx";
+import { markNotificationsRead } from "@/server/notifications/notifications.ts";
 import { chooseMoodleIdentifier } from "@/server/classes/grades/gradebook_csv.ts";
 
 export const handler = define.handlers({
@@ -21,13 +23,15 @@ export const handler = define.handlers({
     const cohort = await loadCohort(ctx);
     const { db } = ctx.state.services;
     const people = await listPeople(db, cohort.id);
+    const courses = await listCourses(db, cohort.id);
+    await markNotificationsRead(db, actorIdOf(ctx), ctx.url.pathname);
     return page({
       cohort,
       exercises: await listCohortExerciseEntries(ctx, cohort.id),
       moodle: chooseMoodleIdentifier(people),
       nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
       doubleNames: findDoubles(people).map(({ name }) => name),
-      gradebook: await readCourseGradebook(db, cohort.id),
+      gradebooks: await Promise.all(courses.map((course) => readGradebook(db, course))),
       allExercises: await ctx.state.services.grading.exercises(),
     });
   },
@@ -37,14 +41,15 @@ export const handler = define.handlers({
     const { db } = ctx.state.services;
     const readField = await createFieldReader(ctx.req);
     const course = await loadCourse(db, cohort.id, readField("course"));
-    await submitComparisonForm(db, { course, actorId: actorIdOf(ctx) }, readField);
-    const query = readField("deed") === "send all" ? "?sending" : "";
-    return ctx.redirect(`/teach/cohorts/${cohort.id}/exports${query}`, 303);
+    await submitGradebookForm(db, { course, actorId: actorIdOf(ctx), readField });
+    return ctx.redirect(`/teach/cohorts/${cohort.id}/exports`, 303);
   },
 });
 
-export default define.page<typeof handler>(({ data, state, url }) => {
-  const { cohort, exercises, moodle, nameOnlyCount, doubleNames, gradebook } = data;
+export default define.page<typeof handler>(({ data, state }) => {
+  const { cohort, exercises, moodle, nameOnlyCount, doubleNames, gradebooks } = data;
+  const titleOf = (slug: string) =>
+    data.allExercises.find((each) => each.slug === slug)?.title ?? slug;
   const dueExercises = exercises.filter(({ due_at }) => due_at !== null);
   const cohortPath = `/teach/cohorts/${cohort.id}`;
   const exerciseField = (
@@ -62,14 +67,9 @@ export default define.page<typeof handler>(({ data, state, url }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      {gradebook !== undefined && (
-        <GradebookSection
-          gradebook={gradebook}
-          isSendingAll={url.searchParams.has("sending")}
-          isArchived={cohort.archived_at !== null}
-          titles={new Map(data.allExercises.map(({ slug, title }) => [slug, title]))}
-        />
-      )}
+      {gradebooks.map((each) => (
+        <GradebookSection key={each.course.id} gradebook={each} titleOf={titleOf} />
+      ))}
       <section class="mt-10 max-w-3xl">
         <h2 class="text-2xl font-semibold tracking-tight">Grades for a gradebook</h2>
         <GradebookNotes moodle={moodle} nameOnlyCount={nameOnlyCount} cohortPath={cohortPath} />

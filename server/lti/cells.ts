@@ -1,0 +1,186 @@
+/** The cells of a course's gradebook: what each should hold, and what the site knows about it. */
+import { type Expression, type Selectable, sql } from "kysely";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
+import {
+  learnerDueTime,
+  listExtensionsByMember,
+} from "@/server/classes/due_times/learner_due_time.ts";
+import { IS_STAFF_MEMBER } from "@/server/classes/roster/staff_members.ts";
+import type { SentScoreTable } from "@/server/db/platform_tables.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { type Course, selectCoursePeople } from "./courses.ts";
+import { type LineItem, listLineItems } from "./line_items.ts";
+
+export type SentScore = Selectable<SentScoreTable>;
+
+export interface Cell {
+  readonly learnerId: string;
+  /** The learner's id at the platform. */
+  readonly subject: string;
+  readonly slug: string;
+  /** Undefined if the site still has to add one. */
+  readonly column: LineItem | undefined;
+  /** The score that the cell should have; null if it should be empty. */
+  readonly score: number | null;
+  /** True if the score is a zero for missing work. */
+  readonly isAutomatic: boolean;
+  readonly dueAt: string | null;
+  /** Time of the submission that counts. */
+  readonly countedAt: string | null;
+  /** Time of the last change on the site; null if the learner has no standing. */
+  readonly changedAt: string | null;
+  readonly regradedAt: string | null;
+  readonly manualGradeId: string | null;
+  /** Time at which the learner last joined another cohort with this exercise. */
+  readonly joinedOtherAt: string | null;
+  readonly sent: SentScore;
+}
+
+/** The score of a standing; null while it has no graded submission. */
+const GRADED_SCORE = sql<number | null>`case
+  when standings.counted_at is null and standings.override_id is null
+  then null else standings.score end`;
+
+/** True if the cell may hold an automatic zero, or a score from before its link was changed. */
+const HOLDS_NO_GRADE = sql<boolean>`((sent_scores.is_automatic = 1
+  or sent_scores.slug != line_items.slug)
+  and (sent_scores.score is not null or sent_scores.is_in_doubt = 1))`;
+
+/** Rules out most cells that need nothing. No score is negative, so -1 stands for an empty cell. */
+const MAY_DIFFER = sql<boolean>`(coalesce(${GRADED_SCORE}, -1) != coalesce(sent_scores.score, -1)
+  or sent_scores.is_in_doubt = 1 or standings.counted_at < sent_scores.submitted_at
+  or sent_scores.finding is not null or sent_scores.decision is not null
+  or sent_scores.found_score != sent_scores.score or ${HOLDS_NO_GRADE})`;
+
+/** Lists the cells of a course's students that may need a score or a decision. */
+export function listOpenCells(db: Database, course: Course): Promise<Cell[]> {
+  const where = course.sends_zeros === 0 ? MAY_DIFFER : sql<boolean>`(${MAY_DIFFER}
+    or (standings.slug is null and cohort_exercises.due_at <= ${new Date().toISOString()}))`;
+  return listCells(db, course, where);
+}
+
+/** Returns the current state of a cell; undefined if the site no longer writes to it. */
+export async function reloadCell(db: Database, course: Course, { learnerId, column }: Cell) {
+  const where = sql<boolean>`course_people.learner_id = ${learnerId}
+    and line_items.id = ${column!.id}`;
+  return (await listCells(db, course, where)).at(0);
+}
+
+/** Adds or changes the row of a cell. */
+export async function storeSentScore(
+  db: Database,
+  sent: SentScore,
+  change: Partial<SentScore>,
+): Promise<void> {
+  await db.insertInto("sent_scores").values({ ...sent, ...change })
+    .onConflict((conflict) => conflict.columns(["line_item_id", "learner_id"]).doUpdateSet(change))
+    .execute();
+}
+
+/** Completes the result of a left join with `sent_scores`, which is all null for a new cell. */
+export function toSentScore(
+  row: { readonly [Name in keyof SentScore]: SentScore[Name] | null },
+  key: Pick<SentScore, "line_item_id" | "learner_id" | "cohort_id" | "slug">,
+): SentScore {
+  if (row.learner_id !== null) return row as SentScore;
+  const noAttempt = { is_in_doubt: 0, timestamp_ms: 0, failures: 0, next_try_at_ms: 0 };
+  return { ...row, ...key, ...noAttempt, is_automatic: 0 };
+}
+
+async function listCells(db: Database, course: Course, where: Expression<boolean>) {
+  const { cohort_id } = course;
+  const rows = await selectCells(db, course).where(where).execute();
+  const columns = new Map((await listLineItems(db, course.id)).map((item) => [item.id, item]));
+  const needsDueTimes = course.sends_zeros === 1 && rows.some(({ graded }) => graded === null);
+  const extensions = needsDueTimes ? await listExtensionsByMember(db, cohort_id) : undefined;
+  return rows.map((row): Cell => {
+    const { learnerId, subject, exercise: slug, columnId, opens_at, due_at, time_zone, ...rest } =
+      row;
+    const {
+      graded,
+      state,
+      countedAt,
+      changedAt,
+      regradedAt,
+      manualGradeId,
+      joinedOtherAt,
+      ...own
+    } = rest;
+    const key = { line_item_id: columnId ?? "", learner_id: learnerId, cohort_id, slug };
+    const sent = toSentScore(own, key);
+    const dueAt = learnerDueTime(
+      { slug, opens_at, due_at },
+      time_zone,
+      extensions?.get(learnerId) ?? [],
+    );
+    // A zero stays until the first submission has its verdict.
+    const isMissing = state === null || (state === "queued" && sent.is_automatic === 1);
+    const isAutomatic = needsDueTimes && isMissing && dueAt !== null && isLate(Date.now(), dueAt);
+    return {
+      ...{ learnerId, subject, slug, column: columns.get(key.line_item_id), sent },
+      ...{ score: isAutomatic ? 0 : graded, isAutomatic, manualGradeId },
+      ...{ dueAt, countedAt, changedAt, regradedAt, joinedOtherAt },
+    };
+  });
+}
+
+/**
+ * Selects the cells of a course's students, including those of columns that the site may add. If a
+ * person or an exercise has left the cohort, its grades stay, so their cells are left out.
+ */
+function selectCells(db: Database, course: Course) {
+  const mayAddColumns = course.makes_columns === 1 && course.line_items_url !== null;
+  const slugs = db.selectFrom("cohort_exercises").where("cohort_id", "=", course.cohort_id)
+    .select("slug")
+    .union(db.selectFrom("line_items").where("course_id", "=", course.id).select("slug"));
+  return selectCoursePeople(db, course)
+    .innerJoin("cohorts", (join) => join.on("cohorts.id", "=", course.cohort_id))
+    .leftJoin("memberships", (join) =>
+      join.onRef("memberships.cohort_id", "=", "cohorts.id")
+        .onRef("memberships.learner_id", "=", "course_people.learner_id")
+        .on(({ not }) => not(IS_STAFF_MEMBER)))
+    .crossJoin(slugs.as("exercises"))
+    .leftJoin(
+      "cohort_exercises",
+      (join) =>
+        join.onRef("cohort_exercises.cohort_id", "=", "memberships.cohort_id")
+          .onRef("cohort_exercises.slug", "=", "exercises.slug"),
+    )
+    .leftJoin(
+      "standings",
+      (join) =>
+        join.onRef("standings.cohort_id", "=", "cohort_exercises.cohort_id")
+          .onRef("standings.learner_id", "=", "course_people.learner_id")
+          .onRef("standings.slug", "=", "exercises.slug"),
+    )
+    .leftJoin(
+      "line_items",
+      (join) =>
+        join.on("line_items.course_id", "=", course.id).on("line_items.is_deleted", "=", 0)
+          .onRef("line_items.slug", "=", "exercises.slug"),
+    )
+    .leftJoin("sent_scores", (join) =>
+      join.onRef("sent_scores.line_item_id", "=", "line_items.id")
+        .onRef("sent_scores.learner_id", "=", "course_people.learner_id"))
+    .where("course_people.role", "=", "student")
+    .where("cohorts.archived_at", "is", null)
+    .where(sql<boolean>`(cohort_exercises.slug is not null or sent_scores.decision = 'restore'
+      or (${HOLDS_NO_GRADE} and sent_scores.finding is null))`)
+    .$if(!mayAddColumns, (query) => query.where("line_items.id", "is not", null))
+    .orderBy("exercises.slug").orderBy("identities.subject").orderBy("line_items.id")
+    .selectAll("sent_scores")
+    .select(["exercises.slug as exercise", "line_items.id as columnId", "standings.state"])
+    .select(["cohort_exercises.opens_at", "cohort_exercises.due_at", "cohorts.time_zone"])
+    .select(["standings.counted_at as countedAt", "standings.updated_at as changedAt"])
+    .select([GRADED_SCORE.as("graded"), "standings.override_id as manualGradeId"])
+    .select([REGRADED_AT.as("regradedAt"), JOINED_OTHER_AT.as("joinedOtherAt")]);
+}
+
+const REGRADED_AT = sql<string | null>`(select max(replaced_at) from submissions
+  join verdict_history on verdict_history.submission_id = submissions.id
+  where submissions.learner_id = standings.learner_id and submissions.slug = standings.slug)`;
+
+const JOINED_OTHER_AT = sql<string | null>`(select max(other.joined_at) from memberships as other
+  join cohort_exercises as shared on shared.cohort_id = other.cohort_id
+  where other.learner_id = standings.learner_id and shared.slug = standings.slug
+    and other.joined_at > memberships.joined_at)`;

@@ -1,0 +1,108 @@
+/** What staff should know about a course's gradebook. */
+import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { notifyLearners, withdrawNotifications } from "@/server/notifications/notifications.ts";
+import { type Course, listCourses } from "./courses.ts";
+import { listLineItems, selectLineItemIds } from "./line_items.ts";
+import { planCourse, type PlannedCell } from "./plan_cells.ts";
+import type { GradebookProblem } from "./refusals.ts";
+
+/** A score that has not reached the gradebook because something is wrong. */
+export interface FailedCell extends PlannedCell {
+  readonly problem: GradebookProblem;
+  /** The platform's answer. */
+  readonly error: string;
+}
+
+export type GradebookReport = Awaited<ReturnType<typeof readReport>>;
+
+/** Number of refusals of a score after which staff are notified. Most end sooner by themselves. */
+const LASTING_FAILURES = 3;
+
+export async function readReport(db: Database, course: Course) {
+  const { hold, cells } = await planCourse(db, course);
+  const columns = await listLineItems(db, course.id);
+  const waiting = cells.filter(({ plan }) => !["nothing", "send", "kept"].includes(plan));
+  /** For each exercise that may count twice, its columns. */
+  const doubled = [...Map.groupBy(columns, ({ slug }) => slug).values()]
+    .filter((same) => same.length > 1 && same.some((each) => each.is_double_accepted === 0));
+  const rescaled = columns.filter(({ earlier_maximum }) => earlier_maximum !== null);
+  return {
+    ...{ hold, cells, columns, waiting, doubled, rescaled },
+    kept: cells.filter(({ plan }) => plan === "kept"),
+    failed: cells.flatMap((cell) => findFailure(course, cell) ?? []),
+    /** Cells that have accepted a score, and show another number. */
+    converted: cells.filter(({ sent }) => sent.finding === null && sent.found_score !== sent.score),
+    questionCount: waiting.length + doubled.length + rescaled.length + Number(hold === "reset"),
+  };
+}
+
+/** Returns whether a kept cell's score has changed since staff decided. */
+export function hasNewScore({ plan, score, isAutomatic, sent }: PlannedCell): boolean {
+  return plan === "kept" && score !== null && !isAutomatic && score !== sent.decided_score;
+}
+
+/** Counts the open questions and failed scores of a cohort's courses. Fast if there are none. */
+export async function countGradebookWork(db: Database, cohortId: string) {
+  const counts = { questions: 0, failures: 0 };
+  for (const course of await listCourses(db, cohortId)) {
+    const refused = await db.selectFrom("sent_scores").where("refusal", "is not", null)
+      .where("line_item_id", "in", selectLineItemIds(db, course.id))
+      .select("slug").limit(1).executeTakeFirst();
+    const problem = refused ?? course.outage_error ?? course.columns_error;
+    if (course.archivedAt !== null || (course.notified_count === 0 && problem === null)) continue;
+    const report = await readReport(db, course);
+    counts.questions += report.questionCount;
+    counts.failures += report.failed.length;
+  }
+  return counts;
+}
+
+/** Notifies a course's instructors if more waits for them than before, and they have read that. */
+export async function notifyStaff(db: Database, course: Course, report: GradebookReport) {
+  const failed = report.failed.filter(({ sent, problem }) =>
+    sent.failures >= LASTING_FAILURES || problem === "no column"
+  );
+  const count = report.questionCount + failed.length + report.kept.filter(hasNewScore).length +
+    new Set(report.converted.map(({ column }) => column?.id)).size;
+  if (count === course.notified_count) return;
+  const { cohort_id: cohortId } = course;
+  const topic = { kind: "gradebook", path: `/teach/cohorts/${cohortId}/exports` } as const;
+  await inTransaction(db, async (transaction) => {
+    await transaction.updateTable("courses").set({ notified_count: count })
+      .where("id", "=", course.id).execute();
+    const isSettled = (await listCourses(transaction, cohortId))
+      .every(({ notified_count }) => notified_count === 0);
+    if (count < course.notified_count && !isSettled) return;
+    for (const { id } of await listRecipients(transaction, cohortId)) {
+      const unread = await transaction.selectFrom("notifications").where("read_at", "is", null)
+        .where((each) => each.and({ ...topic, learner_id: id })).select("id").executeTakeFirst();
+      if (isSettled || unread === undefined) await withdrawNotifications(transaction, id, topic);
+      if (isSettled || unread !== undefined) continue;
+      const text = `The gradebook of ${course.title} needs your attention`;
+      await notifyLearners(transaction, [id], { ...topic, cohortId, slug: null, text });
+    }
+  });
+}
+
+async function listRecipients(db: Database, cohortId: string): Promise<{ id: string }[]> {
+  const instructors = await listCohortInstructors(db, cohortId);
+  if (instructors.length > 0) return instructors;
+  return await db.selectFrom("learners").where("role", "=", "owner").select("id").execute();
+}
+
+function findFailure(
+  { outage_error, columns_error }: Course,
+  cell: PlannedCell,
+): FailedCell | undefined {
+  const { refusal, error } = cell.sent;
+  // Nobody sees the cell of a person who has left, so staff need not hear that it is not emptied.
+  if (cell.plan !== "send" || (refusal === "not a student" && cell.score === null)) {
+    return undefined;
+  }
+  if (refusal !== null) return { ...cell, problem: refusal, error: error! };
+  if (outage_error !== null) return { ...cell, problem: "outage", error: outage_error };
+  if (cell.column !== undefined || columns_error === null) return undefined;
+  return { ...cell, problem: "no column", error: columns_error };
+}

@@ -1,0 +1,113 @@
+/** The rules for changing a gradebook. The sender and the page both follow them. */
+import type { ChangeReason, CourseHold } from "@/server/db/platform_tables.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { type Cell, listOpenCells } from "./cells.ts";
+import { type Course, isLongAgo } from "./courses.ts";
+import { isUnreadable } from "./line_items.ts";
+import { isSameScore } from "./results.ts";
+
+/** The reason why a change waits for approval. */
+export type Hold = CourseHold | "quiet" | "other class" | "old score" | "hidden entries";
+
+/**
+ * The next step for a cell. It "differs" if it holds neither the site's last value nor the score
+ * that it should have, and staff have not decided about that.
+ */
+export type Plan = "nothing" | "send" | "differs" | "kept" | Hold;
+
+export type PlannedCell = Cell & { readonly plan: Plan };
+
+/** Changes without new work are a surprise if they exceed both this number and share of students. */
+const MANY = { count: 10, share: 0.2 };
+
+/** Plans the open cells of a course. Also returns the hold that the course should have now. */
+export async function planCourse(
+  db: Database,
+  course: Course,
+): Promise<{ readonly hold: CourseHold | null; readonly cells: readonly PlannedCell[] }> {
+  const cells = await listOpenCells(db, course);
+  const hold = await findCourseHold(db, course, cells);
+  const held = { ...course, hold };
+  return { hold, cells: cells.map((cell) => ({ ...cell, plan: planCell(held, cell) })) };
+}
+
+export function planCell(course: Course, cell: Cell): Plan {
+  const { score, sent } = cell;
+  if (isApproved(cell)) return "send";
+  if (sent.decision === "keep") return "kept";
+  if (sent.decision === "ask again") return "differs";
+  if (sent.finding !== null) {
+    const shown = sent.finding === "missing" ? null : sent.found_score;
+    return isSameScore(shown, score) ? "nothing" : "differs";
+  }
+  const hold = findHold(course, cell);
+  const isInDoubt = sent.is_in_doubt === 1;
+  if (score !== sent.score || (isInDoubt && score !== sent.tried_score)) return hold ?? "send";
+  // The number is right. If it stands for other work now, that is not worth a question.
+  const isOtherWork = score !== null && (cell.slug !== sent.slug ||
+    Number(cell.isAutomatic) !== sent.is_automatic || countsFromEarlier(cell));
+  return (isInDoubt || isOtherWork) && hold === undefined ? "send" : "nothing";
+}
+
+/** An approval is for the score that staff saw. It also ends when the cell changes. */
+export function isApproved({ score, sent }: Cell): boolean {
+  return sent.decision === "restore" || (sent.decision === "send" && sent.decided_score === score);
+}
+
+/** Returns why the site would write a cell. */
+export function findReason(cell: Cell): ChangeReason {
+  const { score, sent } = cell;
+  if (sent.decision === "restore") return "restored";
+  if (cell.isAutomatic) return "zero";
+  if (sent.score !== null && sent.slug !== cell.slug) return "changed link";
+  if (score === null) return sent.is_automatic === 1 ? "zero withdrawn" : "no score";
+  if (cell.manualGradeId !== null) return "manual grade";
+  if (sent.submitted_at === null) return "submission";
+  const isNew = cell.countedAt! > sent.submitted_at && cell.countedAt! > (cell.regradedAt ?? "");
+  return isNew ? "submission" : score === sent.score ? "sent again" : "recalculated";
+}
+
+export function countsFromEarlier({ countedAt, sent }: Cell): boolean {
+  return countedAt !== null && sent.submitted_at !== null && countedAt < sent.submitted_at;
+}
+
+/** Only Moodle is known to report every grade. Canvas, for example, hides "Excused". */
+export function mayHideEntries({ product }: Course, { column }: Pick<Cell, "column">): boolean {
+  return product !== "moodle" || (column !== undefined && isUnreadable(column));
+}
+
+function findHold(course: Course, cell: Cell): Hold | undefined {
+  const { column, sent, joinedOtherAt } = cell;
+  if (course.hold === "reset") return "reset";
+  if (isLongAgo(course.active_at)) return "quiet";
+  // Adding the column changes no grade.
+  if (column === undefined) return undefined;
+  const reason = findReason(cell);
+  if (reason === "zero" && mayHideEntries(course, cell)) return "hidden entries";
+  if (reason === "zero withdrawn" && isUnreadable(column)) return "hidden entries";
+  if (sent.sent_at === null && cell.score !== null) {
+    if ((cell.changedAt ?? cell.dueAt!) <= (column.sent_elsewhere_at ?? "")) return "old score";
+    if (reason === "submission" && isLongAgo(cell.countedAt)) return "old score";
+  }
+  if (reason === "manual grade") return undefined;
+  const closedAt = sent.sent_at ?? cell.dueAt;
+  const hasMovedOn = joinedOtherAt !== null && closedAt !== null && joinedOtherAt > closedAt;
+  if (hasMovedOn && (reason === "submission" || reason === "zero withdrawn")) return "other class";
+  return reason === "submission" ? undefined : course.hold ?? undefined;
+}
+
+/** Only staff end the hold after a reset. The others last until none of their changes is left. */
+async function findCourseHold(db: Database, course: Course, cells: readonly Cell[]) {
+  if (course.hold === "reset") return course.hold;
+  const held = { ...course, hold: "many" } as const;
+  const changes = cells.filter((cell) => planCell(held, cell) === "many");
+  if (course.hold !== null) return changes.length > 0 ? course.hold : null;
+  // Refused changes have passed this test before, and must not add up over a term.
+  const count =
+    changes.filter(({ score, sent }) => sent.refusal === null || sent.tried_score !== score).length;
+  if (count <= MANY.count) return null;
+  const { students } = await db.selectFrom("course_people")
+    .where("course_id", "=", course.id).where("role", "=", "student")
+    .select(({ fn }) => fn.countAll().as("students")).executeTakeFirstOrThrow();
+  return count > MANY.share * Number(students) ? "many" : null;
+}

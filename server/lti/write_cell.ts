@@ -1,0 +1,194 @@
+/** The only place that changes a grade in a gradebook. */
+import { SCORE_MAX } from "@/lib/score_max.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { forgetAttempt, recordChange } from "./cell_changes.ts";
+import { type Cell, reloadCell, type SentScore, storeSentScore } from "./cells.ts";
+import { SCORE_SCOPE } from "./claims.ts";
+import { compareCells } from "./compare_cells.ts";
+import { type Course, noteActivity, reloadCourse, touchCourse } from "./courses.ts";
+import { isUnreadable, type LineItem, updateLineItem } from "./line_items.ts";
+import { countsFromEarlier, findReason, isApproved, planCell } from "./plan_cells.ts";
+import { PlatformError, toPlatformError } from "./platform_client.ts";
+import { findRefusalCause } from "./refusals.ts";
+import { holdsScore, readResults, type ResultSource, toScore } from "./results.ts";
+
+/** A write that the rules have allowed. `sent` is the cell's row from before. */
+interface Attempt extends Cell {
+  readonly column: LineItem;
+  readonly value: { readonly score: number | null; readonly feedback: string | null };
+  readonly timestampMs: number;
+}
+
+/** Time that a process has to send a score. After that, another process may try. */
+const RESERVATION_MS = 60_000;
+/** Delay after the first refusal. Each further one multiplies it by four. */
+const FIRST_RETRY_MS = 60_000;
+/** Less than an hour, within which a score must arrive once nothing stops it any more. */
+const RETRY_MS_MAX = 50 * 60_000;
+const CANVAS_SUBMISSION = "https://canvas.instructure.com/lti/submission";
+
+/**
+ * Reads a cell, and writes it if the rules still allow that. Does nothing if its score has changed
+ * since it was listed, or if another process has tried it.
+ *
+ * @param readsColumn true to read the whole column, which shows whether the course was reset.
+ * @throws PlatformError if the cell could not be read or written.
+ */
+export async function writeCell(
+  source: ResultSource,
+  course: Course,
+  listed: Cell,
+  readsColumn: boolean,
+): Promise<void> {
+  const query = { course, column: listed.column!, subject: listed.subject };
+  const reading = await (async () => {
+    if (readsColumn) await compareCells(source, { ...query, subject: undefined });
+    return await compareCells(source, query);
+  })().catch(toPlatformError);
+  const hasFailed = reading instanceof PlatformError;
+  if (!hasFailed && !reading.has(listed.learnerId)) return;
+  const attempt = await inTransaction(
+    source.db,
+    (transaction) => beginAttempt(transaction, course, listed, hasFailed ? reading : undefined),
+  );
+  if (attempt === undefined) return;
+  if (attempt instanceof PlatformError) throw attempt;
+  await sendAttempt(source, course, attempt);
+  if (!hasFailed) await readBack(source, course, attempt);
+}
+
+/** Applies the rules. Records the change before its request leaves, since the process may die. */
+async function beginAttempt(
+  db: Database,
+  { id: courseId }: Course,
+  listed: Cell,
+  readError: PlatformError | undefined,
+): Promise<Attempt | PlatformError | undefined> {
+  const course = await reloadCourse(db, courseId);
+  const cell = course && await reloadCell(db, course, listed);
+  if (course === undefined || cell?.column === undefined) return undefined;
+  const { column, sent, slug } = cell;
+  const isAsListed = cell.score === listed.score && sent.timestamp_ms === listed.sent.timestamp_ms;
+  if (!isAsListed || planCell(course, cell) !== "send") return undefined;
+  const reason = findReason(cell);
+  const value = reason === "restored"
+    ? { score: sent.decided_score, feedback: sent.decided_feedback }
+    : { score: cell.score, feedback: null };
+  if (readError && !(findRefusalCause(readError) === "not allowed" && isUnreadable(column))) {
+    const tried_score = sent.is_in_doubt === 1 ? sent.tried_score : value.score;
+    await storeSentScore(db, sent, { ...describeFailure(sent, readError, "read"), tried_score });
+    return readError;
+  }
+  // Moodle compares whole seconds, and refuses a timestamp that is not later than the last one.
+  const timestampMs = Math.max(Date.now(), (Math.floor(sent.timestamp_ms / 1000) + 1) * 1000);
+  await storeSentScore(db, sent, {
+    ...{ is_in_doubt: 1, tried_score: value.score, timestamp_ms: timestampMs, refusal: null },
+    next_try_at_ms: Date.now() + RESERVATION_MS,
+    // The row says what the cell may hold, so an attempt can only add to that.
+    ...reason === "zero" && { is_automatic: 1 },
+    ...sent.score === null && sent.is_in_doubt === 0 && { slug },
+  });
+  await recordChange(db, sent, {
+    ...{ slug, new_score: value.score, reason, timestamp_ms: timestampMs },
+    was_read: Number(readError === undefined),
+    decided_by: isApproved(cell) ? sent.decided_by : null,
+  });
+  return { ...cell, column, value, timestampMs };
+}
+
+async function sendAttempt(source: ResultSource, course: Course, attempt: Attempt): Promise<void> {
+  const { sent, slug, value: { score, feedback }, timestampMs } = attempt;
+  const reason = findReason(attempt);
+  // In Canvas, a submission uses an attempt. But nothing else moves its time of the work back, and
+  // a time that is too late could cost the student points.
+  const correctsTime = reason !== "restored" && countsFromEarlier(attempt);
+  const isSubmission = reason === "submission" || correctsTime;
+  let error = await postScore(source, attempt, isSubmission).catch(toPlatformError);
+  if (error && correctsTime && findRefusalCause(error) === "no attempts") {
+    error = await postScore(source, attempt, false).catch(toPlatformError);
+  }
+  await inTransaction(source.db, async (transaction) => {
+    const update = updateAttempt(transaction, attempt);
+    if (error) {
+      const failure = describeFailure(sent, error, "write");
+      await update.set(failure).execute();
+      if (failure.refusal === "outage" || failure.refusal === "error") return;
+      await update.set({ is_in_doubt: sent.is_in_doubt, is_automatic: sent.is_automatic })
+        .execute();
+      return await forgetAttempt(transaction, { ...sent, timestamp_ms: timestampMs });
+    }
+    await update.set({
+      ...{ cohort_id: course.cohort_id, slug, score, sent_at: new Date().toISOString() },
+      ...{ finding: null, found_score: score, found_feedback: feedback },
+      ...{ is_in_doubt: 0, error: null, failures: 0, next_try_at_ms: 0 },
+      is_automatic: Number(reason === "zero"),
+      submitted_at: isSubmission ? attempt.countedAt : sent.submitted_at,
+    }).execute();
+    const decision = reason === "restored" ? "keep" : null;
+    // Staff may have made another decision meanwhile.
+    await update.set({ decision, decided_score: attempt.score, decided_feedback: null })
+      .where("decision", "=", reason === "restored" ? "restore" : "send").execute();
+    await noteActivity(transaction, course.id, "score");
+  });
+  if (error) throw error;
+}
+
+/**
+ * Learns how the gradebook shows a score that it has just accepted. A scale or a multiplier makes
+ * another number of it, which would later look like a person's grade.
+ */
+async function readBack(source: ResultSource, course: Course, attempt: Attempt): Promise<void> {
+  const { column, subject, value } = attempt;
+  const result = (await readResults(source, { course, column, subject })).results.get(subject);
+  if (holdsScore(result, value.score)) return;
+  if (result?.feedback === null && result.points !== null && value.score !== null) {
+    await updateAttempt(source.db, attempt).set({ finding: null, found_score: toScore(result) })
+      .execute();
+    await touchCourse(source.db, course.id);
+  } else await updateLineItem(source.db, column.id, { compare_at_ms: 0 });
+}
+
+/** Updates a cell's row, unless there has been a later attempt. */
+function updateAttempt(db: Database, { column, learnerId, timestampMs }: Attempt) {
+  return db.updateTable("sent_scores").where("line_item_id", "=", column.id)
+    .where("learner_id", "=", learnerId).where("timestamp_ms", "=", timestampMs);
+}
+
+function describeFailure({ failures }: SentScore, error: PlatformError, step: "read" | "write") {
+  // After an outage, the whole platform waits instead.
+  const delayMs = error.isOutage ? 0 : Math.min(FIRST_RETRY_MS * 4 ** failures, RETRY_MS_MAX);
+  return {
+    refusal: findRefusalCause(error, step),
+    error: error.message,
+    failures: error.isOutage ? failures : failures + 1,
+    next_try_at_ms: Date.now() + delayMs,
+  };
+}
+
+/** Posts a score (LTI Assignment and Grade Services 2.0, section 3.4). */
+async function postScore(
+  { send, platform }: ResultSource,
+  { column, subject, countedAt, value: { score, feedback }, timestampMs }: Attempt,
+  isSubmission: boolean,
+): Promise<undefined> {
+  const result = score === null
+    ? { activityProgress: "Initialized", gradingProgress: "NotReady" }
+    : { activityProgress: "Completed", gradingProgress: "FullyGraded", scoreGiven: score };
+  const submittedAt = score === null ? undefined : countedAt ?? undefined;
+  // The URL's parameters belong to the platform, and must stay.
+  const response = await send(platform, SCORE_SCOPE, column.url.replace(/\?|$/, "/scores$&"), {
+    method: "POST",
+    headers: { "Content-Type": "application/vnd.ims.lis.v1.score+json" },
+    body: JSON.stringify({
+      userId: subject,
+      ...result,
+      scoreMaximum: SCORE_MAX,
+      comment: feedback ?? undefined,
+      timestamp: new Date(timestampMs).toISOString(),
+      submission: submittedAt && { submittedAt },
+      [CANVAS_SUBMISSION]: { new_submission: isSubmission, submitted_at: submittedAt },
+    }),
+  });
+  await response.body?.cancel();
+}
