@@ -3,7 +3,7 @@ import type { Insertable } from "kysely";
 import { newId } from "@/lib/new_id.ts";
 import type { CellChangeTable } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
-import type { SentScore } from "./cells.ts";
+import type { SentScore } from "./sent_scores.ts";
 
 type NewChange =
   & Pick<CellChangeTable, "slug" | "new_score" | "reason">

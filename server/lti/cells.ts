@@ -1,17 +1,15 @@
 /** The cells of a course's gradebook: what each should hold, and what the site knows about it. */
-import { type Expression, type Selectable, sql } from "kysely";
+import { type Expression, sql } from "kysely";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
 import {
   learnerDueTime,
   listExtensionsByMember,
 } from "@/server/classes/due_times/learner_due_time.ts";
 import { IS_STAFF_MEMBER } from "@/server/classes/roster/staff_members.ts";
-import type { SentScoreTable } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type Course, selectCoursePeople } from "./courses.ts";
 import { type LineItem, listLineItems } from "./line_items.ts";
-
-export type SentScore = Selectable<SentScoreTable>;
+import { type SentScore, toSentScore } from "./sent_scores.ts";
 
 export interface Cell {
   readonly learnerId: string;
@@ -66,27 +64,6 @@ export async function reloadCell(db: Database, course: Course, { learnerId, colu
   return (await listCells(db, course, where)).at(0);
 }
 
-/** Adds or changes the row of a cell. */
-export async function storeSentScore(
-  db: Database,
-  sent: SentScore,
-  change: Partial<SentScore>,
-): Promise<void> {
-  await db.insertInto("sent_scores").values({ ...sent, ...change })
-    .onConflict((conflict) => conflict.columns(["line_item_id", "learner_id"]).doUpdateSet(change))
-    .execute();
-}
-
-/** Completes the result of a left join with `sent_scores`, which is all null for a new cell. */
-export function toSentScore(
-  row: { readonly [Name in keyof SentScore]: SentScore[Name] | null },
-  key: Pick<SentScore, "line_item_id" | "learner_id" | "cohort_id" | "slug">,
-): SentScore {
-  if (row.learner_id !== null) return row as SentScore;
-  const noAttempt = { is_in_doubt: 0, timestamp_ms: 0, failures: 0, next_try_at_ms: 0 };
-  return { ...row, ...key, ...noAttempt, is_automatic: 0 };
-}
-
 async function listCells(db: Database, course: Course, where: Expression<boolean>) {
   const { cohort_id } = course;
   const rows = await selectCells(db, course).where(where).execute();
@@ -94,33 +71,15 @@ async function listCells(db: Database, course: Course, where: Expression<boolean
   const needsDueTimes = course.sends_zeros === 1 && rows.some(({ graded }) => graded === null);
   const extensions = needsDueTimes ? await listExtensionsByMember(db, cohort_id) : undefined;
   return rows.map((row): Cell => {
-    const { learnerId, subject, exercise: slug, columnId, opens_at, due_at, time_zone, ...rest } =
-      row;
-    const {
-      graded,
-      state,
-      countedAt,
-      changedAt,
-      regradedAt,
-      manualGradeId,
-      joinedOtherAt,
-      ...own
-    } = rest;
-    const key = { line_item_id: columnId ?? "", learner_id: learnerId, cohort_id, slug };
-    const sent = toSentScore(own, key);
-    const dueAt = learnerDueTime(
-      { slug, opens_at, due_at },
-      time_zone,
-      extensions?.get(learnerId) ?? [],
-    );
+    const { learnerId, exercise: slug, state } = row;
+    const key = { line_item_id: row.columnId ?? "", learner_id: learnerId, cohort_id, slug };
+    const sent = toSentScore(row, key);
+    const dueAt = learnerDueTime({ ...row, slug }, row.time_zone, extensions?.get(learnerId) ?? []);
     // A zero stays until the first submission has its verdict.
     const isMissing = state === null || (state === "queued" && sent.is_automatic === 1);
     const isAutomatic = needsDueTimes && isMissing && dueAt !== null && isLate(Date.now(), dueAt);
-    return {
-      ...{ learnerId, subject, slug, column: columns.get(key.line_item_id), sent },
-      ...{ score: isAutomatic ? 0 : graded, isAutomatic, manualGradeId },
-      ...{ dueAt, countedAt, changedAt, regradedAt, joinedOtherAt },
-    };
+    const score = isAutomatic ? 0 : row.graded;
+    return { ...row, slug, column: columns.get(key.line_item_id), score, isAutomatic, dueAt, sent };
   });
 }
 

@@ -2,7 +2,6 @@
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { forgetAttempt, recordChange } from "./cell_changes.ts";
-import { type SentScore, storeSentScore, toSentScore } from "./cells.ts";
 import { type Course, selectCoursePeople, touchCourse } from "./courses.ts";
 import { scheduleComparison } from "./line_items.ts";
 import {
@@ -13,6 +12,7 @@ import {
   type ResultSource,
   toScore,
 } from "./results.ts";
+import { type SentScore, storeSentScore, toSentScore } from "./sent_scores.ts";
 
 type Reading = Pick<SentScore, "finding" | "found_score" | "found_feedback">;
 
@@ -28,11 +28,12 @@ export async function compareCells(source: ResultSource, query: ResultQuery): Pr
   const before = await listKnownCells(source.db, query);
   const { results, isCut } = await readResults(source, query);
   // After a merge of users, Canvas lists a person under an id that the site does not know.
-  const mayLackSome = query.subject === undefined &&
+  const mayLackSome = query.person === undefined &&
     (isCut || results.keys().some((subject) => !before.has(subject)));
   for (const [subject, { sent, role }] of mayLackSome ? before : []) {
     if (results.has(subject) || sent.found_score === null || role !== "student") continue;
-    const result = (await readResults(source, { ...query, subject })).results.get(subject);
+    const person = { learnerId: sent.learner_id, subject };
+    const result = (await readResults(source, { ...query, person })).results.get(subject);
     if (result !== undefined) results.set(subject, result);
   }
   const graded = [...before].filter(([, { sent }]) =>
@@ -40,7 +41,7 @@ export async function compareCells(source: ResultSource, query: ResultQuery): Pr
   );
   const lostCount = graded.filter(([subject]) => !results.has(subject)).length;
   // Only the whole column shows whether one grade is lost, or all of them.
-  if (lostCount > 0 && query.subject !== undefined) return compareCells(source, { course, column });
+  if (lostCount > 0 && query.person !== undefined) return compareCells(source, { course, column });
   return await inTransaction(source.db, async (transaction) => {
     if (lostCount > Math.max(1, graded.length / 2)) {
       await touchCourse(transaction, course.id, { hold: "reset" });
@@ -61,12 +62,12 @@ function isBeingWritten({ is_in_doubt, refusal, next_try_at_ms }: SentScore): bo
   return is_in_doubt === 1 && refusal === null && next_try_at_ms > Date.now();
 }
 
-async function listKnownCells(db: Database, { course, column, subject }: ResultQuery) {
+async function listKnownCells(db: Database, { course, column, person }: ResultQuery) {
   const rows = await selectCoursePeople(db, course)
     .leftJoin("sent_scores", (join) =>
       join.on("sent_scores.line_item_id", "=", column.id)
         .onRef("sent_scores.learner_id", "=", "course_people.learner_id"))
-    .$if(subject !== undefined, (query) => query.where("identities.subject", "=", subject!))
+    .$if(!!person, (query) => query.where("course_people.learner_id", "=", person!.learnerId))
     .select("course_people.role").selectAll("sent_scores")
     .execute();
   const key = { line_item_id: column.id, cohort_id: course.cohort_id, slug: column.slug };

@@ -8,11 +8,12 @@ import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader } from "@/server/forms/posted_form.ts";
 import { findRestoreObstacle, selectChanges } from "./cell_changes.ts";
 import { groupCells } from "./cell_groups.ts";
-import { type Cell, storeSentScore } from "./cells.ts";
+import type { Cell } from "./cells.ts";
 import { type Course, touchCourse } from "./courses.ts";
 import { readReport } from "./gradebook_report.ts";
 import { listLineItems, scheduleComparison, selectLineItemIds } from "./line_items.ts";
 import type { PlannedCell } from "./plan_cells.ts";
+import { storeSentScore } from "./sent_scores.ts";
 
 interface GradebookForm {
   readonly course: Course;

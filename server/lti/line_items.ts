@@ -4,6 +4,7 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { LineItemTable } from "@/server/db/platform_tables.ts";
 import { touchCourse } from "./courses.ts";
+import { storeSentScore } from "./sent_scores.ts";
 
 export type LineItem = Selectable<LineItemTable>;
 
@@ -39,14 +40,12 @@ export function storeLineItem(db: Database, item: Omit<Insertable<LineItemTable>
     await transaction.insertInto("line_items").values({ ...item, id, sent_elsewhere_at }).execute();
     // For each learner, the newest column counts.
     for (const row of new Map(others.map((each) => [each.learner_id, each])).values()) {
-      const { learner_id, cohort_id, found_score, found_feedback } = row;
+      const { found_score, found_feedback } = row;
       const isKept = row.decision !== null && row.decision !== "send";
       if (row.finding === null && !isKept) continue;
-      await transaction.insertInto("sent_scores").values({
-        ...{ line_item_id: id, learner_id, cohort_id, slug, decision: isKept ? "ask again" : null },
-        ...{ finding: "changed", found_score, found_feedback },
-        ...{ is_in_doubt: 0, timestamp_ms: 0, failures: 0, next_try_at_ms: 0 },
-      }).execute();
+      const decision = isKept ? "ask again" : null;
+      const entry = { finding: "changed", found_score, found_feedback, decision } as const;
+      await storeSentScore(transaction, { ...row, line_item_id: id, slug }, entry);
     }
     return id;
   });

@@ -2,6 +2,7 @@
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { ScopeRefusal } from "./authorized_requests.ts";
+import type { Cell } from "./cells.ts";
 import { readJsonText, RESULT_SCOPE, toJsonObject } from "./claims.ts";
 import type { Course } from "./courses.ts";
 import type { LineItem } from "./line_items.ts";
@@ -21,8 +22,8 @@ export interface Result {
 export interface ResultQuery {
   readonly course: Course;
   readonly column: LineItem;
-  /** The platform's id of the only person to read. Default: everybody. */
-  readonly subject?: string;
+  /** The only person to read. Default: everybody. */
+  readonly person?: Pick<Cell, "learnerId" | "subject">;
 }
 
 /** Canvas's largest page. Its default is 10. */
@@ -72,12 +73,10 @@ export function toScore({ points, maximum }: Result): number | null {
   return points === null ? null : Number((points * SCORE_MAX / maximum).toFixed(6));
 }
 
-async function requestResults(
-  source: ResultSource,
-  { course, column: { url }, subject }: ResultQuery,
-) {
+async function requestResults(source: ResultSource, { course, column, person }: ResultQuery) {
+  const { url } = column;
   const parameters = new URLSearchParams({
-    ...subject !== undefined && { user_id: subject },
+    ...person && { user_id: person.subject },
     // Moodle gets no limit: it sends everything at once, and its links to pages are malformed.
     ...course.product === "canvas" && { limit: String(CANVAS_PAGE_SIZE) },
   });
@@ -90,7 +89,7 @@ async function requestResults(
   if (!pages.every(Array.isArray)) throw new PlatformError("The gradebook sent no list of grades");
   const results = pages.flat().map(readResult);
   // The answer about one person is theirs, whatever id it names.
-  if (subject !== undefined && results.length === 1) results[0][0] = subject;
+  if (person !== undefined && results.length === 1) results[0][0] = person.subject;
   return { results: new Map(results), isCut };
 }
 

@@ -3,7 +3,7 @@ import { SCORE_MAX } from "@/lib/score_max.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { forgetAttempt, recordChange } from "./cell_changes.ts";
-import { type Cell, reloadCell, type SentScore, storeSentScore } from "./cells.ts";
+import { type Cell, reloadCell } from "./cells.ts";
 import { SCORE_SCOPE } from "./claims.ts";
 import { compareCells } from "./compare_cells.ts";
 import { type Course, noteActivity, reloadCourse, touchCourse } from "./courses.ts";
@@ -12,6 +12,7 @@ import { countsFromEarlier, findReason, isApproved, planCell } from "./plan_cell
 import { PlatformError, toPlatformError } from "./platform_client.ts";
 import { findRefusalCause } from "./refusals.ts";
 import { holdsScore, readResults, type ResultSource, toScore } from "./results.ts";
+import { type SentScore, storeSentScore } from "./sent_scores.ts";
 
 /** A write that the rules have allowed. `sent` is the cell's row from before. */
 interface Attempt extends Cell {
@@ -41,11 +42,10 @@ export async function writeCell(
   listed: Cell,
   readsColumn: boolean,
 ): Promise<void> {
-  const query = { course, column: listed.column!, subject: listed.subject };
-  const reading = await (async () => {
-    if (readsColumn) await compareCells(source, { ...query, subject: undefined });
-    return await compareCells(source, query);
-  })().catch(toPlatformError);
+  const query = { course, column: listed.column! };
+  const readCell = () => compareCells(source, { ...query, person: listed });
+  const reading = await (readsColumn ? compareCells(source, query).then(readCell) : readCell())
+    .catch(toPlatformError);
   const hasFailed = reading instanceof PlatformError;
   if (!hasFailed && !reading.has(listed.learnerId)) return;
   const attempt = await inTransaction(
@@ -140,7 +140,8 @@ async function sendAttempt(source: ResultSource, course: Course, attempt: Attemp
  */
 async function readBack(source: ResultSource, course: Course, attempt: Attempt): Promise<void> {
   const { column, subject, value } = attempt;
-  const result = (await readResults(source, { course, column, subject })).results.get(subject);
+  const { results } = await readResults(source, { course, column, person: attempt });
+  const result = results.get(subject);
   if (holdsScore(result, value.score)) return;
   if (result?.feedback === null && result.points !== null && value.score !== null) {
     await updateAttempt(source.db, attempt).set({ finding: null, found_score: toScore(result) })
