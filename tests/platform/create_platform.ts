@@ -130,6 +130,8 @@ export interface Platform extends Server {
   addCourse(course: NewCourse): Course;
   /** Withholds or grants the scope for changing columns, and ends all tokens. Moodle only. */
   setGradeService(service: "sync only" | "full"): void;
+  /** Grants or withholds the scope for reading results, and ends all tokens. */
+  permitResults(isPermitted: boolean): void;
   /** Gives a person a new ID in results, while all else keeps the old one. Canvas only. */
   mergeUser(person: Pick<Person, "id">): void;
   /** Leaves out results without a score, as section 3.3.5 of AGS 2.0 allows. */
@@ -178,11 +180,9 @@ export function createPlatform(options: PlatformOptions): Platform {
     addCourse: (course) => createCourse(state, course),
     setGradeService(service) {
       requireKind(state, "moodle", "a setting for the grade service");
-      const scopes = state.tool!.scopes.filter((scope) => scope !== SCOPES.columns);
-      if (service === "full") scopes.push(SCOPES.columns);
-      state.tool = { ...state.tool!, scopes };
-      for (const token of state.tokens.values()) token.expiresAt = -Infinity;
+      setScope(state, SCOPES.columns, service === "full");
     },
+    permitResults: (isPermitted) => setScope(state, SCOPES.results, isPermitted),
     // Source: results_serializer.rb, and user in gradebook_services.rb.
     mergeUser({ id }) {
       requireKind(state, "canvas", "merged users");
@@ -193,6 +193,12 @@ export function createPlatform(options: PlatformOptions): Platform {
     },
     frameUrl: (url) => `${origin}/frame?${new URLSearchParams({ src: url })}`,
   };
+}
+
+function setScope(state: PlatformState, scope: string, isGranted: boolean): void {
+  const others = state.tool!.scopes.filter((each) => each !== scope);
+  state.tool = { ...state.tool!, scopes: isGranted ? [...others, scope] : others };
+  for (const token of state.tokens.values()) token.expiresAt = -Infinity;
 }
 
 function createServer(state: PlatformState): Server {

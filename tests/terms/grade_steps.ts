@@ -17,12 +17,14 @@ import {
   mayUse,
   type Person,
   type Result,
+  type Slug,
   SLUGS,
   type Submission,
 } from "./model.ts";
 import { findAccount } from "./people_steps.ts";
 import { toSettingsForm } from "./start_term.ts";
 import {
+  type Choose,
   describePerson,
   listMembers,
   pathOf,
@@ -30,6 +32,7 @@ import {
   postAndDecide,
   send,
   type Step,
+  type Student,
   type Term,
 } from "./term.ts";
 import { gradeQueue } from "./term_site.ts";
@@ -37,7 +40,10 @@ import { gradeQueue } from "./term_site.ts";
 const submit: Step = async (term, choose) => {
   const members = term.students.filter(({ account }) => account !== undefined);
   const student = choose([...members, ...members, ...members, choose(term.students)]);
-  const slug = choose([SLUGS[0], ...SLUGS]);
+  await submitAs(term, choose, student, choose([SLUGS[0], ...SLUGS]));
+};
+
+export async function submitAs(term: Term, choose: Choose, student: Student, slug: Slug) {
   const result = choose([80, 100, 40, 0, "our fault"] as const);
   const isGradedLater = choose([false, false, false, true]);
   const language = choose(["typescript", "python"] as const);
@@ -64,7 +70,7 @@ const submit: Step = async (term, choose) => {
   term.submissions.push(submission);
   assert.match(location, /^\/submissions\//);
   if (!isGradedLater) await gradeSubmissions(term);
-};
+}
 
 export async function gradeSubmissions(term: Term): Promise<void> {
   await gradeQueue(term.site, SUBMISSION_QUEUE, (source) => {
@@ -196,7 +202,7 @@ export async function setGradeByHand(
     reason: "Oral exam",
   });
   cohort.grades = cohort.grades.filter((each) => each.account !== account || each.slug !== slug);
-  cohort.grades.push({ account, slug, score });
+  cohort.grades.push({ account, slug, score, atMs: Date.now() });
 }
 
 const withdrawGrade: Step = async (term, choose) => {

@@ -1,127 +1,212 @@
 /** Steps after which a gradebook no longer holds what the site sent, or must no longer hold it. */
-import type { GradebookColumn } from "@/tests/platform/create_platform.ts";
-import { toFieldText } from "./calendar.ts";
-import { setGradeByHand } from "./grade_steps.ts";
+import assert from "node:assert/strict";
+import { addDays, timeOn, toFieldText } from "./calendar.ts";
+import { type Cell, isAmong, listCells, listStudents, readPage, touch } from "./cells.ts";
+import { listWritableCells } from "./compare_gradebooks.ts";
+import { decide } from "./decision_steps.ts";
+import { setGradeByHand, STEP_MS, submitAs } from "./grade_steps.ts";
 import { findPerson, isAfter, type Slug, SLUGS } from "./model.ts";
-import { deleteGrades, findCell } from "./model_cells.ts";
-import { describeLink, openLink, saveGradebookSettings } from "./platform_steps.ts";
-import { type Choose, type LinkedCourse, pathOf, post, type Step, type Term } from "./term.ts";
+import {
+  describeLink,
+  openLink,
+  planFailures,
+  saveGradebookSettings,
+  setPermissions,
+} from "./platform_steps.ts";
+import {
+  type Choose,
+  isSending,
+  type LinkedCourse,
+  pathOf,
+  post,
+  type Step,
+  type Student,
+  type Term,
+} from "./term.ts";
 
-function listStudents({ roles }: LinkedCourse) {
-  return [...roles.keys()].filter((student) => roles.get(student) === "student");
+/** Chooses a cell of a member, and adds a link if there is none. Default kind of platform: any. */
+async function chooseCell(term: Term, choose: Choose, kind = term.platform?.kind): Promise<Cell> {
+  const isLive = !term.isPlatformDown && term.platform?.kind === kind;
+  const linked = choose(term.courses.filter(({ cohort }) => isLive && !cohort.isArchived));
+  const { course } = linked;
+  const [student, slug] = [choose(listStudents(linked)), choose(SLUGS)];
+  const listOwn = () => listWritableCells(term, linked).filter((each) => each.student === student);
+  if (listOwn().length === 0) await giveScore(term, linked, choose(listStudents(linked)), slug);
+  if (listOwn().length === 0) {
+    term.story.push(`Course ${course.title} gets a link to ${slug}.`);
+    course.publish(course.addLink(describeLink(slug)));
+    await term.settle();
+  }
+  await visit(term, linked, student);
+  return choose(listOwn());
 }
 
-const enrollAgain: Step = async (term, choose) => {
-  const linked = chooseLiveCourse(term, choose, "moodle");
-  const student = await giveScore(term, choose, linked, choose(SLUGS));
+/** Makes sure that a student is a member, and signed in from the platform. */
+async function visit(term: Term, linked: LinkedCourse, student: Student): Promise<void> {
+  if (student.account?.kind === "platform" && linked.cohort.members.has(student.account)) return;
+  await openLink(term, linked, student, linked.course.listLinks()[0]);
+  await term.settle();
+}
+
+/** Gives a student a new score. In most terms, there would be none to lose. */
+async function giveScore(term: Term, linked: LinkedCourse, student: Student, slug: Slug) {
+  await visit(term, linked, student);
+  const person = findPerson(linked.cohort, student.platformAccount!);
+  await setGradeByHand(term, linked.cohort, person, { slug, score: 41 + term.story.length % 19 });
+  await term.settle(STEP_MS);
+}
+
+/** Returns a step that changes something on the platform after a cell has got a score. */
+function afterScore(
+  change: (term: Term, choose: Choose, cell: Cell) => void | Promise<void>,
+  kind?: "moodle",
+): Step {
+  return async (term, choose) => {
+    const cell = await chooseCell(term, choose, kind);
+    await giveScore(term, cell.linked, cell.student, cell.slug);
+    await change(term, choose, cell);
+    return { points: true };
+  };
+}
+
+/** A teacher enters something, and a score follows. The site may have had no time to compare. */
+const enterGrade: Step = async (term, choose) => {
+  const cell = await chooseCell(term, choose);
+  const { key, linked, column, student, slug } = cell;
+  const [points, comment] = [cell.grade.points, `Note ${term.story.length}`];
+  const other = column.maximum * (term.story.length % 30 + 1.5) / 100;
+  const entry = choose(
+    [{ points: other }, { points: other, comment }, { points, comment }, {}, "excuse"] as const,
+  );
+  term.story.push(`A teacher enters ${JSON.stringify(entry)} in ${key}.`);
+  if (entry === "excuse") linked.course.excuse(column, student.platformUser!);
+  else linked.course.gradeByHand(column, student.platformUser!, entry);
+  touch([cell]);
+  const deed = choose([undefined, undefined, "keep", "replace"] as const);
+  if (deed !== undefined) {
+    await term.settle();
+    const { waiting } = (await readPage(term, linked)).report;
+    await decide(term, linked, deed, waiting.filter((each) => isAmong(cell, [each])));
+  }
+  // Moodle would refuse a score in the second of the entry.
+  term.clock.nowMs += STEP_MS;
+  if (choose([false, false, true])) planFailures(term, choose);
+  if (deed === "replace") return { points: true };
+  if (cell.wanted?.score === undefined && choose([true, false])) await askForZeros(term, cell);
+  else if (choose([true, false])) await submitAs(term, choose, student, slug);
+  else await giveScore(term, linked, student, slug);
+  return { points: true, time: true };
+};
+
+async function askForZeros(term: Term, { linked, slug }: Cell): Promise<void> {
+  term.story.push(`Course ${linked.course.title} gets zeros, and ${slug} is due.`);
+  const times = linked.cohort.times[slug];
+  if (!isAfter(Date.now(), times.dueMs)) times.dueMs = timeOn(0, "08:30");
+  const [opens, due] = [times.opensMs, times.dueMs].map(toFieldText);
+  await post(term.instructor, `${pathOf(linked.cohort)}/exercises`, {
+    slug,
+    opens,
+    due,
+    lower: "yes",
+  });
+  linked.sendsZeros = true;
+  await saveGradebookSettings(term, linked);
+}
+
+const enrollAgain = afterScore((term, _choose, { linked, student }) => {
   term.story.push(`${student.nickname} leaves course ${linked.course.title}, and enrolls again.`);
   linked.course.unenroll(student.platformUser!);
   linked.course.enroll(student.platformUser!, "student");
-  deleteGrades(linked, student);
-  return { points: true };
-};
+  touch(listCells(linked, [student]));
+}, "moodle");
 
-const resetGrades: Step = (term, choose) => {
-  const linked = choose(term.platform?.kind === "moodle" ? term.courses : []);
-  term.story.push(`The grades of course ${linked.course.title} are reset.`);
+/** The grades are deleted, and all students but a repeater leave. */
+const resetCourse = afterScore(async (term, _choose, { linked, student, slug }) => {
+  const others = listStudents(linked).filter((each) => each !== student);
+  for (const other of others) await giveScore(term, linked, other, slug);
+  const lost = listCells(linked, [student]).filter(({ grade }) => grade.points !== undefined);
+  const canNotice = term.mayRead && isSending(term, linked);
+  term.story.push(`Course ${linked.course.title} is reset. Only ${student.nickname} repeats it.`);
+  touch(listCells(linked, term.students));
   linked.course.resetGrades();
-  deleteGrades(linked);
-  return Promise.resolve();
-};
+  for (const other of others) {
+    linked.course.unenroll(other.platformUser!);
+    linked.roles.delete(other);
+  }
+  await assertNoScore(term, canNotice ? lost : [], () => giveScore(term, linked, student, slug));
+}, "moodle");
 
-const changeLink: Step = async (term, choose) => {
-  const linked = chooseLiveCourse(term, choose, "moodle");
-  const { course } = linked;
-  const [from, to] = choose([SLUGS, SLUGS.toReversed()]);
-  await giveScore(term, choose, linked, from);
-  const link = course.readGradebook().find((each) => each.link && each.resourceId === from)?.link ??
-    course.addLink(describeLink(from));
+const stayQuiet = afterScore(async (term, _choose, { linked, student, slug, history }) => {
+  const cells = history.sent && isSending(term, linked) ? listCells(linked) : [];
+  term.story.push("Nothing happens for 40 days.");
+  for (const each of term.courses) each.wasQuiet = true;
+  term.clock.nowMs = addDays(Date.now(), 40);
+  await assertNoScore(term, cells, async () => {
+    await term.settle();
+    await giveScore(term, linked, student, slug);
+  });
+});
+
+async function assertNoScore(term: Term, cells: readonly Cell[], act: () => Promise<void>) {
+  const before = cells.map(({ history }) => history.sent);
+  await act();
   await term.settle();
-  term.story.push(`A link of course ${course.title} is changed from ${from} to ${to}.`);
-  course.changeLink(link, describeLink(to));
-  return { points: true };
-};
+  const written = cells.find(({ history }, index) => history.sent !== before[index]);
+  assert(!written, `After this surprise, the site has written ${written?.key} unasked`);
+}
 
-const enterGrade: Step = (term, choose) => {
-  const linked = chooseLiveCourse(term, choose);
-  enterGradeIn(term, choose, linked, choose(linked.course.readGradebook().filter(isOpen)));
-  return Promise.resolve();
-};
+function listColumn({ students }: Term, { linked, column }: Cell): Cell[] {
+  return listCells(linked, students).filter((each) => each.column.id === column.id);
+}
 
-/** A teacher grades in the site's own column, locks it if they can, and adds a link. */
-const linkAfterGrading: Step = async (term, choose) => {
-  const linked = chooseLiveCourse(term, choose);
-  const { course } = linked;
-  const listColumns = (slug: Slug) => course.readGradebook().filter((c) => c.resourceId === slug);
-  const slug = choose(
-    SLUGS.filter((each) =>
-      linked.makesColumns && listColumns(each).every((column) => !column.link && isOpen(column))
-    ),
-  );
-  await giveScore(term, choose, linked, slug);
-  const [column] = listColumns(slug);
-  enterGradeIn(term, choose, linked, column);
-  term.story.push(`  The column is locked, and ${slug} gets a link.`);
-  if (term.platform!.kind === "moodle") course.lock(column);
+/** Changes a link to the other exercise, or deletes a column and adds a link in its place. */
+const replaceLink = afterScore((term, choose, cell) => {
+  const { linked, linked: { course }, column, slug, student, history } = cell;
+  if (column.link && term.platform!.kind === "moodle" && choose([true, true, false])) {
+    term.story.push(`The link of column ${column.id} is changed to the other exercise.`);
+    course.changeLink(column.link, describeLink(SLUGS.find((each) => each !== slug)!));
+    return;
+  }
+  term.story.push(`Column ${column.id} is deleted, and ${slug} gets a new link.`);
+  course.deleteColumn(column);
   course.publish(course.addLink(describeLink(slug)));
-  return { points: true };
-};
+  const heirs = listCells(linked, [student]).filter((each) => each.slug === slug);
+  if (heirs.length === 1) heirs[0].history.isKept = history.isKept;
+});
 
-/** Chooses a course that gets scores now, on a platform of this kind. Default: any. */
-function chooseLiveCourse(term: Term, choose: Choose, kind = term.platform?.kind): LinkedCourse {
-  const isLive = !term.isPlatformDown && term.platform?.kind === kind;
-  return choose(term.courses.filter(({ cohort }) => isLive && !cohort.isArchived));
-}
-
-/** Puts a student's score in the gradebook. In most terms, there would be none to lose. */
-async function giveScore(term: Term, choose: Choose, linked: LinkedCourse, slug: Slug) {
-  const student = choose(listStudents(linked));
-  await openLink(term, linked, student, linked.course.listLinks()[0]);
-  const person = findPerson(linked.cohort, student.platformAccount!);
-  await setGradeByHand(term, linked.cohort, person, { slug, score: 55 });
-  await term.settle();
-  return student;
-}
-
-function isOpen({ isLocked, link }: GradebookColumn): boolean {
-  return !isLocked && link?.isPublished !== false;
-}
-
-/** Canvas reports neither feedback nor a grade in a cell that the site has never written. */
-function enterGradeIn(term: Term, choose: Choose, linked: LinkedCourse, column: GradebookColumn) {
-  const isMoodle = term.platform!.kind === "moodle";
-  const pointsOf = ({ platformUser }: { platformUser?: { id: string } }) =>
-    column.grades[platformUser!.id]?.points;
-  const student = choose(listStudents(linked).filter((s) => isMoodle || pointsOf(s) !== undefined));
-  const points = pointsOf(student);
-  const grade = choose([
-    { points: column.maximum / 8 },
-    ...points === undefined ? [] : [{ points: undefined }],
-    ...points === undefined || !isMoodle ? [] : [{ points, comment: "See me" }],
+const editColumn = afterScore((term, choose, cell) => {
+  const { linked, column } = cell;
+  const settings = choose([
+    { maximum: column.maximum === 20 ? 25 : 20 },
+    { scale: 2 },
+    term.platform!.kind === "moodle" ? { multiplicator: 0.5 } : { maximum: 50 },
   ]);
-  term.story.push(
-    `A teacher enters ${JSON.stringify(grade)} for ${student.nickname} in column ${column.id}.`,
-  );
-  linked.course.gradeByHand(column, student.platformUser!, grade);
-  const cell = findCell(linked, column, student);
-  const isKnown = cell.sent?.score !== undefined;
-  // An empty cell is a difference only to a score that the site knows it has sent.
-  if (grade.points === undefined && !isKnown && !(isMoodle && column.link)) {
-    cell.foreign = undefined;
-  } else cell.foreign = { points: grade.points, mustBeListed: isKnown };
-  cell.seen = { points: grade.points };
-}
+  term.story.push(`Column ${column.id} gets ${JSON.stringify(settings)}.`);
+  linked.course.editColumn(column, settings);
+  linked.editedColumnIds.add(column.id);
+  touch(listColumn(term, cell));
+});
+
+const changePlatform = afterScore((term, choose, { student }) => {
+  const platform = term.platform!;
+  const topic = term.mayRead ? choose(["reading", "results", "own"]) : "reading";
+  if (topic === "reading") setPermissions(term, { mayRead: !term.mayRead });
+  else if (topic === "results") {
+    term.story.push("The platform now omits empty results.");
+    platform.omitEmptyResults(true);
+  } else if (platform.kind === "canvas") {
+    term.story.push(`Canvas merges ${student.nickname} with another user.`);
+    platform.mergeUser(student.platformUser!);
+  } else setPermissions(term, { isSyncOnly: !term.isSyncOnly });
+});
 
 /** With zeros on, an exercise that is due leaves the class for an hour. */
 const dropForAnHour: Step = async (term, choose) => {
-  const linked = chooseLiveCourse(term, choose);
-  const { cohort } = linked;
-  const slug = choose(SLUGS.filter((each) => isAfter(Date.now(), cohort.times[each].dueMs)));
-  await openLink(term, linked, choose(listStudents(linked)), linked.course.listLinks()[0]);
-  term.story.push(`Course ${linked.course.title} gets zeros, and ${slug} is dropped for an hour.`);
-  linked.sendsZeros = true;
-  await saveGradebookSettings(term, linked);
+  const cell = await chooseCell(term, choose);
+  const { linked: { cohort }, slug } = cell;
+  await askForZeros(term, cell);
   await term.settle();
+  term.story.push(`In ${cohort.name}, ${slug} is dropped for an hour.`);
   const { opensMs, dueMs } = cohort.times[slug];
   const [opens, due] = [toFieldText(opensMs), toFieldText(dueMs)];
   const path = `${pathOf(cohort)}/exercises`;
@@ -131,13 +216,16 @@ const dropForAnHour: Step = async (term, choose) => {
   await term.settle();
   await post(term.instructor, path, { slug, opens, due, lower: "yes" });
   for (const each of courses) each.droppedSlug = undefined;
+  return { points: true, time: true };
 };
 
 export const GRADEBOOK_STEPS = {
   enrollAgain,
-  resetGrades,
-  changeLink,
+  resetCourse,
+  stayQuiet,
+  replaceLink,
+  editColumn,
+  changePlatform,
   enterGrade,
-  linkAfterGrading,
   dropForAnHour,
 } as const;

@@ -69,6 +69,7 @@ export interface ManualGrade {
   entry?: Entry;
   readonly slug: Slug;
   readonly score: number;
+  readonly atMs: number;
 }
 
 export type LateRule = "mark" | "percent" | "refuse";
@@ -148,6 +149,9 @@ export interface Standing {
   readonly isByHand: boolean;
   /** Time of the submission that counts, or would without the grade by hand. */
   readonly countedAtMs: number | undefined;
+  /** Time of the grade by hand, or of the submission that counts. */
+  readonly scoredAtMs: number | undefined;
+  readonly isQueued: boolean;
   /** True if it is due, and there is neither a submission nor a grade. */
   readonly isMissing: boolean;
 }
@@ -169,6 +173,8 @@ export function standingOf(cohort: Cohort, person: Person, slug: Slug): Standing
     isLate: grade === undefined && best !== undefined && isAfter(best.atMs, dueMs),
     isByHand: grade !== undefined,
     countedAtMs: best?.atMs,
+    scoredAtMs: (grade ?? best)?.atMs,
+    isQueued: submissions.some(({ result }) => result === "queued"),
     isMissing: submissions.length === 0 && grade === undefined && isAfter(Date.now(), dueMs),
   };
 }

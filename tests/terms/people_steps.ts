@@ -1,6 +1,7 @@
 /** Steps that change who is who. */
 import assert from "node:assert/strict";
 import { findCohort } from "@/server/classes/cohorts.ts";
+import { listCells, touch } from "./cells.ts";
 import {
   type Account,
   type Cohort,
@@ -101,7 +102,13 @@ export async function deleteData(term: Term, student: Student): Promise<void> {
   });
   assert.equal(status, 200);
   for (const cohort of term.cohorts) roster.deleteAccount(cohort, student.account!);
-  if (student.platformAccount === student.account) student.platformAccount = undefined;
+  if (student.platformAccount === student.account) {
+    student.platformAccount = undefined;
+    // The site's records of their cells are part of their data.
+    const cells = term.courses.flatMap((linked) => listCells(linked, [student]));
+    for (const { history } of cells) history.changeId = undefined;
+    touch(cells);
+  }
   if (student.passwordAccount === student.account) student.passwordAccount = undefined;
   term.submissions = term.submissions.filter((each) =>
     !student.account!.submissions.includes(each)

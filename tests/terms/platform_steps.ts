@@ -1,9 +1,10 @@
 /** Steps on the learning platform. */
 import assert from "node:assert/strict";
+import fc from "fast-check";
 import type { Link, Outage } from "@/tests/platform/create_platform.ts";
 import { HOUR_MS } from "./calendar.ts";
+import { listCells, touch } from "./cells.ts";
 import { type Cohort, type Slug, SLUGS } from "./model.ts";
-import { deleteGrades } from "./model_cells.ts";
 import {
   fillIn,
   findEntryOf,
@@ -14,6 +15,7 @@ import {
 } from "./model_roster.ts";
 import { findAccount, signOut } from "./people_steps.ts";
 import {
+  type Choose,
   type LinkedCourse,
   pathOf,
   post,
@@ -112,7 +114,7 @@ const changeEnrollment: Step = (term, choose) => {
   term.story.push(
     `${student.nickname} ${isLeaving ? "leaves" : "enrolls in"} course ${course.title}.`,
   );
-  if (isLeaving && term.platform!.kind === "moodle") deleteGrades(linked, student);
+  if (isLeaving && term.platform!.kind === "moodle") touch(listCells(linked, [student]));
   if (isLeaving) course.unenroll(student.platformUser!);
   else {
     course.enroll(student.platformUser!, "student");
@@ -143,12 +145,10 @@ export function describeLink(slug: Slug, scoreMaximum = 100) {
 }
 
 const deleteColumn: Step = (term, choose) => {
-  const linked = choose(term.courses);
-  const { course } = linked;
+  const { course } = choose(term.courses);
   const column = choose(course.readGradebook());
   term.story.push(`Column ${column.id} of course ${course.title} is deleted.`);
   course.deleteColumn(column);
-  linked.cells = linked.cells.filter(({ columnId }) => columnId !== column.id);
   return Promise.resolve();
 };
 
@@ -165,20 +165,39 @@ const blockColumn: Step = (term, choose) => {
   return Promise.resolve();
 };
 
+const OUTAGES = ["unreachable", "lost answers", "maintenance", "database", "rate limit"] as const;
+
 const outage: Step = (term, choose) => {
   choose(term.courses);
-  const kind = choose(["unreachable", "lost answers", "maintenance", "rate limit"] as const);
-  setOutage(term, term.isPlatformDown ? undefined : kind);
+  setOutage(term, term.isPlatformDown ? undefined : choose(OUTAGES));
   return Promise.resolve();
 };
 
-export function setOutage(
-  term: Term,
-  kind: Outage | undefined,
-) {
+export function setOutage(term: Term, kind: Outage | undefined): void {
   term.isPlatformDown = kind !== undefined;
   term.story.push(kind === undefined ? "The outage ends." : `An outage begins: ${kind}.`);
   term.platform!.setOutage(kind);
+}
+
+const failRequests: Step = (term, choose) => {
+  choose(term.courses);
+  planFailures(term, choose);
+  return Promise.resolve();
+};
+
+/** Lets about a third of the sender's next requests fail. */
+export function planFailures(term: Term, choose: Choose): void {
+  const [seed, numRuns] = [choose([...Array(60).keys()]), choose([6, 12, 40])];
+  const fate = fc.constantFrom(...OUTAGES, "lost answers", "database", ...Array(12));
+  term.failures = fc.sample(fate, { seed, numRuns, unbiased: true });
+  term.story.push(`The next requests: ${term.failures.map((each) => each ?? "ok").join(", ")}.`);
+}
+
+export function setPermissions(term: Term, change: Partial<Pick<Term, "mayRead" | "isSyncOnly">>) {
+  const { platform, mayRead, isSyncOnly } = Object.assign(term, change);
+  term.story.push(`The administrator sets ${JSON.stringify(change)}.`);
+  platform!.permitResults(mayRead);
+  if (platform!.kind === "moodle") platform!.setGradeService(isSyncOnly ? "sync only" : "full");
 }
 
 const changeGradebookSettings: Step = async (term, choose) => {
@@ -207,5 +226,6 @@ export const PLATFORM_STEPS = {
   deleteColumn,
   blockColumn,
   outage,
+  failRequests,
   changeGradebookSettings,
 } as const;

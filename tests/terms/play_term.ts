@@ -9,16 +9,18 @@ import { ACCOUNT_STEPS } from "./account_steps.ts";
 import { copyByArchive } from "./archive_step.ts";
 import { compareGradebooks } from "./compare_gradebooks.ts";
 import { comparePages } from "./compare_pages.ts";
+import { closeGradebooks, DECISION_STEPS } from "./decision_steps.ts";
 import { GRADE_STEPS, STEP_MS } from "./grade_steps.ts";
 import { GRADEBOOK_STEPS } from "./gradebook_steps.ts";
 import { watchLosses } from "./losses.ts";
 import { SLUGS } from "./model.ts";
 import { PEOPLE_STEPS, signOut } from "./people_steps.ts";
-import { PLATFORM_STEPS, setOutage } from "./platform_steps.ts";
+import { PLATFORM_STEPS, setOutage, setPermissions } from "./platform_steps.ts";
 import { RULE_STEPS } from "./rule_steps.ts";
 import { type Setup, startTerm } from "./start_term.ts";
 import { type Choose, type Consent, post, type Step, type Term } from "./term.ts";
 import type { TermSite } from "./term_site.ts";
+import { watchWrites } from "./watch_writes.ts";
 
 const STEPS = {
   ...PEOPLE_STEPS,
@@ -27,6 +29,7 @@ const STEPS = {
   ...RULE_STEPS,
   ...PLATFORM_STEPS,
   ...GRADEBOOK_STEPS,
+  ...DECISION_STEPS,
   copyByArchive,
 };
 type StepName = keyof typeof STEPS;
@@ -45,7 +48,12 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   separate: 2,
   gradeByHand: 2,
   addLink: 2,
-  enterGrade: 2,
+  enterGrade: 8,
+  review: 5,
+  restoreEntry: 2,
+  editColumn: 2,
+  replaceLink: 2,
+  changePlatform: 3,
   changeLanguages: 2,
   submitSignedOut: 2,
 };
@@ -73,9 +81,9 @@ export const termPlans: fc.Arbitrary<TermPlan> = fc.record({
           Array<StepName>(WEIGHTS[name] ?? 1).fill(name)
         ),
       ),
-      ...Array.from({ length: 6 }, () => choice),
+      ...Array.from({ length: 16 }, () => choice),
     )),
-    { maxLength: 44, size: "max" },
+    { maxLength: 52, size: "max" },
   ),
 }, { noNullPrototype: true });
 
@@ -93,8 +101,7 @@ export async function playTerm(
   readsPages = true,
 ): Promise<number> {
   const term = await startTerm(site, clock, plan.setup);
-  const settle = createSettler(term);
-  term.settle = () => settle(SETTLING_MS);
+  const settle = term.settle = createSettler(term);
   const compareLosses = watchLosses(term.cohorts);
   let count = 0;
   try {
@@ -102,13 +109,19 @@ export async function playTerm(
       const consent = await tryStep(term, STEPS[name], choices);
       if (consent === undefined) continue;
       count++;
+      term.count(`step: ${name}`);
       compareLosses(consent);
       await settle(name in GRADE_STEPS ? STEP_MS : SETTLING_MS);
       // Learners' pages take most of the time, so the exercises take turns.
       if (readsPages) await comparePages(term, [SLUGS[count % SLUGS.length]]);
     }
     if (term.isPlatformDown) setOutage(term, undefined);
-    await settle(SETTLING_MS);
+    term.failures = [];
+    if (!term.mayRead || term.isSyncOnly) {
+      setPermissions(term, { mayRead: true, isSyncOnly: false });
+    }
+    await settle();
+    await closeGradebooks(term);
     await comparePages(term, SLUGS);
   } catch (error) {
     const problem = error instanceof assert.AssertionError ? error.message : (error as Error).stack;
@@ -137,14 +150,24 @@ async function tryStep(term: Term, step: Step, choices: number[]): Promise<Conse
 }
 
 /** Returns a function that lets time pass, sends scores, and compares the gradebooks. */
-function createSettler(term: Term): (ms: number) => Promise<void> {
+function createSettler(term: Term): Term["settle"] {
   const { site, clock, instructor, students } = term;
   const sender = createScoreSender({ ...site.services, platforms: site.services.platforms! });
   let signedInAtMs = clock.nowMs;
-  return async (ms) => {
-    if (ms === SETTLING_MS) await sender.sendDueScores();
-    clock.nowMs += ms;
-    await sender.sendDueScores();
+  const runRound = async () => {
+    term.platform?.failRequests(() => {
+      term.isRecovering ||= term.failures[0] !== undefined;
+      return term.failures.shift();
+    });
+    await watchWrites(term, sender.sendDueScores);
+    term.platform?.failRequests(undefined);
+  };
+  return async (ms = SETTLING_MS) => {
+    for (const pauseMs of ms === SETTLING_MS ? [0, HOUR_MS, MINUTE_MS] : [ms]) {
+      clock.nowMs += pauseMs;
+      if (pauseMs === HOUR_MS) term.isRecovering = false;
+      await runRound();
+    }
     if (clock.nowMs > signedInAtMs + 10 * HOUR_MS) {
       instructor.clearCookies();
       await post(instructor, "/teach/open", { token: site.ownerToken });

@@ -76,7 +76,7 @@ const gradeTwice: Step = async (term, choose) => {
   const { status } = await send(term.instructor, path, { ...form, deed, score: "5" });
   assert.equal(status, 409, `The older page is answered with ${status}`);
   cohort.grades = cohort.grades.filter((each) => each.account !== account || each.slug !== slug);
-  cohort.grades.push({ account, slug, score: 65 });
+  cohort.grades.push({ account, slug, score: 65, atMs: Date.now() });
   return { points: true };
 };
 

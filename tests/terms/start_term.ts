@@ -53,6 +53,10 @@ export async function startTerm(site: TermSite, clock: Clock, setup: Setup) {
     courses: [],
     submissions: [],
     isPlatformDown: false,
+    failures: [],
+    mayRead: true,
+    isSyncOnly: false,
+    count: (event) => site.counts.set(event, (site.counts.get(event) ?? 0) + 1),
     settle: () => Promise.reject(new Error("The term has not begun")),
     story: [`A term with ${JSON.stringify(setup)}.`],
   };
@@ -155,8 +159,9 @@ async function addCourse(term: Term, name: string, setup: Setup, network: Networ
   const state = {
     makesColumns: true,
     sendsZeros: false,
-    cells: [],
-    touchedColumnIds: new Set<string>(),
+    histories: new Map(),
+    comparedAtMs: Date.now(),
+    editedColumnIds: new Set<string>(),
   };
   term.courses.push({ ...state, course, siteId, cohort, roles, staff: new Set() });
 }

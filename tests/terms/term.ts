@@ -9,9 +9,14 @@ import {
   type Slug,
   type Submission,
 } from "./model.ts";
-import type { ModelCell } from "./model_cells.ts";
+import type { CellHistory } from "./cells.ts";
 import type { Browser } from "@/tests/platform/create_browser.ts";
-import type { Course, Person as PlatformUser, Platform } from "@/tests/platform/create_platform.ts";
+import type {
+  Course,
+  Outage,
+  Person as PlatformUser,
+  Platform,
+} from "@/tests/platform/create_platform.ts";
 import type { Clock } from "@/tests/support/stop_clock.ts";
 import { SITE_URL, type TermSite } from "./term_site.ts";
 
@@ -38,9 +43,13 @@ export interface LinkedCourse {
   readonly staff: Set<Student>;
   makesColumns: boolean;
   sendsZeros: boolean;
-  cells: ModelCell[];
-  /** Columns that have held a foreign value or an emptied cell, and so may have to stay. */
-  readonly touchedColumnIds: Set<string>;
+  readonly histories: Map<string, CellHistory>;
+  /** Columns that got another maximum, a scale or a multiplicator. */
+  readonly editedColumnIds: Set<string>;
+  /** Time of the last comparison of its gradebook with the model. */
+  comparedAtMs: number;
+  /** True from a long pause until staff resume. */
+  wasQuiet?: boolean;
   /** An exercise that has left the class during the current step. */
   droppedSlug?: Slug;
 }
@@ -55,8 +64,16 @@ export interface Term {
   submissions: Submission[];
   readonly platform?: Platform;
   isPlatformDown: boolean;
+  /** The fate of the sender's next requests, one each. Undefined lets a request through. */
+  failures: (Outage | undefined)[];
+  /** True if one of these requests has failed, and the site has had no time to recover. */
+  isRecovering?: boolean;
+  mayRead: boolean;
+  isSyncOnly: boolean;
+  /** Counts an event, to show what a long run has covered. */
+  count(event: string): void;
   /** Lets the site catch up with the platform in the middle of a step, and compares gradebooks. */
-  settle(): Promise<void>;
+  settle(ms?: number): Promise<void>;
   /** The steps so far, as sentences. */
   readonly story: string[];
 }
@@ -124,6 +141,11 @@ export async function postAndDecide(
   if (!agrees) return undefined;
   await post(instructor, path, { ...fields, lower: "yes" });
   return { points: true };
+}
+
+/** Returns whether nothing keeps the site from being up to date with a course. */
+export function isSending(term: Term, { cohort }: LinkedCourse): boolean {
+  return !term.isPlatformDown && !term.isRecovering && !cohort.isArchived;
 }
 
 export function pathOf({ siteId }: Cohort): string {

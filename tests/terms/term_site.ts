@@ -25,6 +25,8 @@ export interface TermSite extends AsyncDisposable {
   readonly dataDir: string;
   readonly ownerToken: string;
   readonly handle: Network;
+  /** Number of times that each event has happened, in all terms. */
+  readonly counts: Map<string, number>;
   lastRequest(): Request;
   /** Replaces `fetch`, until the site is disposed of. */
   sendRequestsTo(network: Network): void;
@@ -57,6 +59,7 @@ export async function openTermSite(): Promise<TermSite> {
     dataDir,
     ownerToken: await createInstructorToken(dataDir),
     handle: (request) => handler(lastRequest = request),
+    counts: new Map(),
     lastRequest: () => lastRequest,
     sendRequestsTo(network) {
       globalThis.fetch = (input, init) => network(new Request(input, init));

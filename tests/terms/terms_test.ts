@@ -25,5 +25,6 @@ for (let first = FIRST_SEED; first <= LAST_SEED; first += SEEDS_PER_TEST) {
       });
       await fc.assert(agrees, { seed, numRuns: 1, unbiased: true });
     }
+    if (last - first >= THOROUGH_TERMS) console.log(Object.fromEntries([...site.counts].sort()));
   });
 }
