@@ -115,6 +115,8 @@ export interface LineItemTable {
   was_listed: number;
   /** The resource id in that list when it was last read. It changes when the link is changed. */
   listed_slug: string | null;
+  /** Its title in the gradebook. */
+  label: string | null;
   /** The platform's id of its link. */
   link_id: string | null;
   /** 1 if the gradebook no longer has it. Its row stays for the decisions and changes in it. */

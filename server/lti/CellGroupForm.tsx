@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { sortByName } from "@/server/people/compare_names.ts";
-import { type CellGroup, formatValue, REASON_TEXTS } from "./cell_groups.ts";
+import { type CellGroup, formatValue, nameColumn, REASON_TEXTS } from "./cell_groups.ts";
 import type { CohortCourse } from "./courses.ts";
 import { nameCells } from "./decisions.ts";
 import { hasNewScore } from "./gradebook_report.ts";
@@ -55,7 +55,7 @@ export function CellGroupForm(
   const shown = sortByName(cells.map((cell) => ({ ...cell, name: nameOf(cell.learnerId) })));
   const send = error ? { compare: "Try again now" } : { replace: "Send Truthlab’s score" };
   const labels = {
-    ...cells.length > 0 && { ...send, keep: "Keep the gradebook’s" },
+    ...cells.length > 0 && { ...send, keep: "Keep gradebook’s value" },
     ...(cause === "reset" || cause === "quiet") && { resume: "Same term: resume sending" },
   };
   return (
@@ -92,7 +92,7 @@ function describeLimit(course: CohortCourse, { cause, cells }: CellGroup): strin
     return "A score can overwrite an entry that Truthlab cannot see, such as “Excused”.";
   }
   return cells.some(({ column, sent }) => column?.has_link === 1 && sent.finding === "changed")
-    ? "In an activity’s column, also remove the grade’s override in Moodle."
+    ? "If a grade is overridden in Moodle, a score shows only once you remove the override."
     : "";
 }
 
@@ -110,7 +110,7 @@ function CellRow(
         <span class="min-w-0">
           <a href={path} class="text-accent underline underline-offset-4">
             <bdi>{nameOf(learnerId)}</bdi>
-          </a>, {titleOf(slug)}
+          </a>, {column ? nameColumn(column, titleOf(slug)) : titleOf(slug)}
           <span class="block tabular-nums text-muted">
             {`Gradebook: ${describeFound(cell)}. Truthlab: ${score ?? "no score"}. `}
             {(isHeld || cell.isAutomatic) && `${REASON_TEXTS[findReason(cell)]}.`}

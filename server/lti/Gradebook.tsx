@@ -1,10 +1,12 @@
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { formatCount } from "@/lib/format_count.ts";
+import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
-import { formatValue, groupCells } from "./cell_groups.ts";
+import { formatValue, groupCells, nameColumn } from "./cell_groups.ts";
 import { CellGroupForm, type CourseProps, Deeds, GradebookBox } from "./CellGroupForm.tsx";
+import type { Cell } from "./cells.ts";
 import type { CohortCourse } from "./courses.ts";
 import { type GradebookReport, readReport } from "./gradebook_report.ts";
 import { isUnreadable } from "./line_items.ts";
@@ -40,7 +42,7 @@ export function GradebookSection({ gradebook: { course, report, groups, names },
         {`Truthlab sends new scores to ${course.platform} for students who came from there. `}
         If it finds a value that it did not send, it asks you here. All values are out of 100.
         {(course.line_items_url === null || course.columns_error !== null) &&
-          " It cannot list or add columns now, so an exercise needs a link that somebody has opened."}
+          " It cannot add columns now, so an exercise needs a link that somebody has opened."}
       </p>
       <form method="post" class="mt-4 flex flex-wrap items-center gap-3">
         <input type="hidden" name="course" value={course.id} />
@@ -75,11 +77,19 @@ function describeProgress({ course, report: { columns, cells, failed } }: Report
 }
 
 function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
-  const converted = Map.groupBy(report.converted, ({ slug }) => titleOf(slug));
+  const converted = Map.groupBy(
+    report.converted,
+    ({ column, slug }) => nameColumn(column!, titleOf(slug)),
+  );
+  const describe = ({ learnerId, column, sent }: Cell) => {
+    const maximum = column!.maximum ?? SCORE_MAX;
+    const points = formatValue(sent.found_score! * maximum / SCORE_MAX);
+    return `${nameOf(learnerId)}: ${formatValue(sent.score)} became ${points} of ${maximum}`;
+  };
   return (
     <>
       {report.doubled.map(({ 0: { id, slug }, length }) => (
-        <GradebookBox key={id} course={course} title={`${titleOf(slug)} has ${length} columns`}>
+        <GradebookBox key={id} course={course} title={`“${titleOf(slug)}” has ${length} columns`}>
           <input type="hidden" name="column" value={id} />
           <p>
             Each gets every student’s new scores, even if its link is for one group, so the exercise
@@ -89,8 +99,12 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
           <Deeds labels={{ "keep column": "Keep these columns" }} />
         </GradebookBox>
       ))}
-      {report.rescaled.map(({ id, slug, maximum, earlier_maximum }) => (
-        <GradebookBox key={id} course={course} title={`${titleOf(slug)} has a new maximum`}>
+      {report.rescaled.map(({ id, slug, label, maximum, earlier_maximum }) => (
+        <GradebookBox
+          key={id}
+          course={course}
+          title={`“${label ?? titleOf(slug)}” has a new maximum`}
+        >
           <input type="hidden" name="column" value={id} />
           <p>
             {`It was ${earlier_maximum} and is now ${maximum}. New scores are scaled to it. `}
@@ -106,16 +120,7 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
             The gradebook accepts the scores, but reports other numbers. Either the column has a
             scale or a multiplier, or these grades are overridden there. Check that you want that.
           </p>
-          <p class="text-muted">
-            {listNames(
-              cells.map(({ learnerId, sent }) =>
-                `${nameOf(learnerId)}: ${formatValue(sent.score)} became ${
-                  formatValue(sent.found_score)
-                }`
-              ),
-              STUDENTS_SHOWN_MAX,
-            )}
-          </p>
+          <p class="text-muted">{listNames(cells.map(describe), STUDENTS_SHOWN_MAX)}</p>
         </GradebookBox>
       ))}
     </>

@@ -53,12 +53,12 @@ export function selectChanges(db: Database, courseId: string) {
     .where("line_items.course_id", "=", courseId)
     .orderBy("cell_changes.id", "desc")
     .selectAll("cell_changes")
-    .select(["line_items.is_deleted", "sent_scores.finding", "course_people.role"]);
+    .select(["label", "has_link", "is_deleted", "finding", "course_people.role"]);
 }
 
 /** Returns why the old value of a change cannot be put back; undefined if it can. */
 export function findRestoreObstacle({ is_deleted, role, finding }: CellChange): string | undefined {
   if (is_deleted === 1) return "Its column has been deleted.";
   if (role !== "student") return "No longer a student of the course.";
-  return finding === "changed" ? "The cell now holds a teacher’s entry." : undefined;
+  return finding === "changed" ? "The cell differs now: see Exports." : undefined;
 }

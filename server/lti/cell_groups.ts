@@ -4,6 +4,7 @@ import type { ChangeReason } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { QUIET_DAYS } from "./courses.ts";
 import type { GradebookReport } from "./gradebook_report.ts";
+import type { LineItem } from "./line_items.ts";
 import type { Hold, PlannedCell } from "./plan_cells.ts";
 import { toPlainText } from "./platform_client.ts";
 import { describeFailedScores, PROBLEM_TEXTS } from "./refusals.ts";
@@ -49,7 +50,8 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
   "old score": [
     "Older scores for empty cells",
     "These scores are older than their column, or come from work that is over " +
-    `${QUIET_DAYS} days old. If you hid or excluded a grade in another column, do so here too.`,
+    `${QUIET_DAYS} days old. If you hid or excluded a grade in another column, do so here too. ` +
+    "If the course was reset for a new term, give it a new class instead.",
   ],
   "hidden entries": [
     "Zeros need your confirmation",
@@ -69,8 +71,8 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
   ],
   "missing": [
     "Grades that are missing from the gradebook",
-    "Perhaps the student was unenrolled, or somebody removed the grade or replaced its column. " +
-    "You can put a teacher’s grade back from the list of changes.",
+    "Perhaps the student was unenrolled, somebody removed the grade, or the exercise got a new " +
+    "column. You can put a teacher’s grade back from the list of changes.",
   ],
   "kept": [
     "Grades that you have kept",
@@ -88,7 +90,7 @@ export const REASON_TEXTS: Readonly<Record<ChangeReason, string>> = {
   "zero withdrawn": "The zero no longer applies",
   "changed link": "The link opens another exercise now",
   "restored": "Earlier value put back",
-  "lost": "Went missing in the gradebook",
+  "lost": "Went missing, or is not in the exercise’s new column",
 };
 
 export async function groupCells(db: Database, report: GradebookReport): Promise<CellGroup[]> {
@@ -130,6 +132,11 @@ async function findDifferentColumns(db: Database, waiting: readonly PlannedCell[
     cells.get(id)!.length > Math.max(1, Number(count) / 2)
   );
   return new Set(different.map(({ id }) => id));
+}
+
+/** Names a column so that staff can tell it from its exercise's other ones. */
+export function nameColumn(column: Pick<LineItem, "label" | "has_link">, title: string): string {
+  return `“${column.label ?? title}”${column.has_link === 1 ? "" : " (no link)"}`;
 }
 
 /** Formats a cell's value for staff, such as `87.5, “See me”`. */

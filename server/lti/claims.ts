@@ -58,6 +58,9 @@ const GRADEBOOK_SCOPE_PREFIX = "https://purl.imsglobal.org/spec/lti-ags/scope/";
 /** Permission to create and list columns of a platform's gradebook. */
 export const LINE_ITEM_SCOPE = `${GRADEBOOK_SCOPE_PREFIX}lineitem`;
 
+/** Permission to list them only, which Moodle's "grade sync only" grants instead. */
+export const LINE_ITEM_READ_SCOPE = `${LINE_ITEM_SCOPE}.readonly`;
+
 /** Permission to send scores to a platform's gradebook. */
 export const SCORE_SCOPE = `${GRADEBOOK_SCOPE_PREFIX}score`;
 
@@ -122,7 +125,7 @@ function readGradebook(endpoint: JsonObject | undefined): LaunchClaims["gradeboo
   if (!scopes.includes(SCORE_SCOPE)) return undefined;
   return {
     lineItemUrl: readJsonText(endpoint, "lineitem"),
-    lineItemsUrl: scopes.includes(LINE_ITEM_SCOPE)
+    lineItemsUrl: scopes.includes(LINE_ITEM_SCOPE) || scopes.includes(LINE_ITEM_READ_SCOPE)
       ? readJsonText(endpoint, "lineitems")
       : undefined,
   };

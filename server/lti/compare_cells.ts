@@ -31,7 +31,8 @@ export async function compareCells(source: ResultSource, query: ResultQuery): Pr
   const mayLackSome = query.person === undefined &&
     (isCut || results.keys().some((subject) => !before.has(subject)));
   for (const [subject, { sent, role }] of mayLackSome ? before : []) {
-    if (results.has(subject) || sent.found_score === null || role !== "student") continue;
+    const wasListed = sent.found_score !== null || sent.finding !== null;
+    if (results.has(subject) || !wasListed || role !== "student") continue;
     const person = { learnerId: sent.learner_id, subject };
     const result = (await readResults(source, { ...query, person })).results.get(subject);
     if (result !== undefined) results.set(subject, result);
@@ -98,7 +99,7 @@ async function storeReading(
   } else if (isUnchanged) return;
   const isKept = sent.decision === "keep" || sent.decision === "ask again";
   const isLost = reading.finding === "missing" && sent.finding !== "missing";
-  if (isLost && (isKept || sent.finding === "changed")) {
+  if (isLost && sent.found_score !== null && (isKept || sent.finding === "changed")) {
     await recordChange(db, sent, { slug: column.slug, new_score: null, reason: "lost" });
   }
   await storeSentScore(db, sent, {

@@ -9,8 +9,8 @@ import type { FieldReader } from "@/server/forms/posted_form.ts";
 import { findRestoreObstacle, selectChanges } from "./cell_changes.ts";
 import { groupCells } from "./cell_groups.ts";
 import type { Cell } from "./cells.ts";
-import { type Course, touchCourse } from "./courses.ts";
-import { readReport } from "./gradebook_report.ts";
+import { type Course, reloadCourse, touchCourse } from "./courses.ts";
+import { countNotices, readReport } from "./gradebook_report.ts";
 import { listLineItems, scheduleComparison, selectLineItemIds } from "./line_items.ts";
 import type { PlannedCell } from "./plan_cells.ts";
 import { storeSentScore } from "./sent_scores.ts";
@@ -51,7 +51,10 @@ export async function submitGradebookForm(db: Database, form: GradebookForm): Pr
   if (!deed) throw new HttpError(400, "The form is incomplete: reload the page and try again.");
   await inTransaction(db, async (transaction) => {
     const detail = { course: course.title, ...await deed(transaction, form) };
-    await touchCourse(transaction, course.id, { paused_until_ms: 0 });
+    const report = await readReport(transaction, (await reloadCourse(transaction, course.id))!);
+    // Staff now see what is left, so they need to hear only of what comes after that.
+    const notified_count = countNotices(report);
+    await touchCourse(transaction, course.id, { paused_until_ms: 0, notified_count });
     const subject = course.cohort_id;
     await recordAudit(transaction, { actorId, action: "cohort.change", subject, detail });
   });

@@ -59,13 +59,17 @@ export async function countGradebookWork(db: Database, cohortId: string) {
   return counts;
 }
 
-/** Notifies a course's instructors if more waits for them than before, and they have read that. */
-export async function notifyStaff(db: Database, course: Course, report: GradebookReport) {
-  const failed = report.failed.filter(({ sent, problem }) =>
+/** Counts what staff should hear of: open questions, lasting failures, and scores that do not show. */
+export function countNotices({ questionCount, failed, kept, converted }: GradebookReport): number {
+  const lasting = failed.filter(({ sent, problem }) =>
     sent.failures >= LASTING_FAILURES || problem === "no column"
   );
-  const count = report.questionCount + failed.length + report.kept.filter(hasNewScore).length +
-    new Set(report.converted.map(({ column }) => column?.id)).size;
+  const convertingIds = new Set(converted.map(({ column }) => column?.id));
+  return questionCount + lasting.length + kept.filter(hasNewScore).length + convertingIds.size;
+}
+
+/** Notifies a course's instructors if it has more notices than before, unless one is still unread. */
+export async function notifyStaff(db: Database, course: Course, count: number): Promise<void> {
   if (count === course.notified_count) return;
   const { cohort_id: cohortId } = course;
   const topic = { kind: "gradebook", path: `/teach/cohorts/${cohortId}/exports` } as const;

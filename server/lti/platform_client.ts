@@ -89,7 +89,8 @@ const OUTAGE_STATUSES = [408, 429, 502, 503, 504];
 async function readPlatformError(url: URL, response: Response): Promise<PlatformError> {
   const { status, headers } = response;
   // Moodle explains nothing in the body, which is an empty list.
-  const reason = toPlainText(await response.text().catch(() => "")).replace(/^\[\]$/, "");
+  const reason = toPlainText(await response.text().catch(() => ""))
+    .slice(0, REASON_LENGTH_MAX).replace(/^\[\]$/, "");
   const isThrottledByCanvas = status === 403 && /rate limit exceeded/i.test(reason);
   return new PlatformError(`${url.host} answered ${status}${reason && `: ${reason}`}`, {
     status,
@@ -104,10 +105,10 @@ function readRetryAfter(text: string): number | undefined {
   return ms > 0 ? ms : undefined;
 }
 
-/** Returns the beginning of a platform's answer as plain text, since it can be an HTML page. */
+/** Removes the tags from a platform's text, which can be HTML. */
 export function toPlainText(answer: string): string {
   const text = answer.replace(/<(style|script)\b[^]*?<\/\1>|<[^>]*>/gi, " ");
-  return text.replace(/\s+/g, " ").trim().slice(0, REASON_LENGTH_MAX);
+  return text.replace(/\s+/g, " ").trim();
 }
 
 /** Hosts at which a platform may use plain HTTP, for testing on one machine. */

@@ -88,9 +88,8 @@ export const PROBLEM_TEXTS: Readonly<
   },
   "no column": {
     what: "Truthlab cannot read or add the gradebook's columns",
-    advice:
-      "Add a link to the exercise in the course, and open it once. If the course has ended, " +
-      "archive this class.",
+    advice: "Add a link to the exercise in the course, and open it once. If it needs no column, " +
+      "turn off adding columns in the settings.",
   },
   "unknown": {
     what: "The platform refuses for another reason",

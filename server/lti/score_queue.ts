@@ -1,7 +1,7 @@
 import type { Database } from "@/server/db/schema.ts";
 import type { Cell } from "./cells.ts";
 import type { Course } from "./courses.ts";
-import { notifyStaff, readReport } from "./gradebook_report.ts";
+import { countNotices, readReport } from "./gradebook_report.ts";
 import { findReason } from "./plan_cells.ts";
 
 /** A course, with the newest changes that may concern its gradebook. */
@@ -23,6 +23,8 @@ export interface ScoreQueue {
   readonly waiting: Cell[];
   /** Number of cells whose grade the gradebook has lost. */
   readonly missingCount: number;
+  /** See `countNotices`. Undefined once staff have been notified. */
+  readonly noticeCount: number | undefined;
 }
 
 /** Work becomes late on the full minute, so a new minute may bring new zeros. */
@@ -51,7 +53,7 @@ export async function listWatchedCourses(
     .execute();
 }
 
-/** Returns the queue of a course. If something has changed, plans it again and notifies staff. */
+/** Returns the queue of a course. Plans it again only if something has changed. */
 export async function refreshQueue(
   db: Database,
   course: WatchedCourse,
@@ -66,7 +68,6 @@ export async function refreshQueue(
     await db.updateTable("courses").set({ hold: report.hold })
       .where("id", "=", course.id).where("version", "=", course.version).execute();
   }
-  await notifyStaff(db, course, report);
   const cells = report.cells.filter(({ plan, column }) =>
     plan === "send" && (column !== undefined || course.columns_error === null)
   );
@@ -81,6 +82,7 @@ export async function refreshQueue(
     fresh: cells.filter(isFresh).sort((one, other) => urgencyOf(one) - urgencyOf(other)),
     waiting: cells.filter((cell) => !isFresh(cell))
       .sort((one, other) => other.sent.next_try_at_ms - one.sent.next_try_at_ms),
+    noticeCount: countNotices(report),
     missingCount: report.cells.filter(({ sent }) => sent.finding === "missing").length,
   };
 }

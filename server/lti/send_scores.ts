@@ -2,6 +2,7 @@ import type { PlatformTable } from "@/server/db/platform_tables.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { CommonServices } from "@/server/learners/request_context.ts";
 import type { Course } from "./courses.ts";
+import { notifyStaff } from "./gradebook_report.ts";
 import {
   checkColumns,
   compareNextColumn,
@@ -120,7 +121,12 @@ async function servePlatform(
     loggedErrors.add(error.message);
     log({ level: "warn", event: "platform", error: error.message });
   }
-  for (const [id, queue] of queues) if (mayMissChange(queue)) queues.delete(id);
+  for (const [id, queue] of queues) {
+    // This waits for the end of the round, which settles some things by itself.
+    if (queue.noticeCount !== undefined) await notifyStaff(db, queue.course, queue.noticeCount);
+    if (mayMissChange(queue)) queues.delete(id);
+    else queues.set(id, { ...queue, noticeCount: undefined });
+  }
 }
 
 /** Takes new scores first, then checks and comparisons, then refused scores. Courses take turns. */

@@ -76,7 +76,7 @@ test(
     await school.sendScores(10 * MINUTE_MS);
     assert.deepEqual(course.readPoints(course.ada), [70, null]);
 
-    await course.decide("Vector clocks has 2 columns", "keep column");
+    await course.decide("“Vector clocks” has 2 columns", "keep column");
     await course.decide("Older scores", "replace");
     await school.sendScores();
     assert.deepEqual(course.readPoints(course.ada), [70, 70]);

@@ -1,6 +1,7 @@
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { LINE_ITEM_SCOPE, readJsonText, toJsonObject } from "./claims.ts";
+import { ScopeRefusal } from "./authorized_requests.ts";
+import { LINE_ITEM_READ_SCOPE, LINE_ITEM_SCOPE, readJsonText, toJsonObject } from "./claims.ts";
 import type { Course } from "./courses.ts";
 import {
   type LineItem,
@@ -29,6 +30,7 @@ interface ListedColumn {
   readonly resourceId: string | undefined;
   /** True if it has the title of the exercise that its resource id names. */
   readonly hasMatchingTitle: boolean;
+  readonly label: string | undefined;
   readonly linkId: string | undefined;
   readonly maximum: number | null;
 }
@@ -51,7 +53,7 @@ export async function updateColumns(service: ColumnService, missingId?: string):
   const items = await db.selectFrom("line_items").where("course_id", "=", course_id).orderBy("id")
     .selectAll().execute();
   for (const column of columns.values()) {
-    const { url, linkId, maximum } = column;
+    const { url, label, linkId, maximum } = column;
     const known = items.find((item) => item.url === url);
     // After a reset, Moodle gives a link a new column without a resource id.
     const slug = chooseSlug(known, column) ??
@@ -61,6 +63,7 @@ export async function updateColumns(service: ColumnService, missingId?: string):
       ...{ course_id, url, slug, was_listed: 1, link_id: linkId, listed_slug: column.resourceId },
       has_link: Math.max(known?.has_link ?? 0, Number(linkId !== undefined)),
       maximum,
+      label,
       ...known && await noteNewMaximum(db, known, column),
     });
   }
@@ -114,11 +117,12 @@ function chooseSlug(
 }
 
 async function listColumns(service: ColumnService) {
-  const { pages, isCut } = await readPages(service, {
-    url: service.url,
-    scope: LINE_ITEM_SCOPE,
-    mediaType: "application/vnd.ims.lis.v2.lineitemcontainer+json",
-  });
+  const mediaType = "application/vnd.ims.lis.v2.lineitemcontainer+json";
+  const read = (scope: string) => readPages(service, { url: service.url, scope, mediaType });
+  const { pages, isCut } = await read(LINE_ITEM_SCOPE)
+    .catch((error) =>
+      error instanceof ScopeRefusal ? read(LINE_ITEM_READ_SCOPE) : Promise.reject(error)
+    );
   if (!pages.every(Array.isArray)) throw new PlatformError("The gradebook sent no list of columns");
   const columns = pages.flat().flatMap((item) => readColumn(item, service.titles) ?? []);
   return { columns: new Map(columns.map((column) => [column.url, column])), isCut };
@@ -135,5 +139,13 @@ function readColumn(json: unknown, titles: ColumnService["titles"]): ListedColum
   )?.[0];
   const maximum = typeof item?.scoreMaximum === "number" ? item.scoreMaximum : null;
   const hasMatchingTitle = label !== undefined && titles.get(resourceId ?? "") === label;
-  return { url: normalizeColumnUrl(id), slug, resourceId, hasMatchingTitle, linkId, maximum };
+  return {
+    url: normalizeColumnUrl(id),
+    slug,
+    resourceId,
+    hasMatchingTitle,
+    label,
+    linkId,
+    maximum,
+  };
 }

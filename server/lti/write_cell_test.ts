@@ -248,6 +248,12 @@ test(
     await school.sendScores();
     assert.deepEqual(course.readPoints(course.ada), [80]);
     assert.match(await course.read("/exports"), /1 score has not reached.*add the gradebook/);
+
+    course.course.editColumn(course.course.readGradebook()[0], { maximum: 20 });
+    await school.sendScores(HOUR_MS);
+    assert.match(await course.read("/exports"), /has a new maximum/);
+    await school.sendScores(HOUR_MS);
+    assert.deepEqual(await listNotifications(school), []);
   },
 );
 
@@ -330,7 +336,7 @@ test(
       await school.sendScores(HOUR_MS);
       assert.deepEqual(course.readPoints(course.ada), [step]);
     }
-    assert.match(await course.read("/exports"), /has a scale.*90 became 100/);
+    assert.match(await course.read("/exports"), /has a scale.*90 became 2 of 2/);
   },
 );
 

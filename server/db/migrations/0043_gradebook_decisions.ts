@@ -24,6 +24,7 @@ async function addColumns(db: Kysely<never>): Promise<void> {
   const optionalColumns = [
     ["courses", "hold", "text"],
     ["courses", "active_at", "text"],
+    ["line_items", "label", "text"],
     ["line_items", "link_id", "text"],
     ["line_items", "maximum", "double precision"],
     ["line_items", "earlier_maximum", "double precision"],

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { startPlatform } from "@/tests/platform/start_platform.ts";
 import { startSite } from "@/tests/server/start_site.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { connectPlatform, showInFrame } from "./connect_platform.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -67,6 +68,39 @@ Deno.test("a student with a password arrives through the frame, and connects the
     await tab.getByRole("link", { name: "Continue" }).last().click();
 
     await tab.waitForURL(`${site.url}/exercises/vector-clock`);
+    assert.deepEqual(errors, []);
+  } finally {
+    await close();
+  }
+});
+
+Deno.test("an instructor keeps a gradebook's grade, and puts it back when it is lost", async () => {
+  const readPoints = () => moodle.readGradebook()[0].grades[ada.id]?.points;
+  moodle.gradeByHand(moodle.readGradebook()[0], ada, { points: 80 });
+  const { page, errors, close } = await visit(browser);
+  const reloadUntil = (text: string) =>
+    waitUntil(`the page says "${text}"`, async () => {
+      await page.reload();
+      return await page.getByText(text).count() > 0;
+    });
+  try {
+    await page.goto(moodle.launchUrl(eve, moodle.listLinks()[0]));
+    await page.waitForURL(/\/teach\/cohorts\//);
+    await page.goto(page.url().replace(/exercises.*/, "exports"));
+    await page.getByRole("button", { name: "Compare now" }).click();
+    await reloadUntil("Gradebook: 80. Truthlab: no score.");
+    await assertAccessible(page);
+    await page.getByRole("button", { name: /^Keep/ }).press("Enter");
+    await page.getByText("Grades that you have kept").waitFor();
+
+    moodle.resetGrades();
+    await page.getByRole("button", { name: "Compare now" }).click();
+    await page.getByRole("link", { name: "List of changes" }).click();
+    await reloadUntil("Before: 80.");
+    await assertAccessible(page);
+    await page.getByLabel("Before: 80.").press("Space");
+    await page.getByRole("button", { name: "Put earlier values back" }).press("Enter");
+    await waitUntil("the grade is back", () => readPoints() === 80);
     assert.deepEqual(errors, []);
   } finally {
     await close();

@@ -7,7 +7,7 @@ import { Timestamp } from "@/components/Timestamp.tsx";
 import { loadCohort } from "@/server/classes/load_cohort.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { type CellChange, findRestoreObstacle, selectChanges } from "@/server/lti/cell_changes.ts";
-import { formatValue, REASON_TEXTS } from "@/server/lti/cell_groups.ts";
+import { formatValue, nameColumn, REASON_TEXTS } from "@/server/lti/cell_groups.ts";
 import { listCourses } from "@/server/lti/courses.ts";
 import { findPeople } from "@/server/people/find_people.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
@@ -98,7 +98,7 @@ function Change({ change, title = change.slug }: {
           class="mt-1 h-4 w-4 shrink-0 scroll-mb-32"
         />
         <span class="min-w-0">
-          <bdi class="font-semibold">{change.name}</bdi>, {title}
+          <bdi class="font-semibold">{change.name}</bdi>, {nameColumn(change, title)}
           <span class="block tabular-nums">
             {`Before: ${before}. After: ${formatValue(change.new_score)}.`}
           </span>
