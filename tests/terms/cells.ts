@@ -6,6 +6,8 @@ import { findPerson, type Slug, standingOf } from "./model.ts";
 import type { LinkedCourse, Student, Term } from "./term.ts";
 
 export interface CellHistory {
+  /** The student and the exercise. */
+  work?: string;
   /** True once the cell or its column was changed on the platform. */
   isTouched?: boolean;
   isKept?: boolean;
@@ -29,6 +31,7 @@ function viewCell(linked: LinkedCourse, column: GradebookColumn, student: Studen
   if (!linked.histories.has(key)) linked.histories.set(key, {});
   const grade: Grade = column.grades[student.platformUser!.id] ?? {};
   const [slug, history] = [column.resourceId as Slug, linked.histories.get(key)!];
+  history.work = `${student.nickname} ${slug}`;
   const wanted = findWanted(linked, student, slug);
   return { key, linked, column, student, slug, grade, wanted, history };
 }

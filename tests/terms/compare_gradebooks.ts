@@ -43,9 +43,11 @@ function holds({ column, grade, history }: Cell, score: number | undefined): boo
   return isScore(column, grade.points, score) || !!isConverted && history.sent?.score === score;
 }
 
+/** Returns whether the site has nothing to send to a cell, and nothing to take back. */
 export function isRight(cell: Cell): boolean {
   const { wanted, grade, history } = cell;
   if (wanted === undefined) return !isVoid(cell) || history.isTouched || grade.points === undefined;
+  if (wanted.score === undefined && history.sent?.score === undefined) return true;
   // A zero may stay until the first submission has its verdict.
   return holds(cell, wanted.score) || (wanted.isQueued && !wanted.score && holds(cell, 0));
 }
@@ -61,8 +63,9 @@ function compareCell(term: Term, page: Page, cell: Cell): void {
   history.isSeen &&= isListed;
   const known = columns.find(({ url, slug }) => url === column.url && slug === column.resourceId);
   const isUnknown = known === undefined || linked.editedColumnIds.has(column.id);
-  if (term.isSyncOnly && isUnknown && page.course.columns_error !== null) return;
-  if (!history.isTouched && !history.isKept && !hasSurprise(term, page, cell)) {
+  const saysSo = page.course.columns_error !== null || page.course.line_items_url === null;
+  if (term.isSyncOnly && isUnknown && saysSo) return;
+  if (isUntouched(cell) && !hasSurprise(term, page, cell)) {
     const isInTime = (grade.submittedAt ?? 0) <= (wanted?.countedAtMs ?? Infinity);
     assert(isInTime || isListed, `In ${key}, Canvas takes the work for later than it was`);
     if ((wanted?.scoredAtMs ?? 0) >= linked.comparedAtMs) {
@@ -74,6 +77,12 @@ function compareCell(term: Term, page: Page, cell: Cell): void {
   const hasNote = rescaled.includes(known!) || (!term.mayRead && known?.results_refusal);
   assert(isListed || (history.isTouched && hasNote), `${describeDifference(cell)}, unlisted`);
   term.count(`check: a score ${history.isKept ? "stays out of a kept cell" : "is listed"}`);
+}
+
+/** A new column may take the place of another, so what people did there counts too. */
+function isUntouched({ linked, history }: Cell): boolean {
+  const related = [...linked.histories.values()].filter(({ work }) => work === history.work);
+  return (history.sent ? [history] : related).every((each) => !each.isTouched && !each.isKept);
 }
 
 /** The site may suspect a new term after a long time, several lost grades, or a second class. */

@@ -39,7 +39,7 @@ export async function decide(
 }
 
 /** All staff read the page, and with it their notifications. One of them decides something. */
-const review: Step = async (term, choose) => {
+export const review: Step = async (term, choose) => {
   const linked = choose(term.courses.filter(({ cohort }) => !cohort.isArchived));
   const { cells } = choose((await readPage(term, linked)).groups);
   term.story.push(`Staff read the Exports page of ${linked.cohort.name}.`);
@@ -58,13 +58,11 @@ async function resume(term: Term, linked: LinkedCourse): Promise<void> {
   if (await press(term, linked, "resume")) linked.wasQuiet = false;
 }
 
-const restoreEntry: Step = async (term, choose) => {
-  await restore(term, choose(listReplacedCells(term)));
-};
-
-function listReplacedCells(term: Term): Cell[] {
-  return term.courses.filter((each) => isSending(term, each)).flatMap((each) => listCells(each))
-    .filter(({ history, grade }) => history.changeId !== undefined && !grade.isByHand);
+/** Puts back the entries that the site has replaced. */
+export async function restoreEntries(term: Term, linked: LinkedCourse): Promise<void> {
+  for (const cell of isSending(term, linked) ? listCells(linked) : []) {
+    if (cell.history.changeId !== undefined && !cell.grade.isByHand) await restore(term, cell);
+  }
 }
 
 async function restore(term: Term, { key, linked, grade, history }: Cell): Promise<void> {
@@ -92,9 +90,7 @@ export async function closeGradebooks(term: Term): Promise<void> {
     for (const cell of listWritableCells(term, linked)) {
       assert(isRight(cell) || cell.grade.isOverridden, `${describeDifference(cell)}, at the end`);
     }
+    await restoreEntries(term, linked);
+    await term.settle(STEP_MS);
   }
-  for (const cell of listReplacedCells(term)) await restore(term, cell);
-  await term.settle(STEP_MS);
 }
-
-export const DECISION_STEPS = { review, restoreEntry } as const;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { addDays, timeOn, toFieldText } from "./calendar.ts";
 import { type Cell, isAmong, listCells, listStudents, readPage, touch } from "./cells.ts";
 import { listWritableCells } from "./compare_gradebooks.ts";
-import { decide } from "./decision_steps.ts";
+import { decide, restoreEntries } from "./decision_steps.ts";
 import { setGradeByHand, STEP_MS, submitAs } from "./grade_steps.ts";
 import { findPerson, isAfter, type Slug, SLUGS } from "./model.ts";
 import {
@@ -65,7 +65,7 @@ function afterScore(
     const cell = await chooseCell(term, choose, kind);
     await giveScore(term, cell.linked, cell.student, cell.slug);
     await change(term, choose, cell);
-    return { points: true };
+    return { points: true, time: true };
   };
 }
 
@@ -73,7 +73,12 @@ function afterScore(
 const enterGrade: Step = async (term, choose) => {
   const cell = await chooseCell(term, choose);
   const { key, linked, column, student, slug } = cell;
-  const [points, comment] = [cell.grade.points, `Note ${term.story.length}`];
+  if (choose([false, false, false, true])) {
+    planFailures(term, choose, "/scores");
+    await giveScore(term, linked, student, slug);
+  }
+  const { grade, wanted } = listCells(linked).find((each) => each.key === key)!;
+  const [points, comment] = [grade.points, `Note ${term.story.length}`];
   const other = column.maximum * (term.story.length % 30 + 1.5) / 100;
   const entry = choose(
     [{ points: other }, { points: other, comment }, { points, comment }, {}, "excuse"] as const,
@@ -82,18 +87,26 @@ const enterGrade: Step = async (term, choose) => {
   if (entry === "excuse") linked.course.excuse(column, student.platformUser!);
   else linked.course.gradeByHand(column, student.platformUser!, entry);
   touch([cell]);
+  term.isBehind = true;
   const deed = choose([undefined, undefined, "keep", "replace"] as const);
   if (deed !== undefined) {
     await term.settle();
     const { waiting } = (await readPage(term, linked)).report;
     await decide(term, linked, deed, waiting.filter((each) => isAmong(cell, [each])));
   }
+  if (deed === "replace" && choose([true, false])) {
+    await term.settle(STEP_MS);
+    await restoreEntries(term, linked);
+  }
   // Moodle would refuse a score in the second of the entry.
   term.clock.nowMs += STEP_MS;
-  if (choose([false, false, true])) planFailures(term, choose);
+  if (choose([false, true])) {
+    planFailures(term, choose, choose(["/", "/results", "/results", "/scores"]));
+  }
   if (deed === "replace") return { points: true };
-  if (cell.wanted?.score === undefined && choose([true, false])) await askForZeros(term, cell);
-  else if (choose([true, false])) await submitAs(term, choose, student, slug);
+  if (wanted?.score === undefined && choose([true, true, false])) {
+    await askForZeros(term, cell);
+  } else if (choose([true, false])) await submitAs(term, choose, student, slug);
   else await giveScore(term, linked, student, slug);
   return { points: true, time: true };
 };
@@ -129,6 +142,7 @@ const resetCourse = afterScore(async (term, _choose, { linked, student, slug }) 
   term.story.push(`Course ${linked.course.title} is reset. Only ${student.nickname} repeats it.`);
   touch(listCells(linked, term.students));
   linked.course.resetGrades();
+  term.isBehind = true;
   for (const other of others) {
     linked.course.unenroll(other.platformUser!);
     linked.roles.delete(other);
@@ -187,17 +201,19 @@ const editColumn = afterScore((term, choose, cell) => {
   touch(listColumn(term, cell));
 });
 
-const changePlatform = afterScore((term, choose, { student }) => {
+const changePlatform = afterScore(async (term, choose, { student }) => {
   const platform = term.platform!;
   const topic = term.mayRead ? choose(["reading", "results", "own"]) : "reading";
-  if (topic === "reading") setPermissions(term, { mayRead: !term.mayRead });
+  if (topic === "reading") await setPermissions(term, { mayRead: !term.mayRead });
   else if (topic === "results") {
     term.story.push("The platform now omits empty results.");
     platform.omitEmptyResults(true);
   } else if (platform.kind === "canvas") {
     term.story.push(`Canvas merges ${student.nickname} with another user.`);
     platform.mergeUser(student.platformUser!);
-  } else setPermissions(term, { isSyncOnly: !term.isSyncOnly });
+  } else await setPermissions(term, { isSyncOnly: !term.isSyncOnly });
+  await term.settle();
+  await enterGrade(term, choose);
 });
 
 /** With zeros on, an exercise that is due leaves the class for an hour. */

@@ -106,7 +106,7 @@ export async function deleteData(term: Term, student: Student): Promise<void> {
     student.platformAccount = undefined;
     // The site's records of their cells are part of their data.
     const cells = term.courses.flatMap((linked) => listCells(linked, [student]));
-    for (const { history } of cells) history.changeId = undefined;
+    for (const { history } of cells) history.changeId = history.sent = undefined;
     touch(cells);
   }
   if (student.passwordAccount === student.account) student.passwordAccount = undefined;

@@ -185,19 +185,25 @@ const failRequests: Step = (term, choose) => {
   return Promise.resolve();
 };
 
-/** Lets about a third of the sender's next requests fail. */
-export function planFailures(term: Term, choose: Choose): void {
-  const [seed, numRuns] = [choose([...Array(60).keys()]), choose([6, 12, 40])];
-  const fate = fc.constantFrom(...OUTAGES, "lost answers", "database", ...Array(12));
-  term.failures = fc.sample(fate, { seed, numRuns, unbiased: true });
-  term.story.push(`The next requests: ${term.failures.map((each) => each ?? "ok").join(", ")}.`);
+/** Lets about half of the sender's next requests fail, or of its reads, or of its scores. */
+export function planFailures(term: Term, choose: Choose, path = "/"): void {
+  const [seed, numRuns] = [choose([...Array(60).keys()]), choose([1, 3, 6, 20])];
+  const fate = fc.constantFrom(...OUTAGES, "lost answers", "lost answers", ...Array(6));
+  const fates = fc.sample(fate, { seed, numRuns, unbiased: true });
+  term.failures = { path, fates };
+  term.story.push(`The next requests to ${path}: ${fates.map((each) => each ?? "ok").join(", ")}.`);
 }
 
-export function setPermissions(term: Term, change: Partial<Pick<Term, "mayRead" | "isSyncOnly">>) {
+export async function setPermissions(
+  term: Term,
+  change: Partial<Pick<Term, "mayRead" | "isSyncOnly">>,
+) {
   const { platform, mayRead, isSyncOnly } = Object.assign(term, change);
   term.story.push(`The administrator sets ${JSON.stringify(change)}.`);
   platform!.permitResults(mayRead);
   if (platform!.kind === "moodle") platform!.setGradeService(isSyncOnly ? "sync only" : "full");
+  // Only a launch tells the site of a new permission to add columns.
+  if (change.isSyncOnly === false) { for (const each of term.courses) await each.openAsTeacher(); }
 }
 
 const changeGradebookSettings: Step = async (term, choose) => {

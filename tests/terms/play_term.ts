@@ -9,7 +9,7 @@ import { ACCOUNT_STEPS } from "./account_steps.ts";
 import { copyByArchive } from "./archive_step.ts";
 import { compareGradebooks } from "./compare_gradebooks.ts";
 import { comparePages } from "./compare_pages.ts";
-import { closeGradebooks, DECISION_STEPS } from "./decision_steps.ts";
+import { closeGradebooks, review } from "./decision_steps.ts";
 import { GRADE_STEPS, STEP_MS } from "./grade_steps.ts";
 import { GRADEBOOK_STEPS } from "./gradebook_steps.ts";
 import { watchLosses } from "./losses.ts";
@@ -29,7 +29,7 @@ const STEPS = {
   ...RULE_STEPS,
   ...PLATFORM_STEPS,
   ...GRADEBOOK_STEPS,
-  ...DECISION_STEPS,
+  review,
   copyByArchive,
 };
 type StepName = keyof typeof STEPS;
@@ -41,7 +41,7 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   joinWithCode: 4,
   extend: 3,
   wait: 3,
-  connect: 3,
+  connect: 5,
   deleteAndReturn: 2,
   importRoster: 2,
   merge: 2,
@@ -50,7 +50,9 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   addLink: 2,
   enterGrade: 8,
   review: 5,
-  restoreEntry: 2,
+  resetCourse: 2,
+  enrollAgain: 2,
+  failRequests: 2,
   editColumn: 2,
   replaceLink: 2,
   changePlatform: 3,
@@ -81,7 +83,7 @@ export const termPlans: fc.Arbitrary<TermPlan> = fc.record({
           Array<StepName>(WEIGHTS[name] ?? 1).fill(name)
         ),
       ),
-      ...Array.from({ length: 16 }, () => choice),
+      ...Array.from({ length: 32 }, () => choice),
     )),
     { maxLength: 52, size: "max" },
   ),
@@ -116,9 +118,9 @@ export async function playTerm(
       if (readsPages) await comparePages(term, [SLUGS[count % SLUGS.length]]);
     }
     if (term.isPlatformDown) setOutage(term, undefined);
-    term.failures = [];
+    term.failures = undefined;
     if (!term.mayRead || term.isSyncOnly) {
-      setPermissions(term, { mayRead: true, isSyncOnly: false });
+      await setPermissions(term, { mayRead: true, isSyncOnly: false });
     }
     await settle();
     await closeGradebooks(term);
@@ -155,9 +157,13 @@ function createSettler(term: Term): Term["settle"] {
   const sender = createScoreSender({ ...site.services, platforms: site.services.platforms! });
   let signedInAtMs = clock.nowMs;
   const runRound = async () => {
-    term.platform?.failRequests(() => {
-      term.isRecovering ||= term.failures[0] !== undefined;
-      return term.failures.shift();
+    term.platform?.failRequests(({ url }) => {
+      const fate = url.includes(term.failures?.path ?? "")
+        ? term.failures?.fates.shift()
+        : undefined;
+      if (fate !== undefined) term.count(`failure: ${fate}`);
+      term.isBehind ||= fate !== undefined;
+      return fate;
     });
     await watchWrites(term, sender.sendDueScores);
     term.platform?.failRequests(undefined);
@@ -165,7 +171,7 @@ function createSettler(term: Term): Term["settle"] {
   return async (ms = SETTLING_MS) => {
     for (const pauseMs of ms === SETTLING_MS ? [0, HOUR_MS, MINUTE_MS] : [ms]) {
       clock.nowMs += pauseMs;
-      if (pauseMs === HOUR_MS) term.isRecovering = false;
+      if (pauseMs === HOUR_MS) term.isBehind = false;
       await runRound();
     }
     if (clock.nowMs > signedInAtMs + 10 * HOUR_MS) {

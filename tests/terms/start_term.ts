@@ -53,7 +53,6 @@ export async function startTerm(site: TermSite, clock: Clock, setup: Setup) {
     courses: [],
     submissions: [],
     isPlatformDown: false,
-    failures: [],
     mayRead: true,
     isSyncOnly: false,
     count: (event) => site.counts.set(event, (site.counts.get(event) ?? 0) + 1),
@@ -133,7 +132,8 @@ async function addCourse(term: Term, name: string, setup: Setup, network: Networ
   course.enroll(teacher, "teacher");
   const link = course.addLink({ url: `${SITE_URL}/exercises`, title: "Truthlab" });
   course.publish(link);
-  const { url, status } = await createBrowser(network).visit(course.launchUrl(teacher, link));
+  const openAsTeacher = () => createBrowser(network).visit(course.launchUrl(teacher, link));
+  const { url, status } = await openAsTeacher();
   assert.equal(status, 200);
   const path = new URL(url).pathname;
   const [{ id: siteId }] = await listCourses(db, path.split("/")[3]);
@@ -157,6 +157,7 @@ async function addCourse(term: Term, name: string, setup: Setup, network: Networ
   if (sharesCohort) roles.delete(tom);
   for (const [student, role] of roles) course.enroll(student.platformUser!, role);
   const state = {
+    openAsTeacher,
     makesColumns: true,
     sendsZeros: false,
     histories: new Map(),

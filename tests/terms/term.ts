@@ -41,6 +41,7 @@ export interface LinkedCourse {
   readonly roles: Map<Student, "student" | "assistant">;
   /** Assistants who have opened the site from the course. */
   readonly staff: Set<Student>;
+  openAsTeacher(): Promise<unknown>;
   makesColumns: boolean;
   sendsZeros: boolean;
   readonly histories: Map<string, CellHistory>;
@@ -64,10 +65,10 @@ export interface Term {
   submissions: Submission[];
   readonly platform?: Platform;
   isPlatformDown: boolean;
-  /** The fate of the sender's next requests, one each. Undefined lets a request through. */
-  failures: (Outage | undefined)[];
-  /** True if one of these requests has failed, and the site has had no time to recover. */
-  isRecovering?: boolean;
+  /** The fates of the sender's next requests with `path` in their URL. Undefined is a success. */
+  failures?: { readonly path: string; readonly fates: (Outage | undefined)[] };
+  /** True if the site has had no time to retry a failed request, or to notice a changed cell. */
+  isBehind?: boolean;
   mayRead: boolean;
   isSyncOnly: boolean;
   /** Counts an event, to show what a long run has covered. */
@@ -145,7 +146,7 @@ export async function postAndDecide(
 
 /** Returns whether nothing keeps the site from being up to date with a course. */
 export function isSending(term: Term, { cohort }: LinkedCourse): boolean {
-  return !term.isPlatformDown && !term.isRecovering && !cohort.isArchived;
+  return !term.isPlatformDown && !term.isBehind && !cohort.isArchived;
 }
 
 export function pathOf({ siteId }: Cohort): string {
