@@ -6,10 +6,13 @@ import { findPerson, type Slug, standingOf } from "./model.ts";
 import type { LinkedCourse, Student, Term } from "./term.ts";
 
 export interface CellHistory {
-  /** The student and the exercise. */
+  /** The platform's id of the student, and the exercise. */
   work?: string;
   /** True once the cell or its column was changed on the platform. */
   isTouched?: boolean;
+  wasCompared?: boolean;
+  /** True from the deletion of the student's data until the next score. */
+  wasForgotten?: boolean;
   isKept?: boolean;
   /** True if staff have seen it on the page, and it has been there since. */
   isSeen?: boolean;
@@ -31,7 +34,7 @@ function viewCell(linked: LinkedCourse, column: GradebookColumn, student: Studen
   if (!linked.histories.has(key)) linked.histories.set(key, {});
   const grade: Grade = column.grades[student.platformUser!.id] ?? {};
   const [slug, history] = [column.resourceId as Slug, linked.histories.get(key)!];
-  history.work = `${student.nickname} ${slug}`;
+  history.work = `${student.platformUser!.id} ${slug}`;
   const wanted = findWanted(linked, student, slug);
   return { key, linked, column, student, slug, grade, wanted, history };
 }
@@ -55,8 +58,23 @@ export function findWanted(linked: LinkedCourse, student: Student, slug: Slug) {
   return { ...standing, score: isAutomatic ? 0 : standing.score, isAutomatic };
 }
 
+/** Lists the histories of a student's cells for one exercise, including those of deleted columns. */
+export function listHistories({ histories }: LinkedCourse, work?: string): CellHistory[] {
+  return [...histories.values()].filter((each) => each.work === work);
+}
+
 export function touch(cells: readonly Cell[]): void {
   for (const { history } of cells) Object.assign(history, { isTouched: true, restored: undefined });
+}
+
+/** A student's data includes the site's records of their cells, and the decisions to keep them. */
+export function forgetCells(term: Term, student: Student): void {
+  for (
+    const { key, linked, history } of term.courses.flatMap((each) => listCells(each, [student]))
+  ) {
+    if (history.isKept) term.count("limit: deleted data ends a decision to keep");
+    linked.histories.set(key, { work: history.work, isTouched: true, wasForgotten: true });
+  }
 }
 
 /** Canvas shows two decimals. */

@@ -1,11 +1,13 @@
 /** Checks that every score has arrived in the gradebooks, or that staff know why it has not. */
 import assert from "node:assert/strict";
+import { MINUTE_MS } from "./calendar.ts";
 import {
   type Cell,
   findWanted,
   isAmong,
   isScore,
   listCells,
+  listHistories,
   listStudents,
   type Page,
   readPage,
@@ -14,19 +16,22 @@ import { SLUGS } from "./model.ts";
 import { isSending, type LinkedCourse, pathOf, type Term } from "./term.ts";
 import { isVoid } from "./watch_writes.ts";
 
-export async function compareGradebooks(term: Term): Promise<void> {
+/** @param elapsedMs time since the last step. A notification may take a minute. */
+export async function compareGradebooks(term: Term, elapsedMs: number): Promise<void> {
   for (const linked of term.courses.filter((each) => isSending(term, each))) {
     const page = await readPage(term, linked);
     const notification = await term.site.services.db.selectFrom("notifications").select("id")
       .where("path", "=", `${pathOf(linked.cohort)}/exports`).where("read_at", "is", null)
       .executeTakeFirst();
     for (const cell of listWritableCells(term, linked)) {
-      const isUnseen = isAmong(cell, page.report.waiting) && !cell.history.isSeen;
+      const isUnseen = elapsedMs > MINUTE_MS && isAmong(cell, page.report.waiting) &&
+        !listHistories(linked, cell.history.work).some(({ isSeen }) => isSeen);
       assert(!isUnseen || notification, `Nobody is notified that ${cell.key} waits`);
       if (cell.history.restored) compareRestored(term, cell);
       compareCell(term, page, cell);
+      cell.history.wasCompared = true;
     }
-    if (!term.isSyncOnly) compareColumns(linked, page);
+    compareColumns(term, linked, page);
     linked.comparedAtMs = Date.now();
   }
 }
@@ -62,9 +67,6 @@ function compareCell(term: Term, page: Page, cell: Cell): void {
   const isListed = isAmong(cell, [...groups.flatMap(({ cells }) => cells), ...converted]);
   history.isSeen &&= isListed;
   const known = columns.find(({ url, slug }) => url === column.url && slug === column.resourceId);
-  const isUnknown = known === undefined || linked.editedColumnIds.has(column.id);
-  const saysSo = page.course.columns_error !== null || page.course.line_items_url === null;
-  if (term.isSyncOnly && isUnknown && saysSo) return;
   if (isUntouched(cell) && !hasSurprise(term, page, cell)) {
     const isInTime = (grade.submittedAt ?? 0) <= (wanted?.countedAtMs ?? Infinity);
     assert(isInTime || isListed, `In ${key}, Canvas takes the work for later than it was`);
@@ -81,7 +83,8 @@ function compareCell(term: Term, page: Page, cell: Cell): void {
 
 /** A new column may take the place of another, so what people did there counts too. */
 function isUntouched({ linked, history }: Cell): boolean {
-  const related = [...linked.histories.values()].filter(({ work }) => work === history.work);
+  const related = listHistories(linked, history.work);
+  if (!history.wasCompared && related.length > 1) return false;
   return (history.sent ? [history] : related).every((each) => !each.isTouched && !each.isKept);
 }
 
@@ -102,13 +105,17 @@ function compareRestored(term: Term, cell: Cell): void {
   term.count("check: a value is back");
 }
 
-function compareColumns(linked: LinkedCourse, { report: { doubled, waiting } }: Page): void {
+function compareColumns(
+  term: Term,
+  linked: LinkedCourse,
+  { report: { doubled, waiting } }: Page,
+): void {
   for (const slug of SLUGS) {
     const { length } = linked.course.readGradebook().filter((each) => each.resourceId === slug);
     const what = `Course ${linked.course.title} has ${length} columns for ${slug}`;
     const isReported = doubled.some(([column]) => column.slug === slug);
     assert.equal(isReported, length > 1, `${what}; staff hear otherwise`);
-    const needsColumn = linked.makesColumns &&
+    const needsColumn = linked.makesColumns && !term.isSyncOnly &&
       listStudents(linked).some((each) => findWanted(linked, each, slug)?.score !== undefined);
     assert(length > 0 || !needsColumn || waiting.some((cell) => cell.slug === slug), what);
   }

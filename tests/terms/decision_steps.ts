@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { selectChanges } from "@/server/lti/cell_changes.ts";
 import { nameCells } from "@/server/lti/decisions.ts";
 import { readForms } from "@/tests/support/read_forms.ts";
-import { type Cell, isAmong, listCells, type Page, readPage } from "./cells.ts";
+import { type Cell, isAmong, listCells, listHistories, type Page, readPage } from "./cells.ts";
 import { describeDifference, isRight, listWritableCells } from "./compare_gradebooks.ts";
 import { STEP_MS } from "./grade_steps.ts";
 import { isSending, type LinkedCourse, pathOf, post, send, type Step, type Term } from "./term.ts";
@@ -31,6 +31,10 @@ export async function decide(
 ): Promise<void> {
   if (!await press(term, linked, deed, nameCells(listed))) return;
   const isKept = deed === "keep";
+  // The page may still show a deleted column, whose successor inherits the decision.
+  for (const { subject, slug } of isKept ? listed : []) {
+    for (const history of listHistories(linked, `${subject} ${slug}`)) history.isTouched = true;
+  }
   for (const cell of listCells(linked, term.students).filter((each) => isAmong(each, listed))) {
     term.story.push(`  That is for ${cell.key}.`);
     const approved = isKept ? undefined : cell.grade;
@@ -45,7 +49,9 @@ export const review: Step = async (term, choose) => {
   term.story.push(`Staff read the Exports page of ${linked.cohort.name}.`);
   for (const each of term.courses.filter(({ cohort }) => cohort === linked.cohort)) {
     const { waiting } = (await readPage(term, each)).report;
-    for (const cell of listCells(each, term.students)) cell.history.isSeen = isAmong(cell, waiting);
+    for (const history of each.histories.values()) {
+      history.isSeen = waiting.some(({ subject, slug }) => history.work === `${subject} ${slug}`);
+    }
   }
   await term.site.services.db.updateTable("notifications")
     .where("path", "=", `${pathOf(linked.cohort)}/exports`)
@@ -80,12 +86,9 @@ export async function closeGradebooks(term: Term): Promise<void> {
   for (const linked of term.courses.filter((each) => isSending(term, each))) {
     await resume(term, linked);
     await term.settle(STEP_MS);
-    for (const _ of (await readPage(term, linked)).report.rescaled) {
-      await press(term, linked, "send all");
-    }
-    for (const { cells } of (await readPage(term, linked)).groups) {
-      await decide(term, linked, "replace", cells);
-    }
+    const { groups, report } = await readPage(term, linked);
+    for (const { cells } of groups) await decide(term, linked, "replace", cells);
+    for (const _ of report.rescaled) await press(term, linked, "send all");
     await term.settle(STEP_MS);
     for (const cell of listWritableCells(term, linked)) {
       assert(isRight(cell) || cell.grade.isOverridden, `${describeDifference(cell)}, at the end`);

@@ -204,14 +204,15 @@ const editColumn = afterScore((term, choose, cell) => {
 const changePlatform = afterScore(async (term, choose, { student }) => {
   const platform = term.platform!;
   const topic = term.mayRead ? choose(["reading", "results", "own"]) : "reading";
-  if (topic === "reading") await setPermissions(term, { mayRead: !term.mayRead });
+  if (topic === "reading") setPermissions(term, { mayRead: !term.mayRead });
   else if (topic === "results") {
     term.story.push("The platform now omits empty results.");
+    term.omitsEmptyResults = true;
     platform.omitEmptyResults(true);
   } else if (platform.kind === "canvas") {
     term.story.push(`Canvas merges ${student.nickname} with another user.`);
     platform.mergeUser(student.platformUser!);
-  } else await setPermissions(term, { isSyncOnly: !term.isSyncOnly });
+  } else setPermissions(term, { isSyncOnly: !term.isSyncOnly });
   await term.settle();
   await enterGrade(term, choose);
 });

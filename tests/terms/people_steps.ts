@@ -1,7 +1,7 @@
 /** Steps that change who is who. */
 import assert from "node:assert/strict";
 import { findCohort } from "@/server/classes/cohorts.ts";
-import { listCells, touch } from "./cells.ts";
+import { forgetCells } from "./cells.ts";
 import {
   type Account,
   type Cohort,
@@ -104,10 +104,7 @@ export async function deleteData(term: Term, student: Student): Promise<void> {
   for (const cohort of term.cohorts) roster.deleteAccount(cohort, student.account!);
   if (student.platformAccount === student.account) {
     student.platformAccount = undefined;
-    // The site's records of their cells are part of their data.
-    const cells = term.courses.flatMap((linked) => listCells(linked, [student]));
-    for (const { history } of cells) history.changeId = history.sent = undefined;
-    touch(cells);
+    forgetCells(term, student);
   }
   if (student.passwordAccount === student.account) student.passwordAccount = undefined;
   term.submissions = term.submissions.filter((each) =>

@@ -194,7 +194,7 @@ export function planFailures(term: Term, choose: Choose, path = "/"): void {
   term.story.push(`The next requests to ${path}: ${fates.map((each) => each ?? "ok").join(", ")}.`);
 }
 
-export async function setPermissions(
+export function setPermissions(
   term: Term,
   change: Partial<Pick<Term, "mayRead" | "isSyncOnly">>,
 ) {
@@ -202,8 +202,6 @@ export async function setPermissions(
   term.story.push(`The administrator sets ${JSON.stringify(change)}.`);
   platform!.permitResults(mayRead);
   if (platform!.kind === "moodle") platform!.setGradeService(isSyncOnly ? "sync only" : "full");
-  // Only a launch tells the site of a new permission to add columns.
-  if (change.isSyncOnly === false) { for (const each of term.courses) await each.openAsTeacher(); }
 }
 
 const changeGradebookSettings: Step = async (term, choose) => {

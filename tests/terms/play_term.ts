@@ -120,7 +120,7 @@ export async function playTerm(
     if (term.isPlatformDown) setOutage(term, undefined);
     term.failures = undefined;
     if (!term.mayRead || term.isSyncOnly) {
-      await setPermissions(term, { mayRead: true, isSyncOnly: false });
+      setPermissions(term, { mayRead: true, isSyncOnly: false });
     }
     await settle();
     await closeGradebooks(term);
@@ -182,7 +182,7 @@ function createSettler(term: Term): Term["settle"] {
     for (const student of students) {
       if (clock.nowMs > (student.sessionEndMs ?? Infinity)) signOut(student);
     }
-    await compareGradebooks(term);
+    await compareGradebooks(term, ms);
     await learnEntryIds(term);
   };
 }

@@ -132,8 +132,7 @@ async function addCourse(term: Term, name: string, setup: Setup, network: Networ
   course.enroll(teacher, "teacher");
   const link = course.addLink({ url: `${SITE_URL}/exercises`, title: "Truthlab" });
   course.publish(link);
-  const openAsTeacher = () => createBrowser(network).visit(course.launchUrl(teacher, link));
-  const { url, status } = await openAsTeacher();
+  const { url, status } = await createBrowser(network).visit(course.launchUrl(teacher, link));
   assert.equal(status, 200);
   const path = new URL(url).pathname;
   const [{ id: siteId }] = await listCourses(db, path.split("/")[3]);
@@ -157,7 +156,6 @@ async function addCourse(term: Term, name: string, setup: Setup, network: Networ
   if (sharesCohort) roles.delete(tom);
   for (const [student, role] of roles) course.enroll(student.platformUser!, role);
   const state = {
-    openAsTeacher,
     makesColumns: true,
     sendsZeros: false,
     histories: new Map(),

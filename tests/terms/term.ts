@@ -41,7 +41,6 @@ export interface LinkedCourse {
   readonly roles: Map<Student, "student" | "assistant">;
   /** Assistants who have opened the site from the course. */
   readonly staff: Set<Student>;
-  openAsTeacher(): Promise<unknown>;
   makesColumns: boolean;
   sendsZeros: boolean;
   readonly histories: Map<string, CellHistory>;
@@ -69,6 +68,7 @@ export interface Term {
   failures?: { readonly path: string; readonly fates: (Outage | undefined)[] };
   /** True if the site has had no time to retry a failed request, or to notice a changed cell. */
   isBehind?: boolean;
+  omitsEmptyResults?: boolean;
   mayRead: boolean;
   isSyncOnly: boolean;
   /** Counts an event, to show what a long run has covered. */

@@ -16,8 +16,13 @@ export async function watchWrites(term: Term, runRound: () => Promise<void>): Pr
   const cellsOf = (id: string) => cells.filter(({ student }) => student.platformUser!.id === id);
   for (const overwrite of overwrites.slice(overwriteCount)) {
     const cell = cellsOf(overwrite.personId).find(({ column }) => column.id === overwrite.columnId);
-    checkOverwrite(term, cell!, overwrite);
-    if (overwrite.wasVisible && term.mayRead) await checkRecord(term, cell!, overwrite);
+    // Without its records, the site cannot tell an omitted result from one that never existed.
+    const isOmitted = term.omitsEmptyResults && overwrite.before.points === undefined;
+    const isForgotten = overwrite.wasVisible && isOmitted && cell!.history.wasForgotten;
+    if (isForgotten) term.count("limit: deleted data hides an emptied cell");
+    const wasVisible = overwrite.wasVisible && !isForgotten;
+    checkOverwrite(term, cell!, { ...overwrite, wasVisible });
+    if (wasVisible && term.mayRead) await checkRecord(term, cell!, overwrite);
   }
   for (const { url, body, status } of requests.slice(requestCount)) {
     if (!url.includes("/scores") || status !== 200) continue;
@@ -69,7 +74,7 @@ function checkScore(cell: Cell, score: number | undefined): void {
   assert(mayChange, `The grade in ${key} has changed, although it is no longer part of the class`);
   const isAutomatic = wanted?.isAutomatic && !history.restored;
   history.sent = { score, slug: column.resourceId, isAutomatic };
-  history.approved = undefined;
+  history.approved = history.wasForgotten = undefined;
 }
 
 /** Returns whether a cell's last score must go if its person or exercise leaves the class. */
