@@ -161,7 +161,7 @@ export type Finding = "missing" | "changed";
  * The decision of staff about a cell.
  *
  * - "keep": leave it alone
- * - "ask again": it was kept, and then the gradebook lost its value
+ * - "ask again": leave it alone and ask, since a teacher's value was lost or its column has changed
  * - "send": write the site's score once
  * - "restore": write an earlier value, and keep it
  */

@@ -94,7 +94,7 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
           <p>
             Each gets every student’s new scores, even if its link is for one group, so the exercise
             can count more than once in the course total. In the gradebook, let only one of them
-            count, or delete the others. Truthlab never deletes a column.
+            count, or copy the grades that teachers entered into one and delete the others.
           </p>
           <Deeds labels={{ "keep column": "Keep these columns" }} />
         </GradebookBox>

@@ -9,15 +9,13 @@ type NewChange =
   & Pick<CellChangeTable, "slug" | "new_score" | "reason">
   & Partial<Insertable<CellChangeTable>>;
 
-/** Records what a cell holds before a change, unless that is known to stay the same. */
+/** Records what a cell holds before a change. */
 export async function recordChange(
   db: Database,
   sent: SentScore,
   change: NewChange,
 ): Promise<void> {
   const { line_item_id, learner_id, finding } = sent;
-  const isSame = finding === null && sent.score === change.new_score && change.was_read !== 0;
-  if (isSame) return;
   await db.insertInto("cell_changes").values({
     ...{ id: newId(), line_item_id, learner_id, was_read: 1, created_at: new Date().toISOString() },
     ...finding === null && { old_score: sent.score, old_feedback: sent.found_feedback },
@@ -53,7 +51,8 @@ export function selectChanges(db: Database, courseId: string) {
     .where("line_items.course_id", "=", courseId)
     .orderBy("cell_changes.id", "desc")
     .selectAll("cell_changes")
-    .select(["label", "has_link", "is_deleted", "finding", "course_people.role"]);
+    .select(["label", "has_link", "is_deleted", "finding", "course_people.role"])
+    .select(["is_in_doubt", "tried_score"]);
 }
 
 /** Returns why the old value of a change cannot be put back; undefined if it can. */

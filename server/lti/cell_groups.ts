@@ -30,7 +30,7 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
   ],
   "quiet": [
     "Has this course ended?",
-    `For over ${QUIET_DAYS} days, Truthlab saw no activity from it, so it has stopped sending. ` +
+    `It got no score for over ${QUIET_DAYS} days, so Truthlab has stopped sending. ` +
     "If the course has ended, archive this class. If a new term has begun, create a new class, " +
     "and choose it for the course in this class’s settings.",
   ],
@@ -46,6 +46,10 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
     "Is this work for another class?",
     "These students have since joined another class with the same exercise, perhaps to repeat " +
     "the course.",
+  ],
+  "earlier class": [
+    "Grades from the course’s earlier class",
+    "The course opens another class now, which would change or remove these grades.",
   ],
   "old score": [
     "Older scores for empty cells",
@@ -112,7 +116,7 @@ export async function groupCells(db: Database, report: GradebookReport): Promise
     return { cause, title, explanation, cells: groups.get(cause) ?? [] };
   });
   return [...failed, ...others].filter(({ cause, cells }) =>
-    cells.length > 0 || cause === report.hold
+    cells.length > 0 || cause === report.stop
   );
 }
 

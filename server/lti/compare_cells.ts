@@ -44,7 +44,8 @@ export async function compareCells(source: ResultSource, query: ResultQuery): Pr
   // Only the whole column shows whether one grade is lost, or all of them.
   if (lostCount > 0 && query.person !== undefined) return compareCells(source, { course, column });
   return await inTransaction(source.db, async (transaction) => {
-    if (lostCount > Math.max(1, graded.length / 2)) {
+    const students = [...before.values()].filter(({ role }) => role === "student");
+    if (lostCount > Math.max(1, graded.length / 2, students.length / 10)) {
       await touchCourse(transaction, course.id, { hold: "reset" });
       if (course.hold !== "reset") await scheduleComparison(transaction, course.id);
     }
@@ -108,7 +109,7 @@ async function storeReading(
     ...!isUnchanged && !isKept && { decision: null, decided_feedback: null },
     ...isLost && isKept && { decision: "ask again" },
   });
-  await touchCourse(db, course.id);
+  if (!isUnchanged) await touchCourse(db, course.id);
 }
 
 function judgeCell({ product }: Course, sent: SentScore, result: Result | undefined): Reading {

@@ -53,7 +53,7 @@ export async function submitGradebookForm(db: Database, form: GradebookForm): Pr
     const detail = { course: course.title, ...await deed(transaction, form) };
     const report = await readReport(transaction, (await reloadCourse(transaction, course.id))!);
     // Staff now see what is left, so they need to hear only of what comes after that.
-    const notified_count = countNotices(report);
+    const notified_count = countNotices(course, report);
     await touchCourse(transaction, course.id, { paused_until_ms: 0, notified_count });
     const subject = course.cohort_id;
     await recordAudit(transaction, { actorId, action: "cohort.change", subject, detail });

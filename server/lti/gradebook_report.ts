@@ -4,8 +4,8 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { notifyLearners, withdrawNotifications } from "@/server/notifications/notifications.ts";
 import { type Course, listCourses } from "./courses.ts";
-import { listLineItems, selectLineItemIds } from "./line_items.ts";
-import { planCourse, type PlannedCell } from "./plan_cells.ts";
+import { isUnreadable, listLineItems, selectLineItemIds } from "./line_items.ts";
+import { findStop, planCourse, type PlannedCell } from "./plan_cells.ts";
 import type { GradebookProblem } from "./refusals.ts";
 
 /** A score that has not reached the gradebook because something is wrong. */
@@ -17,8 +17,8 @@ export interface FailedCell extends PlannedCell {
 
 export type GradebookReport = Awaited<ReturnType<typeof readReport>>;
 
-/** Number of refusals of a score after which staff are notified. Most end sooner by themselves. */
-const LASTING_FAILURES = 3;
+/** Number of refusals or outages after which staff are notified. Most end sooner by themselves. */
+const LASTING = { failures: 3, outages: 8 };
 
 export async function readReport(db: Database, course: Course) {
   const { hold, cells } = await planCourse(db, course);
@@ -30,6 +30,7 @@ export async function readReport(db: Database, course: Course) {
   const rescaled = columns.filter(({ earlier_maximum }) => earlier_maximum !== null);
   return {
     ...{ hold, cells, columns, waiting, doubled, rescaled },
+    stop: findStop(course),
     kept: cells.filter(({ plan }) => plan === "kept"),
     failed: cells.flatMap((cell) => findFailure(course, cell) ?? []),
     /** Cells that have accepted a score, and show another number. */
@@ -60,12 +61,13 @@ export async function countGradebookWork(db: Database, cohortId: string) {
 }
 
 /** Counts what staff should hear of: open questions, lasting failures, and scores that do not show. */
-export function countNotices({ questionCount, failed, kept, converted }: GradebookReport): number {
-  const lasting = failed.filter(({ sent, problem }) =>
-    sent.failures >= LASTING_FAILURES || problem === "no column"
+export function countNotices({ outages }: Course, report: GradebookReport): number {
+  const lasting = report.failed.filter(({ sent, problem }) =>
+    sent.failures >= LASTING.failures || outages >= LASTING.outages || problem === "no column"
   );
-  const convertingIds = new Set(converted.map(({ column }) => column?.id));
-  return questionCount + lasting.length + kept.filter(hasNewScore).length + convertingIds.size;
+  const convertingIds = new Set(report.converted.map(({ column }) => column?.id));
+  return report.questionCount + lasting.length + report.kept.filter(hasNewScore).length +
+    convertingIds.size + Number(report.columns.some(isUnreadable));
 }
 
 /** Notifies a course's instructors if it has more notices than before, unless one is still unread. */

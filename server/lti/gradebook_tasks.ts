@@ -5,7 +5,7 @@ import type { Cell } from "./cells.ts";
 import { compareCells } from "./compare_cells.ts";
 import { storeCourseRole } from "./course_people.ts";
 import { type Course, isIdentityAt, touchCourse } from "./courses.ts";
-import { listLineItems, selectLineItemIds, updateLineItem } from "./line_items.ts";
+import { type LineItem, listLineItems, selectLineItemIds, updateLineItem } from "./line_items.ts";
 import { listParticipants } from "./participants.ts";
 import { PlatformError, toPlatformError } from "./platform_client.ts";
 import { findRefusalCause } from "./refusals.ts";
@@ -45,7 +45,7 @@ export async function deliverScore(
     if (readsColumn) readColumnIds.add(id);
   } catch (error) {
     const isMissing = toPlatformError(error).status === 404;
-    if (isMissing && !addedColumnIds.has(id)) await checkIfDeleted(context, course, id);
+    if (isMissing && !addedColumnIds.has(id)) await checkIfDeleted(context, course, cell.column);
     throw error;
   }
 }
@@ -69,12 +69,14 @@ export async function compareNextColumn(context: TaskContext, course: Course): P
       results_error: null,
     });
   }
+  // A column that is too slow must not keep pausing its platform, so it waits for its next turn.
+  if (outcome.isOutage) throw outcome;
   const cause = findRefusalCause(outcome);
   const isLasting = cause !== "error" && cause === column.results_refusal;
   await updateLineItem(
     db,
     column.id,
-    outcome.isOutage ? { compare_at_ms: Date.now() } : {
+    {
       results_refusal: cause,
       results_error: outcome.message,
       compare_at_ms: Date.now() + (isLasting ? COMPARE_MS.usual : COMPARE_MS.afterError),
@@ -137,8 +139,11 @@ async function ensureColumn(context: TaskContext, course: Course, slug: string):
 }
 
 /** Canvas also answers 404 for a concluded course, so the list of columns decides if there is one. */
-async function checkIfDeleted(context: TaskContext, course: Course, id: string): Promise<void> {
+async function checkIfDeleted(context: TaskContext, course: Course, { id, slug }: LineItem) {
   if (course.line_items_url === null) {
+    // An exercise's last column stays, so that staff hear of its scores.
+    const columns = await listLineItems(context.db, course.id);
+    if (!columns.some((other) => other.slug === slug && other.id !== id)) return;
     await updateLineItem(context.db, id, { is_deleted: 1 });
     await touchCourse(context.db, course.id);
   } else if (course.columns_error === null) {

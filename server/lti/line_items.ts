@@ -43,8 +43,12 @@ export function storeLineItem(db: Database, item: Omit<Insertable<LineItemTable>
       const { found_score, found_feedback } = row;
       const isKept = row.decision !== null && row.decision !== "send";
       if (row.finding === null && !isKept) continue;
-      const decision = isKept ? "ask again" : null;
-      const entry = { finding: "changed", found_score, found_feedback, decision } as const;
+      const entry = {
+        finding: "changed",
+        found_score,
+        found_feedback,
+        decision: "ask again",
+      } as const;
       await storeSentScore(transaction, { ...row, line_item_id: id, slug }, entry);
     }
     return id;

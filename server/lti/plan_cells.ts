@@ -7,7 +7,13 @@ import { isUnreadable } from "./line_items.ts";
 import { isSameScore } from "./results.ts";
 
 /** The reason why a change waits for approval. */
-export type Hold = CourseHold | "quiet" | "other class" | "old score" | "hidden entries";
+export type Hold =
+  | CourseHold
+  | "quiet"
+  | "other class"
+  | "earlier class"
+  | "old score"
+  | "hidden entries";
 
 /**
  * The next step for a cell. It "differs" if it holds neither the site's last value nor the score
@@ -76,12 +82,17 @@ export function mayHideEntries({ product }: Course, { column }: Pick<Cell, "colu
   return product !== "moodle" || (column !== undefined && isUnreadable(column));
 }
 
+/** Returns the hold that stops all changes until staff resume the course, if it has one. */
+export function findStop({ hold, active_at }: Course): "reset" | "quiet" | undefined {
+  if (hold === "reset") return hold;
+  return isLongAgo(active_at) ? "quiet" : undefined;
+}
+
 function findHold(course: Course, cell: Cell): Hold | undefined {
   const { column, sent, joinedOtherAt } = cell;
-  if (course.hold === "reset") return "reset";
-  if (isLongAgo(course.active_at)) return "quiet";
-  // Adding the column changes no grade.
-  if (column === undefined) return undefined;
+  const stop = findStop(course);
+  // Adding a column changes no grade, so only a stop delays that.
+  if (stop !== undefined || column === undefined) return stop;
   const reason = findReason(cell);
   if (reason === "zero" && mayHideEntries(course, cell)) return "hidden entries";
   if (reason === "zero withdrawn" && isUnreadable(column)) return "hidden entries";
@@ -93,12 +104,15 @@ function findHold(course: Course, cell: Cell): Hold | undefined {
   const closedAt = sent.sent_at ?? cell.dueAt;
   const hasMovedOn = joinedOtherAt !== null && closedAt !== null && joinedOtherAt > closedAt;
   if (hasMovedOn && (reason === "submission" || reason === "zero withdrawn")) return "other class";
-  return reason === "submission" ? undefined : course.hold ?? undefined;
+  if (reason === "submission") return undefined;
+  if (sent.score !== null && sent.cohort_id !== course.cohort_id) return "earlier class";
+  return course.hold ?? undefined;
 }
 
 /** Only staff end the hold after a reset. The others last until none of their changes is left. */
 async function findCourseHold(db: Database, course: Course, cells: readonly Cell[]) {
-  if (course.hold === "reset") return course.hold;
+  const awaitsColumns = course.line_items_url !== null && course.columns_due_at_ms === 0;
+  if (course.hold === "reset" || (course.hold === "upgrade" && awaitsColumns)) return course.hold;
   const held = { ...course, hold: "many" } as const;
   const changes = cells.filter((cell) => planCell(held, cell) === "many");
   if (course.hold !== null) return changes.length > 0 ? course.hold : null;

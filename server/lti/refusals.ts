@@ -19,14 +19,20 @@ const CAUSES_BY_STATUS: Readonly<Record<number, RefusalCause>> = {
   409: "newer grade",
 };
 
-/** Returns the most likely reason why a gradebook refused to show a cell, or to change it. */
+/** Returns whether the platform has declined a request. After other errors, anything may be true. */
+export function isRefusal({ isOutage, status = 500 }: PlatformError): boolean {
+  return !isOutage && (status < 500 || status === 501);
+}
+
+/** Returns the most likely reason why a gradebook did not show a cell, or did not change it. */
 export function findRefusalCause(
-  { isOutage, message, status = 500 }: PlatformError,
+  error: PlatformError,
   step: "read" | "write" = "read",
 ): RefusalCause {
+  const { isOutage, message, status = 0 } = error;
   if (isOutage) return "outage";
   // For a lock, Moodle's answer is empty. Its other errors come with a page.
-  if (status >= 500) return step === "write" && message.endsWith(" 500") ? "locked" : "error";
+  if (!isRefusal(error)) return step === "write" && message.endsWith(" 500") ? "locked" : "error";
   if (step === "read" && status === 400) return "unknown";
   return CAUSES_BY_ANSWER.find(([pattern]) => pattern.test(message))?.[1] ??
     CAUSES_BY_STATUS[status] ?? "unknown";

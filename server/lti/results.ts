@@ -8,7 +8,7 @@ import type { Course } from "./courses.ts";
 import type { LineItem } from "./line_items.ts";
 import { PlatformError, toPlatformError } from "./platform_client.ts";
 import { type PlatformConnection, readPages } from "./read_pages.ts";
-import { findRefusalCause } from "./refusals.ts";
+import { findRefusalCause, isRefusal } from "./refusals.ts";
 
 export type ResultSource = PlatformConnection & { readonly db: Database };
 
@@ -30,8 +30,8 @@ export interface ResultQuery {
 const CANVAS_PAGE_SIZE = 50;
 /** Largest error of a gradebook that rounds points to two decimals. */
 const ROUNDING_MAX = 0.00501;
-/** Time for which a status 401 or 403 must last to count as a missing permission. */
-const REFUSAL_MS_MIN = 60_000;
+/** Time for which a platform must refuse to show grades before the site writes without reading. */
+const REFUSAL_MS_MIN = { ifNeverRead: 60_000, otherwise: 24 * 60 * 60_000 };
 
 /**
  * Reads results by the platform's id of the person, and notes whether the column may be read.
@@ -46,11 +46,22 @@ export async function readResults(source: ResultSource, query: ResultQuery) {
       .execute();
     return answer;
   }
-  if (findRefusalCause(answer) === "not allowed") {
-    const atMs = Date.now() + (answer instanceof ScopeRefusal ? 0 : REFUSAL_MS_MIN);
-    await update.set({ unreadable_at_ms: atMs }).where("unreadable_at_ms", "is", null).execute();
-  }
+  const delayMs = await findRefusalDelay(source, answer);
+  if (delayMs === undefined) throw answer;
+  const atMs = Date.now() + delayMs;
+  await update.set({ unreadable_at_ms: atMs }).where("unreadable_at_ms", "is", null).execute();
   throw answer;
+}
+
+/** Returns the time after which an error means "cannot be read"; undefined if it never does. */
+async function findRefusalDelay({ db, platform }: ResultSource, error: PlatformError) {
+  if (error instanceof ScopeRefusal) return 0;
+  if (!isRefusal(error)) return undefined;
+  const compared = await db.selectFrom("line_items").innerJoin("courses", "courses.id", "course_id")
+    .where("platform_id", "=", platform.id).where("compared_at", "is not", null)
+    .select("url").limit(1).executeTakeFirst();
+  if (compared === undefined) return REFUSAL_MS_MIN.ifNeverRead;
+  return findRefusalCause(error) === "not allowed" ? REFUSAL_MS_MIN.otherwise : undefined;
 }
 
 /** Returns whether a cell holds exactly this score and feedback. Null stands for none. */

@@ -82,7 +82,7 @@ export async function refreshQueue(
     fresh: cells.filter(isFresh).sort((one, other) => urgencyOf(one) - urgencyOf(other)),
     waiting: cells.filter((cell) => !isFresh(cell))
       .sort((one, other) => other.sent.next_try_at_ms - one.sent.next_try_at_ms),
-    noticeCount: countNotices(report),
+    noticeCount: countNotices(course, report),
     missingCount: report.cells.filter(({ sent }) => sent.finding === "missing").length,
   };
 }

@@ -117,9 +117,12 @@ async function servePlatform(
     const task = takeNextTask(state);
     if (task === undefined) break;
     const error = await runTask(context, task);
-    if (error === undefined || loggedErrors.has(error.message)) continue;
+    if (error === undefined) continue;
+    if (!loggedErrors.has(error.message)) {
+      log({ level: "warn", event: "platform", error: error.message });
+    }
     loggedErrors.add(error.message);
-    log({ level: "warn", event: "platform", error: error.message });
+    if (error.isOutage) break;
   }
   for (const [id, queue] of queues) {
     // This waits for the end of the round, which settles some things by itself.

@@ -273,6 +273,11 @@ test(BOTH, "an outage pauses the platform for as long as it asks", async (school
   await school.sendScores(1_000);
   assert.deepEqual(course.readPoints(course.ada), [70]);
   assert.deepEqual(course.readPoints(course.ada, "gcounter"), [80]);
+
+  platform.setOutage("maintenance");
+  await course.grade(course.ada, 90);
+  for (let count = 0; count < 9; count++) await school.sendScores(HOUR_MS);
+  assert.match(await course.read(""), /1 new notification/);
 });
 
 test(BOTH, "a score whose answer was lost is cleared when it is withdrawn", async (

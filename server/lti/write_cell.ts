@@ -10,7 +10,7 @@ import { type Course, noteActivity, reloadCourse, touchCourse } from "./courses.
 import { isUnreadable, type LineItem, updateLineItem } from "./line_items.ts";
 import { countsFromEarlier, findReason, isApproved, planCell } from "./plan_cells.ts";
 import { PlatformError, toPlatformError } from "./platform_client.ts";
-import { findRefusalCause } from "./refusals.ts";
+import { findRefusalCause, isRefusal } from "./refusals.ts";
 import { holdsScore, readResults, type ResultSource, toScore } from "./results.ts";
 import { type SentScore, storeSentScore } from "./sent_scores.ts";
 
@@ -54,7 +54,10 @@ export async function writeCell(
   );
   if (attempt === undefined) return;
   if (attempt instanceof PlatformError) throw attempt;
-  await sendAttempt(source, course, attempt);
+  const error = await sendAttempt(source, course, attempt);
+  // Only the cell shows whether the platform failed before it stored the score, or after.
+  if (error?.status === 500) await readCell().catch(toPlatformError);
+  if (error) throw error;
   if (!hasFailed) await readBack(source, course, attempt);
 }
 
@@ -75,7 +78,7 @@ async function beginAttempt(
   const value = reason === "restored"
     ? { score: sent.decided_score, feedback: sent.decided_feedback }
     : { score: cell.score, feedback: null };
-  if (readError && !(findRefusalCause(readError) === "not allowed" && isUnreadable(column))) {
+  if (readError && !(isRefusal(readError) && isUnreadable(column))) {
     const tried_score = sent.is_in_doubt === 1 ? sent.tried_score : value.score;
     await storeSentScore(db, sent, { ...describeFailure(sent, readError, "read"), tried_score });
     return readError;
@@ -89,15 +92,20 @@ async function beginAttempt(
     ...reason === "zero" && { is_automatic: 1 },
     ...sent.score === null && sent.is_in_doubt === 0 && { slug },
   });
-  await recordChange(db, sent, {
-    ...{ slug, new_score: value.score, reason, timestamp_ms: timestampMs },
-    was_read: Number(readError === undefined),
-    decided_by: isApproved(cell) ? sent.decided_by : null,
-  });
+  // An attempt that got no answer has its record already.
+  const isRepeated = sent.is_in_doubt === 1 && sent.tried_score === value.score;
+  if (!isRepeated) {
+    await recordChange(db, sent, {
+      ...{ slug, new_score: value.score, reason, timestamp_ms: timestampMs },
+      was_read: Number(readError === undefined),
+      decided_by: isApproved(cell) ? sent.decided_by : null,
+    });
+  }
   return { ...cell, column, value, timestampMs };
 }
 
-async function sendAttempt(source: ResultSource, course: Course, attempt: Attempt): Promise<void> {
+/** Sends a score, and stores the outcome. Returns the platform's error, if any. */
+async function sendAttempt(source: ResultSource, course: Course, attempt: Attempt) {
   const { sent, slug, value: { score, feedback }, timestampMs } = attempt;
   const reason = findReason(attempt);
   // In Canvas, a submission uses an attempt. But nothing else moves its time of the work back, and
@@ -111,9 +119,8 @@ async function sendAttempt(source: ResultSource, course: Course, attempt: Attemp
   await inTransaction(source.db, async (transaction) => {
     const update = updateAttempt(transaction, attempt);
     if (error) {
-      const failure = describeFailure(sent, error, "write");
-      await update.set(failure).execute();
-      if (failure.refusal === "outage" || failure.refusal === "error") return;
+      await update.set(describeFailure(sent, error, "write")).execute();
+      if (!isRefusal(error)) return;
       await update.set({ is_in_doubt: sent.is_in_doubt, is_automatic: sent.is_automatic })
         .execute();
       return await forgetAttempt(transaction, { ...sent, timestamp_ms: timestampMs });
@@ -131,7 +138,7 @@ async function sendAttempt(source: ResultSource, course: Course, attempt: Attemp
       .where("decision", "=", reason === "restored" ? "restore" : "send").execute();
     await noteActivity(transaction, course.id, "score");
   });
-  if (error) throw error;
+  return error;
 }
 
 /**

@@ -45,11 +45,11 @@ function dropExercise({ db }: TestSchool, { cohortId }: SchoolCourse, slug = LIN
   return changeCohortExercises(db, cohortId, { set: [], removed: [slug] }, options);
 }
 
-/** Canvas grants only the scopes of the registration. Moodle grants all, but a proxy may refuse. */
+/** Canvas grants only the scopes of the registration. Other platforms may lack the service. */
 function withholdResults({ platform, intercept }: TestSchool): void {
   if (platform.kind === "moodle") {
     return intercept(({ url }) =>
-      url.includes("/results") ? new Response(null, { status: 403 }) : undefined
+      url.includes("/results") ? new Response(null, { status: 501 }) : undefined
     );
   }
   const { login, launch, keys } = createLtiToolUrls(SITE_URL);
@@ -102,7 +102,7 @@ test(
     assert.deepEqual(await send(), [97, 0]);
     assert.match(
       await course.read("/exports/changes?name=ada"),
-      /Before: 87.5.*?After: 97.*?Eve Elm/,
+      /Before: 87.5.*?Sent: 97.*?Eve Elm/,
     );
     assert.match(await course.read("/exports/changes?name=bob"), /No changes/);
 
@@ -142,11 +142,12 @@ for (const [status, body] of FAILED_READS) {
       );
       await course.grade(course.ada, 96, "gcounter");
       await sendZeros(school, course, "gcounter");
+      await school.sendScores(MINUTE_MS);
       assert.equal(listScoreRequests(school).length, 1);
       assert.doesNotMatch(await course.read("/exports"), /locked|may not read/);
 
       school.intercept(undefined);
-      await school.sendScores(MINUTE_MS);
+      await school.sendScores(4 * MINUTE_MS);
       assert.deepEqual([course.ada, bob].flatMap((each) => course.readPoints(each, "gcounter")), [
         96,
         80,
@@ -310,6 +311,18 @@ test(["moodle"], "a repeating student's work reaches only the new course", async
   assert.deepEqual([old.readPoints(old.ada), next.readPoints(old.ada)], [[0], [100]]);
   assert.match(await old.read("/exports"), /for another class/);
 });
+
+test(
+  ["moodle"],
+  "a course that gets a new class keeps the old one's grades",
+  async (school, old) => {
+    await sendZeros(school, old);
+    const next = await openSchoolCourse(school, "Next term", old.eve);
+    await old.post("/settings", { deed: "move course", cohort: next.cohortId });
+    await school.sendScores(HOUR_MS);
+    assert.match(await next.read("/exports"), /earlier class.*Gradebook: 0/);
+  },
+);
 
 test(BOTH, "a changed maximum is explained once, and can be corrected", async (school, course) => {
   const bob = await addStudent(course, "Bob Reed");

@@ -13,8 +13,13 @@ export async function up(db: Kysely<never>): Promise<void> {
     .execute(db);
   // An old error does not say whether a permission is missing. The next comparison finds out.
   await sql`update line_items set results_error = null, compare_at_ms = 0`.execute(db);
-  await sql`update courses set hold = 'upgrade', active_at = (select max(sent_at) from sent_scores
-    join line_items on line_items.id = line_item_id where course_id = courses.id)`.execute(db);
+  await sql`update courses set hold = 'upgrade', columns_due_at_ms = 0,
+    active_at = (select max(sent_at) from sent_scores
+      join line_items on line_items.id = line_item_id where course_id = courses.id)`.execute(db);
+  // Launches were not recorded, but a class with work still to come has not ended.
+  const now = new Date().toISOString();
+  await sql`update courses set active_at = ${now} where active_at is not null
+    and cohort_id in (select cohort_id from cohort_exercises where due_at > ${now})`.execute(db);
   await db.schema.alterTable("line_items").dropColumn("replacement").execute();
   await db.schema.dropIndex("course_people_who_returned").execute();
   await db.schema.alterTable("course_people").dropColumn("has_returned").execute();

@@ -86,6 +86,10 @@ function Change({ change, title = change.slug }: {
   title: string | undefined;
 }) {
   const obstacle = findRestoreObstacle(change);
+  const isUnconfirmed = change.is_in_doubt === 1 && change.tried_score === change.new_score;
+  const after = change.reason === "lost"
+    ? ""
+    : `Sent: ${formatValue(change.new_score)}${isUnconfirmed ? ", not confirmed yet" : ""}.`;
   const oldValue = formatValue(change.old_score, change.old_feedback);
   const before = change.was_read === 1 ? oldValue : `unknown (last known: ${oldValue})`;
   return (
@@ -100,7 +104,7 @@ function Change({ change, title = change.slug }: {
         <span class="min-w-0">
           <bdi class="font-semibold">{change.name}</bdi>, {nameColumn(change, title)}
           <span class="block tabular-nums">
-            {`Before: ${before}. After: ${formatValue(change.new_score)}.`}
+            {`Before: ${before}. ${after}`}
           </span>
           <span class="block text-sm text-muted">
             <Timestamp iso={change.created_at} />. {REASON_TEXTS[change.reason]}.{" "}
