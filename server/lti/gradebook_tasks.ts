@@ -62,26 +62,18 @@ export async function compareNextColumn(context: TaskContext, course: Course): P
   if (column === undefined) return;
   const outcome = await compareCells(context, { course, column }).catch(toPlatformError);
   if (!(outcome instanceof PlatformError)) {
-    const compared_at = new Date().toISOString();
-    return updateLineItem(db, column.id, {
-      compared_at,
-      results_refusal: null,
-      results_error: null,
-    });
+    const noError = { results_refusal: null, results_error: null };
+    return updateLineItem(db, column.id, { ...noError, compared_at: new Date().toISOString() });
   }
   // A column that is too slow must not keep pausing its platform, so it waits for its next turn.
   if (outcome.isOutage) throw outcome;
   const cause = findRefusalCause(outcome);
   const isLasting = cause !== "error" && cause === column.results_refusal;
-  await updateLineItem(
-    db,
-    column.id,
-    {
-      results_refusal: cause,
-      results_error: outcome.message,
-      compare_at_ms: Date.now() + (isLasting ? COMPARE_MS.usual : COMPARE_MS.afterError),
-    },
-  );
+  await updateLineItem(db, column.id, {
+    results_refusal: cause,
+    results_error: outcome.message,
+    compare_at_ms: Date.now() + (isLasting ? COMPARE_MS.usual : COMPARE_MS.afterError),
+  });
   throw outcome;
 }
 

@@ -36,7 +36,7 @@ type SenderOptions = Pick<CommonServices, "db" | "log"> & {
 interface PlatformState {
   /** Queues by course id. The course that has waited longest for its turn is first. */
   readonly queues: Map<string, ScoreQueue>;
-  /** Time of the next search for students, by course id. */
+  /** Time of the next check of enrollments, by course id. */
   readonly studentsDueAtMs: Map<string, number>;
   round?: Promise<void>;
 }

@@ -23,17 +23,7 @@ export interface ColumnService extends PlatformConnection {
   readonly titles: ReadonlyMap<string, string>;
 }
 
-interface ListedColumn {
-  readonly url: string;
-  /** Undefined if the list does not say which exercise it belongs to. */
-  readonly slug: string | undefined;
-  readonly resourceId: string | undefined;
-  /** True if it has the title of the exercise that its resource id names. */
-  readonly hasMatchingTitle: boolean;
-  readonly label: string | undefined;
-  readonly linkId: string | undefined;
-  readonly maximum: number | null;
-}
+type ListedColumn = NonNullable<ReturnType<typeof readColumn>>;
 
 /**
  * Reads a gradebook's list of columns, and stores which ones are new, changed or deleted.
@@ -56,7 +46,7 @@ export async function updateColumns(service: ColumnService, missingId?: string):
     const { url, label, linkId, maximum } = column;
     const known = items.find((item) => item.url === url);
     // After a reset, Moodle gives a link a new column without a resource id.
-    const slug = chooseSlug(known, column) ??
+    const slug = chooseSlug(service, known, column) ??
       items.findLast((item) => item.link_id === linkId)?.slug;
     if (slug === undefined) continue;
     await storeLineItem(db, {
@@ -75,11 +65,8 @@ async function noteNewMaximum(db: Database, known: LineItem, { maximum, linkId }
     (linkId === undefined && known.has_link === 0 ? SCORE_MAX : null);
   if (earlier === null || maximum === null || earlier === maximum) return undefined;
   // A teacher's grade that equals the site's score is not listed, but may be wrong now too.
-  await db.updateTable("sent_scores").set({ decision: "ask again" }).where(
-    "line_item_id",
-    "=",
-    known.id,
-  )
+  await db.updateTable("sent_scores").set({ decision: "ask again" })
+    .where("line_item_id", "=", known.id)
     .where("finding", "=", "changed").where("decision", "is", null).execute();
   const scored = await db.selectFrom("sent_scores").where("line_item_id", "=", known.id)
     .where("found_score", ">", 0).select("score").limit(1).executeTakeFirst();
@@ -111,14 +98,16 @@ export async function addColumn(service: ColumnService, slug: string): Promise<s
  * Follows the list when a column's resource id changes there. Otherwise the last launch decides,
  * since editing a link's address leaves the resource id as it was.
  */
-function chooseSlug(
-  known: LineItem | undefined,
-  { slug, resourceId, hasMatchingTitle }: ListedColumn,
-): string | undefined {
-  if (known === undefined) return slug;
+function chooseSlug({ titles }: ColumnService, known: LineItem | undefined, column: ListedColumn) {
+  const { resourceId, label } = column;
+  if (known === undefined) {
+    // Blackboard leaves out the resource id of a link's column, so the title must identify it.
+    return [...titles].find(([slug, title]) => resourceId ? slug === resourceId : title === label)
+      ?.[0];
+  }
   // Earlier releases did not store the resource id, so the title must confirm a change.
   const isChanged = known.listed_slug === null
-    ? known.was_listed === 1 && hasMatchingTitle
+    ? known.was_listed === 1 && label !== undefined && titles.get(resourceId ?? "") === label
     : known.listed_slug !== resourceId;
   return isChanged ? resourceId ?? known.slug : known.slug;
 }
@@ -131,28 +120,15 @@ async function listColumns(service: ColumnService) {
       error instanceof ScopeRefusal ? read(LINE_ITEM_READ_SCOPE) : Promise.reject(error)
     );
   if (!pages.every(Array.isArray)) throw new PlatformError("The gradebook sent no list of columns");
-  const columns = pages.flat().flatMap((item) => readColumn(item, service.titles) ?? []);
+  const columns = pages.flat().flatMap((item) => readColumn(item) ?? []);
   return { columns: new Map(columns.map((column) => [column.url, column])), isCut };
 }
 
-function readColumn(json: unknown, titles: ColumnService["titles"]): ListedColumn | undefined {
+function readColumn(json: unknown) {
   const item = toJsonObject(json);
   const [id, resourceId, label, linkId] = ["id", "resourceId", "label", "resourceLinkId"]
     .map((name) => readJsonText(item, name));
   if (id === undefined) return undefined;
-  // Blackboard leaves out the resource id of a link's column, so the title must identify it.
-  const slug = [...titles].find(([slug, title]) =>
-    resourceId === undefined ? title === label : slug === resourceId
-  )?.[0];
   const maximum = typeof item?.scoreMaximum === "number" ? item.scoreMaximum : null;
-  const hasMatchingTitle = label !== undefined && titles.get(resourceId ?? "") === label;
-  return {
-    url: normalizeColumnUrl(id),
-    slug,
-    resourceId,
-    hasMatchingTitle,
-    label,
-    linkId,
-    maximum,
-  };
+  return { url: normalizeColumnUrl(id), resourceId, label, linkId, maximum };
 }

@@ -42,15 +42,21 @@ export async function writeCell(
   listed: Cell,
   readsColumn: boolean,
 ): Promise<void> {
+  // Moodle refuses a score that is not later than the grade, so a time from before the reading
+  // protects what a teacher enters after it. It compares whole seconds.
+  const timestampMs = Math.max(
+    Date.now(),
+    (Math.floor(listed.sent.timestamp_ms / 1000) + 1) * 1000,
+  );
   const query = { course, column: listed.column! };
   const readCell = () => compareCells(source, { ...query, person: listed });
   const reading = await (readsColumn ? compareCells(source, query).then(readCell) : readCell())
     .catch(toPlatformError);
-  const hasFailed = reading instanceof PlatformError;
-  if (!hasFailed && !reading.has(listed.learnerId)) return;
+  if (reading instanceof Set && !reading.has(listed.learnerId)) return;
+  const readError = reading instanceof PlatformError ? reading : undefined;
   const attempt = await inTransaction(
     source.db,
-    (transaction) => beginAttempt(transaction, course, listed, hasFailed ? reading : undefined),
+    (transaction) => beginAttempt(transaction, course, listed, { readError, timestampMs }),
   );
   if (attempt === undefined) return;
   if (attempt instanceof PlatformError) throw attempt;
@@ -58,7 +64,7 @@ export async function writeCell(
   // Only the cell shows whether the platform failed before it stored the score, or after.
   if (error?.status === 500) await readCell().catch(toPlatformError);
   if (error) throw error;
-  if (!hasFailed) await readBack(source, course, attempt);
+  if (!readError) await readBack(source, course, attempt);
 }
 
 /** Applies the rules. Records the change before its request leaves, since the process may die. */
@@ -66,7 +72,7 @@ async function beginAttempt(
   db: Database,
   { id: courseId }: Course,
   listed: Cell,
-  readError: PlatformError | undefined,
+  { readError, timestampMs }: { readonly readError?: PlatformError; readonly timestampMs: number },
 ): Promise<Attempt | PlatformError | undefined> {
   const course = await reloadCourse(db, courseId);
   const cell = course && await reloadCell(db, course, listed);
@@ -83,8 +89,6 @@ async function beginAttempt(
     await storeSentScore(db, sent, { ...describeFailure(sent, readError, "read"), tried_score });
     return readError;
   }
-  // Moodle compares whole seconds, and refuses a timestamp that is not later than the last one.
-  const timestampMs = Math.max(Date.now(), (Math.floor(sent.timestamp_ms / 1000) + 1) * 1000);
   await storeSentScore(db, sent, {
     ...{ is_in_doubt: 1, tried_score: value.score, timestamp_ms: timestampMs, refusal: null },
     next_try_at_ms: Date.now() + RESERVATION_MS,
@@ -121,8 +125,8 @@ async function sendAttempt(source: ResultSource, course: Course, attempt: Attemp
     if (error) {
       await update.set(describeFailure(sent, error, "write")).execute();
       if (!isRefusal(error)) return;
-      await update.set({ is_in_doubt: sent.is_in_doubt, is_automatic: sent.is_automatic })
-        .execute();
+      const { is_in_doubt, is_automatic, tried_score } = sent;
+      await update.set({ is_in_doubt, is_automatic, ...is_in_doubt && { tried_score } }).execute();
       return await forgetAttempt(transaction, { ...sent, timestamp_ms: timestampMs });
     }
     await update.set({

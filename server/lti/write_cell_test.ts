@@ -126,6 +126,21 @@ test(BOTH, "an approval covers only the value that staff saw", async (school, co
   assert.match(await course.read("/exports"), /you have kept.*Gradebook: 60/);
 });
 
+test(["moodle"], "a grade entered between read and write stays", async (school, course) => {
+  const column = await addColumn(school, course);
+  school.intercept(async (request) => {
+    const answer = await school.platform.handle(request);
+    school.advance(2_000);
+    course.course.gradeByHand(column, course.ada, { points: 50 });
+    school.advance(2_000);
+    school.intercept(undefined);
+    return answer;
+  });
+  await course.grade(course.ada, 96, "gcounter");
+  await school.sendScores();
+  assert.deepEqual(course.readPoints(course.ada, "gcounter"), [50]);
+});
+
 const FAILED_READS = [[500, "Error"], [403, ""], [200, "{}"], [
   200,
   '[{"resultScore":1}]',

@@ -85,8 +85,11 @@ Deno.test("an instructor keeps a gradebook's grade, and puts it back when it is 
     });
   try {
     await page.goto(moodle.launchUrl(eve, moodle.listLinks()[0]));
-    await page.waitForURL(/\/teach\/cohorts\//);
-    await page.goto(page.url().replace(/exercises.*/, "exports"));
+    const opened = page.context().waitForEvent("page");
+    await page.getByRole("button", { name: "Open Vector clocks" }).click();
+    const tab = await opened;
+    await tab.waitForURL(/\/teach\/cohorts\//);
+    await page.goto(tab.url().replace(/exercises.*/, "exports"));
     await page.getByRole("button", { name: "Compare now" }).click();
     await reloadUntil("Gradebook: 80. Truthlab: no score.");
     await assertAccessible(page);
