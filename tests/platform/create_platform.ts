@@ -87,7 +87,7 @@ export interface PlatformOptions {
  */
 export type Outage = "unreachable" | "lost answers" | "maintenance" | "database" | "rate limit";
 
-type ChooseOutage = (request: Omit<LoggedRequest, "status">) => Outage | undefined;
+type ChooseOutage = (request: Omit<LoggedRequest, "status" | "outage">) => Outage | undefined;
 
 export interface LoggedRequest {
   readonly time: number;
@@ -96,6 +96,7 @@ export interface LoggedRequest {
   readonly body: string;
   /** Missing if the platform was unreachable. */
   readonly status?: number;
+  readonly outage?: Outage;
 }
 
 interface Server {
@@ -223,7 +224,7 @@ function createServer(state: PlatformState): Server {
       const response = outage === undefined || outage === "lost answers"
         ? await answer(state, call, mistakes)
         : answerDuring(outage);
-      requests.push({ time, method, url, body, status: response?.status });
+      requests.push({ time, method, url, body, status: response?.status, outage });
       if (!response || outage === "lost answers") throw new Unreachable(`Cannot reach ${origin}`);
       return response;
     },

@@ -11,8 +11,8 @@ export interface CellHistory {
   /** True once the cell or its column was changed on the platform. */
   isTouched?: boolean;
   wasCompared?: boolean;
-  /** True from the deletion of the student's data until the next score. */
-  wasForgotten?: boolean;
+  /** True if the site cannot know of any score in it: the answer was lost, or its record deleted. */
+  isUnknown?: boolean;
   isKept?: boolean;
   /** True if staff have seen it on the page, and it has been there since. */
   isSeen?: boolean;
@@ -73,7 +73,8 @@ export function forgetCells(term: Term, student: Student): void {
     const { key, linked, history } of term.courses.flatMap((each) => listCells(each, [student]))
   ) {
     if (history.isKept) term.count("limit: deleted data ends a decision to keep");
-    linked.histories.set(key, { work: history.work, isTouched: true, wasForgotten: true });
+    const { work, sent } = history;
+    linked.histories.set(key, { work, sent, isTouched: true, isUnknown: true });
   }
 }
 

@@ -52,7 +52,9 @@ function holds({ column, grade, history }: Cell, score: number | undefined): boo
 export function isRight(cell: Cell): boolean {
   const { wanted, grade, history } = cell;
   if (wanted === undefined) return !isVoid(cell) || history.isTouched || grade.points === undefined;
-  if (wanted.score === undefined && history.sent?.score === undefined) return true;
+  const hasOwnScore = history.sent?.score !== undefined &&
+    !(history.isUnknown && history.isTouched);
+  if (wanted.score === undefined && !hasOwnScore) return true;
   // A zero may stay until the first submission has its verdict.
   return holds(cell, wanted.score) || (wanted.isQueued && !wanted.score && holds(cell, 0));
 }

@@ -86,14 +86,23 @@ export async function closeGradebooks(term: Term): Promise<void> {
   for (const linked of term.courses.filter((each) => isSending(term, each))) {
     await resume(term, linked);
     await term.settle(STEP_MS);
-    const { groups, report } = await readPage(term, linked);
-    for (const { cells } of groups) await decide(term, linked, "replace", cells);
-    for (const _ of report.rescaled) await press(term, linked, "send all");
-    await term.settle(STEP_MS);
-    for (const cell of listWritableCells(term, linked)) {
-      assert(isRight(cell) || cell.grade.isOverridden, `${describeDifference(cell)}, at the end`);
+    let wrong = await sendEverything(term, linked);
+    // The site asks again if it finds an entry that the page did not show.
+    if (wrong?.grade.isByHand) {
+      await term.settle();
+      wrong = await sendEverything(term, linked);
     }
+    if (wrong) assert.fail(`${describeDifference(wrong)}, at the end`);
     await restoreEntries(term, linked);
     await term.settle(STEP_MS);
   }
+}
+
+/** Returns a cell that still lacks its score, if there is one. */
+async function sendEverything(term: Term, linked: LinkedCourse): Promise<Cell | undefined> {
+  const { groups, report } = await readPage(term, linked);
+  for (const { cells } of groups) await decide(term, linked, "replace", cells);
+  for (const _ of report.rescaled) await press(term, linked, "send all");
+  await term.settle(STEP_MS);
+  return listWritableCells(term, linked).find((cell) => !isRight(cell) && !cell.grade.isOverridden);
 }

@@ -16,19 +16,19 @@ export async function watchWrites(term: Term, runRound: () => Promise<void>): Pr
   const cellsOf = (id: string) => cells.filter(({ student }) => student.platformUser!.id === id);
   for (const overwrite of overwrites.slice(overwriteCount)) {
     const cell = cellsOf(overwrite.personId).find(({ column }) => column.id === overwrite.columnId);
-    // Without its records, the site cannot tell an omitted result from one that never existed.
+    // An omitted result shows an emptied cell only to a site that knows of the score before.
     const isOmitted = term.omitsEmptyResults && overwrite.before.points === undefined;
-    const isForgotten = overwrite.wasVisible && isOmitted && cell!.history.wasForgotten;
-    if (isForgotten) term.count("limit: deleted data hides an emptied cell");
-    const wasVisible = overwrite.wasVisible && !isForgotten;
+    const isHidden = overwrite.wasVisible && isOmitted && cell!.history.isUnknown;
+    if (isHidden) term.count("limit: an emptied cell looks as if it was never written");
+    const wasVisible = overwrite.wasVisible && !isHidden;
     checkOverwrite(term, cell!, { ...overwrite, wasVisible });
     if (wasVisible && term.mayRead) await checkRecord(term, cell!, overwrite);
   }
-  for (const { url, body, status } of requests.slice(requestCount)) {
+  for (const { url, body, status, outage } of requests.slice(requestCount)) {
     if (!url.includes("/scores") || status !== 200) continue;
     const { userId, scoreGiven } = JSON.parse(body);
     const cell = cellsOf(userId).find(({ column }) => column.url === url.replace("/scores", ""));
-    checkScore(cell!, scoreGiven);
+    checkScore(cell!, scoreGiven, outage === "lost answers");
   }
 }
 
@@ -66,15 +66,16 @@ async function checkRecord(term: Term, cell: Cell, { before, after }: Overwrite)
   history.changeId = change.id;
 }
 
-function checkScore(cell: Cell, score: number | undefined): void {
+function checkScore(cell: Cell, score: number | undefined, isAnswerLost: boolean): void {
   const { key, column, wanted, history } = cell;
   assert(!history.isKept, `The site has sent ${score} to ${key}, which staff have kept`);
   const isWithdrawal = score === undefined && (isVoid(cell) || history.sent?.score === undefined);
   const mayChange = wanted || isWithdrawal || history.approved || score === history.sent?.score;
   assert(mayChange, `The grade in ${key} has changed, although it is no longer part of the class`);
   const isAutomatic = wanted?.isAutomatic && !history.restored;
+  history.isUnknown = isAnswerLost && (history.isUnknown || history.sent?.score === undefined);
   history.sent = { score, slug: column.resourceId, isAutomatic };
-  history.approved = history.wasForgotten = undefined;
+  history.approved = undefined;
 }
 
 /** Returns whether a cell's last score must go if its person or exercise leaves the class. */
