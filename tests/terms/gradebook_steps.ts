@@ -83,11 +83,7 @@ const enterGrade: Step = async (term, choose) => {
   const entry = choose(
     [{ points: other }, { points: other, comment }, { points, comment }, {}, "excuse"] as const,
   );
-  term.story.push(`A teacher enters ${JSON.stringify(entry)} in ${key}.`);
-  if (entry === "excuse") linked.course.excuse(column, student.platformUser!);
-  else linked.course.gradeByHand(column, student.platformUser!, entry);
-  touch([cell]);
-  term.isBehind = true;
+  enter(term, cell, entry);
   const deed = choose([undefined, undefined, "keep", "replace"] as const);
   if (deed !== undefined) {
     await term.settle();
@@ -98,8 +94,6 @@ const enterGrade: Step = async (term, choose) => {
     await term.settle(STEP_MS);
     await restoreEntries(term, linked);
   }
-  // Moodle would refuse a score in the second of the entry.
-  term.clock.nowMs += STEP_MS;
   if (choose([false, true])) {
     planFailures(term, choose, choose(["/", "/results", "/results", "/scores"]));
   }
@@ -110,6 +104,30 @@ const enterGrade: Step = async (term, choose) => {
   else await giveScore(term, linked, student, slug);
   return { points: true, time: true };
 };
+
+/** A teacher excuses or grades missing work just before it falls due. The next read may fail. */
+const gradeMissingWork: Step = async (term, choose) => {
+  const { linked } = await chooseCell(term, choose);
+  for (const student of listStudents(linked)) await visit(term, linked, student);
+  const cells = listWritableCells(term, linked).filter(({ wanted }) => wanted?.score === undefined);
+  if (cells.length === 0) return { points: true };
+  const cell = choose(cells);
+  enter(term, cell, choose(["excuse", { points: cell.column.maximum * 0.8 }] as const));
+  planFailures(term, choose, "/results");
+  await askForZeros(term, cell);
+  return { points: true, time: true };
+};
+
+function enter(term: Term, cell: Cell, entry: Cell["grade"] | "excuse"): void {
+  const { key, linked: { course }, column, student } = cell;
+  term.story.push(`A teacher enters ${JSON.stringify(entry)} in ${key}.`);
+  if (entry === "excuse") course.excuse(column, student.platformUser!);
+  else course.gradeByHand(column, student.platformUser!, entry);
+  touch([cell]);
+  term.isBehind = true;
+  // Moodle would refuse a score in the second of the entry.
+  term.clock.nowMs += STEP_MS;
+}
 
 async function askForZeros(term: Term, { linked, slug }: Cell): Promise<void> {
   term.story.push(`Course ${linked.course.title} gets zeros, and ${slug} is due.`);
@@ -244,5 +262,6 @@ export const GRADEBOOK_STEPS = {
   editColumn,
   changePlatform,
   enterGrade,
+  gradeMissingWork,
   dropForAnHour,
 } as const;

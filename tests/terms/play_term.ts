@@ -49,6 +49,7 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   gradeByHand: 2,
   addLink: 2,
   enterGrade: 8,
+  gradeMissingWork: 4,
   review: 5,
   resetCourse: 2,
   enrollAgain: 2,
