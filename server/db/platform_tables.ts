@@ -71,8 +71,8 @@ export interface CourseTable {
   hold: CourseHold | null;
   /** Time of the last score or launch: see `noteActivity`. Null before the first score. */
   active_at: string | null;
-  /** Number of things that needed the attention of staff when the sender last looked. */
-  notified_count: Generated<number>;
+  /** What staff have been notified of: see `listNotices`. Null if nothing needs them. */
+  notices: string | null;
 }
 
 /**

@@ -109,7 +109,7 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
           <p>
             {`It was ${earlier_maximum} and is now ${maximum}. New scores are scaled to it. `}
             Earlier grades are wrong unless the gradebook has rescaled them. Sending them again
-            corrects that, except for any that are listed below.
+            corrects that. Truthlab asks before it replaces a value that it did not send.
           </p>
           <Deeds labels={{ "send all": "Send its scores again", "keep maximum": "Leave them" }} />
         </GradebookBox>

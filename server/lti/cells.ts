@@ -68,16 +68,16 @@ async function listCells(db: Database, course: Course, where: Expression<boolean
   const { cohort_id } = course;
   const rows = await selectCells(db, course).where(where).execute();
   const columns = new Map((await listLineItems(db, course.id)).map((item) => [item.id, item]));
-  const needsDueTimes = course.sends_zeros === 1 && rows.some(({ graded }) => graded === null);
-  const extensions = needsDueTimes ? await listExtensionsByMember(db, cohort_id) : undefined;
+  const extensions = await listExtensionsByMember(db, cohort_id);
   return rows.map((row): Cell => {
     const { learnerId, exercise: slug, state } = row;
     const key = { line_item_id: row.columnId ?? "", learner_id: learnerId, cohort_id, slug };
     const sent = toSentScore(row, key);
-    const dueAt = learnerDueTime({ ...row, slug }, row.time_zone, extensions?.get(learnerId) ?? []);
+    const dueAt = learnerDueTime({ ...row, slug }, row.time_zone, extensions.get(learnerId) ?? []);
     // A zero stays until the first submission has its verdict.
     const isMissing = state === null || (state === "queued" && sent.is_automatic === 1);
-    const isAutomatic = needsDueTimes && isMissing && dueAt !== null && isLate(Date.now(), dueAt);
+    const isAutomatic = course.sends_zeros === 1 && isMissing && dueAt !== null &&
+      isLate(Date.now(), dueAt);
     const score = isAutomatic ? 0 : row.graded;
     return { ...row, slug, column: columns.get(key.line_item_id), score, isAutomatic, dueAt, sent };
   });

@@ -31,8 +31,8 @@ export async function compareCells(source: ResultSource, query: ResultQuery): Pr
   const mayLackSome = query.person === undefined &&
     (isCut || results.keys().some((subject) => !before.has(subject)));
   for (const [subject, { sent, role }] of mayLackSome ? before : []) {
-    const wasListed = sent.found_score !== null || sent.finding !== null;
-    if (results.has(subject) || !wasListed || role !== "student") continue;
+    const isExpected = sent.found_score !== null || sent.finding !== null || sent.is_in_doubt === 1;
+    if (results.has(subject) || !isExpected || role !== "student") continue;
     const person = { learnerId: sent.learner_id, subject };
     const result = (await readResults(source, { ...query, person })).results.get(subject);
     if (result !== undefined) results.set(subject, result);

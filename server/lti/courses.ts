@@ -137,7 +137,7 @@ export async function moveCoursesToCohort(
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
     await transaction.updateTable("courses")
-      .set({ cohort_id: otherId, hold: null, active_at: null, notified_count: 0 })
+      .set({ cohort_id: otherId, hold: null, active_at: null, notices: null })
       .where("cohort_id", "=", cohortId)
       .execute();
     const detail = { from: cohortId, to: otherId };

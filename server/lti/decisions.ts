@@ -10,7 +10,7 @@ import { findRestoreObstacle, selectChanges } from "./cell_changes.ts";
 import { groupCells } from "./cell_groups.ts";
 import type { Cell } from "./cells.ts";
 import { type Course, reloadCourse, touchCourse } from "./courses.ts";
-import { countNotices, readReport } from "./gradebook_report.ts";
+import { listNotices, readReport } from "./gradebook_report.ts";
 import { listLineItems, scheduleComparison, selectLineItemIds } from "./line_items.ts";
 import type { PlannedCell } from "./plan_cells.ts";
 import { storeSentScore } from "./sent_scores.ts";
@@ -53,8 +53,8 @@ export async function submitGradebookForm(db: Database, form: GradebookForm): Pr
     const detail = { course: course.title, ...await deed(transaction, form) };
     const report = await readReport(transaction, (await reloadCourse(transaction, course.id))!);
     // Staff now see what is left, so they need to hear only of what comes after that.
-    const notified_count = countNotices(course, report);
-    await touchCourse(transaction, course.id, { paused_until_ms: 0, notified_count });
+    const notices = listNotices(course, report);
+    await touchCourse(transaction, course.id, { paused_until_ms: 0, notices });
     const subject = course.cohort_id;
     await recordAudit(transaction, { actorId, action: "cohort.change", subject, detail });
   });
@@ -132,6 +132,10 @@ async function sendScoresAgain(db: Database, form: GradebookForm) {
     .$if(columnId !== "", (query) => query.where("line_item_id", "=", columnId))
     .where("score", "is not", null).where("finding", "is", null).where("decision", "is", null)
     .execute();
+  // A teacher's grade that equals the site's score is not listed, but a new maximum affects it too.
+  await db.updateTable("sent_scores").set({ decision: "ask again" })
+    .where("line_item_id", "=", columnId).where("finding", "=", "changed")
+    .where("decision", "is", null).execute();
   return { sentAllScoresAgain: true, ...columnId && await acceptColumn(db, form, "maximum") };
 }
 

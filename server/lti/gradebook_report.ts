@@ -52,7 +52,7 @@ export async function countGradebookWork(db: Database, cohortId: string) {
       .where("line_item_id", "in", selectLineItemIds(db, course.id))
       .select("slug").limit(1).executeTakeFirst();
     const problem = refused ?? course.outage_error ?? course.columns_error;
-    if (course.archivedAt !== null || (course.notified_count === 0 && problem === null)) continue;
+    if (course.archivedAt !== null || (course.notices === null && problem === null)) continue;
     const report = await readReport(db, course);
     counts.questions += report.questionCount;
     counts.failures += report.failed.length;
@@ -60,27 +60,37 @@ export async function countGradebookWork(db: Database, cohortId: string) {
   return counts;
 }
 
-/** Counts what staff should hear of: open questions, lasting failures, and scores that do not show. */
-export function countNotices({ outages }: Course, report: GradebookReport): number {
+/** Returns a line for each thing that staff should hear of; null if there is none. */
+export function listNotices({ outages }: Course, report: GradebookReport): string | null {
   const lasting = report.failed.filter(({ sent, problem }) =>
     sent.failures >= LASTING.failures || outages >= LASTING.outages || problem === "no column"
   );
-  const convertingIds = new Set(report.converted.map(({ column }) => column?.id));
-  return report.questionCount + lasting.length + report.kept.filter(hasNewScore).length +
-    convertingIds.size + Number(report.columns.some(isUnreadable));
+  const cells = [...report.waiting, ...lasting, ...report.kept.filter(hasNewScore)];
+  const notices = new Set([
+    // The ends of ids are random, and keep a long list small.
+    ...cells.map(({ learnerId, column, slug }) =>
+      learnerId.slice(-6) + (column?.id.slice(-6) ?? slug)
+    ),
+    ...report.doubled.flat().map(({ id }) => `doubled ${id}`),
+    ...report.rescaled.map(({ id }) => `rescaled ${id}`),
+    ...report.converted.map(({ column }) => `converted ${column?.id}`),
+    ...report.columns.some(isUnreadable) ? ["unreadable"] : [],
+    ...report.hold === "reset" ? ["reset"] : [],
+  ]);
+  return [...notices].join("\n") || null;
 }
 
-/** Notifies a course's instructors if it has more notices than before, unless one is still unread. */
-export async function notifyStaff(db: Database, course: Course, count: number): Promise<void> {
-  if (count === course.notified_count) return;
+/** Notifies a course's instructors of new notices, unless their last notification is still unread. */
+export async function notifyStaff(db: Database, course: Course, notices: string | null) {
+  if (notices === course.notices) return;
+  const hasNews = !new Set(notices?.split("\n")).isSubsetOf(new Set(course.notices?.split("\n")));
   const { cohort_id: cohortId } = course;
   const topic = { kind: "gradebook", path: `/teach/cohorts/${cohortId}/exports` } as const;
   await inTransaction(db, async (transaction) => {
-    await transaction.updateTable("courses").set({ notified_count: count })
-      .where("id", "=", course.id).execute();
+    await transaction.updateTable("courses").set({ notices }).where("id", "=", course.id).execute();
     const isSettled = (await listCourses(transaction, cohortId))
-      .every(({ notified_count }) => notified_count === 0);
-    if (count < course.notified_count && !isSettled) return;
+      .every((each) => each.notices === null);
+    if (!hasNews && !isSettled) return;
     for (const { id } of await listRecipients(transaction, cohortId)) {
       const unread = await transaction.selectFrom("notifications").where("read_at", "is", null)
         .where((each) => each.and({ ...topic, learner_id: id })).select("id").executeTakeFirst();

@@ -1,7 +1,7 @@
 import type { Database } from "@/server/db/schema.ts";
 import type { Cell } from "./cells.ts";
 import type { Course } from "./courses.ts";
-import { countNotices, readReport } from "./gradebook_report.ts";
+import { listNotices, readReport } from "./gradebook_report.ts";
 import { findReason } from "./plan_cells.ts";
 
 /** A course, with the newest changes that may concern its gradebook. */
@@ -23,8 +23,8 @@ export interface ScoreQueue {
   readonly waiting: Cell[];
   /** Number of cells whose grade the gradebook has lost. */
   readonly missingCount: number;
-  /** See `countNotices`. Undefined once staff have been notified. */
-  readonly noticeCount: number | undefined;
+  /** See `listNotices`. Undefined once staff have been notified. */
+  readonly notices: string | null | undefined;
 }
 
 /** Work becomes late on the full minute, so a new minute may bring new zeros. */
@@ -82,7 +82,7 @@ export async function refreshQueue(
     fresh: cells.filter(isFresh).sort((one, other) => urgencyOf(one) - urgencyOf(other)),
     waiting: cells.filter((cell) => !isFresh(cell))
       .sort((one, other) => other.sent.next_try_at_ms - one.sent.next_try_at_ms),
-    noticeCount: countNotices(course, report),
+    notices: listNotices(course, report),
     missingCount: report.cells.filter(({ sent }) => sent.finding === "missing").length,
   };
 }

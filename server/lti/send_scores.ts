@@ -126,9 +126,9 @@ async function servePlatform(
   }
   for (const [id, queue] of queues) {
     // This waits for the end of the round, which settles some things by itself.
-    if (queue.noticeCount !== undefined) await notifyStaff(db, queue.course, queue.noticeCount);
+    if (queue.notices !== undefined) await notifyStaff(db, queue.course, queue.notices);
     if (mayMissChange(queue)) queues.delete(id);
-    else queues.set(id, { ...queue, noticeCount: undefined });
+    else queues.set(id, { ...queue, notices: undefined });
   }
 }
 

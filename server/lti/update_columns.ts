@@ -59,15 +59,11 @@ export async function updateColumns(service: ColumnService, missingId?: string):
   }
 }
 
-/** Lets staff check a column's grades if its maximum has changed. Returns the fields to store. */
+/** Returns the fields that tell staff of a changed maximum, if the column already had grades. */
 async function noteNewMaximum(db: Database, known: LineItem, { maximum, linkId }: ListedColumn) {
   const earlier = known.maximum ??
     (linkId === undefined && known.has_link === 0 ? SCORE_MAX : null);
   if (earlier === null || maximum === null || earlier === maximum) return undefined;
-  // A teacher's grade that equals the site's score is not listed, but may be wrong now too.
-  await db.updateTable("sent_scores").set({ decision: "ask again" })
-    .where("line_item_id", "=", known.id)
-    .where("finding", "=", "changed").where("decision", "is", null).execute();
   const scored = await db.selectFrom("sent_scores").where("line_item_id", "=", known.id)
     .where("found_score", ">", 0).select("score").limit(1).executeTakeFirst();
   return scored && { earlier_maximum: earlier, compare_at_ms: 0 };

@@ -29,6 +29,7 @@ async function addColumns(db: Kysely<never>): Promise<void> {
   const optionalColumns = [
     ["courses", "hold", "text"],
     ["courses", "active_at", "text"],
+    ["courses", "notices", "text"],
     ["line_items", "label", "text"],
     ["line_items", "link_id", "text"],
     ["line_items", "maximum", "double precision"],
@@ -46,7 +47,6 @@ async function addColumns(db: Kysely<never>): Promise<void> {
     await db.schema.alterTable(table).addColumn(name, type).execute();
   }
   const numbers = [
-    ["courses", "notified_count"],
     ["line_items", "is_deleted"],
     ["line_items", "is_double_accepted"],
   ] as const;
