@@ -4,8 +4,7 @@ export const TIME_ZONE = "Europe/Berlin";
 export const MINUTE_MS = 60_000;
 export const HOUR_MS = 60 * MINUTE_MS;
 
-// Sessions follow the real clock, so even a long term must end in the past.
-const FIRST_DAY = Temporal.PlainDate.from("2020-10-22");
+const FIRST_DAY = Temporal.PlainDate.from("2026-10-22");
 
 /** Returns the time at which clocks show `time` on a day of the term, counted from 0. */
 export function timeOn(day: number, time = "23:59"): number {
@@ -18,12 +17,12 @@ export function addDays(ms: number, days: number): number {
   return days === 0 ? ms : inZone(ms).add({ days }).epochMilliseconds;
 }
 
-/** Formats a time for a form's field: "2020-10-22T23:59". */
+/** Formats a time for a form's field: "2026-10-22T23:59". */
 export function toFieldText(ms: number | null): string {
   return ms === null ? "" : inZone(ms).toPlainDateTime().toString({ smallestUnit: "minute" });
 }
 
-/** Formats a time as learners read it: "22 Oct 2020, 23:59". */
+/** Formats a time as learners read it: "22 Oct 2026, 23:59". */
 export const toPageText: (ms: number) => string = new Intl.DateTimeFormat("en-GB", {
   dateStyle: "medium",
   timeStyle: "short",

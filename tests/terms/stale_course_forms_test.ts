@@ -11,8 +11,8 @@ import { openTermSite } from "./term_site.ts";
 const RULES = { lateRule: "mark", solutionRule: "due" } as const;
 
 async function withTerm(body: (term: Term) => Promise<void>): Promise<void> {
-  await using site = await openTermSite();
   using clock = stopClock(0);
+  await using site = await openTermSite();
   await body(await startTerm(site, clock, { platform: "moodle", second: "own class", ...RULES }));
 }
 

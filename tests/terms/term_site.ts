@@ -34,6 +34,7 @@ export interface TermSite extends AsyncDisposable {
   clear(): Promise<void>;
 }
 
+/** Stop the clock first: services keep the `Date.now` that they start with. */
 export async function openTermSite(): Promise<TermSite> {
   const dataDir = await Deno.makeTempDir();
   const settings = readSettings(

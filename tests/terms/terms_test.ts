@@ -16,8 +16,8 @@ const THOROUGH_TERMS = 20;
 for (let first = FIRST_SEED; first <= LAST_SEED; first += SEEDS_PER_TEST) {
   const last = Math.min(first + SEEDS_PER_TEST - 1, LAST_SEED);
   Deno.test(`the site agrees with the model in the terms ${first} to ${last}`, async () => {
-    await using site = await openTermSite();
     using clock = stopClock(0);
+    await using site = await openTermSite();
     for (let seed = first; seed <= last; seed++) {
       const readsPages = LAST_SEED - FIRST_SEED < THOROUGH_TERMS || seed % THOROUGH_TERMS === 0;
       const agrees = fc.asyncProperty(termPlans, async (plan) => {
