@@ -25,13 +25,18 @@ export async function up(db: Kysely<never>): Promise<void> {
   await db.schema.alterTable("course_people").dropColumn("has_returned").execute();
 }
 
+/** Ids are compared by their bytes: see 0018_text_order.ts. */
+function idType(db: Kysely<never>) {
+  return isPostgres(db as never) ? sql`text collate "C"` : "text";
+}
+
 async function addColumns(db: Kysely<never>): Promise<void> {
   const optionalColumns = [
     ["courses", "hold", "text"],
     ["courses", "active_at", "text"],
     ["courses", "notices", "text"],
     ["line_items", "label", "text"],
-    ["line_items", "link_id", "text"],
+    ["line_items", "link_id", idType(db)],
     ["line_items", "maximum", "double precision"],
     ["line_items", "earlier_maximum", "double precision"],
     ["line_items", "sent_elsewhere_at", "text"],
@@ -57,8 +62,7 @@ async function addColumns(db: Kysely<never>): Promise<void> {
 }
 
 async function createCellChanges(db: Kysely<never>): Promise<void> {
-  // Ids are compared by their bytes: see 0018_text_order.ts.
-  const id = isPostgres(db as never) ? sql`text collate "C"` : "text";
+  const id = idType(db);
   const required = (column: ColumnDefinitionBuilder) => column.notNull();
   const partOf = (table: string) => (column: ColumnDefinitionBuilder) =>
     column.notNull().references(`${table}.id`).onDelete("cascade");
