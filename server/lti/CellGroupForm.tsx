@@ -53,9 +53,11 @@ export function CellGroupForm(
   const { course, nameOf } = props;
   const { cause, title, explanation, error, cells } = group;
   const shown = sortByName(cells.map((cell) => ({ ...cell, name: nameOf(cell.learnerId) })));
+  const hasColumn = cells.some(({ column }) => column !== undefined);
   const send = error ? { compare: "Try again now" } : { replace: "Send Truthlab’s score" };
   const labels = {
-    ...cells.length > 0 && { ...send, keep: "Keep gradebook’s value" },
+    ...(error || hasColumn) && send,
+    ...hasColumn && { keep: "Keep gradebook’s value" },
     ...(cause === "reset" || cause === "quiet") && { resume: "Same term: resume sending" },
   };
   return (
@@ -99,7 +101,8 @@ function describeLimit(course: CohortCourse, { cause, cells }: CellGroup): strin
 function CellRow(
   { course, titleOf, nameOf, cell, isOnly }: CourseProps & { cell: PlannedCell; isOnly: boolean },
 ) {
-  const { learnerId, slug, score, plan, column } = cell;
+  const { learnerId, slug, plan, column, sent } = cell;
+  const score = sent.decision === "restore" ? formatValue(sent.decided_score) : cell.score;
   const isHeld = plan !== "differs" && plan !== "kept";
   const path = `/teach/cohorts/${course.cohort_id}/learners/${learnerId}`;
   const state = { name: nameCells([cell]), checked: isOnly, disabled: column === undefined };
@@ -122,9 +125,10 @@ function CellRow(
   );
 }
 
-function describeFound({ column, sent }: PlannedCell): string {
+function describeFound({ plan, column, sent }: PlannedCell): string {
   const value = formatValue(sent.found_score, sent.found_feedback);
   if (column === undefined) return "no column yet";
-  if (isUnreadable(column)) return `unknown (last known: ${value})`;
-  return sent.finding === "missing" && sent.found_score !== null ? `empty (was ${value})` : value;
+  if (sent.finding === "missing" && sent.found_score !== null) return `empty (was ${value})`;
+  // A score may have failed because its cell could not be read.
+  return plan === "send" || isUnreadable(column) ? `${value} (last known)` : value;
 }

@@ -42,7 +42,7 @@ export function GradebookSection({ gradebook: { course, report, groups, names },
         {`Truthlab sends new scores to ${course.platform} for students who came from there. `}
         If it finds a value that it did not send, it asks you here. All values are out of 100.
         {(course.line_items_url === null || course.columns_error !== null) &&
-          " It cannot add columns now, so an exercise needs a link that somebody has opened."}
+          " Truthlab cannot add columns now, so an exercise needs a link that somebody has opened."}
       </p>
       <form method="post" class="mt-4 flex flex-wrap items-center gap-3">
         <input type="hidden" name="course" value={course.id} />
@@ -59,12 +59,15 @@ export function GradebookSection({ gradebook: { course, report, groups, names },
   );
 }
 
-function describeProgress({ course, report: { columns, cells, failed } }: ReportProps) {
-  const count = cells.filter(({ plan }) => plan === "send").length - failed.length;
+function describeProgress({ course, report: { columns, cells } }: ReportProps) {
+  const count =
+    cells.filter(({ plan, column, sent }) =>
+      plan === "send" && column !== undefined && sent.refusal === null
+    ).length;
   if (course.archivedAt !== null) return "Nothing is sent or compared while the class is archived.";
-  if (course.outage_error !== null) return "The platform does not answer. Truthlab keeps trying.";
+  if (course.outage_error !== null) return `${PROBLEM_TEXTS.outage.what}.`;
   if (count > 0) return `Sending ${formatCount(count, "score")}. Reload to see the result.`;
-  if (columns.length === 0) return "Truthlab knows of no column yet.";
+  if (columns.length === 0) return "Truthlab has not found a column yet.";
   if (columns.some((each) => each.compare_at_ms === 0)) {
     return "Comparing. Reload to see the result.";
   }
@@ -109,7 +112,7 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
           <p>
             {`It was ${earlier_maximum} and is now ${maximum}. New scores are scaled to it. `}
             Earlier grades are wrong unless the gradebook has rescaled them. Sending them again
-            corrects that. Truthlab asks before it replaces a value that it did not send.
+            corrects that. If Truthlab finds a value that it did not send, it asks first.
           </p>
           <Deeds labels={{ "send all": "Send its scores again", "keep maximum": "Leave them" }} />
         </GradebookBox>
@@ -117,8 +120,8 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
       {[...converted].map(([title, cells]) => (
         <GradebookBox key={title} course={course} title={`${title} shows other values`} isCalm>
           <p>
-            The gradebook accepts the scores, but reports other numbers. Either the column has a
-            scale or a multiplier, or these grades are overridden there. Check that you want that.
+            The gradebook accepts the scores, but reports other numbers. Check whether the column
+            has a scale or a multiplier, or these grades are overridden there.
           </p>
           <p class="text-muted">{listNames(cells.map(describe), STUDENTS_SHOWN_MAX)}</p>
         </GradebookBox>
@@ -128,12 +131,12 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
 }
 
 function ReadingProblem({ course, report: { columns }, titleOf }: ReportProps) {
-  const unread = columns.filter(({ results_refusal }) => results_refusal !== null);
+  const isRefused = columns.some(isUnreadable);
+  const unread = columns.filter(isRefused ? isUnreadable : (each) => each.results_refusal !== null);
   if (unread.length === 0) return null;
-  const { what, advice } = PROBLEM_TEXTS[unread[0].results_refusal!];
-  const isRefused = unread.every(isUnreadable);
+  const { what, advice } = PROBLEM_TEXTS[unread[0].results_refusal ?? "not allowed"];
   const exercises = [...new Set(unread.map(({ slug }) => titleOf(slug)))].join(", ");
-  const title = isRefused ? "Truthlab may not read the grades" : "The last comparison failed";
+  const title = isRefused ? "Truthlab cannot read the grades" : "The last comparison failed";
   return (
     <GradebookBox course={course} title={title} isCalm>
       <p>

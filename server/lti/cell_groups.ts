@@ -30,7 +30,7 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
   ],
   "quiet": [
     "Has this course ended?",
-    `It got no score for over ${QUIET_DAYS} days, so Truthlab has stopped sending. ` +
+    `It went without a score for over ${QUIET_DAYS} days, so Truthlab has stopped sending. ` +
     "If the course has ended, archive this class. If a new term has begun, create a new class, " +
     "and choose it for the course in this class’s settings.",
   ],
@@ -65,8 +65,8 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
   ],
   "whole column": [
     "Most of a column is different",
-    "A new maximum, a scale or a multiplier does that, and the platform may then report other " +
-    "numbers than it shows. Keep the grades that a teacher entered, and send the others.",
+    "A new maximum, a scale or a multiplier can cause this, and the numbers here may then " +
+    "differ from those in the gradebook. Keep the grades that a teacher entered, and send the others.",
   ],
   "changed": [
     "Grades that are different in the gradebook",
@@ -93,7 +93,7 @@ export const REASON_TEXTS: Readonly<Record<ChangeReason, string>> = {
   "zero": "Zero for missing work",
   "zero withdrawn": "The zero no longer applies",
   "changed link": "The link opens another exercise now",
-  "restored": "Earlier value put back",
+  "restored": "Putting an earlier value back",
   "lost": "Went missing, or is not in the exercise’s new column",
 };
 

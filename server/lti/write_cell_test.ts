@@ -159,7 +159,10 @@ for (const [status, body] of FAILED_READS) {
       await sendZeros(school, course, "gcounter");
       await school.sendScores(MINUTE_MS);
       assert.equal(listScoreRequests(school).length, 1);
-      assert.doesNotMatch(await course.read("/exports"), /locked|may not read/);
+      assert.doesNotMatch(
+        await course.read("/exports"),
+        /locked|cannot read the grades|Gradebook: empty\./,
+      );
 
       school.intercept(undefined);
       await school.sendScores(4 * MINUTE_MS);
@@ -247,7 +250,7 @@ test(BOTH, "without the permission to read, scores flow and zeros wait", async (
   assert.match(await course.read("/exports/changes"), /Before: unknown/);
 
   platform.gradeByHand(column, ada, {});
-  await course.decide("may not read the grades", "send all");
+  await course.decide("cannot read the grades", "send all");
   await course.decide("Zeros need your confirmation", "replace");
   await school.sendScores(1_000);
   assert.deepEqual([course.readPoints(ada), course.readPoints(ada, "gcounter")], [[0], [95]]);

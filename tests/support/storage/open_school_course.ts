@@ -11,6 +11,7 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { createBrowser } from "@/tests/platform/create_browser.ts";
 import type { Course, LaunchOptions, Person, Role } from "@/tests/platform/create_platform.ts";
+import { readForms } from "../read_forms.ts";
 import { SITE_URL, type TestSchool } from "./open_test_school.ts";
 
 /** The exercise to which each course has a link. */
@@ -64,14 +65,10 @@ function actAsTeacher(browser: ReturnType<typeof createBrowser>, cohortUrl: stri
   };
   /** Returns the fields of the form with some text, with its first checkbox ticked. */
   const readChoice = async (text: string, path = "/exports") => {
-    const form = (await read(path)).split("<form").find((html) => html.includes(text));
+    const form = readForms(await read(path)).find(({ html }) => html.includes(text));
     assert(form, `No form says "${text}"`);
-    const hidden = [...form.matchAll(/type="hidden" name="(.*?)" value="(.*?)"/g)];
-    const box = form.match(/type="checkbox" name="(.*?)"/)?.[1];
-    return {
-      ...Object.fromEntries(hidden.map((match) => match.slice(1))),
-      ...box && { [box]: "on" },
-    };
+    const box = form.html.match(/type="checkbox" name="(.*?)"/)?.[1];
+    return { ...form.fields, ...box && { [box]: "on" } };
   };
   /** Presses a button of the gradebook's form with some text. */
   const decide = async (text: string, deed: string, path?: string) =>
