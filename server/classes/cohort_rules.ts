@@ -1,5 +1,5 @@
 import { DEFAULT_LANGUAGE, getLanguage, type LanguageName } from "@/languages/languages.ts";
-import { learnerDueTime, listExtensions } from "./due_times/learner_due_time.ts";
+import { listExtensions } from "./due_times/learner_due_time.ts";
 import type {
   Database,
   HiddenNamesRule,
@@ -9,7 +9,7 @@ import type {
 import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { sumExtensionsOfRoster } from "./due_times/sum_extensions.ts";
+import { readSchedule } from "./due_times/schedule.ts";
 
 /**
  * Describes when an exercise opens and is due in one of the learner's cohorts, and how late work
@@ -23,7 +23,11 @@ export interface CohortRule {
   readonly opensAt: string | null;
   /** When the exercise is due for the learner, including extensions. */
   readonly dueAt: string | null;
-  /** Reasons of the extensions, if it is due later for the learner than for the cohort. */
+  /** The last minute in which the learner may submit; null if there is none. */
+  readonly closesAt: string | null;
+  /** The reason why the learner is excused; null if they are not. */
+  readonly excuse: string | null;
+  /** Reasons of the extensions, if it is due later for the learner than for their section. */
   readonly extensionReasons: readonly string[];
   readonly lateRule: "mark" | "percent" | "refuse";
   readonly latePercent: number;
@@ -60,7 +64,6 @@ export async function listCohortRules(
       "cohort_exercises.slug",
       "time_zone as timeZone",
       "opens_at as opensAt",
-      "due_at as dueAt",
       "late_rule as lateRule",
       "late_percent as latePercent",
       "hidden_names as hiddenNames",
@@ -68,21 +71,27 @@ export async function listCohortRules(
       "languages",
     ])
     .execute();
-  if (rows.length === 0) return [];
-  const extensions = await listExtensions(db, { learnerId });
-  return rows.map((rule) => {
-    const { cohortId, slug, timeZone, opensAt, dueAt } = rule;
-    const ownExtensions = extensions.filter((each) =>
-      each.cohort_id === cohortId && ["", slug].includes(each.slug)
-    );
-    const ownDueAt = learnerDueTime(
-      { slug, opens_at: opensAt, due_at: dueAt },
-      timeZone,
-      ownExtensions,
-    );
-    const extensionReasons = ownDueAt === dueAt ? [] : ownExtensions.map(({ reason }) => reason);
-    return { ...rule, dueAt: ownDueAt, extensionReasons };
-  });
+  const rules: CohortRule[] = [];
+  for (const [cohortId, exercises] of Map.groupBy(rows, (row) => row.cohortId)) {
+    const schedule = await readSchedule(db, cohortId, [learnerId]);
+    const extensions = await listExtensions(db, { cohortId, learnerId });
+    for (const rule of exercises) {
+      const own = extensions.filter(({ slug }) => slug === "" || slug === rule.slug);
+      const dueAt = schedule.dueTimeOf(learnerId, rule.slug);
+      const isExtended =
+        dueAt !== schedule.sectionDueTime(schedule.sectionOf(learnerId), rule.slug);
+      rules.push({
+        ...rule,
+        dueAt,
+        closesAt: schedule.closingTimeOf(learnerId, rule.slug),
+        excuse: own.findLast(({ is_excuse }) => is_excuse)?.reason ?? null,
+        extensionReasons: own.filter(({ is_excuse }) => isExtended && !is_excuse).map((
+          { reason },
+        ) => reason),
+      });
+    }
+  }
+  return rules;
 }
 
 /**
@@ -98,18 +107,15 @@ export async function listSolutionRules(
     .where("cohort_exercises.slug", "in", [slugs].flat())
     .where("cohorts.archived_at", "is", null)
     .orderBy("cohorts.id")
-    .select(["cohorts.id", "time_zone", "slug", "opens_at", "due_at", "solutions_open"])
+    .select(["cohorts.id", "slug", "due_at", "solutions_open"])
     .execute();
   const rules = [];
   for (const [cohortId, exercises] of Map.groupBy(rows, ({ id }) => id)) {
-    const dueSlugs = exercises.filter(({ due_at }) => due_at !== null).map(({ slug }) => slug);
-    const extensions = dueSlugs.length === 0
-      ? []
-      : [...(await sumExtensionsOfRoster(db, cohortId, dueSlugs)).values()];
-    for (const exercise of exercises) {
-      const { slug, time_zone, solutions_open: solutionsOpen, due_at } = exercise;
-      const dueTimes = extensions.map((own) => learnerDueTime(exercise, time_zone, own));
-      rules.push({ cohortId, slug, solutionsOpen, dueAt: dueTimes.toSorted().at(-1) ?? due_at });
+    const { personIds, dueTimeOf } = await readSchedule(db, cohortId);
+    for (const { slug, solutions_open: solutionsOpen, due_at } of exercises) {
+      const dueTimes = [...new Set([due_at, ...personIds.map((id) => dueTimeOf(id, slug))])];
+      const dueAt = dueTimes.includes(null) ? null : dueTimes.toSorted().at(-1)!;
+      rules.push({ cohortId, slug, solutionsOpen, dueAt });
     }
   }
   return rules;

@@ -28,6 +28,8 @@ export interface Schema extends PlatformTables {
   task_runs: TaskRunTable;
   cohorts: CohortTable;
   cohort_exercises: CohortExerciseTable;
+  section_due_times: SectionDueTimeTable;
+  /** Extensions and excuses. */
   extensions: ExtensionTable;
   announcements: AnnouncementTable;
   student_views: TestStudentTable;
@@ -301,6 +303,10 @@ export interface CohortTable {
    * marked.
    */
   late_percent_before: number | null;
+  /** Number of days after a learner's due time for which late work is accepted; null for no limit. */
+  late_days_max: number | null;
+  /** Time since which late work has had a last day. Earlier submissions keep their scores. */
+  late_days_since: string | null;
   hidden_names: HiddenNamesRule;
   solutions_open: SolutionAccessRule;
   languages: Generated<LanguageRule>;
@@ -339,7 +345,18 @@ export interface CohortExerciseTable {
   closed_since?: string | null;
 }
 
-/** More time for a person of a cohort. Exactly one of `days`, `percent` and `due_at` is set. */
+/** A due time that replaces the cohort's for one section. It may be earlier or later. */
+export interface SectionDueTimeTable {
+  cohort_id: string;
+  section: string;
+  slug: string;
+  due_at: string;
+}
+
+/**
+ * More time for a person of a cohort, or an excuse. Exactly one of `days`, `percent`, `due_at` and
+ * `is_excuse` is set.
+ */
 export interface ExtensionTable {
   id: string;
   cohort_id: string;
@@ -355,6 +372,8 @@ export interface ExtensionTable {
   percent: number | null;
   /** New due time. */
   due_at: string | null;
+  /** 1 if the person is excused from the exercise. An excuse always has a slug. */
+  is_excuse?: number;
   /** The instructor's reason, shown to the learner. */
   reason: string;
   author_id: string;
@@ -425,6 +444,8 @@ export interface MembershipTable {
   email: string | null;
   /** Roster entry from which an instructor separated them. Only an instructor matches them again. */
   separated_from: string | null;
+  /** Applies unless their roster entry has a section: see `sections.ts`. */
+  section?: string | null;
 }
 
 /** A person on a cohort's roster. */
@@ -435,6 +456,7 @@ export interface RosterTable {
   email: string | null;
   /** The university's number for this person. */
   student_number: string | null;
+  section?: string | null;
   /** Id of the member who claimed this entry; null if nobody has. */
   learner_id: string | null;
   added_at: string;

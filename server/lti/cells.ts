@@ -1,10 +1,7 @@
 /** The cells of a course's gradebook: what each should hold, and what the site knows about it. */
 import { type Expression, sql } from "kysely";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
-import {
-  learnerDueTime,
-  listExtensionsByMember,
-} from "@/server/classes/due_times/learner_due_time.ts";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
 import { IS_STAFF_MEMBER } from "@/server/classes/roster/staff_members.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type Course, selectCoursePeople } from "./courses.ts";
@@ -68,12 +65,14 @@ async function listCells(db: Database, course: Course, where: Expression<boolean
   const { cohort_id } = course;
   const rows = await selectCells(db, course).where(where).execute();
   const columns = new Map((await listLineItems(db, course.id)).map((item) => [item.id, item]));
-  const extensions = await listExtensionsByMember(db, cohort_id);
+  const schedule = await readSchedule(db, cohort_id, [
+    ...new Set(rows.map((row) => row.learnerId)),
+  ]);
   return rows.map((row): Cell => {
     const { learnerId, exercise: slug, state } = row;
     const key = { line_item_id: row.columnId ?? "", learner_id: learnerId, cohort_id, slug };
     const sent = toSentScore(row, key);
-    const dueAt = learnerDueTime({ ...row, slug }, row.time_zone, extensions.get(learnerId) ?? []);
+    const dueAt = row.assignedSlug === null ? null : schedule.dueTimeOf(learnerId, slug);
     // A zero stays until the first submission has its verdict.
     const isMissing = state === null || (state === "queued" && sent.is_automatic === 1);
     const isAutomatic = course.sends_zeros === 1 && isMissing && dueAt !== null &&
@@ -129,7 +128,7 @@ function selectCells(db: Database, course: Course) {
     .orderBy("exercises.slug").orderBy("identities.subject").orderBy("line_items.id")
     .selectAll("sent_scores")
     .select(["exercises.slug as exercise", "line_items.id as columnId", "standings.state"])
-    .select(["cohort_exercises.opens_at", "cohort_exercises.due_at", "cohorts.time_zone"])
+    .select("cohort_exercises.slug as assignedSlug")
     .select(["standings.counted_at as countedAt", "standings.updated_at as changedAt"])
     .select([GRADED_SCORE.as("graded"), "standings.override_id as manualGradeId"])
     .select([REGRADED_AT.as("regradedAt"), JOINED_OTHER_AT.as("joinedOtherAt")]);

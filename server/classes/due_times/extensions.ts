@@ -14,6 +14,8 @@ export interface NewExtension extends Extension {
   readonly learnerIds: readonly string[];
   /** Roster entries of people who have not joined. They get the extension when they join. */
   readonly entryIds?: readonly string[];
+  /** 1 to excuse the people instead: see `excuses.ts`. */
+  readonly is_excuse?: 1;
   /** Reason, which the learner can read. */
   readonly reason: string;
 }

@@ -66,13 +66,3 @@ export async function listExtensions(
     .selectAll()
     .execute();
 }
-
-/** Returns the extensions of a cohort by member, without those for people who have not joined. */
-export async function listExtensionsByMember(
-  db: Database,
-  cohortId: string,
-): Promise<ReadonlyMap<string, readonly ExtensionTable[]>> {
-  const allExtensions = await listExtensions(db, { cohortId });
-  const memberExtensions = allExtensions.filter(({ learner_id }) => learner_id !== null);
-  return Map.groupBy(memberExtensions, ({ learner_id }) => learner_id!);
-}

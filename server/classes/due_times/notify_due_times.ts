@@ -1,5 +1,4 @@
-import { learnerDueTime, type TimedExercise } from "./learner_due_time.ts";
-import { sumExtensionsOfMembers } from "./sum_extensions.ts";
+import { readSchedule } from "./schedule.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { formatInTimeZone } from "./zoned_time.ts";
 import { storeNotifications } from "@/server/notifications/notifications.ts";
@@ -46,17 +45,12 @@ async function readDueTimes(
   cohortId: string,
   onlyIds?: readonly string[],
 ): Promise<DueTimes> {
-  const { time_zone } = await readCohort(db, cohortId);
-  const exercises: TimedExercise[] = await db.selectFrom("cohort_exercises")
-    .where("cohort_id", "=", cohortId).selectAll().execute();
   const learnerIds = onlyIds ?? await listMemberIds(db, cohortId);
   const dueTimes = new Map<string, Map<string, string | null>>();
   for (const batch of splitIntoBatches(learnerIds, MEMBERS_PER_BATCH)) {
-    const extensions = await sumExtensionsOfMembers(db, cohortId, batch);
+    const { exercises, dueTimeOf } = await readSchedule(db, cohortId, batch);
     for (const id of batch) {
-      const dueTimeOf = (each: TimedExercise) =>
-        learnerDueTime(each, time_zone, extensions.get(id) ?? []);
-      dueTimes.set(id, new Map(exercises.map((each) => [each.slug, dueTimeOf(each)])));
+      dueTimes.set(id, new Map(exercises.map(({ slug }) => [slug, dueTimeOf(id, slug)])));
     }
   }
   return dueTimes;

@@ -16,21 +16,6 @@ const SUM_COLUMNS = [
   sql<string | null>`max(due_at)`.as("due_at"),
 ] as const;
 
-/** Adds up the extensions of some members of a cohort. */
-export async function sumExtensionsOfMembers(
-  db: Database,
-  cohortId: string,
-  learnerIds: readonly string[],
-): Promise<ExtensionSums> {
-  const rows = await db.selectFrom("extensions")
-    .where("cohort_id", "=", cohortId)
-    .where("learner_id", "in", learnerIds)
-    .groupBy(["learner_id", "slug"])
-    .select(["learner_id", ...SUM_COLUMNS])
-    .execute();
-  return Map.groupBy(rows, ({ learner_id }) => learner_id!);
-}
-
 /** Adds up the extensions for some exercises of every student of a cohort, joined or not. */
 export async function sumExtensionsOfRoster(
   db: Database,

@@ -4,8 +4,7 @@ import type { Grade } from "./grades.ts";
 import { isLate } from "../due_times/due_time.ts";
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import { escapeFormulas } from "@/server/http/escape_formulas.ts";
-import { learnerDueTime, type TimedExercise } from "../due_times/learner_due_time.ts";
-import type { ExtensionSums } from "../due_times/sum_extensions.ts";
+import type { Schedule } from "../due_times/schedule.ts";
 
 /** File formats for grades: those that Canvas and Moodle import, and a generic table. */
 export const GRADEBOOK_FORMATS = ["canvas", "moodle", "table"] as const;
@@ -16,10 +15,8 @@ type Identifier = "studentNumber" | "email";
 
 export interface GradebookData {
   readonly people: readonly Person[];
-  readonly exercises: readonly (TimedExercise & { readonly title: string })[];
-  /** IANA name of the cohort's time zone. */
-  readonly timeZone: string;
-  readonly extensions: ExtensionSums;
+  readonly exercises: readonly { readonly slug: string; readonly title: string }[];
+  readonly schedule: Schedule;
   /** True if missing work counts as 0 once it is due. Otherwise its cell is empty. */
   readonly countsMissingAsZero: boolean;
   /** Grades by learner and exercise: see `gradeKey`. */
@@ -114,10 +111,9 @@ function listTitles({ exercises }: GradebookData): string[] {
 
 function listScores(data: GradebookData, { member, entryId }: Person): Cell[] {
   const personId = member?.id ?? entryId!;
-  const extensions = data.extensions.get(personId) ?? [];
   return data.exercises.map((exercise) => {
     const grade = data.grades.get(gradeKey(personId, exercise.slug));
-    const dueAt = learnerDueTime(exercise, data.timeZone, extensions);
+    const dueAt = data.schedule.dueTimeOf(personId, exercise.slug);
     const isMissing = grade === undefined || grade.state === "not begun";
     const isOverdue = dueAt !== null && isLate(Date.now(), dueAt);
     return isMissing && isOverdue && data.countsMissingAsZero ? 0 : findScoreToReport(grade);

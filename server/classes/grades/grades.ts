@@ -1,7 +1,6 @@
 import { listMembers } from "../roster/members.ts";
 import { listRoster } from "../roster/roster.ts";
-import { learnerDueTime } from "../due_times/learner_due_time.ts";
-import { sumExtensionsOfMembers, sumExtensionsOfRoster } from "../due_times/sum_extensions.ts";
+import { readSchedule } from "../due_times/schedule.ts";
 import { listRosterGrades } from "./roster_grades.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import type { Database, StandingState } from "@/server/db/schema.ts";
@@ -80,13 +79,8 @@ export async function* listGradePages(
 async function readRosterGrades(db: Database, cohortId: string, slug?: string): Promise<Grade[]> {
   const grades = await listRosterGrades(db, cohortId);
   if (grades.length === 0) return [];
-  const exercises = await db.selectFrom("cohort_exercises")
-    .innerJoin("cohorts", "cohorts.id", "cohort_exercises.cohort_id")
-    .where("cohort_id", "=", cohortId)
-    .$if(slug !== undefined, (query) => query.where("slug", "=", slug!))
-    .select(["slug", "opens_at", "due_at", "time_zone"])
-    .execute();
-  const extensions = await sumExtensionsOfRoster(db, cohortId, exercises.map(({ slug }) => slug));
+  const schedule = await readSchedule(db, cohortId);
+  const exercises = schedule.exercises.filter((each) => slug === undefined || each.slug === slug);
   return grades.flatMap(({ id: _, entryId, name, ...grade }) => {
     const exercise = exercises.find((each) => each.slug === grade.slug);
     return exercise === undefined ? [] : [{
@@ -96,7 +90,7 @@ async function readRosterGrades(db: Database, cohortId: string, slug?: string): 
       ...grade,
       ...{ isByHand: true, isLate: false, attempts: 0 },
       ...{ firstAt: null, lastAt: null, passedAt: null, countedAt: null, language: null },
-      dueAt: learnerDueTime(exercise, exercise.time_zone, extensions.get(entryId) ?? []),
+      dueAt: schedule.dueTimeOf(entryId, grade.slug),
     }];
   });
 }
@@ -125,10 +119,9 @@ async function readGrades(
     readonly learnerIds: readonly string[];
   },
 ): Promise<Omit<Grade, RosterFields>[]> {
-  const extensions = await sumExtensionsOfMembers(db, cohortId, learnerIds);
+  const schedule = await readSchedule(db, cohortId, learnerIds);
   const rows = await db.selectFrom("memberships")
     .innerJoin("learners", "learners.id", "memberships.learner_id")
-    .innerJoin("cohorts", "cohorts.id", "memberships.cohort_id")
     .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "memberships.cohort_id")
     .leftJoin("standings", (join) =>
       join.onRef("standings.cohort_id", "=", "memberships.cohort_id")
@@ -153,9 +146,6 @@ async function readGrades(
       "standings.last_at as lastAt",
       "standings.passed_at as passedAt",
       "standings.counted_at as countedAt",
-      "cohort_exercises.opens_at",
-      "cohort_exercises.due_at",
-      "cohorts.time_zone",
       "overrides.id as overrideId",
       "overrides.reason",
     ])
@@ -171,18 +161,14 @@ async function readGrades(
         .as("language")
     )
     .execute();
-  return rows.map(({ state, score, late, attempts, overrideId, reason, ...rest }) => {
-    const { opens_at, due_at, time_zone, ...row } = rest;
-    const exercise = { slug: row.slug, opens_at, due_at };
-    return {
-      ...row,
-      state: state ?? "not begun",
-      score: score ?? 0,
-      isLate: late === 1,
-      attempts: attempts ?? 0,
-      dueAt: learnerDueTime(exercise, time_zone, extensions.get(row.learnerId) ?? []),
-      isByHand: overrideId !== null,
-      reason,
-    };
-  });
+  return rows.map(({ state, score, late, attempts, overrideId, reason, ...row }) => ({
+    ...row,
+    state: state ?? "not begun",
+    score: score ?? 0,
+    isLate: late === 1,
+    attempts: attempts ?? 0,
+    dueAt: schedule.dueTimeOf(row.learnerId, row.slug),
+    isByHand: overrideId !== null,
+    reason,
+  }));
 }

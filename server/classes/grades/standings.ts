@@ -1,9 +1,9 @@
 import type { Outcome } from "@/lib/verdict_change.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
-import { learnerDueTime, type TimedExercise } from "../due_times/learner_due_time.ts";
+import type { TimedExercise } from "../due_times/learner_due_time.ts";
 import type { LateWorkTerms } from "../due_times/late_score.ts";
-import { sumExtensionsOfMembers } from "../due_times/sum_extensions.ts";
+import { readSchedule } from "../due_times/schedule.ts";
 import { type GradedAttempt, summarizeAttempts } from "./summarize_attempts.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
 import { listUncountedWork, selectBrokenRule } from "./uncounted_submissions.ts";
@@ -41,7 +41,7 @@ export async function refreshStandingsOfMembers(
 
 /**
  * Recomputes standings after a change of due times, late rules or extensions. That affects only
- * those with a submission after the cohort's due time, which are usually few.
+ * those with a submission after the earliest due time of any section, which are usually few.
  *
  * @param exercises the affected exercises. List one twice if its due time has moved: with the old
  *   time and with the new one.
@@ -55,8 +55,11 @@ export async function refreshLateStandings(
 ): Promise<void> {
   const [cohort] = await listCohortTerms(db, { cohortId });
   const affectedIds = learnerIds && new Set(learnerIds);
+  const sectionTimes = await db.selectFrom("section_due_times").where("cohort_id", "=", cohortId)
+    .selectAll().execute();
   for (const [slug, versions] of Map.groupBy(exercises, (exercise) => exercise.slug)) {
-    const [earliestDueAt] = versions.flatMap(({ due_at }) => due_at ?? []).toSorted();
+    const [earliestDueAt] = [...versions, ...sectionTimes.filter((each) => each.slug === slug)]
+      .flatMap(({ due_at }) => due_at ?? []).toSorted();
     if (earliestDueAt === undefined) continue;
     const rows = await db.selectFrom("standings")
       .where("cohort_id", "=", cohortId)
@@ -169,26 +172,17 @@ async function* listBatches(
   allLearnerIds: readonly string[],
   slug: string | undefined,
 ): AsyncGenerator<MemberBatch> {
-  const exercises = await db.selectFrom("cohort_exercises")
-    .where("cohort_id", "=", cohort.id)
-    .select(["slug", "opens_at", "due_at"])
-    .execute();
   const { late_refused_since: until, late_percent_before: percent, time_zone: timeZone } = cohort;
   const batchSize = MEMBERS_PER_BATCH[slug === undefined ? "allExercises" : "oneExercise"];
   for (const learnerIds of splitIntoBatches(allLearnerIds, batchSize)) {
-    const extensions = await sumExtensionsOfMembers(db, cohort.id, learnerIds);
-    const lateTermsOf: MemberBatch["lateTermsOf"] = (key) => {
-      const exercise = exercises.find((each) => each.slug === key.slug);
-      return {
-        dueAt: exercise === undefined
-          ? null
-          : learnerDueTime(exercise, timeZone, extensions.get(key.learner_id) ?? []),
-        timeZone,
-        rule: cohort.late_rule,
-        percent: cohort.late_percent,
-        acceptedBefore: until === null ? undefined : { until, percent: percent ?? 0 },
-      };
-    };
+    const { dueTimeOf } = await readSchedule(db, cohort.id, learnerIds);
+    const lateTermsOf: MemberBatch["lateTermsOf"] = (key) => ({
+      dueAt: dueTimeOf(key.learner_id, key.slug),
+      timeZone,
+      rule: cohort.late_rule,
+      percent: cohort.late_percent,
+      acceptedBefore: until === null ? undefined : { until, percent: percent ?? 0 },
+    });
     yield { cohortId: cohort.id, learnerIds, slug, lateTermsOf };
   }
 }

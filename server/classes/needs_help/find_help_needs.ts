@@ -1,7 +1,6 @@
 import { sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
-import { learnerDueTime, type TimedExercise } from "../due_times/learner_due_time.ts";
-import { sumExtensionsOfRoster } from "../due_times/sum_extensions.ts";
+import { readSchedule } from "../due_times/schedule.ts";
 import { IS_STAFF_MEMBER } from "../roster/staff_members.ts";
 import { findHelpReason, type HelpReason, type UnfinishedWork } from "./help_rule.ts";
 
@@ -13,6 +12,8 @@ export interface HelpScope {
   readonly slugs?: readonly string[];
   /** Default: all members except staff. */
   readonly learnerId?: string;
+  /** Default: the whole cohort. */
+  readonly section?: string;
   /** Default: the present time. */
   readonly nowMs?: number;
 }
@@ -21,27 +22,28 @@ export interface HelpScope {
 export async function findHelpNeeds(
   db: Database,
   cohortId: string,
-  { slugs, learnerId, nowMs = Date.now() }: HelpScope = {},
+  { slugs, learnerId, section, nowMs = Date.now() }: HelpScope = {},
 ): Promise<HelpNeeds> {
-  const exercises = (await listOpenExercises(db, cohortId, nowMs))
+  const schedule = await readSchedule(db, cohortId, learnerId ? [learnerId] : undefined);
+  const exercises = schedule.exercises
+    .filter(({ opens_at }) => opens_at === null || Date.parse(opens_at) <= nowMs)
     .filter(({ slug }) => slugs?.includes(slug) ?? true);
   const needs = new Map<string, Map<string, HelpReason>>();
   if (exercises.length === 0) return needs;
   const openSlugs = exercises.map(({ slug }) => slug);
-  const [members, unfinished, extensions] = await Promise.all([
+  const [members, unfinished] = await Promise.all([
     listMembersWithSlugs(db, cohortId, learnerId),
     listUnfinishedWork(db, cohortId, openSlugs),
-    sumExtensionsOfRoster(db, cohortId, openSlugs),
   ]);
   // Most members have no extension, so they share the reason for a missing exercise.
   const missingReasons = exercises.map(({ due_at }) => findHelpReason(undefined, due_at, nowMs));
   for (const { id, begunSlugs } of members) {
-    const ownExtensions = extensions.get(id) ?? [];
+    if (section !== undefined && schedule.sectionOf(id) !== section) continue;
     const reasons = new Map<string, HelpReason>();
     for (const [index, exercise] of exercises.entries()) {
       const work = unfinished.get(id)?.find(({ slug }) => slug === exercise.slug);
       if (work === undefined && begunSlugs?.includes(` ${exercise.slug} `)) continue;
-      const dueAt = learnerDueTime(exercise, exercise.time_zone, ownExtensions);
+      const dueAt = schedule.dueTimeOf(id, exercise.slug);
       const reason = work === undefined && dueAt === exercise.due_at
         ? missingReasons[index]
         : findHelpReason(work, dueAt, nowMs);
@@ -50,19 +52,6 @@ export async function findHelpNeeds(
     if (reasons.size > 0) needs.set(id, reasons);
   }
   return needs;
-}
-
-async function listOpenExercises(
-  db: Database,
-  cohortId: string,
-  nowMs: number,
-): Promise<(TimedExercise & { time_zone: string })[]> {
-  const exercises = await db.selectFrom("cohort_exercises")
-    .innerJoin("cohorts", "cohorts.id", "cohort_exercises.cohort_id")
-    .where("cohort_id", "=", cohortId)
-    .select(["slug", "opens_at", "due_at", "time_zone"])
-    .execute();
-  return exercises.filter(({ opens_at }) => opens_at === null || Date.parse(opens_at) <= nowMs);
 }
 
 /**

@@ -4,6 +4,7 @@ import { escapeFormulas } from "@/server/http/escape_formulas.ts";
 import { studentNumberKey } from "./match_people.ts";
 import { listMembers, type Member } from "./members.ts";
 import { listRoster } from "./roster.ts";
+import { readSectionsOfPeople } from "../sections/sections.ts";
 import { selectStaffMemberIds } from "./staff_members.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { createPersonMatcher } from "@/server/people/search_text.ts";
@@ -14,6 +15,7 @@ export interface Person {
   readonly name: string;
   readonly email: string | null;
   readonly studentNumber: string | null;
+  readonly section?: string | null;
   /** Id of the roster entry; null for a member without one. */
   readonly entryId: string | null;
   /** Null if the person has not joined. */
@@ -34,10 +36,11 @@ export function findIdentifier({ email, studentNumber, member }: Person): string
 
 /** Lists all people of a cohort except staff, sorted by name. */
 export async function listPeople(db: Database, cohortId: string): Promise<Person[]> {
-  const [entries, members, staff] = await Promise.all([
+  const [entries, members, staff, sections] = await Promise.all([
     listRoster(db, cohortId),
     listMembers(db, cohortId),
     selectStaffMemberIds(db, cohortId).execute(),
+    readSectionsOfPeople(db, cohortId),
   ]);
   const membersById = new Map(members.map((member) => [member.id, member]));
   const memberIdsOnRoster = new Set(entries.map(({ learner_id }) => learner_id));
@@ -51,6 +54,7 @@ export async function listPeople(db: Database, cohortId: string): Promise<Person
       name,
       email,
       studentNumber: student_number,
+      section: sections.get(learner_id ?? id) ?? null,
       entryId: id,
       member: membersById.get(learner_id ?? "") ?? null,
       accountDeletedAt: account_deleted_at,
@@ -60,6 +64,7 @@ export async function listPeople(db: Database, cohortId: string): Promise<Person
         name: member.name,
         email: null,
         studentNumber: null,
+        section: sections.get(member.id) ?? null,
         entryId: null,
         member,
       })),

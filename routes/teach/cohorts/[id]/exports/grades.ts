@@ -11,7 +11,7 @@ import {
 } from "@/server/classes/grades/gradebook_csv.ts";
 import { writeGradesCsv } from "@/server/classes/grades/grades_csv.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
-import { sumExtensionsOfRoster } from "@/server/classes/due_times/sum_extensions.ts";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
 
 /** Value of the field `exercise` that selects all exercises with a due time. */
 const EXERCISES_WITH_DUE_TIME = "with-due-time";
@@ -52,8 +52,7 @@ export const handler = define.handlers({
             ? each.due_at !== null
             : slug === undefined || each.slug === slug
         ),
-        timeZone: cohort.time_zone,
-        extensions: await sumExtensionsOfRoster(db, cohort.id, exercises.map(({ slug }) => slug)),
+        schedule: await readSchedule(db, cohort.id),
         countsMissingAsZero: ctx.url.searchParams.get("missing") === "0",
         grades: await collectGrades(pages),
       });

@@ -1,0 +1,36 @@
+import { SelectField } from "@/components/Field.tsx";
+import type { Database } from "@/server/db/schema.ts";
+import { listSections } from "./sections.ts";
+
+/** A cohort's sections, and the one by which a list is filtered. */
+export interface SectionFilter {
+  readonly sections: readonly string[];
+  /** Undefined for the whole cohort. */
+  readonly section: string | undefined;
+}
+
+/** Reads the parameter `section`. An unknown name matches nobody, so no list grows by mistake. */
+export async function readSectionFilter(
+  db: Database,
+  cohortId: string,
+  params: URLSearchParams,
+): Promise<SectionFilter> {
+  return {
+    sections: await listSections(db, cohortId),
+    section: params.get("section") || undefined,
+  };
+}
+
+/** The field of a filter that chooses a section. Shows nothing in a cohort without sections. */
+export function SectionField({ sections, section }: SectionFilter) {
+  const names = [...new Set([...sections, ...section === undefined ? [] : [section]])];
+  if (names.length === 0) return null;
+  return (
+    <SelectField label="Section" name="section">
+      <option value="">All</option>
+      {names.map((name) => (
+        <option key={name} value={name} selected={name === section}>{name}</option>
+      ))}
+    </SelectField>
+  );
+}

@@ -1,0 +1,54 @@
+/**
+ * Who is in which section of a cohort. A section is only a name, and exists while somebody has it.
+ * A member is in the section of their roster entry, or otherwise in that of their membership.
+ */
+import { sql } from "kysely";
+import { isAmong } from "@/server/db/is_among.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { IS_STAFF_MEMBER } from "../roster/staff_members.ts";
+
+/** SQL for the section of a row of `memberships`. */
+export const MEMBER_SECTION = sql<string | null>`coalesce(
+  (select own.section from roster as own
+    where own.cohort_id = memberships.cohort_id and own.learner_id = memberships.learner_id),
+  memberships.section)`;
+
+/**
+ * Returns each person's section, by the id of the member, or of the roster entry of somebody who has
+ * not joined.
+ *
+ * @param learnerIds the members to read. Default: every student, joined or not.
+ */
+export async function readSectionsOfPeople(
+  db: Database,
+  cohortId: string,
+  learnerIds?: readonly string[],
+): Promise<Map<string, string | null>> {
+  const members = await db.selectFrom("memberships")
+    .where("cohort_id", "=", cohortId)
+    .where(({ not }) => learnerIds ? isAmong(db, "learner_id", learnerIds) : not(IS_STAFF_MEMBER))
+    .select(["learner_id as id", MEMBER_SECTION.as("section")])
+    .execute();
+  const entries = learnerIds ? [] : await db.selectFrom("roster")
+    .where("cohort_id", "=", cohortId)
+    .where("learner_id", "is", null)
+    .select(["id", "section"])
+    .execute();
+  return new Map([...members, ...entries].map(({ id, section }) => [id, section ?? null]));
+}
+
+/** Sorts "Lab 2" before "Lab 10". */
+export const compareSections: (one: string, other: string) => number =
+  new Intl.Collator("en", { numeric: true }).compare;
+
+/** Lists the names of a cohort's sections, sorted. */
+export async function listSections(db: Database, cohortId: string): Promise<string[]> {
+  const sections = new Set((await readSectionsOfPeople(db, cohortId)).values());
+  return [...sections].filter((section) => section !== null).toSorted(compareSections);
+}
+
+/** Selects the ids of the members in a section. */
+export function selectSectionMemberIds(db: Database, cohortId: string, section: string) {
+  return db.selectFrom("memberships").where("memberships.cohort_id", "=", cohortId)
+    .where(MEMBER_SECTION, "=", section).select("memberships.learner_id");
+}
