@@ -11,6 +11,7 @@ import type { State } from "./state.ts";
  * - `own`: the owner of the page's data, as checked by the handler, and staff
  * - `account`: signed-in users
  * - a role: users who have it, or a higher one, on the site or in at least one cohort
+ * - `class staff`: the instructors and assistants of the URL's cohort, and owners
  * - `site instructor`: users who are instructors of the whole site, or its owner
  * - `metrics`: site instructors, and requests with METRICS_TOKEN
  */
@@ -19,6 +20,7 @@ export type RouteAudience =
   | "own"
   | "account"
   | Exclude<Role, "learner">
+  | "class staff"
   | "site instructor"
   | "metrics";
 
@@ -112,13 +114,13 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach": { read: "assistant", write: "instructor" },
   "/teach/audit": "site instructor",
   "/teach/cohorts/:id": "assistant",
-  "/teach/cohorts/:id/announcements": { read: "assistant", write: "instructor" },
+  "/teach/cohorts/:id/announcements": { read: "assistant", write: "class staff" },
   "/teach/cohorts/:id/checkoffs": "assistant",
   "/teach/cohorts/:id/checkoffs/:slug/:learner": "assistant",
   "/teach/cohorts/:id/events": "assistant",
   "/teach/cohorts/:id/exercises": { read: "assistant", write: "instructor" },
   "/teach/cohorts/:id/exercises/:slug": "assistant",
-  "/teach/cohorts/:id/extensions": { read: "assistant", write: "instructor" },
+  "/teach/cohorts/:id/extensions": { read: "assistant", write: "class staff" },
   "/teach/cohorts/:id/exports": "instructor",
   "/teach/cohorts/:id/exports/archive": "instructor",
   "/teach/cohorts/:id/exports/changes": "instructor",
@@ -130,6 +132,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach/cohorts/:id/matrix": "assistant",
   "/teach/cohorts/:id/people": { read: "assistant", write: "instructor" },
   "/teach/cohorts/:id/people/:person": "instructor",
+  "/teach/cohorts/:id/people/actions": "class staff",
   "/teach/cohorts/:id/people/export": "instructor",
   "/teach/cohorts/:id/people/import": "instructor",
   "/teach/cohorts/:id/settings": "instructor",
@@ -193,16 +196,14 @@ export function hasBearerToken(request: Request, token: string | undefined): boo
  */
 async function applyCohortRole({ params, state }: Context<State>): Promise<void> {
   const { learner, services: { db } } = state;
+  state.mayAssist = learner?.role === "owner";
   if (learner?.role !== "instructor" && learner?.role !== "assistant") return;
-  const isInstructor = learner.role === "instructor";
-  const instructors = isInstructor ? await listCohortInstructors(db, params.id) : [];
-  if (instructors.some(({ id }) => id === learner.id)) return;
-  const isVisible = isAtLeast(siteRoleOf(learner), "assistant") ||
-    await isCohortAssistant(db, params.id, learner.id);
-  if (!isVisible) throw new HttpError(404, NOT_ON_STAFF_MESSAGE);
-  if (!isInstructor) return;
-  state.learner = { ...learner, role: "assistant" };
-  state.isInstructor = false;
+  const instructors = await listCohortInstructors(db, params.id);
+  state.isInstructor &&= instructors.some(({ id }) => id === learner.id);
+  state.mayAssist = state.isInstructor || await isCohortAssistant(db, params.id, learner.id);
+  if (!state.isInstructor) state.learner = { ...learner, role: "assistant" };
+  if (state.mayAssist) return;
+  if (!isAtLeast(siteRoleOf(learner), "assistant")) throw new HttpError(404, NOT_ON_STAFF_MESSAGE);
   state.otherInstructorNames = instructors.map(({ name }) => name);
 }
 
@@ -214,6 +215,8 @@ function isInAudience(audience: RouteAudience, { req, state }: Context<State>): 
       return true;
     case "account":
       return learner?.hasAccount === true;
+    case "class staff":
+      return state.mayAssist;
     case "metrics":
       return isSiteInstructor(learner) || hasBearerToken(req, services.metricsToken);
     case "site instructor":
@@ -238,7 +241,10 @@ function rejectVisitor(audience: RouteAudience | undefined, ctx: Context<State>)
     return ctx.redirect(`/account/sign-in?from=${from}`, 303);
   }
   if (isPage && !state.isStaff) return ctx.redirect("/teach/open", 303);
-  if (state.otherInstructorNames !== undefined) throw new HttpError(403, OTHER_INSTRUCTORS_MESSAGE);
+  if (audience === "class staff") throw new HttpError(403, OTHER_STAFF_MESSAGE);
+  if (isCohortRoute(ctx.route!) && state.isStaff && !state.isInstructor) {
+    throw new HttpError(403, OTHER_INSTRUCTORS_MESSAGE);
+  }
   if (audience === "account") throw new HttpError(403, "Sign in to do this.");
   if (audience === "site instructor" && state.isInstructor) {
     throw new HttpError(403, NO_SITE_ROLE_MESSAGE);
@@ -252,6 +258,9 @@ const NO_SITE_ROLE_MESSAGE =
   "You need at least the role of instructor on the whole site to do this. Yours " +
   "comes from a course. An owner can change it.";
 
+const OTHER_STAFF_MESSAGE =
+  "Only the staff of this class and owners can do this. Ask one of its instructors for the " +
+  "invitation link in the class's settings.";
 const OTHER_INSTRUCTORS_MESSAGE =
   "Only instructors of this class and owners can do this. They can add you in the " +
   "class's settings.";

@@ -30,9 +30,7 @@ export interface Services extends CommonServices, AccountServices, ArchiveServic
 export interface State extends RequestState<Services> {
   /** Identifies the request in the log and on error pages. */
   requestId: string;
-  /**
-   * Names of the cohort's instructors, if the current user is an instructor but not one of them.
-   */
+  /** Names of the cohort's instructors, if the current user may look at it but is not its staff. */
   otherInstructorNames?: readonly string[];
   /** Color scheme that the reader has chosen. Undefined: follow the system. */
   theme: ColorTheme | undefined;

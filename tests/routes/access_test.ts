@@ -34,7 +34,7 @@ async function isAccessDenied(response: Response, audience: RouteAudience): Prom
   const text = await response.text();
   if (audience === "metrics") return response.status === 404;
   return response.status === 403 &&
-    /Sign in to do this|You need at least the role|Only instructors of this class/.test(text);
+    /Sign in to do this|You need at least the role|Only [a-z ]+ of this class/.test(text);
 }
 
 function isAllowed(visitor: Visitor, audience: RouteAudience): boolean {
@@ -44,7 +44,9 @@ function isAllowed(visitor: Visitor, audience: RouteAudience): boolean {
   if (audience === "metrics") {
     return visitor === "token" || (role !== undefined && isAtLeast(role, "instructor"));
   }
-  if (audience === "site instructor") return role !== undefined && isAtLeast(role, "instructor");
+  if (audience === "site instructor" || audience === "class staff") {
+    return role !== undefined && isAtLeast(role, "instructor");
+  }
   return role !== undefined && isAtLeast(role, audience);
 }
 
@@ -128,7 +130,13 @@ Deno.test("an instructor of other cohorts has only an assistant's permissions", 
   }));
 
 Deno.test("all pages for instructors are below /teach, where only the sign-in is public", () => {
-  const staff: RouteAudience[] = ["assistant", "instructor", "site instructor", "owner"];
+  const staff: RouteAudience[] = [
+    "assistant",
+    "class staff",
+    "instructor",
+    "site instructor",
+    "owner",
+  ];
   for (const [pattern, access] of Object.entries(ROUTE_ACCESS)) {
     const audiences = typeof access === "string" ? [access] : [access.read, access.write];
     if (pattern.startsWith("/teach") && pattern !== "/teach/open") {
