@@ -1,0 +1,16 @@
+/** What staff can do with the people whom they have ticked. */
+export const PEOPLE_ACTIONS = ["write", "extend", "excuse", "section"] as const;
+export type PeopleAction = (typeof PEOPLE_ACTIONS)[number];
+
+/**
+ * Returns the URL of an action's form.
+ *
+ * @param params ticks (`learner-ID=on`), or `all=on` with the fields of the list's filter.
+ */
+export function actionUrl(
+  cohortId: string,
+  action: PeopleAction,
+  params: Readonly<Record<string, string>>,
+): string {
+  return `/teach/cohorts/${cohortId}/people/actions?${new URLSearchParams({ action, ...params })}`;
+}
