@@ -1,6 +1,5 @@
-import { stringify } from "csv-stringify/sync";
 import type { StoredAuditEntry } from "./audit.ts";
-import { escapeAllButIds } from "@/server/http/escape_formulas.ts";
+import { writeCsv, writeCsvRows } from "@/server/http/csv.ts";
 
 const COLUMN_TITLES = [
   "time",
@@ -17,18 +16,11 @@ const COLUMN_TITLES = [
 
 const ID_COLUMNS = ["actor", "subject"].map((title) => COLUMN_TITLES.indexOf(title));
 
-/** Writes audit entries as CSV. Escapes formulas, so that spreadsheets do not run them. */
 export async function* writeAuditCsv(
   pages: AsyncIterable<readonly StoredAuditEntry[]>,
 ): AsyncGenerator<string> {
-  yield `\ufeff${COLUMN_TITLES.join(",")}\r\n`;
-  for await (const entries of pages) {
-    yield stringify(entries.map(toCells), {
-      cast: { string: escapeAllButIds(ID_COLUMNS) },
-      escape_formulas: true,
-      record_delimiter: "\r\n",
-    });
-  }
+  yield writeCsv(COLUMN_TITLES);
+  for await (const entries of pages) yield writeCsvRows(entries.map(toCells), ID_COLUMNS);
 }
 
 function toCells(entry: StoredAuditEntry) {

@@ -1,6 +1,5 @@
-import { stringify } from "csv-stringify/sync";
 import type { Database } from "@/server/db/schema.ts";
-import { escapeAllButIds } from "@/server/http/escape_formulas.ts";
+import { writeCsv, writeCsvRows } from "@/server/http/csv.ts";
 import { listPeople, type Person } from "../roster/list_people.ts";
 import { listCheckoffs, type StoredCheckoff } from "./checkoffs.ts";
 
@@ -37,19 +36,15 @@ export async function listCheckoffStudents(
 const CSV_HEADER =
   "learner,name,exercise,mark,note,marked by,marked at,name on the roster,email,student number";
 
-/** Writes the marks that count as CSV, one exercise at a time. Escapes formulas. */
+/** Writes the marks that count as CSV, one exercise at a time. */
 export async function* writeCheckoffsCsv(
   db: Database,
   cohortId: string,
   slugs: readonly string[],
 ): AsyncGenerator<string> {
-  yield `\ufeff${CSV_HEADER}\r\n`;
+  yield writeCsv(CSV_HEADER.split(","));
   for (const slug of slugs) {
-    yield stringify((await listCheckoffStudents(db, cohortId, slug)).flatMap(toCsvRows), {
-      cast: { string: escapeAllButIds([0]) },
-      escape_formulas: true,
-      record_delimiter: "\r\n",
-    });
+    yield writeCsvRows((await listCheckoffStudents(db, cohortId, slug)).flatMap(toCsvRows), [0]);
   }
 }
 

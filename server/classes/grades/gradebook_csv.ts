@@ -1,9 +1,8 @@
-import { stringify } from "csv-stringify/sync";
 import type { Person } from "../roster/list_people.ts";
 import type { Grade } from "./grades.ts";
 import { isLate } from "../due_times/due_time.ts";
 import { SCORE_MAX } from "@/lib/score_max.ts";
-import { escapeFormulas } from "@/server/http/escape_formulas.ts";
+import { writeCsv } from "@/server/http/csv.ts";
 import type { Schedule } from "../due_times/schedule.ts";
 
 /** File formats for grades: those that Canvas and Moodle import, and a generic table. */
@@ -25,18 +24,8 @@ export interface GradebookData {
 
 /** Writes one row per person and one column per exercise, as the gradebook imports them. */
 export function writeGradebookCsv(gradebook: GradebookFormat, data: GradebookData): string {
-  const rows = ROW_WRITERS[gradebook](data);
-  return stringify(rows, {
-    bom: true,
-    // Escape all texts, since learners choose their names. Only "-" must stay as it is.
-    cast: {
-      string: (value) => ({
-        value: escapeFormulas(value),
-        escape_formulas: value !== MOODLE_NO_GRADE,
-      }),
-    },
-    record_delimiter: "\r\n",
-  });
+  const [titles, ...rows] = ROW_WRITERS[gradebook](data);
+  return writeCsv(titles, rows);
 }
 
 export function gradeKey(learnerId: string, slug: string): string {

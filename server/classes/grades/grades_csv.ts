@@ -1,29 +1,5 @@
-import { stringify } from "csv-stringify/sync";
 import type { Grade } from "./grades.ts";
-import { escapeAllButIds } from "@/server/http/escape_formulas.ts";
-
-const COLUMNS: readonly (keyof Grade & string)[] = [
-  "learnerId",
-  "learnerName",
-  "slug",
-  "state",
-  "score",
-  "isLate",
-  "attempts",
-  "firstAt",
-  "lastAt",
-  "passedAt",
-  "dueAt",
-  "isByHand",
-  "reason",
-  "rosterName",
-  "email",
-  "studentNumber",
-  "countedAt",
-  "language",
-];
-
-const ID_COLUMNS = [COLUMNS.indexOf("learnerId")];
+import { writeCsv, writeCsvRows } from "@/server/http/csv.ts";
 
 const COLUMN_TITLES: Readonly<Record<keyof Grade, string>> = {
   learnerId: "learner",
@@ -46,19 +22,14 @@ const COLUMN_TITLES: Readonly<Record<keyof Grade, string>> = {
   language: "language",
 };
 
-/**
- * Writes grades as CSV. Escapes formulas, since learners choose their own names
- * (https://owasp.org/www-community/attacks/CSV_Injection).
- */
+const COLUMNS = Object.keys(COLUMN_TITLES) as (keyof Grade)[];
+const ID_COLUMNS = [COLUMNS.indexOf("learnerId")];
+
 export async function* writeGradesCsv(
   pages: AsyncIterable<readonly Grade[]>,
 ): AsyncGenerator<string> {
-  yield `\ufeff${COLUMNS.map((column) => COLUMN_TITLES[column]).join(",")}\r\n`;
+  yield writeCsv(Object.values(COLUMN_TITLES));
   for await (const grades of pages) {
-    yield stringify(grades.map((grade) => COLUMNS.map((column) => grade[column])), {
-      cast: { boolean: (value) => value ? "yes" : "no", string: escapeAllButIds(ID_COLUMNS) },
-      escape_formulas: true,
-      record_delimiter: "\r\n",
-    });
+    yield writeCsvRows(grades.map((grade) => COLUMNS.map((column) => grade[column])), ID_COLUMNS);
   }
 }

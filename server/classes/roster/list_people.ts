@@ -1,6 +1,5 @@
-import { stringify } from "csv-stringify/sync";
 import type { Database } from "@/server/db/schema.ts";
-import { escapeFormulas } from "@/server/http/escape_formulas.ts";
+import { writeCsv } from "@/server/http/csv.ts";
 import { studentNumberKey } from "./match_people.ts";
 import { listMembers, type Member } from "./members.ts";
 import { listRoster } from "./roster.ts";
@@ -90,12 +89,10 @@ export function findDoubles(people: readonly Person[]): Person[] {
   return people.filter((person) => keysOf(person).some((key) => uses.get(key)!.length > 1));
 }
 
-/**
- * Writes a roster as CSV. Escapes formulas, since learners choose their own names
- * (https://owasp.org/www-community/attacks/CSV_Injection).
- */
+/** Writes a roster as CSV. */
 export function writeRoster(people: readonly Person[]): string {
-  return stringify(
+  return writeCsv(
+    ["name", "email", "shown as", "joined", "student number"],
     people.map(({ name, email, member, studentNumber }) => [
       name,
       email,
@@ -103,13 +100,5 @@ export function writeRoster(people: readonly Person[]): string {
       member?.joinedAt,
       studentNumber,
     ]),
-    {
-      header: true,
-      columns: ["name", "email", "shown as", "joined", "student number"],
-      bom: true,
-      cast: { string: escapeFormulas },
-      escape_formulas: true,
-      record_delimiter: "\r\n",
-    },
   );
 }
