@@ -34,12 +34,9 @@ export interface CohortHeaderProps {
 /** Tabs of a cohort's pages. Their paths are relative to the cohort's URL. */
 export const COHORT_TABS: readonly PageTab[] = [
   { href: "", label: "Overview", minimumRole: "assistant" },
-  { href: "/learners", label: "Learners", minimumRole: "assistant" },
+  { href: "/people", label: "People", minimumRole: "assistant" },
   { href: "/exercises", label: "Exercises", minimumRole: "assistant" },
-  { href: "/checkoffs", label: "Checkoffs", minimumRole: "assistant" },
-  { href: "/extensions", label: "Extensions", minimumRole: "assistant" },
   { href: "/announcements", label: "Announcements", minimumRole: "assistant" },
-  { href: "/people", label: "Roster", minimumRole: "assistant" },
   { href: "/exports", label: "Exports", minimumRole: "instructor" },
   { href: "/settings", label: "Settings", minimumRole: "instructor" },
 ];

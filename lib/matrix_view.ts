@@ -1,7 +1,20 @@
 import type { VerdictKind } from "./verdict_change.ts";
 
-/** Values for filtering the matrix by progress. Pages call "stuck" "Needs help". */
-export const PROGRESS = ["passed", "working", "stuck", "not begun"] as const;
+/**
+ * Values for filtering the matrix by progress. Pages call "stuck" "Needs help". "working" is "not
+ * passed" without those who need help. Only the last three match people who have not joined.
+ */
+export const PROGRESS = [
+  "passed",
+  "not passed",
+  "working",
+  "not begun",
+  "stuck",
+  "behind",
+  "excused",
+  "extended",
+  "not joined",
+] as const;
 export type Progress = (typeof PROGRESS)[number];
 
 /** Number of attempts in a row without progress after which a learner needs help. */
@@ -9,6 +22,9 @@ export const STUCK_AFTER_SUBMISSIONS = 3;
 
 /** Sorts people by last name. No exercise's slug has an underscore. */
 export const LAST_NAME_SORT = "last_name";
+
+/** Sorts those who need help, or are behind, as the overview does. */
+export const URGENCY_SORT = "most_urgent";
 
 /** Sort orders of the matrix. It can also be sorted by an exercise's slug. */
 export const SORTS = ["name", "points", "passed", "attempts", "activity"] as const;
@@ -38,6 +54,11 @@ export interface MatrixFilter {
   readonly q: string;
   readonly exercise: string;
   readonly progress: Progress | "";
+  readonly section: string;
+  /** Key of a mistake in `exercise`. */
+  readonly mistake: string;
+  /** Number of a stage of `exercise`. */
+  readonly stage: string;
 }
 
 export interface MatrixExercise {
@@ -82,17 +103,28 @@ export function describeHelpCount(count: number): string {
   return `${count.toLocaleString("en")} ${count === 1 ? "needs" : "need"} help`;
 }
 
-/** Returns the URL of a page of the matrix. Leaves out default values. */
-export function matrixUrl(cohortId: string, asked: MatrixFilter, page = 1): string {
+/** Returns the order that a filter has unless another one is asked for. */
+export function defaultSortOf({ progress }: Partial<MatrixFilter>): string {
+  return progress === "stuck" || progress === "behind" ? URGENCY_SORT : "name";
+}
+
+/** Returns a filter as parameters of a URL, or fields of a form. Leaves out default values. */
+export function toFilterParams(asked: Partial<MatrixFilter>): URLSearchParams {
   const params = new URLSearchParams();
-  for (const name of ["q", "exercise", "progress"] as const) {
-    if (asked[name] !== "") params.set(name, asked[name]);
+  for (const name of ["q", "section", "exercise", "progress", "mistake", "stage"] as const) {
+    if (asked[name]) params.set(name, asked[name]);
   }
-  if (asked.sort !== "name") params.set("sort", asked.sort);
-  if (asked.order !== "asc") params.set("order", asked.order);
+  if (asked.sort && asked.sort !== defaultSortOf(asked)) params.set("sort", asked.sort);
+  if (asked.order === "desc") params.set("order", asked.order);
+  return params;
+}
+
+/** Returns the URL of a page of a cohort's list of people. */
+export function matrixUrl(cohortId: string, asked: Partial<MatrixFilter> = {}, page = 1): string {
+  const params = toFilterParams(asked);
   if (page !== 1) params.set("page", String(page));
   const text = params.toString();
-  return `/teach/cohorts/${cohortId}/learners${text === "" ? "" : `?${text}`}`;
+  return `/teach/cohorts/${cohortId}/people${text === "" ? "" : `?${text}`}`;
 }
 
 export {

@@ -20,7 +20,7 @@ export function followCohort(
   { onView, onConnection }: CohortListener,
 ): () => void {
   const cohortUrl = `/teach/cohorts/${initialView.cohortId}`;
-  const url = pageUrl.replace(`${cohortUrl}/learners`, `${cohortUrl}/matrix`);
+  const url = pageUrl.replace(`${cohortUrl}/people`, `${cohortUrl}/matrix`);
   const closed = new AbortController();
   let shownRevision = initialView.revision;
   let latestRevision = shownRevision;

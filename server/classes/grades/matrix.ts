@@ -4,6 +4,8 @@ import { isAmong } from "@/server/db/is_among.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { sortByLastName } from "@/server/people/compare_names.ts";
 import { findPeople } from "@/server/people/find_people.ts";
+import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
+import { selectSectionMemberIds } from "../sections/sections.ts";
 import { findHelpNeeds, type HelpNeeds } from "../needs_help/find_help_needs.ts";
 import { listNamedMembers } from "../roster/members.ts";
 import { IS_STAFF_MEMBER, selectStaffMemberIds } from "../roster/staff_members.ts";
@@ -100,7 +102,7 @@ function weighScores(cells: readonly StoredMatrixCell[], points: ExercisePoints)
 }
 
 /** The standings of a cohort in some of its exercises. */
-interface MatrixScope {
+export interface MatrixScope {
   readonly db: Database;
   readonly cohortId: string;
   readonly slugs: readonly string[];
@@ -166,10 +168,10 @@ interface Sums {
   readonly activity: string | null;
 }
 
-const NO_SUMS: Sums = { points: 0, begun: 0, passed: 0, attempts: 0, activity: null };
+export const NO_SUMS: Sums = { points: 0, begun: 0, passed: 0, attempts: 0, activity: null };
 
-/** Adds up the standings of some members, by id. Default: of all members. */
-async function readSums(
+/** Adds up the standings of some members, by id, except excused ones. Default: of all members. */
+export async function readSums(
   { db, cohortId, slugs }: MatrixScope,
   ids?: readonly string[],
 ): Promise<Map<string, Sums>> {
@@ -177,6 +179,7 @@ async function readSums(
   const rows = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("slug", "in", slugs)
+    .where(({ not }) => not(IS_EXCUSED_STANDING))
     .$if(ids !== undefined, (query) => query.where(isAmong(db, "learner_id", ids!)))
     .groupBy("learner_id")
     .select(({ fn }) => [
@@ -243,14 +246,25 @@ export async function countMembersByProgress(
   return counts;
 }
 
-/** Counts the members who have begun and passed each exercise that somebody has begun. */
+/**
+ * Counts the members who have begun and passed each exercise that somebody has begun. Leaves out
+ * those who are excused from it.
+ *
+ * @param section default: the whole cohort.
+ */
 export async function countStandings(
   db: Database,
   cohortId: string,
+  section?: string,
 ): Promise<{ slug: string; begun: number; passed: number }[]> {
   const rows = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
+    .where(({ not }) => not(IS_EXCUSED_STANDING))
+    .$if(
+      section !== undefined,
+      (query) => query.where("learner_id", "in", selectSectionMemberIds(db, cohortId, section!)),
+    )
     .groupBy("slug")
     .select((each) => [
       "slug",

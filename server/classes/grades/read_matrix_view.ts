@@ -5,17 +5,10 @@ import {
   readCohortRevision,
   type StoredMatrixRow,
 } from "./matrix.ts";
-import {
-  LAST_NAME_SORT,
-  type MatrixFilter,
-  type MatrixRow,
-  type MatrixView,
-  PROGRESS,
-  SORTS,
-} from "@/lib/matrix_view.ts";
+import { type MatrixRow, type MatrixView } from "@/lib/matrix_view.ts";
 import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
 import { describeHelpReason, type HelpReason } from "../needs_help/help_rule.ts";
-import { readSearchText } from "@/server/people/search_text.ts";
+import { readMatrixFilter } from "./matching_people.ts";
 
 const PAGE_SIZE = 50;
 /** Maximum page number, since databases reject very large offsets. */
@@ -34,7 +27,7 @@ export async function readMatrixView(
   // more instead of missing it.
   const revision = await readCohortRevision(db, cohort.id);
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const filter = readFilter(ctx.url, exercises.map(({ slug }) => slug));
+  const filter = readMatrixFilter(ctx.url.searchParams, exercises.map(({ slug }) => slug));
   const requestedPage = Math.floor(Number(ctx.url.searchParams.get("page"))) || 1;
   const page = Math.min(PAGE_NUMBER_MAX, Math.max(1, requestedPage));
   const query = {
@@ -65,19 +58,6 @@ export async function readMatrixView(
     page,
     pages: Math.max(1, Math.ceil(total / PAGE_SIZE)),
     asked: filter,
-  };
-}
-
-function readFilter(url: URL, slugs: readonly string[]): MatrixFilter {
-  const read = (name: string) => (url.searchParams.get(name) ?? "").trim();
-  const readOneOf = <Text extends string>(name: string, texts: readonly Text[]) =>
-    texts.find((text) => text === read(name)) ?? "";
-  return {
-    sort: readOneOf("sort", [...SORTS, LAST_NAME_SORT, ...slugs]) || "name",
-    order: readOneOf("order", ["asc", "desc"]) || "asc",
-    q: readSearchText(url),
-    exercise: readOneOf("exercise", slugs),
-    progress: readOneOf("progress", PROGRESS),
   };
 }
 
