@@ -39,6 +39,8 @@ export const AUDIT_ACTIONS = {
   "checkoff.export": "Exported checkoffs",
   "extension.give": "Gave an extension",
   "extension.remove": "Removed an extension",
+  "excuse.give": "Excused from an exercise",
+  "excuse.remove": "Removed an excuse",
   "announcement.send": "Sent an announcement",
   "announcement.remove": "Deleted an announcement",
   "comment.add": "Commented on a submission",

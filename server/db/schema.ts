@@ -384,8 +384,12 @@ export interface ExtensionTable {
 export interface AnnouncementTable {
   id: string;
   cohort_id: string;
-  /** "stuck": only members who needed help, or had `mistake`, when it was sent. */
-  audience: "all" | "stuck";
+  /**
+   * "stuck": only members who needed help, or had `mistake`, when it was sent. "chosen": only those
+   * who were ticked, or in `section`.
+   */
+  audience: "all" | "stuck" | "chosen";
+  section: Generated<string | null>;
   /** Exercise of the audience "stuck"; null for any exercise. */
   slug: string | null;
   /** The mistake that its recipients shared, in the words of `describeMistake` for one program. */

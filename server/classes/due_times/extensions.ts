@@ -5,7 +5,8 @@ import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { recordAudit, recordAudits } from "@/server/audit/audit.ts";
 import { type CohortChangeOptions, runCohortChange } from "../run_cohort_change.ts";
 import { refreshLateStandings, refreshStandings } from "../grades/standings.ts";
-import { listPeople } from "../roster/list_people.ts";
+import { readSchedule } from "./schedule.ts";
+import { listPeople, type Person } from "../roster/list_people.ts";
 import { removeCopyOfEntry } from "./transfer_roster_extensions.ts";
 import { listCohortExercises } from "../cohorts.ts";
 
@@ -27,53 +28,102 @@ export interface NewExtension extends Extension {
 export async function giveExtension(
   db: Database,
   cohortId: string,
-  { learnerIds, entryIds = [], ...extension }: NewExtension,
+  extension: NewExtension,
   { actorId }: Pick<CohortChangeOptions, "actorId">,
 ): Promise<void> {
-  const { slug, days, percent, due_at: due, reason } = extension;
   await runCohortChange(db, cohortId, {}, async (transaction) => {
-    const recipients = await findRecipients(transaction, cohortId, learnerIds, entryIds);
-    const action = {
-      cohort_id: cohortId,
-      ...extension,
-      author_id: actorId,
-      created_at: await chooseCreationTime(transaction, cohortId),
-    };
-    for (const batch of splitIntoBatches(recipients)) {
-      await transaction.insertInto("extensions")
-        .values(batch.map((recipient) => ({ id: newId(), ...recipient, ...action })))
-        .execute();
-    }
-    const memberIds = recipients.flatMap(({ learner_id }) => learner_id ?? []);
+    const chosenIds = [...extension.learnerIds, ...extension.entryIds ?? []];
+    const people = await findPeople(transaction, cohortId, chosenIds);
+    await storeExtensions(transaction, cohortId, people, { ...extension, actorId });
+    const memberIds = people.flatMap(({ member }) => member?.id ?? []);
     const exercises = (await listCohortExercises(transaction, cohortId))
-      .filter((exercise) => slug === "" || exercise.slug === slug);
+      .filter(({ slug }) => extension.slug === "" || extension.slug === slug);
     await refreshLateStandings(transaction, cohortId, exercises, memberIds);
-    await recordAudits(
-      transaction,
-      recipients.map(({ learner_id, entry_id }) => ({
-        actorId,
-        action: "extension.give",
-        subject: learner_id ?? entry_id!,
-        detail: { cohort: cohortId, exercise: slug || "all", days, percent, due, reason },
-      })),
-    );
   });
 }
 
-/**
- * Returns the account and the roster entry of each chosen person. They are read in the transaction,
- * since somebody may have joined or left since the instructor chose them.
- */
-async function findRecipients(
+/** Excuses people from exercises. An excuse that somebody already has keeps its reason. */
+export async function giveExcuses(
   db: Database,
   cohortId: string,
-  learnerIds: readonly string[],
-  entryIds: readonly string[],
-): Promise<Pick<ExtensionTable, "learner_id" | "entry_id">[]> {
-  const chosenIds = new Set<string | null | undefined>([...learnerIds, ...entryIds]);
+  { personIds, slugs, reason }: {
+    readonly personIds: readonly string[];
+    readonly slugs: readonly string[];
+    readonly reason: string;
+  },
+  { actorId }: Pick<CohortChangeOptions, "actorId">,
+): Promise<void> {
+  const excuse = {
+    days: null,
+    percent: null,
+    due_at: null,
+    is_excuse: 1,
+    reason,
+    actorId,
+  } as const;
+  await runCohortChange(db, cohortId, {}, async (transaction) => {
+    const people = await findPeople(transaction, cohortId, personIds);
+    const { isExcused } = await readSchedule(transaction, cohortId);
+    for (const slug of slugs) {
+      const others = people.filter(({ member, entryId }) =>
+        !isExcused(member?.id ?? entryId!, slug)
+      );
+      await storeExtensions(transaction, cohortId, others, { ...excuse, slug });
+    }
+  });
+}
+
+async function storeExtensions(
+  transaction: Database,
+  cohortId: string,
+  people: readonly Person[],
+  extension: Omit<NewExtension, "learnerIds"> & { readonly actorId: string },
+): Promise<void> {
+  const { slug, days, percent, due_at, is_excuse = 0, reason, actorId } = extension;
+  const created_at = await chooseCreationTime(transaction, cohortId);
+  const shared = {
+    cohort_id: cohortId,
+    slug,
+    days,
+    percent,
+    due_at,
+    is_excuse,
+    reason,
+    created_at,
+  };
+  const amount = is_excuse ? {} : { days, percent, due: due_at };
+  for (const batch of splitIntoBatches(people)) {
+    await transaction.insertInto("extensions").values(batch.map(({ member, entryId }) => ({
+      ...shared,
+      id: newId(),
+      learner_id: member?.id ?? null,
+      entry_id: entryId,
+      author_id: actorId,
+    }))).execute();
+  }
+  await recordAudits(
+    transaction,
+    people.map(({ member, entryId }) => ({
+      actorId,
+      action: is_excuse ? "excuse.give" : "extension.give",
+      subject: member?.id ?? entryId!,
+      detail: { cohort: cohortId, exercise: slug || "all", ...amount, reason },
+    })),
+  );
+}
+
+/**
+ * Finds people by the id of their account or roster entry. Call it in the transaction, since
+ * somebody may have joined or left since the instructor chose them.
+ */
+async function findPeople(
+  db: Database,
+  cohortId: string,
+  ids: readonly (string | null)[],
+): Promise<Person[]> {
+  const chosenIds = new Set<string | null | undefined>(ids.filter((id) => id !== null));
   return (await listPeople(db, cohortId))
-    .filter(({ entryId, member }) => chosenIds.has(entryId) || chosenIds.has(member?.id))
-    .map(({ entryId, member }) => ({ learner_id: member?.id ?? null, entry_id: entryId }));
+    .filter(({ entryId, member }) => chosenIds.has(entryId) || chosenIds.has(member?.id));
 }
 
 /**
@@ -96,7 +146,7 @@ export async function findLatestCreationTime(
   return latest;
 }
 
-/** Removes an extension. Recomputes late scores. */
+/** Removes an extension or an excuse. Recomputes late scores. */
 export async function removeExtension(
   db: Database,
   cohortId: string,
@@ -110,16 +160,30 @@ export async function removeExtension(
       .returningAll()
       .executeTakeFirst();
     if (removedExtension === undefined) return;
-    const { learner_id: learnerId, entry_id: entryId, slug } = removedExtension;
+    const { learner_id: learnerId, entry_id: entryId, slug, is_excuse } = removedExtension;
+    if (is_excuse) await removeOtherExcuses(transaction, removedExtension);
     if (learnerId !== null) {
       await removeCopyOfEntry(transaction, removedExtension);
       await refreshStandings(transaction, { cohortId, learnerId, slug: slug || undefined });
     }
     await recordAudit(transaction, {
       actorId,
-      action: "extension.remove",
+      action: is_excuse ? "excuse.remove" : "extension.remove",
       subject: learnerId ?? entryId!,
       detail: { cohort: cohortId, exercise: slug || "all" },
     });
   });
+}
+
+/** Removes the person's other excuses from the same exercise, which a merge can leave. */
+async function removeOtherExcuses(transaction: Database, removed: ExtensionTable): Promise<void> {
+  const { cohort_id, learner_id, entry_id, slug } = removed;
+  for (const person of await findPeople(transaction, cohort_id, [learner_id, entry_id])) {
+    await transaction.deleteFrom("extensions")
+      .where((each) => each.and({ cohort_id, slug, is_excuse: 1 }))
+      .where((each) =>
+        each("entry_id", "=", person.entryId).or("learner_id", "=", person.member?.id ?? null)
+      )
+      .execute();
+  }
 }

@@ -6,14 +6,17 @@ import type { Database } from "@/server/db/schema.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
 import { memoize } from "./memoize.ts";
 
-/** Due time of each exercise, by member. */
+const EXCUSED = "excused";
+
+/** Due time of each exercise, or `EXCUSED`, by member. */
 type DueTimes = ReadonlyMap<string, ReadonlyMap<string, string | null>>;
 
 /** Number of members whose extensions are read at once. Other requests wait for one such batch. */
 const MEMBERS_PER_BATCH = 50;
 
 /**
- * Runs a change of a cohort, and notifies members for whom an exercise is due at another time.
+ * Runs a change of a cohort, and notifies members for whom an exercise is due at another time, or
+ * whose excuse begins or ends.
  *
  * @param learnerIds the only members that the change can affect. Default: all.
  */
@@ -29,10 +32,15 @@ export async function notifyOfNewDueTimes(
   const { time_zone, archived_at } = await readCohort(transaction, cohortId);
   if (archived_at !== null) return;
   const describe = memoize((due: string) => `Now due ${formatInTimeZone(due, time_zone)}`);
+  const describeChange = (old: string | null | undefined, due: string | null): string => {
+    if (due === EXCUSED) return "You are excused";
+    if (old !== EXCUSED) return due === null ? "Due time removed" : describe(due);
+    return `You are no longer excused${due === null ? "" : `. ${describe(due)}`}`;
+  };
   const notifications = [...after].flatMap(([learnerId, times]) =>
     [...times].filter(([slug, due]) => due !== (before.get(learnerId)?.get(slug) ?? null))
       .map(([slug, due]) => {
-        const text = due === null ? "Due time removed" : describe(due);
+        const text = describeChange(before.get(learnerId)?.get(slug), due);
         const path = `/exercises/${slug}`;
         return { learnerId, notification: { kind: "due", cohortId, slug, path, text } as const };
       })
@@ -48,9 +56,10 @@ async function readDueTimes(
   const learnerIds = onlyIds ?? await listMemberIds(db, cohortId);
   const dueTimes = new Map<string, Map<string, string | null>>();
   for (const batch of splitIntoBatches(learnerIds, MEMBERS_PER_BATCH)) {
-    const { exercises, dueTimeOf } = await readSchedule(db, cohortId, batch);
+    const { exercises, dueTimeOf, isExcused } = await readSchedule(db, cohortId, batch);
     for (const id of batch) {
-      dueTimes.set(id, new Map(exercises.map(({ slug }) => [slug, dueTimeOf(id, slug)])));
+      const read = (slug: string) => isExcused(id, slug) ? EXCUSED : dueTimeOf(id, slug);
+      dueTimes.set(id, new Map(exercises.map(({ slug }) => [slug, read(slug)])));
     }
   }
   return dueTimes;
