@@ -573,6 +573,10 @@ export interface MistakeTable {
   family: string | null;
   /** The sentence of that family: "forgets its vote in a crash". */
   does: string | null;
+  /** 1 if the program is the exercise's starter. It then has no family. */
+  is_starter: Generated<number>;
+  /** The first stage that it fails, from 1, or one more than the last. Null if unknown. */
+  stage: number | null;
   /** Version of the families that it was compared with; null before that. */
   version: string | null;
   state: "queued" | "running" | "done";

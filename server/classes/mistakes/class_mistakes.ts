@@ -1,21 +1,25 @@
 import { sql } from "kysely";
 import type { CheckResult } from "@/engine/types.ts";
+import { ROOT } from "@/lib/root.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { readStages } from "@/server/exercises/read_stages.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
-import { selectStaffMemberIds } from "../roster/staff_members.ts";
+import { describeStage } from "./class_stages.ts";
 import { describeMistake } from "./describe_mistake.ts";
+import { type ExerciseScope, selectUnpassed } from "./select_unpassed.ts";
 
 /** Identifies a mistake of a class. */
-interface MistakeId {
-  readonly slug: string;
-  /** The family's id, otherwise the first broken check, otherwise the verdict: see `MISTAKE_KEY`. */
+interface MistakeId extends ExerciseScope {
+  /** See `MISTAKE_KEY` and `JOINED_KEY`. */
   readonly key: string;
 }
 
 /** Members whose latest programs for an exercise fail in the same way. */
 export interface ClassMistake extends MistakeId {
   readonly count: number;
+  /** True if the programs share only a failed check or a verdict, which can have many causes. */
+  readonly isSymptom: boolean;
   /** The words after "12 programs": see `describeMistake`. */
   readonly predicate: string;
   /** Id of the newest of these submissions. */
@@ -26,6 +30,10 @@ export interface ClassMistake extends MistakeId {
 
 export interface MistakeQuery {
   readonly slugs: readonly string[];
+  /** Default: the whole cohort. */
+  readonly section?: string;
+  /** If true, an exercise's programs without a name are one row. Default: a row for each symptom. */
+  readonly joinsUnnamed?: boolean;
   /** Only the mistake with this key. */
   readonly key?: string;
   /** Maximum number of mistakes. Default: all. */
@@ -34,39 +42,55 @@ export interface MistakeQuery {
   readonly namesMax?: number;
 }
 
+/** Key of all programs that have no family and are not the starter. */
+export const UNNAMED_KEY = "unnamed";
+
+const NAME_KEY = sql`case when mistakes.is_starter = 1 then 'starter'
+  else 'like.' || mistakes.family end`;
 /** SQL for the key of a row of `mistakes`. Rows with the same key and exercise are one mistake. */
-const MISTAKE_KEY = sql<string>`coalesce('like.' || mistakes.family,
+const MISTAKE_KEY = sql<string>`coalesce(${NAME_KEY},
   'check.' || mistakes.check_name, mistakes.verdict)`;
+const JOINED_KEY = sql<string>`coalesce(${NAME_KEY}, ${sql.lit(UNNAMED_KEY)})`;
 
 /**
- * Lists the mistakes that members of a cohort have now, the most common first. A member counts once
- * for each exercise that they have not passed, with their latest graded program.
+ * Lists the mistakes that members of a cohort have now: families, then starters, then the rest, each
+ * with the most common first. A member counts once for each exercise that they have not passed, with
+ * their latest graded program.
  */
 export async function listClassMistakes(
   db: Database,
   cohortId: string,
-  { slugs, key, limit, namesMax }: MistakeQuery,
+  { slugs, section, key, joinsUnnamed = key === UNNAMED_KEY, limit, namesMax }: MistakeQuery,
 ): Promise<ClassMistake[]> {
   if (slugs.length === 0) return [];
-  const groups = await selectMistakes(db, cohortId, slugs)
-    .$if(key !== undefined, (query) => query.where(MISTAKE_KEY, "=", key!))
-    .groupBy(["mistakes.slug", MISTAKE_KEY])
+  const groupKey = joinsUnnamed ? JOINED_KEY : MISTAKE_KEY;
+  const groups = await selectMistakes(db, cohortId, section)
+    .where("standings.slug", "in", slugs)
+    .$if(key !== undefined, (query) => query.where(groupKey, "=", key!))
+    .groupBy(["standings.slug", groupKey])
     .select((each) => [
-      "mistakes.slug",
-      MISTAKE_KEY.as("key"),
+      "standings.slug",
+      groupKey.as("key"),
       each.fn.countAll().as("count"),
-      each.fn.max("mistakes.submission_id").as("exampleId"),
+      each.fn.count(NAME_KEY).as("namedCount"),
+      each.fn.max("mistakes.submission_id").$notNull().as("exampleId"),
     ])
+    .orderBy((each) => each.fn.count("mistakes.family"), "desc")
+    .orderBy("namedCount", "desc")
     .orderBy("count", "desc")
     .orderBy("exampleId", "desc")
     .$if(limit !== undefined, (query) => query.limit(limit!))
     .execute();
-  const mistakes = await Promise.all(groups.map(async (group) => {
+  const mistakes = await Promise.all(groups.map(async ({ namedCount, ...group }) => {
     const count = Number(group.count);
-    const predicate = await describeMistakeOf(db, group.exampleId, count);
-    const learners = (await listLearnersWithMistake(db, cohortId, group)).slice(0, namesMax);
+    const isSymptom = !joinsUnnamed && Number(namedCount) === 0;
+    const mistake = { ...group, section, count, isSymptom };
+    const predicate = group.key === UNNAMED_KEY
+      ? `${count === 1 ? "fails" : "fail"} for reasons that Truthlab has not identified`
+      : await describeMistakeOf(db, group.exampleId, count);
+    const learners = (await listLearnersWithMistake(db, cohortId, mistake)).slice(0, namesMax);
     // The example's learner may have submitted again since the first query.
-    return predicate === undefined ? [] : { ...group, count, predicate, learners };
+    return predicate === undefined ? [] : { ...mistake, predicate, learners };
   }));
   return mistakes.flat();
 }
@@ -75,28 +99,48 @@ export async function listClassMistakes(
 async function listLearnersWithMistake(
   db: Database,
   cohortId: string,
-  { slug, key }: MistakeId,
+  { slug, section, key }: MistakeId,
 ): Promise<ClassMistake["learners"]> {
-  const rows = await selectMistakes(db, cohortId, [slug])
-    .innerJoin("learners", "learners.id", "mistakes.learner_id")
-    .where(MISTAKE_KEY, "=", key)
+  const rows = await selectMistakes(db, cohortId, section)
+    .innerJoin("learners", "learners.id", "standings.learner_id")
+    .where("standings.slug", "=", slug)
+    .where(key === UNNAMED_KEY ? JOINED_KEY : MISTAKE_KEY, "=", key)
     .select(["learners.id", rosterName(cohortId).as("name")])
     .orderBy("learners.id")
     .execute();
   return sortByName(rows);
 }
 
-function selectMistakes(db: Database, cohortId: string, slugs: readonly string[]) {
-  return db.selectFrom("standings")
-    .innerJoin("mistakes", (join) =>
-      join.onRef("mistakes.learner_id", "=", "standings.learner_id")
-        .onRef("mistakes.slug", "=", "standings.slug")
-        .on("mistakes.is_latest", "=", 1))
-    .where("standings.cohort_id", "=", cohortId)
-    .where("standings.slug", "in", slugs)
-    // A literal lets the databases use the partial index `standings_unfinished`.
-    .where("standings.state", "<>", sql.lit("passed" as const))
-    .where("standings.learner_id", "not in", selectStaffMemberIds(db, cohortId));
+/** What is wrong with a member's latest graded program for an exercise. */
+export interface LearnerMistake {
+  readonly submissionId: string;
+  /** The words after "The latest program": see `describeMistake`. */
+  readonly predicate: string;
+  /** For example, "Stage 2: Votes". Undefined if the program has no known stage. */
+  readonly stage?: string;
+}
+
+/** Returns a member's mistake in each exercise that they have not passed yet, by slug. */
+export async function readLearnerMistakes(
+  db: Database,
+  cohortId: string,
+  learnerId: string,
+): Promise<Map<string, LearnerMistake>> {
+  const rows = await selectMistakes(db, cohortId).where("standings.learner_id", "=", learnerId)
+    .select(["standings.slug", "mistakes.stage"])
+    .select((each) => each.ref("mistakes.submission_id").$notNull().as("submissionId"))
+    .execute();
+  const mistakes = new Map<string, LearnerMistake>();
+  for (const { slug, submissionId, stage: number } of rows) {
+    const predicate = await describeMistakeOf(db, submissionId, 1);
+    const stage = number === null ? undefined : describeStage(await readStages(ROOT, slug), number);
+    if (predicate !== undefined) mistakes.set(slug, { submissionId, predicate, stage });
+  }
+  return mistakes;
+}
+
+function selectMistakes(db: Database, cohortId: string, section?: string) {
+  return selectUnpassed(db, cohortId, section).where("mistakes.verdict", "is not", null);
 }
 
 /** Returns `describeMistake` for a submission, or undefined if the submission has no mistake. */
@@ -106,11 +150,11 @@ export async function describeMistakeOf(
   count: number,
 ): Promise<string | undefined> {
   const mistake = await db.selectFrom("mistakes").where("submission_id", "=", id)
-    .select(["does", "check_name", "verdict"]).executeTakeFirst();
+    .select(["is_starter", "does", "check_name", "verdict"]).executeTakeFirst();
   if (mistake === undefined) return undefined;
   const { does, check_name: name } = mistake;
   const check = does === null && name !== null ? await findCheck(db, id, name) : undefined;
-  return describeMistake({ ...mistake, check }, count);
+  return describeMistake({ ...mistake, isStarter: mistake.is_starter === 1, check }, count);
 }
 
 /** Reads a check from the verdict, since today's suite may have other checks or other words. */

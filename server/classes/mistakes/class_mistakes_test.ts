@@ -3,6 +3,7 @@ import { type Kysely, sql } from "kysely";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import { mergeLearners } from "@/server/accounts/merge_learners.ts";
 import * as migration from "@/server/db/migrations/0037_mistakes.ts";
+import * as stagesMigration from "@/server/db/migrations/0046_stages.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
@@ -124,7 +125,7 @@ Deno.test("the migration finds the same mistakes in earlier submissions", () =>
     await sql`drop table mistakes`.execute(db);
     await sql`alter table announcements drop column mistake`.execute(db);
 
-    await migration.up(db as unknown as Kysely<never>);
+    for (const { up } of [migration, stagesMigration]) await up(db as unknown as Kysely<never>);
 
     assert.equal(rows.length, 2);
     assert.deepEqual(await readRows(), rows);

@@ -4,6 +4,7 @@ import type { VerdictKind } from "@/lib/verdict_change.ts";
 
 /** The facts by which programs are grouped, the most telling first. */
 export interface MistakeFacts {
+  readonly isStarter?: boolean;
   /** The sentence of its family: "forgets its vote in a crash". Null without a name. */
   readonly does: string | null;
   /** The first check that failed. */
@@ -15,8 +16,12 @@ export interface MistakeFacts {
  * Describes a mistake in the words that follow the subject: "12 programs", and then "fail like one
  * that forgets its vote in a crash".
  */
-export function describeMistake({ does, check, verdict }: MistakeFacts, count: number): string {
+export function describeMistake(
+  { isStarter, does, check, verdict }: MistakeFacts,
+  count: number,
+): string {
   const agree = (singular: string, plural: string) => count === 1 ? singular : plural;
+  if (isStarter) return `${agree("is", "are")} the unchanged starter`;
   if (does !== null) return `${agree("fails", "fail")} like one that ${does}`;
   if (check?.name === NO_EXCEPTION.name) return `${agree("throws", "throw")} an exception`;
   if (check !== undefined) return `${agree("breaks", "break")} the promise “${check.promise}”`;

@@ -52,7 +52,7 @@ Deno.test("NamingWorker runs only the latest failed programs, the newest first, 
     await submit(db, "bob", "forgets");
     await submit(db, "cyd", "strange");
     await submit(db, "dan", "no families", { slug: "paxos" });
-    await submit(db, "eve", "endless", { verdict: "ran out", failed: [] });
+    await submit(db, "eve", "{", { verdict: "not gradable", failed: [] });
     await work();
     await submit(db, "fay", "forgets");
     await submit(db, "gus", "strange");

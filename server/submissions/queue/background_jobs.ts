@@ -13,7 +13,7 @@ const UNINDEXED_SLUG = sql<string>`(waiting.slug || '')`;
 
 /** The conditions of the tables' partial indexes. With parameters, the database would not use them. */
 const IS_WAITING = {
-  mistakes: sql<boolean>`waiting.state <> 'done' and waiting.verdict = 'failed'`,
+  mistakes: sql<boolean>`waiting.state <> 'done' and waiting.verdict <> 'not gradable'`,
   deep_checks: sql<boolean>`waiting.state <> 'done'`,
 };
 
