@@ -62,7 +62,7 @@ async function findEntry(
   const row = await db.selectFrom("roster").where("cohort_id", "=", cohortId)
     .where((each) => each("learner_id", "=", learnerId).or("id", "=", heldEntryId))
     .orderBy("learner_id", (by) => by.asc().nullsLast())
-    .select(["id", "name", "email", "student_number as studentNumber", "learner_id"])
+    .select(["id", "name", "email", "student_number as studentNumber", "section", "learner_id"])
     .executeTakeFirst();
   return row && { ...row, isClaimed: row.learner_id === learnerId };
 }
@@ -73,14 +73,15 @@ async function describeMember(
   cohortId: string,
   learnerId: string,
 ): Promise<RosterEntry> {
-  const { name, joinEmail, signInEmail } = await db.selectFrom("memberships")
+  const { name, joinEmail, signInEmail, section } = await db.selectFrom("memberships")
     .innerJoin("learners", "learners.id", "memberships.learner_id")
     .leftJoin("passwords", "passwords.learner_id", "learners.id")
     .where("memberships.cohort_id", "=", cohortId)
     .where("memberships.learner_id", "=", learnerId)
     .select(["learners.name", "memberships.email as joinEmail", "passwords.email as signInEmail"])
+    .select("memberships.section")
     .executeTakeFirstOrThrow();
-  return { name, email: joinEmail ?? signInEmail };
+  return { name, email: joinEmail ?? signInEmail, section };
 }
 
 /**
@@ -95,9 +96,9 @@ export async function leaveRemainsToClasses(
   for (const { cohortId, entry, entryId } of await listClassRemains(transaction, learnerId)) {
     const id = entryId ?? newId();
     if (entryId === null) {
-      const { name, email } = entry;
+      const { name, email, section } = entry;
       const row = { id, cohort_id: cohortId, learner_id: learnerId, added_at: now };
-      await transaction.insertInto("roster").values({ ...row, name, email }).execute();
+      await transaction.insertInto("roster").values({ ...row, name, email, section }).execute();
     }
     await leaveGradesToEntry(transaction, { cohortId, learnerId });
     await transaction.updateTable("roster").set({ account_deleted_at: now }).where("id", "=", id)

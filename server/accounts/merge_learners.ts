@@ -2,6 +2,8 @@ import type { Selectable } from "kysely";
 import { newId } from "@/lib/new_id.ts";
 import { withdrawReplacedManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
+import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
+import { syncSections } from "@/server/classes/sections/change_sections.ts";
 import type { Database, DraftTable, Schema } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
@@ -84,7 +86,9 @@ export async function mergeLearners(db: Database, fromId: string, intoId: string
       .executeTakeFirst();
     // The learner stored nothing, or has an account.
     if (anonymousLearner === undefined || anonymousLearner.account_since !== null) return;
+    const cohorts = await listCohortsOfLearner(transaction, fromId);
     await dissolveLearner(transaction, fromId, intoId);
+    for (const { id } of cohorts) await syncSections(transaction, id);
   });
 }
 
@@ -105,7 +109,7 @@ export async function dissolveLearner(
     await transaction.updateTable(table).set({ learner_id: intoId })
       .where("learner_id", "=", fromId).execute();
   }
-  await keepEarlierJoinTimes(transaction, fromId, intoId);
+  await mergeMemberships(transaction, fromId, intoId);
   await moveUnlessDuplicate(transaction, fromId, intoId);
   for (const table of DELETED_TABLES) {
     await transaction.deleteFrom(table).where("learner_id", "=", fromId).execute();
@@ -122,16 +126,15 @@ export async function dissolveLearner(
   await refreshStandings(transaction, { learnerId: intoId });
 }
 
-/** Opening times spare work from before joining, so a second account must not make that time later. */
-async function keepEarlierJoinTimes(db: Database, fromId: string, intoId: string): Promise<void> {
+async function mergeMemberships(db: Database, fromId: string, intoId: string): Promise<void> {
   const memberships = await db.selectFrom("memberships").where("learner_id", "=", fromId)
-    .select(["cohort_id", "joined_at"]).execute();
-  for (const { cohort_id, joined_at } of memberships) {
-    await db.updateTable("memberships").set({ joined_at })
-      .where("cohort_id", "=", cohort_id)
-      .where("learner_id", "=", intoId)
-      .where("joined_at", ">", joined_at)
-      .execute();
+    .select(["cohort_id", "joined_at", "section"]).execute();
+  for (const { cohort_id, joined_at, section } of memberships) {
+    const update = db.updateTable("memberships").where("cohort_id", "=", cohort_id)
+      .where("learner_id", "=", intoId);
+    // Opening times spare work from before joining, so a second account must not make that time later.
+    await update.set({ joined_at }).where("joined_at", ">", joined_at).execute();
+    await update.set({ section }).where("section", "is", null).execute();
   }
 }
 

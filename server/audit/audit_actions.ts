@@ -25,6 +25,7 @@ export const AUDIT_ACTIONS = {
   "cohort.course": "Connected a course with another class",
   "cohort.import": "Imported a class",
   "cohort.export": "Exported a class",
+  "member.section": "Changed a person's section",
   "roster.import": "Imported a roster",
   "roster.change": "Changed a roster entry",
   "roster.merge": "Merged two people on a roster",

@@ -448,7 +448,7 @@ export interface MembershipTable {
   email: string | null;
   /** Roster entry from which an instructor separated them. Only an instructor matches them again. */
   separated_from: string | null;
-  /** Applies unless their roster entry has a section: see `sections.ts`. */
+  /** The same as on their roster entry, if they have one: see `syncSections`. */
   section?: string | null;
 }
 

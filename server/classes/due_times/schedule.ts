@@ -1,7 +1,7 @@
 import { sql } from "kysely";
 import { isAmong } from "@/server/db/is_among.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { readSectionsOfPeople } from "../sections/sections.ts";
+import { readSectionsOfPeople, readSectionTimes } from "../sections/sections.ts";
 import { type Extension, learnerDueTime, type TimedExercise } from "./learner_due_time.ts";
 import { addCalendarDays } from "./zoned_time.ts";
 
@@ -41,7 +41,10 @@ export async function readSchedule(
   const exercises = await db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
     .orderBy("slug").select(["slug", "opens_at", "due_at"]).execute();
   const exercisesBySlug = new Map(exercises.map((exercise) => [exercise.slug, exercise]));
-  const sectionTimes = await readSectionTimes(db, cohortId);
+  const sectionTimes = Map.groupBy(
+    await readSectionTimes(db, cohortId),
+    ({ section }): string | null => section,
+  );
   const sections = await readSectionsOfPeople(db, cohortId, learnerIds);
   const extensions = await sumExtensions(db, cohortId, learnerIds);
   const schedule: Schedule = {
@@ -72,12 +75,6 @@ export async function readSchedule(
       extensions.get(personId)?.some((each) => each.is_excuse === 1 && each.slug === slug) ?? false,
   };
   return schedule;
-}
-
-async function readSectionTimes(db: Database, cohortId: string) {
-  const rows = await db.selectFrom("section_due_times").where("cohort_id", "=", cohortId)
-    .selectAll().execute();
-  return Map.groupBy(rows, ({ section }): string | null => section);
 }
 
 /** Adds up each person's extensions by slug. The sums give the same due times as their parts. */

@@ -1,10 +1,11 @@
-/** Moves the things that a roster entry holds for its person: extensions and manual grades. */
+/** Moves the things that a roster entry holds for its person: section, extensions and manual grades. */
 import type { Database } from "@/server/db/schema.ts";
 import {
   leaveExtensionsToAccount,
   transferRosterExtensions,
 } from "../due_times/transfer_roster_extensions.ts";
 import { transferRosterGrades } from "../grades/roster_grades.ts";
+import { syncSections } from "../sections/change_sections.ts";
 
 /**
  * Gives members the holdings of the entries that they have claimed, as part of a transaction. Call
@@ -14,6 +15,7 @@ export async function transferEntryHoldings(
   transaction: Database,
   cohortId: string,
 ): Promise<void> {
+  await syncSections(transaction, cohortId);
   await transferRosterExtensions(transaction, cohortId);
   await transferRosterGrades(transaction, cohortId);
   await transaction.updateTable("roster").set({ account_deleted_at: null })

@@ -9,6 +9,7 @@ import { listCohortsOfLearner } from "./members.ts";
 export interface RosterRow extends IdentifyingData {
   readonly id: string;
   readonly learnerId: string | null;
+  readonly section?: string | null;
 }
 
 /** A member without a roster entry. */
@@ -18,7 +19,7 @@ export interface UnlistedMember extends IdentifyingData {
 
 export function toRosterRow(row: RosterTable): RosterRow {
   const { id, name, email, student_number: studentNumber, learner_id: learnerId } = row;
-  return { id, name, email, studentNumber, learnerId };
+  return { id, name, email, studentNumber, learnerId, section: row.section };
 }
 
 /**

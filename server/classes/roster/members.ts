@@ -1,5 +1,6 @@
 import { recordAudit } from "@/server/audit/audit.ts";
 import { deliverAnnouncements } from "../announcements.ts";
+import { notifyOfNewDueTimes } from "../due_times/notify_due_times.ts";
 import { transferEntryHoldings } from "./entry_holdings.ts";
 import { normalizeJoinCode } from "./join_code.ts";
 import { nameKey } from "./match_people.ts";
@@ -134,7 +135,15 @@ export async function claimRosterEntriesByEmail(
     .execute();
   let hasClaimed = false;
   for (const { cohort_id: cohortId } of cohorts) {
-    if (await claimRosterEntry(db, { cohortId, learnerId, email })) hasClaimed = true;
+    await inTransaction(
+      db,
+      (transaction) =>
+        notifyOfNewDueTimes(transaction, cohortId, async () => {
+          if (await claimRosterEntry(transaction, { cohortId, learnerId, email })) {
+            hasClaimed = true;
+          }
+        }, [learnerId]),
+    );
   }
   return hasClaimed;
 }

@@ -1,6 +1,7 @@
 import { renameLearner } from "@/server/learners/learners.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { notifyOfNewDueTimes } from "../due_times/notify_due_times.ts";
 import { claimRosterEntry } from "./members.ts";
 import { nameKey } from "./match_people.ts";
 import { IS_STAFF_MEMBER } from "./staff_members.ts";
@@ -76,7 +77,9 @@ export async function pickRosterName(
     const entry = names.find(({ id }) => id === entryId);
     if (entry === undefined) return false;
     await renameLearner(transaction, learnerId, entry.name);
-    await claimRosterEntry(transaction, { cohortId: entry.cohortId, learnerId });
+    await notifyOfNewDueTimes(transaction, entry.cohortId, async () => {
+      await claimRosterEntry(transaction, { cohortId: entry.cohortId, learnerId });
+    }, [learnerId]);
     return true;
   });
 }

@@ -15,6 +15,7 @@ import {
   studentNumberKey,
 } from "./match_people.ts";
 import { matchMembers, type RosterRow, toRosterRow, type UnlistedMember } from "./match_members.ts";
+import { assertSectionCount } from "../sections/change_sections.ts";
 import type { MemberKey } from "./members.ts";
 
 /** A person as listed on a roster. */
@@ -22,18 +23,21 @@ export interface RosterEntry {
   readonly name: string;
   readonly email: string | null;
   readonly studentNumber?: string | null;
+  readonly section?: string | null;
 }
 
 /** Planned change of the roster for one person in an imported file. */
 export interface PlannedRosterEntry {
   readonly entry: RosterEntry;
   /**
-   * Kind of change. "filled in": the person is on the roster, and gets a missing name, address or
-   * student number. "new address": the file's address replaces the one on the roster.
+   * Kind of change. "filled in": the person is on the roster, and gets a missing name, address,
+   * student number or section. "new address": the file's address replaces the one on the roster.
    */
-  readonly change: "new" | "filled in" | "new address" | "unchanged";
+  readonly change: "new" | "filled in" | "new address" | "new section" | "unchanged";
   /** The address that "new address" replaces. */
   readonly oldEmail?: string;
+  /** The section that the person leaves. */
+  readonly oldSection?: string;
   /** A contradiction between the file and the roster, which the instructor should check. */
   readonly conflict?: string;
   /** Name of the person on the roster, if the file has another name. */
@@ -61,12 +65,12 @@ export async function planRosterImport(
   return (await createImportPlan(db, cohortId, entries)).entries;
 }
 
-/** Databases limit the number of parameters per statement. Each row needs seven. */
+/** Databases limit the number of parameters per statement. Each row needs eight. */
 const ROWS_PER_INSERT = 500;
 
 /**
- * Adds people to the roster. Existing entries get missing data and newer addresses. Members who
- * joined before are matched with their entry, so that nobody is listed twice.
+ * Adds people to the roster. Existing entries get missing data, newer addresses and newer sections.
+ * Members who joined before are matched with their entry, so that nobody is listed twice.
  *
  * @returns the number of new entries.
  */
@@ -77,14 +81,16 @@ export async function importRoster(
   actorId: string,
 ): Promise<number> {
   return await inTransaction(db, async (transaction) => {
-    const { added, updated, joined } = await createImportPlan(transaction, cohortId, entries);
+    const plan = await createImportPlan(transaction, cohortId, entries);
+    const { added, updated, joined } = plan;
     const addedAt = new Date().toISOString();
-    const rows = added.map(({ id, name, email, studentNumber }): RosterTable => ({
+    const rows = added.map(({ id, name, email, studentNumber, section }): RosterTable => ({
       id,
       cohort_id: cohortId,
       name,
       email,
       student_number: studentNumber ?? null,
+      section: section ?? null,
       learner_id: joined.get(id)?.known.id ?? null,
       added_at: addedAt,
     }));
@@ -92,9 +98,9 @@ export async function importRoster(
       await transaction.insertInto("roster").values(rows.slice(start, start + ROWS_PER_INSERT))
         .execute();
     }
-    for (const { id, name, email, studentNumber } of updated) {
+    for (const { id, name, email, studentNumber, section } of updated) {
       await transaction.updateTable("roster").where("id", "=", id)
-        .set({ name, email, student_number: studentNumber }).execute();
+        .set({ name, email, student_number: studentNumber, section }).execute();
     }
     const newIds = new Set(rows.map(({ id }) => id));
     for (const [id, { known }] of joined) {
@@ -103,7 +109,9 @@ export async function importRoster(
         .set({ learner_id: known.id }).execute();
     }
     await transferEntryHoldings(transaction, cohortId);
-    const detail = { people: rows.length };
+    if (entries.some(({ section }) => section)) await assertSectionCount(transaction, cohortId);
+    const moved = plan.entries.filter(({ oldSection }) => oldSection !== undefined).length;
+    const detail = { people: rows.length, ...moved > 0 && { moved } };
     await recordAudit(transaction, { actorId, action: "roster.import", subject: cohortId, detail });
     return rows.length;
   });
@@ -140,11 +148,11 @@ export async function placeOnRoster(
   };
   if (existingEntry !== undefined) {
     await transaction.updateTable("roster").set(data).where("id", "=", existingEntry.id).execute();
-    await transferEntryHoldings(transaction, cohortId);
-    return;
+  } else {
+    const row = { ...data, id: newId(), cohort_id: cohortId, added_at: new Date().toISOString() };
+    await transaction.insertInto("roster").values(row).execute();
   }
-  const row = { ...data, id: newId(), cohort_id: cohortId, added_at: new Date().toISOString() };
-  await transaction.insertInto("roster").values(row).execute();
+  await transferEntryHoldings(transaction, cohortId);
 }
 
 async function createImportPlan(
@@ -226,14 +234,17 @@ function planKnownEntry(entry: RosterEntry, known: RosterRow, index: RosterIndex
     name: known.name === known.email ? entry.name : known.name,
     email: emailOwner === undefined ? entry.email ?? known.email : known.email,
     studentNumber: chooseStudentNumber(entry, known),
+    section: entry.section ?? known.section,
   };
   const conflict = findConflict(entry, known, emailOwner);
-  const planned = { entry, row, ...conflict !== undefined && { conflict } };
+  const oldSection = row.section !== known.section && known.section;
+  const planned = { entry, row, ...conflict && { conflict }, ...oldSection && { oldSection } };
   if (known.email !== null && row.email !== known.email) {
     return { ...planned, change: "new address", oldEmail: known.email };
   }
+  if (oldSection) return { ...planned, change: "new section" };
   const isUnchanged = row.name === known.name && row.email === known.email &&
-    row.studentNumber === known.studentNumber;
+    row.studentNumber === known.studentNumber && row.section === known.section;
   return { ...planned, change: isUnchanged ? "unchanged" : "filled in" };
 }
 

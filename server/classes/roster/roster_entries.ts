@@ -10,6 +10,7 @@ import type { RosterEntry } from "./roster.ts";
 import { normalizeEmail } from "@/server/learners/email_address.ts";
 import { refreshStandings } from "../grades/standings.ts";
 import { type CohortChangeOptions, runCohortChange } from "../run_cohort_change.ts";
+import { storeSection } from "../sections/change_sections.ts";
 
 /** Identifies a person of a cohort, who is on its roster, a member, or both. */
 export interface PersonKey {
@@ -94,6 +95,7 @@ export async function mergeRosterEntries(
     name: keptEntry.name,
     email: keptEntry.email ?? other?.email ?? null,
     studentNumber: keptEntry.student_number ?? other?.student_number ?? null,
+    section: keptEntry.section ?? other?.section,
   };
   await storeRosterEntry(transaction, cohortId, person, entry);
   await transaction.updateTable("memberships").set({ separated_from: null })
@@ -150,6 +152,7 @@ export async function separateAccount(
       .where("learner_id", "=", member.learnerId)
       .where("email", "=", normalizeEmail(entry.email ?? ""))
       .execute();
+    await storeSection(transaction, cohortId, { personIds: [member.learnerId], section: null });
     await refreshStandings(transaction, member);
     const detail = { entry: entryId, joined: false };
     await recordAudit(transaction, { actorId, action: "roster.change", subject: cohortId, detail });
@@ -185,9 +188,9 @@ async function storeRosterEntry(
   db: Database,
   cohortId: string,
   { entryId, learnerId }: PersonKey,
-  { name, email, studentNumber = null }: RosterEntry,
+  { name, email, studentNumber = null, section }: RosterEntry,
 ): Promise<string> {
-  const values = { name, email, student_number: studentNumber, learner_id: learnerId };
+  const values = { name, email, student_number: studentNumber, section, learner_id: learnerId };
   const id = entryId ?? newId();
   const row = { ...values, id, cohort_id: cohortId, added_at: new Date().toISOString() };
   await db.insertInto("roster").values(row)

@@ -1,5 +1,6 @@
-import { SelectField } from "@/components/Field.tsx";
+import { SelectField, TextField } from "@/components/Field.tsx";
 import type { Database } from "@/server/db/schema.ts";
+import { SECTION_LENGTH_MAX } from "./section_name.ts";
 import { listSections } from "./sections.ts";
 
 /** A cohort's sections, and the one by which a list is filtered. */
@@ -32,5 +33,29 @@ export function SectionField({ sections, section }: SectionFilter) {
         <option key={name} value={name} selected={name === section}>{name}</option>
       ))}
     </SelectField>
+  );
+}
+
+/** A field for a section's name, which suggests the existing ones. */
+export function SectionNameField({ sections, ...field }: {
+  sections: readonly string[];
+  name: string;
+  value?: string;
+  error?: string;
+}) {
+  return (
+    <>
+      <TextField
+        {...field}
+        label="Section"
+        hint="Choose one, type a new name, or leave it empty for none."
+        list="section-names"
+        autocomplete="off"
+        maxLength={SECTION_LENGTH_MAX}
+      />
+      <datalist id="section-names">
+        {sections.map((name) => <option key={name} value={name} />)}
+      </datalist>
+    </>
   );
 }

@@ -1,17 +1,14 @@
 /**
  * Who is in which section of a cohort. A section is only a name, and exists while somebody has it.
- * A member is in the section of their roster entry, or otherwise in that of their membership.
+ * A member and their roster entry always have the same one: see `syncSections`.
  */
 import { sql } from "kysely";
 import { isAmong } from "@/server/db/is_among.ts";
-import type { Database } from "@/server/db/schema.ts";
+import type { Database, SectionDueTimeTable } from "@/server/db/schema.ts";
 import { IS_STAFF_MEMBER } from "../roster/staff_members.ts";
 
 /** SQL for the section of a row of `memberships`. */
-export const MEMBER_SECTION = sql<string | null>`coalesce(
-  (select own.section from roster as own
-    where own.cohort_id = memberships.cohort_id and own.learner_id = memberships.learner_id),
-  memberships.section)`;
+export const MEMBER_SECTION = sql.ref<string | null>("memberships.section");
 
 /**
  * Returns each person's section, by the id of the member, or of the roster entry of somebody who has
@@ -27,7 +24,7 @@ export async function readSectionsOfPeople(
   const members = await db.selectFrom("memberships")
     .where("cohort_id", "=", cohortId)
     .where(({ not }) => learnerIds ? isAmong(db, "learner_id", learnerIds) : not(IS_STAFF_MEMBER))
-    .select(["learner_id as id", MEMBER_SECTION.as("section")])
+    .select(["learner_id as id", "section"])
     .execute();
   const entries = learnerIds ? [] : await db.selectFrom("roster")
     .where("cohort_id", "=", cohortId)
@@ -50,5 +47,10 @@ export async function listSections(db: Database, cohortId: string): Promise<stri
 /** Selects the ids of the members in a section. */
 export function selectSectionMemberIds(db: Database, cohortId: string, section: string) {
   return db.selectFrom("memberships").where("memberships.cohort_id", "=", cohortId)
-    .where(MEMBER_SECTION, "=", section).select("memberships.learner_id");
+    .where("memberships.section", "=", section).select("memberships.learner_id");
+}
+
+/** Lists sections' own due times, also those of sections that nobody is in. */
+export function readSectionTimes(db: Database, cohortId: string): Promise<SectionDueTimeTable[]> {
+  return db.selectFrom("section_due_times").where("cohort_id", "=", cohortId).selectAll().execute();
 }
