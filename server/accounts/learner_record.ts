@@ -83,7 +83,16 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   },
   extensions: {
     ...ROWS_OF_LEARNER,
-    exportedColumns: ["cohort_id", "slug", "days", "percent", "due_at", "reason", "created_at"],
+    exportedColumns: [
+      "cohort_id",
+      "slug",
+      "days",
+      "percent",
+      "due_at",
+      "reason",
+      "created_at",
+      "is_excuse",
+    ],
   },
   notifications: {
     ...ROWS_OF_LEARNER,
@@ -102,11 +111,14 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   student_views: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id"] },
   cohort_instructors: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "added_at"] },
   cohort_assistants: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "added_at"] },
-  memberships: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "joined_at", "email"] },
+  memberships: {
+    ...ROWS_OF_LEARNER,
+    exportedColumns: ["cohort_id", "joined_at", "email", "section"],
+  },
   // The roster belongs to the instructor: deleting a learner only frees the entry.
   roster: {
     by: "learner_id",
-    exportedColumns: ["cohort_id", "name", "email", "student_number", "added_at"],
+    exportedColumns: ["cohort_id", "name", "email", "student_number", "added_at", "section"],
     atDeletion: "free",
   },
   drafts: {

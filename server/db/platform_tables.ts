@@ -183,6 +183,8 @@ export interface SentScoreTable {
   is_in_doubt: number;
   /** 1 if the cell may hold a zero that the site sent for missing work. */
   is_automatic: Generated<number>;
+  /** 1 from an excuse until the next score. A teacher may have excused the student there too. */
+  was_excused: number | null;
   /** Result of the last comparison; null if it found no difference, or a score was sent since. */
   finding: Finding | null;
   /**
@@ -216,6 +218,7 @@ export type ChangeReason =
   | "recalculated"
   | "sent again"
   | "no score"
+  | "excused"
   | "zero"
   | "zero withdrawn"
   | "changed link"

@@ -116,7 +116,7 @@ function CellRow(
           </a>, {column ? nameColumn(column, titleOf(slug)) : titleOf(slug)}
           <span class="block tabular-nums text-muted">
             {`Gradebook: ${describeFound(cell)}. Truthlab: ${score ?? "no score"}. `}
-            {(isHeld || cell.isAutomatic) && `${REASON_TEXTS[findReason(cell)]}.`}
+            {(isHeld || cell.isAutomatic || cell.isExcused) && `${REASON_TEXTS[findReason(cell)]}.`}
             {hasNewScore(cell) && <strong class="text-ink">New since you decided.</strong>}
           </span>
         </span>

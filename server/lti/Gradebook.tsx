@@ -18,6 +18,12 @@ type ReportProps = CourseProps & { readonly report: GradebookReport };
 /** Maximum number of students to name for one exercise. */
 const STUDENTS_SHOWN_MAX = 10;
 
+/** How a teacher excuses a student, by product. */
+const EXCUSE_ADVICE = new Map<string | null, string>([
+  ["canvas", "In Canvas, type EX into each cell."],
+  ["moodle", "In Moodle, edit each grade and tick “Excluded”."],
+]);
+
 export async function readGradebook(db: Database, course: CohortCourse) {
   const report = await readReport(db, course);
   const people = await db.selectFrom("course_people").where("course_id", "=", course.id)
@@ -55,6 +61,7 @@ export function GradebookSection({ gradebook: { course, report, groups, names },
 
       {isLive &&
         groups.map((group) => <CellGroupForm key={group.explanation} {...props} group={group} />)}
+      {isLive && <ExcusedStudents {...props} />}
     </section>
   );
 }
@@ -127,6 +134,34 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
         </GradebookBox>
       ))}
     </>
+  );
+}
+
+function ExcusedStudents({ course, report: { excused }, titleOf, nameOf }: ReportProps) {
+  if (excused.length === 0) return null;
+  return (
+    <GradebookBox course={course} title="Excuse these students in the gradebook too" isCalm>
+      <p>
+        Truthlab can only take back its own score, and the gradebook may count an empty cell as 0.
+        {" "}
+        {EXCUSE_ADVICE.get(course.product)}{" "}
+        Truthlab cannot see whether you have, so this list stays.
+      </p>
+      {[...Map.groupBy(excused, ({ slug }) => slug)].map(([slug, cells]) => (
+        <p key={slug} class="text-muted">
+          <a
+            href={`/teach/cohorts/${course.cohort_id}/people?progress=excused&exercise=${slug}`}
+            class="text-accent underline underline-offset-4"
+          >
+            {titleOf(slug)}
+          </a>: {listNames([
+            ...new Set(cells.map(({ learnerId }) =>
+              learnerId
+            )),
+          ].map(nameOf))}
+        </p>
+      ))}
+    </GradebookBox>
   );
 }
 

@@ -63,6 +63,16 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
     "zero can overwrite “Excused”, or a grade that the platform does not report. Check these " +
     "students there first.",
   ],
+  "unread excuse": [
+    "Scores of excused students",
+    "Truthlab would empty these cells, but cannot read them. Check first whether a teacher has " +
+    "entered something there.",
+  ],
+  "ended excuse": [
+    "Students who are no longer excused",
+    "They may still be excused in the gradebook. If a grade is “Excluded” there, it counts only " +
+    "once you clear that box.",
+  ],
   "whole column": [
     "Most of a column is different",
     "A new maximum, a scale or a multiplier can cause this, and the numbers here may then " +
@@ -90,6 +100,7 @@ export const REASON_TEXTS: Readonly<Record<ChangeReason, string>> = {
   "recalculated": "Recalculated without new work",
   "sent again": "Same score as before",
   "no score": "No score in Truthlab",
+  "excused": "Excused in Truthlab",
   "zero": "Zero for missing work",
   "zero withdrawn": "The zero no longer applies",
   "changed link": "The link opens another exercise now",

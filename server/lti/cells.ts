@@ -19,6 +19,8 @@ export interface Cell {
   readonly score: number | null;
   /** True if the score is a zero for missing work. */
   readonly isAutomatic: boolean;
+  /** LTI cannot express an excuse, so the cell should be empty. */
+  readonly isExcused: boolean;
   readonly dueAt: string | null;
   /** Time of the submission that counts. */
   readonly countedAt: string | null;
@@ -47,11 +49,18 @@ const MAY_DIFFER = sql<boolean>`(coalesce(${GRADED_SCORE}, -1) != coalesce(sent_
   or sent_scores.finding is not null or sent_scores.decision is not null
   or sent_scores.found_score != sent_scores.score or ${HOLDS_NO_GRADE})`;
 
-/** Lists the cells of a course's students that may need a score or a decision. */
+const IS_EXCUSED = sql<boolean>`exists (select 1 from extensions
+  where extensions.cohort_id = cohorts.id and extensions.learner_id = course_people.learner_id
+    and extensions.slug = exercises.slug and extensions.is_excuse = 1)`;
+
+/** Lists the cells of a course's students that are excused, or may need a score or a decision. */
 export function listOpenCells(db: Database, course: Course): Promise<Cell[]> {
-  const where = course.sends_zeros === 0 ? MAY_DIFFER : sql<boolean>`(${MAY_DIFFER}
-    or (standings.slug is null and cohort_exercises.due_at <= ${new Date().toISOString()}))`;
-  return listCells(db, course, where);
+  const now = new Date().toISOString();
+  const dueForSection = db.selectFrom("section_due_times").where("cohort_id", "=", course.cohort_id)
+    .where("due_at", "<=", now).select("slug");
+  const mayNeedZero = course.sends_zeros === 0 ? sql`false` : sql`(standings.slug is null
+    and (cohort_exercises.due_at <= ${now} or exercises.slug in ${dueForSection}))`;
+  return listCells(db, course, sql`(${MAY_DIFFER} or ${mayNeedZero} or ${IS_EXCUSED})`);
 }
 
 /** Returns the current state of a cell; undefined if the site no longer writes to it. */
@@ -73,12 +82,14 @@ async function listCells(db: Database, course: Course, where: Expression<boolean
     const key = { line_item_id: row.columnId ?? "", learner_id: learnerId, cohort_id, slug };
     const sent = toSentScore(row, key);
     const dueAt = row.assignedSlug === null ? null : schedule.dueTimeOf(learnerId, slug);
+    const isExcused = row.assignedSlug !== null && schedule.isExcused(learnerId, slug);
+    const cell = { ...row, slug, column: columns.get(key.line_item_id), dueAt, isExcused, sent };
+    if (isExcused) return { ...cell, score: null, isAutomatic: false };
     // A zero stays until the first submission has its verdict.
     const isMissing = state === null || (state === "queued" && sent.is_automatic === 1);
     const isAutomatic = course.sends_zeros === 1 && isMissing && dueAt !== null &&
       isLate(Date.now(), dueAt);
-    const score = isAutomatic ? 0 : row.graded;
-    return { ...row, slug, column: columns.get(key.line_item_id), score, isAutomatic, dueAt, sent };
+    return { ...cell, score: isAutomatic ? 0 : row.graded, isAutomatic };
   });
 }
 

@@ -32,6 +32,7 @@ export async function readReport(db: Database, course: Course) {
     ...{ hold, cells, columns, waiting, doubled, rescaled },
     stop: findStop(course),
     kept: cells.filter(({ plan }) => plan === "kept"),
+    excused: cells.filter(({ isExcused, column }) => isExcused && column !== undefined),
     failed: cells.flatMap((cell) => findFailure(course, cell) ?? []),
     /** Cells that have accepted a score, and show another number. */
     converted: cells.filter(({ sent }) => sent.finding === null && sent.found_score !== sent.score),

@@ -13,7 +13,9 @@ export type Hold =
   | "other class"
   | "earlier class"
   | "old score"
-  | "hidden entries";
+  | "hidden entries"
+  | "unread excuse"
+  | "ended excuse";
 
 /**
  * The next step for a cell. It "differs" if it holds neither the site's last value nor the score
@@ -64,6 +66,7 @@ export function isApproved({ score, sent }: Cell): boolean {
 export function findReason(cell: Cell): ChangeReason {
   const { score, sent } = cell;
   if (sent.decision === "restore") return "restored";
+  if (cell.isExcused) return "excused";
   if (cell.isAutomatic) return "zero";
   if (sent.score !== null && sent.slug !== cell.slug) return "changed link";
   if (score === null) return sent.is_automatic === 1 ? "zero withdrawn" : "no score";
@@ -94,6 +97,8 @@ function findHold(course: Course, cell: Cell): Hold | undefined {
   // Adding a column changes no grade, so only a stop delays that.
   if (stop !== undefined || column === undefined) return stop;
   const reason = findReason(cell);
+  if (reason === "excused" && isUnreadable(column)) return "unread excuse";
+  if (sent.was_excused === 1 && cell.score !== null) return "ended excuse";
   if (reason === "zero" && mayHideEntries(course, cell)) return "hidden entries";
   if (reason === "zero withdrawn" && isUnreadable(column)) return "hidden entries";
   if (sent.sent_at === null && cell.score !== null) {

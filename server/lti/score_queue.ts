@@ -3,6 +3,7 @@ import type { Cell } from "./cells.ts";
 import type { Course } from "./courses.ts";
 import { listNotices, readReport } from "./gradebook_report.ts";
 import { findReason } from "./plan_cells.ts";
+import { storeSentScore } from "./sent_scores.ts";
 
 /** A course, with the newest changes that may concern its gradebook. */
 export interface WatchedCourse extends Course {
@@ -67,6 +68,9 @@ export async function refreshQueue(
   if (report.hold !== course.hold) {
     await db.updateTable("courses").set({ hold: report.hold })
       .where("id", "=", course.id).where("version", "=", course.version).execute();
+  }
+  for (const { sent } of report.excused) {
+    if (sent.was_excused !== 1) await storeSentScore(db, sent, { was_excused: 1 });
   }
   const cells = report.cells.filter(({ plan, column }) =>
     plan === "send" && (column !== undefined || course.columns_error === null)

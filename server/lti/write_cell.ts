@@ -134,6 +134,7 @@ async function sendAttempt(source: ResultSource, course: Course, attempt: Attemp
       ...{ finding: null, found_score: score, found_feedback: feedback },
       ...{ is_in_doubt: 0, error: null, failures: 0, next_try_at_ms: 0 },
       is_automatic: Number(reason === "zero"),
+      ...score !== null && { was_excused: null },
       submitted_at: isSubmission ? attempt.countedAt : sent.submitted_at,
     }).execute();
     const decision = reason === "restored" ? "keep" : null;

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { changeCohortExercises, setCohortExercise } from "@/server/classes/cohorts.ts";
+import { giveExtension, removeExtension } from "@/server/classes/due_times/extensions.ts";
+import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
 import { removeMember } from "@/server/classes/roster/members.ts";
 import { SCOPES } from "@/tests/platform/lti_names.ts";
 import {
@@ -484,3 +486,40 @@ for (const [event, end] of Object.entries(ENDS_OF_ZEROS)) {
     assert.deepEqual(read(), [null, 0, 60]);
   });
 }
+
+async function excuseAda(school: TestSchool, { cohortId, idOf, ada }: SchoolCourse) {
+  const excuse = { slug: LINKED_SLUG, is_excuse: 1, reason: "Ill" } as const;
+  const rest = { days: null, percent: null, due_at: null, learnerIds: [await idOf(ada)] };
+  await giveExtension(school.db, cohortId, { ...excuse, ...rest }, { actorId: "teacher" });
+  await school.sendScores(1_000);
+}
+
+test(BOTH, "an excuse empties the cell, and its end waits for staff", async (school, course) => {
+  const { ada, cohortId } = course;
+  await course.submit(ada, 40);
+  await school.sendScores();
+  await excuseAda(school, course);
+  assert.match(await course.read("/exports/changes"), /Before: 40.*?Excused in Truthlab/);
+  assert.match(await course.read("/exports"), /in the gradebook too.*?(EX|Excluded).*?Ada Birch/);
+
+  course.course.excuse(course.course.readGradebook()[0], ada);
+  const [{ id }] = await listExtensions(school.db, { cohortId });
+  await removeExtension(school.db, cohortId, id, { actorId: "teacher" });
+  await school.sendScores(1_000);
+  assert.deepEqual(course.readPoints(ada), [null]);
+
+  await course.decide("no longer excused", "replace");
+  await school.sendScores(1_000);
+  await course.submit(ada, 60);
+  await school.sendScores(1_000);
+  assert.deepEqual(course.readPoints(ada), [60]);
+});
+
+test(["canvas"], "an excuse does not empty a cell that cannot be read", async (school, course) => {
+  withholdResults(school);
+  await course.submit(course.ada, 40);
+  await school.sendScores();
+  await excuseAda(school, course);
+  assert.deepEqual(course.readPoints(course.ada), [40]);
+  assert.match(await course.read("/exports"), /Scores of excused students/);
+});

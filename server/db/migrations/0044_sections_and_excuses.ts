@@ -8,6 +8,7 @@ export async function up(db: Kysely<never>): Promise<void> {
     ["memberships", "section", "text"],
     ["cohorts", "late_days_max", "integer"],
     ["cohorts", "late_days_since", "text"],
+    ["sent_scores", "was_excused", "integer"],
   ] as const;
   for (const [table, name, type] of optionalColumns) {
     await db.schema.alterTable(table).addColumn(name, type).execute();
