@@ -127,6 +127,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   },
   set_aside: { ...ROWS_OF_LEARNER, exportedColumns: ["slug", "language", "source", "updated_at"] },
   hints: { ...ROWS_OF_LEARNER, exportedColumns: ["slug", "number", "shown_at"] },
+  solution_openings: { ...ROWS_OF_LEARNER, exportedColumns: ["slug", "opened_at"] },
   shares: {
     ...ROWS_OF_LEARNER,
     exportedColumns: ["id", "kind", "slug", "promise", "content", "language", "created_at"],

@@ -27,6 +27,7 @@ const MOVED_TABLES = [
   "roster",
   "set_aside",
   "hints",
+  "solution_openings",
   "shares",
 ] as const satisfies readonly (keyof Schema)[];
 

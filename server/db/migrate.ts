@@ -46,6 +46,7 @@ import * as gradebookDecisions from "./migrations/0043_gradebook_decisions.ts";
 import * as sectionsAndExcuses from "./migrations/0044_sections_and_excuses.ts";
 import * as sectionAnnouncements from "./migrations/0045_section_announcements.ts";
 import * as stages from "./migrations/0046_stages.ts";
+import * as solutionOpenings from "./migrations/0047_solution_openings.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -100,6 +101,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0044_sections_and_excuses": sectionsAndExcuses,
   "0045_section_announcements": sectionAnnouncements,
   "0046_stages": stages,
+  "0047_solution_openings": solutionOpenings,
 };
 
 /**

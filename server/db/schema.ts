@@ -29,6 +29,7 @@ export interface Schema extends PlatformTables {
   cohorts: CohortTable;
   cohort_exercises: CohortExerciseTable;
   section_due_times: SectionDueTimeTable;
+  solution_openings: SolutionOpeningTable;
   /** Extensions and excuses. */
   extensions: ExtensionTable;
   announcements: AnnouncementTable;
@@ -343,6 +344,13 @@ export interface CohortExerciseTable {
   due_at: string | null;
   /** Time since which it has refused work before `opens_at`. Earlier submissions count. */
   closed_since?: string | null;
+}
+
+/** The first time since joining a cohort that a member opened a solution without having passed. */
+export interface SolutionOpeningTable {
+  learner_id: string;
+  slug: string;
+  opened_at: string;
 }
 
 /** A due time that replaces the cohort's for one section. It may be earlier or later. */

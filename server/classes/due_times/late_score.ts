@@ -1,4 +1,4 @@
-import { countLateDays } from "./due_time.ts";
+import { countLateDays, isLate } from "./due_time.ts";
 import type { LateRule } from "@/server/db/schema.ts";
 
 /** Describes when an exercise is due, and how late work counts. */
@@ -26,6 +26,22 @@ export function computeLateScore(
     1 - (lateDays * deductionPercentPerDay(createdAt, terms)) / 100,
   );
   return { score: Math.round((score ?? 0) * remainingShare), isLate: true };
+}
+
+/** Returns whether it is too late to earn points: work is refused, or loses all of them. */
+export function isTooLateForPoints(
+  { closesAt, dueAt, timeZone, lateRule, latePercent }: {
+    readonly closesAt: string | null;
+    readonly dueAt: string | null;
+    readonly timeZone: string;
+    readonly lateRule: LateRule;
+    readonly latePercent: number;
+  },
+  nowMs: number,
+): boolean {
+  if (closesAt !== null && isLate(nowMs, closesAt)) return true;
+  if (dueAt === null || lateRule !== "percent") return false;
+  return countLateDays(new Date(nowMs).toISOString(), dueAt, timeZone) * latePercent >= 100;
 }
 
 function deductionPercentPerDay(

@@ -1,6 +1,7 @@
 /**
- * The submissions that a cohort would have refused. They reach a member's account anyway if the
- * learner was signed out, or if another cohort accepted them, and then count for nothing here.
+ * The submissions that count for nothing in a cohort: those from after the learner opened the
+ * solution, and those that it would have refused. The latter reach a member's account anyway if the
+ * learner was signed out, or if another cohort accepted them.
  */
 import { type Expression, type RawBuilder, sql } from "kysely";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
@@ -11,11 +12,14 @@ import { listMemberIds } from "../roster/list_member_ids.ts";
 /**
  * Returns SQL for the rule of a cohort that a row of `submissions` breaks; null if the submission
  * counts there. A rule spares the submissions from before it was set, and an opening time also
- * those from before the learner joined.
+ * those from before the learner joined. A solution that they opened before joining spares the work
+ * from after joining, so that they can repeat the course.
  */
 export function selectBrokenRule(
   cohortId: string | Expression<string>,
-): RawBuilder<"language" | "opening time" | null> {
+): RawBuilder<"language" | "opening time" | "solution" | null> {
+  const joinedAt = sql`(select joined_at from memberships as own
+    where own.cohort_id = ${cohortId} and own.learner_id = submissions.learner_id)`;
   return sql`case
     when exists (select 1 from cohorts as ruling
       where ruling.id = ${cohortId}
@@ -27,9 +31,13 @@ export function selectBrokenRule(
       where closed.cohort_id = ${cohortId} and closed.slug = submissions.slug
         and submissions.created_at >= closed.closed_since
         and submissions.created_at < closed.opens_at
-        and submissions.created_at >= (select joined_at from memberships as own
-          where own.cohort_id = closed.cohort_id and own.learner_id = submissions.learner_id))
-    then 'opening time' end`;
+        and submissions.created_at >= ${joinedAt})
+    then 'opening time'
+    when exists (select 1 from solution_openings as opening
+      where opening.learner_id = submissions.learner_id and opening.slug = submissions.slug
+        and opening.opened_at < submissions.created_at
+        and (opening.opened_at >= ${joinedAt} or submissions.created_at < ${joinedAt}))
+    then 'solution' end`;
 }
 
 /** A submission that does not count in one of its learner's cohorts. */
@@ -67,6 +75,8 @@ export async function listUncountedSubmissions(
       ? `is in ${getLanguage(row.language).title}, and the class accepts only ${
         getLanguage(languages as LanguageName).title
       }`
+      : rule === "solution"
+      ? "was submitted after opening the solution"
       : "was submitted before the exercise opened",
   }));
 }

@@ -3,16 +3,23 @@ import { matrixUrl } from "@/lib/matrix_view.ts";
 import type { LearnersNeedingHelp } from "./list_learners_needing_help.ts";
 
 /** Learners who need help, with links to all of them and to an announcement for them. */
-export function NeedsHelpList({ help: { learners, total }, cohortId, slug, mayWrite }: {
+export function NeedsHelpList({ help: { learners, total }, cohortId, slug, section, mayWrite }: {
   help: LearnersNeedingHelp;
   cohortId: string;
   /** The exercise, if the list is about only one. Otherwise each row names its own. */
   slug?: string;
+  section?: string;
   mayWrite: boolean;
 }): JSX.Element {
   if (total === 0) return <p class="text-muted">Nobody needs help right now.</p>;
   const cohortPath = `/teach/cohorts/${cohortId}`;
-  const filter = { sort: "name", order: "asc", q: "", progress: "stuck" } as const;
+  const filter = {
+    sort: "name",
+    order: "asc",
+    q: "",
+    section: section ?? "",
+    progress: "stuck",
+  } as const;
   return (
     <>
       <ol>

@@ -1,10 +1,17 @@
 import { sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
-import { readSchedule } from "../due_times/schedule.ts";
+import { isTooLateForPoints } from "../due_times/late_score.ts";
+import { readSchedule, type Schedule } from "../due_times/schedule.ts";
 import { IS_STAFF_MEMBER } from "../roster/staff_members.ts";
-import { findHelpReason, type HelpReason, type UnfinishedWork } from "./help_rule.ts";
+import {
+  findHelpReason,
+  groupOf,
+  type HelpGroup,
+  type HelpReason,
+  type UnfinishedWork,
+} from "./help_rule.ts";
 
-/** The members who need help, by id, each with the reasons by the exercise's slug. */
+/** The members of a group, by id, each with the reasons by the exercise's slug. */
 export type HelpNeeds = ReadonlyMap<string, ReadonlyMap<string, HelpReason>>;
 
 export interface HelpScope {
@@ -16,30 +23,44 @@ export interface HelpScope {
   readonly section?: string;
   /** Default: the present time. */
   readonly nowMs?: number;
+  /** The cohort's schedule, if the caller has already read it. */
+  readonly schedule?: Schedule;
 }
 
-/** Applies the rule for "Needs help" to the members of a cohort. */
+/** Returns the members who need help, without those who are only behind. */
 export async function findHelpNeeds(
   db: Database,
   cohortId: string,
-  { slugs, learnerId, section, nowMs = Date.now() }: HelpScope = {},
+  scope?: HelpScope,
 ): Promise<HelpNeeds> {
-  const schedule = await readSchedule(db, cohortId, learnerId ? [learnerId] : undefined);
+  return (await findHelpGroups(db, cohortId, scope)).stuck;
+}
+
+/** Finds who needs help and who is behind. A member can be both, in different exercises. */
+export async function findHelpGroups(
+  db: Database,
+  cohortId: string,
+  { slugs, learnerId, section, nowMs = Date.now(), schedule }: HelpScope = {},
+): Promise<Record<HelpGroup, HelpNeeds>> {
+  schedule ??= await readSchedule(db, cohortId, learnerId ? [learnerId] : undefined);
   const exercises = schedule.exercises
     .filter(({ opens_at }) => opens_at === null || Date.parse(opens_at) <= nowMs)
     .filter(({ slug }) => slugs?.includes(slug) ?? true);
-  const needs = new Map<string, Map<string, HelpReason>>();
-  if (exercises.length === 0) return needs;
+  const groups: Record<HelpGroup, Map<string, Map<string, HelpReason>>> = {
+    stuck: new Map(),
+    behind: new Map(),
+  };
+  if (exercises.length === 0) return groups;
   const openSlugs = exercises.map(({ slug }) => slug);
-  const [members, unfinished] = await Promise.all([
+  const [members, unfinished, canGain] = await Promise.all([
     listMembersWithSlugs(db, cohortId, learnerId),
     listUnfinishedWork(db, cohortId, openSlugs),
+    createGainTest(db, cohortId, schedule, nowMs),
   ]);
   // Most members have no extension, so they share the reason for a missing exercise.
   const missingReasons = exercises.map(({ due_at }) => findHelpReason(undefined, due_at, nowMs));
   for (const { id, begunSlugs } of members) {
     if (section !== undefined && schedule.sectionOf(id) !== section) continue;
-    const reasons = new Map<string, HelpReason>();
     for (const [index, exercise] of exercises.entries()) {
       const work = unfinished.get(id)?.find(({ slug }) => slug === exercise.slug);
       if (work === undefined && begunSlugs?.includes(` ${exercise.slug} `)) continue;
@@ -47,11 +68,39 @@ export async function findHelpNeeds(
       const reason = work === undefined && dueAt === exercise.due_at
         ? missingReasons[index]
         : findHelpReason(work, dueAt, nowMs);
-      if (reason !== undefined) reasons.set(exercise.slug, reason);
+      if (reason === undefined || !canGain(id, exercise.slug, dueAt)) continue;
+      const needs = groups[groupOf(reason)];
+      needs.set(id, (needs.get(id) ?? new Map()).set(exercise.slug, reason));
     }
-    if (reasons.size > 0) needs.set(id, reasons);
   }
-  return needs;
+  return groups;
+}
+
+/** Returns a function that says whether a member can still earn points in an exercise. */
+async function createGainTest(
+  db: Database,
+  cohortId: string,
+  schedule: Schedule,
+  nowMs: number,
+): Promise<(id: string, slug: string, dueAt: string | null) => boolean> {
+  const terms = await db.selectFrom("cohorts").where("id", "=", cohortId)
+    .select(["time_zone as timeZone", "late_rule as lateRule", "late_percent as latePercent"])
+    .executeTakeFirstOrThrow();
+  const openings = await db.selectFrom("memberships")
+    .innerJoin("solution_openings", "solution_openings.learner_id", "memberships.learner_id")
+    .where("cohort_id", "=", cohortId).whereRef("opened_at", ">=", "joined_at")
+    .select(["memberships.learner_id", "slug"]).execute();
+  const opened = new Set(openings.map(({ learner_id, slug }) => `${learner_id} ${slug}`));
+  // Calendar arithmetic is slow, and most members share their due times.
+  const tooLateByDueTime = new Map<string | null, boolean>();
+  return (id, slug, dueAt) => {
+    if (!tooLateByDueTime.has(dueAt)) {
+      const closesAt = schedule.closingTimeOf(id, slug);
+      tooLateByDueTime.set(dueAt, isTooLateForPoints({ ...terms, dueAt, closesAt }, nowMs));
+    }
+    return !tooLateByDueTime.get(dueAt) && !schedule.isExcused(id, slug) &&
+      !opened.has(`${id} ${slug}`);
+  };
 }
 
 /**

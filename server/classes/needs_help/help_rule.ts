@@ -6,26 +6,32 @@ import { isLate } from "../due_times/due_time.ts";
 const STOPPED_AFTER_DAYS = 7;
 const DAY_MS = 24 * 60 * 60_000;
 
-/** The rule, as pages and docs/teaching.md state it. */
+/** The rule, as pages state it. */
 export const HELP_RULE_TEXT =
-  "Learners need help with an open exercise if they have neither passed nor been graded by hand, " +
-  `and their last ${STUCK_AFTER_SUBMISSIONS} attempts brought no better score and no newly passed check or combination of checks. ` +
-  `They also need help if they stopped submitting ${STOPPED_AFTER_DAYS} or more days ago (unless their due time ` +
-  `is still over ${STOPPED_AFTER_DAYS} days away), or if their due time has passed and they have submitted nothing. ` +
-  "Submissions that do not count in the class are ignored.";
+  `Learners need help if their last ${STUCK_AFTER_SUBMISSIONS} attempts brought no better score and no newly passed check or combination of checks, ` +
+  `or if they stopped ${STOPPED_AFTER_DAYS} or more days ago (unless their due time is still over ${STOPPED_AFTER_DAYS} days away). ` +
+  "They are behind instead if their due time has passed and they are not trying. " +
+  "Both leave out exercises that are passed, excused or graded by hand, or can no longer earn points.";
+
+/** Pages call these "Needs help" and "Behind". */
+export type HelpGroup = "stuck" | "behind";
 
 export type HelpReason =
   | { readonly kind: "no progress"; readonly attempts: number }
   /** `days` are whole days since the last submission. */
   | { readonly kind: "stopped"; readonly days: number }
   /** `days` are whole days since the learner's due time. */
-  | { readonly kind: "not begun"; readonly days: number };
+  | { readonly kind: "not passed yet" | "not begun"; readonly days: number };
+
+export function groupOf({ kind }: HelpReason): HelpGroup {
+  return kind === "no progress" || kind === "stopped" ? "stuck" : "behind";
+}
 
 /** A learner's submissions to an exercise that is neither passed nor graded by hand. */
 export type UnfinishedWork = Pick<StandingTable, "stalled_attempts" | "last_at" | "counted_at">;
 
 /**
- * Returns why a learner needs help with an open exercise, or undefined if they do not.
+ * Returns why a learner needs help with an open exercise, or is behind; otherwise undefined.
  *
  * @param work undefined if the learner has submitted nothing.
  * @param dueAt the learner's own due time, with extensions.
@@ -36,17 +42,20 @@ export function findHelpReason(
   nowMs: number,
 ): HelpReason | undefined {
   const countDaysSince = (time: string) => Math.floor((nowMs - Date.parse(time)) / DAY_MS);
+  const isOverdue = dueAt !== null && isLate(nowMs, dueAt);
   if (work === undefined) {
-    const isOverdue = dueAt !== null && isLate(nowMs, dueAt);
     return isOverdue ? { kind: "not begun", days: countDaysSince(dueAt) } : undefined;
   }
   // The grader has not judged any of these submissions yet.
   if (work.counted_at === null) return undefined;
   const days = countDaysSince(work.last_at);
   const hasTime = dueAt !== null && Date.parse(dueAt) - nowMs > STOPPED_AFTER_DAYS * DAY_MS;
-  if (days >= STOPPED_AFTER_DAYS && !hasTime) return { kind: "stopped", days };
+  const hasStopped = days >= STOPPED_AFTER_DAYS && !hasTime;
   const attempts = work.stalled_attempts;
-  return attempts >= STUCK_AFTER_SUBMISSIONS ? { kind: "no progress", attempts } : undefined;
+  if (!hasStopped && attempts >= STUCK_AFTER_SUBMISSIONS) return { kind: "no progress", attempts };
+  if (!isOverdue) return hasStopped ? { kind: "stopped", days } : undefined;
+  const isCatchingUp = !hasStopped && isLate(work.last_at, dueAt);
+  return isCatchingUp ? undefined : { kind: "not passed yet", days: countDaysSince(dueAt) };
 }
 
 /** Returns a reason in words, such as "stopped 12 days ago". */
@@ -56,17 +65,14 @@ export function describeHelpReason(reason: HelpReason): string {
   }
   const days = formatCount(reason.days, "day");
   if (reason.kind === "stopped") return `stopped ${days} ago`;
-  return `no result, ${reason.days === 0 ? "just" : days} overdue`;
+  return `${reason.kind}, ${reason.days === 0 ? "just" : days} overdue`;
 }
 
-const KINDS_BY_URGENCY: readonly HelpReason["kind"][] = ["no progress", "stopped", "not begun"];
-
 /**
- * Sorts the most urgent reason first. Help does the most for learners who are still trying, and
- * then for those who gave up most recently.
+ * Sorts the most urgent reason of a group first. Help does the most for learners who are still
+ * trying, and then for those who gave up or fell behind most recently.
  */
 export function compareHelpReasons(one: HelpReason, other: HelpReason): number {
   const rank = (reason: HelpReason) => "days" in reason ? reason.days : -reason.attempts;
-  return KINDS_BY_URGENCY.indexOf(one.kind) - KINDS_BY_URGENCY.indexOf(other.kind) ||
-    rank(one) - rank(other);
+  return rank(one) - rank(other);
 }

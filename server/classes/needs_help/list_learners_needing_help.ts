@@ -1,7 +1,7 @@
 import type { Database } from "@/server/db/schema.ts";
 import { compareNames } from "@/server/people/compare_names.ts";
 import { readRosterNames } from "@/server/people/roster_names.ts";
-import { findHelpNeeds } from "./find_help_needs.ts";
+import { findHelpGroups, type HelpNeeds } from "./find_help_needs.ts";
 import { compareHelpReasons, describeHelpReason, type HelpReason } from "./help_rule.ts";
 
 export interface LearnerNeedingHelp {
@@ -21,12 +21,16 @@ export interface LearnersNeedingHelp {
   /** The most urgent ones, up to the limit. */
   readonly learners: readonly LearnerNeedingHelp[];
   readonly total: number;
+  /** Number of members who are behind. */
+  readonly behind: number;
 }
 
 export interface HelpQuery {
   /** One exercise of the cohort, or all of them. */
   readonly exercises: readonly { readonly slug: string; readonly title: string }[];
   readonly limit: number;
+  /** Default: the whole cohort. */
+  readonly section?: string;
   /** Default: the present time. */
   readonly nowMs?: number;
 }
@@ -35,24 +39,31 @@ export interface HelpQuery {
 export async function listLearnersNeedingHelp(
   db: Database,
   cohortId: string,
-  { exercises, limit, nowMs }: HelpQuery,
+  { exercises, limit, ...scope }: HelpQuery,
 ): Promise<LearnersNeedingHelp> {
   const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
-  const needs = await findHelpNeeds(db, cohortId, { slugs: [...titles.keys()], nowMs });
-  const names = await readRosterNames(db, cohortId);
-  const ranked = [...needs].map(([id, reasons]) => {
+  const groups = await findHelpGroups(db, cohortId, { ...scope, slugs: [...titles.keys()] });
+  const ranked = rankHelpNeeds(groups.stuck, await readRosterNames(db, cohortId));
+  const learners = ranked.slice(0, limit).map((each) => ({
+    ...each,
+    title: titles.get(each.slug)!,
+    reason: describeHelpReason(each.reason),
+  }));
+  return { learners, total: ranked.length, behind: groups.behind.size };
+}
+
+/** Sorts the members of a group by their most urgent reason. `names` are by id, and break ties. */
+export function rankHelpNeeds(
+  needs: HelpNeeds,
+  names: ReadonlyMap<string, string>,
+): (Omit<LearnerNeedingHelp, "title" | "reason"> & { readonly reason: HelpReason })[] {
+  return [...needs].map(([id, reasons]) => {
     const [slug, reason] = findMostUrgent(reasons);
     return { id, name: names.get(id) ?? "", slug, reason, otherExercises: reasons.size - 1 };
   }).sort((one, other) =>
     compareHelpReasons(one.reason, other.reason) || other.otherExercises - one.otherExercises ||
     compareNames(one.name, other.name)
   );
-  const learners = ranked.slice(0, limit).map((each) => ({
-    ...each,
-    title: titles.get(each.slug)!,
-    reason: describeHelpReason(each.reason),
-  }));
-  return { learners, total: ranked.length };
 }
 
 function findMostUrgent(reasons: ReadonlyMap<string, HelpReason>): [string, HelpReason] {
