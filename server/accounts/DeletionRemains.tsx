@@ -42,7 +42,8 @@ export function DeletionRemains(
 function ClassItem(
   { remains, titles }: { remains: ClassRemains } & Pick<DeletionRemainsProps, "titles">,
 ) {
-  const { cohortName, entry: { name, email, studentNumber }, grades, hasExtensions } = remains;
+  const { cohortName, entry, grades, hasExtensions } = remains;
+  const { name, email, studentNumber, section } = entry;
   const scores = grades.map(({ slug, score }) =>
     `${score} of 100 in “${titles.get(slug) ?? slug}”`
   );
@@ -52,13 +53,14 @@ function ClassItem(
         <bdi>{cohortName}</bdi>
       </strong>{" "}
       keeps you on its class list as{" "}
-      <bdi>{[name, email, studentNumber].filter(Boolean).join(", ")}</bdi>, with a note that you
-      deleted your data.
+      <bdi>
+        {[name, email, studentNumber, section && `section “${section}”`].filter(Boolean).join(", ")}
+      </bdi>, with a note that you deleted your data.
       {grades.length > 0 &&
         ` Grades that staff set by hand stay there with their reasons, and count again if you return: ${
           scores.join(", ")
         }.`}
-      {hasExtensions && " Your extensions stay there with their reasons."}
+      {hasExtensions && " Your extensions and excuses stay there with their reasons."}
     </li>
   );
 }

@@ -3,6 +3,7 @@ import { type LanguageName, LANGUAGES } from "@/languages/languages.ts";
 import { parseScore } from "@/lib/parse_score.ts";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
+import { findSectionNameError, toSectionName } from "@/server/classes/sections/section_name.ts";
 import type {
   AnnouncementTable,
   CheckoffTable,
@@ -16,10 +17,10 @@ import { validateCounterexample } from "@/server/submissions/grader/validate_cou
 
 /**
  * A line of a cohort's archive. The archive is gzipped JSON, with one object per line: the cohort,
- * its exercises, its members, its roster entries, submissions with their verdicts, manual grades,
- * checkoffs, extensions, announcements, and a last line with a checksum of all bytes before it.
- * Ids are only valid within the file. Times are ISO 8601 in UTC. Optional fields are missing in
- * older archives.
+ * its exercises and sections' times, members, roster entries, graded submissions, manual grades,
+ * checkoffs, extensions and excuses, opened solutions, announcements, and a last line with a
+ * checksum of all bytes before it. Ids are only valid within the file. Times are ISO 8601 in UTC.
+ * Optional fields are missing in older archives.
  */
 export type ArchiveLine =
   | CohortLine
@@ -31,12 +32,14 @@ export type ArchiveLine =
     /** Time since which it was closed. Missing if all submissions in the archive count. */
     closedSince?: string | null;
   }
+  | { readonly kind: "section time"; section: string; slug: string; dueAt: string }
   | MemberLine
   | RosterLine
   | SubmissionLine
   | ManualGradeLine
   | CheckoffLine
   | ExtensionLine
+  | { readonly kind: "opened solution"; member: string; slug: string; openedAt: string }
   | AnnouncementLine
   | EndLine;
 
@@ -61,6 +64,8 @@ export interface CohortLine {
    */
   readonly lateRefusedSince?: string | null;
   readonly latePercentBefore?: number | null;
+  /** Number of days for which late work is accepted, and since when. Missing if there is no limit. */
+  readonly lastDay?: { readonly days: number; readonly since: string | null };
   /** The only language that the cohort accepts. Missing if it accepts all. */
   readonly languages?: LanguageName;
   /** Time at which `languages` was set. Missing if all submissions in the archive count. */
@@ -74,6 +79,7 @@ export interface MemberLine {
   readonly joinedAt: string;
   /** Address that the member gave when joining. */
   readonly email?: string | null;
+  readonly section?: string;
 }
 
 export interface RosterLine {
@@ -82,6 +88,7 @@ export interface RosterLine {
   readonly name: string;
   readonly email: string | null;
   readonly studentNumber?: string | null;
+  readonly section?: string;
   /** Id of the member; null if the person has not joined. */
   readonly member: string | null;
   /** Ids of the members whom an instructor separated from this entry. */
@@ -149,7 +156,7 @@ export interface CheckoffLine extends Pick<CheckoffTable, "slug" | "mark" | "not
   readonly createdAt: string;
 }
 
-/** An extension: more time for a member, or for a person on the roster who has not joined. */
+/** More time or an excuse for a member, or for a person on the roster who has not joined. */
 export interface ExtensionLine {
   readonly kind: "extension";
   /** Id of the member; null if the person has not joined. */
@@ -160,6 +167,7 @@ export interface ExtensionLine {
   readonly days: number | null;
   readonly percent: number | null;
   readonly dueAt: string | null;
+  readonly isExcuse?: true;
   readonly reason: string;
   readonly createdAt: string;
 }
@@ -170,6 +178,7 @@ export interface AnnouncementLine {
   readonly audience: AnnouncementTable["audience"];
   readonly slug: string | null;
   readonly mistake?: string;
+  readonly section?: string;
   readonly title: string;
   readonly text: string;
   readonly createdAt: string;
@@ -216,6 +225,7 @@ const SLUG_SCHEMA: JsonSchema = { type: "string", pattern: "^[a-z0-9-]{1,64}$" }
 const LANGUAGE_SCHEMA = choiceSchema(...LANGUAGES.map(({ name }) => name));
 const ID_SCHEMA = textSchema(200);
 const EMAIL_SCHEMA = textSchema(320);
+const SECTION_SCHEMA: JsonSchema = { type: "string", format: "section name" };
 const HASH_SCHEMA = textSchema(200);
 const REASON_SCHEMA = textSchema(4_000);
 const COUNT_SCHEMA: JsonSchema = { type: "integer", minimum: 0 };
@@ -245,6 +255,7 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
     opensAt: nullableSchema(TYPED_TIME_SCHEMA),
     dueAt: nullableSchema(TYPED_TIME_SCHEMA),
   },
+  "section time": { section: SECTION_SCHEMA, slug: SLUG_SCHEMA, dueAt: TYPED_TIME_SCHEMA },
   member: { id: ID_SCHEMA, name: { ...textSchema(200), minLength: 1 }, joinedAt: TIME_SCHEMA },
   place: {
     name: textSchema(200),
@@ -301,8 +312,9 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
     reason: REASON_SCHEMA,
     createdAt: TIME_SCHEMA,
   },
+  "opened solution": { member: ID_SCHEMA, slug: SLUG_SCHEMA, openedAt: TIME_SCHEMA },
   announcement: {
-    audience: choiceSchema("all", "stuck"),
+    audience: choiceSchema("all", "stuck", "chosen"),
     slug: nullableSchema(SLUG_SCHEMA),
     title: textSchema(200),
     text: textSchema(20_000),
@@ -316,21 +328,26 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
   cohort: {
     lateRefusedSince: nullableSchema(TIME_SCHEMA),
     latePercentBefore: nullableSchema(SCORE_SCHEMA),
+    lastDay: objectSchema({
+      days: { type: "integer", minimum: 1, maximum: 365 },
+      since: nullableSchema(TIME_SCHEMA),
+    }),
     languages: LANGUAGE_SCHEMA,
     languagesSince: nullableSchema(TIME_SCHEMA),
   },
   exercise: { closedSince: nullableSchema(TIME_SCHEMA) },
-  member: { email: nullableSchema(EMAIL_SCHEMA) },
+  member: { email: nullableSchema(EMAIL_SCHEMA), section: SECTION_SCHEMA },
   place: {
     id: ID_SCHEMA,
     studentNumber: nullableSchema(textSchema(200)),
     separatedMembers: listSchema(ID_SCHEMA, 1_000),
     accountDeletedAt: TIME_SCHEMA,
+    section: SECTION_SCHEMA,
   },
   override: { entry: ID_SCHEMA },
   submission: { language: LANGUAGE_SCHEMA, missingLanguages: listSchema(LANGUAGE_SCHEMA, 20) },
-  extension: { entry: nullableSchema(ID_SCHEMA) },
-  announcement: { mistake: textSchema(20_000) },
+  extension: { entry: nullableSchema(ID_SCHEMA), isExcuse: choiceSchema(true) },
+  announcement: { mistake: textSchema(20_000), section: SECTION_SCHEMA },
 };
 
 /** Schema of the fields of a verdict's JSON that pages use. Other fields are allowed. */
@@ -401,6 +418,10 @@ function getValidators(): Validators {
 function compileValidators(): Validators {
   const ajv = new Ajv({ allowUnionTypes: true });
   ajv.addFormat("moment", (text: string) => !Number.isNaN(Date.parse(text)));
+  ajv.addFormat(
+    "section name",
+    (name) => name === toSectionName(name) && !findSectionNameError(name),
+  );
   ajv.addFormat("score", {
     type: "number",
     validate: (score: number) => parseScore(String(score)) !== undefined,
@@ -422,7 +443,13 @@ export function findArchiveLineError(value: unknown): string | undefined {
   if (validate === undefined) return "this version does not support lines of this kind";
   if (!validate(value)) return describeErrors(validate.errors, kind as string);
   if (value.kind === "cohort") return findTimeZoneError(value.timeZone);
+  if (value.kind === "extension" && value.isExcuse) return findExcuseError(value);
   return value.kind === "submission" ? findVerdictError(value) : undefined;
+}
+
+function findExcuseError({ slug, days, percent, dueAt }: ExtensionLine): string | undefined {
+  const isValid = slug !== "" && (days ?? percent ?? dueAt) === null;
+  return isValid ? undefined : "an excuse must name one exercise, and give no time";
 }
 
 function findTimeZoneError(timeZone: string): string | undefined {

@@ -19,6 +19,7 @@ const IMPORTED_AUTHOR = "imported";
 /** The tables that an archive fills. Each refers only to earlier ones. */
 const TABLES = [
   "cohort_exercises",
+  "section_due_times",
   "learners",
   "memberships",
   "roster",
@@ -30,6 +31,7 @@ const TABLES = [
   "overrides",
   "checkoffs",
   "extensions",
+  "solution_openings",
   "announcements",
 ] as const;
 
@@ -78,6 +80,10 @@ export class ArchiveRows {
           closed_since,
         });
       }
+      case "section time": {
+        const { section, slug, dueAt: due_at } = line;
+        return this.#addRow("section_due_times", { cohort_id, section, slug, due_at });
+      }
       case "member":
         return this.#addMember(line);
       case "place":
@@ -93,6 +99,10 @@ export class ArchiveRows {
       }
       case "extension":
         return this.#addExtension(line);
+      case "opened solution": {
+        const key = { learner_id: this.#learnerIdOf(line.member), slug: line.slug };
+        return this.#addRow("solution_openings", { ...key, opened_at: line.openedAt });
+      }
       case "announcement": {
         const { kind: _, createdAt, ...rest } = line;
         return this.#addRow("announcements", {
@@ -137,12 +147,12 @@ export class ArchiveRows {
     return this.#memberIds.get(member)!;
   }
 
-  #addMember({ id: member, name, joinedAt, email = null }: MemberLine): void {
+  #addMember({ id: member, name, joinedAt, email = null, section }: MemberLine): void {
     const id = newId();
     this.#memberIds.set(member, id);
     this.#addRow("learners", { id, name, created_at: joinedAt });
     const membership = { cohort_id: this.#cohortId, learner_id: id, joined_at: joinedAt, email };
-    this.#addRow("memberships", membership);
+    this.#addRow("memberships", { ...membership, section });
   }
 
   #addRosterEntry(line: RosterLine): void {
@@ -158,6 +168,7 @@ export class ArchiveRows {
       name,
       email,
       student_number: studentNumber,
+      section: line.section,
       learner_id: member === null ? null : this.#learnerIdOf(member),
       added_at: addedAt,
       account_deleted_at: line.accountDeletedAt ?? null,
@@ -193,6 +204,7 @@ export class ArchiveRows {
       days,
       percent,
       due_at: dueAt,
+      is_excuse: line.isExcuse ? 1 : 0,
       reason,
     });
   }

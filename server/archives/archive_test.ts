@@ -3,6 +3,7 @@ import { createCohort, findCohort, setCohortExercise } from "@/server/classes/co
 import { sendAnnouncement } from "@/server/classes/announcements.ts";
 import { listCheckoffs, markCheckoff } from "@/server/classes/checkoffs/checkoffs.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
+import { setSection } from "@/server/classes/sections/change_sections.ts";
 import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { joinCohort, removeMember } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
@@ -185,6 +186,39 @@ Deno.test("an archive keeps languages, and names none if there is only TypeScrip
     const imported = await db.selectFrom("submissions").where("learner_id", "<>", "ada")
       .orderBy("id").select("language").execute();
     assert.deepEqual(imported.map(({ language }) => language), ["typescript", "python"]);
+  }));
+
+Deno.test("an archive keeps and checks sections, excuses, the last day and opened solutions", () =>
+  withDatabase(async (db, scratch) => {
+    const id = await makeCohort(db);
+    assert.doesNotMatch(await unpack(await archive(db, id)), /section|Excuse|lastDay/);
+    const time = { cohort_id: id, section: "Lab", slug: "x", due_at: "2026-11-19T10:00:00.000Z" };
+    await db.insertInto("section_due_times").values(time).execute();
+    await db.updateTable("cohorts").set({ late_days_max: 5, late_days_since: AT }).execute();
+    await db.updateTable("extensions").set({ is_excuse: 1, slug: "y", days: null }).execute();
+    await db.updateTable("announcements").set({ audience: "chosen", section: "Lab" }).execute();
+    const opening = { learner_id: "bob", slug: "x", opened_at: AT };
+    await db.insertInto("solution_openings").values(opening).execute();
+    const move = { personIds: ["ada", (await listRoster(db, id))[0].id], section: "Lab" };
+    await setSection(db, id, move, { actorId: "eve", mayLowerScores: true });
+    const [imports, file] = [await openImports(db, scratch), await archive(db, id)];
+
+    const copy = await importFile(imports, file);
+
+    assert.deepEqual(await contentOf(await archive(db, copy)), await contentOf(file));
+    assert.deepEqual(await listScores(db, copy), await listScores(db, id));
+    const mistakes = [
+      [/"Lab"(?=,"title")/, '" Lab"', /section name/],
+      [/.*section time.*\n/, "$&$&", /"x, Lab" twice/],
+      ['"Lab","slug":"x"', '"Lab","slug":"y"', /missing due time/],
+      ['"days":5', '"days":0', /lastDay/],
+      ['"days":null', '"days":1', /an excuse must/],
+      ['solution","member":"bob', "$&by", /missing member/],
+    ] as const;
+    for (const [right, wrong, message] of mistakes) {
+      const text = await withChecksum((await unpack(file)).replace(right, wrong));
+      await assert.rejects(importFile(imports, new Blob([text])), { message });
+    }
   }));
 
 Deno.test("an archive keeps who is who, and leaves out staff and removed members", () =>

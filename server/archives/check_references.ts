@@ -1,3 +1,4 @@
+import { SECTIONS_MAX } from "@/server/classes/sections/section_name.ts";
 import type { ArchiveLine } from "./archive_line.ts";
 
 /**
@@ -7,6 +8,7 @@ import type { ArchiveLine } from "./archive_line.ts";
 export function createReferenceChecker(): (line: ArchiveLine) => string | undefined {
   const ids = {
     exercise: new Set<string>(),
+    "due time": new Set<string>(),
     member: new Set<string>(),
     "roster entry": new Set<string>(),
     submission: new Set<string>(),
@@ -21,18 +23,27 @@ export function createReferenceChecker(): (line: ArchiveLine) => string | undefi
     const missing = references.find((id) => typeof id === "string" && !ids[kind].has(id));
     if (missing !== undefined) return `it refers to a missing ${kind}: "${missing}"`;
   };
+  const sections = new Set<string>();
+  const countSection = (section: string | undefined) => {
+    if (section !== undefined) sections.add(section);
+    if (sections.size > SECTIONS_MAX) return `a class can have at most ${SECTIONS_MAX} sections`;
+  };
   return (line) => {
     switch (line.kind) {
       case "exercise":
+        if (line.dueAt !== null) define("due time", line.slug);
         return define("exercise", line.slug);
+      case "section time":
+        return refer("due time", line.slug) ?? define("due time", `${line.slug}, ${line.section}`);
       case "member":
-        return define("member", line.id);
+        return define("member", line.id) ?? countSection(line.section);
       case "place":
-        return define("roster entry", line.id) ??
+        return define("roster entry", line.id) ?? countSection(line.section) ??
           refer("member", line.member, ...line.separatedMembers ?? []);
       case "submission":
         return define("submission", line.id) ?? refer("member", line.member);
       case "checkoff":
+      case "opened solution":
         return refer("member", line.member);
       case "override":
       case "extension":

@@ -64,6 +64,8 @@ export function beginImport(
         languages_since: line.languagesSince ?? now,
         late_refused_since: line.lateRefusedSince ?? null,
         late_percent_before: line.latePercentBefore ?? null,
+        late_days_max: line.lastDay?.days ?? null,
+        late_days_since: line.lastDay?.since ?? null,
         import_key: key,
         import_percent: 0,
       })

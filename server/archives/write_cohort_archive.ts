@@ -59,11 +59,14 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
     latePercentBefore: cohort.late_percent_before,
     // Older sites reject fields that they do not know, so defaults are left out.
     ...cohort.languages !== "all" && { languages: cohort.languages },
+    ...cohort.late_days_max !== null &&
+      { lastDay: { days: cohort.late_days_max, since: cohort.late_days_since } },
     ...datesRules && { languagesSince: cohort.languages_since },
   };
-  const { exercises, members, entries, grades, checkoffs, extensions } = await readPeople(db, id);
+  const { exercises, sectionTimes, members, entries, grades, checkoffs, extensions, openings } =
+    await readPeople(db, id);
   yield* exercises.map(({ closedSince, ...line }) => datesRules ? { ...line, closedSince } : line);
-  yield* [...members, ...entries];
+  yield* [...sectionTimes, ...members, ...entries];
   // Query submissions member by member, since that uses an index.
   for (const member of members) {
     for (let lastId = "";;) {
@@ -79,7 +82,7 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
       lastId = page.at(-1)!.id;
     }
   }
-  yield* [...grades, ...checkoffs, ...extensions];
+  yield* [...grades, ...checkoffs, ...extensions, ...openings];
   yield* await listAnnouncements(db, id);
 }
 
@@ -113,8 +116,11 @@ function readPeople(db: Database, cohortId: string) {
       entry: keepIfIn(entryIds, grade.entry ?? null) ?? undefined,
     }));
     const checkoffs = await listCheckoffs(transaction, cohortId);
+    const openings = await listSolutionOpenings(transaction, cohortId);
     return {
       exercises: await listExercises(transaction, cohortId),
+      sectionTimes: await listSectionTimes(transaction, cohortId),
+      openings: openings.filter(({ member }) => studentIds.has(member)),
       members: students.map(({ separatedFrom: _, ...member }) => member),
       entries,
       grades: grades.filter(({ member, entry }) => member !== null || entry !== undefined),
@@ -138,6 +144,27 @@ async function listExercises(db: Database, cohortId: string) {
   return rows.map((row) => ({ kind: "exercise" as const, ...row }));
 }
 
+async function listSectionTimes(db: Database, cohortId: string) {
+  const rows = await db.selectFrom("section_due_times")
+    .where("cohort_id", "=", cohortId)
+    .orderBy("slug").orderBy("section")
+    .select(["section", "slug", "due_at as dueAt"])
+    .execute();
+  return rows.map((row) => ({ kind: "section time" as const, ...row }));
+}
+
+async function listSolutionOpenings(db: Database, cohortId: string) {
+  const rows = await db.selectFrom("solution_openings as opening")
+    .innerJoin("memberships", "memberships.learner_id", "opening.learner_id")
+    .innerJoin("cohort_exercises", "cohort_exercises.slug", "opening.slug")
+    .where("memberships.cohort_id", "=", cohortId)
+    .where("cohort_exercises.cohort_id", "=", cohortId)
+    .orderBy("opened_at")
+    .select(["opening.learner_id as member", "opening.slug", "opened_at as openedAt"])
+    .execute();
+  return rows.map((row) => ({ kind: "opened solution" as const, ...row }));
+}
+
 async function listMemberships(db: Database, cohortId: string) {
   const rows = await db.selectFrom("memberships")
     .innerJoin("learners", "learners.id", "memberships.learner_id")
@@ -145,21 +172,26 @@ async function listMemberships(db: Database, cohortId: string) {
     .orderBy("joined_at")
     .orderBy("learners.name")
     .select(["learners.id", "learners.name", "joined_at as joinedAt", "memberships.email"])
-    .select("separated_from as separatedFrom")
+    .select(["separated_from as separatedFrom", "section"])
     .execute();
-  return rows.map((row) => ({ kind: "member" as const, ...row }));
+  return rows.map((row) => ({
+    kind: "member" as const,
+    ...row,
+    section: row.section ?? undefined,
+  }));
 }
 
 async function listRosterEntries(db: Database, cohortId: string) {
   const rows = await db.selectFrom("roster")
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
-    .select(["id", "name", "email", "student_number as studentNumber"])
+    .select(["id", "name", "email", "student_number as studentNumber", "section"])
     .select(["learner_id as member", "added_at as addedAt", "account_deleted_at as deletedAt"])
     .execute();
   return rows.map(({ deletedAt, ...row }) => ({
     kind: "place" as const,
     ...row,
+    section: row.section ?? undefined,
     ...deletedAt && { accountDeletedAt: deletedAt },
   }));
 }
@@ -188,20 +220,25 @@ async function listExtensions(db: Database, cohortId: string) {
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
     .select(["learner_id as member", "entry_id as entry", "slug", "days", "percent"])
-    .select(["due_at as dueAt", "reason", "created_at as createdAt"])
+    .select(["due_at as dueAt", "is_excuse", "reason", "created_at as createdAt"])
     .execute();
-  return rows.map((row) => ({ kind: "extension" as const, ...row }));
+  return rows.map(({ is_excuse, ...row }) => ({
+    kind: "extension" as const,
+    ...row,
+    ...is_excuse === 1 && { isExcuse: true as const },
+  }));
 }
 
 async function listAnnouncements(db: Database, cohortId: string): Promise<ArchiveLine[]> {
   const rows = await db.selectFrom("announcements")
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
-    .select(["audience", "slug", "mistake", "title", "text", "created_at as createdAt"])
+    .select(["audience", "slug", "mistake", "section", "title", "text", "created_at as createdAt"])
     .execute();
   return rows.map(({ mistake, ...row }) => ({
     kind: "announcement",
     ...row,
+    section: row.section ?? undefined,
     ...mistake !== null && { mistake },
   }));
 }
