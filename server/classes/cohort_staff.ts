@@ -1,39 +1,65 @@
 import type { Database } from "@/server/db/schema.ts";
 import { listCohorts, type StoredCohort } from "./cohorts.ts";
-import { IS_STAFF_MEMBER } from "./roster/staff_members.ts";
+import { findStudyingStaffId, selectStudiedCohorts } from "./studying_staff.ts";
 import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
-import type { RequestContext } from "@/server/learners/request_context.ts";
+import type { Learner, RequestContext } from "@/server/learners/request_context.ts";
 import type { RosterScope } from "@/server/people/roster_names.ts";
 
 /**
- * Returns whether the current user has a role on the whole site. Staff who came from a course of a
- * learning platform have a role only in the cohorts of that course.
+ * Returns whether the current user may see everything in all cohorts. Staff who were invited to a
+ * cohort, came from a learning platform or study in a cohort may not.
  */
 export function isSiteStaff({ state: { learner } }: RequestContext): boolean {
-  return learner !== undefined && isAtLeast(siteRoleOf(learner), "assistant");
+  return learner !== undefined && hasSiteRole(learner) && learner.studiedCohortIds === undefined;
+}
+
+function hasSiteRole(user: Learner): boolean {
+  return isAtLeast(siteRoleOf(user), "assistant");
+}
+
+/** Lists the ids of the cohorts that a staff member may see. */
+export async function listVisibleCohortIds(db: Database, staff: Learner): Promise<string[]> {
+  const rows = hasSiteRole(staff)
+    ? await db.selectFrom("cohorts").select("id as cohort_id").execute()
+    : await selectCohortIdsOfStaff(db, staff.id).execute();
+  return rows.map(({ cohort_id }) => cohort_id).filter((id) =>
+    !staff.studiedCohortIds?.includes(id)
+  );
 }
 
 /** Lists the cohorts that the current user may see, newest first. */
 export async function listVisibleCohorts(ctx: RequestContext): Promise<StoredCohort[]> {
   const { learner, services: { db } } = ctx.state;
-  const allCohorts = await listCohorts(db);
-  if (isSiteStaff(ctx)) return allCohorts;
-  const rows = await selectCohortIdsOfStaff(db, learner!.id).execute();
-  const staffedCohortIds = new Set(rows.map(({ cohort_id }) => cohort_id));
-  return allCohorts.filter(({ id }) => staffedCohortIds.has(id));
+  const visibleIds = new Set(await listVisibleCohortIds(db, learner!));
+  return (await listCohorts(db)).filter(({ id }) => visibleIds.has(id));
 }
 
 /** Returns the rosters that the current user may see, for pages that are not about one cohort. */
 export async function findRosterScope(ctx: RequestContext): Promise<RosterScope> {
   if (isSiteStaff(ctx)) return undefined;
-  const rows = await selectCohortIdsOfStaff(ctx.state.services.db, ctx.state.learner!.id).execute();
-  return rows.map(({ cohort_id }) => cohort_id);
+  return await listVisibleCohortIds(ctx.state.services.db, ctx.state.learner!);
 }
 
-/** Returns whether the current user may see a learner's work as a member of staff. */
+/** The submissions that a staff member may see in a list. */
+export interface SubmissionScope {
+  /** Only those of learners in this person's cohorts. */
+  readonly staffId?: string;
+  /** Only those that are not withheld from this person. */
+  readonly studyingStaffId?: string;
+}
+
+export function findSubmissionScope(ctx: RequestContext): SubmissionScope {
+  const staff = ctx.state.learner!;
+  return {
+    staffId: hasSiteRole(staff) ? undefined : staff.id,
+    studyingStaffId: findStudyingStaffId(ctx),
+  };
+}
+
+/** Returns whether the current user is staff of a learner. `whyWithheld` may still hide work. */
 export async function isStaffOfLearner(ctx: RequestContext, learnerId: string): Promise<boolean> {
   const { isStaff, learner, services: { db } } = ctx.state;
-  return isStaff && (isSiteStaff(ctx) || await isInCohortOfStaff(db, learnerId, learner!.id));
+  return isStaff && (hasSiteRole(learner!) || await isInCohortOfStaff(db, learnerId, learner!.id));
 }
 
 /**
@@ -46,13 +72,9 @@ export async function listStudiedSlugs(
   slugs: readonly string[],
 ): Promise<string[]> {
   if (slugs.length === 0) return [];
-  const rows = await db.selectFrom("memberships")
-    .innerJoin("cohorts", "cohorts.id", "memberships.cohort_id")
+  const rows = await selectStudiedCohorts(db, personId)
     .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "memberships.cohort_id")
-    .where("memberships.learner_id", "=", personId)
-    .where("cohorts.archived_at", "is", null)
     .where("cohort_exercises.slug", "in", slugs)
-    .where(({ not }) => not(IS_STAFF_MEMBER))
     .select("cohort_exercises.slug")
     .distinct()
     .execute();

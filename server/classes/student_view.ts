@@ -6,6 +6,7 @@ import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { deliverAnnouncements } from "./announcements.ts";
+import { listVisibleCohortIds } from "./cohort_staff.ts";
 
 /**
  * Name of the cookie with the id of the cohort that a staff member sees as a student. Ignored for
@@ -32,7 +33,9 @@ export async function readStudentView(
   if (cohortId === undefined || ACCOUNT_PATHS_PATTERN.test(ctx.url.pathname)) {
     return undefined;
   }
-  const testStudent = await findTestStudent(ctx.state.services.db, { cohortId, staffId: staff.id });
+  const { db } = ctx.state.services;
+  if (!(await listVisibleCohortIds(db, staff)).includes(cohortId)) return undefined;
+  const testStudent = await findTestStudent(db, { cohortId, staffId: staff.id });
   if (testStudent === undefined) return undefined;
   const { id, name, cohort } = testStudent;
   return {

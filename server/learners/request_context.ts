@@ -51,6 +51,8 @@ export interface Learner {
   readonly role: Role;
   /** Role outside the learner's own cohorts, if it is lower than `role`. */
   readonly siteRole?: Role;
+  /** Set for staff who are also students: see `server/classes/studying_staff.ts`. */
+  readonly studiedCohortIds?: readonly string[];
   /** False for anonymous learners, known by a signed cookie only. */
   readonly hasAccount: boolean;
   /** Id of the session that sent the request, for learners with an account. */

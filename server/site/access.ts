@@ -4,6 +4,7 @@ import { isCohortAssistant } from "@/server/classes/cohort_staff.ts";
 import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
 import { isAtLeast, type Role, siteRoleOf } from "@/lib/roles.ts";
 import type { State } from "./state.ts";
+import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
 
 /**
  * The visitors who may use a route.
@@ -126,6 +127,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach/cohorts/:id/exports/changes": "instructor",
   "/teach/cohorts/:id/exports/checkoffs": "instructor",
   "/teach/cohorts/:id/exports/grades": "instructor",
+  "/teach/cohorts/:id/exports/programs": "instructor",
   "/teach/cohorts/:id/learners": "assistant",
   "/teach/cohorts/:id/learners/:learner/record": "site instructor",
   "/teach/cohorts/:id/learners/:learner": { read: "assistant", write: "instructor" },
@@ -160,12 +162,21 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
 export const enforceAccess: Middleware<State> = async (ctx) => {
   // Let the 404 handler answer paths that match no route.
   if (ctx.route === null) return await ctx.next();
-  if (isCohortRoute(ctx.route)) await applyCohortRole(ctx);
+  if (isCohortRoute(ctx.route)) await applyCohortRole(ctx, ctx.params.id);
   const audience = findAudience(ctx.route, ctx.req.method);
-  return audience !== undefined && isInAudience(audience, ctx)
-    ? await ctx.next()
-    : rejectVisitor(audience, ctx);
+  if (audience === undefined || !isInAudience(audience, ctx)) return rejectVisitor(audience, ctx);
+  if (isCohortRoute(ctx.route)) await rejectWithheldWork(ctx);
+  return await ctx.next();
 };
+
+/** Rejects staff who study elsewhere from a cohort's routes that have work which they may not see. */
+async function rejectWithheldWork(ctx: Context<State>): Promise<void> {
+  const { id: cohortId, slug, learner: learnerId } = ctx.params;
+  if (slug !== undefined) await assertNotWithheld(ctx, { slug, learnerId });
+  if (/\/exports\/(?:archive|programs)$/.test(ctx.route!)) {
+    await assertNotWithheld(ctx, { cohortId });
+  }
+}
 
 /** Returns whether a route belongs to a single cohort, whose id is in the URL. */
 export function isCohortRoute(route: string): boolean {
@@ -189,18 +200,19 @@ export function hasBearerToken(request: Request, token: string | undefined): boo
 }
 
 /**
- * Gives staff the role that they have in the cohort of the URL. Instructors of the site only count
+ * Gives staff the role that they have in a cohort. Instructors of the site only count
  * as assistants in cohorts that others teach.
  *
  * @throws HttpError 404 if their role does not apply to this cohort.
  */
-async function applyCohortRole({ params, state }: Context<State>): Promise<void> {
+export async function applyCohortRole({ state }: Context<State>, cohortId: string): Promise<void> {
   const { learner, services: { db } } = state;
   state.mayAssist = learner?.role === "owner";
   if (learner?.role !== "instructor" && learner?.role !== "assistant") return;
-  const instructors = await listCohortInstructors(db, params.id);
+  if (learner.studiedCohortIds?.includes(cohortId)) throw new HttpError(404, STUDENT_MESSAGE);
+  const instructors = await listCohortInstructors(db, cohortId);
   state.isInstructor &&= instructors.some(({ id }) => id === learner.id);
-  state.mayAssist = state.isInstructor || await isCohortAssistant(db, params.id, learner.id);
+  state.mayAssist = state.isInstructor || await isCohortAssistant(db, cohortId, learner.id);
   if (!state.isInstructor) state.learner = { ...learner, role: "assistant" };
   if (state.mayAssist) return;
   if (!isAtLeast(siteRoleOf(learner), "assistant")) throw new HttpError(404, NOT_ON_STAFF_MESSAGE);
@@ -247,13 +259,17 @@ function rejectVisitor(audience: RouteAudience | undefined, ctx: Context<State>)
   }
   if (audience === "account") throw new HttpError(403, "Sign in to do this.");
   if (audience === "site instructor" && state.isInstructor) {
-    throw new HttpError(403, NO_SITE_ROLE_MESSAGE);
+    const isStudying = state.learner!.studiedCohortIds !== undefined;
+    throw new HttpError(403, isStudying ? STUDYING_INSTRUCTOR_MESSAGE : NO_SITE_ROLE_MESSAGE);
   }
   const role = audience.replace("site ", "");
   throw new HttpError(403, `You need at least the role of ${role} to do this.`);
 }
 
 const NOT_ON_STAFF_MESSAGE = "There is no such class, or you are not on its staff.";
+const STUDENT_MESSAGE = "You are a student of this class, so you cannot open its pages for staff.";
+const STUDYING_INSTRUCTOR_MESSAGE =
+  "This page reaches into all classes, and you are a student of one. Ask an owner for help.";
 const NO_SITE_ROLE_MESSAGE =
   "You need at least the role of instructor on the whole site to do this. Yours " +
   "comes from a course. An owner can change it.";

@@ -15,6 +15,7 @@ import { isPlatformPage } from "./platform_pages.ts";
 import { logRequests } from "./log_requests.ts";
 import { enforceMethods } from "./route_methods.ts";
 import { securityHeaders } from "./security_headers.ts";
+import { limitStudyingStaff } from "@/server/classes/studying_staff.ts";
 
 /** Creates the site: middlewares for all requests, then the routes. */
 export function createApp(services: Services): App<State> {
@@ -44,8 +45,9 @@ function isOwnHost(origin: string, ctx: { readonly url: URL }): boolean {
 
 /** Identifies the learner behind a request, by a token or cookies, and reads the color scheme. */
 const identifyLearner: Middleware<State> = async (ctx) => {
-  const { sessions } = ctx.state.services;
-  const user = await authenticateToken(ctx) ?? await sessions.learner(ctx.req);
+  const { db, sessions } = ctx.state.services;
+  const account = await authenticateToken(ctx) ?? await sessions.learner(ctx.req);
+  const user = account && await limitStudyingStaff(db, account);
   const studentView = await readStudentView(ctx, user);
   const learner = studentView?.student ?? user;
   ctx.state.studentView = studentView?.view;

@@ -12,6 +12,7 @@ import {
 } from "@/server/classes/cohort_staff.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { withRosterNames } from "@/server/people/roster_names.ts";
+import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
 
 export type SubmissionContext = RequestContext<{ readonly grading: GradingService }>;
 
@@ -28,7 +29,8 @@ export async function loadSubmissionForDisplay(ctx: SubmissionContext): Promise<
 /**
  * Returns the submission in the URL with all stored fields. Some of them are hidden from learners.
  *
- * @throws HttpError 404 for everyone except the submission's learner and staff.
+ * @throws HttpError 404 for everyone except the submission's learner and staff, and 403 for
+ * staff from whom it is withheld.
  */
 export async function loadFullSubmission(ctx: SubmissionContext): Promise<Submission> {
   const submission = await ctx.state.services.grading.submission(ctx.params.id);
@@ -36,6 +38,7 @@ export async function loadFullSubmission(ctx: SubmissionContext): Promise<Submis
   if (submission === undefined || !(isOwn || await isStaffOfLearner(ctx, submission.learnerId))) {
     throw new HttpError(404, "There is no such submission, or it is not yours.");
   }
+  if (!isOwn) await assertNotWithheld(ctx, submission);
   return submission;
 }
 
@@ -43,17 +46,13 @@ export async function loadFullSubmission(ctx: SubmissionContext): Promise<Submis
  * Like `loadFullSubmission`, for a page that shows all checks and the name of the mistake. The
  * learner has their name on the roster.
  *
- * @throws HttpError 403 for a staff member's own work in a cohort that hides names of checks.
+ * @throws HttpError 403 for a staff member's own work as a student.
  */
 export async function loadSubmissionForStaff(ctx: SubmissionContext): Promise<Submission> {
   const submission = await loadFullSubmission(ctx);
   const isOwn = submission.learnerId === ctx.state.learner?.id;
-  if (isOwn && await findCheckNamesRule(ctx, submission) !== "all") {
-    throw new HttpError(
-      403,
-      "You submitted this as a learner in a class that hides names of checks. " +
-        "Open it from the exercise's page instead.",
-    );
+  if (isOwn && !await isStaffForExercise(ctx.state, submission.slug)) {
+    throw new HttpError(403, "You submitted this as a student. Open it from the exercise's page.");
   }
   const scope = await findRosterScope(ctx);
   return (await withRosterNames(ctx.state.services.db, [submission], scope))[0];

@@ -1,9 +1,10 @@
 import type { SelectQueryBuilder } from "kysely";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
-import { selectCohortIdsOfStaff } from "@/server/classes/cohort_staff.ts";
+import { selectCohortIdsOfStaff, type SubmissionScope } from "@/server/classes/cohort_staff.ts";
 import type { Database, Schema, SubmissionTable } from "@/server/db/schema.ts";
 import { isAmong } from "@/server/db/is_among.ts";
+import { isNotWithheldFrom } from "@/server/classes/studying_staff.ts";
 
 /** A submission with its learner's name and its verdict, if it has one. */
 export interface StoredSubmission
@@ -70,12 +71,10 @@ export async function listPassedExercises(
   return new Set(rows.map(({ slug }) => slug));
 }
 
-export interface NewestSubmissionsQuery {
+export interface NewestSubmissionsQuery extends SubmissionScope {
   readonly limit: number;
   /** Only submissions before the one with this id. */
   readonly before?: string;
-  /** Only those of learners in this person's cohorts. */
-  readonly staffId?: string;
   /** Only those of these learners. */
   readonly learnerIds?: readonly string[];
 }
@@ -86,12 +85,14 @@ export async function listNewestSubmissions(
   options: NewestSubmissionsQuery,
 ): Promise<ListedSubmission[]> {
   const { limit, before, staffId, learnerIds } = options;
+  const isShown = isNotWithheldFrom(db, options.studyingStaffId);
   // An index has these ids. Sorting the whole rows of many learners takes far longer.
   const selectIdsOf = (ids: readonly string[]) =>
-    db.selectFrom("submissions").where(isAmong(db, "learner_id", ids))
+    db.selectFrom("submissions").where(isAmong(db, "learner_id", ids)).where(isShown)
       .$if(before !== undefined, (query) => query.where("id", "<", before!))
       .orderBy("id", "desc").limit(limit).select("id");
   return await selectListedSubmissions(db)
+    .where(isShown)
     .$if(
       learnerIds !== undefined,
       (query) => query.where("submissions.id", "in", selectIdsOf(learnerIds!)),

@@ -162,5 +162,5 @@ Deno.test("staff who study in another course see no hidden names of its exercise
 
     await enterTestCourse(db, { learnerId: "tom", role: "learner", title: "Other course", slug });
 
-    assert.deepEqual(await readRights(), [200, "none"]);
+    assert.deepEqual(await readRights(), [403, "none"]);
   }));

@@ -4,7 +4,7 @@ import { StaffNav } from "@/components/StaffNav.tsx";
 import { VerdictLabel } from "@/components/VerdictLabel.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import type { Attempt } from "@/server/submissions/grading_service.ts";
-import { findRosterScope, isSiteStaff } from "@/server/classes/cohort_staff.ts";
+import { findRosterScope, findSubmissionScope } from "@/server/classes/cohort_staff.ts";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
@@ -19,14 +19,13 @@ export const handler = define.handlers({
   async GET(ctx) {
     const { db, grading } = ctx.state.services;
     const before = ctx.url.searchParams.get("before") ?? undefined;
-    const staffId = isSiteStaff(ctx) ? undefined : ctx.state.learner!.id;
     const [search, scope] = [readSearchText(ctx.url), await findRosterScope(ctx)];
     const learnerIds = search === "" ? undefined : await findPeople(db, search, scope);
     // Read one more than the page shows, to know whether there are older ones.
     const submissionsAndNext = await grading.newest({
       limit: PAGE_SIZE + 1,
       before,
-      staffId,
+      ...findSubmissionScope(ctx),
       learnerIds,
     });
     const submissions = await withRosterNames(db, submissionsAndNext.slice(0, PAGE_SIZE), scope);

@@ -6,6 +6,7 @@ import { isCohortInstructor } from "@/server/classes/cohort_instructors.ts";
 import type { RegradableLearners } from "./stale_verdicts.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { Role } from "@/lib/roles.ts";
+import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
 
 /**
  * Returns the regrade in the URL.
@@ -19,6 +20,7 @@ export async function findVisibleRegrade(ctx: RequestContext): Promise<StoredReg
     (isSiteStaff(ctx) ||
       await findRegradableLearners(db, learner!, regrade.cohort_id) !== undefined);
   if (!isVisible) throw new HttpError(404, "There is no such regrade.");
+  await assertNotWithheld(ctx, { slug: regrade.slug });
   return regrade;
 }
 

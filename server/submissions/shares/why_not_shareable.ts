@@ -8,6 +8,7 @@ import { isLate } from "@/server/classes/due_times/due_time.ts";
 import { isStaffOfLearner } from "@/server/classes/cohort_staff.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { StoredShare } from "./shares.ts";
+import { whyWithheld } from "@/server/classes/studying_staff.ts";
 
 /**
  * Returns why a learner may not share a program for an exercise, or undefined. Others in their
@@ -38,7 +39,8 @@ export async function mayReadSharedProgram(
 ): Promise<boolean> {
   const reason = await whyNotShareable(ctx.state.services.db, { learnerId, slug });
   return reason === undefined || learnerId === ctx.state.learner?.id ||
-    await isStaffOfLearner(ctx, learnerId);
+    (await isStaffOfLearner(ctx, learnerId) &&
+      await whyWithheld(ctx, { learnerId, slug }) === undefined);
 }
 
 function describeSharingRule(

@@ -1,5 +1,6 @@
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { isNotWithheldFrom } from "@/server/classes/studying_staff.ts";
 
 /** Choice of the submission to compare for each learner. */
 export type SubmissionChoice = "latest" | "best";
@@ -21,12 +22,15 @@ export async function listFinalPrograms(
     readonly slug: string;
     readonly which: SubmissionChoice;
     readonly cohortId?: string;
+    /** Leaves out the programs that are withheld from this person. */
+    readonly studyingStaffId?: string;
   },
 ): Promise<FinalProgram[]> {
   const { slug, which, cohortId } = selection;
   const rows = await db.selectFrom("submissions")
     .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
     .where("submissions.slug", "=", slug)
+    .where(isNotWithheldFrom(db, selection.studyingStaffId))
     .$if(
       cohortId !== undefined,
       (query) =>

@@ -7,6 +7,7 @@ import type { ExercisePage } from "@/server/exercises/exercises.ts";
 import { readExerciseIn } from "../read_exercise_in.ts";
 import type { SubmissionContext } from "../load_submission.ts";
 import { withRosterNames } from "@/server/people/roster_names.ts";
+import { assertNotWithheld, findStudyingStaffId } from "@/server/classes/studying_staff.ts";
 
 /** The programs to compare with each other, as selected in the URL. */
 export interface SimilarityQuery {
@@ -42,13 +43,19 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
   if (exercise === undefined || !mayCompareCohort) {
     throw new HttpError(404, "There is no such exercise, or no such class.");
   }
+  if (params.get("slug")) await assertNotWithheld(ctx, { slug });
   const query = {
     slug,
     cohort,
     which: params.get("which") === "best" ? "best" : "latest",
   } as const;
   const cohortId = cohort === "" ? undefined : cohort;
-  const finalPrograms = await listFinalPrograms(db, { slug, which: query.which, cohortId });
+  const finalPrograms = await listFinalPrograms(db, {
+    slug,
+    which: query.which,
+    cohortId,
+    studyingStaffId: findStudyingStaffId(ctx),
+  });
   const programs = await withRosterNames(db, finalPrograms, cohortId);
   return {
     query,

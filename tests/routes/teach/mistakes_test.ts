@@ -184,7 +184,7 @@ Deno.test("a class that hides names of checks hides the sentence, even one that 
     }
   }));
 
-Deno.test("staff of another class see neither a stranger's mistake nor their own hidden one", () =>
+Deno.test("staff of another class see neither a stranger's mistake nor their own", () =>
   inClass(async ({ db, teacher, fail }) => {
     const { id } = await db.updateTable("learners").where("role", "=", "owner")
       .set({ role: "assistant", site_role: "learner" }).returning("id").executeTakeFirstOrThrow();
@@ -204,11 +204,11 @@ Deno.test("staff of another class see neither a stranger's mistake nor their own
         ),
       );
 
-    for (const html of await readPages(own)) assert.match(html, /It keeps order/);
+    for (const html of await readPages(own)) assert.match(html, /submitted this as a student/);
     for (const html of await readPages(strangers)) assert.match(html, /no such submission/);
 
-    await db.updateTable("cohorts").set({ hidden_names: "none" }).execute();
-    for (const html of await readPages(own)) assert.match(html, /class that hides names of checks/);
+    await db.updateTable("standings").where("learner_id", "=", id).set({ state: "passed" })
+      .execute();
     assert.match(
       await teacher.read(`/teach/show/${await fail("Dan", "order", true)}`),
       /forgets its/,
