@@ -36,6 +36,7 @@ export const AUDIT_ACTIONS = {
   "grade.override": "Set a grade by hand",
   "grade.withdraw": "Withdrew a grade set by hand",
   "grade.export": "Exported grades",
+  "program.export": "Downloaded programs",
   "checkoff.mark": "Marked a checkoff",
   "checkoff.export": "Exported checkoffs",
   "extension.give": "Gave an extension",

@@ -169,6 +169,11 @@ Deno.test("the CSV has a row for each mark that counts, and no formula", () =>
       note: `'=1+1;'=2, "ok"\n'@x`,
       "marked by": "eve",
       "marked at": (await listCheckoffs(db, ada))[0].created_at,
-      ...{ "name on the roster": "Ada", email: "a@example.org", "student number": "7" },
+      ...{
+        "name on the roster": "Ada",
+        email: "a@example.org",
+        "student number": "7",
+        section: "",
+      },
     }]);
   }));

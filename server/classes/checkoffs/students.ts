@@ -1,5 +1,6 @@
 import type { Database } from "@/server/db/schema.ts";
 import { writeCsv, writeCsvRows } from "@/server/http/csv.ts";
+import { readSchedule } from "../due_times/schedule.ts";
 import { listPeople, type Person } from "../roster/list_people.ts";
 import { listCheckoffs, type StoredCheckoff } from "./checkoffs.ts";
 
@@ -8,6 +9,7 @@ export interface CheckoffStudent extends Person {
   readonly id: string;
   /** True if one of their programs passed. A grade set by hand leaves nothing to ask about. */
   readonly hasPassed: boolean;
+  readonly isExcused: boolean;
   /** The checkoff that counts. */
   readonly checkoff: StoredCheckoff | undefined;
 }
@@ -17,8 +19,10 @@ export async function listCheckoffStudents(
   db: Database,
   cohortId: string,
   slug: string,
+  section?: string,
 ): Promise<CheckoffStudent[]> {
-  const [people, checkoffs, passes] = await Promise.all([
+  const [schedule, people, checkoffs, passes] = await Promise.all([
+    readSchedule(db, cohortId),
     listPeople(db, cohortId),
     listCheckoffs(db, { cohort_id: cohortId, slug }),
     db.selectFrom("standings").where("cohort_id", "=", cohortId).where("slug", "=", slug)
@@ -27,30 +31,34 @@ export async function listCheckoffStudents(
   const checkoffsById = Map.groupBy(checkoffs, ({ learner_id }) => learner_id);
   const passedIds = new Set(passes.map(({ learner_id }) => learner_id));
   return people.flatMap((person) => {
-    if (person.member === null) return [];
+    if (person.member === null || (section !== undefined && person.section !== section)) return [];
     const { id } = person.member;
-    return { ...person, id, hasPassed: passedIds.has(id), checkoff: checkoffsById.get(id)?.[0] };
+    const progress = { hasPassed: passedIds.has(id), isExcused: schedule.isExcused(id, slug) };
+    return { ...person, id, ...progress, checkoff: checkoffsById.get(id)?.[0] };
   });
 }
 
 const CSV_HEADER =
-  "learner,name,exercise,mark,note,marked by,marked at,name on the roster,email,student number";
+  "learner,name,exercise,mark,note,marked by,marked at,name on the roster,email,student number,section";
 
 /** Writes the marks that count as CSV, one exercise at a time. */
 export async function* writeCheckoffsCsv(
   db: Database,
   cohortId: string,
   slugs: readonly string[],
+  section?: string,
 ): AsyncGenerator<string> {
   yield writeCsv(CSV_HEADER.split(","));
   for (const slug of slugs) {
-    yield writeCsvRows((await listCheckoffStudents(db, cohortId, slug)).flatMap(toCsvRows), [0]);
+    const students = await listCheckoffStudents(db, cohortId, slug, section);
+    yield writeCsvRows(students.flatMap(toCsvRows), [0]);
   }
 }
 
-function toCsvRows({ id, name, email, studentNumber, entryId, member, checkoff }: CheckoffStudent) {
+function toCsvRows(student: CheckoffStudent) {
+  const { id, name, email, studentNumber, section, entryId, member, checkoff } = student;
   if (checkoff === undefined) return [];
   const { slug, mark, note, author, created_at } = checkoff;
   const onRoster = [entryId === null ? null : name, email ?? member!.email, studentNumber];
-  return [[id, member!.name, slug, mark, note, author, created_at, ...onRoster]];
+  return [[id, member!.name, slug, mark, note, author, created_at, ...onRoster, section]];
 }

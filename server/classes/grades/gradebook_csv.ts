@@ -33,7 +33,7 @@ export function gradeKey(learnerId: string, slug: string): string {
 }
 
 /** Returns the score to export for a grade; undefined if nothing has been graded. */
-function findScoreToReport(grade: Grade | undefined): number | undefined {
+function findScoreToReport(grade: Grade | undefined): Cell {
   return grade?.isByHand || grade?.countedAt ? grade.score : undefined;
 }
 
@@ -59,20 +59,23 @@ export function chooseMoodleIdentifier(people: readonly Person[]): {
 
 type Cell = string | number | null | undefined;
 
-/** Stands for "no grade" in Moodle, which reads an empty cell as 0 in a new column. */
+/**
+ * Stands for "no grade" in Moodle, which reads an empty cell as 0 in a new column. It has no value
+ * for "excused": a word makes it refuse the file (grade/import/csv/classes/load_data.php).
+ */
 const MOODLE_NO_GRADE = "-";
 
 const ROW_WRITERS: Readonly<Record<GradebookFormat, (data: GradebookData) => Cell[][]>> = {
   /**
    * Canvas finds people by its own id, otherwise by SIS id, login, and name. The second row has the
-   * maximum scores.
+   * maximum scores. "EX" excuses a person (lib/gradebook_importer.rb).
    */
   canvas: (data) => [
     ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", ...listTitles(data)],
     ["    Points Possible", "", "", "", "", ...data.exercises.map(() => SCORE_MAX)],
     ...data.people.map((person) => [
-      ...[person.name, "", person.studentNumber, person.email, ""],
-      ...listScores(data, person),
+      ...[person.name, "", person.studentNumber, person.email, person.section],
+      ...listScores(data, person, "EX"),
     ]),
   ],
   moodle(data) {
@@ -81,27 +84,33 @@ const ROW_WRITERS: Readonly<Record<GradebookFormat, (data: GradebookData) => Cel
       ["Full name", identifier === "email" ? "Email address" : "ID number", ...listTitles(data)],
       ...data.people.filter((person) => !peopleWithoutIt.includes(person)).map((person) => [
         ...[person.name, person[identifier]],
-        ...listScores(data, person).map((score) => score ?? MOODLE_NO_GRADE),
+        ...listScores(data, person, MOODLE_NO_GRADE).map((score) => score ?? MOODLE_NO_GRADE),
       ]),
     ];
   },
-  table: (data) => [
-    ["Name", "Email address", "Student number", ...listTitles(data)],
-    ...data.people.map((person) => [
-      ...[person.name, person.email, person.studentNumber],
-      ...listScores(data, person),
-    ]),
-  ],
+  table(data) {
+    const hasSections = data.people.some(({ section }) => section);
+    const titles = ["Name", "Email address", "Student number", ...listTitles(data)];
+    return [
+      hasSections ? [...titles, "Section"] : titles,
+      ...data.people.map((person) => [
+        ...[person.name, person.email, person.studentNumber],
+        ...listScores(data, person, "Excused"),
+        ...hasSections ? [person.section] : [],
+      ]),
+    ];
+  },
 };
 
 function listTitles({ exercises }: GradebookData): string[] {
   return exercises.map(({ title }) => title);
 }
 
-function listScores(data: GradebookData, { member, entryId }: Person): Cell[] {
+function listScores(data: GradebookData, { member, entryId }: Person, excused: string): Cell[] {
   const personId = member?.id ?? entryId!;
   return data.exercises.map((exercise) => {
     const grade = data.grades.get(gradeKey(personId, exercise.slug));
+    if (grade?.state === "excused") return excused;
     const dueAt = data.schedule.dueTimeOf(personId, exercise.slug);
     const isMissing = grade === undefined || grade.state === "not begun";
     const isOverdue = dueAt !== null && isLate(Date.now(), dueAt);

@@ -1,9 +1,10 @@
+import { expressionBuilder } from "kysely";
+import { listPeople, type Person } from "../roster/list_people.ts";
 import { listMembers } from "../roster/members.ts";
-import { listRoster } from "../roster/roster.ts";
-import { readSchedule } from "../due_times/schedule.ts";
+import { readSchedule, type Schedule } from "../due_times/schedule.ts";
 import { listRosterGrades } from "./roster_grades.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
-import type { Database, StandingState } from "@/server/db/schema.ts";
+import type { Database, Schema, StandingState } from "@/server/db/schema.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { selectBrokenRule } from "./uncounted_submissions.ts";
 
@@ -14,9 +15,9 @@ export interface Grade {
   readonly learnerName: string;
   readonly slug: string;
   /** "not begun" if nothing was submitted. */
-  readonly state: StandingState | "not begun";
-  /** From 0 to 100, after deductions for late work, or the manual grade. */
-  readonly score: number;
+  readonly state: StandingState | "not begun" | "excused";
+  /** From 0 to 100, after deductions for late work, or the manual grade; null if excused. */
+  readonly score: number | null;
   readonly isLate: boolean;
   readonly attempts: number;
   readonly firstAt: string | null;
@@ -36,63 +37,82 @@ export interface Grade {
   /** Address on the roster, or otherwise the one that the member gave when joining. */
   readonly email: string | null;
   readonly studentNumber: string | null;
+  readonly section: string | null;
 }
 
-type RosterFields = "rosterName" | "email" | "studentNumber";
+/** The part of a grade that depends on neither the roster nor the schedule. */
+type Result = Omit<Grade, "dueAt" | "rosterName" | "email" | "studentNumber" | "section">;
+
+/** The fields that an excuse replaces. Attempts and their times stay. */
+const EXCUSED = {
+  state: "excused",
+  score: null,
+  isLate: false,
+  isByHand: false,
+  reason: null,
+  countedAt: null,
+  language: null,
+} as const;
+const NO_ATTEMPTS = { attempts: 0, firstAt: null, lastAt: null, passedAt: null };
 
 /** Number of members per query. Limits memory, and the time that other requests wait. */
 const MEMBERS_PER_PAGE = 100;
 
 /**
  * Returns a grade for every member and every exercise of a cohort, or for one exercise. The manual
- * grades of unclaimed roster entries follow.
+ * grades and excuses of unclaimed roster entries follow.
  */
 export async function listGrades(db: Database, cohortId: string, slug?: string): Promise<Grade[]> {
-  const pages: Grade[][] = [];
-  for await (const page of listGradePages(db, cohortId, slug)) pages.push(page);
-  return pages.flat();
+  return (await Array.fromAsync(listGradePages(db, cohortId, { slug }))).flat();
 }
 
 /** Like `listGrades`, but yields pages of a few members each. */
 export async function* listGradePages(
   db: Database,
   cohortId: string,
-  slug?: string,
+  { slug, section }: { readonly slug?: string; readonly section?: string },
 ): AsyncGenerator<Grade[]> {
-  const members = new Map((await listMembers(db, cohortId)).map((each) => [each.id, each]));
-  const entries = new Map((await listRoster(db, cohortId)).map((each) => [each.learner_id, each]));
-  for (const learnerIds of splitIntoBatches([...members.keys()], MEMBERS_PER_PAGE)) {
-    yield (await readGrades(db, { cohortId, slug, learnerIds })).map((grade) => {
-      const entry = entries.get(grade.learnerId);
-      return {
-        ...grade,
-        rosterName: entry?.name ?? null,
-        email: entry?.email ?? members.get(grade.learnerId)!.email,
-        studentNumber: entry?.student_number ?? null,
-      };
-    });
+  const schedule = await readSchedule(db, cohortId);
+  const people = (await listPeople(db, cohortId))
+    .filter((person) => section === undefined || person.section === section);
+  const peopleById = new Map(people.map((person) => [person.member?.id ?? person.entryId, person]));
+  const complete = (result: Result) => toGrade(result, peopleById.get(result.learnerId)!, schedule);
+  const members = (await listMembers(db, cohortId)).filter(({ id }) => peopleById.has(id));
+  for (const learnerIds of splitIntoBatches(members.map(({ id }) => id), MEMBERS_PER_PAGE)) {
+    yield (await readResults(db, { cohortId, slug, learnerIds })).map(complete);
   }
-  const rosterGrades = await readRosterGrades(db, cohortId, slug);
-  if (rosterGrades.length > 0) yield rosterGrades;
+  const rosterResults = await readRosterResults(db, cohortId, people, schedule);
+  yield rosterResults.filter((each) => slug === undefined || each.slug === slug).map(complete);
 }
 
-async function readRosterGrades(db: Database, cohortId: string, slug?: string): Promise<Grade[]> {
-  const grades = await listRosterGrades(db, cohortId);
-  if (grades.length === 0) return [];
-  const schedule = await readSchedule(db, cohortId);
-  const exercises = schedule.exercises.filter((each) => slug === undefined || each.slug === slug);
-  return grades.flatMap(({ id: _, entryId, name, ...grade }) => {
-    const exercise = exercises.find((each) => each.slug === grade.slug);
-    return exercise === undefined ? [] : [{
-      learnerId: entryId,
-      learnerName: name,
-      rosterName: name,
-      ...grade,
-      ...{ isByHand: true, isLate: false, attempts: 0 },
-      ...{ firstAt: null, lastAt: null, passedAt: null, countedAt: null, language: null },
-      dueAt: schedule.dueTimeOf(entryId, grade.slug),
-    }];
-  });
+function toGrade(result: Result, person: Person, schedule: Schedule): Grade {
+  return {
+    ...result,
+    ...schedule.isExcused(result.learnerId, result.slug) && EXCUSED,
+    dueAt: schedule.dueTimeOf(result.learnerId, result.slug),
+    rosterName: person.entryId === null ? null : person.name,
+    email: person.email ?? person.member?.email ?? null,
+    studentNumber: person.studentNumber,
+    section: person.section ?? null,
+  };
+}
+
+async function readRosterResults(
+  db: Database,
+  cohortId: string,
+  people: readonly Person[],
+  schedule: Schedule,
+): Promise<Result[]> {
+  const gradesByEntry = Map.groupBy(await listRosterGrades(db, cohortId), ({ entryId }) => entryId);
+  return people.filter(({ member }) => member === null).flatMap(({ entryId, name }) =>
+    schedule.exercises.flatMap(({ slug }): Result[] => {
+      const unscored = { learnerId: entryId!, learnerName: name, slug, ...NO_ATTEMPTS, ...EXCUSED };
+      const grade = gradesByEntry.get(entryId!)?.find((each) => each.slug === slug);
+      if (grade === undefined) return schedule.isExcused(entryId!, slug) ? [unscored] : [];
+      const { state, score, reason } = grade;
+      return [{ ...unscored, state, score, reason, isByHand: true }];
+    })
+  );
 }
 
 /** Writes a JSON object with a cohort and its grades, one grade per line. */
@@ -111,15 +131,14 @@ export async function* writeGradesJson(
   yield "\n]\n}\n";
 }
 
-async function readGrades(
+async function readResults(
   db: Database,
   { cohortId, slug, learnerIds }: {
     readonly cohortId: string;
     readonly slug?: string;
     readonly learnerIds: readonly string[];
   },
-): Promise<Omit<Grade, RosterFields>[]> {
-  const schedule = await readSchedule(db, cohortId, learnerIds);
+): Promise<Result[]> {
   const rows = await db.selectFrom("memberships")
     .innerJoin("learners", "learners.id", "memberships.learner_id")
     .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "memberships.cohort_id")
@@ -149,17 +168,7 @@ async function readGrades(
       "overrides.id as overrideId",
       "overrides.reason",
     ])
-    .select((each) =>
-      each.selectFrom("submissions")
-        .whereRef("submissions.learner_id", "=", "standings.learner_id")
-        .whereRef("submissions.slug", "=", "standings.slug")
-        .whereRef("submissions.created_at", "=", "standings.counted_at")
-        .where(selectBrokenRule(cohortId), "is", null)
-        .orderBy("submissions.id", "desc")
-        .limit(1)
-        .select("submissions.language")
-        .as("language")
-    )
+    .select(selectCountedSubmission(cohortId).select("submissions.language").as("language"))
     .execute();
   return rows.map(({ state, score, late, attempts, overrideId, reason, ...row }) => ({
     ...row,
@@ -167,8 +176,18 @@ async function readGrades(
     score: score ?? 0,
     isLate: late === 1,
     attempts: attempts ?? 0,
-    dueAt: schedule.dueTimeOf(row.learnerId, row.slug),
     isByHand: overrideId !== null,
     reason,
   }));
+}
+
+/** Selects the submission that gave a row of `standings` its score. */
+export function selectCountedSubmission(cohortId: string) {
+  return expressionBuilder<Schema, "standings">().selectFrom("submissions")
+    .whereRef("submissions.learner_id", "=", "standings.learner_id")
+    .whereRef("submissions.slug", "=", "standings.slug")
+    .whereRef("submissions.created_at", "=", "standings.counted_at")
+    .where(selectBrokenRule(cohortId), "is", null)
+    .orderBy("submissions.id", "desc")
+    .limit(1);
 }

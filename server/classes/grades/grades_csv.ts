@@ -20,6 +20,7 @@ const COLUMN_TITLES: Readonly<Record<keyof Grade, string>> = {
   studentNumber: "student number",
   countedAt: "submission that counts",
   language: "language",
+  section: "section",
 };
 
 const COLUMNS = Object.keys(COLUMN_TITLES) as (keyof Grade)[];

@@ -45,7 +45,7 @@ Deno.test("grades are exported as CSV without formulas and as JSON, and the expo
     const id = await makeCohort(site);
     const { read } = await openTeaching(site);
     const path = `/teach/cohorts/${id}/exports`;
-    assert.match(await (await read(path)).text(), /CSV for spreadsheets/);
+    assert.match(await (await read(path)).text(), /Grades \(CSV\)/);
 
     const csv = await read(`${path}/grades?format=csv&exercise=`);
     assert.equal(csv.headers.get("content-disposition"), 'attachment; filename="grades.csv"');
@@ -58,9 +58,9 @@ Deno.test("grades are exported as CSV without formulas and as JSON, and the expo
     const [head, line] = new TextDecoder().decode(bytes).split("\r\n");
     assert.match(
       head,
-      /^learner,name,exercise,state,score,late,attempts,first submission,.*,reason,name on the roster,email,student number,submission that counts,language$/,
+      /^learner,name,exercise,state,score,late,attempts,first submission,.*,reason,name on the roster,email,student number,submission that counts,language,section$/,
     );
-    assert.match(line, /^ada,'=1\+1;'=2,vector-clock,passed,80,no,0,.*,yes,'@Shown,,,,,$/);
+    assert.match(line, /^ada,'=1\+1;'=2,vector-clock,passed,80,no,0,.*,yes,'@Shown,,,,,,$/);
     const json = await (await read(`${path}/grades?format=json&exercise=vector-clock`)).json();
     assert.deepEqual(json.grades[0].learnerName, "=1+1;=2");
     assert.deepEqual([json.grades[0].isByHand, json.grades[0].reason], [true, "@Shown"]);

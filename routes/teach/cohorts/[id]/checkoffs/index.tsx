@@ -9,11 +9,13 @@ import { type CheckoffStudent, listCheckoffStudents } from "@/server/classes/che
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
 import { filterPeople, findIdentifier } from "@/server/classes/roster/list_people.ts";
+import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
 import { define } from "@/server/site/define.ts";
 import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
 
-const GROUPS = ["To be seen", "Asked to come back", "Seen"] as const;
+const GROUPS = ["To be seen", "Asked to come back", "Seen", "Excused"] as const;
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -21,13 +23,17 @@ export const handler = define.handlers({
     const exercises = (await listCohortExerciseEntries(ctx, cohort.id)).filter(hasQuestions);
     const wanted = ctx.url.searchParams.get("exercise");
     const slug = (exercises.find((each) => each.slug === wanted) ?? exercises.at(0))?.slug ?? "";
-    const students = await listCheckoffStudents(ctx.state.services.db, cohort.id, slug);
+    const { db } = ctx.state.services;
+    const sectionFilter = await readSectionFilter(db, cohort.id, ctx.url.searchParams);
+    const all = await listCheckoffStudents(db, cohort.id, slug, sectionFilter.section);
     const search = readSearchText(ctx.url);
-    return page({ cohort, exercises, slug, search, students: filterPeople(students, search) });
+    const students = filterPeople(all, search);
+    return page({ cohort, exercises, slug, search, sectionFilter, students });
   },
 });
 
-function groupOf({ hasPassed, checkoff }: CheckoffStudent): typeof GROUPS[number] | "Not passed" {
+function groupOf({ hasPassed, isExcused, checkoff }: CheckoffStudent) {
+  if (isExcused) return "Excused";
   if (checkoff === undefined) return hasPassed ? "To be seen" : "Not passed";
   return checkoff.mark === "come back" ? "Asked to come back" : "Seen";
 }
@@ -40,6 +46,7 @@ export default define.page<typeof handler>(({ data, state, url: { searchParams }
     <Page title={`Checkoffs: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
+        title="Checkoffs"
         currentTab="/checkoffs"
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
@@ -63,16 +70,18 @@ export default define.page<typeof handler>(({ data, state, url: { searchParams }
                   <option key={value} value={value} selected={value === slug}>{title}</option>
                 ))}
               </SelectField>
+              <SectionField {...data.sectionFilter} />
               <PersonSearchField value={search} />
               <Button kind="secondary">Show</Button>
             </form>
-            {GROUPS.map((title) => (
+            {GROUPS.filter((title) => title !== "Excused" || title in groups).map((title) => (
               <Group
                 key={title}
                 title={title}
                 students={groups[title]}
                 cohort={cohort}
                 slug={slug}
+                section={data.sectionFilter.section}
               />
             ))}
             <p class="mt-10 text-muted">
@@ -84,11 +93,12 @@ export default define.page<typeof handler>(({ data, state, url: { searchParams }
   );
 });
 
-function Group({ title, students = [], cohort, slug }: {
+function Group({ title, students = [], cohort, slug, section = "" }: {
   title: string;
   students: readonly CheckoffStudent[] | undefined;
   cohort: StoredCohort;
   slug: string;
+  section: string | undefined;
 }) {
   const path = `/teach/cohorts/${cohort.id}/checkoffs/${slug}`;
   return (
@@ -101,7 +111,7 @@ function Group({ title, students = [], cohort, slug }: {
           <li key={student.id} class="grid gap-x-6 border-b border-line py-2.5 sm:grid-cols-2">
             <span class="min-w-0 break-words">
               <a
-                href={`${path}/${encodeURIComponent(student.id)}`}
+                href={createListUrl(`${path}/${encodeURIComponent(student.id)}`, { section })}
                 class="touch mr-2 font-medium text-accent hover:underline"
               >
                 {student.name}

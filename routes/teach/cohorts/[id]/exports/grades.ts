@@ -1,8 +1,8 @@
 import { HttpError } from "fresh";
-import { listPeople } from "@/server/classes/roster/list_people.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { type Grade, listGradePages, writeGradesJson } from "@/server/classes/grades/grades.ts";
-import { actorIdOf, listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
+import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import { loadExportScope } from "@/server/classes/grades/load_export_scope.ts";
 import { define } from "@/server/site/define.ts";
 import {
   GRADEBOOK_FORMATS,
@@ -11,10 +11,6 @@ import {
 } from "@/server/classes/grades/gradebook_csv.ts";
 import { writeGradesCsv } from "@/server/classes/grades/grades_csv.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
-import { readSchedule } from "@/server/classes/due_times/schedule.ts";
-
-/** Value of the field `exercise` that selects all exercises with a due time. */
-const EXERCISES_WITH_DUE_TIME = "with-due-time";
 
 export const handler = define.handlers({
   /**
@@ -23,43 +19,30 @@ export const handler = define.handlers({
    */
   async GET(ctx) {
     const { db } = ctx.state.services;
-    const cohort = await loadCohort(ctx);
+    const scope = await loadExportScope(ctx);
+    const { cohort, fileSuffix } = scope;
     const format = ctx.url.searchParams.get("format") ?? "csv";
-    const chosenSlug = ctx.url.searchParams.get("exercise") || undefined;
-    const slug = chosenSlug === EXERCISES_WITH_DUE_TIME ? undefined : chosenSlug;
     const gradebook = GRADEBOOK_FORMATS.find((each) => each === format);
     if (gradebook === undefined && format !== "csv" && format !== "json") {
       throw new HttpError(400, `Grades come as ${GRADEBOOK_FORMATS.join(", ")}, csv or json.`);
     }
-    const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-    if (slug !== undefined && !exercises.some((each) => each.slug === slug)) {
-      throw new HttpError(404, "This class does not include that exercise.");
-    }
-    const detail = { format, exercise: chosenSlug ?? "all" };
     await recordAudit(db, {
       actorId: actorIdOf(ctx),
       action: "grade.export",
       subject: cohort.id,
-      detail,
+      detail: { format, ...scope.detail },
     });
-    const slugSuffix = slug === undefined ? "" : `-${slug}`;
-    const pages = listGradePages(db, cohort.id, slug);
+    const pages = listGradePages(db, cohort.id, scope);
     if (gradebook !== undefined) {
       const text = writeGradebookCsv(gradebook, {
-        people: await listPeople(db, cohort.id),
-        exercises: exercises.filter((each) =>
-          chosenSlug === EXERCISES_WITH_DUE_TIME
-            ? each.due_at !== null
-            : slug === undefined || each.slug === slug
-        ),
-        schedule: await readSchedule(db, cohort.id),
+        ...scope,
         countsMissingAsZero: ctx.url.searchParams.get("missing") === "0",
         grades: await collectGrades(pages),
       });
-      const name = `grades-${gradebook}${slugSuffix}.csv`;
+      const name = `grades-${gradebook}${fileSuffix}.csv`;
       return createDownloadResponse(text, { name, type: "text/csv; charset=utf-8" });
     }
-    const name = `grades${slugSuffix}.${format}`;
+    const name = `grades${fileSuffix}.${format}`;
     const { id, name: title, time_zone: timeZone } = cohort;
     const [parts, type] = format === "csv"
       ? [writeGradesCsv(pages), "text/csv; charset=utf-8"]

@@ -1,15 +1,16 @@
+import type { ComponentChildren } from "preact";
 import { page } from "fresh";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { findDoubles, listPeople } from "@/server/classes/roster/list_people.ts";
+import { findDoubles, findIdentifier, type Person } from "@/server/classes/roster/list_people.ts";
+import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
 import {
-  actorIdOf,
-  createFieldReader,
-  listCohortExerciseEntries,
-  loadCohort,
-} from "@/server/classes/load_cohort.ts";
+  EXERCISES_WITH_DUE_TIME,
+  loadExportScope,
+} from "@/server/classes/grades/load_export_scope.ts";
+import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
 import { define } from "@/server/site/define.ts";
 import { listCourses } from "@/server/lti/courses.ts";
 import { submitGradebookForm } from "@/server/lti/decisions.ts";
@@ -20,14 +21,18 @@ import { chooseMoodleIdentifier } from "@/server/classes/grades/gradebook_csv.ts
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const cohort = await loadCohort(ctx);
+    const { cohort, people, exercises, schedule } = await loadExportScope(ctx);
     const { db } = ctx.state.services;
-    const people = await listPeople(db, cohort.id);
     const courses = await listCourses(db, cohort.id);
     await markNotificationsRead(db, actorIdOf(ctx), ctx.url.pathname);
     return page({
       cohort,
-      exercises: await listCohortExerciseEntries(ctx, cohort.id),
+      exercises,
+      sectionFilter: await readSectionFilter(db, cohort.id, ctx.url.searchParams),
+      excuses: exercises.map(({ slug, title }) => ({
+        title,
+        people: people.filter((each) => schedule.isExcused(each.member?.id ?? each.entryId!, slug)),
+      })).filter(({ people }) => people.length > 0),
       moodle: chooseMoodleIdentifier(people),
       nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
       doubleNames: findDoubles(people).map(({ name }) => name),
@@ -50,13 +55,17 @@ export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, exercises, moodle, nameOnlyCount, doubleNames, gradebooks } = data;
   const titleOf = (slug: string) =>
     data.allExercises.find((each) => each.slug === slug)?.title ?? slug;
-  const dueExercises = exercises.filter(({ due_at }) => due_at !== null);
+  const hasDueTimes = exercises.some(({ due_at }) => due_at !== null);
   const cohortPath = `/teach/cohorts/${cohort.id}`;
-  const exerciseField = (
-    <SelectField label="Exercise" name="exercise">
-      <option value="">All</option>
-      {exercises.map(({ slug, title }) => <option key={slug} value={slug}>{title}</option>)}
-    </SelectField>
+  const renderFields = (offersDueExercises: boolean) => (
+    <div class="flex basis-full flex-wrap gap-3">
+      <SelectField label="Exercise" name="exercise">
+        {offersDueExercises && <option value={EXERCISES_WITH_DUE_TIME}>All with a due time</option>}
+        <option value="">All</option>
+        {exercises.map(({ slug, title }) => <option key={slug} value={slug}>{title}</option>)}
+      </SelectField>
+      <SectionField {...data.sectionFilter} />
+    </div>
   );
   return (
     <Page title={`Exports of ${cohort.name}`}>
@@ -73,13 +82,10 @@ export default define.page<typeof handler>(({ data, state }) => {
       <section class="mt-10 max-w-3xl">
         <h2 class="text-2xl font-semibold tracking-tight">Grades for a gradebook</h2>
         <GradebookNotes moodle={moodle} nameOnlyCount={nameOnlyCount} cohortPath={cohortPath} />
+        <ExcusesNote excuses={data.excuses} />
         <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
         <form action={`${cohortPath}/exports/grades`} class="mt-5 flex flex-wrap items-end gap-3">
-          <SelectField label="Exercise" name="exercise">
-            {dueExercises.length > 0 && <option value="with-due-time">All with a due time</option>}
-            <option value="">All</option>
-            {exercises.map(({ slug, title }) => <option key={slug} value={slug}>{title}</option>)}
-          </SelectField>
+          {renderFields(hasDueTimes)}
           <label class="flex basis-full items-center gap-2 text-[0.9375rem]">
             <input type="checkbox" name="missing" value="0" checked class="h-4 w-4" />
             Missing work counts as 0 once it is due. Otherwise its cell stays empty.
@@ -89,26 +95,50 @@ export default define.page<typeof handler>(({ data, state }) => {
           <Button kind="secondary" name="format" value="table">Other (CSV)</Button>
         </form>
       </section>
-      <section class="mt-14 max-w-3xl">
-        <h2 class="text-2xl font-semibold tracking-tight">Grades with all details</h2>
-        <p class="mt-2 text-[0.9375rem] text-muted">
-          One line per member and exercise: names, address, student number, state, score, lateness,
-          attempts, times, language, and the reason if the grade was set by hand. The audit log
-          records each download.
-        </p>
-        <form action={`${cohortPath}/exports/grades`} class="mt-5 flex flex-wrap items-end gap-3">
-          {exerciseField}
-          <Button kind="secondary" name="format" value="csv">CSV for spreadsheets</Button>
-          <Button kind="secondary" name="format" value="json">JSON</Button>
-        </form>
-        <ButtonLink href={`${cohortPath}/exports/checkoffs`} kind="secondary" class="mt-5">
-          Marks of all checkoffs (CSV)
-        </ButtonLink>
-      </section>
+      <DetailsSection cohortPath={cohortPath} fields={renderFields(false)} />
       <ArchiveSection cohortPath={cohortPath} />
     </Page>
   );
 });
+
+function DetailsSection({ cohortPath, fields }: { cohortPath: string; fields: ComponentChildren }) {
+  const path = `${cohortPath}/exports`;
+  return (
+    <section class="mt-14 max-w-3xl">
+      <h2 class="text-2xl font-semibold tracking-tight">Detailed grades, checkoffs and programs</h2>
+      <p class="mt-2 text-[0.9375rem] text-muted">
+        Grades have one line per member and exercise, with state, score, lateness, attempts and
+        times. The ZIP file has a folder for each exercise, with the program that counts for each
+        person who is not excused. The audit log records each download.
+      </p>
+      <form action={`${path}/grades`} class="mt-5 flex flex-wrap items-end gap-3">
+        {fields}
+        <Button kind="secondary" name="format" value="csv">Grades (CSV)</Button>
+        <Button kind="secondary" name="format" value="json">Grades (JSON)</Button>
+        <Button kind="secondary" formaction={`${path}/checkoffs`}>Checkoffs (CSV)</Button>
+        <Button kind="secondary" formaction={`${path}/programs`}>Programs (ZIP)</Button>
+      </form>
+    </section>
+  );
+}
+
+function ExcusesNote({ excuses }: { excuses: readonly { title: string; people: Person[] }[] }) {
+  if (excuses.length === 0) return null;
+  const describe = (person: Person) =>
+    findIdentifier(person) === null ? person.name : `${person.name} (${findIdentifier(person)})`;
+  return (
+    <div role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+      Canvas imports excuses, but Moodle cannot. Its file gives excused people no grade, which may
+      count as 0 there. After the import, mark these grades as &#8220;Excluded&#8221; in Moodle:
+      {excuses.map(({ title, people }) => (
+        <details key={title} open={people.length <= NAMES_SHOWN_MAX} class="mt-2">
+          <summary class="font-semibold">{`${title}: ${people.length} excused`}</summary>
+          <ul>{people.map((person, index) => <li key={index}>{describe(person)}</li>)}</ul>
+        </details>
+      ))}
+    </div>
+  );
+}
 
 function GradebookNotes({ moodle: { identifier, peopleWithoutIt }, nameOnlyCount, cohortPath }: {
   moodle: ReturnType<typeof chooseMoodleIdentifier>;
@@ -138,8 +168,8 @@ function GradebookNotes({ moodle: { identifier, peopleWithoutIt }, nameOnlyCount
           Moodle&#8217;s file leaves out{" "}
           {peopleWithoutIt.length === 1 ? "1 person" : `${peopleWithoutIt.length} people`} without
           {" "}
-          {identifier === "email" ? "an" : "a"} {identifierText}. Add it on the{" "}
-          <a href={`${cohortPath}/people`} class="underline underline-offset-4">roster</a>.
+          {identifier === "email" ? "an" : "a"} {identifierText}. Add it under{" "}
+          <a href={`${cohortPath}/people`} class="underline underline-offset-4">People</a>.
         </p>
       )}
       {nameOnlyCount > 0 && (
@@ -147,8 +177,8 @@ function GradebookNotes({ moodle: { identifier, peopleWithoutIt }, nameOnlyCount
           {`Canvas can find ${
             nameOnlyCount === 1 ? "1 person" : `${nameOnlyCount} people`
           } only by name, and may give the scores to a namesake. `}
-          Add a student number or an address on the{" "}
-          <a href={`${cohortPath}/people`} class="underline underline-offset-4">roster</a>.
+          Add a student number or an address under{" "}
+          <a href={`${cohortPath}/people`} class="underline underline-offset-4">People</a>.
         </p>
       )}
     </>
@@ -165,8 +195,8 @@ function DoublesWarning({ names, cohortPath }: { names: readonly string[]; cohor
       An address or student number is listed twice:{" "}
       <bdi>{names.slice(0, NAMES_SHOWN_MAX).join("; ")}</bdi>
       {others}. A gradebook takes only one of the rows, which may be the empty one. First merge or
-      correct them on the{" "}
-      <a href={`${cohortPath}/people`} class="underline underline-offset-4">roster</a>.
+      correct them under{" "}
+      <a href={`${cohortPath}/people`} class="underline underline-offset-4">People</a>.
     </p>
   );
 }

@@ -20,6 +20,7 @@ import {
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
 import { listPeople } from "@/server/classes/roster/list_people.ts";
+import { createListUrl } from "@/server/http/list_url.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import {
   hasRandomName,
@@ -83,7 +84,8 @@ async function loadCheckoffPage(ctx: Context<State>, draft?: MarkDraft) {
   const key = { cohort_id: cohort.id, learner_id: learnerId, slug };
   const [checkoffs, needsName] = await Promise.all([listCheckoffs(db, key), hasRandomName(ctx)]);
   const program = ctx.req.method === "GET" ? await loadProgram(ctx, key) : undefined;
-  const listUrl = `/teach/cohorts/${cohort.id}/checkoffs?exercise=${slug}`;
+  const filter = { exercise: slug, section: ctx.url.searchParams.get("section") ?? "" };
+  const listUrl = createListUrl(`/teach/cohorts/${cohort.id}/checkoffs`, filter);
   return {
     cohort,
     exercise,
@@ -124,7 +126,9 @@ export default define.page<typeof handler>(({ data, url }) => {
             {exercise.title}
           </span>
         </h1>
-        {program && <ButtonLink href={url.pathname} kind="secondary">New questions</ButtonLink>}
+        {program && (
+          <ButtonLink href={url.pathname + url.search} kind="secondary">New questions</ButtonLink>
+        )}
       </div>
       {program && <ProgramQuiz {...program} isForStaff />}
       {!program && !draft && <p class="mt-6">This learner has no passing program.</p>}

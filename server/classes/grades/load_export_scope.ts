@@ -1,0 +1,39 @@
+import { HttpError } from "fresh";
+import { readSchedule } from "../due_times/schedule.ts";
+import { type CohortContext, listCohortExerciseEntries, loadCohort } from "../load_cohort.ts";
+import { listPeople } from "../roster/list_people.ts";
+
+/** Value of the field `exercise` that selects all exercises with a due time. */
+export const EXERCISES_WITH_DUE_TIME = "with-due-time";
+
+/**
+ * Loads the people and exercises that the parameters `section` and `exercise` select.
+ *
+ * @throws HttpError 404 if the cohort has no such section or exercise.
+ */
+export async function loadExportScope(ctx: CohortContext) {
+  const { db } = ctx.state.services;
+  const cohort = await loadCohort(ctx);
+  const schedule = await readSchedule(db, cohort.id);
+  const section = ctx.url.searchParams.get("section") || undefined;
+  const choice = ctx.url.searchParams.get("exercise") || undefined;
+  const slug = choice === EXERCISES_WITH_DUE_TIME ? undefined : choice;
+  const people = (await listPeople(db, cohort.id))
+    .filter((person) => section === undefined || person.section === section);
+  if (section !== undefined && people.length === 0) {
+    throw new HttpError(404, "This class has no such section.");
+  }
+  const exercises = (await listCohortExerciseEntries(ctx, cohort.id)).filter((each) =>
+    choice === EXERCISES_WITH_DUE_TIME
+      ? each.due_at !== null ||
+        people.some(({ section = null }) => schedule.sectionDueTime(section, each.slug) !== null)
+      : slug === undefined || each.slug === slug
+  );
+  if (slug !== undefined && exercises.length === 0) {
+    throw new HttpError(404, "This class does not include that exercise.");
+  }
+  const fileSuffix = [slug, ...section?.match(/[a-z\d]+/gi) ?? []]
+    .map((part) => part === undefined ? "" : `-${part}`).join("");
+  const detail = { exercise: choice ?? "all", section };
+  return { cohort, schedule, people, exercises, slug, section, fileSuffix, detail };
+}

@@ -1,0 +1,80 @@
+import { deflateSync, Zip, ZipPassThrough } from "fflate";
+import { getLanguage } from "@/languages/languages.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
+import type { Person } from "../roster/list_people.ts";
+import { selectCountedSubmission } from "./grades.ts";
+
+/** Limits memory, and the time that other requests wait. */
+const PROGRAMS_PER_QUERY = 50;
+/** In characters of up to four bytes: file systems allow names of 255 bytes. */
+const NAME_LENGTH_MAX = 50;
+
+/**
+ * Finds the submission that counts for each person and exercise. Returns their paths without the
+ * extension, by id. The id makes a path unique, and never a name that Windows reserves.
+ */
+export async function listProgramPaths(
+  db: Database,
+  cohortId: string,
+  people: readonly Person[],
+  slugs: readonly string[],
+): Promise<Map<string, string>> {
+  const names = new Map(people.map((person) => [person.member?.id, toFileName(person)]));
+  const paths = new Map<string, string>();
+  for (const slug of slugs) {
+    const rows = await db.selectFrom("standings")
+      .where("cohort_id", "=", cohortId).where("slug", "=", slug)
+      .where(({ not }) => not(IS_EXCUSED_STANDING))
+      .select(["learner_id", selectCountedSubmission(cohortId).select("submissions.id").as("id")])
+      .execute();
+    for (const { id, learner_id } of rows) {
+      const name = names.get(learner_id);
+      if (id !== null && name !== undefined) paths.set(id, `${slug}/${name}_${id}`);
+    }
+  }
+  return paths;
+}
+
+function toFileName({ name, studentNumber }: Person): string {
+  const words = `${name} ${studentNumber ?? ""}`.normalize().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  return [...words.join("_")].slice(0, NAME_LENGTH_MAX).join("");
+}
+
+/** Writes a ZIP file with the programs of `listProgramPaths`, a few at a time. */
+export async function* writeProgramsZip(
+  db: Database,
+  paths: ReadonlyMap<string, string>,
+): AsyncGenerator<Uint8Array<ArrayBuffer>> {
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
+  const zip = new Zip((error, chunk) => {
+    if (error) throw error;
+    chunks.push(chunk);
+  });
+  for (const ids of splitIntoBatches([...paths.keys()], PROGRAMS_PER_QUERY)) {
+    const programs = await db.selectFrom("submissions").where("id", "in", ids)
+      .select(["id", "language", "source"]).execute();
+    for (const { id, language, source } of programs) {
+      const file = new DeflatedFile(paths.get(id) + getLanguage(language).extension);
+      zip.add(file);
+      file.push(new TextEncoder().encode(source), true);
+    }
+    yield await new Blob(chunks.splice(0)).bytes();
+  }
+  zip.end();
+  yield* chunks;
+}
+
+/** A file of one chunk. fflate's `ZipDeflate` would keep each file's buffers until the end. */
+class DeflatedFile extends ZipPassThrough {
+  /** The ZIP format's number for "deflate". */
+  override compression = 8;
+  /** Unix, with mode 644. For MS-DOS, `unzip` would not read the name as UTF-8. */
+  override os = 3;
+  override attrs = 0o644 << 16;
+
+  protected override process(chunk: Uint8Array, isFinal: boolean): void {
+    this.ondata(null, deflateSync(chunk), isFinal);
+  }
+}
