@@ -13,6 +13,7 @@ import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { EmailField, errorOfField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
+import { readReturnPath } from "@/server/accounts/sign_in.ts";
 
 interface PageData {
   readonly email: string;
@@ -49,7 +50,7 @@ export const handler = define.handlers({
     }
     await sessions.end(learner.id, { exceptSession: learner.sessionId });
     const { id: learnerId, role } = learner;
-    const response = ctx.redirect("/account", 303);
+    const response = ctx.redirect(readReturnPath(ctx), 303);
     const cookie = await sessions.signIn(ctx.req, { learnerId, role, means: "password" });
     response.headers.append("Set-Cookie", cookie);
     return response;

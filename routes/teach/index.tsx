@@ -1,5 +1,5 @@
-import { page } from "fresh";
-import { ButtonLink } from "@/components/Button.tsx";
+import { HttpError, page } from "fresh";
+import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
@@ -11,6 +11,12 @@ import {
 import { UpgradeNotice } from "@/server/submissions/regrades/UpgradeNotice.tsx";
 import { define } from "@/server/site/define.ts";
 import { isAtLeast } from "@/lib/roles.ts";
+import {
+  hasRandomName,
+  StaffNameField,
+  storeStaffName,
+} from "@/server/learners/StaffNameField.tsx";
+import { createFieldReader } from "@/server/classes/load_cohort.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -18,6 +24,7 @@ export const handler = define.handlers({
     const isInstructor = isAtLeast(ctx.state.learner!.role, "instructor");
     return page({
       cohorts: await listVisibleCohorts(ctx),
+      needsName: isInstructor && await hasRandomName(ctx),
       sandboxAdvice: isInstructor ? grading.sandboxAdvice : undefined,
       changes: isInstructor
         ? await listUnseenChanges(db, ctx.state.learner!, grading.currentGraders())
@@ -26,19 +33,32 @@ export const handler = define.handlers({
     });
   },
 
-  /** Dismisses the notice of an upgrade. */
+  /** Stores the instructor's name with `?name`. Otherwise dismisses the notice of an upgrade. */
   async POST(ctx) {
     const { db, grading } = ctx.state.services;
-    await markChangesSeen(db, ctx.state.learner!, grading.currentGraders());
+    if (ctx.url.searchParams.has("name")) {
+      const error = await storeStaffName(ctx, await createFieldReader(ctx.req));
+      if (error !== undefined) throw new HttpError(422, error);
+    } else await markChangesSeen(db, ctx.state.learner!, grading.currentGraders());
     return ctx.redirect("/teach", 303);
   },
 });
 
 export default define.page<typeof handler>((
-  { data: { cohorts, sandboxAdvice, changes, exercises }, state },
+  { data: { cohorts, needsName, sandboxAdvice, changes, exercises }, state },
 ) => (
   <Page title="Classes" padding="medium">
     <StaffNav currentPath="/teach" user={state.learner!} />
+    {needsName && (
+      <form
+        method="post"
+        action="/teach?name"
+        class="mt-8 grid max-w-xl grid-cols-[1fr_auto] items-end gap-3 rounded-xl border border-line bg-panel p-4"
+      >
+        <StaffNameField />
+        <Button kind="secondary">Save name</Button>
+      </form>
+    )}
     {sandboxAdvice && (
       <p class="mt-8 rounded-lg border-l-4 border-warn bg-panel px-4 py-3 text-[0.9375rem]">
         A part of the sandbox around submissions is missing on this server. Ask its administrator to
@@ -62,7 +82,7 @@ export default define.page<typeof handler>((
           {state.isInstructor
             ? "There is no class yet. Create one, and give its join code to your learners. Their " +
               "submissions, including earlier ones, then appear here."
-            : "There is no class yet. Instructors create them."}
+            : "You assist in no class yet. Ask an instructor for an invitation link."}
         </p>
       )
       : (

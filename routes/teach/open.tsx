@@ -28,7 +28,7 @@ export default define.page<typeof handler>(({ data, state: { learner } }) => (
       ? (
         <p class="mt-4 font-serif text-lg leading-relaxed text-muted">
           {`You are signed in as ${learner.name}. To teach here, ask an owner of this site to make ` +
-            "you an instructor or assistant."}
+            "you an instructor. To assist in a class, ask its instructor for an invitation link."}
         </p>
       )
       : (

@@ -101,9 +101,11 @@ export default define.page<typeof handler>((
     <StaffNav currentPath="/teach/people" user={state.learner!} />
     <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">People and roles</h1>
     <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
-      Assistants see learners' work. Instructors also change their classes and grades. Owners also
-      give roles. A new role signs the person out and starts at the next sign-in. “Own courses”: a
-      learning platform gave the role, for its courses only. Click a name to create a reset link.
+      Roles given here apply to the whole site: to add an assistant to one class, use the invitation
+      link in its settings. Assistants see learners' work, except in a class where they study.
+      Instructors also change their classes and grades. Owners also give roles. A new role signs the
+      person out. “Own courses”: the role came from an invitation or a learning platform. Click a
+      name to create a reset link.
     </p>
     <PersonSearchForm value={searchText} />
     {refusal !== undefined && (

@@ -65,8 +65,10 @@ export async function changeRole(
     if (role !== "learner" && !await canSignIn(transaction, learnerId)) return "no sign-in method";
     await transaction.updateTable("learners").set({ role, site_role: null })
       .where("id", "=", learnerId).execute();
-    // Also end the roles that the person got from courses of learning platforms.
-    await transaction.deleteFrom("cohort_assistants").where("learner_id", "=", learnerId).execute();
+    if (role === "learner") {
+      await transaction.deleteFrom("cohort_assistants").where("learner_id", "=", learnerId)
+        .execute();
+    }
     await deleteSessionsOfLearner(transaction, learnerId);
     const detail = { from: account.role, to: role };
     await recordAudit(transaction, { actorId, action: "role.change", subject: learnerId, detail });
@@ -148,7 +150,7 @@ export async function findOwnerWithoutCredentials(
 }
 
 /** Returns whether the learner has a password, a passkey or a linked identity. */
-async function canSignIn(db: Database, learnerId: string): Promise<boolean> {
+export async function canSignIn(db: Database, learnerId: string): Promise<boolean> {
   for (const table of ["passwords", "passkeys", "identities"] as const) {
     const credential = await db.selectFrom(table).where("learner_id", "=", learnerId)
       .select("learner_id").limit(1).executeTakeFirst();

@@ -110,7 +110,10 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   course_people: { ...ROWS_OF_LEARNER, exportedColumns: ["course_id", "role"] },
   student_views: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id"] },
   cohort_instructors: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "added_at"] },
-  cohort_assistants: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "added_at"] },
+  cohort_assistants: {
+    ...ROWS_OF_LEARNER,
+    exportedColumns: ["cohort_id", "added_at", "is_invited"],
+  },
   memberships: {
     ...ROWS_OF_LEARNER,
     exportedColumns: ["cohort_id", "joined_at", "email", "section"],

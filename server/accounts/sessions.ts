@@ -4,6 +4,7 @@ import {
   findLearner,
   insertLearnerIfMissing,
   promoteToAccount,
+  renameLearner,
   type StoredLearner,
 } from "@/server/learners/learners.ts";
 import { mergeLearners } from "./merge_learners.ts";
@@ -24,7 +25,7 @@ import { isAtLeast, type Role } from "@/lib/roles.ts";
 import { createClientInfo } from "@/server/http/client_info.ts";
 import { type CookieJar, createCookieJar } from "@/server/http/cookies.ts";
 import { isInstructorToken, readInstructorTokenHash } from "./instructor_token.ts";
-import { generateLearnerName } from "@/server/learners/learner_name.ts";
+import { generateLearnerName, UNNAMED_OWNER } from "@/server/learners/learner_name.ts";
 import { openSigner, type Signer } from "@/server/http/signer.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 
@@ -283,6 +284,7 @@ async function makeOwner(
     await insertLearnerIfMissing(transaction, { id, name, createdAt: since });
     await promoteToAccount(transaction, id, { since, role: "owner" });
     if (role === "owner") return;
+    if (name === await generateLearnerName(id)) await renameLearner(transaction, id, UNNAMED_OWNER);
     const detail = { from: role, to: "owner", reason: "They had the instructor's token" };
     await recordAudit(transaction, { actorId: id, action: "role.change", subject: id, detail });
   });

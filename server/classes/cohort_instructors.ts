@@ -4,6 +4,7 @@ import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { StoredCohort } from "./cohorts.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
+import { revokeInvitation } from "./staff_invitations.ts";
 
 export interface StaffMember {
   readonly id: string;
@@ -92,7 +93,7 @@ export async function filterCohortsOfInstructor(
   return cohorts.filter(({ id }) => cohortIds.has(id));
 }
 
-interface InstructorChange {
+export interface StaffChange {
   readonly cohortId: string;
   readonly learnerId: string;
   readonly actorId: string;
@@ -101,7 +102,7 @@ interface InstructorChange {
 /** Adds an instructor to a cohort. Returns false if they cannot be one, or are one already. */
 export async function addCohortInstructor(
   db: Database,
-  change: InstructorChange,
+  change: StaffChange,
 ): Promise<boolean> {
   const { cohortId, learnerId, actorId } = change;
   return await inTransaction(db, async (transaction) => {
@@ -140,7 +141,7 @@ export async function storeInstructor(
 /** Removes an instructor from a cohort. Returns false if they were not one. */
 export async function removeCohortInstructor(
   db: Database,
-  change: InstructorChange,
+  change: StaffChange,
 ): Promise<boolean> {
   const { cohortId, learnerId, actorId } = change;
   return await inTransaction(db, async (transaction) => {
@@ -149,6 +150,8 @@ export async function removeCohortInstructor(
       .where("learner_id", "=", learnerId)
       .executeTakeFirst();
     if (numDeletedRows === 0n) return false;
+    // They could return with the link.
+    await revokeInvitation(transaction, cohortId, actorId);
     const detail = { cohort: cohortId, removed: true };
     const entry = { actorId, action: "cohort.instructor", subject: learnerId, detail } as const;
     await recordAudit(transaction, entry);

@@ -47,6 +47,7 @@ import * as sectionsAndExcuses from "./migrations/0044_sections_and_excuses.ts";
 import * as sectionAnnouncements from "./migrations/0045_section_announcements.ts";
 import * as stages from "./migrations/0046_stages.ts";
 import * as solutionOpenings from "./migrations/0047_solution_openings.ts";
+import * as staffInvitations from "./migrations/0048_staff_invitations.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -102,6 +103,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0045_section_announcements": sectionAnnouncements,
   "0046_stages": stages,
   "0047_solution_openings": solutionOpenings,
+  "0048_staff_invitations": staffInvitations,
 };
 
 /**

@@ -37,6 +37,7 @@ export interface Schema extends PlatformTables {
   notifications: NotificationTable;
   cohort_instructors: CohortInstructorTable;
   cohort_assistants: CohortAssistantTable;
+  staff_invitations: { cohort_id: string; code: string; expires_at: string };
   memberships: MembershipTable;
   roster: RosterTable;
   standings: StandingTable;
@@ -441,11 +442,13 @@ export interface CohortInstructorTable {
   added_at: string;
 }
 
-/** Assistants of a cohort who have no role on the whole site. */
+/** An assistant of one cohort, by invitation or from a learning platform. */
 export interface CohortAssistantTable {
   cohort_id: string;
   learner_id: string;
   added_at: string;
+  /** 1 if they joined by an invitation. A learning platform removes only the others. */
+  is_invited?: number;
 }
 
 export interface MembershipTable {

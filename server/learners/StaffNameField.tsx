@@ -3,6 +3,7 @@ import {
   generateLearnerName,
   LEARNER_NAME_LENGTH_MAX,
   normalizeName,
+  UNNAMED_OWNER,
 } from "./learner_name.ts";
 import { TextField } from "@/components/Field.tsx";
 import { renameLearner } from "./learners.ts";
@@ -26,12 +27,12 @@ export function StaffNameField({ value }: { value?: string }) {
 }
 
 /**
- * Returns whether the current user still has the random name that the site gave them, by which
+ * Returns whether the current user still has the name that the site gave them, by which
  * learners would not recognize them.
  */
 export async function hasRandomName({ state }: RequestContext): Promise<boolean> {
   const { id, name } = state.learner!;
-  return name === await generateLearnerName(id);
+  return name === UNNAMED_OWNER || name === await generateLearnerName(id);
 }
 
 /**

@@ -23,6 +23,9 @@ export async function generateLearnerName(id: string): Promise<string> {
 
 export const LEARNER_NAME_LENGTH_MAX = 60;
 
+/** Name of an owner who came with the token, until they enter their own. */
+export const UNNAMED_OWNER = "Site owner";
+
 /** Returns an error message if a name, as `normalizeName` returns it, cannot be used. */
 export function checkLearnerName(name: string): { message: string; field: "name" } | undefined {
   if (name.replace(/[\s\p{Default_Ignorable_Code_Point}]/gu, "") === "") {

@@ -81,10 +81,12 @@ export async function followCourseRole(
     await storeInstructor(transaction, cohortId, learnerId);
   }
   if (before !== after && (before === "instructor" || before === "assistant")) {
-    await transaction.deleteFrom(`cohort_${before}s`)
+    const { numDeletedRows } = await transaction.deleteFrom(`cohort_${before}s`)
       .where("cohort_id", "=", cohortId)
       .where("learner_id", "=", learnerId)
-      .execute();
+      .$if(before === "assistant", (query) => query.where("is_invited", "=", 0))
+      .executeTakeFirst();
+    if (before === "assistant" && numDeletedRows === 0n) return after;
     await lowerCohortRole(transaction, learnerId);
     const detail = { from: before, to: after, cohort: cohortId, reason };
     const entry = { actorId: learnerId, action: "role.change", subject: learnerId } as const;

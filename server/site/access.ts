@@ -39,6 +39,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/about/hosting": "anyone",
   "/account": "account",
   "/account/connect": "account",
+  "/account/invitation": "anyone",
   "/account/passkeys": "account",
   "/account/password": "account",
   "/account/provider": "anyone",

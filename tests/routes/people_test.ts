@@ -1,16 +1,11 @@
 /** Only owners can change roles, and there is always an owner. */
 import assert from "node:assert/strict";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
-import { type CohortSettings, createCohort } from "@/server/classes/cohorts.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import type { Role } from "@/lib/roles.ts";
 import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 
 const AT = "2026-11-25T00:00:00.000Z";
-const SETTINGS: CohortSettings = {
-  ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: 10 },
-  ...{ hiddenNames: "all", solutionsOpen: "passed" },
-};
 
 async function account({ db, sessions }: FakeSite, id: string, role: Role, hasPassword = true) {
   await insertLearnerIfMissing(db, { id, name: id, createdAt: AT });
@@ -95,24 +90,6 @@ Deno.test("the token makes the first owner, who can search people by name", () =
     assert.match(fullList, /Role of bob/);
     assert.match(filteredList, /Role of ada/);
     assert.doesNotMatch(filteredList, /Role of bob/);
-  }));
-
-Deno.test("a cohort's settings tell owners where to add an assistant, and others whom to ask", () =>
-  withFakeSite(async (site) => {
-    const olga = await account(site, "olga", "owner");
-    const ian = await account(site, "ian", "instructor");
-    const id = await createCohort(site.db, SETTINGS, { actorId: "ian", slugs: [] });
-    const read = async (headers: HeadersInit) =>
-      await (await site.get(`/teach/cohorts/${id}/settings`, { headers })).text();
-
-    assert.match(
-      await read(olga),
-      /To add one.*Then choose their role at <a href="\/teach\/people"/,
-    );
-    assert.match(
-      await read(ian),
-      /To add one.*Then an owner of this site \(olga\) makes them an assistant/,
-    );
   }));
 
 Deno.test("/teach/open asks visitors to sign in, and tells learners that an owner gives roles", () =>

@@ -65,6 +65,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "cohorts.ts",
     "load_cohort.ts",
     "run_cohort_change.ts",
+    "staff_invitations.ts",
     "studying_staff.ts",
     "due_times/due_time.ts",
     "due_times/learner_due_time.ts",

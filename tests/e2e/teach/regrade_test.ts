@@ -78,7 +78,7 @@ Deno.test("pages for similar programs and exports are accessible", async () => {
     await page.getByRole("heading", { name: "The whole class" }).waitFor();
     await assertAccessible(page);
     await page.getByRole("link", { name: "Settings" }).click();
-    await page.getByRole("heading", { name: "Instructors" }).waitFor();
+    await page.getByRole("heading", { name: "Staff" }).waitFor();
     await assertAccessible(page);
     await page.goto(`${site.url}/teach/cohorts/import`);
     await assertAccessible(page);

@@ -41,6 +41,8 @@ const REQUESTS: readonly AuditedRequest[] = [
     { deed: "add instructor", instructor: "eve" },
     "cohort.instructor",
   ],
+  ["/teach/cohorts/:id/settings", { deed: "invite" }, "invitation.make"],
+  ["/teach/cohorts/:id/settings", { deed: "revoke invitation" }, "invitation.revoke"],
   ["/teach/cohorts/:id/settings", { deed: "archive" }, "cohort.archive"],
   ["/teach/cohorts/:id/settings", { deed: "unarchive" }, "cohort.unarchive"],
   ["/teach/cohorts/:id/exercises", { slug, due: "2027-01-31T23:59" }, "cohort.exercise"],

@@ -1,16 +1,11 @@
 import { type Context, HttpError, page } from "fresh";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
-import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import {
   addCohortInstructor,
-  type CohortInstructor,
   isCohortInstructor,
-  listCohortInstructors,
-  listPossibleInstructors,
   removeCohortInstructor,
-  type StaffMember,
 } from "@/server/classes/cohort_instructors.ts";
 import {
   archiveCohort,
@@ -31,7 +26,9 @@ import {
   listCohortExerciseEntries,
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
-import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
+import { removeAssistant } from "@/server/accounts/cohort_assistants.ts";
+import { createInvitation, revokeInvitation } from "@/server/classes/staff_invitations.ts";
+import { readCohortStaff, StaffSection } from "@/server/classes/StaffSection.tsx";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import {
@@ -72,6 +69,7 @@ export const handler = define.handlers({
     const { db } = ctx.state.services;
     const readField = await createFieldReader(ctx.req);
     const actorId = actorIdOf(ctx);
+    const staffUrl = `/teach/cohorts/${cohort.id}/settings#staff`;
     let resultQuery = "saved";
     switch (readField("deed")) {
       case "archive":
@@ -96,10 +94,23 @@ export const handler = define.handlers({
       case "remove instructor":
         await changeInstructors(ctx, cohort, readField);
         break;
+      case "remove assistant":
+        await removeAssistant(db, {
+          cohortId: cohort.id,
+          learnerId: readField("assistant"),
+          actorId,
+        });
+        return ctx.redirect(staffUrl, 303);
+      case "invite":
+        await createInvitation(db, cohort.id, actorId);
+        return ctx.redirect(staffUrl, 303);
+      case "revoke invitation":
+        await revokeInvitation(db, cohort.id, actorId);
+        return ctx.redirect(staffUrl, 303);
       case "gradebook":
         await changeCourseGradebook(ctx, cohort.id, readField);
         break;
-      /** @deprecated Post "compare" to the page of exports. */
+        /** @deprecated Post "compare" to the page of exports. */
       case "retry scores":
         await changeCourseGradebook(ctx, cohort.id, readField);
         return ctx.redirect(`/teach/cohorts/${cohort.id}/exports`, 303);
@@ -203,15 +214,13 @@ interface PageState {
 }
 
 async function loadSettingsPage(ctx: Context<State>, cohort: StoredCohort, shown: PageState) {
-  const { db } = ctx.state.services;
-  const [instructors, candidates, exercises, course] = await Promise.all([
-    listCohortInstructors(db, cohort.id),
-    isSiteStaff(ctx) ? listPossibleInstructors(db, cohort.id) : [],
+  const [staff, exercises, course] = await Promise.all([
+    readCohortStaff(ctx, cohort.id),
     listCohortExerciseEntries(ctx, cohort.id),
     readCourseChoice(ctx, cohort.id),
   ]);
   const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
-  return { cohort, instructors, candidates, titles, course, ...shown };
+  return { cohort, staff, titles, course, ...shown };
 }
 
 async function changeInstructors(
@@ -230,9 +239,8 @@ async function changeInstructors(
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, instructors, candidates, draft, isSaved, movedTimes = [] } = data;
+  const { cohort, staff, draft, isSaved, movedTimes = [] } = data;
   const { closingTitles, lowered, titles, course } = data;
-  const owners = [...instructors, ...candidates].filter(({ role }) => role === "owner");
   return (
     <Page title={`Settings: ${cohort.name}`}>
       <CohortHeader
@@ -268,8 +276,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           )}
         </form>
         <div class="space-y-12">
-          <InstructorList instructors={instructors} candidates={candidates} />
-          <Assistants isOwner={state.learner!.role === "owner"} owners={owners} />
+          <StaffSection cohort={cohort} staff={staff} />
           <CourseSection choice={course} />
           <ArchiveForm cohort={cohort} />
         </div>
@@ -328,78 +335,6 @@ function ConfirmRefusal(
           Change nothing
         </ButtonLink>
       </div>
-    </section>
-  );
-}
-
-function InstructorList({ instructors, candidates }: {
-  instructors: readonly CohortInstructor[];
-  candidates: readonly StaffMember[];
-}) {
-  return (
-    <section>
-      <h2 class="text-xl font-semibold tracking-tight">Instructors</h2>
-      <p class="mt-2 max-w-[48ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
-        They and all owners can change, grade, export and regrade this class. Assistants and other
-        instructors can look and comment.
-      </p>
-      <ul class="mt-3 border-t border-line">
-        {instructors.length === 0 && (
-          <li class="border-b border-line py-2.5">
-            Only owners.
-          </li>
-        )}
-        {instructors.map(({ id, name, role }) => (
-          <li key={id} class="flex items-center gap-4 border-b border-line py-2.5">
-            <span class="min-w-0 flex-1 break-words">
-              {name} <span class="text-sm text-muted">{role}</span>
-            </span>
-            <form method="post">
-              <input type="hidden" name="instructor" value={id} />
-              <Button
-                kind="secondary"
-                name="deed"
-                value="remove instructor"
-                aria-label={`Remove ${name}`}
-              >
-                Remove
-              </Button>
-            </form>
-          </li>
-        ))}
-      </ul>
-      {candidates.length > 0 && (
-        <form method="post" class="mt-4 flex items-end gap-3">
-          <div class="min-w-0 flex-1">
-            <SelectField label="Another instructor" name="instructor">
-              {candidates.map(({ id, name }) => <option key={id} value={id}>{name}</option>)}
-            </SelectField>
-          </div>
-          <Button kind="secondary" name="deed" value="add instructor">Add</Button>
-        </form>
-      )}
-    </section>
-  );
-}
-
-/** Explains how to add an assistant, which only owners can do. */
-function Assistants({ isOwner, owners }: { isOwner: boolean; owners: readonly StaffMember[] }) {
-  const names = owners.map(({ name }) => name).join(", ");
-  return (
-    <section>
-      <h2 class="text-xl font-semibold tracking-tight">Assistants</h2>
-      <p class="mt-2 max-w-[48ch] break-words font-serif text-[1.0625rem] leading-relaxed text-muted">
-        To add one, ask them to create an account with a password. {isOwner
-          ? (
-            <>
-              Then choose their role at{" "}
-              <a href="/teach/people" class="text-accent underline underline-offset-4">
-                People and roles
-              </a>.
-            </>
-          )
-          : `Then an owner of this site${names && ` (${names})`} makes them an assistant.`}
-      </p>
     </section>
   );
 }
