@@ -23,7 +23,7 @@ export function Contents({ contents, openIds }: ContentsProps) {
   const next = planNextStop(entries);
   return (
     <>
-      <p class="mt-3 font-serif text-xl text-muted">{describeTimeLeft(entries)}</p>
+      <p class="mt-3 font-serif text-xl text-muted">{describeTimeLeft(listRequired(entries))}</p>
       <div class="mt-6 flex flex-wrap items-end justify-between gap-5">
         {next !== undefined && <ContinueLink next={next} />}
         <nav aria-label="Show" class="flex rounded-lg border border-line p-1 text-sm font-semibold">
@@ -46,6 +46,15 @@ export function Contents({ contents, openIds }: ContentsProps) {
       </p>
     </>
   );
+}
+
+function listRequired(entries: readonly Entry[]): Entry[] {
+  return entries.filter(({ isExcused }) => !isExcused);
+}
+
+function describeRequired(entries: readonly Entry[]): string {
+  const required = listRequired(entries);
+  return required.length === 0 ? "" : describeProgress(required);
 }
 
 function Exercises({ entries, assignedIds }: ContentsData) {
@@ -91,7 +100,7 @@ function Core({ entries }: { entries: readonly Entry[] }) {
             class="rounded-xl border border-line bg-panel p-4"
           >
             <p class="flex justify-between text-sm text-muted">
-              Part {index + 1} <span>{describeProgress(own)}</span>
+              Part {index + 1} <span>{describeRequired(own)}</span>
             </p>
             <h3 class="mb-2 text-xl tracking-tight">{title}</h3>
             <ActivityList entries={own} />
@@ -114,7 +123,7 @@ function Deeper({ contents: { entries, parts }, openIds }: ContentsProps) {
           <details key={id} id={id} open={openIds.includes(id)} class="group border-b border-line">
             <summary class="flex cursor-pointer list-none items-center gap-3 py-3 hover:text-accent">
               <h3 class="grow text-[1.0625rem]">{title}</h3>{" "}
-              <span class="text-right text-sm text-muted">{describeProgress(own)}</span>
+              <span class="text-right text-sm text-muted">{describeRequired(own)}</span>
               <Chevron class="shrink-0" />
             </summary>
             <div class="pb-4">
@@ -139,7 +148,7 @@ function Group({ id, title, entries, children }: {
     <section aria-labelledby={id} class="mt-10">
       <div class="mb-3 flex flex-wrap items-baseline justify-between gap-x-6 border-b-2 border-ink pb-2">
         <h2 id={id} class="text-2xl tracking-tight">{title}</h2>
-        <p class="text-sm text-muted">{describeProgress(entries)}</p>
+        <p class="text-sm text-muted">{describeRequired(entries)}</p>
       </div>
       {children ?? <EntryList entries={entries} isWide />}
     </section>

@@ -18,6 +18,7 @@ export interface Entry extends LearnerStop {
   /** How far the learner has got, such as "Passed, 2 attempts". */
   readonly result?: string;
   readonly classNotes?: readonly ClassNote[];
+  readonly isExcused?: boolean;
   readonly questionKeys?: readonly string[];
   readonly stageTitles?: readonly string[];
 }

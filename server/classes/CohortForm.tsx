@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { LANGUAGES } from "@/languages/languages.ts";
+import type { FieldReader } from "@/server/forms/posted_form.ts";
 import type { ReplacedValue } from "@/server/forms/save_form.ts";
 import type { CohortSettings, StoredCohort } from "./cohorts.ts";
 import { isTimeZone } from "./due_times/zoned_time.ts";
@@ -38,6 +39,7 @@ export const DEFAULT_COHORT_DRAFT: CohortDraft = {
     timeZone: "UTC",
     lateRule: "mark",
     latePercent: "10",
+    lateDaysMax: "",
     hiddenNames: "all",
     solutionsOpen: "passed and due",
     languages: "all",
@@ -46,6 +48,7 @@ export const DEFAULT_COHORT_DRAFT: CohortDraft = {
 };
 
 const COHORT_NAME_LENGTH_MAX = 80;
+const LATE_DAYS_MAX = 365;
 
 /** The label of each setting, its name in the audit log, and the texts of its choices. */
 const SETTINGS: Readonly<Record<keyof CohortSettings, Setting>> = {
@@ -53,6 +56,7 @@ const SETTINGS: Readonly<Record<keyof CohortSettings, Setting>> = {
   timeZone: { label: "Time zone", column: "time_zone" },
   lateRule: { label: "Late submissions", column: "late_rule", choices: LATE_RULE_TEXTS },
   latePercent: { label: "Percent per day", column: "late_percent" },
+  lateDaysMax: { label: "Last day for late work", column: "late_days_max" },
   hiddenNames: {
     label: "Names of hidden checks that learners see",
     column: "hidden_names",
@@ -74,21 +78,28 @@ interface Setting {
 
 /** Returns a cohort's settings as the form shows them. */
 export function toCohortValues(cohort: StoredCohort): CohortDraft["values"] {
-  const values = Object.entries(SETTINGS).map(([name, { column }]) => [name, `${cohort[column]}`]);
+  const values = Object.entries(SETTINGS).map((
+    [name, { column }],
+  ) => [name, `${cohort[column] ?? ""}`]);
   return Object.fromEntries(values);
 }
 
 /** Lists the settings that a posted form would replace. */
 export function listReplacedSettings(
   cohort: StoredCohort,
-  readField: (name: string) => string,
+  readField: FieldReader,
 ): ReplacedValue[] {
+  const stored: Readonly<Record<string, string>> = toCohortValues(cohort);
+  // Scripts from before these rules do not send them, and must not lift them.
+  const kept: Readonly<Record<string, string>> = {
+    languages: stored.languages,
+    lateDaysMax: readField.names.includes("lateDaysMax") ? "" : stored.lateDaysMax,
+  };
   return Object.entries(SETTINGS).map(([name, { label, column, choices }]) => ({
     name,
     label,
-    stored: `${cohort[column]}`,
-    // Scripts from before the rule about languages do not send it, and must not lift it.
-    typed: readField(name) || (name === "languages" ? cohort.languages : ""),
+    stored: stored[name],
+    typed: readField(name) || (kept[name] ?? ""),
     describe: choices && ((value) => choices[value] ?? value),
     log: { actions: ["cohort.change"], subject: cohort.id, matches: (detail) => column in detail },
   }));
@@ -103,7 +114,7 @@ export function readCohortForm(
     names.map((name) => [name, readField(name)]),
   ) as CohortDraft["values"];
   const { name, timeZone, lateRule, latePercent, hiddenNames, solutionsOpen } = values;
-  const percent = Number(latePercent);
+  const lateDaysMax = values.lateDaysMax ? Number(values.lateDaysMax) : null;
   const languages = values.languages || "all";
   const errors: Record<string, string> = {};
   if (name === "" || name.length > COHORT_NAME_LENGTH_MAX) {
@@ -113,19 +124,33 @@ export function readCohortForm(
     errors.timeZone = `"${timeZone}" is not a time zone: use a name like Europe/Berlin.`;
   }
   if (!Object.hasOwn(LATE_RULE_TEXTS, lateRule)) errors.lateRule = "Choose one.";
-  if (!/^\d{1,3}$/.test(latePercent) || percent < 1 || percent > 100) {
+  if (!isCountUpTo(latePercent, 100)) {
     errors.latePercent = "Enter a whole number from 1 to 100.";
+  }
+  if (lateDaysMax !== null && !isCountUpTo(values.lateDaysMax, LATE_DAYS_MAX)) {
+    errors.lateDaysMax = `Enter a number of days from 1 to ${LATE_DAYS_MAX}, or leave it empty.`;
   }
   if (!Object.hasOwn(HIDDEN_NAMES_TEXTS, hiddenNames)) errors.hiddenNames = "Choose one.";
   if (!Object.hasOwn(SOLUTIONS_OPEN_TEXTS, solutionsOpen)) errors.solutionsOpen = "Choose one.";
   if (!Object.hasOwn(LANGUAGES_TEXTS, languages)) errors.languages = "Choose one.";
   if (Object.keys(errors).length > 0) return { draft: { values, errors } };
-  return { settings: { ...values, latePercent: percent, languages } as CohortSettings };
+  const settings = { ...values, latePercent: Number(latePercent), lateDaysMax, languages };
+  return { settings: settings as CohortSettings };
 }
 
+function isCountUpTo(text: string, max: number): boolean {
+  return /^\d{1,3}$/.test(text) && Number(text) >= 1 && Number(text) <= max;
+}
+
+/** Hides the fields that the chosen late rule does not use. */
+const LATE_FIELDS_CLASS = "[&:not(:has(option[value=percent]:checked))>:nth-child(2)]:hidden " +
+  "[&:has(option[value=refuse]:checked)>:nth-child(3)]:hidden";
+
 /** Renders the form fields for a cohort's settings, with any further ones after the name. */
-export function CohortFields({ draft: { values, errors }, children }: {
+export function CohortFields({ draft: { values, errors }, isNew, children }: {
   draft: CohortDraft;
+  /** True to leave out the rule that few classes change. */
+  isNew?: boolean;
   children?: ComponentChildren;
 }) {
   const textProps = (name: keyof CohortSettings) => ({
@@ -133,7 +158,6 @@ export function CohortFields({ draft: { values, errors }, children }: {
     label: SETTINGS[name].label,
     value: values[name],
     error: errors[name],
-    required: true,
   });
   const choiceProps = (name: keyof CohortSettings) => ({
     name,
@@ -141,35 +165,41 @@ export function CohortFields({ draft: { values, errors }, children }: {
     choices: SETTINGS[name].choices!,
     value: values[name],
   });
+  const lateClass = errors.latePercent || errors.lateDaysMax ? "" : LATE_FIELDS_CLASS;
   return (
     <div class="grid gap-5">
-      <TextField maxLength={COHORT_NAME_LENGTH_MAX} {...textProps("name")} />
+      <TextField required maxLength={COHORT_NAME_LENGTH_MAX} {...textProps("name")} />
       {children}
       <div>
         <TextField
+          required
           list="time-zones"
           hint="For example Europe/Berlin. Opening and due times keep their clock time when you change it."
           {...textProps("timeZone")}
         />
         <TimeZones />
       </div>
-      <div class="grid items-start gap-5 sm:grid-cols-[1fr_11rem]">
-        <ChoiceField
-          {...choiceProps("lateRule")}
-        />
+      <div class={`grid items-start gap-5 sm:grid-cols-2 ${lateClass}`}>
+        <div class="min-w-0 sm:col-span-2">
+          <ChoiceField {...choiceProps("lateRule")} />
+        </div>
+        {/* Only the server checks these, since a browser cannot point to a hidden field. */}
+        <TextField inputMode="numeric" hint="From 1 to 100." {...textProps("latePercent")} />
         <TextField
-          type="number"
-          min={1}
-          max={100}
-          {...textProps("latePercent")}
+          inputMode="numeric"
+          placeholder="No limit"
+          hint={`In days after each learner's due time, up to ${LATE_DAYS_MAX}. Later work is refused.`}
+          {...textProps("lateDaysMax")}
         />
       </div>
+      {!isNew && (
+        <ChoiceField
+          hint="Learners always see the explanation of a failure and the run that shows it."
+          {...choiceProps("hiddenNames")}
+        />
+      )}
       <ChoiceField
-        hint="Learners always see the explanation of a failure and the run that shows it."
-        {...choiceProps("hiddenNames")}
-      />
-      <ChoiceField
-        hint="Without a due time, solutions only open with “After passing”."
+        hint="If learners open a solution before passing, what they submit afterward does not count. Without a due time, solutions only open with “After passing”."
         {...choiceProps("solutionsOpen")}
       />
       <ChoiceField

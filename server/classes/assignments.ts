@@ -1,19 +1,30 @@
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { listCheckoffs } from "./checkoffs/checkoffs.ts";
 import { type CohortRule, listCohortRules } from "./cohort_rules.ts";
+import { describeExcuse } from "./cohort_notes.ts";
 import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import { listActiveManualGrades } from "./grades/manual_grades.ts";
+import { readSolutionOpenings } from "./grades/solution_openings.ts";
 import { listUncountedPasses } from "./grades/uncounted_submissions.ts";
 
 /** States of an assigned exercise, the most urgent first. */
-const URGENCIES = ["come back", "due", "overdue", "open", "not open", "closed", "passed"] as const;
+const URGENCIES = [
+  "come back",
+  "due",
+  "overdue",
+  "open",
+  "not open",
+  "closed",
+  "passed",
+  "excused",
+] as const;
 
 /** An exercise in one of a learner's cohorts, as their list shows it. */
 export interface Assignment {
   readonly slug: string;
   readonly cohortName: string;
-  /** "overdue": late work is still accepted. "closed": it is refused. */
+  /** "overdue": late work is still accepted. "closed": it is refused, or does not count. */
   readonly urgency: typeof URGENCIES[number];
   readonly dueAt: string | null;
   /** Says what is expected and when. Empty if there is nothing to say. */
@@ -31,12 +42,18 @@ export async function listAssignments(
   const grades = await listActiveManualGrades(db, learnerId);
   const checkoffs = await listCheckoffs(db, { learner_id: learnerId });
   const uncountedPasses = await listUncountedPasses(db, learnerId, rules.map(({ slug }) => slug));
+  const findOpening = await readSolutionOpenings(db, learnerId);
   return exercises.flatMap(({ slug, isPassed }) =>
     rules.filter((rule) => rule.slug === slug).map((rule) => {
       const isOfRule = (each: { cohort_id: string; slug: string }): boolean =>
         each.cohort_id === rule.cohortId && each.slug === slug;
-      const progress = { isPassed, mark: checkoffs.find(isOfRule)?.mark, nowMs: Date.now() };
-      return uncountedPasses.some(isOfRule) && !grades.some(isOfRule)
+      const progress = {
+        isPassed,
+        mark: checkoffs.find(isOfRule)?.mark,
+        hasOpenedSolution: findOpening(rule) !== undefined,
+        nowMs: Date.now(),
+      };
+      return rule.excuse === null && uncountedPasses.some(isOfRule) && !grades.some(isOfRule)
         ? describeUncountedPass(rule, progress)
         : describeAssignment(rule, progress);
     })
@@ -44,18 +61,21 @@ export async function listAssignments(
 }
 
 /** @param mark the learner's newest checkoff mark. */
-export function describeAssignment(rule: CohortRule, { isPassed, mark, nowMs }: {
+export function describeAssignment(rule: CohortRule, { isPassed, mark, hasOpenedSolution, nowMs }: {
   readonly isPassed: boolean;
   readonly mark: CheckoffTable["mark"] | undefined;
+  readonly hasOpenedSolution?: boolean;
   readonly nowMs: number;
 }): Assignment {
-  const { slug, cohortName, opensAt, dueAt, timeZone, lateRule } = rule;
+  const { slug, cohortName, opensAt, dueAt, closesAt, timeZone, excuse } = rule;
   const create = (urgency: Assignment["urgency"], text = "") => (
     { slug, cohortName, urgency, dueAt, text }
   );
   const format = (iso: string) => formatInTimeZone(iso, timeZone);
+  if (excuse !== null) return create("excused", describeExcuse(excuse));
   if (mark === "come back") return create("come back", "Come back for another checkoff");
   if (isPassed) return create("passed");
+  if (hasOpenedSolution) return create("closed", "You opened the solution");
   if (opensAt !== null && nowMs < Date.parse(opensAt)) {
     const ending = dueAt === null ? "" : `. Due ${format(dueAt)}`;
     return create("not open", `Opens ${format(opensAt)}${ending}`);
@@ -63,8 +83,10 @@ export function describeAssignment(rule: CohortRule, { isPassed, mark, nowMs }: 
   if (dueAt === null) return create("open");
   const dueText = `Due ${format(dueAt)}`;
   if (!isLate(nowMs, dueAt)) return create("due", dueText);
-  const urgency = lateRule === "refuse" ? "closed" : "overdue";
-  return create(urgency, `${dueText}, ${urgency}`);
+  if (closesAt === null) return create("overdue", `${dueText}, overdue`);
+  return isLate(nowMs, closesAt)
+    ? create("closed", `${dueText}, closed`)
+    : create("overdue", `${dueText}, overdue. Closes ${format(closesAt)}`);
 }
 
 /** Like `describeAssignment`, for a learner whose passes do not count in the cohort. */

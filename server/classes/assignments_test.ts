@@ -3,13 +3,19 @@ import { compareAssignments, describeAssignment } from "./assignments.ts";
 import type { CohortRule } from "./cohort_rules.ts";
 
 const day = (number: number) => `2027-03-${number}T12:00:00.000Z`;
-const RULE = { timeZone: "UTC", opensAt: null, dueAt: null, lateRule: "mark" } as CohortRule;
+const RULE = {
+  timeZone: "UTC",
+  opensAt: null,
+  dueAt: null,
+  closesAt: null,
+  excuse: null,
+} as CohortRule;
 const PROGRESS = { isPassed: false, mark: undefined, nowMs: Date.parse(day(15)) };
 
 Deno.test("assignments begin with what the learner can and should do next", () => {
   const assignments = [
     describeAssignment({ ...RULE, dueAt: day(16) }, { ...PROGRESS, isPassed: true }),
-    describeAssignment({ ...RULE, dueAt: day(10), lateRule: "refuse" }, PROGRESS),
+    describeAssignment({ ...RULE, dueAt: day(10), closesAt: day(10) }, PROGRESS),
     describeAssignment({ ...RULE, opensAt: day(16), dueAt: day(17) }, PROGRESS),
     describeAssignment(RULE, PROGRESS),
     describeAssignment({ ...RULE, dueAt: day(11) }, PROGRESS),

@@ -3,6 +3,7 @@ import { listCheckoffs, MARK_LABELS, type StoredCheckoff } from "./checkoffs/che
 import { type CohortRule, listCohortRules, listLateScores } from "./cohort_rules.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listActiveManualGrades } from "./grades/manual_grades.ts";
+import { readSolutionOpenings } from "./grades/solution_openings.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import {
   listUncountedSubmissions,
@@ -18,30 +19,57 @@ export async function readCohortNotes(
   learnerId: string,
   slug: string,
 ): Promise<{ notes: CohortNote[]; grades: ManualGradeNote[] }> {
-  const [rules, manualGrades, lateScores, checkoffs] = await Promise.all([
+  const [rules, manualGrades, lateScores, checkoffs, findOpening] = await Promise.all([
     listCohortRules(db, learnerId, slug),
     listActiveManualGrades(db, learnerId),
     listLateScores(db, learnerId, slug),
     listCheckoffs(db, { learner_id: learnerId, slug }),
+    readSolutionOpenings(db, learnerId),
   ]);
   const uncounted = rules.length === 0 ? [] : await listUncountedSubmissions(db, learnerId, slug);
-  const notes = rules.map((rule) => ({
-    cohort: rule.cohortName,
-    sentences: describeTimes(rule).concat(describeLateScore(lateScores.get(rule.cohortId)))
-      .concat(describeUncounted(uncounted.filter(({ cohortId }) => cohortId === rule.cohortId))),
-    checkoff: describeCheckoff(checkoffs.find((each) => each.cohort_id === rule.cohortId)),
-  }));
+  const notes = rules.map((rule): CohortNote => {
+    const { cohortId, cohortName: cohort, excuse } = rule;
+    if (excuse !== null) {
+      return {
+        cohort,
+        sentences: [`${describeExcuse(excuse)}.`, "This exercise is not part of your grade."],
+      };
+    }
+    return {
+      cohort,
+      sentences: [
+        ...describeTimes(rule),
+        ...describeLateScore(lateScores.get(cohortId)),
+        ...describeOpening(findOpening(rule), rule),
+        ...describeUncounted(uncounted.filter((each) => each.cohortId === cohortId)),
+      ],
+      checkoff: describeCheckoff(checkoffs.find((each) => each.cohort_id === cohortId)),
+    };
+  });
+  const excusingIds = rules.filter(({ excuse }) => excuse !== null).map(({ cohortId }) => cohortId);
   return {
     notes: notes.filter(({ sentences, checkoff }) =>
       sentences.length > 0 || checkoff !== undefined
     ),
-    grades: manualGrades.filter((grade) => grade.slug === slug)
+    grades: manualGrades.filter((grade) =>
+      grade.slug === slug && !excusingIds.includes(grade.cohort_id)
+    )
       .map(({ cohort, state, score, reason }) => ({ cohort, state, score, reason })),
   };
 }
 
+export function describeExcuse(reason: string): string {
+  return reason === "" ? "Excused" : `Excused (${withoutPeriod(reason)})`;
+}
+
+function describeOpening(openedAt: string | undefined, { timeZone }: CohortRule): string[] {
+  if (openedAt === undefined) return [];
+  const when = formatInTimeZone(openedAt, timeZone);
+  return [`You opened the solution on ${when}, so only your earlier work counts.`];
+}
+
 function describeTimes(rule: CohortRule): string[] {
-  const { opensAt, dueAt, lateRule, latePercent, timeZone, extensionReasons } = rule;
+  const { opensAt, dueAt, closesAt, lateRule, latePercent, timeZone, extensionReasons } = rule;
   const lateRuleText = {
     mark: "Later submissions are marked as late.",
     percent: `Each started day after that reduces the score by ${latePercent}%.`,
@@ -55,6 +83,9 @@ function describeTimes(rule: CohortRule): string[] {
         ? []
         : [`This is your own due time: ${withoutPeriod(extensionReasons.join("; "))}.`],
       lateRuleText,
+      ...closesAt === null || lateRule === "refuse"
+        ? []
+        : [`Your last day for late work ends ${formatInTimeZone(closesAt, timeZone)}.`],
     ],
   ];
 }

@@ -6,6 +6,7 @@ import type {
   LanguageRule,
   SolutionAccessRule,
 } from "@/server/db/schema.ts";
+import type { ClosingTerms } from "./due_times/late_score.ts";
 import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import { RequestError } from "@/server/http/request_error.ts";
@@ -101,21 +102,23 @@ export async function listCohortRules(
 export async function listSolutionRules(
   db: Database,
   slugs: string | readonly string[],
-): Promise<Pick<CohortRule, "cohortId" | "slug" | "solutionsOpen" | "dueAt">[]> {
+): Promise<(Pick<CohortRule, "cohortId" | "slug" | "solutionsOpen"> & ClosingTerms)[]> {
   const rows = await db.selectFrom("cohort_exercises")
     .innerJoin("cohorts", "cohorts.id", "cohort_exercises.cohort_id")
     .where("cohort_exercises.slug", "in", [slugs].flat())
     .where("cohorts.archived_at", "is", null)
     .orderBy("cohorts.id")
-    .select(["cohorts.id", "slug", "due_at", "solutions_open"])
+    .select(["cohorts.id as cohortId", "slug", "solutions_open as solutionsOpen"])
+    .select(["time_zone as timeZone", "late_rule as lateRule", "late_percent as latePercent"])
     .execute();
   const rules = [];
-  for (const [cohortId, exercises] of Map.groupBy(rows, ({ id }) => id)) {
-    const { personIds, dueTimeOf } = await readSchedule(db, cohortId);
-    for (const { slug, solutions_open: solutionsOpen, due_at } of exercises) {
-      const dueTimes = [...new Set([due_at, ...personIds.map((id) => dueTimeOf(id, slug))])];
-      const dueAt = dueTimes.includes(null) ? null : dueTimes.toSorted().at(-1)!;
-      rules.push({ cohortId, slug, solutionsOpen, dueAt });
+  for (const [cohortId, exercises] of Map.groupBy(rows, (row) => row.cohortId)) {
+    const { personIds, dueTimeOf, closingTimeOf } = await readSchedule(db, cohortId);
+    for (const rule of exercises) {
+      // The unknown person "" has the cohort's own times.
+      const people = new Map(["", ...personIds].map((id) => [dueTimeOf(id, rule.slug), id]));
+      const dueAt = people.has(null) ? null : [...people.keys()].toSorted().at(-1)!;
+      rules.push({ ...rule, dueAt, closesAt: closingTimeOf(people.get(dueAt)!, rule.slug) });
     }
   }
   return rules;
@@ -223,9 +226,9 @@ function applyLanguageLimits(
 
 /**
  * Rejects a submission if the exercise is closed in every cohort in which the learner does it:
- * before it opens, or after its due date if late submissions are not accepted.
+ * before it opens, or after the learner's closing time.
  *
- * @throws RequestError 403 with the opening date or the due date.
+ * @throws RequestError 403 with the opening or closing time.
  */
 export async function assertSubmissionsOpen(
   db: Database,
@@ -241,17 +244,15 @@ export async function assertSubmissionsOpen(
 }
 
 function describeClosedExercise(rule: CohortRule, nowMs: number) {
-  const { opensAt, dueAt, lateRule, timeZone, cohortName } = rule;
+  const { opensAt, closesAt, lateRule, timeZone, cohortName } = rule;
   if (opensAt !== null && nowMs < Date.parse(opensAt)) {
     const when = formatInTimeZone(opensAt, timeZone);
     return { code: "not-open", message: `In ${cohortName} this exercise opens ${when}.` };
   }
-  if (dueAt !== null && lateRule === "refuse" && isLate(nowMs, dueAt)) {
-    const when = formatInTimeZone(dueAt, timeZone);
-    return {
-      code: "too-late",
-      message: `In ${cohortName} this exercise was due ${when}. Late submissions are not accepted.`,
-    };
-  }
-  return undefined;
+  if (closesAt === null || !isLate(nowMs, closesAt)) return undefined;
+  const when = formatInTimeZone(closesAt, timeZone);
+  const message = lateRule === "refuse"
+    ? `In ${cohortName} this exercise was due ${when}. Late submissions are not accepted.`
+    : `In ${cohortName} the last day for late work ended ${when}. Ask your instructor if you need more time.`;
+  return { code: "too-late", message };
 }

@@ -16,6 +16,11 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 import { storeInstructor } from "./cohort_instructors.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { IS_STAFF_MEMBER } from "./roster/staff_members.ts";
+import {
+  keepLocalSectionTimes,
+  type SectionTimeChange,
+  storeSectionTimes,
+} from "./sections/section_times.ts";
 import { createJoinCode } from "./roster/join_code.ts";
 import { type CohortChangeOptions, runCohortChange } from "./run_cohort_change.ts";
 import { refreshAfterRuleChange, refreshLateStandings } from "./grades/standings.ts";
@@ -27,6 +32,8 @@ export interface CohortSettings {
   readonly timeZone: string;
   readonly lateRule: LateRule;
   readonly latePercent: number;
+  /** Days after a learner's due time for which late work is accepted. Default: no limit. */
+  readonly lateDaysMax?: number | null;
   readonly hiddenNames: HiddenNamesRule;
   readonly solutionsOpen: SolutionAccessRule;
   /** Default: "all". */
@@ -61,6 +68,7 @@ export async function storeCohort(
       join_code: createJoinCode(),
       created_at: now,
       languages_since: now,
+      late_days_since: settings.lateDaysMax ? now : null,
       archived_at: null,
     })
     .execute();
@@ -87,8 +95,8 @@ export async function storeCohort(
 
 /**
  * Changes a cohort's settings. In a new time zone, opening and due times keep their local time. If
- * the cohort stops accepting late work, work that it accepted before keeps its score. Other scores
- * are recomputed.
+ * the cohort stops accepting late work or gets its first last day, work that it accepted before keeps
+ * its score. Other scores are recomputed.
  */
 export async function changeCohort(
   db: Database,
@@ -108,6 +116,9 @@ export async function changeCohort(
     await refreshAfterRuleChange(transaction, { cohortId: id, slugs }, async () => {
       await transaction.updateTable("cohorts")
         .set({ ...columns, ...previousLateRuleColumns(previousCohort, settings, nowMs) })
+        .set({
+          late_days_since: settings.lateDaysMax ? previousCohort.late_days_since ?? now : null,
+        })
         .$if(hasNewLanguages, (query) => query.set({ languages_since: now }))
         .where("id", "=", id)
         .execute();
@@ -117,10 +128,14 @@ export async function changeCohort(
     const detail = Object.fromEntries(
       Object.entries(columns)
         .filter(([name, value]) => previousCohort[name as keyof CohortTable] !== value)
-        .map(([name, value]) => [name, `${previousCohort[name as keyof CohortTable]} → ${value}`]),
+        .map((
+          [name, value],
+        ) => [name, `${previousCohort[name as keyof CohortTable] ?? "none"} → ${value ?? "none"}`]),
     );
     await recordAudit(transaction, { actorId, action: "cohort.change", subject: id, detail });
-    if (["late_rule", "late_percent", "time_zone"].some((name) => name in detail)) {
+    if (
+      ["late_rule", "late_percent", "late_days_max", "time_zone"].some((name) => name in detail)
+    ) {
       const newTimes = await listCohortExercises(transaction, id);
       await refreshLateStandings(transaction, id, [...oldTimes, ...newTimes]);
     }
@@ -162,6 +177,7 @@ async function keepLocalTimes(
     const [opens_at, due_at] = [exercise.opens_at, exercise.due_at].map(keepLocalTime);
     await storeExercise(db, { ...exercise, opens_at, due_at }, now);
   }
+  await keepLocalSectionTimes(db, cohortId, zones);
 }
 
 /** Adds an exercise to a cohort, or changes its times. */
@@ -190,6 +206,7 @@ function toCohortColumns(settings: CohortSettings) {
     time_zone: settings.timeZone,
     late_rule: settings.lateRule,
     late_percent: settings.latePercent,
+    late_days_max: settings.lateDaysMax || null,
     hidden_names: settings.hiddenNames,
     solutions_open: settings.solutionsOpen,
     languages: settings.languages ?? "all",
@@ -272,6 +289,7 @@ export interface CohortExerciseChanges {
   readonly set: readonly CohortExercise[];
   /** Slugs of exercises to remove. */
   readonly removed: readonly string[];
+  readonly sectionTimes?: readonly SectionTimeChange[];
 }
 
 /**
@@ -281,7 +299,7 @@ export interface CohortExerciseChanges {
 export async function changeCohortExercises(
   db: Database,
   cohortId: string,
-  { set: changedExercises, removed }: CohortExerciseChanges,
+  { set: changedExercises, removed, sectionTimes = [] }: CohortExerciseChanges,
   { actorId, ...options }: CohortChangeOptions,
 ): Promise<void> {
   const recordExerciseChange = async (transaction: Database, slug: string, detail: AuditDetail) => {
@@ -308,6 +326,7 @@ export async function changeCohortExercises(
         await recordExerciseChange(transaction, slug, { removed: true });
       }
     });
+    await storeSectionTimes(transaction, cohortId, sectionTimes, actorId);
     await refreshLateStandings(transaction, cohortId, [...oldTimes, ...changedExercises]);
   });
 }

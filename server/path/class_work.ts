@@ -9,6 +9,8 @@ export interface ClassWork {
   readonly cohortNames: readonly string[];
   /** The assigned exercises, the most urgent first. Empty if `remark` says it all. */
   readonly assignedIds: readonly StopId[];
+  /** Those from which every class that assigns them has excused the learner. */
+  readonly excusedIds?: readonly StopId[];
   readonly remark?: string;
   readonly notes: Readonly<Partial<Record<StopId, readonly ClassNote[]>>>;
 }
@@ -42,7 +44,11 @@ export async function readClassWork(
     return { cohortNames, notes, assignedIds: [], remark };
   }
   const remark = assignedIds.length === 0 ? "No exercises are assigned yet." : undefined;
-  return { cohortNames, notes, assignedIds, remark };
+  const required = assignments.filter(({ urgency }) => urgency !== "excused");
+  const excusedIds = assignedIds.filter((id) =>
+    !required.some(({ slug }) => id === `exercise/${slug}`)
+  );
+  return { cohortNames, notes, assignedIds, excusedIds, remark };
 }
 
 function listNotes(

@@ -29,6 +29,7 @@ export async function loadContents(
       anchor: exercise && exercise === firstChecker ? "judge-it" : undefined,
       result: results[stop.id],
       classNotes: classWork.notes[stop.id],
+      isExcused: classWork.excusedIds?.includes(stop.id) || undefined,
       questionKeys: section?.questions.map(({ key }) => key),
       stageTitles: exercise && await readStageTitles(exercise.slug),
     };

@@ -1,4 +1,5 @@
 import {
+  closeIfCostly,
   readVisitorSolutionAccessBySlug,
   type SolutionAccess,
 } from "@/server/submissions/solutions/solution_access.ts";
@@ -24,7 +25,11 @@ export async function listMistakeGroupsForVisitor(
   const groups = await listMistakeGroups();
   const slugs = groups.filter(({ kind }) => kind === "exercise").map(({ slug }) => slug);
   const access = await readVisitorSolutionAccessBySlug(state, slugs);
-  return groups.map((group) => ({ ...group, access: access.get(group.slug) ?? { isOpen: true } }));
+  const reason = "Pass the exercise first, or open the solution from the exercise's page.";
+  return groups.map((group) => ({
+    ...group,
+    access: closeIfCostly(access.get(group.slug) ?? { isOpen: true }, reason),
+  }));
 }
 
 /** Result of a "Find it" task: "shown" if the learner asked for the answer. */

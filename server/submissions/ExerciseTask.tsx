@@ -86,6 +86,11 @@ function SolutionNote({ slug, didPass, access }: {
           </a>
         )
         : `You passed. You can compare your program with our solution later. ${access.reason}`}
+      {access.isOpen && access.cost !== undefined && (
+        <span class="mt-1 block text-sm font-normal text-muted">
+          Once you open it, only your earlier work counts, even if you get more time.
+        </span>
+      )}
     </p>
   );
 }

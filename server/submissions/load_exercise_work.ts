@@ -23,7 +23,7 @@ import type { LearnerTask } from "./ExerciseTask.tsx";
 import type { Attempt, GradingService } from "./grading_service.ts";
 import { listLostPasses } from "./regrades/regrades.ts";
 import { seesPoints } from "./sees_points.ts";
-import { readVisitorSolutionAccess } from "./solutions/solution_access.ts";
+import { readVisitorSolutionAccess, staysClosedAfterPass } from "./solutions/solution_access.ts";
 
 type WorkState = RequestContext<{ readonly grading: GradingService }>["state"];
 
@@ -73,7 +73,9 @@ export async function loadExerciseWork(
     })),
     showsPoints: await seesPoints({ state }),
     hasQuestions: hasQuestions(exercise),
-    withholdsSolution: hasPassed && !(await readVisitorSolutionAccess(state, slug)).isOpen,
+    withholdsSolution: hasPassed
+      ? !(await readVisitorSolutionAccess(state, slug)).isOpen
+      : learner !== undefined && await staysClosedAfterPass(db, learner.id, slug),
     nextStop: planNextStop(stops, `exercise/${slug}`),
   };
   const task: LearnerTask = {

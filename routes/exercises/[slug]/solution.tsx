@@ -10,6 +10,8 @@ import {
   readSolutions,
 } from "@/server/submissions/solutions/read_solutions.ts";
 import { readVisitorSolutionAccess } from "@/server/submissions/solutions/solution_access.ts";
+import { ConfirmOpening } from "@/server/submissions/solutions/ConfirmOpening.tsx";
+import { storeSolutionOpening } from "@/server/classes/grades/solution_openings.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { ROOT } from "@/lib/root.ts";
 import { listAllowedLanguages } from "@/server/classes/cohort_rules.ts";
@@ -25,12 +27,12 @@ export const handler = define.handlers({
    * `?attempt=ID` selects the attempt to compare with it, and `?language=` the language.
    */
   async GET(ctx) {
-    const { grading } = ctx.state.services;
-    const { slug } = ctx.params;
-    const exercise = await grading.exercise(slug);
-    if (exercise === undefined) throw new HttpError(404, "There is no such exercise.");
-    const access = await readVisitorSolutionAccess(ctx.state, slug);
-    if (!access.isOpen) throw new HttpError(403, `The solution is closed. ${access.reason}`);
+    const { db, grading } = ctx.state.services;
+    const { slug, title, cost } = await loadOpenExercise(ctx);
+    const headers = { "Cache-Control": "no-store" };
+    if (cost !== undefined && (cost.canStillGain || !isOwnVisit(ctx.req))) {
+      return ctx.render(<ConfirmOpening slug={slug} title={title} {...cost} />, { headers });
+    }
     const { learner } = ctx.state;
     const attempts = learner === undefined ? [] : await grading.attempts(learner.id, slug);
     const chosenId = ctx.url.searchParams.get("attempt");
@@ -43,18 +45,35 @@ export const handler = define.handlers({
       each?.language === language
     );
     const ownSubmission = comparedAttempt && await grading.submission(comparedAttempt.id);
-    const data = {
-      slug,
-      title: exercise.title,
-      language,
-      offered,
-      solutions,
-      attempts,
-      ownSubmission,
-    };
-    return page(data, { headers: { "Cache-Control": "no-store" } });
+    // Nothing is at stake now, but an extension must not let the learner hand in the solution.
+    if (cost !== undefined) await storeSolutionOpening(db, learner!.id, slug);
+    const data = { slug, title, language, offered, solutions, attempts, ownSubmission };
+    return page(data, { headers });
+  },
+
+  /** Opens the solution for a learner who has read the warning. */
+  async POST(ctx) {
+    const { learner, services: { db } } = ctx.state;
+    const { slug, cost } = await loadOpenExercise(ctx);
+    if (cost !== undefined) await storeSolutionOpening(db, learner!.id, slug);
+    return ctx.redirect(`/exercises/${slug}/solution${ctx.url.search}`, 303);
   },
 });
+
+/** @throws HttpError if there is no such exercise, or its solution is closed. */
+async function loadOpenExercise({ params: { slug }, state }: Context<State>) {
+  const exercise = await state.services.grading.exercise(slug);
+  if (exercise === undefined) throw new HttpError(404, "There is no such exercise.");
+  const access = await readVisitorSolutionAccess(state, slug);
+  if (!access.isOpen) throw new HttpError(403, `The solution is closed. ${access.reason}`);
+  return { slug, title: exercise.title, cost: access.cost };
+}
+
+/** Returns false for a prefetch, and for a request that another site has caused. */
+function isOwnVisit({ method, headers }: Request): boolean {
+  return method === "GET" && !headers.has("sec-purpose") && !headers.has("purpose") &&
+    ["none", "same-origin"].includes(headers.get("sec-fetch-site") ?? "none");
+}
 
 /**
  * Returns the language in the URL. Default: that of the learner's attempt, or else the first that

@@ -1,4 +1,5 @@
 import { countLateDays, isLate } from "./due_time.ts";
+import { addCalendarDays } from "./zoned_time.ts";
 import type { LateRule } from "@/server/db/schema.ts";
 
 /** Describes when an exercise is due, and how late work counts. */
@@ -11,6 +12,8 @@ export interface LateWorkTerms {
   readonly percent: number;
   /** Rule for late work that was submitted before the cohort stopped accepting it. */
   readonly acceptedBefore?: { readonly until: string; readonly percent: number };
+  /** Work that is more than `days` late scores 0, unless it is older than the limit. */
+  readonly limit?: { readonly days: number; readonly since: string };
 }
 
 /** Returns the score after deductions for each late day that has begun. */
@@ -21,6 +24,7 @@ export function computeLateScore(
   const { dueAt, timeZone } = terms;
   const lateDays = dueAt === null ? 0 : countLateDays(createdAt, dueAt, timeZone);
   if (lateDays === 0) return { score: score ?? 0, isLate: false };
+  if (isAfterLastDay(createdAt, terms)) return { score: 0, isLate: true };
   const remainingShare = Math.max(
     0,
     1 - (lateDays * deductionPercentPerDay(createdAt, terms)) / 100,
@@ -28,15 +32,22 @@ export function computeLateScore(
   return { score: Math.round((score ?? 0) * remainingShare), isLate: true };
 }
 
+function isAfterLastDay(createdAt: string, { dueAt, timeZone, limit }: LateWorkTerms): boolean {
+  if (dueAt === null || limit === undefined || createdAt < limit.since) return false;
+  const closingMs = addCalendarDays(Date.parse(dueAt), limit.days, timeZone);
+  return isLate(createdAt, new Date(closingMs).toISOString());
+}
+
+/** The times and rules that decide until when a learner can earn points. */
+export interface ClosingTerms extends Pick<LateWorkTerms, "dueAt" | "timeZone"> {
+  readonly closesAt: string | null;
+  readonly lateRule: LateRule;
+  readonly latePercent: number;
+}
+
 /** Returns whether it is too late to earn points: work is refused, or loses all of them. */
 export function isTooLateForPoints(
-  { closesAt, dueAt, timeZone, lateRule, latePercent }: {
-    readonly closesAt: string | null;
-    readonly dueAt: string | null;
-    readonly timeZone: string;
-    readonly lateRule: LateRule;
-    readonly latePercent: number;
-  },
+  { closesAt, dueAt, timeZone, lateRule, latePercent }: ClosingTerms,
   nowMs: number,
 ): boolean {
   if (closesAt !== null && isLate(nowMs, closesAt)) return true;

@@ -140,7 +140,7 @@ async function listCohortTerms(db: Database, { cohortId, learnerId }: StandingSc
             .select("cohort_id")),
     )
     .select(["id", "time_zone", "late_rule", "late_percent"])
-    .select(["late_refused_since", "late_percent_before"])
+    .select(["late_refused_since", "late_percent_before", "late_days_max", "late_days_since"])
     .execute();
 }
 
@@ -173,6 +173,7 @@ async function* listBatches(
   slug: string | undefined,
 ): AsyncGenerator<MemberBatch> {
   const { late_refused_since: until, late_percent_before: percent, time_zone: timeZone } = cohort;
+  const { late_days_max: days, late_days_since: since } = cohort;
   const batchSize = MEMBERS_PER_BATCH[slug === undefined ? "allExercises" : "oneExercise"];
   for (const learnerIds of splitIntoBatches(allLearnerIds, batchSize)) {
     const { dueTimeOf } = await readSchedule(db, cohort.id, learnerIds);
@@ -182,6 +183,7 @@ async function* listBatches(
       rule: cohort.late_rule,
       percent: cohort.late_percent,
       acceptedBefore: until === null ? undefined : { until, percent: percent ?? 0 },
+      limit: days === null ? undefined : { days, since: since ?? "" },
     });
     yield { cohortId: cohort.id, learnerIds, slug, lateTermsOf };
   }

@@ -1,25 +1,45 @@
 import type { JSX } from "preact";
-import { matrixUrl } from "@/lib/matrix_view.ts";
+import { matrixUrl, toFilterParams } from "@/lib/matrix_view.ts";
+import { actionUrl } from "../actions/action_url.ts";
 import type { LearnersNeedingHelp } from "./list_learners_needing_help.ts";
 
-/** Learners who need help, with links to all of them and to an announcement for them. */
-export function NeedsHelpList({ help: { learners, total }, cohortId, slug, section, mayWrite }: {
-  help: LearnersNeedingHelp;
-  cohortId: string;
+interface NeedsHelpProps {
+  readonly help: LearnersNeedingHelp;
+  readonly cohortId: string;
   /** The exercise, if the list is about only one. Otherwise each row names its own. */
-  slug?: string;
-  section?: string;
-  mayWrite: boolean;
-}): JSX.Element {
-  if (total === 0) return <p class="text-muted">Nobody needs help right now.</p>;
+  readonly slug?: string;
+  readonly section?: string;
+  readonly mayWrite: boolean;
+}
+
+/** The learners who need help, and the number of those who are behind. */
+export function NeedsHelpList(props: NeedsHelpProps): JSX.Element {
+  const { help: { total, behind }, cohortId, slug: exercise, section } = props;
+  return (
+    <>
+      {total === 0
+        ? <p class="text-muted">Nobody needs help right now.</p>
+        : <Learners {...props} />}
+      {behind > 0 && (
+        <p class="mt-3 text-[0.9375rem] text-muted">
+          <a
+            href={matrixUrl(cohortId, { progress: "behind", exercise, section })}
+            class="font-medium text-accent underline underline-offset-4"
+          >
+            {`${behind.toLocaleString("en")} behind`}
+          </a>: past their due time, and may still submit.
+        </p>
+      )}
+    </>
+  );
+}
+
+function Learners(
+  { help: { learners, total }, cohortId, slug, section, mayWrite }: NeedsHelpProps,
+): JSX.Element {
   const cohortPath = `/teach/cohorts/${cohortId}`;
-  const filter = {
-    sort: "name",
-    order: "asc",
-    q: "",
-    section: section ?? "",
-    progress: "stuck",
-  } as const;
+  const filter = { progress: "stuck", exercise: slug, section } as const;
+  const everyMatch = { all: "on", ...Object.fromEntries(toFilterParams(filter)) };
   return (
     <>
       <ol>
@@ -54,17 +74,12 @@ export function NeedsHelpList({ help: { learners, total }, cohortId, slug, secti
         ))}
       </ol>
       <p class="mt-3 flex flex-wrap gap-x-6 text-[0.9375rem] font-medium text-accent">
-        {total > learners.length && (
-          <a
-            href={matrixUrl(cohortId, { ...filter, exercise: slug ?? "" })}
-            class="touch hover:underline"
-          >
-            {`Show all ${total.toLocaleString("en")}`}
-          </a>
-        )}
+        <a href={matrixUrl(cohortId, filter)} class="touch hover:underline">
+          {total > learners.length ? `Show all ${total.toLocaleString("en")}` : "Show in People"}
+        </a>
         {mayWrite && (
           <a
-            href={`${cohortPath}/announcements?to=${slug ?? "needs-help"}`}
+            href={actionUrl(cohortId, "write", everyMatch)}
             class="touch hover:underline"
           >
             Write to them

@@ -9,7 +9,8 @@ import { enqueueSubmission, storeVerdict } from "@/server/submissions/queue/queu
 import { createCohort, findCohort } from "../cohorts.ts";
 import { refreshStandings } from "../grades/standings.ts";
 import { joinCohort } from "../roster/members.ts";
-import { listLearnersNeedingHelp } from "./list_learners_needing_help.ts";
+import { findHelpGroups } from "./find_help_needs.ts";
+import { listLearnersNeedingHelp, rankHelpNeeds } from "./list_learners_needing_help.ts";
 
 const NOW_MS = Date.parse("2026-11-30T12:00:00Z");
 const EXERCISES = [{ slug: "gcounter", title: "Counter" }, { slug: "lamport", title: "Clock" }];
@@ -32,7 +33,7 @@ interface TestClass {
 function inClass(body: (testClass: TestClass) => Promise<void>): Promise<void> {
   return withDatabase(async (db) => {
     const settings = {
-      ...{ name: "A", timeZone: "UTC", lateRule: "percent", latePercent: 50 } as const,
+      ...{ name: "A", timeZone: "UTC", lateRule: "percent", latePercent: 10 } as const,
       ...{ hiddenNames: "all", solutionsOpen: "passed" } as const,
     };
     const slugs = EXERCISES.map(({ slug }) => slug);
@@ -138,9 +139,9 @@ Deno.test("the need for help follows opening times, due times and extensions", (
         .execute();
     await submit("early", ["a"], { days: 12 });
     await submit("absent", []);
-    await submit("excused", []);
+    await submit("extended", []);
     await db.insertInto("extensions").values({
-      ...{ id: "e", cohort_id: id, learner_id: "excused", slug: "", days: 5 },
+      ...{ id: "e", cohort_id: id, learner_id: "extended", slug: "", days: 5 },
       ...{ reason: "", author_id: "t", created_at: daysAgo(1) },
     }).execute();
 
@@ -150,10 +151,13 @@ Deno.test("the need for help follows opening times, due times and extensions", (
     assert.deepEqual(await list(), []);
     await setTimes(null, daysAgo(-2));
     assert.deepEqual(await list(), ["early: stopped 12 days ago"]);
-    await setTimes(null, daysAgo(3));
-    assert.deepEqual((await list()).slice(1), ["absent: no result, 3 days overdue"]);
     await setTimes(null, daysAgo(6));
-    assert.equal((await list())[1], "excused: no result, 1 day overdue");
+    await submit("trying", ["a", "a", "a"]);
+    await submit("catching up", ["a"]);
+    assert.deepEqual(await list(), ["trying: 3 attempts without progress"]);
+    const { behind } = await findHelpGroups(db, id, { nowMs: NOW_MS });
+    const ranked = rankHelpNeeds(behind, new Map([["absent", "A"], ["early", "B"]]));
+    assert.deepEqual(ranked.map(({ id }) => id), ["extended", "absent", "early"]);
   }));
 
 Deno.test("a class's list has each learner once, by the roster's name, with a limit and a total", () =>
@@ -173,6 +177,7 @@ Deno.test("a class's list has each learner once, by the roster's name, with a li
         ...{ reason: "3 attempts without progress", otherExercises: 1 },
       }],
       total: 2,
+      behind: 0,
     });
     assert.equal((await list([EXERCISES[0]])).learners[0].name, "Ada");
     assert.equal((await list([EXERCISES[1]])).total, 1);

@@ -7,13 +7,23 @@ import { findPersonId, listStudiedSlugs } from "@/server/classes/cohort_staff.ts
 import { listPassedExercises } from "../submissions.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
+import { isTooLateForPoints } from "@/server/classes/due_times/late_score.ts";
+import { readSolutionOpenings } from "@/server/classes/grades/solution_openings.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { listUncountedPasses } from "@/server/classes/grades/uncounted_submissions.ts";
 
 /** Says whether a learner may see an exercise's solution, and if not, why. */
 export type SolutionAccess =
-  | { readonly isOpen: true }
+  | { readonly isOpen: true; readonly cost?: OpeningCost }
   | { readonly isOpen: false; readonly reason: string };
+
+/** The cost for a member who has not passed. Show no code before `storeSolutionOpening`. */
+interface OpeningCost {
+  /** The cohorts in which their later work would stop counting. */
+  readonly cohortNames: readonly string[];
+  /** True if work that they submit now could earn points in one of these. */
+  readonly canStillGain: boolean;
+}
 
 /**
  * Rule for exercises that no cohort uses. `DEFAULT_COHORT_DRAFT` in `server/classes/CohortForm.tsx`
@@ -51,7 +61,9 @@ export async function readSolutionAccessBySlug(
   const slugsWithoutCohort = slugs.filter((each) => !cohortRules.some(({ slug }) => slug === each));
   const rules = [
     ...cohortRules,
-    ...slugsWithoutCohort.length === 0 ? [] : await listSolutionRules(db, slugsWithoutCohort),
+    ...slugsWithoutCohort.length === 0
+      ? []
+      : await listRulesForOutsiders(db, slugsWithoutCohort, nowMs),
   ];
   const passedSlugs = await listPassedExercises(db, learnerId, slugs);
   const uncounted = cohortRules.length === 0 || passedSlugs.size === 0
@@ -60,13 +72,42 @@ export async function readSolutionAccessBySlug(
   const didPass = (slug: string, { cohortId }: SolutionRule): boolean =>
     passedSlugs.has(slug) &&
     !uncounted.some((each) => each.cohort_id === cohortId && each.slug === slug);
-  return new Map(slugs.map((slug) => {
+  const findOpening = await readSolutionOpenings(db, learnerId);
+  return new Map(slugs.map((slug): [string, SolutionAccess] => {
     const exerciseRules: readonly SolutionRule[] = rules.filter((rule) => rule.slug === slug);
     const reason = (exerciseRules.length > 0 ? exerciseRules : [RULE_WITHOUT_COHORT])
       .map((each) => describeClosedSolution(each, didPass(slug, each), nowMs))
       .find((each) => each !== undefined);
-    return [slug, reason === undefined ? { isOpen: true } : { isOpen: false, reason }];
+    if (reason !== undefined) return [slug, { isOpen: false, reason }];
+    const atStake = cohortRules.filter((rule) =>
+      rule.slug === slug && !didPass(slug, rule) && findOpening(rule) === undefined
+    );
+    if (atStake.length === 0) return [slug, { isOpen: true }];
+    const cohortNames = atStake.map(({ cohortName }) => cohortName);
+    const canStillGain = atStake.some((rule) =>
+      rule.excuse === null && !isTooLateForPoints(rule, nowMs)
+    );
+    return [slug, { isOpen: true, cost: { cohortNames, canStillGain } }];
   }));
+}
+
+/** An outsider may be a member who has signed out, so they need a pass while late work earns points. */
+async function listRulesForOutsiders(db: Database, slugs: readonly string[], nowMs: number) {
+  return (await listSolutionRules(db, slugs)).map((rule) =>
+    rule.solutionsOpen === "due" && !isTooLateForPoints(rule, nowMs)
+      ? { ...rule, solutionsOpen: "passed and due" as const }
+      : rule
+  );
+}
+
+/** Returns whether one of a learner's cohorts would keep the solution closed if they passed now. */
+export async function staysClosedAfterPass(
+  db: Database,
+  learnerId: string,
+  slug: string,
+): Promise<boolean> {
+  const rules = await listCohortRules(db, learnerId, slug);
+  return rules.some((rule) => describeClosedSolution(rule, true, Date.now()) !== undefined);
 }
 
 /** Returns whether the current visitor may see an exercise's solution, and if not, why. */
@@ -95,7 +136,15 @@ export async function readVisitorSolutionAccessBySlug(
   const learnerId = await findPersonId(state) ?? learner.id;
   const openSlugs = slugs.filter((slug) => access.get(slug)!.isOpen);
   const studied = { learnerId, slugs: await listStudiedSlugs(db, learnerId, openSlugs) };
-  return new Map([...access, ...await readSolutionAccessBySlug(db, studied)]);
+  const ownAccess = [...await readSolutionAccessBySlug(db, studied)].map(([slug, own]) =>
+    [slug, studentView ? closeIfCostly(own, "Leave the student view to open it.") : own] as const
+  );
+  return new Map([...access, ...ownAccess]);
+}
+
+/** Returns the access for a page that cannot store the learner's opening. */
+export function closeIfCostly(access: SolutionAccess, reason: string): SolutionAccess {
+  return access.isOpen && access.cost !== undefined ? { isOpen: false, reason } : access;
 }
 
 const NOT_PASSED_MESSAGE = "It opens when you have passed the exercise.";

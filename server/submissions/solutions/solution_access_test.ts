@@ -110,5 +110,7 @@ Deno.test("readSolutionAccessBySlug() applies to each exercise its own rules", (
 
     assert.deepEqual(await openTo("ada", BEFORE_DUE_MS), ["gcounter"]);
     assert.deepEqual(await openTo("ada", AFTER_DUE_MS), [SLUG, "gcounter"]);
+    assert.deepEqual(await openTo("bob", AFTER_DUE_MS), []);
+    await db.updateTable("cohorts").set({ late_rule: "refuse" }).execute();
     assert.deepEqual(await openTo("bob", AFTER_DUE_MS), [SLUG]);
   }));
