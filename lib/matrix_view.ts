@@ -2,7 +2,8 @@ import type { VerdictKind } from "./verdict_change.ts";
 
 /**
  * Values for filtering the matrix by progress. Pages call "stuck" "Needs help". "working" is "not
- * passed" without those who need help. Only the last three match people who have not joined.
+ * passed" without those who need help or are behind. Only the last three match people who have not
+ * joined.
  */
 export const PROGRESS = [
   "passed",
@@ -32,14 +33,17 @@ export const SORTS = ["name", "points", "passed", "attempts", "activity"] as con
 /** One page of the matrix of learners and exercises, as JSON for the browser. */
 export interface MatrixView {
   readonly cohortId: string;
-  /** Changes whenever any result in the cohort changes. */
+  /** Changes with the cohort's results, people and times. */
   readonly revision: string;
   readonly exercises: readonly MatrixExercise[];
+  readonly sections: readonly string[];
   readonly rows: readonly MatrixRow[];
-  /** Number of learners that match the filter. */
+  /** Number of people that match the filter. */
   readonly total: number;
   /** Number of all members of the cohort. */
   readonly members: number;
+  /** Number of people on the roster who have not joined. */
+  readonly notJoined: number;
   /** Page number, from 1. */
   readonly page: number;
   readonly pages: number;
@@ -61,6 +65,7 @@ export interface MatrixFilter {
   readonly stage: string;
 }
 
+/** The counts cover the filter's section, and leave out those who are excused. */
 export interface MatrixExercise {
   readonly slug: string;
   readonly title: string;
@@ -71,8 +76,14 @@ export interface MatrixExercise {
 }
 
 export interface MatrixRow {
+  /** Id of the member, or of the roster entry of somebody who has not joined. */
   readonly id: string;
+  readonly entryId: string | null;
+  readonly hasJoined: boolean;
   readonly name: string;
+  /** Lines below the name, such as the address. */
+  readonly details: readonly string[];
+  readonly section: string | null;
   /** Sum of the scores, with up to 100 points for each exercise. */
   readonly totalScore: number;
   /** @deprecated Sum of the scores, weighted by exercise. Pages show `totalScore`. */
@@ -84,6 +95,16 @@ export interface MatrixRow {
   readonly lastText: string;
   /** Why the learner needs help, in words, by slug. Such an exercise may have no cell. */
   readonly needsHelp: Readonly<Record<string, string>>;
+  /** The same for exercises in which the learner is behind. */
+  readonly behind: Readonly<Record<string, string>>;
+  /** In the order of urgency: the exercise that gives the learner their place. */
+  readonly urgentSlug?: string;
+  /** Slugs of the exercises that the person is excused from. They have no cells. */
+  readonly excused: readonly string[];
+  /** Due times from extensions, in the cohort's time zone, by slug. */
+  readonly ownDueTexts: Readonly<Record<string, string>>;
+  /** The person's due time in the filter's exercise; empty if there is none. */
+  readonly dueText: string;
   readonly cells: readonly MatrixCell[];
 }
 

@@ -1,4 +1,4 @@
-import type { MatrixView } from "@/lib/matrix_view.ts";
+import { type MatrixView, toFilterParams } from "@/lib/matrix_view.ts";
 import { listenToEvents } from "./listen_to_events.ts";
 
 export interface CohortListener {
@@ -11,16 +11,15 @@ export interface CohortListener {
  * Keeps the view of a cohort's matrix up to date: fetches it again after every change, with one
  * request at a time.
  *
- * @param pageUrl URL of the page that shows the view.
  * @returns a function that stops the updates.
  */
 export function followCohort(
   initialView: MatrixView,
-  pageUrl: string,
   { onView, onConnection }: CohortListener,
 ): () => void {
   const cohortUrl = `/teach/cohorts/${initialView.cohortId}`;
-  const url = pageUrl.replace(`${cohortUrl}/people`, `${cohortUrl}/matrix`);
+  const { asked, page } = initialView;
+  const url = `${cohortUrl}/matrix?people=all&page=${page}&${toFilterParams(asked)}`;
   const closed = new AbortController();
   let shownRevision = initialView.revision;
   let latestRevision = shownRevision;

@@ -26,7 +26,8 @@ import { listExerciseProgress } from "@/server/submissions/exercise_progress.ts"
 import { countFailuresByDay, listExerciseStandings } from "./grades/exercise_stats.ts";
 import { listGrades } from "./grades/grades.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
-import { countMembersByProgress, readCohortMatrix, readCohortRevision } from "./grades/matrix.ts";
+import { countMembersByProgress, readCohortRevision } from "./grades/matrix.ts";
+import { readMatrixView } from "./grades/read_matrix_view.ts";
 import { listLearnersNeedingHelp } from "./needs_help/list_learners_needing_help.ts";
 import { listClassMistakes } from "./mistakes/class_mistakes.ts";
 import { refreshMistakes } from "./mistakes/refresh_mistakes.ts";
@@ -111,7 +112,6 @@ function isFullScan(node: PlanNode): boolean {
   return type === "Seq Scan" || (/^Index (?:Only )?Scan/.test(type) && !("Index Cond" in node));
 }
 
-const MATRIX = { sort: "name", isDescending: false, offset: 0, limit: 50 };
 const POINTS = { "vector-clock": 10, gcounter: 10 };
 const { cohort, learner, regrade } = FILLED_COHORT;
 const slug = "gcounter";
@@ -122,19 +122,21 @@ const of = { cohortId: cohort, learnerId: learner, slug };
 
 type RunQuery = (db: Database) => Promise<unknown>;
 
+const readMatrix = (query: string): RunQuery => (db) =>
+  readMatrixView(db, cohort, {
+    exercises: Object.entries(POINTS).map(([slug, points]) => ({ slug, title: slug, points })),
+    params: new URLSearchParams(query),
+  });
+
 const selectForRegrade = (scope: "all" | "latest" | "best"): RunQuery => (db) =>
   selectStaleSubmissions(db, NOW, { scope, learners: COHORT }).select("submissions.id").execute();
 
 const QUERIES: Readonly<Record<string, RunQuery>> = {
-  "the matrix": (db) => readCohortMatrix(db, cohort, MATRIX, POINTS),
-  "the matrix by points": (db) =>
-    readCohortMatrix(db, cohort, { ...MATRIX, sort: "points" }, POINTS),
-  "the matrix by an exercise": (db) =>
-    readCohortMatrix(db, cohort, { ...MATRIX, sort: slug }, POINTS),
-  "who is stuck, in the matrix": (db) =>
-    readCohortMatrix(db, cohort, { ...MATRIX, progress: "stuck", name: "a" }, POINTS),
-  "who has not begun": (db) =>
-    readCohortMatrix(db, cohort, { ...MATRIX, progress: "not begun" }, POINTS),
+  "the matrix": readMatrix(""),
+  "the matrix by points": readMatrix("sort=points"),
+  "the matrix by an exercise": readMatrix(`sort=${slug}`),
+  "who is stuck": readMatrix("progress=stuck&q=a"),
+  "who has not begun": readMatrix("progress=not begun&section=A"),
   "how many have passed": (db) => countMembersByProgress(db, cohort),
   "whether something has changed": (db) => readCohortRevision(db, cohort),
   "the class": (db) => findCohort(db, cohort),

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readCohortMatrix } from "@/server/classes/grades/matrix.ts";
+import { readMatrixView } from "@/server/classes/grades/read_matrix_view.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
@@ -26,8 +26,8 @@ Deno.test("generateClass() creates the given number of learners, and the same on
     await withDatabase(async (db) => {
       const id = await generateClass(db, { ...OPTIONS, seed });
 
-      const query = { sort: "name", isDescending: false, offset: 0, limit: 50 };
-      const { rows, total } = await readCohortMatrix(db, id, query, { "vector-clock": 10 });
+      const query = { exercises: [], params: new URLSearchParams(), isMembersOnly: true };
+      const { rows, total } = await readMatrixView(db, id, query);
       const { attempts } = await db.selectFrom("standings")
         .select((each) => each.fn.sum("attempts").as("attempts")).executeTakeFirstOrThrow();
       assert.deepEqual([total, rows.length, Number(attempts)], [12, 12, 600]);
@@ -66,8 +66,8 @@ Deno.test("generateClass() adds the learners of the same seed to a second cohort
     ids.push(await generateClass(db, { ...OPTIONS, seed: 1 }));
 
     for (const id of ids) {
-      const query = { sort: "name", isDescending: false, offset: 0, limit: 50 };
-      assert.equal((await readCohortMatrix(db, id, query, { "vector-clock": 10 })).total, 12);
+      const query = { exercises: [], params: new URLSearchParams(), isMembersOnly: true };
+      assert.equal((await readMatrixView(db, id, query)).total, 12);
     }
   }));
 

@@ -1,32 +1,63 @@
+import type { ComponentChildren } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import Matrix from "@/islands/Matrix.tsx";
-import { type MatrixView, PROGRESS } from "@/lib/matrix_view.ts";
-import type { Role } from "@/lib/roles.ts";
-import type { StoredCohort } from "../cohorts.ts";
+import {
+  defaultSortOf,
+  matrixUrl,
+  type MatrixView,
+  PROGRESS,
+  type Progress,
+} from "@/lib/matrix_view.ts";
 import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
+import type { State } from "@/server/site/state.ts";
+import type { StoredCohort } from "../cohorts.ts";
+import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
 import { HELP_RULE_TEXT } from "../needs_help/help_rule.ts";
+import { RosterLinks } from "../roster/RosterLinks.tsx";
+import { SectionField } from "../sections/SectionField.tsx";
+import { listProgramGroups, type ProgramGroup } from "./matching_people.ts";
+import { readMatrixView } from "./read_matrix_view.ts";
 
-/** A cohort's page "Learners": the matrix, with its filter. */
-export function MatrixPage({ cohort, joinUrl, view, role, otherInstructorNames }: {
-  cohort: StoredCohort;
-  joinUrl: string;
-  view: MatrixView;
-  role: Role;
-  otherInstructorNames: readonly string[] | undefined;
+export interface MatrixPageData {
+  readonly cohort: StoredCohort;
+  readonly view: MatrixView;
+  readonly groups: readonly ProgramGroup[];
+}
+
+export async function readMatrixPage(
+  ctx: CohortContext,
+  cohort: StoredCohort,
+): Promise<MatrixPageData> {
+  const { db } = ctx.state.services;
+  const exercises = await listCohortExerciseEntries(ctx, cohort.id);
+  const view = await readMatrixView(db, cohort.id, { exercises, params: ctx.url.searchParams });
+  return { cohort, view, groups: await listProgramGroups(db, cohort.id, view.asked) };
+}
+
+/** A cohort's page "People": the matrix, with its filter. Children appear above the filter. */
+export function MatrixPage({ data, state, platform, children }: {
+  data: MatrixPageData;
+  state: State;
+  platform?: string;
+  children?: ComponentChildren;
 }) {
+  const { cohort, view } = data;
+  const { isInstructor, mayAssist } = state;
   return (
-    <Page title={`Learners: ${cohort.name}`} width="max-w-[96rem]">
+    <Page title={`People: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
-        currentTab="/learners"
-        role={role}
-        otherInstructorNames={otherInstructorNames}
+        currentTab="/people"
+        role={state.learner!.role}
+        otherInstructorNames={state.otherInstructorNames}
       />
-      {view.members > 0 && <MatrixFilterForm view={view} />}
-      <Matrix view={view} joinUrl={joinUrl} />
+      <RosterLinks cohort={cohort} mayChange={isInstructor} platform={platform} />
+      {children}
+      {view.members + view.notJoined > 0 && <MatrixFilterForm {...data} />}
+      <Matrix view={view} isInstructor={isInstructor} mayAssist={mayAssist} />
       {view.members > 0 && (
         <div class="mt-6 max-w-[75ch] space-y-2 text-sm text-muted">
           <p>
@@ -40,30 +71,63 @@ export function MatrixPage({ cohort, joinUrl, view, role, otherInstructorNames }
   );
 }
 
-function MatrixFilterForm({ view: { asked, exercises, cohortId } }: { view: MatrixView }) {
+const PROGRESS_LABELS: Readonly<Record<Progress, string>> = {
+  "passed": "Passed",
+  "not passed": "Not passed yet",
+  "working": "Not passed yet, on track",
+  "not begun": "Not begun",
+  "stuck": "Needs help",
+  "behind": "Behind",
+  "excused": "Excused",
+  "extended": "Has more time",
+  "not joined": "Not joined",
+};
+
+function MatrixFilterForm({ view, groups }: MatrixPageData) {
+  const { asked, exercises, sections, cohortId } = view;
+  // Only saved links still ask for "working".
+  const states = PROGRESS.filter((each) => each !== "working" || each === asked.progress);
   return (
-    <form
-      action={`/teach/cohorts/${cohortId}/learners`}
-      class="mt-8 flex flex-wrap items-end gap-3"
-    >
+    <form role="search" action={matrixUrl(cohortId)} class="mt-4 flex flex-wrap items-end gap-3">
+      <div class="flex w-full gap-3 sm:w-auto [&>*]:flex-1 sm:[&>*]:flex-auto">
+        <SectionField sections={sections} section={asked.section || undefined} />
+        <SelectField label="Exercise" name="exercise">
+          <option value="">Any</option>
+          {exercises.map(({ slug, title }) => (
+            <option key={slug} value={slug} selected={slug === asked.exercise}>{title}</option>
+          ))}
+        </SelectField>
+        <SelectField label="State" name="progress">
+          <option value="">Any</option>
+          {states.map((progress) => (
+            <option key={progress} value={progress} selected={progress === asked.progress}>
+              {PROGRESS_LABELS[progress]}
+            </option>
+          ))}
+        </SelectField>
+      </div>
       <PersonSearchField value={asked.q} />
-      <SelectField label="Exercise" name="exercise">
-        <option value="">Any</option>
-        {exercises.map(({ slug, title }) => (
-          <option key={slug} value={slug} selected={slug === asked.exercise}>{title}</option>
-        ))}
-      </SelectField>
-      <SelectField label="State" name="progress">
-        <option value="">Any</option>
-        {PROGRESS.map((progress) => (
-          <option key={progress} value={progress} selected={progress === asked.progress}>
-            {progress === "stuck" ? "Needs help" : progress[0].toUpperCase() + progress.slice(1)}
-          </option>
-        ))}
-      </SelectField>
-      {asked.sort !== "name" && <input type="hidden" name="sort" value={asked.sort} />}
+      {asked.sort !== defaultSortOf(asked) && (
+        <input
+          type="hidden"
+          name="sort"
+          value={asked.sort}
+        />
+      )}
       {asked.order !== "asc" && <input type="hidden" name="order" value={asked.order} />}
       <Button kind="secondary">Show</Button>
+      {groups.map(({ field, label }) => (
+        <label key={field} class="flex w-full items-center gap-3 text-[0.9375rem]">
+          <input
+            type="checkbox"
+            name={field}
+            value={asked[field]}
+            checked
+            class="h-4 w-4 shrink-0"
+          />
+          {`Only: ${label}`}
+        </label>
+      ))}
     </form>
   );
 }

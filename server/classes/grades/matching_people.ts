@@ -6,18 +6,27 @@ import {
   PROGRESS,
   type Progress,
   SORTS,
+  URGENCY_SORT,
 } from "@/lib/matrix_view.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import type { Database } from "@/server/db/schema.ts";
 import { sortByLastName } from "@/server/people/compare_names.ts";
 import { SEARCH_LENGTH_MAX } from "@/server/people/search_text.ts";
 import { readSchedule, type Schedule } from "../due_times/schedule.ts";
 import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
-import { findHelpNeeds, type HelpNeeds } from "../needs_help/find_help_needs.ts";
+import { listClassMistakes } from "../mistakes/class_mistakes.ts";
+import { listClassStages } from "../mistakes/class_stages.ts";
+import type { HelpGroup } from "../needs_help/help_rule.ts";
+import { rankHelpNeeds } from "../needs_help/list_learners_needing_help.ts";
+import { findHelpGroups, type HelpNeeds } from "../needs_help/find_help_needs.ts";
 import { filterPeople, listPeople, type Person } from "../roster/list_people.ts";
 import { type MatrixScope, NO_SUMS, readSums } from "./matrix.ts";
 
 export interface ListedPerson extends Person {
   /** Id of the member, or of the roster entry of somebody who has not joined. */
   readonly id: string;
+  /** The exercise that gives the person their place in the order of urgency. */
+  readonly urgentSlug?: string;
 }
 
 /** Everything that a filter looks at, except the standings. */
@@ -25,7 +34,7 @@ export interface PeopleList extends MatrixScope {
   /** Sorted by name. */
   readonly everybody: readonly ListedPerson[];
   readonly schedule: Schedule;
-  readonly helpNeeds: HelpNeeds;
+  readonly help: Readonly<Record<HelpGroup, HelpNeeds>>;
 }
 
 /** Reads a filter from a URL or a form. Ignores unknown exercises, states and orders. */
@@ -63,7 +72,8 @@ export async function readPeopleList(scope: MatrixScope): Promise<PeopleList> {
   const everybody = (await listPeople(db, cohortId))
     .map((person) => ({ id: person.member?.id ?? person.entryId!, ...person }));
   const schedule = await readSchedule(db, cohortId);
-  return { ...scope, everybody, schedule, helpNeeds: await findHelpNeeds(db, cohortId, { slugs }) };
+  const help = await findHelpGroups(db, cohortId, { slugs, schedule });
+  return { ...scope, everybody, schedule, help };
 }
 
 /** Returns the people who match a filter, in its order. */
@@ -75,7 +85,42 @@ export async function applyFilter(list: PeopleList, filter: MatrixFilter): Promi
     const slugs = exercise === "" ? list.slugs : [exercise];
     people = await filterByProgress({ ...list, slugs }, people, progress);
   }
+  for (const { ids } of await listProgramGroups(list.db, list.cohortId, filter)) {
+    people = people.filter(({ id }) => ids.has(id));
+  }
+  if (filter.sort === URGENCY_SORT) return sortByUrgency(list, people, filter);
   return await sortPeople(list, people, filter);
+}
+
+/** The members with a filter's mistake, or at its stage. */
+export interface ProgramGroup {
+  readonly field: "mistake" | "stage";
+  readonly label: string;
+  readonly ids: ReadonlySet<string>;
+}
+
+export async function listProgramGroups(
+  db: Database,
+  cohortId: string,
+  filter: MatrixFilter,
+): Promise<ProgramGroup[]> {
+  const { exercise: slug, mistake: key } = filter;
+  const section = filter.section || undefined;
+  const groups: ProgramGroup[] = [];
+  if (key !== "") {
+    const [row] = await listClassMistakes(db, cohortId, { slugs: [slug], key, section });
+    const label = row
+      ? `${formatCount(row.count, "program")} ${row.predicate}`
+      : "A mistake that nobody here has now";
+    groups.push({ field: "mistake", label, ids: new Set(row?.learners.map(({ id }) => id)) });
+  }
+  if (filter.stage !== "") {
+    const stages = await listClassStages(db, cohortId, { slug, section });
+    const row = stages.find(({ stage }) => String(stage) === filter.stage);
+    const label = row?.label ?? "A stage that nobody here is at now";
+    groups.push({ field: "stage", label, ids: new Set(row?.learnerIds) });
+  }
+  return groups;
 }
 
 /** Returns whether extensions give a person more time than their section has. */
@@ -90,9 +135,10 @@ async function filterByProgress(
   people: readonly ListedPerson[],
   progress: Progress,
 ): Promise<ListedPerson[]> {
-  const { slugs, schedule, helpNeeds } = list;
+  const { slugs, schedule, help } = list;
   const countExcuses = (id: string) => slugs.filter((slug) => schedule.isExcused(id, slug)).length;
-  const listReasons = (id: string) => slugs.flatMap((slug) => helpNeeds.get(id)?.get(slug) ?? []);
+  const listReasons = (group: HelpGroup, id: string) =>
+    slugs.flatMap((slug) => help[group].get(id)?.get(slug) ?? []);
   switch (progress) {
     case "not joined":
       return people.filter(({ member }) => member === null);
@@ -102,7 +148,7 @@ async function filterByProgress(
       return people.filter(({ id }) => slugs.some((slug) => hasOwnDueTime(schedule, id, slug)));
     case "stuck":
     case "behind":
-      return people.filter(({ id }) => listReasons(id).length > 0);
+      return people.filter(({ id }) => listReasons(progress, id).length > 0);
   }
   const sums = await readSums(list);
   return people.filter(({ id, member }) => {
@@ -111,8 +157,23 @@ async function filterByProgress(
     if (progress === "passed") return passed > 0;
     if (progress === "not passed") return begun > passed;
     if (progress === "not begun") return begun + countExcuses(id) < slugs.length;
-    return begun - passed > listReasons(id).filter(({ kind }) => kind !== "not begun").length;
+    const reasons = [...listReasons("stuck", id), ...listReasons("behind", id)];
+    return begun - passed > reasons.filter(({ kind }) => kind !== "not begun").length;
   });
+}
+
+function sortByUrgency(
+  { help }: PeopleList,
+  people: readonly ListedPerson[],
+  { progress, exercise }: MatrixFilter,
+): ListedPerson[] {
+  const peopleById = new Map(people.map((person) => [person.id, person]));
+  const needs = new Map([...help[progress as HelpGroup]].filter(([id]) => peopleById.has(id)));
+  if (exercise !== "") {
+    for (const [id, reasons] of needs) needs.set(id, new Map([[exercise, reasons.get(exercise)!]]));
+  }
+  return rankHelpNeeds(needs, new Map(people.map(({ id, name }) => [id, name])))
+    .map(({ id, slug }) => ({ ...peopleById.get(id)!, urgentSlug: slug }));
 }
 
 const SUM_SORTS = ["points", "passed", "attempts", "activity"] as const;

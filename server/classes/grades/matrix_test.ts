@@ -3,12 +3,20 @@ import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { createCohort, findCohort } from "../cohorts.ts";
-import { countMembersByProgress, type MatrixQuery, readCohortMatrix } from "./matrix.ts";
+import { countMembersByProgress, readCohortRevision } from "./matrix.ts";
+import { readMatrixView } from "./read_matrix_view.ts";
+import { giveExtension } from "../due_times/extensions.ts";
+import { setSection } from "../sections/change_sections.ts";
 import { joinCohort } from "../roster/members.ts";
 import { importRoster } from "../roster/roster.ts";
 
 const POINTS = { gcounter: 10, lamport: 20 };
-const ALL_ROWS: MatrixQuery = { sort: "name", isDescending: false, offset: 0, limit: 9 };
+const EXTENSION = { slug: "gcounter", days: null, percent: null, due_at: null, reason: "Ill" };
+
+function readView(db: Database, id: string, query: Record<string, string>, isMembersOnly = false) {
+  const exercises = Object.entries(POINTS).map(([slug, points]) => ({ slug, title: slug, points }));
+  return readMatrixView(db, id, { exercises, params: new URLSearchParams(query), isMembersOnly });
+}
 
 /**
  * Provides a cohort with three members: one has passed both exercises, one needs help with the first,
@@ -16,7 +24,7 @@ const ALL_ROWS: MatrixQuery = { sort: "name", isDescending: false, offset: 0, li
  */
 async function inMatrix(
   body: (
-    read: (query: Partial<MatrixQuery>) => Promise<string>,
+    read: (query: Record<string, string>) => Promise<string>,
     db: Database,
     id: string,
   ) => Promise<void>,
@@ -37,8 +45,8 @@ async function inMatrix(
       createStanding(id, "Ada", "lamport", { state: "passed", score: 90, stalled_attempts: 3 }),
       createStanding(id, "bob", "gcounter", { failing_check: "merge", stalled_attempts: 3 }),
     ]).execute();
-    const read = async (query: Partial<MatrixQuery>) => {
-      const { rows, total } = await readCohortMatrix(db, id, { ...ALL_ROWS, ...query }, POINTS);
+    const read = async (query: Record<string, string>) => {
+      const { rows, total } = await readView(db, id, query);
       return `${rows.map(({ name, points }) => `${name} ${points}`).join(", ")} of ${total}`;
     };
     await body(read, db, id);
@@ -73,52 +81,52 @@ function createStanding(
   };
 }
 
-Deno.test("readCohortMatrix() sorts by any column, with learners who never started last", () =>
+Deno.test("the matrix sorts by any column, with learners who never started last", () =>
   inMatrix(async (read) => {
     assert.equal(await read({}), "Ada 28, bob 3, Cyd 0 of 3");
     assert.equal(await read({ sort: "points" }), "Cyd 0, bob 3, Ada 28 of 3");
     for (const sort of ["points", "passed", "attempts", "activity", "gcounter", "lamport"]) {
-      const rows = await read({ sort, isDescending: true });
+      const rows = await read({ sort, order: "desc" });
       assert.equal(rows, "Ada 28, bob 3, Cyd 0 of 3", sort);
     }
-    assert.equal(await read({ offset: 1, limit: 1 }), "bob 3 of 3");
+    assert.equal(await read({ page: "2" }), await read({}));
   }));
 
-Deno.test("readCohortMatrix() sorts by the sum of the scores, whatever the exercises' weights", () =>
+Deno.test("the matrix sorts by the sum of the scores, whatever the exercises' weights", () =>
   inMatrix(async (_, db, id) => {
     await db.insertInto("standings").values([
       createStanding(id, "Cyd", "lamport", { score: 20 }),
     ]).execute();
 
-    const { rows } = await readCohortMatrix(db, id, { ...ALL_ROWS, sort: "points" }, POINTS);
+    const { rows } = await readView(db, id, { sort: "points" });
 
     const totals = rows.map(({ name, totalScore, points }) => [name, totalScore, points]);
     assert.deepEqual(totals, [["Cyd", 20, 4], ["bob", 30, 3], ["Ada", 190, 28]]);
   }));
 
-Deno.test("readCohortMatrix() filters by name and by progress", () =>
+Deno.test("the matrix filters by name and by progress", () =>
   inMatrix(async (read) => {
-    assert.equal(await read({ name: "B" }), "bob 3 of 1");
+    assert.equal(await read({ q: "B" }), "bob 3 of 1");
     assert.equal(await read({ progress: "passed" }), "Ada 28 of 1");
-    assert.equal(await read({ progress: "stuck", slug: "gcounter" }), "bob 3 of 1");
-    assert.equal(await read({ progress: "stuck", slug: "lamport" }), " of 0");
+    assert.equal(await read({ progress: "stuck", exercise: "gcounter" }), "bob 3 of 1");
+    assert.equal(await read({ progress: "stuck", exercise: "lamport" }), " of 0");
     assert.equal(await read({ progress: "working" }), " of 0");
     assert.equal(await read({ progress: "not begun" }), "bob 3, Cyd 0 of 2");
-    assert.equal(await read({ progress: "not begun", slug: "gcounter" }), "Cyd 0 of 1");
+    assert.equal(await read({ progress: "not begun", exercise: "gcounter" }), "Cyd 0 of 1");
   }));
 
-Deno.test("readCohortMatrix() shows and finds members by their name on the roster, and by their own", () =>
+Deno.test("the matrix shows and finds members by their name on the roster, and by their own", () =>
   inMatrix(async (read, db, id) => {
     await importRoster(db, id, [{ name: "Jörg Weiß", email: null }], "t");
     await db.updateTable("roster").set({ learner_id: "bob" }).execute();
 
     assert.equal(await read({}), "Ada 28, Cyd 0, Jörg Weiß 3 of 3");
     for (const name of ["weiss", "WEISS", "Weiß", "bob"]) {
-      assert.equal(await read({ name }), "Jörg Weiß 3 of 1", name);
+      assert.equal(await read({ q: name }), "Jörg Weiß 3 of 1", name);
     }
   }));
 
-Deno.test("readCohortMatrix() sorts and finds names the same way in both databases", () =>
+Deno.test("the matrix sorts and finds names the same way in both databases", () =>
   inMatrix(async (read, db, id) => {
     const entries = [["Ada", "Émile Zola"], ["bob", "emil Ångström"], ["Cyd", "Eve Bach"]];
     await db.insertInto("roster").values(entries.map(([learner_id, name], index) => (
@@ -137,17 +145,50 @@ Deno.test("readCohortMatrix() sorts and finds names the same way in both databas
       await read({ sort: "last_name" }),
       "emil Ångström 3, Eve Bach 0, Émile Zola 28 of 3",
     );
-    assert.equal(await read({ name: "angstrom EMIL" }), "emil Ångström 3 of 1");
-    assert.equal(await read({ name: "0702" }), "Eve Bach 0 of 1");
+    assert.equal(await read({ q: "angstrom EMIL" }), "emil Ångström 3 of 1");
+    assert.equal(await read({ q: "0702" }), "Eve Bach 0 of 1");
   }));
 
-Deno.test("a learner who has not begun overdue work needs help, in the filter and in the counts", () =>
+Deno.test("the matrix lists those who are behind, the most recent first", () =>
   inMatrix(async (read, db, id) => {
     await db.updateTable("cohort_exercises").set({ due_at: "2026-01-05T00:00:00.000Z" }).execute();
+    await giveExtension(db, id, { ...EXTENSION, days: 3, learnerIds: ["Cyd"] }, { actorId: "t" });
 
-    assert.equal(await read({ progress: "stuck", slug: "lamport" }), "bob 3, Cyd 0 of 2");
+    assert.equal(await read({ progress: "behind" }), "Cyd 0, bob 3 of 2");
+    assert.equal(await read({ progress: "behind", exercise: "lamport" }), "bob 3, Cyd 0 of 2");
     assert.equal(await read({ progress: "working" }), " of 0");
-    assert.equal((await countMembersByProgress(db, id)).get("lamport")?.stuck, 2);
+    const { rows } = await readView(db, id, { progress: "extended" });
+    assert.deepEqual(rows.map((row) => row.ownDueTexts), [{ gcounter: "8 Jan, 00:00" }]);
+  }));
+
+Deno.test("an excuse counts in no state, total or column, and changes the revision", () =>
+  inMatrix(async (read, db, id) => {
+    const before = await readCohortRevision(db, id);
+    const learnerIds = ["Ada", "bob", "Cyd"];
+    await giveExtension(db, id, { ...EXTENSION, is_excuse: 1, learnerIds }, { actorId: "t" });
+
+    for (const progress of ["passed", "not passed", "not begun", "stuck"]) {
+      assert.equal(await read({ progress, exercise: "gcounter" }), " of 0", progress);
+    }
+    assert.equal(await read({ progress: "excused" }), "Ada 18, bob 0, Cyd 0 of 3");
+    const { rows, exercises, revision } = await readView(db, id, {});
+    assert.deepEqual([rows[0].totalScore, exercises[0].passed], [90, 0]);
+    assert.notEqual(revision, before);
+  }));
+
+Deno.test("the matrix follows the roster and sections, but its released JSON has only members", () =>
+  inMatrix(async (read, db, id) => {
+    const revisions = new Set([await readCohortRevision(db, id)]);
+    await importRoster(db, id, [{ name: "Dan", email: null, section: "A" }], "t");
+    revisions.add(await readCohortRevision(db, id));
+    await setSection(db, id, { personIds: ["Cyd"], section: "A" }, { actorId: "t" });
+
+    assert.equal(await read({ section: "A" }), "Cyd 0, Dan 0 of 2");
+    assert.equal(await read({ section: "A", progress: "not begun" }), "Cyd 0 of 1");
+    assert.equal(await read({ progress: "not joined" }), "Dan 0 of 1");
+    const { total, exercises, revision } = await readView(db, id, { section: "A" }, true);
+    assert.deepEqual([total, exercises[0].passed, exercises[0].stuck], [1, 0, 0]);
+    assert.equal(revisions.add(revision).size, 3);
   }));
 
 Deno.test("countMembersByProgress() counts learners who have passed, and learners who need help", () =>

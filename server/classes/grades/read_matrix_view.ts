@@ -1,64 +1,130 @@
-import type { StoredCohort } from "../cohorts.ts";
+import type { MatrixCell, MatrixExercise, MatrixRow, MatrixView } from "@/lib/matrix_view.ts";
+import type { Database, StandingTable } from "@/server/db/schema.ts";
+import { createPersonMatcher } from "@/server/people/search_text.ts";
+import type { CohortExerciseEntry } from "../load_cohort.ts";
+import { describeHelpReason, type HelpGroup } from "../needs_help/help_rule.ts";
+import { personKey } from "../roster/list_people.ts";
+import { compareSections } from "../sections/sections.ts";
 import {
-  countMembersByProgress,
-  readCohortMatrix,
-  readCohortRevision,
-  type StoredMatrixRow,
-} from "./matrix.ts";
-import { type MatrixRow, type MatrixView } from "@/lib/matrix_view.ts";
-import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
-import { describeHelpReason, type HelpReason } from "../needs_help/help_rule.ts";
-import { readMatrixFilter } from "./matching_people.ts";
+  applyFilter,
+  hasOwnDueTime,
+  type ListedPerson,
+  type PeopleList,
+  readMatrixFilter,
+  readPeopleList,
+} from "./matching_people.ts";
+import { countStandings, NO_SUMS, readCohortRevision, readStandings, readSums } from "./matrix.ts";
 
 const PAGE_SIZE = 50;
-/** Maximum page number, since databases reject very large offsets. */
 const PAGE_NUMBER_MAX = 1_000_000;
 
-/**
- * Loads one page of a cohort's matrix: learners, with their results in each exercise. The URL
- * selects the page.
- */
+export interface MatrixQuery {
+  readonly exercises: readonly Pick<CohortExerciseEntry, "slug" | "title" | "points">[];
+  /** The filter, and `page` or the key of the person who was just `saved`. */
+  readonly params: URLSearchParams;
+  /** For the released JSON, which lists only members, and is empty after its last page. */
+  readonly isMembersOnly?: boolean;
+}
+
+/** Loads one page of a cohort's matrix: people, with their results in each exercise. */
 export async function readMatrixView(
-  ctx: CohortContext,
-  cohort: StoredCohort,
+  db: Database,
+  cohortId: string,
+  { exercises, params, isMembersOnly = false }: MatrixQuery,
 ): Promise<MatrixView> {
-  const { db } = ctx.state.services;
   // Read the revision before the rows. If a result changes in between, the page then loads it once
   // more instead of missing it.
-  const revision = await readCohortRevision(db, cohort.id);
-  const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const filter = readMatrixFilter(ctx.url.searchParams, exercises.map(({ slug }) => slug));
-  const requestedPage = Math.floor(Number(ctx.url.searchParams.get("page"))) || 1;
-  const page = Math.min(PAGE_NUMBER_MAX, Math.max(1, requestedPage));
-  const query = {
-    sort: filter.sort,
-    isDescending: filter.order === "desc",
-    ...filter.q !== "" && { name: filter.q },
-    ...filter.progress !== "" && { progress: filter.progress },
-    ...filter.exercise !== "" && { slug: filter.exercise },
-    offset: (page - 1) * PAGE_SIZE,
-    limit: PAGE_SIZE,
-  };
-  const points = Object.fromEntries(exercises.map((each) => [each.slug, each.points]));
-  const { rows, total, helpNeeds } = await readCohortMatrix(db, cohort.id, query, points);
-  const progress = await countMembersByProgress(db, cohort.id, helpNeeds);
-  const timeFormat = createTimeFormat(cohort.time_zone);
+  const revision = await readCohortRevision(db, cohortId);
+  const list = await readPeopleList({ db, cohortId, slugs: exercises.map(({ slug }) => slug) });
+  const asked = readMatrixFilter(params, list.slugs);
+  const people = (await applyFilter(list, asked)).filter(({ member }) => member || !isMembersOnly);
+  const pages = Math.max(1, Math.ceil(people.length / PAGE_SIZE));
+  const page = Math.min(readPageNumber(params, people), isMembersOnly ? PAGE_NUMBER_MAX : pages);
+  const shown = people.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE);
+  const sections = new Set(list.everybody.flatMap(({ section }) => section ?? []));
+  const members = list.everybody.filter(({ member }) => member !== null).length;
   return {
-    cohortId: cohort.id,
+    cohortId,
     revision,
-    exercises: exercises.map(({ slug, title }) => ({
-      slug,
-      title,
-      passed: progress.get(slug)?.passed ?? 0,
-      stuck: progress.get(slug)?.stuck ?? 0,
-    })),
-    rows: rows.map((row) => toRow(row, helpNeeds.get(row.id) ?? new Map(), timeFormat)),
-    total,
-    members: Number(cohort.members),
+    exercises: await readColumns(list, exercises, asked.section || undefined),
+    sections: [...sections].toSorted(compareSections),
+    rows: await readRows(list, shown, exercises, asked.exercise),
+    total: people.length,
+    members,
+    notJoined: list.everybody.length - members,
     page,
-    pages: Math.max(1, Math.ceil(total / PAGE_SIZE)),
-    asked: filter,
+    pages,
+    asked,
   };
+}
+
+function readPageNumber(params: URLSearchParams, people: readonly ListedPerson[]): number {
+  const savedIndex = people.map(personKey).indexOf(params.get("saved") ?? "");
+  if (savedIndex >= 0) return Math.floor(savedIndex / PAGE_SIZE) + 1;
+  return Math.max(1, Math.floor(Number(params.get("page"))) || 1);
+}
+
+async function readColumns(
+  { db, cohortId, schedule, help }: PeopleList,
+  exercises: MatrixQuery["exercises"],
+  section: string | undefined,
+): Promise<MatrixExercise[]> {
+  const counts = await countStandings(db, cohortId, section);
+  const needs = [...help.stuck].filter(([id]) => !section || schedule.sectionOf(id) === section);
+  return exercises.map(({ slug, title }) => ({
+    slug,
+    title,
+    passed: counts.find((each) => each.slug === slug)?.passed ?? 0,
+    stuck: needs.filter(([, reasons]) => reasons.has(slug)).length,
+  }));
+}
+
+async function readRows(
+  list: PeopleList,
+  people: readonly ListedPerson[],
+  exercises: MatrixQuery["exercises"],
+  chosenSlug: string,
+): Promise<MatrixRow[]> {
+  const { slugs, schedule, help } = list;
+  const ids = people.map(({ id }) => id);
+  const [sums, standings] = await Promise.all([readSums(list, ids), readStandings(list, ids)]);
+  const weights = new Map(exercises.map(({ slug, points }) => [slug, points]));
+  const timeFormat = createTimeFormat(schedule.timeZone);
+  const formatTime = (time: string | null) =>
+    time === null ? "" : timeFormat.format(new Date(time));
+  return people.map((person) => {
+    const { id, entryId, name, section = null } = person;
+    const { points: totalScore, passed, attempts, activity } = sums.get(id) ?? NO_SUMS;
+    const describeReasons = (group: HelpGroup) =>
+      Object.fromEntries(
+        [...help[group].get(id) ?? []].map(([slug, reason]) => [slug, describeHelpReason(reason)]),
+      );
+    const needsHelp = describeReasons("stuck");
+    const cells = (standings.get(id) ?? []).map((each) => toCell(each, each.slug in needsHelp));
+    const weighted = cells.reduce((sum, { slug, score }) => sum + score * weights.get(slug)!, 0);
+    const formatDueTime = (slug: string) => formatTime(schedule.dueTimeOf(id, slug));
+    const extendedSlugs = slugs.filter((slug) => hasOwnDueTime(schedule, id, slug));
+    return {
+      id,
+      entryId,
+      hasJoined: person.member !== null,
+      name,
+      details: listDetails(person, formatTime),
+      section,
+      totalScore,
+      points: Math.round(weighted / 100),
+      passed,
+      attempts,
+      lastText: formatTime(activity),
+      needsHelp,
+      behind: describeReasons("behind"),
+      urgentSlug: person.urgentSlug,
+      excused: slugs.filter((slug) => schedule.isExcused(id, slug)),
+      ownDueTexts: Object.fromEntries(extendedSlugs.map((slug) => [slug, formatDueTime(slug)])),
+      dueText: schedule.isExcused(id, chosenSlug) ? "" : formatDueTime(chosenSlug),
+      cells,
+    };
+  });
 }
 
 function createTimeFormat(timeZone: string): Intl.DateTimeFormat {
@@ -71,33 +137,30 @@ function createTimeFormat(timeZone: string): Intl.DateTimeFormat {
   });
 }
 
-function toRow(
-  row: StoredMatrixRow,
-  helpReasons: ReadonlyMap<string, HelpReason>,
-  timeFormat: Intl.DateTimeFormat,
-): MatrixRow {
-  const { id, name, totalScore, points, passed, attempts, lastAt, cells } = row;
+function listDetails(
+  { name, email, studentNumber, member, accountDeletedAt }: ListedPerson,
+  formatTime: (time: string) => string,
+): string[] {
+  const identifier = email ?? studentNumber ??
+    (member?.email && `${member.email} (typed when joining)`);
+  const details = identifier ? [identifier] : [];
+  if (member === null) {
+    details.push(
+      accountDeletedAt ? `deleted their data ${formatTime(accountDeletedAt)}` : "not joined",
+    );
+  } else if (!createPersonMatcher(member.name)([name])) details.push(`shown as ${member.name}`);
+  return details;
+}
+
+function toCell(standing: StandingTable, needsHelp: boolean): MatrixCell {
+  const { slug, state, score, attempts, is_late, override_id, failing_check } = standing;
   return {
-    id,
-    name,
-    totalScore,
-    points,
-    passed,
+    slug,
+    state,
+    score,
     attempts,
-    lastText: lastAt === null ? "" : timeFormat.format(new Date(lastAt)),
-    needsHelp: Object.fromEntries(
-      [...helpReasons].map(([slug, reason]) => [slug, describeHelpReason(reason)]),
-    ),
-    cells: cells.map((cell) => ({
-      slug: cell.slug,
-      state: cell.state,
-      score: cell.score,
-      attempts: cell.attempts,
-      isLate: cell.is_late === 1,
-      isByHand: cell.isByHand,
-      ...helpReasons.has(cell.slug) &&
-        cell.failing_check !== null &&
-        { stuckAt: cell.failing_check },
-    })),
+    isLate: is_late === 1,
+    isByHand: override_id !== null,
+    ...needsHelp && failing_check !== null && { stuckAt: failing_check },
   };
 }

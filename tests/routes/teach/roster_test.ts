@@ -203,7 +203,7 @@ Deno.test("two rows of one person are merged, and a wrong match is separated aga
       "max,,max,joined,",
       "Maximilian Frei,max@x.example,,,s1",
     ]);
-    assert.match(await pages.read(people), /2 learners, 1 expected/);
+    assert.match(await pages.read(people), /3<\/span> people, 1 not joined/);
   }));
 
 Deno.test("an instructor can remove every person of a roster, and learners keep their submissions", () =>

@@ -4,15 +4,14 @@ import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { JoinInvitation } from "@/components/JoinInvitation.tsx";
 import { Page } from "@/components/Page.tsx";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
-import { MatrixPage } from "@/server/classes/grades/MatrixPage.tsx";
-import { readMatrixView } from "@/server/classes/grades/read_matrix_view.ts";
+import { MatrixPage, readMatrixPage } from "@/server/classes/grades/MatrixPage.tsx";
 import { loadCohort } from "@/server/classes/load_cohort.ts";
 import { createJoinUrl } from "@/server/classes/roster/join_code.ts";
 import { define } from "@/server/site/define.ts";
 import { Overview } from "@/server/site/overview/Overview.tsx";
 import { readOverview } from "@/server/site/overview/read_overview.ts";
 
-/** @deprecated With one of these parameters, this address shows the matrix. Use `/learners`. */
+/** @deprecated With one of these parameters, this address shows the matrix. Use `/people`. */
 const MATRIX_PARAMETERS = ["q", "exercise", "progress", "sort", "order", "page"];
 
 export const handler = define.handlers({
@@ -20,7 +19,7 @@ export const handler = define.handlers({
     const cohort = await loadCohort(ctx);
     const joinUrl = createJoinUrl(relyingPartyOf(ctx).origin, cohort.join_code);
     const content = MATRIX_PARAMETERS.some((name) => ctx.url.searchParams.has(name))
-      ? { view: await readMatrixView(ctx, cohort) }
+      ? { list: await readMatrixPage(ctx, cohort) }
       : { overview: await readOverview(ctx, cohort) };
     return page({ cohort, joinUrl, ...content });
   },
@@ -29,9 +28,7 @@ export const handler = define.handlers({
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, joinUrl } = data;
   const viewer = { role: state.learner!.role, otherInstructorNames: state.otherInstructorNames };
-  if (data.view !== undefined) {
-    return <MatrixPage cohort={cohort} joinUrl={joinUrl} view={data.view} {...viewer} />;
-  }
+  if (data.list !== undefined) return <MatrixPage data={data.list} state={state} />;
   const path = `/teach/cohorts/${cohort.id}`;
   return (
     <Page title={cohort.name}>

@@ -1,0 +1,69 @@
+import { Button } from "@/components/Button.tsx";
+import CopyAddress from "@/islands/CopyAddress.tsx";
+import { SeenField } from "@/server/forms/SeenField.tsx";
+import type { StoredCohort } from "../cohorts.ts";
+
+const LINK_CLASS = "touch w-fit font-medium text-accent hover:underline";
+
+/** The line above the list of people. Its join link stays unfolded until somebody has joined. */
+export function RosterLinks({ cohort, mayChange, platform }: {
+  cohort: StoredCohort;
+  mayChange: boolean;
+  /** Name of the learning platform that can list the cohort's participants. */
+  platform: string | undefined;
+}) {
+  const path = `/teach/cohorts/${cohort.id}`;
+  return (
+    <div class="mt-4 flex flex-wrap items-baseline gap-x-6 text-[0.9375rem]">
+      {mayChange && platform !== undefined && (
+        <form method="post">
+          <button type="submit" name="deed" value="course" class={LINK_CLASS}>
+            Update from {platform}
+          </button>
+        </form>
+      )}
+      {mayChange && <a href={`${path}/people/import`} class={LINK_CLASS}>Import a roster</a>}
+      {mayChange && <a href={`${path}/people/export`} class={LINK_CLASS}>Export as CSV</a>}
+      <a href={`${path}/extensions`} class={LINK_CLASS}>Extensions and excuses</a>
+      <details open={Number(cohort.members) === 0} class="[&[open]]:mt-2 [&[open]]:w-full">
+        <summary class={LINK_CLASS}>Join link</summary>
+        <JoinCode cohort={cohort} mayChange={mayChange} />
+      </details>
+    </div>
+  );
+}
+
+function JoinCode({ cohort, mayChange }: { cohort: StoredCohort; mayChange: boolean }) {
+  return (
+    <section class="mt-2 flex flex-wrap items-center justify-between gap-x-10 gap-y-5 rounded-xl border border-line bg-panel px-6 py-5">
+      <div>
+        <h2 class="text-sm font-semibold">Join code</h2>
+        <p class="mt-1 select-all font-mono text-3xl font-semibold tracking-wider">
+          {cohort.join_code}
+        </p>
+      </div>
+      <div class="w-full max-w-[46ch] space-y-2 sm:w-auto sm:flex-1">
+        <p class="text-[0.9375rem] text-muted">
+          Anyone with this code can join. Read it out, or send the link, which fills it in.
+        </p>
+        <CopyAddress path={`/account/sign-up?code=${cohort.join_code}`} />
+      </div>
+      {mayChange && (
+        <details>
+          <summary class="rounded-md border border-line px-4 py-2 text-[0.9375rem] font-semibold hover:border-muted">
+            Create new code
+          </summary>
+          <form
+            method="post"
+            action={`/teach/cohorts/${cohort.id}/people`}
+            class="mt-3 max-w-[28ch] space-y-3 text-[0.9375rem]"
+          >
+            <SeenField values={{ code: cohort.join_code }} />
+            <p>Nobody can join any more with {cohort.join_code}. Members stay.</p>
+            <Button kind="danger" name="deed" value="code">Create</Button>
+          </form>
+        </details>
+      )}
+    </section>
+  );
+}
