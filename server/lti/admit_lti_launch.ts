@@ -131,6 +131,7 @@ async function createCohortSettings(ctx: LtiContext, title: string): Promise<Coh
     name: title.slice(0, COHORT_NAME_LENGTH_MAX),
     timeZone: newest?.time_zone ?? values.timeZone,
     latePercent: Number(values.latePercent),
+    lateDaysMax: null,
   } as CohortSettings;
 }
 
