@@ -22,7 +22,8 @@ const HELP = `Adds a made-up class in the middle of its term to the database, to
   deno task generate [--learners N] [--submissions N] [--seed N] [--without-examples]
 
 It adds a class to the database in DATA_DIR or at DATABASE_URL. Defaults: 2,000 learners, 200,000
-submissions, seed 1. The class has a roster, weekly due times around today, checkoffs and extensions.
+submissions, seed 1. The class has a roster with three sections, weekly due times around today,
+checkoffs, extensions and excuses.
 
 It first grades solutions and programs with everyday mistakes in each language, which takes a minute
 or two. These are the first 4,000 submissions, and everybody's last one for each exercise. All others

@@ -1,8 +1,11 @@
 import type { Random } from "@/engine/world/random.ts";
 import { formatId } from "@/lib/new_id.ts";
+import { changeCohortExercises, listCohortExercises } from "@/server/classes/cohorts.ts";
+import { addCalendarDays } from "@/server/classes/due_times/zoned_time.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { TIME_ZONE } from "./plan_term.ts";
 
 /** Author of everything that staff have done in a generated class. */
 export const ACTOR_ID = "generate";
@@ -37,7 +40,20 @@ function drawMark(random: Random): Pick<CheckoffTable, "mark" | "note"> {
     : { mark: "come back", note: "Draw two concurrent events, and bring their clocks." };
 }
 
-/** Gives a few learners more time. */
+export const SECTIONS = ["Lab 1", "Lab 2", "Lab 3"] as const;
+
+/** Makes every exercise due a day later for the last section. */
+export async function addSectionTimes(db: Database, cohortId: string): Promise<void> {
+  const sectionTimes = (await listCohortExercises(db, cohortId)).map(({ slug, due_at }) => ({
+    section: SECTIONS[2],
+    slug,
+    due_at: new Date(addCalendarDays(Date.parse(due_at!), 1, TIME_ZONE)).toISOString(),
+  }));
+  const changes = { set: [], removed: [], sectionTimes };
+  await changeCohortExercises(db, cohortId, changes, { actorId: ACTOR_ID });
+}
+
+/** Gives a few learners more time, and excuses two. */
 export async function addExtensions(db: Database, random: Random, { cohortId, slug, learnerIds }: {
   readonly cohortId: string;
   readonly slug: string;
@@ -47,7 +63,9 @@ export async function addExtensions(db: Database, random: Random, { cohortId, sl
     { slug: "", days: null, percent: 25, reason: "Agreed with the accessibility office" },
     { slug, days: 3, percent: null, reason: "Illness" },
     { slug, days: 2, percent: null, reason: "Away at a competition" },
-  ];
+    { slug, days: null, percent: null, is_excuse: 1, reason: "In the hospital" },
+    { slug: CHECKOFF_SLUG, days: null, percent: null, is_excuse: 1, reason: "Family emergency" },
+  ] as const;
   for (const [index, id] of random.shuffle(learnerIds).slice(0, extensions.length).entries()) {
     const extension = { ...extensions[index], due_at: null, learnerIds: [id] };
     await giveExtension(db, cohortId, extension, { actorId: ACTOR_ID });

@@ -8,7 +8,13 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
-import { ACTOR_ID, addCheckoffs, addExtensions } from "./add_staff_work.ts";
+import {
+  ACTOR_ID,
+  addCheckoffs,
+  addExtensions,
+  addSectionTimes,
+  SECTIONS,
+} from "./add_staff_work.ts";
 import { drawAttempts, drawEfforts, type DrawnAttempt } from "./draw_attempts.ts";
 import { type DrawnPerson, drawPeople } from "./draw_people.ts";
 import { type PlannedExercise, planTerm, TIME_ZONE } from "./plan_term.ts";
@@ -53,7 +59,8 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
   const startAt = formatTime(term[0].opensMs);
   const cohortId = await createPlannedCohort(db, term, seed);
   const random = new Random(seed, "class");
-  const people = drawPeople(random, Math.ceil(learners * (1 + NOT_JOINED_SHARE)), term[0].week);
+  const people = drawPeople(random, Math.ceil(learners * (1 + NOT_JOINED_SHARE)), term[0].week)
+    .map((person, index) => ({ ...person, section: SECTIONS[index % SECTIONS.length] }));
   // A class of another time gets its own learners, whose submissions fit its due times.
   const members = people.slice(0, learners)
     .map((person, index) => ({ ...person, id: `drawn-${seed}-${nowMs.toString(36)}-${index}` }));
@@ -101,6 +108,7 @@ async function createPlannedCohort(
     due_at: formatTime(dueMs),
   }));
   await changeCohortExercises(db, id, { set, removed: [] }, { actorId: ACTOR_ID });
+  await addSectionTimes(db, id);
   return id;
 }
 
@@ -119,7 +127,8 @@ function formatTime(ms: number): string {
   return new Date(ms).toISOString();
 }
 
-type Member = DrawnPerson & { readonly id: string };
+type Student = DrawnPerson & { readonly section: string };
+type Member = Student & { readonly id: string };
 type MemberAttempt = DrawnAttempt & { readonly learnerId: string };
 
 /** Yields a few members at a time, with all their attempts. */
@@ -177,22 +186,25 @@ async function insertMembers(db: Database, members: readonly Member[], start: Co
   await insertAll(
     db,
     "memberships",
-    members.map(({ id, email }) => ({ cohort_id, learner_id: id, joined_at: startAt, email })),
+    members.map(({ id, email, section }) => (
+      { cohort_id, learner_id: id, joined_at: startAt, email, section }
+    )),
   );
   await insertRoster(db, members, start);
 }
 
 async function insertRoster(
   db: Database,
-  people: readonly (DrawnPerson & { readonly id?: string })[],
+  people: readonly (Student & { readonly id?: string })[],
   { cohortId, startAt }: CohortStart,
 ): Promise<void> {
-  const entries = people.map(({ id, name, email, studentNumber }) => ({
+  const entries = people.map(({ id, name, email, studentNumber, section }) => ({
     id: newId(),
     cohort_id: cohortId,
     name,
     email,
     student_number: studentNumber,
+    section,
     learner_id: id ?? null,
     added_at: startAt,
   }));

@@ -1,9 +1,8 @@
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
-import { listCohortExercises, type StoredCohort } from "../cohorts.ts";
+import type { StoredCohort } from "../cohorts.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { toLocalTime } from "./zoned_time.ts";
-import { type ExerciseTimes, UNUSED_EXERCISE_TIMES } from "./exercise_times.ts";
+import { type ExerciseTimes, readStoredTimes, UNUSED_EXERCISE_TIMES } from "./exercise_times.ts";
 
 const SHIFT_DAYS_MAX = 3_660;
 
@@ -14,13 +13,14 @@ const SHIFT_DAYS_MAX = 3_660;
  * @param cohorts those whose times the user may see.
  * @param query the form's fields: `from` and `days`.
  * @param slugs all exercises of the site.
+ * @param sectionNames the sections whose times to copy.
  * @returns times by slug; undefined if the form was not sent.
  */
 export async function readCopiedTimes(
   db: Database,
   cohorts: readonly StoredCohort[],
   query: URLSearchParams,
-  slugs: readonly string[],
+  { slugs, sectionNames }: Record<"slugs" | "sectionNames", readonly string[]>,
 ): Promise<ReadonlyMap<string, ExerciseTimes> | undefined> {
   const [from, daysText] = [query.get("from"), query.get("days") ?? ""];
   const sourceCohort = cohorts.find(({ id }) => id === from);
@@ -28,14 +28,16 @@ export async function readCopiedTimes(
   if (sourceCohort === undefined || !Number.isInteger(days) || Math.abs(days) > SHIFT_DAYS_MAX) {
     return undefined;
   }
-  const moveTime = (iso: string | null) =>
-    iso === null
-      ? ""
-      : Temporal.PlainDateTime.from(toLocalTime(iso, sourceCohort.time_zone)).add({ days })
-        .toString({ smallestUnit: "minute" });
+  const moveTime = (local = ""): string =>
+    local && Temporal.PlainDateTime.from(local).add({ days }).toString({ smallestUnit: "minute" });
   const times = new Map<string, ExerciseTimes>(slugs.map((slug) => [slug, UNUSED_EXERCISE_TIMES]));
-  for (const { slug, opens_at, due_at } of await listCohortExercises(db, sourceCohort.id)) {
-    times.set(slug, { opens: moveTime(opens_at), due: moveTime(due_at), isRemoved: false });
+  for (const [slug, source] of await readStoredTimes(db, sourceCohort)) {
+    times.set(slug, {
+      opens: moveTime(source.opens),
+      due: moveTime(source.due),
+      sections: new Map(sectionNames.map((name) => [name, moveTime(source.sections.get(name))])),
+      isRemoved: false,
+    });
   }
   return times;
 }
@@ -69,7 +71,11 @@ export function CopyTimesForm({ cohort, others }: {
         </div>
         <p class="text-sm text-muted sm:col-span-3">
           364 days later is the same weekday a year later. Exercises that the other class does not
-          use are unticked. Nothing changes until you save.
+          use are unticked. Sections get the times of those with the same name. Nothing changes
+          until you save. To copy the rules too,{" "}
+          <a href="/teach/cohorts/new" class="text-accent underline">
+            start a new class from the old one
+          </a>.
         </p>
       </form>
     </details>

@@ -3,13 +3,19 @@ import ExercisePresets from "@/islands/ExercisePresets.tsx";
 import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import type { StoredCohort } from "../cohorts.ts";
-import type { CohortExerciseEntry } from "../load_cohort.ts";
 import {
+  SectionNames,
+  SectionTimeFields,
+  type TimedSection,
+} from "../sections/SectionTimeFields.tsx";
+import {
+  describeSectionTimes,
   type ExerciseTimes,
   formatExerciseTimes,
   UNUSED_EXERCISE_TIMES,
 } from "./exercise_times.ts";
-import { toLocalTime } from "./zoned_time.ts";
+import type { Schedule } from "./schedule.ts";
+import { describeDueTimes, listSharedDueTimes } from "./shared_due_times.ts";
 import { describeHelpCount } from "@/lib/matrix_view.ts";
 
 interface ExerciseListProps {
@@ -18,7 +24,10 @@ interface ExerciseListProps {
   readonly exercises: readonly ExerciseEntry[];
   /** Those that are in the core, in its order. */
   readonly core: readonly ExerciseEntry[];
-  readonly cohortExercises: readonly CohortExerciseEntry[];
+  readonly storedTimes: ReadonlyMap<string, ExerciseTimes>;
+  readonly sections: readonly TimedSection[];
+  readonly schedule: Schedule;
+  readonly members: readonly { readonly id: string }[];
   readonly progress: Readonly<Record<string, { readonly passed: number; readonly stuck: number }>>;
   /** Times to show instead of the stored ones, by slug. */
   readonly unsavedTimes?: ReadonlyMap<string, ExerciseTimes>;
@@ -31,6 +40,8 @@ interface Row extends ExerciseEntry {
   readonly times: ExerciseTimes;
   readonly url: string;
   readonly progressText: string;
+  /** The times that apply, if extensions have moved them for most of a cohort or section. */
+  readonly extendedTimes: readonly string[];
 }
 
 /** Lists the exercises of a cohort, for staff who may not change them. */
@@ -46,6 +57,9 @@ export function ExerciseList(props: ExerciseListProps) {
             <p class="text-[0.9375rem] text-muted">
               {`Opens: ${row.times.opens.replace("T", " ") || "immediately"}. `}
               {`Due: ${row.times.due.replace("T", " ") || "never"}.`}
+              {describeSectionTimes(row.times).map((text) => (
+                <span key={text} class="block [overflow-wrap:anywhere]">{text}</span>
+              ))}
             </p>
           </li>
         ))}
@@ -65,6 +79,7 @@ export function ExerciseFields(props: ExerciseListProps & { readonly formId: str
   return (
     // The margin keeps a field with the focus clear of the button that sticks to the window's edge.
     <div class="[&:not(:has(#opening-times:checked))_.opening-time]:hidden [&_*]:scroll-mb-24">
+      <SectionNames sections={props.sections} />
       <ExercisePresets formId={props.formId} exercises={presetExercises} />
       <label class="touch mt-2 inline-flex items-center gap-2 text-sm text-muted">
         <input
@@ -75,14 +90,18 @@ export function ExerciseFields(props: ExerciseListProps & { readonly formId: str
         Show opening times
       </label>
       <ul class="mt-2 border-t-2 border-ink">
-        {usedRows.map((row) => <RowFields key={row.slug} row={row} />)}
+        {usedRows.map((row) => <RowFields key={row.slug} row={row} sections={props.sections} />)}
       </ul>
       {otherRows.length > 0 && (
         <details open={usedRows.length === 0}>
           <summary class="border-b border-line py-4 font-medium text-accent">
             {`More to choose from: ${describeWorkload(otherRows)}`}
           </summary>
-          <ul>{otherRows.map((row) => <RowFields key={row.slug} row={row} />)}</ul>
+          <ul>
+            {otherRows.map((row) => (
+              <RowFields key={row.slug} row={row} sections={props.sections} />
+            ))}
+          </ul>
         </details>
       )}
     </div>
@@ -91,14 +110,14 @@ export function ExerciseFields(props: ExerciseListProps & { readonly formId: str
 
 /** Returns the exercises by due time. Of those without one, the core comes first. */
 function listRows(props: ExerciseListProps): Row[] {
-  const { cohort, exercises, core, cohortExercises, progress, unsavedTimes } = props;
-  const formatLocal = (iso: string | null) =>
-    iso === null ? "" : toLocalTime(iso, cohort.time_zone);
+  const { cohort, exercises, core, storedTimes, schedule, members, progress, unsavedTimes } = props;
   const rows = [...new Set([...core, ...exercises])].map((exercise): Row => {
     const { slug } = exercise;
-    const entry = cohortExercises.find((each) => each.slug === slug);
-    const stored = entry &&
-      { opens: formatLocal(entry.opens_at), due: formatLocal(entry.due_at), isRemoved: false };
+    const stored = storedTimes.get(slug);
+    const total = members.filter(({ id }) => !schedule.isExcused(id, slug)).length;
+    const isExtended = listSharedDueTimes(schedule, slug).some(({ dueAt, sections }) =>
+      sections.some((section) => dueAt !== schedule.sectionDueTime(section, slug))
+    );
     const { passed = 0, stuck = 0 } = progress[slug] ?? {};
     return {
       ...exercise,
@@ -106,11 +125,10 @@ function listRows(props: ExerciseListProps): Row[] {
       stored,
       times: unsavedTimes?.get(slug) ?? stored ?? UNUSED_EXERCISE_TIMES,
       url: `/teach/cohorts/${cohort.id}/exercises/${slug}`,
-      progressText: entry === undefined || cohort.members === 0
+      extendedTimes: isExtended ? describeDueTimes(schedule, slug) : [],
+      progressText: stored === undefined || total === 0
         ? ""
-        : `${passed} of ${cohort.members} passed${
-          stuck > 0 ? `, ${describeHelpCount(stuck)}` : ""
-        }`,
+        : `${passed} of ${total} passed${stuck > 0 ? `, ${describeHelpCount(stuck)}` : ""}`,
     };
   });
   const dueTimeOf = ({ stored }: Row) => stored?.due || "never";
@@ -119,7 +137,7 @@ function listRows(props: ExerciseListProps): Row[] {
 
 const ROW_CLASS = "grid gap-x-3 gap-y-2 border-b border-line py-3";
 
-function RowFields({ row }: { row: Row }) {
+function RowFields({ row, sections }: { row: Row; sections: readonly TimedSection[] }) {
   const { slug, title, stored, times: { opens, due, error, isRemoved } } = row;
   return (
     <li id={slug} class={`${ROW_CLASS} grid-cols-[auto_1fr] lg:grid-cols-[auto_1fr_auto]`}>
@@ -147,6 +165,7 @@ function RowFields({ row }: { row: Row }) {
           />
         </div>
       </fieldset>
+      <SectionTimeFields sections={sections} slug={slug} title={title} times={row.times} />
     </li>
   );
 }
@@ -165,6 +184,11 @@ function Description({ row }: { row: Row }) {
         <p class="text-sm text-muted">{facts.filter((fact) => fact !== "").join(" · ")}</p>
       </div>
       <p class="max-w-[80ch] text-[0.9375rem] text-muted">{summary}</p>
+      {row.extendedTimes.length > 0 && (
+        <p class="break-words text-[0.9375rem] font-medium">
+          {`With extensions, due ${row.extendedTimes.join("; ")}.`}
+        </p>
+      )}
     </div>
   );
 }

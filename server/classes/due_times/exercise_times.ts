@@ -1,17 +1,30 @@
-import type { CohortExercise, CohortExerciseChanges, StoredCohort } from "../cohorts.ts";
-import { toInstant, toLocalTime } from "./zoned_time.ts";
+import { HttpError } from "fresh";
+import type { Database } from "@/server/db/schema.ts";
+import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
+import { listCohortExercises, type StoredCohort } from "../cohorts.ts";
+import { findSectionNameError, toSectionName } from "../sections/section_name.ts";
+import { compareSections, readSectionTimes } from "../sections/sections.ts";
+import { toLocalTime } from "./zoned_time.ts";
 
 /** Submitted times of an exercise in a cohort, in the cohort's time zone. */
 export interface ExerciseTimes {
   readonly opens: string;
   readonly due: string;
+  /** Due times by section. An empty one stands for the cohort's. */
+  readonly sections: ReadonlyMap<string, string>;
   readonly isRemoved: boolean;
   /** Error message, if the times are invalid. */
   readonly error?: string;
+  readonly sectionErrors?: ReadonlyMap<string, string>;
 }
 
 /** Values for an exercise that the cohort does not use. */
-export const UNUSED_EXERCISE_TIMES: ExerciseTimes = { opens: "", due: "", isRemoved: true };
+export const UNUSED_EXERCISE_TIMES: ExerciseTimes = {
+  opens: "",
+  due: "",
+  sections: new Map(),
+  isRemoved: true,
+};
 
 /**
  * Returns the exercises that the instructor added, removed or gave new times. Unchanged exercises
@@ -21,17 +34,15 @@ export const UNUSED_EXERCISE_TIMES: ExerciseTimes = { opens: "", due: "", isRemo
  *   `shown-SLUG` if the cohort used it when the page was loaded.
  */
 export function readChangedTimes(
-  readField: (name: string) => string,
+  readField: FieldReader,
   slugs: readonly string[],
 ): Map<string, ExerciseTimes> {
   const submittedTimes = new Map<string, ExerciseTimes>();
   for (const slug of slugs) {
     const isRemoved = readField(`use-${slug}`) === "";
-    const times = { opens: readField(`opens-${slug}`), due: readField(`due-${slug}`), isRemoved };
-    const shownText = readField(`shown-${slug}`);
-    if (isRemoved ? shownText !== "" : shownText !== formatExerciseTimes(times)) {
-      submittedTimes.set(slug, times);
-    }
+    const [opens, due] = [readField(`opens-${slug}`), readField(`due-${slug}`)];
+    const times = { opens, due, sections: readSectionFields(readField, slug), isRemoved };
+    if (readField(`shown-${slug}`) !== formatExerciseTimes(times)) submittedTimes.set(slug, times);
   }
   return submittedTimes;
 }
@@ -41,78 +52,58 @@ export function readChangedTimes(
  * remove it. The site's own page no longer has such forms, but older pages and scripts send them.
  */
 export function readSingleExerciseTimes(
-  readField: (name: string) => string,
+  readField: FieldReader,
   slug: string,
 ): Map<string, ExerciseTimes> {
   const isRemoved = readField("deed") === "remove";
-  return new Map([[slug, { opens: readField("opens"), due: readField("due"), isRemoved }]]);
+  const [opens, due] = [readField("opens"), readField("due")];
+  return new Map([[slug, { opens, due, sections: readSectionFields(readField, slug), isRemoved }]]);
 }
 
-/** Formats opening and due time as one text, to compare them with other times. */
-export function formatExerciseTimes({ opens, due }: Pick<ExerciseTimes, "opens" | "due">): string {
-  return `${opens}/${due}`;
+/** Reads the posted fields `section-INDEX-SLUG`. The field `section-INDEX` names their section. */
+function readSectionFields(readField: FieldReader, slug: string): Map<string, string> {
+  const times = new Map<string, string>();
+  for (const field of readField.names) {
+    const [, nameField, fieldSlug] = /^(section-\d+)-(.+)$/.exec(field) ?? [];
+    if (fieldSlug !== slug) continue;
+    const section = toSectionName(readField(nameField));
+    if (section === null || findSectionNameError(section) !== undefined) {
+      throw new HttpError(400, "The form is incomplete: reload the page and try again.");
+    }
+    times.set(section, readField(field));
+  }
+  return times;
 }
 
-/** Returns the times of a cohort's exercises as texts, by slug. */
-export function formatStoredTimes(
-  exercises: readonly CohortExercise[],
-  timeZone: string,
-): Record<string, string> {
-  const format = (iso: string | null): string => iso === null ? "" : toLocalTime(iso, timeZone);
-  return Object.fromEntries(exercises.map(({ slug, opens_at, due_at }) => [
-    slug,
-    formatExerciseTimes({ opens: format(opens_at), due: format(due_at) }),
-  ]));
-}
-
-/**
- * Compares submitted times with the stored ones. Returns the changes to store. If times are
- * invalid, also returns all submitted times with their error messages.
- */
-export function findTimeChanges(
+/** Returns the times of a cohort's exercises, by slug. */
+export async function readStoredTimes(
+  db: Database,
   cohort: StoredCohort,
-  cohortExercises: readonly CohortExercise[],
-  submittedTimes: ReadonlyMap<string, ExerciseTimes>,
-): { changes: CohortExerciseChanges; refused?: ReadonlyMap<string, ExerciseTimes> } {
-  const changedExercises: CohortExerciseChanges["set"][number][] = [];
-  const removedSlugs: string[] = [];
-  const errors = new Map<string, string>();
-  for (const [slug, times] of submittedTimes) {
-    const storedExercise = cohortExercises.find((exercise) => exercise.slug === slug);
-    if (times.isRemoved) {
-      removedSlugs.push(slug);
-      continue;
-    }
-    try {
-      const { opens_at, due_at } = toInstants(times, cohort.time_zone);
-      if (
-        storedExercise === undefined || storedExercise.opens_at !== opens_at ||
-        storedExercise.due_at !== due_at
-      ) {
-        changedExercises.push({ cohort_id: cohort.id, slug, opens_at, due_at });
-      }
-    } catch (error) {
-      if (!(error instanceof RangeError)) throw error;
-      errors.set(slug, error.message);
-    }
-  }
-  const changes = { set: changedExercises, removed: removedSlugs };
-  if (errors.size === 0) return { changes };
-  const timesWithErrors = [...submittedTimes].map(([slug, times]) =>
-    [slug, { ...times, error: errors.get(slug) }] as const
-  );
-  return { changes, refused: new Map(timesWithErrors) };
+): Promise<Map<string, ExerciseTimes>> {
+  const format = (iso: string | null) => iso === null ? "" : toLocalTime(iso, cohort.time_zone);
+  const sectionTimes = Map.groupBy(await readSectionTimes(db, cohort.id), ({ slug }) => slug);
+  const exercises = await listCohortExercises(db, cohort.id);
+  return new Map(exercises.map(({ slug, opens_at, due_at }) => [slug, {
+    opens: format(opens_at),
+    due: format(due_at),
+    sections: new Map(sectionTimes.get(slug)?.map((each) => [each.section, format(each.due_at)])),
+    isRemoved: false,
+  }]));
 }
 
-/**
- * Converts local times to instants. If a local time occurs twice, the exercise opens at the first
- * and is due at the second.
- */
-function toInstants({ opens, due }: ExerciseTimes, timeZone: string) {
-  const opens_at = opens === "" ? null : toInstant(opens, timeZone, "earlier");
-  const due_at = due === "" ? null : toInstant(due, timeZone, "later");
-  if (opens_at !== null && due_at !== null && opens_at >= due_at) {
-    throw new RangeError("It is due before it opens: choose a later due time.");
-  }
-  return { opens_at, due_at };
+/** Returns a text such as "Lab 1: 2026-11-03 23:59" for each section with its own due time. */
+export function describeSectionTimes({ sections }: ExerciseTimes): string[] {
+  return [...sections].filter(([, due]) => due !== "")
+    .map(([section, due]) => `${section}: ${due.replace("T", " ")}`).toSorted(compareSections);
+}
+
+/** Formats all times of an exercise as one text, to compare them with other times. */
+export function formatExerciseTimes(times: ExerciseTimes): string {
+  if (times.isRemoved) return "";
+  return [`${times.opens}/${times.due}`, ...describeSectionTimes(times)].join("\t");
+}
+
+/** Returns stored times as a `SeenField` takes them. */
+export function toSeenTimes(stored: ReadonlyMap<string, ExerciseTimes>): FormValues {
+  return Object.fromEntries([...stored].map(([slug, times]) => [slug, formatExerciseTimes(times)]));
 }

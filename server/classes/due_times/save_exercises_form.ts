@@ -2,18 +2,19 @@ import { HttpError } from "fresh";
 import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
 import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
-import { changeCohortExercises, findCohort, listCohortExercises } from "../cohorts.ts";
+import { changeCohortExercises, findCohort } from "../cohorts.ts";
 import type { ScoreLoss } from "../grades/lowered_scores.ts";
 import { readConsent, tryCohortChange } from "../grades/LoweredScores.tsx";
 import { actorIdOf, type CohortContext } from "../load_cohort.ts";
 import {
   type ExerciseTimes,
-  findTimeChanges,
   formatExerciseTimes,
-  formatStoredTimes,
   readChangedTimes,
   readSingleExerciseTimes,
+  readStoredTimes,
+  toSeenTimes,
 } from "./exercise_times.ts";
+import { findTimeChanges } from "./find_time_changes.ts";
 
 /** Exercises and times that the instructor must correct or confirm before they are saved. */
 export interface UnsavedExercises {
@@ -35,29 +36,29 @@ export async function saveExercisesForm(
 ): Promise<UnsavedExercises | undefined> {
   const { db, grading } = ctx.state.services;
   const titles = new Map((await grading.exercises()).map(({ slug, title }) => [slug, title]));
-  const submitted = readSubmittedTimes(readField, [...titles.keys()]);
+  const posted = readSubmittedTimes(readField, [...titles.keys()]);
   return await saveForm(db, {
     readField,
     pageUrl: `/teach/cohorts/${cohortId}/exercises`,
     savesEditsOnly: true,
     async list(transaction) {
-      const { seen } = await readStoredTimes(transaction, cohortId);
-      return [...submitted].map(([slug, times]): ReplacedValue => ({
+      const { seen, submitted } = await readVersions(transaction, cohortId, posted);
+      return submitted.map(([slug, times]): ReplacedValue => ({
         name: slug,
         label: titles.get(slug)!,
         stored: seen[slug] ?? "",
-        typed: toValue(times),
+        typed: formatExerciseTimes(times),
         describe: describeTimes,
         log: { actions: ["cohort.exercise"], subject: `${cohortId}/${slug}` },
       }));
     },
     async save(transaction, values): Promise<UnsavedExercises | undefined> {
-      const { cohort, exercises, seen } = await readStoredTimes(transaction, cohortId);
+      const { cohort, stored, seen, submitted } = await readVersions(transaction, cohortId, posted);
       const unsavedTimes = new Map(
-        [...submitted].filter(([slug, times]) => values[slug] === toValue(times)),
+        submitted.filter(([slug, times]) => values[slug] === formatExerciseTimes(times)),
       );
-      const { changes, refused } = findTimeChanges(cohort, exercises, unsavedTimes);
-      if (refused !== undefined) return { unsavedTimes: refused, seen, isRefused: true };
+      const changes = findTimeChanges(cohort, stored, unsavedTimes);
+      if ("refused" in changes) return { unsavedTimes: changes.refused, seen, isRefused: true };
       const options = { actorId: actorIdOf(ctx), ...readConsent(readField) };
       const lowered = await tryCohortChange(() =>
         changeCohortExercises(transaction, cohortId, changes, options)
@@ -77,18 +78,24 @@ function readSubmittedTimes(
   return readSingleExerciseTimes(readField, slug);
 }
 
-async function readStoredTimes(db: Database, cohortId: string) {
+/** Reads the stored times, and adds to the posted ones those of sections that the form lacks. */
+async function readVersions(
+  db: Database,
+  cohortId: string,
+  posted: ReadonlyMap<string, ExerciseTimes>,
+) {
   const cohort = (await findCohort(db, cohortId))!;
-  const exercises = await listCohortExercises(db, cohortId);
-  return { cohort, exercises, seen: formatStoredTimes(exercises, cohort.time_zone) };
-}
-
-function toValue(times: ExerciseTimes): string {
-  return times.isRemoved ? "" : formatExerciseTimes(times);
+  const stored = await readStoredTimes(db, cohort);
+  const submitted = [...posted].map(([slug, times]): [string, ExerciseTimes] => {
+    const sections = new Map([...stored.get(slug)?.sections ?? [], ...times.sections]);
+    return [slug, { ...times, sections }];
+  });
+  return { cohort, stored, seen: toSeenTimes(stored), submitted };
 }
 
 function describeTimes(value: string): string {
   if (value === "") return "Not in this class";
-  const [opens, due] = value.replaceAll("T", " ").split("/");
-  return `Opens: ${opens || "immediately"}\nDue: ${due || "never"}`;
+  const [own, ...sections] = value.split("\t");
+  const [opens, due] = own.replaceAll("T", " ").split("/");
+  return [`Opens: ${opens || "immediately"}`, `Due: ${due || "never"}`, ...sections].join("\n");
 }

@@ -1,27 +1,34 @@
+import type { ComponentChildren } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import type { RosterEntry } from "./roster.ts";
 import { findIdentifier, type Person, personKey } from "./list_people.ts";
 import type { RosterEntryError } from "./find_entry_error.ts";
 import { toSeenPerson } from "./replaced_person_values.ts";
+import { SectionNameField } from "../sections/SectionField.tsx";
 import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Submitted values of a form about a person, and error messages by field. */
 export interface RosterEntryDraft {
   readonly entry: RosterEntry;
-  readonly error: RosterEntryError;
+  readonly error?: RosterEntryError;
 }
 
 /** Form to edit a roster entry. */
-export function RosterEntryForm(
-  { person, draft }: { person: Person; draft: RosterEntryDraft | undefined },
-) {
-  const { name, email, studentNumber } = draft?.entry ?? person;
+export function RosterEntryForm({ person, sections, draft, children }: {
+  person: Person;
+  sections: readonly string[];
+  draft: RosterEntryDraft | undefined;
+  /** A question to answer before the draft is saved. */
+  children?: ComponentChildren;
+}) {
+  const { name, email, studentNumber, section } = draft?.entry ?? person;
   const errorOf = (field: keyof RosterEntry) =>
-    draft?.error.field === field ? draft.error.message : undefined;
+    draft?.error?.field === field ? draft.error.message : undefined;
   return (
     <form method="post">
       <SeenField values={toSeenPerson(person)} />
+      {children}
       <div class="grid items-start gap-5 sm:grid-cols-2">
         <div class="sm:col-span-2">
           <TextField label="Name" name="name" value={name} error={errorOf("name")} required />
@@ -32,6 +39,12 @@ export function RosterEntryForm(
           name="studentNumber"
           value={studentNumber ?? ""}
           error={errorOf("studentNumber")}
+        />
+        <SectionNameField
+          name="section"
+          sections={sections}
+          value={section ?? ""}
+          error={errorOf("section")}
         />
       </div>
       <p class="mt-3 text-sm text-muted">
@@ -92,7 +105,7 @@ export function SeparateAccountForm({ person }: { person: Person }) {
       <h2 class="text-xl font-semibold tracking-tight">Somebody else's account?</h2>
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
         {`If ${person.member?.name} is not this person, separate the two. Both stay on the list, and this person ` +
-          "can still join. Their extensions stay with them, and the submissions with the account."}
+          "can still join. Their section and extensions stay with them, and the submissions with the account."}
       </p>
       <div class="mt-4">
         <Button kind="secondary" name="action" value="separate">Separate</Button>

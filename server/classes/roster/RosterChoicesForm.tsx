@@ -14,6 +14,7 @@ const FIELD_LABELS: Readonly<Record<RosterField, string>> = {
   secondLastName: "Second last name",
   email: "E-mail address",
   studentNumber: "Student number",
+  section: "Section",
   role: "Role",
   status: "Status",
 };

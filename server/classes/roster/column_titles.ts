@@ -7,6 +7,7 @@ export type RosterField =
   | "secondLastName"
   | "email"
   | "studentNumber"
+  | "section"
   | "role"
   | "status";
 
@@ -18,7 +19,7 @@ export type RosterColumns = Partial<Readonly<Record<RosterField, number>>>;
  * Brightspace, ILIAS and campus systems, in several languages. Case, accents, spaces and
  * punctuation do not matter: see `columnTitleKey`.
  */
-const TITLES_BY_FIELD: Readonly<Record<RosterField, string>> = {
+const TITLES_BY_FIELD: Readonly<Record<Exclude<RosterField, "section">, string>> = {
   name: `full name, student name, display name, name, student, learner, participant, teilnehmer,
     vollständiger name, nom complet, nom et prénom, nombre completo, nome completo, nombre y apellidos,
     volledige naam, fullt namn, fullt navn, nom, nombre, nome, naam, namn, navn, nimi, imię i nazwisko,
@@ -83,7 +84,7 @@ const VAGUE_NUMBER_KEYS = toKeys("id, number, nummer, numéro, no, nr");
 const TITLE_FILLERS =
   /\(.*?\)|\[.*?\]|\b(?:what is|what's|please|enter|your|legal|official|primary|university|school|campus|student(?:['’]s)?|user|participant|of|the|dein|deine|ihr|ihre|votre|del? (?:alumno|estudiante)|do aluno)\b|\d+$/gi;
 
-const FIELDS = Object.keys(TITLES_BY_FIELD) as RosterField[];
+const FIELDS = Object.keys(TITLES_BY_FIELD) as (keyof typeof TITLES_BY_FIELD)[];
 
 /** Field of each known title, and the title's position in its list. */
 const MEANING_BY_KEY = new Map(

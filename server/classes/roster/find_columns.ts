@@ -9,6 +9,8 @@ import {
   type RosterField,
 } from "./column_titles.ts";
 import { findNameColumns, findNameDoubt, findUnusedNameColumns } from "./find_name_columns.ts";
+import { SECTIONS_MAX } from "../sections/section_name.ts";
+import { findOverfullColumn, findSectionColumn } from "./section_column.ts";
 import { isMostly, type TableSample } from "./table_sample.ts";
 
 /** Finds the column of each field: by its title, or else by its content. */
@@ -17,7 +19,7 @@ export function findRosterColumns(table: TableSample): RosterColumns {
   for (const find of [findEmailColumn, findRoleColumn, findNameColumns, findNumberColumn]) {
     columns = { ...columns, ...find(table, columns) };
   }
-  return columns;
+  return { ...columns, ...findSectionColumn(table, columns) };
 }
 
 function findTitledColumns(table: TableSample): RosterColumns {
@@ -134,6 +136,14 @@ export function listColumnDoubts(table: TableSample, columns: RosterColumns): st
     }
   } else if (findTitledColumns(table).studentNumber !== studentNumber) {
     doubts.push(`${describe(studentNumber)} was taken for the student numbers.`);
+  }
+  const overfull = findOverfullColumn(table, columns);
+  if (overfull !== undefined) {
+    doubts.push(
+      `${
+        describe(overfull)
+      } cannot be used for sections: a class can have at most ${SECTIONS_MAX}.`,
+    );
   }
   return doubts;
 }

@@ -1,4 +1,5 @@
 import { findControlCharacter } from "@/server/learners/learner_name.ts";
+import { findSectionNameError } from "../sections/section_name.ts";
 import { isEmail } from "./cell_kinds.ts";
 import { studentNumberKey } from "./match_people.ts";
 import type { RosterEntry } from "./roster.ts";
@@ -53,6 +54,8 @@ export function findEntryError(entry: RosterEntry): RosterEntryError | undefined
       };
     }
   }
+  const sectionError = findSectionNameError(entry.section ?? null);
+  if (sectionError !== undefined) return { field: "section", message: sectionError };
   if (name.includes("\ufffd")) {
     return { field: "name", message: `The name "${name}" contains a damaged character.` };
   }

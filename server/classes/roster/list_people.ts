@@ -92,13 +92,14 @@ export function findDoubles(people: readonly Person[]): Person[] {
 /** Writes a roster as CSV. */
 export function writeRoster(people: readonly Person[]): string {
   return writeCsv(
-    ["name", "email", "shown as", "joined", "student number"],
-    people.map(({ name, email, member, studentNumber }) => [
+    ["name", "email", "shown as", "joined", "student number", "section"],
+    people.map(({ name, email, member, studentNumber, section }) => [
       name,
       email,
       member?.name,
       member?.joinedAt,
       studentNumber,
+      section,
     ]),
   );
 }

@@ -11,7 +11,7 @@ Deno.test("writeRoster() escapes names that a spreadsheet would read as formulas
     .slice(1);
 
   for (const line of lines.slice(0, -1)) assert.match(line, /^"?'/);
-  assert.equal(lines.at(-1), '"Ada ""A"", L",,,,');
+  assert.equal(lines.at(-1), '"Ada ""A"", L",,,,,');
 });
 
 Deno.test("readRoster() reads what writeRoster() writes", async () => {

@@ -16,6 +16,7 @@ import type { RosterFileRow } from "./file_rows.ts";
 import { findCanvasIdColumn } from "./find_columns.ts";
 import { stripNumberSign } from "./match_people.ts";
 import type { RosterEntry } from "./roster.ts";
+import { findSectionNameError, toSectionName } from "../sections/section_name.ts";
 import { isMostly, type TableSample } from "./table_sample.ts";
 
 /** The person in one row of a table. */
@@ -146,7 +147,8 @@ function parseRow(
   if (otherAddress !== undefined) doubts.push(`The address ${otherAddress} is not used.`);
   // Programs that take a student number for a quantity add a fraction.
   const studentNumber = stripNumberSign(cell("studentNumber")).replace(/^(\d{4,})[.,]0+$/, "$1");
-  const entry = { name, email, studentNumber: studentNumber || null };
+  const section = readSection(cell("section"), doubts);
+  const entry = { name, email, studentNumber: studentNumber || null, ...section && { section } };
   const hasFullName = cell("name").includes(" ") ||
     cell("firstName") !== "" && cell("lastName") !== "";
   return {
@@ -158,6 +160,15 @@ function parseRow(
     role: BLACKBOARD_ROLES.get(cell("role")) ?? cell("role"),
     status: cell("status"),
   };
+}
+
+/** An unusable section is no reason to leave a student out, so it only adds to `doubts`. */
+function readSection(text: string, doubts: string[]): string | null {
+  const section = toSectionName(text);
+  const error = findSectionNameError(section);
+  if (error === undefined) return section;
+  doubts.push(`${error} The person is imported without it.`);
+  return null;
 }
 
 /** Joins "Byron" and "Ada" again, if a comma without quotation marks has shifted the other cells. */

@@ -33,7 +33,12 @@ Deno.test("readRoster() finds only the students in a Canvas gradebook", async ()
       '"Student, Test",48299,,1f2e,DS-01,,\r\n',
   );
 
-  assert.deepEqual(entries, [{ ...JOERG, name: "Weiß, Jörg", studentNumber: "s0017" }]);
+  assert.deepEqual(entries, [{
+    ...JOERG,
+    name: "Weiß, Jörg",
+    studentNumber: "s0017",
+    section: "DS-01",
+  }]);
   assert.deepEqual(skipped.map(({ line }) => line), [2, 4]);
   assert.deepEqual(errors, []);
 });
@@ -53,7 +58,7 @@ Deno.test("readRoster() joins first and last names, with titles in several langu
     const { entries } = await read(
       `${quoted},Groups\r\nJörg,Weiß,s0017,jweiss@uni.example,"A"\r\n`,
     );
-    assert.deepEqual(entries, [{ ...JOERG, studentNumber: "s0017" }], quoted);
+    assert.deepEqual(entries, [{ ...JOERG, studentNumber: "s0017", section: "A" }], quoted);
   }
 });
 
@@ -152,4 +157,14 @@ Deno.test("readRoster() reads a gradebook of several megabytes", async () => {
   );
 
   assert.deepEqual([entries.length, errors], [1_000, []]);
+});
+
+Deno.test("readRoster() reads sections, and points out combined and unusable ones", async () => {
+  for (const title of ["Section", "Sections", "Groups", "Child Course ID"]) {
+    const { entries, doubts } = await read(
+      `Name,Section 2 quiz,${title}\nAda Ng,1,A\nBo Li,2,A and B\nCy Ho,3,${"x".repeat(121)}\n`,
+    );
+    assert.deepEqual(entries.map(({ section }) => section), ["A", "A and B", undefined]);
+    assert.deepEqual(doubts.map(({ line }) => line).toSorted(), [3, 4]);
+  }
 });

@@ -43,7 +43,10 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   "sections, but no names": {
     lines: ["Email,Student ID,Section", "a@uni.example,700101,Lab A", "b@uni.example,700102,Lab B"],
-    people: ["a@uni.example|a@uni.example|700101", "b@uni.example|b@uni.example|700102"],
+    people: [
+      "a@uni.example|a@uni.example|700101|Lab A",
+      "b@uni.example|b@uni.example|700102|Lab B",
+    ],
     doubts: [2, 3],
   },
   "tutors beside names under an unknown title": {
@@ -74,7 +77,7 @@ const CASES: Readonly<Record<string, Case>> = {
       '"Okafor, Tom",48212,tokafor,DS 01,',
       '"Student, Test",48999,0a1b2c3d4e,DS 01,',
     ],
-    people: ["Holm, Mira|mira.holm@uni.example", "Okafor, Tom"],
+    people: ["Holm, Mira|mira.holm@uni.example|DS 01", "Okafor, Tom|DS 01"],
     skipped: [2, 5],
     doubts: [4],
   },

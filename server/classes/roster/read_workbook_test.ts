@@ -29,7 +29,7 @@ Deno.test("readRoster() reads Moodle's workbooks and old Excel files", async () 
   const cases = [
     ["moodle_grades.xlsx", 57, ada],
     ["moodle_grades.ods", 57, ada],
-    ["moodle_participants.xlsx", 62, { ...ada, studentNumber: null }],
+    ["moodle_participants.xlsx", 62, { ...ada, studentNumber: null, section: "Tuesday, late" }],
     ["participants.xls", 3, mira],
   ] as const;
   for (const [name, count, first] of cases) {

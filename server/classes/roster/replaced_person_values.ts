@@ -6,13 +6,25 @@ import type { ReplacedValue } from "@/server/forms/save_form.ts";
 import type { Person } from "./list_people.ts";
 import type { PlannedRosterEntry } from "./roster.ts";
 
-const ENTRY_LABELS = { name: "Name", email: "E-mail", studentNumber: "Student number" } as const;
+const ENTRY_LABELS = {
+  name: "Name",
+  email: "E-mail",
+  studentNumber: "Student number",
+  section: "Section",
+} as const;
 
 /** Returns what a person's page shows, and when it was loaded. */
-export function toSeenPerson({ name, email, studentNumber, member }: Person): FormValues {
+export function toSeenPerson({ name, email, studentNumber, section, member }: Person): FormValues {
   const account = member?.id ?? "";
   const loadedAt = new Date().toISOString();
-  return { name, email: email ?? "", studentNumber: studentNumber ?? "", account, loadedAt };
+  return {
+    name,
+    email: email ?? "",
+    studentNumber: studentNumber ?? "",
+    section: section ?? "",
+    account,
+    loadedAt,
+  };
 }
 
 /** Lists the values that the form's action would replace. */
@@ -29,10 +41,23 @@ export async function listReplacedPersonValues(
   const action = readField("action");
   const stored = toSeenPerson(person);
   const log = searchChanges(cohortId, person);
+  const moves: AuditSearch = {
+    actions: ["member.section"],
+    subject: person.member?.id ?? person.entryId!,
+    matches: ({ cohort, section }) =>
+      cohort === cohortId && String(section).endsWith(`→ ${person.section ?? "none"}`),
+  };
   const fields = Object.entries(ENTRY_LABELS)
-    .map(([name, label]) => ({ name, label, stored: stored[name], log }));
+    .map(([name, label]) => ({
+      name,
+      label,
+      stored: stored[name],
+      log: name === "section" ? moves : log,
+    }));
   if (action === "change") {
-    return fields.map((field) => ({ ...field, typed: readField(field.name) }));
+    // Forms from before sections lack that field.
+    return fields.filter(({ name }) => name !== "section" || readField.names.includes(name))
+      .map((field) => ({ ...field, typed: readField(field.name) }));
   }
   const account: ReplacedValue = {
     name: "account",
@@ -102,11 +127,14 @@ export async function hasJustEndedRow(
   );
 }
 
-/** Lists the addresses on the roster that an import would replace, named by the new ones. */
-export function listReplacedAddresses(planned: readonly PlannedRosterEntry[]): ReplacedValue[] {
-  return planned.flatMap(({ entry: { name, email }, knownName = name, oldEmail }) =>
-    oldEmail === undefined
-      ? []
-      : { name: email!, label: `E-mail of ${knownName}`, stored: oldEmail, typed: email! }
-  );
+/** Lists the addresses and sections that an import would replace. */
+export function listImportedValues(planned: readonly PlannedRosterEntry[]): ReplacedValue[] {
+  return planned.flatMap(({ entry, knownName = entry.name, oldEmail, oldSection }, index) => {
+    const email = { name: entry.email!, label: `E-mail of ${knownName}`, typed: entry.email! };
+    const section = { name: `section-${index}`, label: `Section of ${knownName}` };
+    return [
+      ...oldEmail ? [{ ...email, stored: oldEmail }] : [],
+      ...oldSection ? [{ ...section, stored: oldSection, typed: entry.section! }] : [],
+    ];
+  });
 }

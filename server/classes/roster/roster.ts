@@ -16,6 +16,7 @@ import {
 } from "./match_people.ts";
 import { matchMembers, type RosterRow, toRosterRow, type UnlistedMember } from "./match_members.ts";
 import { assertSectionCount } from "../sections/change_sections.ts";
+import { readSectionsOfPeople } from "../sections/sections.ts";
 import type { MemberKey } from "./members.ts";
 
 /** A person as listed on a roster. */
@@ -173,11 +174,15 @@ async function createImportPlan(
     ...importedRows,
   ]);
   const joined = await matchMembers(db, cohortId, [...allRows.values()]);
+  const sections = await readSectionsOfPeople(db, cohortId);
   return {
     entries: plannedEntries.map(({ row, ...planned }) => {
       const match = joined.get(row.id);
+      const oldSection = sections.get(row.learnerId ?? row.id) ??
+        sections.get(match?.known.id ?? "");
       return {
         ...planned,
+        ...oldSection && row.section && oldSection !== row.section && { oldSection },
         ...nameKey(row.name) !== nameKey(planned.entry.name) && { knownName: row.name },
         joined: match && { name: match.known.name, by: match.matchedBy },
       };
@@ -237,12 +242,11 @@ function planKnownEntry(entry: RosterEntry, known: RosterRow, index: RosterIndex
     section: entry.section ?? known.section,
   };
   const conflict = findConflict(entry, known, emailOwner);
-  const oldSection = row.section !== known.section && known.section;
-  const planned = { entry, row, ...conflict && { conflict }, ...oldSection && { oldSection } };
+  const planned = { entry, row, ...conflict !== undefined && { conflict } };
   if (known.email !== null && row.email !== known.email) {
     return { ...planned, change: "new address", oldEmail: known.email };
   }
-  if (oldSection) return { ...planned, change: "new section" };
+  if (known.section && row.section !== known.section) return { ...planned, change: "new section" };
   const isUnchanged = row.name === known.name && row.email === known.email &&
     row.studentNumber === known.studentNumber && row.section === known.section;
   return { ...planned, change: isUnchanged ? "unchanged" : "filled in" };

@@ -2,6 +2,7 @@ import { newId } from "@/lib/new_id.ts";
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { notifyOfNewDueTimes } from "../due_times/notify_due_times.ts";
 import { removeRepeatedExtensions } from "../due_times/transfer_roster_extensions.ts";
 import { removeReplacedRosterGrades } from "../grades/roster_grades.ts";
 import { leaveHoldingsToAccount, transferEntryHoldings } from "./entry_holdings.ts";
@@ -97,7 +98,9 @@ export async function mergeRosterEntries(
     studentNumber: keptEntry.student_number ?? other?.student_number ?? null,
     section: keptEntry.section ?? other?.section,
   };
-  await storeRosterEntry(transaction, cohortId, person, entry);
+  await notifyOfNewDueTimes(transaction, cohortId, async () => {
+    await storeRosterEntry(transaction, cohortId, person, entry);
+  }, learnerId === null ? [] : [learnerId]);
   await transaction.updateTable("memberships").set({ separated_from: null })
     .where("learner_id", "=", learnerId)
     .where("separated_from", "=", keptEntry.id)

@@ -183,7 +183,10 @@ Deno.test("an import shows the people and the line of each mistake before it sto
       await read(`/teach/cohorts/${id}/people/export`),
       /\r\nAda,ada@example.org,,,\r\n/,
     );
-    assert.match(await read(`/teach/cohorts/${id}/people/export`), /\r\n'=Cyd,,,,\r\n|"'=Cyd",,,,/);
+    assert.match(
+      await read(`/teach/cohorts/${id}/people/export`),
+      /\r\n'=Cyd,,,,,\r\n|"'=Cyd",,,,/,
+    );
   }));
 
 Deno.test("every change of a cohort is logged with its author", () =>

@@ -63,7 +63,7 @@ async function importFile({ send, people }: RosterPages, file: Blob): Promise<vo
 /** Returns the rows of the exported roster, without the times of joining. */
 async function exportRoster({ read, people }: RosterPages): Promise<string[]> {
   const lines = (await read(`${people}/export`)).trim().split("\r\n").slice(1);
-  return lines.map((line) => line.replace(/\d{4}-\d\d-\d\dT[^,]*/, "joined"));
+  return lines.map((line) => line.replace(/\d{4}-\d\d-\d\dT[^,]*/, "joined").replace(/,$/, ""));
 }
 
 Deno.test("the file from the preview is imported unchanged", () =>

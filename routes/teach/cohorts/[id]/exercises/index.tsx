@@ -5,42 +5,39 @@ import { Page } from "@/components/Page.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { countMembersByProgress } from "@/server/classes/grades/matrix.ts";
 import OtherTimeZone from "@/islands/OtherTimeZone.tsx";
+import SectionTimes from "@/islands/SectionTimes.tsx";
 import WeeklyTimes from "@/islands/WeeklyTimes.tsx";
-import {
-  createFieldReader,
-  listCohortExerciseEntries,
-  loadCohort,
-} from "@/server/classes/load_cohort.ts";
+import { createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
 import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import { listCoreExercises } from "@/server/path/core_exercises.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { CopyTimesForm, readCopiedTimes } from "@/server/classes/due_times/CopyTimesForm.tsx";
 import { ExerciseFields, ExerciseList } from "@/server/classes/due_times/ExerciseList.tsx";
-import { formatStoredTimes } from "@/server/classes/due_times/exercise_times.ts";
+import { readStoredTimes, toSeenTimes } from "@/server/classes/due_times/exercise_times.ts";
 import { ConfirmLoweredScores } from "@/server/classes/grades/LoweredScores.tsx";
 import {
   saveExercisesForm,
   type UnsavedExercises,
 } from "@/server/classes/due_times/save_exercises_form.ts";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
+import { listMembers } from "@/server/classes/roster/members.ts";
+import { listSections } from "@/server/classes/sections/sections.ts";
+import { listTimedSections } from "@/server/classes/sections/SectionTimeFields.tsx";
+import { WorkLinks } from "@/server/classes/WorkLinks.tsx";
 import { SeenField } from "@/server/forms/SeenField.tsx";
 
 export const handler = define.handlers({
   async GET(ctx) {
     const { searchParams } = ctx.url;
-    const { db, grading } = ctx.state.services;
-    const unsavedTimes = await readCopiedTimes(
-      db,
-      await listVisibleCohorts(ctx),
-      searchParams,
-      (await grading.exercises()).map(({ slug }) => slug),
-    );
-    return page(
-      await loadExercisesPage(ctx, await loadCohort(ctx), {
-        isSaved: searchParams.has("saved"),
-        unsavedTimes,
-      }),
-    );
+    const isSaved = searchParams.has("saved");
+    const data = await loadExercisesPage(ctx, await loadCohort(ctx), { isSaved });
+    const sources = [data.cohort, ...data.cohorts];
+    data.unsavedTimes = await readCopiedTimes(ctx.state.services.db, sources, searchParams, {
+      slugs: data.exercises.map(({ slug }) => slug),
+      sectionNames: data.sections.map(({ name }) => name),
+    });
+    return page(data);
   },
 
   /** Saves which exercises the cohort uses, and their times, or nothing if some are invalid. */
@@ -65,13 +62,24 @@ interface PageState extends Partial<UnsavedExercises> {
 
 async function loadExercisesPage(ctx: Context<State>, cohort: StoredCohort, shown: PageState) {
   const { db, grading } = ctx.state.services;
-  const cohortExercises = await listCohortExerciseEntries(ctx, cohort.id);
+  const storedTimes = await readStoredTimes(db, cohort);
   const exercises = await grading.exercises();
   const cohorts = (await listVisibleCohorts(ctx)).filter(({ id }) => id !== cohort.id);
   const progress = Object.fromEntries(await countMembersByProgress(db, cohort.id));
-  const seen = formatStoredTimes(cohortExercises, cohort.time_zone);
-  const core = listCoreExercises(exercises);
-  return { cohort, exercises, core, cohortExercises, progress, cohorts, seen, ...shown };
+  const allTimes = [...storedTimes.values(), ...shown.unsavedTimes?.values() ?? []];
+  return {
+    cohort,
+    cohorts,
+    exercises,
+    storedTimes,
+    progress,
+    core: listCoreExercises(exercises),
+    sections: listTimedSections(await listSections(db, cohort.id), allTimes),
+    schedule: await readSchedule(db, cohort.id),
+    members: await listMembers(db, cohort.id),
+    seen: toSeenTimes(storedTimes),
+    ...shown,
+  };
 }
 
 /** HTML id of the form with the times of all exercises. */
@@ -80,6 +88,8 @@ const FORM_ID = "times";
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, exercises, cohorts } = data;
   const { isSaved, unsavedTimes, isRefused, lowered } = data;
+  const sections = data.sections.map(({ name }) => name);
+  const hasSections = sections.length > 0;
   const mayChange = state.isInstructor;
   return (
     <Page title={`Exercises: ${cohort.name}`}>
@@ -89,6 +99,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
+      <WorkLinks cohortId={cohort.id} isInstructor={mayChange} />
       {isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
       {isRefused && (
         <p role="alert" class="mt-6 font-medium text-bad">
@@ -100,13 +111,14 @@ export default define.page<typeof handler>(({ data, state }) => {
           These times are not saved yet. Look through them, then save all.
         </p>
       )}
-      <TimeZoneNote cohort={cohort} mayChange={mayChange} />
+      <TimeZoneNote cohort={cohort} mayChange={mayChange} hasSections={hasSections} />
       {mayChange
         ? (
           <>
             <div class="mt-4 grid items-start gap-3 lg:grid-cols-2">
               <WeeklyTimes formId={FORM_ID} />
               <CopyTimesForm cohort={cohort} others={cohorts} />
+              {hasSections && <SectionTimes formId={FORM_ID} sections={sections} />}
             </div>
             <form method="post" id={FORM_ID} class="mt-6">
               <SeenField values={data.seen} />
@@ -129,12 +141,18 @@ export default define.page<typeof handler>(({ data, state }) => {
   );
 });
 
-function TimeZoneNote({ cohort, mayChange }: { cohort: StoredCohort; mayChange: boolean }) {
+function TimeZoneNote({ cohort, mayChange, hasSections }: {
+  cohort: StoredCohort;
+  mayChange: boolean;
+  hasSections: boolean;
+}) {
   return (
     <>
       <p class="mt-6 text-[0.9375rem] text-muted">
         {`All times are in ${cohort.time_zone}. An exercise without an opening time is open now. ` +
           "Without a due time, nothing is late."}
+        {hasSections &&
+          " A section without its own due time has the class's. Its own stays when you change the class's."}
       </p>
       <OtherTimeZone
         timeZone={cohort.time_zone}

@@ -38,6 +38,9 @@ import {
   listReplacedPersonValues,
   toSeenPerson,
 } from "@/server/classes/roster/replaced_person_values.ts";
+import { setSection } from "@/server/classes/sections/change_sections.ts";
+import { toSectionName } from "@/server/classes/sections/section_name.ts";
+import { listSections } from "@/server/classes/sections/sections.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
 import { saveForm } from "@/server/forms/save_form.ts";
@@ -48,9 +51,10 @@ interface PageData {
   readonly person: Person;
   /** People with whom this one could be merged. */
   readonly others: readonly Person[];
+  readonly sections: readonly string[];
   readonly draft?: RosterEntryDraft;
   readonly mergeError?: string;
-  /** Scores that merging or separating would lower, and the titles of exercises by slug. */
+  /** Scores that the action would lower, and the titles of exercises by slug. */
   readonly lowered?: {
     readonly scores: readonly ScoreLoss[];
     readonly titles: ReadonlyMap<string, string>;
@@ -110,9 +114,19 @@ async function changePerson(
   switch (readField("action")) {
     case "change": {
       const { name, email, studentNumber } = values;
-      const entry = { name, email: email || null, studentNumber: studentNumber || null };
+      const section = toSectionName(values.section ?? person.section ?? "");
+      const entry = { name, email: email || null, studentNumber: studentNumber || null, section };
       const error = findEntryError(entry) ?? findDuplicateError(entry, others);
       if (error !== undefined) return { draft: { entry, error } };
+      if (section !== person.section) {
+        const move = { personIds: [personKey(person)], section };
+        const scores = await tryCohortChange(() => setSection(db, cohort.id, move, options));
+        if (scores !== undefined) return { draft: { entry }, lowered: { scores, titles } };
+        // An entry that was added only for a section would keep the member from claiming their real one.
+        if (person.entryId === null && name === person.name && !email && !studentNumber) {
+          return personKey(person);
+        }
+      }
       return await changeRosterEntry(db, cohort.id, { ...toPersonKey(person), entry }, actorId);
     }
     case "merge": {
@@ -153,7 +167,8 @@ async function loadPersonPage(ctx: Context<State>, db: Database): Promise<PageDa
   );
   if (person === undefined) throw new HttpError(404, "This person is not on the roster any more.");
   const others = people.filter((other) => other !== person);
-  return { cohort, person, others: sortBySimilarity(others, person) };
+  const sections = await listSections(db, cohort.id);
+  return { cohort, person, sections, others: sortBySimilarity(others, person) };
 }
 
 /** Sorts people by how similar their name is to this person's, most similar first. */
@@ -169,6 +184,14 @@ function sortBySimilarity(others: readonly Person[], person: Person): Person[] {
 
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, person, others, draft, mergeError, lowered } = data;
+  const question = lowered && (
+    <ConfirmLoweredScores
+      scores={lowered.scores}
+      titles={lowered.titles}
+      cancelUrl={`/teach/cohorts/${cohort.id}/people`}
+      action={{ name: "action", value: draft ? "change" : lowered.otherKey ? "merge" : "separate" }}
+    />
+  );
   return (
     <Page title={`${person.name}: ${cohort.name}`}>
       <CohortHeader
@@ -178,20 +201,17 @@ export default define.page<typeof handler>(({ data, state }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      {lowered && (
+      {lowered && !draft && (
         <form method="post" class="max-w-2xl">
           <SeenField values={toSeenPerson(person)} />
           {lowered.otherKey && <input type="hidden" name="other" value={lowered.otherKey} />}
-          <ConfirmLoweredScores
-            scores={lowered.scores}
-            titles={lowered.titles}
-            cancelUrl={`/teach/cohorts/${cohort.id}/people`}
-            action={{ name: "action", value: lowered.otherKey ? "merge" : "separate" }}
-          />
+          {question}
         </form>
       )}
       <div class="mt-8 max-w-2xl space-y-12">
-        <RosterEntryForm person={person} draft={draft} />
+        <RosterEntryForm person={person} sections={data.sections} draft={draft}>
+          {draft && question}
+        </RosterEntryForm>
         {others.length > 0 && (
           <MergePeopleForm person={person} others={others} error={mergeError} />
         )}

@@ -9,7 +9,15 @@ import {
   planRosterImport,
 } from "@/server/classes/roster/roster.ts";
 import { define } from "@/server/site/define.ts";
-import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
+import {
+  ConfirmLoweredScores,
+  readConsent,
+  tryCohortChange,
+} from "@/server/classes/grades/LoweredScores.tsx";
+import { runCohortChange } from "@/server/classes/run_cohort_change.ts";
+import { actorIdOf, listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { type LineNote, UnreadableFileError } from "@/server/classes/roster/file_rows.ts";
 import type { RosterFile } from "@/server/classes/roster/read_roster.ts";
@@ -17,7 +25,8 @@ import {
   readRosterChoices,
   RosterChoicesForm,
 } from "@/server/classes/roster/RosterChoicesForm.tsx";
-import { listReplacedAddresses } from "@/server/classes/roster/replaced_person_values.ts";
+import { listImportedValues } from "@/server/classes/roster/replaced_person_values.ts";
+import type { Database } from "@/server/db/schema.ts";
 import { toFieldReader } from "@/server/forms/posted_form.ts";
 import { saveForm, toStoredValues } from "@/server/forms/save_form.ts";
 import { SeenField } from "@/server/forms/SeenField.tsx";
@@ -50,18 +59,28 @@ export const handler = define.handlers({
       if (error instanceof UnreadableFileError) return refuse(error.message);
       throw error;
     }
-    if (decodeUtf8(form.get("deed")) === "import") {
-      const addedCount = await saveForm(db, {
-        readField: toFieldReader(form),
-        pageUrl: `/teach/cohorts/${cohort.id}/people`,
+    const readField = toFieldReader(form);
+    let lowered: Preview["lowered"];
+    if (readField("deed") === "import") {
+      const pageUrl = `/teach/cohorts/${cohort.id}/people`;
+      let addedCount = 0;
+      const change = async (transaction: Database): Promise<void> => {
+        addedCount = await importRoster(transaction, cohort.id, roster.entries, actorIdOf(ctx));
+      };
+      const scores = await saveForm(db, {
+        readField,
+        pageUrl,
         list: async (db) =>
-          listReplacedAddresses(await planRosterImport(db, cohort.id, roster.entries)),
-        save: (db) => importRoster(db, cohort.id, roster.entries, actorIdOf(ctx)),
+          listImportedValues(await planRosterImport(db, cohort.id, roster.entries)),
+        save: (db) =>
+          tryCohortChange(() => runCohortChange(db, cohort.id, readConsent(readField), change)),
       });
-      return ctx.redirect(`/teach/cohorts/${cohort.id}/people?added=${addedCount}`, 303);
+      if (scores === undefined) return ctx.redirect(`${pageUrl}?added=${addedCount}`, 303);
+      const exercises = await listCohortExerciseEntries(ctx, cohort.id);
+      lowered = { scores, titles: new Map(exercises.map(({ slug, title }) => [slug, title])) };
     }
     const planned = await planRosterImport(db, cohort.id, roster.entries);
-    const preview = { roster, planned, packed: await encodeFileAsText(bytes) };
+    const preview = { roster, planned, lowered, packed: await encodeFileAsText(bytes) };
     return page({ cohort, preview, error: undefined });
   },
 });
@@ -76,6 +95,8 @@ async function readUploadedFile(form: Awaited<ReturnType<typeof readForm>>) {
 interface Preview {
   readonly roster: RosterFile;
   readonly planned: readonly PlannedRosterEntry[];
+  /** Scores that the import would lower, and the titles of exercises by slug. */
+  readonly lowered?: { scores: readonly ScoreLoss[]; titles: ReadonlyMap<string, string> };
   /**
    * The uploaded file as text, which the form sends again when the instructor confirms: see
    * `encodeFileAsText`.
@@ -127,7 +148,7 @@ function ChooseFile({ error }: { error: string | undefined }) {
         <textarea
           name="text"
           rows={8}
-          placeholder="name,email,student number"
+          placeholder="name,email,student number,section"
           class="mt-1.5 block w-full rounded-md border border-muted bg-panel px-3 py-2 font-mono text-sm font-normal"
         />
       </label>
@@ -143,11 +164,12 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
   const { errors, skipped } = roster;
   const newCount = planned.filter(({ change }) => change === "new").length;
   const alreadyListedCount = planned.length - newCount;
+  const movedCount = planned.filter(({ oldSection }) => oldSection !== undefined).length;
   const hasChanges = planned.some(({ change, joined }) => change !== "unchanged" || joined);
   return (
     <form method="post" enctype="multipart/form-data">
       <input type="hidden" name="packed" value={packed} />
-      <SeenField values={toStoredValues(listReplacedAddresses(planned))} />
+      <SeenField values={toStoredValues(listImportedValues(planned))} />
       <h2 class="text-2xl font-semibold tracking-tight">
         {planned.length === 0 && errors.length === 0
           ? "No people found"
@@ -163,8 +185,21 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
           } on the roster already. `}
         Nothing is stored yet.
       </p>
+      {movedCount > 0 && (
+        <p class="mt-2 font-medium text-warn">
+          {`${formatCount(movedCount, "student")} will move to another section. ` +
+            'To move nobody, choose "Change it" and set "Section" to "None".'}
+        </p>
+      )}
       {/* The first button is the one that Enter presses: it updates the preview and imports nothing. */}
       <RosterChoicesForm roster={roster} />
+      {preview.lowered && (
+        <ConfirmLoweredScores
+          {...preview.lowered}
+          cancelUrl={`/teach/cohorts/${id}/people`}
+          action={{ name: "deed", value: "import" }}
+        />
+      )}
       <FileLines title="These lines have mistakes and will be left out" lines={errors} areErrors />
       <FileLines title="These lines are not students and will be left out" lines={skipped} />
       <FileLines title="Check these lines" lines={listDoubts(preview)} />
@@ -239,6 +274,11 @@ function PlannedEntries({ planned }: { planned: Preview["planned"] }) {
           <tr key={index} class="border-b border-line align-top">
             <td class="break-words py-2 pr-6">
               {each.entry.name}
+              {each.entry.section && (
+                <span class="block text-sm text-muted [overflow-wrap:anywhere]">
+                  {`Section: ${each.entry.section}`}
+                </span>
+              )}
               {/* Hidden on phones, which have no room for these columns. */}
               {[each.entry.email, each.entry.studentNumber].filter(Boolean).map((text) => (
                 <span key={text} class="block break-all text-sm text-muted sm:hidden">
@@ -261,16 +301,20 @@ function PlannedEntries({ planned }: { planned: Preview["planned"] }) {
 }
 
 function describeChange(planned: PlannedRosterEntry): string {
-  const { entry, change, knownName, oldEmail, joined } = planned;
+  const { entry, change, knownName, oldEmail, oldSection, joined } = planned;
   const existsText = knownName === undefined ? "exists" : `exists as ${knownName}`;
   const changeTexts = {
     new: "new",
     "filled in": `${existsText}, will be completed`,
     "new address": `${existsText}, address changes from ${oldEmail} to ${entry.email}`,
+    "new section": existsText,
     unchanged: existsText,
   };
-  if (joined === undefined) return changeTexts[change];
-  return `${changeTexts[change]}; joined as ${joined.name} (same ${joined.by})`;
+  return [
+    changeTexts[change],
+    oldSection && `moves from ${oldSection} to ${entry.section}`,
+    joined && `joined as ${joined.name} (same ${joined.by})`,
+  ].filter(Boolean).join("; ");
 }
 
 /**
