@@ -9,8 +9,11 @@ import {
 } from "./mistakes/class_mistakes.ts";
 import { findHelpNeeds } from "./needs_help/find_help_needs.ts";
 import { listMemberIds } from "./roster/list_member_ids.ts";
+import { listPeople } from "./roster/list_people.ts";
+import { compareSections } from "./sections/sections.ts";
 
 export const TO_EVERYBODY = "";
+const SECTION_PREFIX = "section:";
 const TO_NEEDS_HELP = "needs-help";
 /** @deprecated Use `TO_NEEDS_HELP`. */
 const TO_STUCK = "stuck";
@@ -36,7 +39,7 @@ export function formatMistakeAddress({ slug, key }: Pick<ClassMistake, "slug" | 
  * Returns the members whom an announcement would reach now.
  *
  * @param address `TO_EVERYBODY`, `TO_NEEDS_HELP`, a slug for those who need help with that
- *   exercise, or the result of `formatMistakeAddress`.
+ *   exercise, `section:NAME`, or the result of `formatMistakeAddress`.
  */
 export async function findRecipients(
   db: Database,
@@ -46,6 +49,9 @@ export async function findRecipients(
   const to = address === TO_STUCK ? TO_NEEDS_HELP : address;
   const audience = toAudience(to);
   if (audience.audience === "all") return { to, audience };
+  if (audience.audience === "chosen") {
+    return { to, audience, learnerIds: (await readSectionMembers(db, cohortId)).get(to) ?? [] };
+  }
   const [, slug, key] = to.match(/^([^/]*)\/(.*)$/) ?? [];
   if (key === undefined) {
     const slugs = audience.slug === null ? undefined : [audience.slug];
@@ -63,6 +69,14 @@ export async function findRecipients(
   };
 }
 
+/** Returns the ids of each section's members, by the value of `to`. */
+async function readSectionMembers(db: Database, cohortId: string): Promise<Map<string, string[]>> {
+  const people = (await listPeople(db, cohortId)).filter(({ section }) => section);
+  const sections = [...Map.groupBy(people, ({ section }) => SECTION_PREFIX + section)]
+    .toSorted(([one], [other]) => compareSections(one, other));
+  return new Map(sections.map(([to, all]) => [to, all.flatMap(({ member }) => member?.id ?? [])]));
+}
+
 /** Counts the members of the groups that the form always offers, by the value of `to`. */
 export async function countRecipients(
   db: Database,
@@ -72,6 +86,7 @@ export async function countRecipients(
   const needs = [...(await findHelpNeeds(db, cohortId)).values()];
   return new Map([
     [TO_EVERYBODY, (await listMemberIds(db, cohortId)).length],
+    ...[...await readSectionMembers(db, cohortId)].map(([to, ids]) => [to, ids.length] as const),
     [TO_NEEDS_HELP, needs.length],
     ...slugs.map((slug) => [slug, needs.filter((reasons) => reasons.has(slug)).length] as const),
   ]);
@@ -80,5 +95,8 @@ export async function countRecipients(
 /** Returns the audience of one of the groups of `countRecipients`. */
 export function toAudience(to: string): AnnouncementAudience {
   if (to === TO_EVERYBODY) return { audience: "all", slug: null };
+  if (to.startsWith(SECTION_PREFIX)) {
+    return { audience: "chosen", slug: null, section: to.slice(SECTION_PREFIX.length) };
+  }
   return { audience: "stuck", slug: to === TO_NEEDS_HELP ? null : to };
 }

@@ -4,11 +4,13 @@ import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { AnnouncementTable, Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { rosterName } from "@/server/people/roster_names.ts";
 import { listMemberIds } from "./roster/list_member_ids.ts";
 
 /** Describes the members of a cohort who get an announcement. */
 export type AnnouncementAudience = Pick<AnnouncementTable, "audience" | "slug"> & {
   readonly mistake?: string | null;
+  readonly section?: string | null;
 };
 
 export type NewAnnouncement = AnnouncementAudience & Pick<AnnouncementTable, "title" | "text"> & {
@@ -52,13 +54,20 @@ export async function sendAnnouncement(
       action: "announcement.send",
       subject: cohortId,
       detail: {
-        title,
+        ...toLoggedTitle(announcement),
         to: mistake ? "shared mistake" : audience,
         exercise: slug,
         learners: learnerIds.length,
       },
     });
   });
+}
+
+/** Keeps the title of a personal message out of the audit log, which nobody can edit. */
+function toLoggedTitle(
+  { audience, title }: Pick<AnnouncementTable, "audience" | "title">,
+): Record<string, string> {
+  return audience === "chosen" ? {} : { title };
 }
 
 /** Deletes an announcement, also for learners who have read it. E-mails stay sent. */
@@ -72,12 +81,12 @@ export async function removeAnnouncement(
     const announcement = await transaction.selectFrom("announcements")
       .where("cohort_id", "=", cohortId)
       .where("id", "=", id)
-      .select("title")
+      .select(["audience", "title"])
       .executeTakeFirst();
     if (announcement === undefined) return;
     await transaction.deleteFrom("notifications").where("announcement_id", "=", id).execute();
     await transaction.deleteFrom("announcements").where("id", "=", id).execute();
-    const detail = { title: announcement.title };
+    const detail = toLoggedTitle(announcement);
     const entry = { actorId, action: "announcement.remove", subject: cohortId, detail } as const;
     await recordAudit(transaction, entry);
   });
@@ -88,6 +97,8 @@ export type StoredAnnouncement = Selectable<AnnouncementTable> & {
   readonly author: string | null;
   readonly learners: number;
   readonly readers: number;
+  /** Names of the recipients, if they were ticked. */
+  readonly names: readonly string[];
 };
 
 /** Lists the announcements of a cohort, newest first. */
@@ -113,8 +124,18 @@ export async function listAnnouncements(
       ];
     })
     .execute();
+  const recipients = await db.selectFrom("announcements")
+    .innerJoin("notifications", "notifications.announcement_id", "announcements.id")
+    .innerJoin("learners", "learners.id", "notifications.learner_id")
+    .where("announcements.cohort_id", "=", cohortId)
+    .where("audience", "=", "chosen").where("section", "is", null)
+    .orderBy("notifications.id")
+    .select(["announcements.id", rosterName(cohortId).as("name")])
+    .execute();
+  const recipientsById = Map.groupBy(recipients, ({ id }) => id);
   return rows.map((row) => ({
     ...row,
+    names: recipientsById.get(row.id)?.map(({ name }) => name) ?? [],
     learners: Number(row.learners),
     readers: Number(row.readers),
   }));

@@ -1,3 +1,5 @@
+import { createListUrl } from "@/server/http/list_url.ts";
+
 /** What staff can do with the people whom they have ticked. */
 export const PEOPLE_ACTIONS = ["write", "extend", "excuse", "section"] as const;
 export type PeopleAction = (typeof PEOPLE_ACTIONS)[number];
@@ -13,4 +15,11 @@ export function actionUrl(
   params: Readonly<Record<string, string>>,
 ): string {
   return `/teach/cohorts/${cohortId}/people/actions?${new URLSearchParams({ action, ...params })}`;
+}
+
+/** Returns the URL of a member's page. */
+export function learnerUrl(cohortId: string, learnerId: string, exercise = ""): string {
+  return createListUrl(`/teach/cohorts/${cohortId}/learners/${encodeURIComponent(learnerId)}`, {
+    exercise,
+  });
 }

@@ -1,4 +1,3 @@
-import { type Extension, learnerDueTime, type TimedExercise } from "./learner_due_time.ts";
 import { formatLocalTime } from "./zoned_time.ts";
 
 /** An exercise whose due time changes for a learner. */
@@ -8,33 +7,21 @@ export interface DueTimeChange {
   readonly to: string;
 }
 
-/**
- * Compares a learner's due times before and after a change of extensions. Returns the exercises
- * whose due times differ, with both in local time.
- */
+/** Returns the exercises whose old and new due times differ. */
 export function compareDueTimes(
-  exercises: readonly (TimedExercise & { readonly title: string })[],
-  timeZone: string,
-  { before, after }: {
-    readonly before: readonly Extension[];
-    readonly after: readonly Extension[];
-  },
+  exercises: readonly { readonly slug: string; readonly title: string }[],
+  readTimes: (slug: string) => readonly [from: string | null, to: string | null],
 ): DueTimeChange[] {
-  return exercises.flatMap((exercise) => {
-    const oldDueAt = learnerDueTime(exercise, timeZone, before);
-    const newDueAt = learnerDueTime(exercise, timeZone, after);
-    if (oldDueAt === null || newDueAt === null || oldDueAt === newDueAt) return [];
-    const { title } = exercise;
-    return [{
-      title,
-      from: formatLocalTime(oldDueAt, timeZone),
-      to: formatLocalTime(newDueAt, timeZone),
-    }];
+  return exercises.flatMap(({ slug, title }) => {
+    const [from, to] = readTimes(slug);
+    return from === null || to === null || from === to ? [] : { title, from, to };
   });
 }
 
 /** Table of the exercises whose due times change. */
-export function DueTimeChanges({ changes }: { changes: readonly DueTimeChange[] }) {
+export function DueTimeChanges(
+  { changes, timeZone }: { changes: readonly DueTimeChange[]; timeZone: string },
+) {
   if (changes.length === 0) return <p class="mt-2 text-sm text-muted">No due time changes.</p>;
   return (
     <table class="mt-2 w-full text-left text-sm">
@@ -49,8 +36,8 @@ export function DueTimeChanges({ changes }: { changes: readonly DueTimeChange[] 
         {changes.map(({ title, from, to }) => (
           <tr key={title} class="border-t border-line align-top">
             <td class="py-1 pr-3">{title}</td>
-            <td class="py-1 pr-3">{from}</td>
-            <td class="py-1 font-medium">{to}</td>
+            <td class="py-1 pr-3">{formatLocalTime(from, timeZone)}</td>
+            <td class="py-1 font-medium">{formatLocalTime(to, timeZone)}</td>
           </tr>
         ))}
       </tbody>

@@ -187,3 +187,9 @@ async function removeOtherExcuses(transaction: Database, removed: ExtensionTable
       .execute();
   }
 }
+
+export async function isExcuse(db: Database, cohortId: string, id: string): Promise<boolean> {
+  const row = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
+    .where("id", "=", id).select("is_excuse").executeTakeFirst();
+  return row?.is_excuse === 1;
+}

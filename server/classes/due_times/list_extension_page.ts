@@ -1,9 +1,9 @@
 import type { Database, ExtensionTable } from "@/server/db/schema.ts";
-import type { NamedPerson } from "./ExtensionForm.tsx";
+import type { ListedPerson } from "../grades/matching_people.ts";
 
 /** An extension with the person for whom it counts. */
 export interface ListedExtension {
-  readonly person: NamedPerson;
+  readonly person: ListedPerson;
   readonly extension: ExtensionTable;
 }
 
@@ -20,10 +20,10 @@ const EXTENSIONS_PER_PAGE = 100;
 export async function listExtensionPage(
   db: Database,
   cohortId: string,
-  people: readonly NamedPerson[],
+  people: readonly ListedPerson[],
   requestedPage: number,
 ): Promise<ExtensionPage> {
-  const peopleById = new Map<string | null, NamedPerson>(people.map((each) => [each.id, each]));
+  const peopleById = new Map<string | null, ListedPerson>(people.map((each) => [each.id, each]));
   const keys = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
     .orderBy("created_at", "desc").orderBy("id").select(["id", "learner_id", "entry_id"]).execute();
   const listed = keys.flatMap(({ id, learner_id, entry_id }) =>

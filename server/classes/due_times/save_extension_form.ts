@@ -1,21 +1,11 @@
 import type { Database, ExtensionTable } from "@/server/db/schema.ts";
-import { type FieldReader, type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
+import { type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
 import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
-import { describeExtension, type NamedPerson } from "./ExtensionForm.tsx";
-import { findLatestCreationTime, giveExtension, type NewExtension } from "./extensions.ts";
-import type { Extension } from "./learner_due_time.ts";
-
-interface ExtensionForm {
-  readonly readField: FieldReader;
-  readonly extension: NewExtension;
-  readonly people: readonly NamedPerson[];
-  /** Titles of the cohort's exercises, by slug. */
-  readonly titles: ReadonlyMap<string, string>;
-  readonly timeZone: string;
-  readonly actorId: string;
-}
-
-const NAMES_SHOWN_MAX = 5;
+import { joinNames } from "@/server/people/join_names.ts";
+import type { ActionRequest } from "../actions/action_request.ts";
+import { actorIdOf } from "../load_cohort.ts";
+import { describeExtension, type ExplainedExtension } from "./ExtensionForm.tsx";
+import { findLatestCreationTime, giveExtension } from "./extensions.ts";
 
 /** Returns which extensions a page has seen. There may be thousands, so it names the newest. */
 export async function readSeenExtensions(db: Database, cohortId: string): Promise<FormValues> {
@@ -27,30 +17,33 @@ export async function readSeenExtensions(db: Database, cohortId: string): Promis
  * same exercise while the page was open.
  */
 export async function saveExtensionForm(
-  db: Database,
-  cohortId: string,
-  form: ExtensionForm,
+  form: ActionRequest,
+  extension: ExplainedExtension,
 ): Promise<void> {
-  const { readField, extension, actorId } = form;
-  await saveForm(db, {
+  const { ctx, cohort, readField, chosen, returnUrl } = form;
+  const learnerIds = chosen.flatMap(({ member }) => member?.id ?? []);
+  const entryIds = chosen.filter(({ member }) => member === null).map(({ id }) => id);
+  const given = { ...extension, learnerIds, entryIds };
+  await saveForm(ctx.state.services.db, {
     readField,
-    pageUrl: `/teach/cohorts/${cohortId}/extensions`,
-    list: (transaction) => listUnseenExtensions(transaction, cohortId, form),
-    save: (transaction) => giveExtension(transaction, cohortId, extension, { actorId }),
+    pageUrl: returnUrl,
+    list: (transaction) => listUnseenExtensions(transaction, form, extension),
+    save: (transaction) =>
+      giveExtension(transaction, cohort.id, given, { actorId: actorIdOf(ctx) }),
   });
 }
 
 async function listUnseenExtensions(
   db: Database,
-  cohortId: string,
-  form: ExtensionForm,
+  form: ActionRequest,
+  extension: ExplainedExtension,
 ): Promise<ReplacedValue[]> {
-  const { extension, readField } = form;
+  const { cohort: { id: cohortId }, chosen, readField } = form;
   const newest = readSeenValues(readField)?.newest;
   if (newest === undefined) return [];
-  const chosenIds = new Set([...extension.learnerIds, ...extension.entryIds ?? []]);
+  const chosenIds = new Set(chosen.map(({ id }) => id));
   const rows = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
-    .where("created_at", ">", newest)
+    .where("created_at", ">", newest).where("is_excuse", "=", 0)
     .$if(extension.slug !== "", (query) => query.where("slug", "in", ["", extension.slug]))
     .orderBy("id").selectAll().execute();
   const overlapping = rows.filter((row) => chosenIds.has(personIdOf(row)));
@@ -76,16 +69,14 @@ function personIdOf({ learner_id, entry_id }: ExtensionTable): string {
 }
 
 function describe(
-  extension: Extension & { readonly reason: string },
+  extension: ExplainedExtension,
   personIds: ReadonlySet<string>,
-  { people, titles, timeZone }: ExtensionForm,
+  { chosen, exercises, cohort }: ActionRequest,
 ): string {
-  const names = people.filter(({ id }) => personIds.has(id)).map(({ name }) => name);
-  const others = names.length - NAMES_SHOWN_MAX;
-  const exercise = titles.get(extension.slug) ?? (extension.slug || "All exercises");
+  const title = exercises.find(({ slug }) => slug === extension.slug)?.title ?? extension.slug;
   return [
-    names.slice(0, NAMES_SHOWN_MAX).join("; ") + (others > 0 ? ` and ${others} more` : ""),
-    `${exercise}: ${describeExtension(extension, timeZone)}`,
+    joinNames(chosen.filter(({ id }) => personIds.has(id)).map(({ name }) => name)),
+    `${title || "All exercises"}: ${describeExtension(extension, cohort.time_zone)}`,
     extension.reason,
   ].join("\n");
 }

@@ -1,51 +1,61 @@
 import { Button } from "@/components/Button.tsx";
 import { parseScore } from "@/lib/parse_score.ts";
 import { SelectField, TextField } from "@/components/Field.tsx";
-import { LineDiff } from "@/components/LineDiff.tsx";
-import { type Verdict, VerdictIcon, VerdictLabel } from "@/components/VerdictLabel.tsx";
-import { getLanguage } from "@/languages/languages.ts";
+import { VerdictIcon, VerdictLabel } from "@/components/VerdictLabel.tsx";
 import type { StandingTable } from "@/server/db/schema.ts";
 import type { NewManualGrade, StoredManualGrade } from "./manual_grades.ts";
-import type { TimelineEntry } from "./timeline.ts";
-import { isLate } from "../due_times/due_time.ts";
-import { formatInTimeZone } from "../due_times/zoned_time.ts";
+import type { Schedule } from "../due_times/schedule.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import { formatInTimeZone, formatLocalTime } from "../due_times/zoned_time.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
-import type { UncountedSubmission } from "./uncounted_submissions.ts";
 import { toSeenGrade } from "./save_grade_form.ts";
 import type { FormValues } from "@/server/forms/posted_form.ts";
 import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Links to the cohort's exercises, with the learner's progress in each. */
-export function ExerciseTabs({ exercises, standings, chosenSlug, pageUrl }: {
+export function ExerciseTabs({ exercises, standings, isExcused, chosenSlug, pageUrl }: {
   exercises: readonly CohortExerciseEntry[];
   standings: readonly StandingTable[];
+  isExcused: (slug: string) => boolean;
   chosenSlug: string | undefined;
   pageUrl: string;
 }) {
+  const standingOf = (slug: string) => standings.find((each) => each.slug === slug);
+  const folded = exercises.filter(({ slug, opens_at }) =>
+    opens_at !== null && Date.parse(opens_at) > Date.now() && !standingOf(slug)
+  );
+  const renderTab = ({ slug, title }: CohortExerciseEntry) => {
+    const standing = isExcused(slug) ? undefined : standingOf(slug);
+    return (
+      <li key={slug} class="border-b border-line">
+        <a
+          href={`${pageUrl}?exercise=${slug}`}
+          aria-current={slug === chosenSlug ? "page" : undefined}
+          class="flex items-center gap-3 px-2 py-2.5 hover:bg-sunken [&[aria-current]]:bg-sunken [&[aria-current]]:font-semibold"
+        >
+          <VerdictIcon verdict={standing?.state ?? "not run"} />
+          <span class="min-w-0 flex-1">{title}</span>
+          <span class="text-sm tabular-nums text-muted">
+            {isExcused(slug) && "Excused"}
+            {standing && `${standing.score} ×${standing.attempts}`}
+            {standing?.override_id && <span class="ml-1 text-accent">by hand</span>}
+          </span>
+        </a>
+      </li>
+    );
+  };
   return (
     // On narrow screens, the list is below the chosen exercise.
-    <nav aria-label="Exercises" class="order-last lg:order-none">
-      <ul class="border-t-2 border-ink">
-        {exercises.map(({ slug, title }) => {
-          const standing = standings.find((each) => each.slug === slug);
-          return (
-            <li key={slug} class="border-b border-line">
-              <a
-                href={`${pageUrl}?exercise=${slug}`}
-                aria-current={slug === chosenSlug ? "page" : undefined}
-                class="flex items-center gap-3 px-2 py-2.5 hover:bg-sunken [&[aria-current]]:bg-sunken [&[aria-current]]:font-semibold"
-              >
-                <VerdictIcon verdict={standing?.state ?? "not run"} />
-                <span class="min-w-0 flex-1">{title}</span>
-                <span class="text-sm tabular-nums text-muted">
-                  {standing && `${standing.score} ×${standing.attempts}`}
-                  {standing?.override_id && <span class="ml-1 text-accent">by hand</span>}
-                </span>
-              </a>
-            </li>
-          );
-        })}
-      </ul>
+    <nav aria-label="Exercises" class="order-last border-t-2 border-ink lg:order-none">
+      <ul>{exercises.filter((each) => !folded.includes(each)).map(renderTab)}</ul>
+      {folded.length > 0 && (
+        <details open={folded.some(({ slug }) => slug === chosenSlug)}>
+          <summary class="px-2 py-2.5 font-medium text-accent hover:underline">
+            {`${formatCount(folded.length, "exercise")} not open yet`}
+          </summary>
+          <ul>{folded.map(renderTab)}</ul>
+        </details>
+      )}
     </nav>
   );
 }
@@ -58,26 +68,22 @@ export interface GradeDraft {
   readonly seen?: FormValues;
 }
 
-/** A learner's due time for an exercise, with a link to give more time. */
-export function LearnerDueTime({ exercise, dueAt, timeZone, extensionUrl }: {
-  exercise: CohortExerciseEntry;
-  dueAt: string | null;
-  timeZone: string;
-  /** URL of the form for extensions. Undefined if the user may not give any. */
-  extensionUrl: string | undefined;
+/** A learner's own due time for an exercise, and their last day for late work. */
+export function LearnerDueTime({ schedule, learnerId, slug }: {
+  schedule: Schedule;
+  learnerId: string;
+  slug: string;
 }) {
-  if (dueAt === null) return null;
+  const dueAt = schedule.dueTimeOf(learnerId, slug);
+  if (dueAt === null || schedule.isExcused(learnerId, slug)) return null;
+  const sharedDueAt = schedule.sectionDueTime(schedule.sectionOf(learnerId), slug)!;
+  const closesAt = schedule.closingTimeOf(learnerId, slug) ?? dueAt;
+  const format = (time: string): string => formatLocalTime(time, schedule.timeZone);
   return (
     <p class="mb-4 text-[0.9375rem]">
-      {`Due ${formatInTimeZone(dueAt, timeZone)}`}
-      {dueAt !== exercise.due_at &&
-        `, extended from ${formatInTimeZone(exercise.due_at!, timeZone)}`}
-      {extensionUrl !== undefined && (
-        <>
-          {". "}
-          <a href={extensionUrl} class="font-medium text-accent hover:underline">Give more time</a>
-        </>
-      )}
+      {`Due ${formatInTimeZone(dueAt, schedule.timeZone)}`}
+      {dueAt !== sharedDueAt && `, extended from ${format(sharedDueAt)}`}
+      {closesAt !== dueAt && `. Late work until ${format(closesAt)}`}.
     </p>
   );
 }
@@ -108,6 +114,7 @@ interface ManualGradesProps {
   readonly overrides: readonly StoredManualGrade[];
   readonly standing: StandingTable | undefined;
   readonly hasAttempts: boolean;
+  readonly isExcused: boolean;
   readonly draft: GradeDraft | undefined;
   readonly slug: string;
   readonly timeZone: string;
@@ -120,9 +127,7 @@ export function ManualGrades(props: ManualGradesProps) {
   const activeGrade = overrides.find(({ withdrawn_at }) => withdrawn_at === null);
   return (
     <section aria-label="Grade" class="rounded-xl border border-line bg-panel px-5 py-4">
-      {props.standing === undefined
-        ? <p class="font-medium">{props.hasAttempts ? "No submission counts" : "Not begun"}</p>
-        : <Standing standing={props.standing} />}
+      <Standing {...props} />
       {overrides.length > 0 && (
         <ul class="mt-3 space-y-2 border-t border-line pt-3 text-[0.9375rem]">
           {overrides.map((grade) => (
@@ -150,11 +155,27 @@ export function ManualGrades(props: ManualGradesProps) {
   );
 }
 
-function Standing({ standing }: { standing: StandingTable }) {
+function Standing({ standing, hasAttempts, isExcused }: ManualGradesProps) {
+  if (isExcused) {
+    return (
+      <p>
+        <span class="mr-3 font-medium">Excused</span>{" "}
+        <span class="text-muted">
+          This exercise counts in no total.
+          {standing && ` Without the excuse, the score is ${standing.score} of 100.`}
+        </span>
+      </p>
+    );
+  }
+  if (standing === undefined) {
+    return <p class="font-medium">{hasAttempts ? "No submission counts" : "Not begun"}</p>;
+  }
   const { state, score, attempts, is_late, failing_check, failing_run, override_id } = standing;
   return (
     <p class="flex flex-wrap items-baseline gap-x-4 gap-y-1">
-      <VerdictLabel verdict={state} />
+      {state === "passed"
+        ? <VerdictLabel verdict={state} />
+        : <span class="font-medium">Not passed yet</span>}
       <span class="font-medium tabular-nums">{`${score} of 100`}</span>
       <span class="text-muted">{`${attempts} ${attempts === 1 ? "attempt" : "attempts"}`}</span>
       {is_late === 1 && <span class="font-medium text-warn">late</span>}
@@ -209,122 +230,6 @@ function GradeForm({ slug, draft, overrides }: ManualGradesProps) {
         </div>
       </form>
       {draft && <p id={errorId} role="alert" class="mt-3 font-medium text-bad">{draft.error}</p>}
-    </details>
-  );
-}
-
-interface TimelineProps {
-  readonly attempts: readonly TimelineEntry[];
-  readonly attemptsShownMax: number;
-  readonly uncounted: readonly UncountedSubmission[];
-  /** When the exercise is due for this learner. */
-  readonly dueAt: string | null;
-  readonly pageUrl: string;
-  readonly timeZone: string;
-}
-
-/** All attempts, newest first, each with its changes since the previous one. */
-export function AttemptTimeline(
-  { attempts, attemptsShownMax, uncounted, dueAt, pageUrl, timeZone }: TimelineProps,
-) {
-  const shownAttempts = attempts.slice(0, attemptsShownMax);
-  return (
-    <section class="mt-10">
-      <h3 class="text-xl font-semibold tracking-tight">Attempts</h3>
-      {shownAttempts.length === 0 && <p class="mt-4 text-muted">No submissions.</p>}
-      <ol class="mt-5 space-y-5 border-l-2 border-line pl-6">
-        {shownAttempts.map((attempt, index) => (
-          <Attempt
-            key={attempt.id}
-            attempt={attempt}
-            timeZone={timeZone}
-            previous={attempts[index + 1]}
-            whyUncounted={uncounted.find(({ id }) => id === attempt.id)?.reason}
-            isLate={dueAt !== null && isLate(attempt.created_at, dueAt)}
-          />
-        ))}
-      </ol>
-      {attempts.length > attemptsShownMax && (
-        <p class="mt-6 font-medium text-accent">
-          <a href={`${pageUrl}&before=${shownAttempts.at(-1)!.id}`} class="hover:underline">
-            Older
-          </a>
-        </p>
-      )}
-    </section>
-  );
-}
-
-function Attempt({ attempt, previous, isLate, whyUncounted, timeZone }: {
-  whyUncounted: string | undefined;
-  attempt: TimelineEntry;
-  previous: TimelineEntry | undefined;
-  isLate: boolean;
-  timeZone: string;
-}) {
-  const { id, state, verdict, score, created_at, failed, comments } = attempt;
-  const displayedVerdict = state === "done" && verdict !== null
-    ? verdict as Verdict
-    : state as Verdict;
-  return (
-    <li>
-      <p class="flex flex-wrap items-baseline gap-x-4 gap-y-1">
-        <a href={`/teach/submissions/${id}`} class="hover:underline">
-          <VerdictLabel verdict={displayedVerdict} />
-        </a>
-        {score !== null && <span class="tabular-nums">{`${score} of 100`}</span>}
-        <span class="text-[0.9375rem] text-muted">{formatInTimeZone(created_at, timeZone)}</span>
-        {isLate && <span class="font-medium text-warn">late</span>}
-        {comments > 0 && (
-          <span class="text-[0.9375rem]">
-            {`${comments} ${comments === 1 ? "comment" : "comments"}`}
-          </span>
-        )}
-      </p>
-      {whyUncounted !== undefined && (
-        <p class="mt-1 text-[0.9375rem] font-medium text-warn">
-          {`Does not count, because it ${whyUncounted}.`}
-        </p>
-      )}
-      {failed.length > 0 && (
-        <ul class="mt-1 flex flex-wrap gap-x-4 gap-y-1 font-mono text-[0.8125rem]">
-          {failed.map((check_name) => (
-            <li key={check_name}>
-              <a
-                href={`/teach/submissions/${id}?check=${check_name}#check-${check_name}`}
-                class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
-              >
-                {check_name}
-              </a>
-            </li>
-          ))}
-        </ul>
-      )}
-      {previous !== undefined && <ChangesSincePrevious before={previous} after={attempt} />}
-    </li>
-  );
-}
-
-function ChangesSincePrevious(
-  { before, after }: { before: TimelineEntry; after: TimelineEntry },
-) {
-  if (before.language !== after.language) {
-    const [from, to] = [before, after].map(({ language }) => getLanguage(language).title);
-    return <p class="mt-2 text-sm text-muted">{`Switched from ${from} to ${to}.`}</p>;
-  }
-  if (before.source === after.source) {
-    return <p class="mt-2 text-sm text-muted">Same program as before.</p>;
-  }
-  return (
-    <details class="mt-2">
-      <summary class="text-sm font-medium text-accent hover:underline">What changed</summary>
-      <div class="mt-2">
-        <LineDiff
-          before={before.source}
-          after={after.source}
-          label={`What changed with attempt ${after.id}`}
-        />
-      </div>
     </details>
   );
 }

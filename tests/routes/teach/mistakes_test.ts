@@ -112,7 +112,7 @@ Deno.test('"Write to them" reaches the learners that the form named, or asks aga
     await fail("Cyd", "order");
 
     const refused = await (await teacher.send(link, { ...form, ...MESSAGE })).text();
-    assert.match(refused, /Bob, Cyd.*Come at ten.*have changed since/s);
+    assert.match(refused, /Bob; Cyd.*Come at ten.*have changed since/s);
     assert.deepEqual(await listRecipients(site), []);
 
     await teacher.send(link, { ...readHiddenFields(refused), ...MESSAGE });

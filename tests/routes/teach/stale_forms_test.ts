@@ -90,6 +90,7 @@ const CLASHES: readonly Clash[] = [{
 
 /** Routes whose conflicts have tests of their own: below, or in the file named. */
 const TESTED_ELSEWHERE = [
+  `${CLASS}/people/actions`, // people_actions_test.ts
   `${CLASS}/people/import`,
   `${CLASS}/checkoffs/:slug/:learner`,
   `${CLASS}/exports`, // server/lti/write_cell_test.ts

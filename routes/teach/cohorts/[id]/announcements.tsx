@@ -1,9 +1,8 @@
-import { type Context, page } from "fresh";
-import type { ComponentChildren } from "preact";
+import { type Context, HttpError, page } from "fresh";
 import { formatCount } from "@/lib/format_count.ts";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
-import { SelectField, TextField } from "@/components/Field.tsx";
+import { SelectField } from "@/components/Field.tsx";
 import { LinkedText } from "@/components/LinkedText.tsx";
 import { Page } from "@/components/Page.tsx";
 import {
@@ -30,26 +29,20 @@ import {
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
 import {
-  hasRandomName,
-  STAFF_NAME_FIELD,
-  StaffNameField,
-  storeStaffName,
-} from "@/server/learners/StaffNameField.tsx";
+  AnnouncementFields,
+  findMessageError,
+  type MessageDraft,
+  readMessageDraft,
+} from "@/server/classes/AnnouncementFields.tsx";
+import { joinNames } from "@/server/people/join_names.ts";
+import { hasRandomName, storeStaffName } from "@/server/learners/StaffNameField.tsx";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 
-const TITLE_LENGTH_MAX = 120;
-const TEXT_LENGTH_MAX = 5_000;
-
-interface AnnouncementDraft {
+interface AnnouncementDraft extends MessageDraft {
   readonly to: string;
   /** `listHash` of the recipients that the form named, if it did. */
   readonly listHash?: string;
-  readonly title: string;
-  readonly text: string;
-  /** The author's name, if the form asked for it. */
-  readonly signature?: string;
-  readonly error?: string;
 }
 
 export const handler = define.handlers({
@@ -67,15 +60,19 @@ export const handler = define.handlers({
     const readField = await createFieldReader(ctx.req);
     const announcementsPath = `/teach/cohorts/${id}/announcements`;
     if (readField("remove") !== "") {
+      const removed = (await listAnnouncements(db, id)).find(({ id }) =>
+        id === readField("remove")
+      );
+      if (removed !== undefined && !mayRemove(ctx.state, removed)) {
+        throw new HttpError(403, "Only its author or an instructor can delete an announcement.");
+      }
       await removeAnnouncement(db, id, readField("remove"), actorIdOf(ctx));
       return ctx.redirect(announcementsPath, 303);
     }
     const draft = {
       to: readField("to"),
       listHash: readField("listHash"),
-      title: readField("title"),
-      text: readField("text").replaceAll("\r\n", "\n"),
-      signature: readField(STAFF_NAME_FIELD),
+      ...readMessageDraft(readField),
     };
     const announcementOrError = await readAnnouncement(ctx, id, draft);
     if (typeof announcementOrError === "string") {
@@ -98,12 +95,8 @@ async function readAnnouncement(
   cohortId: string,
   { to, listHash, title, text }: AnnouncementDraft,
 ): Promise<NewAnnouncement | string> {
-  if (title === "" || title.length > TITLE_LENGTH_MAX) {
-    return `Enter a title of at most ${TITLE_LENGTH_MAX} characters.`;
-  }
-  if (text === "" || text.length > TEXT_LENGTH_MAX) {
-    return `Enter a message of at most ${TEXT_LENGTH_MAX.toLocaleString("en")} characters.`;
-  }
+  const error = findMessageError({ title, text });
+  if (error !== undefined) return error;
   const recipients = await findRecipients(ctx.state.services.db, cohortId, to);
   const { audience, learnerIds } = recipients;
   // An announcement to everybody may have no recipients yet: learners who join later get it, too.
@@ -141,7 +134,7 @@ async function loadAnnouncementsPage(
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, exercises, announcements, draft, isSent, sendsMail, isUnnamed } = data;
+  const { cohort, exercises, announcements, isSent } = data;
   return (
     <Page title={`Announcements: ${cohort.name}`}>
       <CohortHeader
@@ -152,14 +145,21 @@ export default define.page<typeof handler>(({ data, state }) => {
       />
       {isSent && <p role="status" class="mt-6 font-medium text-good">Sent.</p>}
       <div class="mt-8 grid grid-cols-1 gap-x-16 gap-y-12 lg:grid-cols-2">
-        {state.isInstructor && (
-          <AnnouncementForm
-            draft={draft}
-            sendsMail={sendsMail}
-            isUnnamed={isUnnamed}
-          >
-            <RecipientsField {...data} />
-          </AnnouncementForm>
+        {state.mayAssist && (
+          <section>
+            <h2 class="text-2xl font-semibold tracking-tight">New announcement</h2>
+            <p class="mt-2 text-[0.9375rem] text-muted">
+              Learners who join later get it only if it is for everybody. To write to any other
+              group, tick names under{" "}
+              <a href={`/teach/cohorts/${cohort.id}/people`} class="text-accent underline">
+                People
+              </a>.
+            </p>
+            <form method="post" class="mt-5 grid grid-cols-1 gap-5">
+              <RecipientsField {...data} />
+              <AnnouncementFields {...data} />
+            </form>
+          </section>
         )}
         <section>
           <h2 class="text-2xl font-semibold tracking-tight">Sent</h2>
@@ -171,7 +171,7 @@ export default define.page<typeof handler>(({ data, state }) => {
                 announcement={announcement}
                 exercises={exercises}
                 timeZone={cohort.time_zone}
-                mayRemove={state.isInstructor}
+                mayRemove={mayRemove(state, announcement)}
               />
             ))}
           </ul>
@@ -181,55 +181,9 @@ export default define.page<typeof handler>(({ data, state }) => {
   );
 });
 
-function AnnouncementForm({ draft, sendsMail, isUnnamed, children }: {
-  draft: AnnouncementDraft;
-  /** The field for the recipients. */
-  children: ComponentChildren;
-  sendsMail: boolean;
-  /** True if the author still has a random name, so the form must ask for a real one. */
-  isUnnamed: boolean;
-}) {
-  const errorId = draft.error === undefined ? undefined : "announcement-error";
-  return (
-    <section>
-      <h2 class="text-2xl font-semibold tracking-tight">New announcement</h2>
-      <p class="mt-2 text-[0.9375rem] text-muted">
-        {sendsMail
-          ? "Learners see it on this site, and get it by e-mail."
-          : "Learners see it on this site. The site sends no e-mail."}{" "}
-        If it is for everybody, learners who join later get it too.
-      </p>
-      <form method="post" aria-describedby={errorId} class="mt-5 grid grid-cols-1 gap-5">
-        {children}
-        <TextField
-          label="Title"
-          name="title"
-          required
-          maxLength={TITLE_LENGTH_MAX}
-          value={draft.title}
-        />
-        <label class="text-sm font-semibold">
-          Text
-          <textarea
-            name="text"
-            rows={8}
-            required
-            maxLength={TEXT_LENGTH_MAX}
-            class="mt-1.5 block w-full rounded-md border border-muted bg-panel px-3 py-2 text-[0.9375rem] font-normal"
-          >
-            {draft.text}
-          </textarea>
-        </label>
-        {isUnnamed && <StaffNameField value={draft.signature} />}
-        {draft.error !== undefined && (
-          <p id={errorId} role="alert" class="font-medium text-bad">{draft.error}</p>
-        )}
-        <div>
-          <Button>Send</Button>
-        </div>
-      </form>
-    </section>
-  );
+/** Assistants may delete only their own announcements. */
+function mayRemove(state: State, { author_id }: StoredAnnouncement): boolean {
+  return state.isInstructor || (state.mayAssist && author_id === state.learner!.id);
 }
 
 /** Names the learners who share a mistake, or otherwise offers all groups. */
@@ -259,7 +213,7 @@ function RecipientsField({ cohort, recipients, counts, exercises }: {
       <input type="hidden" name="listHash" value={listHash} />
       <p class="text-sm font-semibold">{`To ${formatCount(names.length, "learner")}`}</p>
       <p class="mt-1.5 break-words">{describeAudience(audience, exercises)}</p>
-      <p class="mt-1 break-words text-sm text-muted">{names.join(", ")}</p>
+      <p class="mt-1 break-words text-sm text-muted">{joinNames(names, Infinity)}</p>
       <a
         href={`/teach/cohorts/${cohort.id}/announcements`}
         class="touch mt-1 text-sm font-medium text-accent hover:underline"
@@ -271,10 +225,11 @@ function RecipientsField({ cohort, recipients, counts, exercises }: {
 }
 
 function describeAudience(
-  { audience, slug, mistake }: AnnouncementAudience,
+  { audience, slug, mistake, section }: AnnouncementAudience,
   exercises: readonly CohortExerciseEntry[],
 ): string {
   if (audience === "all") return "Everybody";
+  if (audience === "chosen") return section ? `Section “${section}”` : "Chosen people";
   if (slug === null) return "Everybody who needs help";
   const title = exercises.find((exercise) => exercise.slug === slug)?.title ?? slug;
   return mistake
@@ -288,7 +243,7 @@ function Announcement({ announcement, exercises, timeZone, mayRemove }: {
   timeZone: string;
   mayRemove: boolean;
 }) {
-  const { id, title, text, author, created_at, learners, readers } = announcement;
+  const { id, title, text, author, created_at, learners, readers, names } = announcement;
   return (
     <li class="border-t border-line py-4">
       <div class="flex items-start gap-4">
@@ -301,6 +256,7 @@ function Announcement({ announcement, exercises, timeZone, mayRemove }: {
             {author !== null && `, by ${author}`}
             {`. Read by ${readers} of ${learners}.`}
           </p>
+          {names.length > 0 && <p class="break-words text-sm text-muted">To {joinNames(names)}</p>}
         </div>
         {mayRemove && (
           <form method="post">

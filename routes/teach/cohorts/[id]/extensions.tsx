@@ -1,228 +1,156 @@
-import { type Context, page } from "fresh";
+import { type Context, HttpError, page } from "fresh";
+import type { JSX } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
-import { removeExtension } from "@/server/classes/due_times/extensions.ts";
-import type { Extension } from "@/server/classes/due_times/learner_due_time.ts";
-import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
-import { filterPeople, findIdentifier, listPeople } from "@/server/classes/roster/list_people.ts";
-import type { Database } from "@/server/db/schema.ts";
+import {
+  findTicked,
+  listEverybody,
+  NOBODY_CHOSEN,
+  readParamsAsFields,
+  readTicks,
+} from "@/server/classes/actions/action_request.ts";
+import { learnerUrl } from "@/server/classes/actions/action_url.ts";
+import { runExtendAction } from "@/server/classes/actions/extend_action.tsx";
+import { PersonChoice } from "@/server/classes/actions/PersonChoice.tsx";
+import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
+import { isExcuse, removeExtension } from "@/server/classes/due_times/extensions.ts";
+import { listExtensionPage } from "@/server/classes/due_times/list_extension_page.ts";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
+import {
+  ConfirmLoweredScores,
+  readConsent,
+  tryCohortChange,
+} from "@/server/classes/grades/LoweredScores.tsx";
 import {
   actorIdOf,
   createFieldReader,
   listCohortExerciseEntries,
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
-import type { State } from "@/server/site/state.ts";
-import { define } from "@/server/site/define.ts";
-import {
-  EMPTY_EXTENSION_DRAFT,
-  type ExtensionDraft,
-  ExtensionFields,
-  type NamedPerson,
-  readExtensionForm,
-} from "@/server/classes/due_times/ExtensionForm.tsx";
-import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
-import { ExtensionPreview } from "@/server/classes/due_times/ExtensionPreview.tsx";
-import {
-  ConfirmLoweredScores,
-  readConsent,
-  tryCohortChange,
-} from "@/server/classes/grades/LoweredScores.tsx";
-import { listExtensionPage } from "@/server/classes/due_times/list_extension_page.ts";
-import { sumExtensionsOfRoster } from "@/server/classes/due_times/sum_extensions.ts";
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
-import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
+import { filterPeople } from "@/server/classes/roster/list_people.ts";
+import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
+import type { FieldReader } from "@/server/forms/posted_form.ts";
+import { createListUrl } from "@/server/http/list_url.ts";
+import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
-import {
-  readSeenExtensions,
-  saveExtensionForm,
-} from "@/server/classes/due_times/save_extension_form.ts";
-import { type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
-import { SeenField } from "@/server/forms/SeenField.tsx";
+import { define } from "@/server/site/define.ts";
+import type { State } from "@/server/site/state.ts";
 
 export const handler = define.handlers({
-  /**
-   * Shows the extensions. `?learner=ID&exercise=SLUG` selects a person and an exercise in the form.
-   */
-  async GET(ctx) {
-    const { searchParams } = ctx.url;
-    const draft = {
-      ...EMPTY_EXTENSION_DRAFT,
-      chosen: searchParams.getAll("learner"),
-      values: { ...EMPTY_EXTENSION_DRAFT.values, slug: searchParams.get("exercise") ?? "" },
-    };
-    return page(await loadExtensionsPage(ctx, { draft, isSaved: searchParams.has("saved") }));
-  },
+  /** Lists extensions and excuses. `?learner=ID&exercise=SLUG` fills in the form for more time. */
+  GET: (ctx) => respond(ctx, readParamsAsFields(ctx.url.searchParams), "show"),
 
-  /** Gives an extension, shows its due times without giving it, or removes one. */
+  /** Gives an extension, shows its due times without giving it, or removes one or an excuse. */
   async POST(ctx) {
-    const { id, time_zone: timeZone } = await loadCohort(ctx);
-    const { db } = ctx.state.services;
     const readField = await createFieldReader(ctx.req);
-    const changeOptions = { actorId: actorIdOf(ctx), ...readConsent(readField) };
-    const removedId = readField("remove");
-    if (removedId !== "") {
-      const lowered = await tryCohortChange(() =>
-        removeExtension(db, id, removedId, changeOptions)
-      );
-      if (lowered !== undefined) {
-        return page(
-          await loadExtensionsPage(ctx, {
-            draft: EMPTY_EXTENSION_DRAFT,
-            lowered,
-            removedId,
-          }),
-        );
-      }
-    } else {
-      const people = await listNamedPeople(db, id, readSearchText(ctx.url));
-      const { draft, extension } = readExtensionForm(readField, { people, timeZone });
-      const seen = readSeenValues(readField);
-      if (extension === undefined) {
-        return page(await loadExtensionsPage(ctx, { draft, seen }), { status: 422 });
-      }
-      if (readField("deed") === "preview") {
-        return page(await loadExtensionsPage(ctx, { draft, seen, preview: extension }));
-      }
-      const exercises = await listCohortExerciseEntries(ctx, id);
-      const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
-      const form = { readField, extension, people, titles, timeZone, actorId: actorIdOf(ctx) };
-      await saveExtensionForm(db, id, form);
-    }
-    return ctx.redirect(`/teach/cohorts/${id}/extensions?saved`, 303);
+    if (readField("remove") !== "") return await remove(ctx, readField);
+    return await respond(ctx, readField, readField("deed") === "preview" ? "check" : "save");
   },
 });
 
-/** The form's draft, and the result of the last request. */
-interface PageState {
-  readonly draft: ExtensionDraft;
-  /** The extensions that the page showed when the form was filled in. */
-  readonly seen?: FormValues;
-  readonly isSaved?: boolean;
-  /** An extension that is not saved. The page shows which due times it would change. */
-  readonly preview?: Extension;
-  /** Scores that removing an extension would lower. */
-  readonly lowered?: readonly ScoreLoss[];
-  /** Id of the extension that the instructor wants to remove, if that would lower scores. */
-  readonly removedId?: string;
+/** Returns the URL of this list with its filter, or with `?from=ID` that of the member's page. */
+function findReturnUrl({ url, params }: Context<State>, saved = ""): string {
+  const read = (name: string): string => url.searchParams.get(name) ?? "";
+  if (read("from") !== "") return learnerUrl(params.id, read("from"), read("exercise"));
+  return createListUrl(`/teach/cohorts/${params.id}/extensions`, {
+    saved,
+    q: read("q"),
+    section: read("section"),
+  });
 }
 
-async function loadExtensionsPage(ctx: Context<State>, shown: PageState) {
+async function remove(ctx: Context<State>, readField: FieldReader) {
   const { db } = ctx.state.services;
   const cohort = await loadCohort(ctx);
-  const search = readSearchText(ctx.url);
-  const seen = shown.seen ?? await readSeenExtensions(db, cohort.id);
-  const [people, exercises] = await Promise.all([
-    listNamedPeople(db, cohort.id, search),
-    listCohortExerciseEntries(ctx, cohort.id),
-  ]);
-  const [list, sums] = await Promise.all([
-    listExtensionPage(db, cohort.id, people, Number(ctx.url.searchParams.get("page"))),
-    sumExtensionsOfRoster(db, cohort.id, exercises.map(({ slug }) => slug)),
-  ]);
-  return { cohort, search, people, list, sums, exercises, ...shown, seen };
+  const id = readField("remove");
+  if (!ctx.state.isInstructor && await isExcuse(db, cohort.id, id)) {
+    throw new HttpError(403, "Only an instructor of this class can remove an excuse.");
+  }
+  const options = { actorId: actorIdOf(ctx), ...readConsent(readField) };
+  const lowered = await tryCohortChange(() => removeExtension(db, cohort.id, id, options));
+  if (lowered === undefined) return ctx.redirect(findReturnUrl(ctx, "yes"), 303);
+  const exercises = await listCohortExerciseEntries(ctx, cohort.id);
+  const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
+  const question = (
+    <form method="post">
+      <input type="hidden" name="remove" value={id} />
+      <ConfirmLoweredScores scores={lowered} titles={titles} cancelUrl={findReturnUrl(ctx)} />
+    </form>
+  );
+  return await respond(ctx, readField, "show", question);
 }
 
-async function listNamedPeople(
-  db: Database,
-  cohortId: string,
-  search: string,
-): Promise<NamedPerson[]> {
-  return filterPeople(await listPeople(db, cohortId), search).map((person) => ({
-    id: person.member?.id ?? person.entryId!,
-    name: person.name,
-    identifier: findIdentifier(person),
-    hasJoined: person.member !== null,
-  }));
+async function respond(
+  ctx: Context<State>,
+  readField: FieldReader,
+  asked: "show" | "check" | "save",
+  question?: JSX.Element,
+) {
+  const { db } = ctx.state.services;
+  const { searchParams } = ctx.url;
+  const cohort = await loadCohort(ctx);
+  const exercises = await listCohortExerciseEntries(ctx, cohort.id);
+  const search = readSearchText(ctx.url);
+  const filter = await readSectionFilter(db, cohort.id, searchParams);
+  const people = filterPeople(await listEverybody(db, cohort.id), search)
+    .filter(({ section }) => filter.section === undefined || section === filter.section);
+  const isNew = asked === "show";
+  const ticks = isNew ? new Set(searchParams.getAll("learner")) : readTicks(readField);
+  const chosen = readField("everybody") === "" ? findTicked(people, ticks) : people;
+  const error = !isNew && chosen.length === 0 ? NOBODY_CHOSEN : undefined;
+  const choice = { chosen, others: chosen.length === 0 ? people : [], error };
+  const request = { ctx, cohort, exercises, readField, ...choice, returnUrl: findReturnUrl(ctx) };
+  const outcome = await runExtendAction({ ...request, step: error ? "check" : asked });
+  if (typeof outcome === "number") return ctx.redirect(findReturnUrl(ctx, "yes"), 303);
+  const form = ctx.state.mayAssist && people.length > 0 && (
+    <details open={!isNew || chosen.length > 0} class="mt-6">
+      <summary class="font-medium text-accent hover:underline">New extension</summary>
+      <form method="post" class="mt-4 grid grid-cols-1 gap-5">
+        <PersonChoice {...choice} />
+        {outcome.fields}
+      </form>
+    </details>
+  );
+  const list = await listExtensionPage(db, cohort.id, people, Number(searchParams.get("page")));
+  const schedule = await readSchedule(db, cohort.id);
+  const isSaved = ctx.req.method === "GET" && searchParams.has("saved");
+  const data = { cohort, exercises, search, filter, question, form, list, schedule, isSaved };
+  return page(data, { status: !isNew && (error || outcome.hasErrors) ? 422 : 200 });
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, search, people, list, sums, exercises, draft } = data;
-  const { isSaved, preview, lowered, removedId } = data;
-  const path = `/teach/cohorts/${cohort.id}/extensions`;
+  const { cohort, search, filter, list } = data;
+  const kept = { q: search, section: filter.section ?? "" };
   return (
-    <Page title={`Extensions: ${cohort.name}`}>
+    <Page title={`Extensions and excuses: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
-        currentTab="/extensions"
+        title="Extensions and excuses"
+        currentTab="/people"
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      {isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
-      {lowered !== undefined && (
-        <form method="post">
-          <input type="hidden" name="remove" value={removedId} />
-          <ConfirmLoweredScores
-            scores={lowered}
-            titles={new Map(exercises.map(({ slug, title }) => [slug, title]))}
-            cancelUrl={path}
-          />
-        </form>
-      )}
-      {(people.length > 0 || search !== "") && <PersonSearchForm value={search} />}
-      <div class="mt-8 grid gap-x-16 gap-y-12 lg:grid-cols-2">
-        {state.isInstructor && (
-          <section>
-            <h2 class="text-2xl font-semibold tracking-tight">Give more time</h2>
-            {people.length === 0 ? <NoPeople search={search} /> : (
-              <form method="post" class="mt-5">
-                <SeenField values={data.seen} />
-                <ExtensionFields draft={draft} people={people} exercises={exercises} />
-                <SubmitButtons />
-                {preview && (
-                  <ExtensionPreview
-                    cohort={cohort}
-                    extensions={sums}
-                    exercises={exercises}
-                    preview={preview}
-                    people={people.filter(({ id }) =>
-                      draft.isForEverybody || draft.chosen.includes(id)
-                    )}
-                  />
-                )}
-              </form>
-            )}
-          </section>
+      {data.isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
+      {data.question}
+      <form role="search" aria-label="People" class="mt-6 flex flex-wrap items-end gap-3">
+        <PersonSearchField value={search} />
+        <SectionField {...filter} />
+        <Button kind="secondary">Find</Button>
+      </form>
+      <div class="max-w-3xl">
+        {data.form}
+        {list.rows.length === 0 && (
+          <p class="mt-6 text-muted">
+            {`Nobody ${
+              search || filter.section ? "who matches " : ""
+            }has an extension or an excuse.`}
+          </p>
         )}
-        <ExtensionList
-          cohort={cohort}
-          shownRows={list.rows}
-          sums={sums}
-          exercises={exercises}
-          mayChange={state.isInstructor}
-          isSaved={isSaved === true}
-          isFiltered={search !== ""}
-        >
-          <PageLinks path={path} kept={{ q: search }} {...list} />
-        </ExtensionList>
+        <ExtensionList {...data} rows={list.rows} rights={state} showsNames />
+        <PageLinks path={`/teach/cohorts/${cohort.id}/extensions`} kept={kept} {...list} />
       </div>
     </Page>
   );
 });
-
-function NoPeople({ search }: { search: string }) {
-  return (
-    <p class="mt-4 text-muted">
-      {search === ""
-        ? "Nobody is in this class yet. Import a roster, or give the join code to your learners."
-        : "Nobody matches."}
-    </p>
-  );
-}
-
-function SubmitButtons() {
-  return (
-    <div class="mt-6 flex flex-wrap gap-3">
-      <Button>Give more time</Button>
-      <Button
-        kind="secondary"
-        name="deed"
-        value="preview"
-        formAction="#new-due-times"
-      >
-        Show new due times
-      </Button>
-    </div>
-  );
-}

@@ -6,7 +6,15 @@ import { Page } from "@/components/Page.tsx";
 import { CheckoffHistory } from "@/server/classes/checkoffs/CheckoffHistory.tsx";
 import { listCheckoffs } from "@/server/classes/checkoffs/checkoffs.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
-import { learnerDueTime, listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
+import { ButtonLink } from "@/components/Button.tsx";
+import { listEverybody } from "@/server/classes/actions/action_request.ts";
+import { actionUrl, learnerUrl, type PeopleAction } from "@/server/classes/actions/action_url.ts";
+import { ActionResult } from "@/server/classes/actions/ActionResult.tsx";
+import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
+import { AttemptTimeline } from "@/server/classes/grades/AttemptTimeline.tsx";
+import { readLearnerMistakes } from "@/server/classes/mistakes/class_mistakes.ts";
+import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
 import { isMember } from "@/server/classes/roster/members.ts";
 import { findLearner } from "@/server/learners/learners.ts";
 import { listManualGrades } from "@/server/classes/grades/manual_grades.ts";
@@ -27,7 +35,6 @@ import {
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import {
-  AttemptTimeline,
   ExerciseTabs,
   type GradeDraft,
   LearnerDueTime,
@@ -35,8 +42,8 @@ import {
   readGradeForm,
 } from "@/server/classes/grades/LearnerPage.tsx";
 import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
-import { findHelpNeeds } from "@/server/classes/needs_help/find_help_needs.ts";
-import { describeHelpReason, type HelpReason } from "@/server/classes/needs_help/help_rule.ts";
+import { findHelpGroups } from "@/server/classes/needs_help/find_help_needs.ts";
+import { describeHelpReason, groupOf } from "@/server/classes/needs_help/help_rule.ts";
 import { findRosterName } from "@/server/people/roster_names.ts";
 import { saveGradeForm } from "@/server/classes/grades/save_grade_form.ts";
 import { readSeenValues } from "@/server/forms/posted_form.ts";
@@ -64,8 +71,7 @@ export const handler = define.handlers({
       const draft = { ...grade, seen: readSeenValues(readField) };
       return page(await loadLearnerPage(ctx, cohort, draft, slug), { status: 422 });
     }
-    const learnerUrl = `/teach/cohorts/${cohort.id}/learners/${encodeURIComponent(learner.id)}`;
-    const pageUrl = `${learnerUrl}?exercise=${slug}`;
+    const pageUrl = learnerUrl(cohort.id, learner.id, slug);
     await saveGradeForm(db, gradedExercise, { grade, readField, pageUrl, actorId: actorIdOf(ctx) });
     return ctx.redirect(pageUrl, 303);
   },
@@ -105,14 +111,18 @@ async function loadLearnerPage(
   ]);
   const uncounted = (await listUncountedSubmissions(db, learner.id, slug))
     .filter(({ cohortId }) => cohortId === cohort.id);
-  const dueAt = chosenExercise
-    ? learnerDueTime(chosenExercise, cohort.time_zone, extensions)
-    : null;
-  const helpNeeds = await findHelpNeeds(db, cohort.id, { slugs: [slug], learnerId: learner.id });
+  const { stuck, behind } = await findHelpGroups(db, cohort.id, {
+    slugs: [slug],
+    learnerId: learner.id,
+  });
   return {
     cohort,
     learner: { ...learner, name: await findRosterName(db, learner.id, cohort.id) ?? learner.name },
-    helpReason: helpNeeds.get(learner.id)?.get(slug),
+    helpReason: (stuck.get(learner.id) ?? behind.get(learner.id))?.get(slug),
+    // Undefined for a member who has become staff.
+    person: (await listEverybody(db, cohort.id)).find(({ id }) => id === learner.id),
+    mistake: (await readLearnerMistakes(db, cohort.id, learner.id)).get(slug),
+    schedule: await readSchedule(db, cohort.id, [learner.id]),
     exercises,
     standings,
     chosen: chosenExercise,
@@ -122,7 +132,7 @@ async function loadLearnerPage(
     uncounted,
     overrides,
     checkoffs,
-    dueAt,
+    extensions,
     draft,
   };
 }
@@ -143,10 +153,12 @@ function chooseExercise(
   return findExercise(requestedSlug) ?? findExercise(latestStanding?.slug) ?? exercises[0];
 }
 
-export default define.page<typeof handler>(({ data, state }) => {
+type PartProps = Awaited<ReturnType<typeof loadLearnerPage>> & { readonly state: State };
+
+export default define.page<typeof handler>(({ data, state, url }) => {
   const { cohort, learner, exercises, standings, chosen, hints, attempts, overrides, draft } = data;
-  const { dueAt, checkoffs } = data;
-  const pageUrl = `/teach/cohorts/${cohort.id}/learners/${encodeURIComponent(learner.id)}`;
+  const { schedule, checkoffs } = data;
+  const pageUrl = learnerUrl(cohort.id, learner.id);
   const standing = standings.find(({ slug }) => slug === chosen?.slug);
   return (
     <Page title={`${learner.name}: ${cohort.name}`}>
@@ -157,6 +169,8 @@ export default define.page<typeof handler>(({ data, state }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
+      <ActionResult params={url.searchParams} />
+      <Contact {...data} state={state} />
       <LearnerLinks
         cohort={cohort}
         learner={learner}
@@ -167,38 +181,32 @@ export default define.page<typeof handler>(({ data, state }) => {
         <ExerciseTabs
           exercises={exercises}
           standings={standings}
+          isExcused={(slug) => schedule.isExcused(learner.id, slug)}
           pageUrl={pageUrl}
           chosenSlug={chosen?.slug}
         />
         {chosen && (
           <div class="min-w-0">
             <h2 class="mb-5 text-2xl font-semibold tracking-tight">{chosen.title}</h2>
-            <HelpNote reason={data.helpReason} />
-            <LearnerDueTime
-              dueAt={dueAt}
-              exercise={chosen}
-              timeZone={cohort.time_zone}
-              extensionUrl={state.isInstructor
-                ? `/teach/cohorts/${cohort.id}/extensions?exercise=${chosen.slug}&learner=${
-                  encodeURIComponent(learner.id)
-                }`
-                : undefined}
-            />
+            <HelpNotes {...data} />
+            <LearnerDueTime schedule={schedule} learnerId={learner.id} slug={chosen.slug} />
             <ManualGrades
               overrides={overrides}
               hasAttempts={attempts.length > 0}
+              isExcused={schedule.isExcused(learner.id, chosen.slug)}
               draft={draft}
               standing={standing}
               slug={chosen.slug}
               timeZone={cohort.time_zone}
               mayGrade={state.isInstructor}
             />
+            <OwnExtensions {...data} state={state} />
             <CheckoffHistory checkoffs={checkoffs} timeZone={cohort.time_zone} />
             <AttemptTimeline
               attempts={attempts}
               uncounted={data.uncounted}
               attemptsShownMax={PAGE_SIZE}
-              dueAt={dueAt}
+              dueAt={schedule.dueTimeOf(learner.id, chosen.slug)}
               pageUrl={`${pageUrl}?exercise=${chosen.slug}`}
               timeZone={cohort.time_zone}
             />
@@ -210,9 +218,76 @@ export default define.page<typeof handler>(({ data, state }) => {
   );
 });
 
-function HelpNote({ reason }: { reason: HelpReason | undefined }) {
-  if (reason === undefined) return null;
-  return <p class="mb-3 font-medium text-warn">{`Needs help: ${describeHelpReason(reason)}`}</p>;
+/** The learner's address and section, and what staff can do for them. */
+function Contact({ cohort, person, chosen, state }: PartProps) {
+  if (person === undefined) return null;
+  const address = person.email ?? person.member!.email;
+  const params = { [`learner-${person.id}`]: "on", from: person.id, exercise: chosen?.slug ?? "" };
+  const renderLink = (action: PeopleAction, label: string) => (
+    <ButtonLink kind="secondary" href={actionUrl(cohort.id, action, params)}>{label}</ButtonLink>
+  );
+  return (
+    <div class="mt-6 flex flex-wrap items-center gap-3">
+      <p class="flex w-full flex-wrap gap-x-6 gap-y-1 text-[0.9375rem] [overflow-wrap:anywhere]">
+        {address === null ? <span class="text-muted">No e-mail address in this class</span> : (
+          <a
+            href={`mailto:${encodeURIComponent(address).replace("%40", "@")}`}
+            class="text-accent underline"
+          >
+            {address}
+          </a>
+        )}
+        {person.studentNumber && <span>Student number: {person.studentNumber}</span>}
+        {person.section && <span>Section: {person.section}</span>}
+      </p>
+      {state.mayAssist && renderLink("write", "Write a message")}
+      {state.mayAssist && renderLink("extend", "Give more time")}
+      {state.isInstructor && renderLink("excuse", "Excuse")}
+      {state.isInstructor && renderLink("section", "Set section")}
+    </div>
+  );
+}
+
+function HelpNotes({ helpReason, mistake }: Pick<PartProps, "helpReason" | "mistake">) {
+  return (
+    <>
+      {helpReason && (
+        <p class="mb-3 font-medium text-warn">
+          {groupOf(helpReason) === "stuck" ? "Needs help: " : "Behind: "}
+          {describeHelpReason(helpReason)}
+        </p>
+      )}
+      {mistake && (
+        <p class="mb-3 max-w-[70ch]">
+          {mistake.stage && <span class="block font-medium">{mistake.stage}</span>}
+          <a href={`/teach/submissions/${mistake.submissionId}`} class="text-accent underline">
+            The latest program
+          </a>{" "}
+          {mistake.predicate}
+        </p>
+      )}
+    </>
+  );
+}
+
+function OwnExtensions(
+  { cohort, person, chosen, extensions, schedule, exercises, state }: PartProps,
+) {
+  if (person === undefined || extensions.length === 0) return null;
+  const from = new URLSearchParams({ from: person.id, exercise: chosen?.slug ?? "" });
+  return (
+    <section class="mt-10">
+      <h3 class="text-xl font-semibold tracking-tight">Extensions and excuses in this class</h3>
+      <ExtensionList
+        rows={extensions.map((extension) => ({ person, extension }))}
+        schedule={schedule}
+        exercises={exercises}
+        rights={state}
+        removeUrl={`/teach/cohorts/${cohort.id}/extensions?${from}`}
+        showsNames={false}
+      />
+    </section>
+  );
 }
 
 /** Links to the learner's record, and to their account for those who may manage it. */

@@ -1,0 +1,41 @@
+import type { ListedPerson } from "../grades/matching_people.ts";
+import { findIdentifier } from "../roster/list_people.ts";
+import { countPeople } from "./ActionResult.tsx";
+
+/** The people of an action, who can still be unticked. Offers `others` while nobody is chosen. */
+export function PersonChoice({ chosen, others, error }: {
+  chosen: readonly ListedPerson[];
+  others: readonly ListedPerson[];
+  error: string | undefined;
+}) {
+  const hasChoice = chosen.length > 0;
+  return (
+    <fieldset aria-describedby={error && "learners-error"} class="min-w-0">
+      <legend class="text-sm font-semibold">
+        {hasChoice ? countPeople(chosen.length) : "Nobody is ticked yet"}
+      </legend>
+      <ul class="mt-1.5 max-h-48 overflow-y-auto rounded-md border border-muted bg-panel px-3 py-1.5 text-[0.9375rem]">
+        {(hasChoice ? chosen : others).map((person) => (
+          <li key={person.id}>
+            <label class="flex min-h-[2rem] items-center gap-2.5">
+              <input
+                type="checkbox"
+                name={`learner-${person.id}`}
+                checked={hasChoice}
+                class="h-4 w-4 shrink-0"
+              />
+              <span class="min-w-0 break-words py-1">
+                <bdi>{person.name}</bdi>{" "}
+                <span class="text-sm text-muted">
+                  {[findIdentifier(person), person.section, !person.member && "not joined yet"]
+                    .filter(Boolean).join(", ")}
+                </span>
+              </span>
+            </label>
+          </li>
+        ))}
+      </ul>
+      {error && <p id="learners-error" role="alert" class="mt-1.5 font-medium text-bad">{error}</p>}
+    </fieldset>
+  );
+}

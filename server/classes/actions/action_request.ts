@@ -1,0 +1,57 @@
+import type { Context } from "fresh";
+import type { JSX } from "preact";
+import type { Database } from "@/server/db/schema.ts";
+import type { FieldReader } from "@/server/forms/posted_form.ts";
+import type { State } from "@/server/site/state.ts";
+import type { StoredCohort } from "../cohorts.ts";
+import type { ListedPerson } from "../grades/matching_people.ts";
+import type { CohortExerciseEntry } from "../load_cohort.ts";
+import { listPeople } from "../roster/list_people.ts";
+
+/** A request to show or save the form of an action. */
+export interface ActionRequest {
+  readonly ctx: Context<State>;
+  readonly cohort: StoredCohort;
+  readonly exercises: readonly CohortExerciseEntry[];
+  readonly readField: FieldReader;
+  readonly chosen: readonly ListedPerson[];
+  /** The people whom the form offers while nobody is chosen; otherwise empty. */
+  readonly others: readonly ListedPerson[];
+  /** "check" reports errors and shows the effect, but saves nothing. */
+  readonly step: "show" | "check" | "save";
+  /** The page from which the sender came. */
+  readonly returnUrl: string;
+}
+
+/** The number of people for whom an action was saved, or otherwise its fields and buttons. */
+export type ActionOutcome = number | { readonly fields: JSX.Element; readonly hasErrors: boolean };
+
+export const NOBODY_CHOSEN = "Choose at least one learner.";
+
+export async function listEverybody(db: Database, cohortId: string): Promise<ListedPerson[]> {
+  return (await listPeople(db, cohortId)).map((person) => ({
+    id: person.member?.id ?? person.entryId!,
+    ...person,
+  }));
+}
+
+/** Reads the ids of the ticked people. */
+export function readTicks(readField: FieldReader): Set<string> {
+  const ticks = readField.names.filter((name) => name.startsWith("learner-") && readField(name));
+  return new Set(ticks.map((name) => name.slice("learner-".length)));
+}
+
+/** Returns the people with these ids, also those who have joined since they were ticked. */
+export function findTicked(
+  people: readonly ListedPerson[],
+  ids: ReadonlySet<string>,
+): ListedPerson[] {
+  return people.filter(({ id, entryId }) => ids.has(id) || ids.has(entryId ?? id));
+}
+
+/** Reads the parameters of a link as if they were a posted form. */
+export function readParamsAsFields(params: URLSearchParams): FieldReader {
+  return Object.assign((name: string) => params.get(name)?.trim() ?? "", {
+    names: [...params.keys()],
+  });
+}

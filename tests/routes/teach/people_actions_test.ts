@@ -1,0 +1,168 @@
+import assert from "node:assert/strict";
+import { storeAssistant } from "@/server/classes/cohort_staff.ts";
+import { findCohort } from "@/server/classes/cohorts.ts";
+import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
+import { mergePeople } from "@/server/classes/roster/roster_entries.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
+import { createVisitorHeaders } from "@/tests/server/visitors.ts";
+import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
+import { joinClass } from "@/tests/support/storage/join_class.ts";
+
+const { slug } = FAKE_EXERCISE;
+const ACTIONS = "/people/actions";
+const ADA = { "learner-ada": "on", deed: "save" };
+const EXCUSE = { ...ADA, action: "excuse", [`excuse-${slug}`]: "on", reason: "Ill" };
+const SECTION = { ...ADA, action: "section", "new-section": "Lab 1" };
+const MESSAGE = { title: "Hello", text: "Come at ten", deed: "save" };
+
+/** Creates a cohort with the member Ada, and with Pia, who has not joined. */
+async function open(site: FakeSite) {
+  const { db } = site;
+  const id = await joinClass(db, "ada", {
+    slug,
+    solutionsOpen: "never",
+    dueAt: "2020-01-20T12:00:00.000Z",
+  });
+  await importRoster(db, id, [{ name: "Müller, Pia", email: "pia@uni.example" }], "owner");
+  const signIn = async (role: "owner" | "assistant") => {
+    const headers = await createVisitorHeaders(site, role);
+    return async (path: string, fields?: Record<string, string>) => {
+      const [url, body] = [`/teach/cohorts/${id}${path}`, new URLSearchParams(fields)];
+      const response =
+        await (fields ? site.post(url, { headers, body }) : site.get(url, { headers }));
+      return {
+        status: response.status,
+        html: await response.text(),
+        to: response.headers.get("location"),
+      };
+    };
+  };
+  const join = async (name: string) => {
+    await insertLearnerIfMissing(db, { id: name, name, createdAt: "" });
+    await joinCohort(db, (await findCohort(db, id))!.join_code, name);
+  };
+  const passOn = async (day: number) => {
+    const [id, createdAt] = [`s${day}`, `2020-01-${day}T10:00:00.000Z`];
+    await enqueueSubmission(db, {
+      id,
+      learnerId: "ada",
+      learnerName: "",
+      slug,
+      source: "",
+      createdAt,
+    });
+    await leaseSubmission(db, { workerId: "w", nowMs: 0, untilMs: 1 });
+    await storeVerdict(db, id, "w", { verdict: "passed", score: 100, json: "{}", createdAt });
+  };
+  const unread = async (name: string) =>
+    (await listUnreadNotifications(db, name)).map(({ text }) => text).join();
+  return { db, id, ask: await signIn("owner"), signIn, join, passOn, unread };
+}
+
+function inClass(body: (cohort: Awaited<ReturnType<typeof open>>) => Promise<void>) {
+  return withFakeSite(async (site) => await body(await open(site)));
+}
+
+Deno.test("a message reaches only the members that its form showed, or only a section", () =>
+  inClass(async ({ ask, join, unread }) => {
+    const { html } = await ask(`${ACTIONS}?action=write&all=on&order=desc`);
+    assert.match(html, /1 person has not joined.*Müller, Pia.*value="pia@uni.example"/s);
+    await join("bob");
+    const form = { ...readFormFields(html, "Send"), ...MESSAGE, all: "on" };
+
+    assert.equal((await ask(ACTIONS, { ...form, "learner-gone": "on" })).status, 422);
+    assert.equal((await ask(ACTIONS, { ...form, "learner-ada": "" })).status, 422);
+    assert.match((await ask(ACTIONS, form)).to!, /people\?order=desc&done=write&count=1$/);
+    await ask(ACTIONS, SECTION);
+    await ask("/announcements", { ...MESSAGE, to: "section:Lab 1" });
+    await join("cyd");
+
+    assert.deepEqual(await Promise.all(["ada", "bob", "cyd"].map(unread)), ["Hello,Hello", "", ""]);
+    assert.match((await ask("/announcements")).html, /Section “Lab 1”, .*To ada</s);
+  }));
+
+Deno.test("an excuse is stored once, and removing it ends it even after a merge", () =>
+  inClass(async ({ db, id, ask, unread }) => {
+    const [pia] = await listRoster(db, id);
+    await ask(`${ACTIONS}?${new URLSearchParams(EXCUSE)}`);
+    for (const name of ["reason", "learner-ada", `excuse-${slug}`]) {
+      assert.equal((await ask(ACTIONS, { ...EXCUSE, [name]: "" })).status, 422);
+    }
+    assert.equal(await unread("ada"), "");
+    await ask(ACTIONS, EXCUSE);
+    await ask(ACTIONS, { ...EXCUSE, [`learner-${pia.id}`]: "on", reason: "Away" });
+    await mergePeople(db, id, [{ entryId: pia.id, learnerId: null }, {
+      entryId: null,
+      learnerId: "ada",
+    }], "owner");
+    const rows = await listExtensions(db, { learnerId: "ada" });
+    assert.deepEqual(rows.map(({ reason }) => reason), ["Ill", "Away"]);
+    assert.equal(await unread("ada"), "You are excused");
+    assert.match((await ask("/learners/ada")).html, /pia@uni.example.*counts in no total.*Away/s);
+
+    assert.match((await ask("/extensions?from=ada", { remove: rows[0].id })).to!, /learners\/ada$/);
+
+    assert.deepEqual(await listExtensions(db, {}), []);
+    assert.match(await unread("ada"), /^You are no longer excused. Now due 20 Jan/);
+  }));
+
+Deno.test("an assistant gives more time, but changes no excuse, section or colleague's message", () =>
+  inClass(async ({ db, id, ask, signIn }) => {
+    const assist = await signIn("assistant");
+    await storeAssistant(db, id, "assistant");
+    await ask(ACTIONS, EXCUSE);
+    await ask("/announcements", MESSAGE);
+    const { html } = await assist(ACTIONS, { action: "extend", all: "on" });
+    assert.match(html, /added later will not get this extension/);
+    assert.equal((await assist(ACTIONS, { ...EXCUSE, action: "extend", days: "2" })).status, 303);
+
+    for (const form of [EXCUSE, SECTION]) assert.equal((await assist(ACTIONS, form)).status, 403);
+    const [excuse, extension] = await listExtensions(db, {});
+    assert.equal((await assist("/extensions", { remove: excuse.id })).status, 403);
+    assert.equal((await assist("/extensions", { remove: extension.id })).status, 303);
+    const [message] = await db.selectFrom("announcements").select("id").execute();
+    assert.equal((await assist("/announcements", { remove: message.id })).status, 403);
+  }));
+
+Deno.test("setting a section asks before it lowers a score or replaces a colleague's choice", () =>
+  inClass(async ({ db, id, ask, passOn }) => {
+    await db.updateTable("cohorts").set({ late_rule: "percent", late_percent: 10 }).execute();
+    const times = { cohort_id: id, section: "Lab 1", slug, due_at: "2020-01-25T12:00:00.000Z" };
+    const loaded = readFormFields(
+      (await ask(ACTIONS, { ...SECTION, deed: "" })).html,
+      "Set section",
+    );
+    await ask(ACTIONS, SECTION);
+    await db.insertInto("section_due_times").values(times).execute();
+    await passOn(21);
+
+    const conflict = await ask(ACTIONS, { ...loaded, "new-section": "Lab 2" });
+    assert.match(conflict.html, /Section of ada.*Lab 1.*Lab 2/s);
+    const question = await ask(ACTIONS, readFormFields(conflict.html, "anyway"));
+    assert.match(question.html, /90 instead of 100/);
+    assert.match((await ask("/learners/ada")).html, /Section: Lab 1.*Due 25 Jan[^.]*\(UTC\)\./s);
+    await ask(ACTIONS, readFormFields(question.html, "lower scores"));
+    await ask(ACTIONS, EXCUSE);
+
+    assert.match((await ask("/extensions?section=Lab+2")).html, /: Excused/);
+    assert.doesNotMatch((await ask("/extensions?section=Lab+1")).html, /: Excused/);
+  }));
+
+Deno.test("a learner's page folds repeated attempts, but not across the due time", () =>
+  inClass(async ({ ask, passOn }) => {
+    for (const day of [17, 18, 19, 21]) await passOn(day);
+
+    assert.match(
+      (await ask("/learners/ada")).html,
+      /21 Jan.*19 Jan.*2 earlier attempts with the same/s,
+    );
+  }));
