@@ -29,6 +29,7 @@ export async function readCohortNotes(
   const uncounted = rules.length === 0 ? [] : await listUncountedSubmissions(db, learnerId, slug);
   const notes = rules.map((rule): CohortNote => {
     const { cohortId, cohortName: cohort, excuse } = rule;
+    const openedAt = findOpening(rule);
     if (excuse !== null) {
       return {
         cohort,
@@ -38,9 +39,8 @@ export async function readCohortNotes(
     return {
       cohort,
       sentences: [
-        ...describeTimes(rule),
+        ...openedAt === undefined ? describeTimes(rule) : [describeOpening(openedAt, rule)],
         ...describeLateScore(lateScores.get(cohortId)),
-        ...describeOpening(findOpening(rule), rule),
         ...describeUncounted(uncounted.filter((each) => each.cohortId === cohortId)),
       ],
       checkoff: describeCheckoff(checkoffs.find((each) => each.cohort_id === cohortId)),
@@ -62,10 +62,9 @@ export function describeExcuse(reason: string): string {
   return reason === "" ? "Excused" : `Excused (${withoutPeriod(reason)})`;
 }
 
-function describeOpening(openedAt: string | undefined, { timeZone }: CohortRule): string[] {
-  if (openedAt === undefined) return [];
+function describeOpening(openedAt: string, { timeZone }: CohortRule): string {
   const when = formatInTimeZone(openedAt, timeZone);
-  return [`You opened the solution on ${when}, so only your earlier work counts.`];
+  return `You opened the solution on ${when}, so only your earlier work counts.`;
 }
 
 function describeTimes(rule: CohortRule): string[] {

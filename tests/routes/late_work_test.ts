@@ -52,7 +52,8 @@ async function actIn(site: FakeSite, tick: () => string) {
     },
     /** Stores a graded submission, even if the class would refuse it. */
     async submit(score: number) {
-      const submission = { id: newId(), learnerId, slug, source: "", createdAt: tick() };
+      // Attempts are sorted by id, and the first one begins with "real".
+      const submission = { id: `s${newId()}`, learnerId, slug, source: "", createdAt: tick() };
       await queue.enqueueSubmission(db, { ...submission, learnerName: "x" });
       await queue.leaseSubmission(db, { workerId: "w", nowMs: 0, untilMs: 1 });
       const result = { verdict: score === 100 ? "passed" : "failed", score, json: "{}" } as const;

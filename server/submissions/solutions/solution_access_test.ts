@@ -4,7 +4,11 @@ import { enqueueSubmission, leaseSubmission, storeVerdict } from "../queue/queue
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
-import { readSolutionAccess, readSolutionAccessBySlug } from "./solution_access.ts";
+import {
+  readSolutionAccess,
+  readSolutionAccessBySlug,
+  staysClosedAfterPass,
+} from "./solution_access.ts";
 
 const SLUG = "vector-clock";
 const DUE = "2026-11-30T12:00:00.000Z";
@@ -70,6 +74,7 @@ for (const [rule, due, expected] of RULES) {
       answers.push(await isOpen(db, BEFORE_DUE_MS), await isOpen(db, AFTER_DUE_MS));
 
       assert.deepEqual(answers.map(Number), expected);
+      assert.equal(await staysClosedAfterPass(db, "ada", SLUG), !await isOpen(db, Date.now()));
     }));
 }
 

@@ -56,7 +56,7 @@ Deno.test("a class opens on what is due, its mistakes and who needs help", () =>
     const mistakes = await readPart(home, "Most common mistakes");
     assert.match(mistakes, /2 programs .*keeps order.*Cyd , Dan.*1 program .*keeps votes.*Eli/);
     const help = await readPart(home, "Needs help");
-    assert.match(help, /Needs help \(1\) Dan .*3 attempts without progress Write to them/);
+    assert.match(help, /Needs help \(1\) Dan .*3 attempts without progress .*Write to them/);
     assert.match(await readPart(home, "Waiting for staff"), /Nothing is waiting/);
   }));
 
