@@ -14,6 +14,8 @@ export interface CommentFormState {
   /** The line below which the form is open; undefined if it is below the program. */
   readonly line: number | undefined;
   readonly form: ComponentChildren;
+  /** Returns the URL that opens the form below a line. */
+  readonly createUrl: (line: number) => string;
 }
 
 interface SourceCodeProps {
@@ -23,22 +25,27 @@ interface SourceCodeProps {
   readonly commentFormState?: CommentFormState;
 }
 
+/** Splits a program into lines. Show an empty one as `<br>`: a character in it would be copied. */
+export function splitLines(source: string): string[] {
+  return source.replace(/\r?\n$/, "").split(/\r?\n/);
+}
+
 /** A submitted program with line numbers, and comments below their lines. */
 export function SourceCode({ source, label, comments = [], commentFormState }: SourceCodeProps) {
-  const lines = source.replace(/\n$/, "").split("\n").map((text, index) => ({
+  const lines = splitLines(source).map((text, index) => ({
     ...{ text, number: index + 1 },
     comments: comments.filter(({ line }) => line === index + 1),
   }));
-  const isCommentable = commentFormState !== undefined;
+  const createUrl = commentFormState?.createUrl;
   const lastLineBeforeForm = commentFormState?.line ?? lines.length;
   const [before, after] = [lines.slice(0, lastLineBeforeForm), lines.slice(lastLineBeforeForm)];
   return (
     <>
-      <Lines label={label} isCommentable={isCommentable} lines={before} />
+      <Lines label={label} createUrl={createUrl} lines={before} />
       {commentFormState?.line !== undefined && commentFormState.form}
       {after.length > 0 && (
         <Lines
-          isCommentable={isCommentable}
+          createUrl={createUrl}
           label={`${label}, continued`}
           lines={after}
           isContinued
@@ -48,10 +55,10 @@ export function SourceCode({ source, label, comments = [], commentFormState }: S
   );
 }
 
-function Lines({ lines, label, isCommentable, isContinued = false }: {
+function Lines({ lines, label, createUrl, isContinued = false }: {
   lines: readonly { text: string; number: number; comments: readonly SourceComment[] }[];
   label: string;
-  isCommentable: boolean;
+  createUrl: CommentFormState["createUrl"] | undefined;
   /** True if the line numbers continue those of the previous block. */
   isContinued?: boolean;
 }) {
@@ -63,12 +70,12 @@ function Lines({ lines, label, isCommentable, isContinued = false }: {
     ><code class="contents">
       {lines.map(({ text, number, comments }) => (
         <>
-          <span key={number} id={isCommentable ? `line-${number}` : undefined}>
-            {isCommentable && <CommentLink line={number} />}
-            {text === "" ? "\u200b" : text}
+          <span key={number} id={createUrl ? `line-${number}` : undefined}>
+            {createUrl && <CommentLink line={number} url={createUrl(number)} />}
+            {text === "" ? <br /> : text}
           </span>
           {comments.map((comment) => (
-            <em key={comment.id} id={`remark-${comment.id}`} class="remark">
+            <em key={comment.id} id={`remark-${comment.id}`} tabindex={-1} class="remark">
               <strong>{`${comment.author ?? "Staff"}: `}</strong>
               {comment.text}
             </em>
@@ -83,10 +90,10 @@ function Lines({ lines, label, isCommentable, isContinued = false }: {
  * Link on the line's number that opens the comment form there. It cannot be reached with the
  * keyboard, since the form below the program is quicker.
  */
-function CommentLink({ line }: { line: number }) {
+function CommentLink({ line, url }: { line: number; url: string }) {
   return (
     <a
-      href={`?line=${line}#line-${line}`}
+      href={`${url}#line-${line}`}
       title={`Comment on line ${line}`}
       tabindex={-1}
       aria-hidden="true"

@@ -1,3 +1,5 @@
+import { splitLines } from "./SourceCode.tsx";
+
 /** A range of lines that also occurs in the other of two compared programs. */
 export interface MatchingLines {
   /** Number of the passage, from 1. It is the same in both programs. */
@@ -17,22 +19,22 @@ export function SourceWithMatches({ source, label, idPrefix, ranges }: {
   idPrefix: string;
   ranges: readonly MatchingLines[];
 }) {
-  const lines = source.replace(/\n$/, "").split("\n");
+  const lines = splitLines(source);
   return (
     <pre class="code numbered max-h-[75vh]" tabindex={0} aria-label={label}><code class="contents">
       {lines.map((line, index) => {
         const sharedRange = ranges.find(({ from, to }) => index + 1 >= from && index + 1 <= to);
-        const text = line === "" ? "\u200b" : line;
+        const text = line === "" ? <br /> : line;
         if (sharedRange === undefined) return <span key={index}>{text}</span>;
         const isFirst = sharedRange.from === index + 1;
         return (
           <span key={index} id={isFirst ? `${idPrefix}-${sharedRange.passage}` : undefined}>
             <mark class="bg-warn/20 text-ink">
-              {isFirst && <i class="sr-only">{`Passage ${sharedRange.passage}: `}</i>}
+              {isFirst && <i class="sr-only select-none">{`Passage ${sharedRange.passage}: `}</i>}
               {text}
             </mark>
             {isFirst && (
-              <b aria-hidden="true" class="ml-3 text-sm font-semibold text-warn">
+              <b aria-hidden="true" class="ml-3 select-none  text-sm font-semibold text-warn">
 {`(${sharedRange.passage})`}
 </b>
             )}

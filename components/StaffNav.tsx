@@ -13,8 +13,6 @@ export interface PageTab {
 export const STAFF_TABS: readonly PageTab[] = [
   { href: "/teach", label: "Classes", minimumRole: "assistant" },
   { href: "/teach/submissions", label: "Submissions", minimumRole: "assistant" },
-  { href: "/teach/regrade", label: "Regrade", minimumRole: "instructor" },
-  { href: "/teach/similar", label: "Similar programs", minimumRole: "instructor" },
   { href: "/teach/audit", label: "Audit log", minimumRole: "instructor", needsSiteRole: true },
   { href: "/teach/platforms", label: "Learning platforms", minimumRole: "owner" },
   { href: "/teach/people", label: "People and roles", minimumRole: "owner" },

@@ -55,6 +55,7 @@ interface SubmissionReportProps extends ReportProps, Pick<CheckListProps, "help"
   readonly mistakeHint?: ComponentChildren;
   /** Comments on lines of the program. */
   readonly comments?: readonly SourceComment[];
+  readonly programButtons?: ComponentChildren;
   /** Content below the program. */
   readonly commentForm?: ComponentChildren;
   readonly commentFormState?: CommentFormState;
@@ -110,6 +111,7 @@ export function SubmissionReport(props: SubmissionReportProps) {
             {` in ${language.title}`}
           </span>
         </h2>
+        {props.programButtons}
         <SourceCode
           source={source}
           label="The submitted program"

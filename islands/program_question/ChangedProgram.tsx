@@ -70,7 +70,10 @@ interface LineProps {
   readonly other?: readonly Token[];
 }
 
-/** Keeps the indentation apart, so that the rest of a long line can wrap beside it. */
+/**
+ * Draws the indentation apart, so that the rest of a long line can wrap beside it. A copy would have
+ * a line break between the two, so it gets the indentation from text without a size instead.
+ */
 function Line({ number, tokens, mark, other = tokens }: LineProps) {
   const indentation = tokens[0]?.text.trim() === "" ? tokens[0].text : "";
   const from = countEqual(tokens, other);
@@ -83,9 +86,10 @@ function Line({ number, tokens, mark, other = tokens }: LineProps) {
     <div class={mark && `quiz-${mark} ${other === tokens ? "quiz-struck" : ""}`}>
       <span class="quiz-number">{number}</span>
       <span class="quiz-sign" aria-hidden="true">{mark && (mark === "added" ? "+" : "−")}</span>
-      {mark && <span class="sr-only">{mark}:</span>}
-      <code class="quiz-indentation">{indentation}</code>
+      {mark && <span class="sr-only select-none">{mark}:</span>}
+      <code class="quiz-indentation" data-text={indentation} />
       <code>
+        {tokens.length === 0 ? <br /> : <span class="quiz-copied">{indentation}</span>}
         {render(indentation === "" ? 0 : 1, from)}
         {from < to && <mark>{render(from, to)}</mark>}
         {render(to)}

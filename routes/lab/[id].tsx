@@ -6,6 +6,7 @@ import { mayReadSharedProgram } from "@/server/submissions/shares/why_not_sharea
 import RaftLab from "@/islands/RaftLab.tsx";
 import { parseLabQuery } from "@/islands/raft_lab/lab.ts";
 import { SHARED_PROGRAM_KEY } from "@/islands/raft_lab/use_lab.ts";
+import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { define } from "@/server/site/define.ts";
 import { ignoresWrites } from "@/server/practice/runs_in_lab.ts";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
@@ -61,6 +62,11 @@ export default define.page<typeof handler>(({ data: { link, lab } }) => (
       <summary>
         Read the program <Chevron />
       </summary>
+      <ProgramButtons
+        source={link.share.content}
+        slug={link.share.slug}
+        language={link.share.language}
+      />
       <SourceCode source={link.share.content} label="The program" />
     </details>
   </div>

@@ -11,6 +11,7 @@ import { toPublicSubmission } from "@/server/submissions/public_submission.ts";
 import { readMistakeHint } from "@/server/submissions/mistakes/mistake_hints.ts";
 import { readExerciseHelp } from "@/server/submissions/read_exercise_help.ts";
 import { seesPoints } from "@/server/submissions/sees_points.ts";
+import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
 import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
@@ -61,6 +62,13 @@ export default define.page<typeof handler>((
       mistakeHint={mistakeHint.state !== "none" && (
         <MistakeHint submissionId={submission.id} initial={mistakeHint} class="mt-6" />
       )}
+      programButtons={
+        <ProgramButtons
+          source={submission.source}
+          slug={submission.slug}
+          language={submission.language}
+        />
+      }
       comments={comments}
       past={past}
       showsPoints={showsPoints}

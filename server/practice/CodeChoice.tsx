@@ -46,18 +46,24 @@ function Lines({ lines, language, chosenLine }: {
   return (
     <>
       {lines.map(({ tokens, number }) =>
-        tokens.length === 0 ? <div key={number}>&#8203;</div> : (
-          <label key={number}>
-            <input
-              type="radio"
-              name="line"
-              value={number + suffix}
-              checked={number === chosenLine}
-            />
-            <span>{number}</span>
-            <LineOfCode tokens={tokens} />
-          </label>
-        )
+        tokens.length === 0
+          ? (
+            <div key={number}>
+              <br />
+            </div>
+          )
+          : (
+            <label key={number}>
+              <input
+                type="radio"
+                name="line"
+                value={number + suffix}
+                checked={number === chosenLine}
+              />
+              <span>{number}</span>
+              <LineOfCode tokens={tokens} />
+            </label>
+          )
       )}
     </>
   );

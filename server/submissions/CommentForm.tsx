@@ -50,7 +50,7 @@ export function LineCommentForm({ line, ...props }: CommentFormProps & { line: n
   return (
     <section
       aria-label={`Comment on line ${line}`}
-      class="my-3 rounded-lg border-l-4 border-accent bg-panel px-4 py-4"
+      class="my-3 select-none rounded-lg border-l-4 border-accent bg-panel px-4 py-4"
     >
       <CommentFields {...props} line={line} />
     </section>

@@ -77,6 +77,8 @@ export interface NewestSubmissionsQuery extends SubmissionScope {
   readonly before?: string;
   /** Only those of these learners. */
   readonly learnerIds?: readonly string[];
+  /** Only those for these exercises. Needs `learnerIds`. */
+  readonly slugs?: readonly string[];
 }
 
 /** Returns all learners' submissions, newest first. */
@@ -84,11 +86,12 @@ export async function listNewestSubmissions(
   db: Database,
   options: NewestSubmissionsQuery,
 ): Promise<ListedSubmission[]> {
-  const { limit, before, staffId, learnerIds } = options;
+  const { limit, before, staffId, learnerIds, slugs } = options;
   const isShown = isNotWithheldFrom(db, options.studyingStaffId);
   // An index has these ids. Sorting the whole rows of many learners takes far longer.
   const selectIdsOf = (ids: readonly string[]) =>
     db.selectFrom("submissions").where(isAmong(db, "learner_id", ids)).where(isShown)
+      .$if(slugs !== undefined, (query) => query.where(isAmong(db, "slug", slugs!)))
       .$if(before !== undefined, (query) => query.where("id", "<", before!))
       .orderBy("id", "desc").limit(limit).select("id");
   return await selectListedSubmissions(db)

@@ -18,6 +18,7 @@ import { listAllowedLanguages } from "@/server/classes/cohort_rules.ts";
 import { listLanguagesOf } from "@/server/exercises/language_files.ts";
 import { assertLanguageOffered, readLanguage } from "@/server/submissions/read_language.ts";
 import type { State } from "@/server/site/state.ts";
+import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 
@@ -127,6 +128,7 @@ export default define.page<typeof handler>(({ data }) => {
             </a>
           ))}
         </div>
+        <ProgramButtons source={solution.source} slug={slug} language={language} />
         <SourceCode source={solution.source} label="The solution" />
       </section>
       {ownSubmission !== undefined && (
@@ -138,6 +140,7 @@ export default define.page<typeof handler>(({ data }) => {
           <details key={name} class="mb-3 rounded-xl border border-line bg-panel">
             <summary class="px-5 py-3.5 font-medium hover:text-accent">{name}</summary>
             <div class="px-3 pb-3 sm:px-5 sm:pb-5">
+              <ProgramButtons source={source} slug={slug} language={language} />
               <SourceCode source={source} label={name} />
             </div>
           </details>

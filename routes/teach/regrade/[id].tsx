@@ -1,5 +1,4 @@
 import { type Context, HttpError, page } from "fresh";
-import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
@@ -27,6 +26,7 @@ import {
 } from "@/lib/verdict_change.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { State } from "@/server/site/state.ts";
+import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import {
@@ -67,6 +67,7 @@ export const handler = define.handlers({
     const hasPreview = regrade.scope === "findings" && regrade.state === "running";
     return page({
       regrade,
+      cohort: await enterCohort(ctx, regrade.cohort_id),
       mayDecide: learners !== undefined,
       preview: hasPreview && learners ? await previewFindings(db, regrade, learners) : undefined,
       title: exercise?.title ?? regrade.slug,
@@ -174,17 +175,19 @@ function parseVerdicts({ json, oldJson, ...result }: RegradedSubmission): Result
   return { ...result, checks };
 }
 
-export default define.page<typeof handler>(({ data }) => {
+export default define.page<typeof handler>(({ data, state: site }) => {
   const { regrade, mayDecide, title, counts, change, search, results, next, preview } = data;
   const { id, state, all, tried, decided } = regrade;
   const isInDryRun = state === "running" && tried < all;
   const isInProgress = isInDryRun || state === "applying";
   return (
     <Page title={`Regrade of ${title}`} reloadSeconds={isInProgress ? 3 : undefined}>
-      <Breadcrumbs
-        trail={[{ href: "/teach", label: "Teach" }, { href: "/teach/regrade", label: "Regrade" }]}
+      <WorkHeader
+        cohort={data.cohort}
+        title={`Regrade of ${title}`}
+        path="/teach/regrade"
+        state={site}
       />
-      <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Regrade of {title}</h1>
       <RegradeOrigin regrade={regrade} />
       <p class="mt-6 text-xl font-semibold tracking-tight">
         {isInProgress ? PROGRESS_LABELS[state] : describeRegradeProgress(regrade)}

@@ -2,7 +2,6 @@ import { type Context, HttpError, page } from "fresh";
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { filterCohortsOfInstructor } from "@/server/classes/cohort_instructors.ts";
 import { listCohortExercises, listCohorts, type StoredCohort } from "@/server/classes/cohorts.ts";
@@ -23,6 +22,7 @@ import { findRegradableLearners } from "@/server/submissions/regrades/find_visib
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
 import type { State } from "@/server/site/state.ts";
+import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import {
@@ -56,9 +56,11 @@ export const handler = define.handlers({
     const [exercises, choice] = await Promise.all([grading.exercises(), chooseLearners(ctx)]);
     const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
     const rows = choice.learners === undefined ? [] : await listRows(ctx, titles, choice.learners);
-    const cohortIds = isSiteStaff(ctx) ? undefined : choice.cohorts.map(({ id }) => id);
+    const ownIds = isSiteStaff(ctx) ? undefined : choice.cohorts.map(({ id }) => id);
+    const cohort = await enterCohort(ctx);
+    const cohortIds = cohort === undefined ? ownIds : [cohort.id];
     const regrades = await listRegrades(db, { limit: REGRADES_SHOWN_MAX, cohortIds });
-    return page({ ...choice, rows, titles, regrades });
+    return page({ ...choice, cohort, rows, titles, regrades });
   },
 
   async POST(ctx) {
@@ -156,8 +158,7 @@ export default define.page<typeof handler>(({ data, state }) => {
   const { rows, titles, cohorts, learners, regrades } = data;
   return (
     <Page title="Regrade">
-      <StaffNav currentPath="/teach/regrade" user={state.learner!} />
-      <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Regrade</h1>
+      <WorkHeader cohort={data.cohort} title="Regrade" path="/teach/regrade" state={state} />
       <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
         Each verdict belongs to a version of the grader and the engine. When they change, start a
         dry run here. It changes nothing: you compare both verdicts, and then choose which changes
@@ -174,7 +175,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           )
           : (
             <>
-              <CohortChoice cohorts={cohorts} learners={learners} />
+              {!data.cohort && <CohortChoice cohorts={cohorts} learners={learners} />}
               <OutdatedVerdicts rows={rows} learners={learners} />
             </>
           )}

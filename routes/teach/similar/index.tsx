@@ -2,9 +2,16 @@ import { page } from "fresh";
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { StaffNav } from "@/components/StaffNav.tsx";
 import { SIMILARITY_MIN, sortPairs } from "@/server/submissions/similarity/find_similar_pairs.ts";
 import { GUARANTEE_THRESHOLD, NOISE_THRESHOLD } from "@/server/submissions/similarity/winnow.ts";
+import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
+import {
+  readSectionFilter,
+  SectionField,
+  type SectionFilter,
+} from "@/server/classes/sections/SectionField.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
+import { readSectionsOfPeople } from "@/server/classes/sections/sections.ts";
 import { define } from "@/server/site/define.ts";
 import {
   findSimilarPrograms,
@@ -25,11 +32,21 @@ export const handler = define.handlers({
     const unreadable = [...comparisons.values()].flatMap(({ unreadable }) => unreadable);
     const compared = programs.size - unreadable.length;
     const similarPairs = sortPairs(pairs.filter(({ similarity }) => similarity >= SIMILARITY_MIN));
+    const { db } = ctx.state.services;
+    const cohort = await enterCohort(ctx);
+    const sectionFilter = cohort && await readSectionFilter(db, cohort.id, ctx.url.searchParams);
+    const section = sectionFilter?.section ?? "";
+    const sections = section === "" ? undefined : await readSectionsOfPeople(db, query.cohort);
     const search = readSearchText(ctx.url);
     const foundIds = search === ""
       ? undefined
-      : new Set(await findPeople(ctx.state.services.db, search, query.cohort || undefined));
-    const isFound = (id: string) => foundIds?.has(programs.get(id)!.learnerId) ?? true;
+      : new Set(await findPeople(db, search, query.cohort || undefined));
+    const isFound = (id: string) => {
+      const { learnerId } = programs.get(id)!;
+      return (foundIds?.has(learnerId) ?? true) &&
+        (!sections || sections.get(learnerId) === section);
+    };
+    // One learner of a pair is enough, since people also copy from other sections.
     const foundPairs = similarPairs.filter(({ one, other }) => isFound(one) || isFound(other));
     const rows = foundPairs.slice(0, PAIRS_SHOWN_MAX).map((pair) => ({
       ...pair,
@@ -42,26 +59,21 @@ export const handler = define.handlers({
       compared,
       unreadable: unreadable.length,
     };
-    return page({ query, search, exercises, cohorts, mayCompareAll, rows, counts });
+    const form = { query, exercises, cohorts, mayCompareAll, sectionFilter };
+    return page({ cohort, form, query: { ...query, section }, search, rows, counts });
   },
 });
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { query, search, exercises, cohorts, mayCompareAll, rows, counts } = data;
+  const { cohort, query, search, rows, counts } = data;
   return (
-    <Page title="Similar programs" padding="medium">
-      <StaffNav currentPath="/teach/similar" user={state.learner!} />
-      <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Similar programs</h1>
+    <Page title="Similar programs">
+      <WorkHeader cohort={cohort} title="Similar programs" path="/teach/similar" state={state} />
       <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
         A match is a hint, not a proof. Small exercises have similar solutions. Read both programs
         and talk to both learners before you draw a conclusion.
       </p>
-      <SimilarityFilterForm
-        query={query}
-        exercises={exercises}
-        cohorts={cohorts}
-        mayCompareAll={mayCompareAll}
-      />
+      <SimilarityFilterForm {...data.form} />
       <p class="mt-8 text-[0.9375rem]">
         {`${counts.compared.toLocaleString("en")} programs compared, ${
           counts.pairs === 1
@@ -71,6 +83,8 @@ export default define.page<typeof handler>(({ data, state }) => {
         {counts.unreadable > 0 &&
           ` ${counts.unreadable} could not be read because of syntax errors.`}
         {search !== "" && ` Your search finds ${formatCount(counts.found, "pair")}.`}
+        {search === "" && query.section !== "" &&
+          ` With somebody from ${query.section}: ${formatCount(counts.found, "pair")}.`}
         {counts.found > rows.length && ` The first ${rows.length} are shown.`}
       </p>
       {counts.pairs > 0 && <PersonSearchForm value={search} kept={{ ...query }} />}
@@ -80,28 +94,33 @@ export default define.page<typeof handler>(({ data, state }) => {
   );
 });
 
+interface FilterFormProps
+  extends Pick<SimilarityReport, "query" | "exercises" | "cohorts" | "mayCompareAll"> {
+  /** Undefined until a cohort is chosen. */
+  readonly sectionFilter: SectionFilter | undefined;
+}
+
 function SimilarityFilterForm(
-  { query, exercises, cohorts, mayCompareAll }: Pick<
-    SimilarityReport,
-    "query" | "exercises" | "cohorts" | "mayCompareAll"
-  >,
+  { query, exercises, cohorts, mayCompareAll, sectionFilter }: FilterFormProps,
 ) {
   return (
-    <form
-      aria-label="Compare"
-      class="mt-8 grid items-end gap-4 sm:grid-cols-2 lg:grid-cols-[2fr_2fr_1fr_auto]"
-    >
+    <form aria-label="Compare" class="mt-8 flex flex-wrap items-end gap-3">
+      {sectionFilter && <input type="hidden" name="cohort" value={query.cohort} />}
       <SelectField label="Exercise" name="slug">
         {exercises.map(({ slug, title }) => (
           <option key={slug} value={slug} selected={slug === query.slug}>{title}</option>
         ))}
       </SelectField>
-      <SelectField label="Class" name="cohort">
-        {mayCompareAll && <option value="">Everybody</option>}
-        {cohorts.map(({ id, name }) => (
-          <option key={id} value={id} selected={id === query.cohort}>{name}</option>
-        ))}
-      </SelectField>
+      {sectionFilter
+        ? <SectionField {...sectionFilter} />
+        : (
+          <SelectField label="Class" name="cohort">
+            {mayCompareAll && <option value="">Everybody</option>}
+            {cohorts.map(({ id, name }) => (
+              <option key={id} value={id} selected={id === query.cohort}>{name}</option>
+            ))}
+          </SelectField>
+        )}
       <SelectField label="Submission" name="which">
         <option value="latest" selected={query.which === "latest"}>The latest</option>
         <option value="best" selected={query.which === "best"}>The best</option>
@@ -139,7 +158,7 @@ function SimilarPairs(
           <tr key={`${one} ${other}`} class="border-b border-line hover:bg-sunken">
             <td class="py-3 pr-6">
               <a
-                href={`/teach/similar/pair?${new URLSearchParams({ ...query, one, other })}`}
+                href={createListUrl("/teach/similar/pair", { ...query, one, other })}
                 class="font-medium underline decoration-line underline-offset-4 hover:decoration-accent"
               >
                 {oneName} and {otherName}

@@ -1,5 +1,4 @@
 import { HttpError, page } from "fresh";
-import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Page } from "@/components/Page.tsx";
 import { SourceWithMatches } from "@/components/SourceWithMatches.tsx";
 import type { FinalProgram } from "@/server/submissions/similarity/final_programs.ts";
@@ -7,6 +6,9 @@ import {
   findSharedLines,
   type SharedLines,
 } from "@/server/submissions/similarity/compare_programs.ts";
+import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
+import ProgramButtons from "@/islands/ProgramButtons.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
 import { define } from "@/server/site/define.ts";
 import { findSimilarPrograms } from "@/server/submissions/similarity/read_similarity.ts";
 
@@ -21,32 +23,32 @@ export const handler = define.handlers({
     const { language } = one;
     const common = comparisons.get(language)!.commonHashes;
     const shared = findSharedLines(one.source, other.source, { common, language });
-    return page({ query, title, one, other, shared });
+    const section = ctx.url.searchParams.get("section") ?? "";
+    const listUrl = createListUrl("/teach/similar", { ...query, section });
+    return page({ cohort: await enterCohort(ctx), listUrl, query, title, one, other, shared });
   },
 });
 
 export default define.page<typeof handler>((
-  { data: { query, title, one, other, shared } },
+  { data: { cohort, listUrl, query, title, one, other, shared }, state },
 ) => (
   <Page title={`${one.learnerName} and ${other.learnerName}`} width="max-w-[100rem]">
-    <Breadcrumbs
-      trail={[
-        { href: "/teach", label: "Teach" },
-        { href: `/teach/similar?${new URLSearchParams({ ...query })}`, label: "Similar programs" },
-      ]}
+    <WorkHeader
+      cohort={cohort}
+      title={`${one.learnerName} and ${other.learnerName}`}
+      path="/teach/similar"
+      state={state}
     />
-    <h1 class="mt-6 text-3xl font-semibold tracking-[-0.03em] sm:text-4xl">
-      {one.learnerName} and {other.learnerName}
-    </h1>
-    <p class="mt-3 text-[0.9375rem] text-muted">
-      {`${title}. The marked passages are equal except for names and literals. This is a hint, not a proof.`}
+    <p class="mt-6 text-[0.9375rem] text-muted">
+      {`${title}. The marked passages are equal except for names and literals. This is a hint, not a proof. `}
+      <a href={listUrl} class="font-medium text-accent underline">All similar pairs</a>
     </p>
     {shared.length === 0
       ? <p class="mt-6 text-[0.9375rem]">They share only code that most programs have.</p>
       : <SharedPassages shared={shared} />}
     <div class="mt-8 grid grid-cols-[minmax(0,1fr)] gap-6 lg:grid-cols-[minmax(0,1fr)_minmax(0,1fr)]">
-      <ProgramColumn side="one" program={one} shared={shared} />
-      <ProgramColumn side="other" program={other} shared={shared} />
+      <ProgramColumn side="one" program={one} query={query} shared={shared} />
+      <ProgramColumn side="other" program={other} query={query} shared={shared} />
     </div>
   </Page>
 ));
@@ -70,7 +72,8 @@ function SharedPassages({ shared }: { shared: readonly SharedLines[] }) {
   );
 }
 
-function ProgramColumn({ side, program, shared }: {
+function ProgramColumn({ side, program, query: { slug, cohort }, shared }: {
+  query: { readonly slug: string; readonly cohort: string };
   side: "one" | "other";
   program: FinalProgram;
   shared: readonly SharedLines[];
@@ -85,12 +88,13 @@ function ProgramColumn({ side, program, shared }: {
       <h2 class="mb-3 flex flex-wrap items-baseline justify-between gap-x-4 text-lg font-semibold">
         {learnerName}
         <a
-          href={`/teach/submissions/${id}`}
+          href={createListUrl(`/teach/submissions/${id}`, { cohort })}
           class="text-[0.9375rem] font-medium text-accent hover:underline"
         >
           {`${score} of 100 points`}
         </a>
       </h2>
+      <ProgramButtons source={source} slug={slug} language={program.language} />
       <SourceWithMatches
         source={source}
         label={`The program of ${learnerName}`}

@@ -1,11 +1,17 @@
 import { Fragment } from "preact";
 import { type Context, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
+import { COHORT_TABS, type CohortHeaderProps } from "@/components/CohortHeader.tsx";
+import { PageTabs } from "@/components/StaffNav.tsx";
 import { HintsSeen } from "@/components/HintsSeen.tsx";
 import { SubmissionReport } from "@/components/SubmissionReport.tsx";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
 import { listPastVerdicts } from "@/server/submissions/regrades/regrades.ts";
 import { addComment, listComments, removeComment } from "@/server/submissions/comments.ts";
+import { enterCohortOfSubmission } from "@/server/site/WorkHeader.tsx";
+import ProgramButtons from "@/islands/ProgramButtons.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
+import type { Role } from "@/lib/roles.ts";
 import { define } from "@/server/site/define.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { listOpenedMistakeHints } from "@/server/submissions/mistakes/mistake_hints.ts";
@@ -38,7 +44,7 @@ export const handler = define.handlers({
   /** Adds a comment to a line, or deletes one. */
   async POST(ctx) {
     const { db } = ctx.state.services;
-    const { submission: { id, source } } = await loadSubmissionPage(ctx);
+    const { id, source } = await loadSubmissionForStaff(ctx);
     const readField = await createFieldReader(ctx.req);
     if (readField("deed") === "remove") {
       await removeComment(db, { id: readField("remark"), submissionId: id }, actorIdOf(ctx));
@@ -54,11 +60,16 @@ export const handler = define.handlers({
         return page(await loadSubmissionPage(ctx, draft), { status: 422 });
       }
       await addComment(db, { submission_id: id, ...formResult, author_id: actorIdOf(ctx) });
-      return ctx.redirect(`/teach/submissions/${id}#line-${formResult.line}`, 303);
+      return ctx.redirect(`${createPageUrl(ctx.url)}#line-${formResult.line}`, 303);
     }
-    return ctx.redirect(`/teach/submissions/${id}#source`, 303);
+    return ctx.redirect(`${createPageUrl(ctx.url)}#source`, 303);
   },
 });
+
+/** Returns the page's URL, which keeps its cohort, with the comment form open at a line or closed. */
+function createPageUrl({ pathname, searchParams }: URL, line = ""): string {
+  return createListUrl(pathname, { cohort: searchParams.get("cohort") ?? "", line });
+}
 
 async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
   const { db, grading } = ctx.state.services;
@@ -82,15 +93,17 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
     ? requestedLine
     : undefined;
   const form = { draft, lineCount, line, needsName: await hasRandomName(ctx) };
-  return { submission, hints, mistakeHints, comments, past, cohorts, title, help, form, uncounted };
+  const report = { submission, hints, mistakeHints, comments, past, title, help, form, uncounted };
+  return { ...report, cohorts, cohort: await enterCohortOfSubmission(ctx, submission) };
 }
 
-export default define.page<typeof handler>(({ data, url }) => {
+export default define.page<typeof handler>(({ data, url, state }) => {
   const { submission, title, hints, comments, past, cohorts, form } = data;
   const { line } = form;
+  const { source, slug, language } = submission;
   return (
     <SubmissionPage verdict={chooseDisplayedVerdict(submission)} title={title}>
-      <Breadcrumbs trail={[{ href: "/teach/submissions", label: "Submissions" }]} />
+      <Navigation cohort={data.cohort} role={state.learner!.role} />
       <LearnerLinks submission={submission} cohorts={cohorts} />
       <UncountedNotes notes={data.uncounted} />
       <SubmissionReport
@@ -104,7 +117,12 @@ export default define.page<typeof handler>(({ data, url }) => {
         firstCheck={url.searchParams.get("check") ?? undefined}
         comments={comments}
         past={past}
-        commentFormState={{ line, form: line && <LineCommentForm {...form} line={line} /> }}
+        programButtons={<ProgramButtons source={source} slug={slug} language={language} />}
+        commentFormState={{
+          line,
+          createUrl: (number) => createPageUrl(url, String(number)),
+          form: line && <LineCommentForm {...form} line={line} />,
+        }}
         commentForm={
           <>
             {line === undefined && <CommentForm {...form} />}
@@ -121,6 +139,26 @@ export default define.page<typeof handler>(({ data, url }) => {
   );
 });
 
+/** A cohort's header without its title, since the verdict is the page's heading. */
+function Navigation({ cohort, role }: { cohort?: CohortHeaderProps["cohort"]; role: Role }) {
+  const href = createListUrl("/teach/submissions", { cohort: cohort?.id ?? "" });
+  const list = { href, label: "Submissions" };
+  if (cohort === undefined) return <Breadcrumbs trail={[list]} />;
+  const home = { href: `/teach/cohorts/${cohort.id}`, label: cohort.name };
+  const tabs = COHORT_TABS.map((tab) => ({ ...tab, href: home.href + tab.href }));
+  return (
+    <div class="-mt-5 mb-8 space-y-2 sm:-mt-9">
+      <Breadcrumbs trail={[{ href: "/teach", label: "Classes" }, home, list]} />
+      <PageTabs
+        label={cohort.name}
+        tabs={tabs}
+        currentPath={`${home.href}/exercises`}
+        role={role}
+      />
+    </div>
+  );
+}
+
 /**
  * Links to the learner's work on this exercise in each cohort. Instructors can also set a grade
  * there.
@@ -135,7 +173,7 @@ function LearnerLinks({ submission: { learnerId, learnerName, slug }, cohorts }:
     <p class="mt-3 break-words text-sm text-muted">
       {cohorts.map(({ id, name }, index) => (
         <Fragment key={id}>
-          {index > 0 && ", "}
+          {index > 0 && <br />}
           <a
             href={`/teach/cohorts/${id}/learners/${learner}?exercise=${slug}`}
             class="font-medium text-accent hover:underline"

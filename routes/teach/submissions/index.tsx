@@ -1,15 +1,21 @@
-import { page } from "fresh";
+import { type Context, page } from "fresh";
+import { Button } from "@/components/Button.tsx";
+import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { StaffNav } from "@/components/StaffNav.tsx";
 import { VerdictLabel } from "@/components/VerdictLabel.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import type { Attempt } from "@/server/submissions/grading_service.ts";
 import { findRosterScope, findSubmissionScope } from "@/server/classes/cohort_staff.ts";
+import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
+import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
+import { listCohortExerciseEntries } from "@/server/classes/load_cohort.ts";
+import { filterPeople, listPeople } from "@/server/classes/roster/list_people.ts";
+import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { findPeople } from "@/server/people/find_people.ts";
-import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
+import { PersonSearchField, PersonSearchForm } from "@/server/people/PersonSearch.tsx";
 import { withRosterNames } from "@/server/people/roster_names.ts";
 import { readSearchText } from "@/server/people/search_text.ts";
 
@@ -19,14 +25,18 @@ export const handler = define.handlers({
   async GET(ctx) {
     const { db, grading } = ctx.state.services;
     const before = ctx.url.searchParams.get("before") ?? undefined;
-    const [search, scope] = [readSearchText(ctx.url), await findRosterScope(ctx)];
-    const learnerIds = search === "" ? undefined : await findPeople(db, search, scope);
+    const cohort = await enterCohort(ctx);
+    const [search, scope] = [readSearchText(ctx.url), cohort?.id ?? await findRosterScope(ctx)];
+    const filter = cohort && await readCohortFilter(ctx, cohort.id);
+    const learnerIds = filter?.learnerIds ??
+      (search === "" ? undefined : await findPeople(db, search, scope));
     // Read one more than the page shows, to know whether there are older ones.
     const submissionsAndNext = await grading.newest({
       limit: PAGE_SIZE + 1,
       before,
       ...findSubmissionScope(ctx),
       learnerIds,
+      slugs: filter?.slugs,
     });
     const submissions = await withRosterNames(db, submissionsAndNext.slice(0, PAGE_SIZE), scope);
     const titles = Object.fromEntries(
@@ -35,26 +45,62 @@ export const handler = define.handlers({
     const oldestShownId = submissionsAndNext.length > PAGE_SIZE
       ? submissions.at(-1)!.id
       : undefined;
-    return page({ submissions, titles, search, oldestShownId, isFirst: before === undefined });
+    const isFirst = before === undefined;
+    return page({ cohort, filter, submissions, titles, search, oldestShownId, isFirst });
   },
 });
 
-export default define.page<typeof handler>(({ data, state }) => {
-  const { submissions, titles, search, oldestShownId, isFirst } = data;
-  const createUrl = (before = "") => createListUrl("/teach/submissions", { q: search, before });
+async function readCohortFilter(ctx: Context<State>, cohortId: string) {
+  const { db } = ctx.state.services;
+  const exercises = await listCohortExerciseEntries(ctx, cohortId);
+  const exercise = ctx.url.searchParams.get("exercise") ?? "";
+  const { sections, section } = await readSectionFilter(db, cohortId, ctx.url.searchParams);
+  const learnerIds = filterPeople(await listPeople(db, cohortId), readSearchText(ctx.url))
+    .filter((person) => section === undefined || person.section === section)
+    .flatMap(({ member }) => member?.id ?? []);
+  const slugs = exercises.map(({ slug }) => slug).filter((slug) => !exercise || slug === exercise);
+  return { cohortId, exercises, exercise, sections, section, learnerIds, slugs };
+}
+
+function CohortFilterForm(
+  { filter, search }: { filter: Awaited<ReturnType<typeof readCohortFilter>>; search: string },
+) {
   return (
-    <Page title="Submissions" padding="medium">
-      <StaffNav currentPath="/teach/submissions" user={state.learner!} />
-      <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Submissions</h1>
-      {(submissions.length > 0 || search !== "") && <PersonSearchForm value={search} />}
+    <form role="search" aria-label="Submissions" class="mt-6 flex flex-wrap items-end gap-3">
+      <input type="hidden" name="cohort" value={filter.cohortId} />
+      <SelectField label="Exercise" name="exercise">
+        <option value="">All</option>
+        {filter.exercises.map(({ slug, title }) => (
+          <option key={slug} value={slug} selected={slug === filter.exercise}>{title}</option>
+        ))}
+      </SelectField>
+      <SectionField {...filter} />
+      <PersonSearchField value={search} />
+      <Button kind="secondary">Show</Button>
+    </form>
+  );
+}
+
+export default define.page<typeof handler>(({ data, state, url }) => {
+  const { cohort, filter, submissions, titles, search, oldestShownId, isFirst } = data;
+  const createUrl = (before = "") =>
+    createListUrl(url.pathname, { ...Object.fromEntries(url.searchParams), before });
+  return (
+    <Page title="Submissions">
+      <WorkHeader cohort={cohort} title="Submissions" path={url.pathname} state={state} />
+      {filter
+        ? <CohortFilterForm filter={filter} search={search} />
+        : (submissions.length > 0 || search !== "") && <PersonSearchForm value={search} />}
       {submissions.length === 0
         ? (
           <p class="mt-8 max-w-[50ch] font-serif text-xl text-muted">
             {!isFirst
               ? "There is nothing older."
-              : search === ""
-              ? "Nobody has submitted anything yet."
-              : "Nobody who matches has submitted anything."}
+              : search !== ""
+              ? "Nobody who matches has submitted anything."
+              : filter?.exercise || filter?.section
+              ? "No submission matches."
+              : "Nobody has submitted anything yet."}
           </p>
         )
         : (
@@ -74,6 +120,7 @@ export default define.page<typeof handler>(({ data, state }) => {
                 <SubmissionRow
                   key={submission.id}
                   submission={submission}
+                  cohortId={cohort?.id}
                   title={titles[submission.slug] ?? submission.slug}
                 />
               ))}
@@ -92,7 +139,9 @@ export default define.page<typeof handler>(({ data, state }) => {
   );
 });
 
-function SubmissionRow({ submission, title }: { submission: Attempt; title: string }) {
+function SubmissionRow(
+  { submission, title, cohortId = "" }: { submission: Attempt; title: string; cohortId?: string },
+) {
   const { id, learnerName, createdAt, verdict, failed } = submission;
   return (
     <tr class="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 border-b border-line py-3.5 hover:bg-sunken md:table-row md:py-0">
@@ -104,7 +153,7 @@ function SubmissionRow({ submission, title }: { submission: Attempt; title: stri
       </td>
       <td class="md:py-3 md:pr-6 md:align-middle">
         <a
-          href={`/teach/submissions/${id}`}
+          href={createListUrl(`/teach/submissions/${id}`, { cohort: cohortId })}
           class="font-medium underline decoration-line underline-offset-4 hover:decoration-accent"
         >
           {title}

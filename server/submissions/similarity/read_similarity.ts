@@ -3,6 +3,7 @@ import type { LanguageName } from "@/languages/languages.ts";
 import { type FinalProgram, listFinalPrograms, type SubmissionChoice } from "./final_programs.ts";
 import { comparePrograms, type ProgramComparison } from "./compare_programs.ts";
 import { isSiteStaff, listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import { listCohortExercises } from "@/server/classes/cohorts.ts";
 import type { ExercisePage } from "@/server/exercises/exercises.ts";
 import { readExerciseIn } from "../read_exercise_in.ts";
 import type { SubmissionContext } from "../load_submission.ts";
@@ -34,11 +35,16 @@ export interface SimilarityReport {
 export async function findSimilarPrograms(ctx: SubmissionContext): Promise<SimilarityReport> {
   const { db, grading } = ctx.state.services;
   const params = ctx.url.searchParams;
-  const [exercises, cohorts] = await Promise.all([grading.exercises(), listVisibleCohorts(ctx)]);
-  const slug = params.get("slug") || exercises[0].slug;
-  const exercise = await grading.exercise(slug);
+  const cohorts = await listVisibleCohorts(ctx);
   const mayCompareAll = isSiteStaff(ctx);
   const cohort = params.get("cohort") || (mayCompareAll ? "" : cohorts[0]?.id ?? "");
+  const assigned = await listCohortExercises(db, params.get("cohort") ?? "");
+  const exercises = (await grading.exercises()).filter(({ slug }) =>
+    assigned.length === 0 || slug === params.get("slug") ||
+    assigned.some((each) => each.slug === slug)
+  );
+  const slug = params.get("slug") || (exercises.at(0)?.slug ?? "");
+  const exercise = await grading.exercise(slug);
   const mayCompareCohort = cohort === "" ? mayCompareAll : cohorts.some(({ id }) => id === cohort);
   if (exercise === undefined || !mayCompareCohort) {
     throw new HttpError(404, "There is no such exercise, or no such class.");

@@ -28,6 +28,7 @@ Deno.test("an instructor tries a new grader, compares verdicts, and takes back a
   const { page, errors, close } = await visit(browser);
   try {
     await openTeaching(page);
+    await page.getByRole("link", { name: "Submissions" }).click();
     await page.getByRole("link", { name: "Regrade" }).click();
     await page.getByText("3 of 3 verdicts, of 3 learners").waitFor();
     await assertAccessible(page);
@@ -60,6 +61,7 @@ Deno.test("pages for similar programs and exports are accessible", async () => {
   const { page, errors, close } = await visit(browser);
   try {
     await openTeaching(page);
+    await page.getByRole("link", { name: "Submissions" }).click();
     await page.getByRole("link", { name: "Similar programs" }).click();
     await page.getByLabel("Exercise").selectOption(SLUG);
     await page.getByRole("button", { name: "Compare" }).click();

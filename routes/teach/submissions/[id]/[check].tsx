@@ -1,5 +1,7 @@
 import { page } from "fresh";
 import { loadSubmissionForStaff } from "@/server/submissions/load_submission.ts";
+import { enterCohortOfSubmission } from "@/server/site/WorkHeader.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
 import { define } from "@/server/site/define.ts";
 import { findFailedCheck, TraceViewerPage } from "@/server/submissions/TraceViewerPage.tsx";
 import { toPublicSubmission } from "@/server/submissions/public_submission.ts";
@@ -10,6 +12,7 @@ export const handler = define.handlers({
     const submission = await loadSubmissionForStaff(ctx);
     return page({
       submission,
+      cohort: await enterCohortOfSubmission(ctx, submission),
       failure: await findFailedCheck(
         grading,
         toPublicSubmission(submission, "all"),
@@ -19,12 +22,16 @@ export const handler = define.handlers({
   },
 });
 
-export default define.page<typeof handler>(({ data: { submission, failure } }) => (
+export default define.page<typeof handler>(({ data: { submission, cohort, failure } }) => (
   <TraceViewerPage
     failure={failure}
     isForStaff
     trail={[
-      { href: "/teach/submissions", label: "Submissions" },
+      ...cohort ? [{ href: `/teach/cohorts/${cohort.id}`, label: cohort.name }] : [],
+      {
+        href: createListUrl("/teach/submissions", { cohort: cohort?.id ?? "" }),
+        label: "Submissions",
+      },
       { href: `/teach/submissions/${submission.id}`, label: submission.learnerName },
     ]}
   />

@@ -29,6 +29,7 @@ import {
   storeStaffName,
 } from "@/server/learners/StaffNameField.tsx";
 import { askerOf } from "@/server/submissions/grader/replay_queue.ts";
+import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { define } from "@/server/site/define.ts";
 import type { State } from "@/server/site/state.ts";
 
@@ -131,6 +132,9 @@ export default define.page<typeof handler>(({ data, url }) => {
         )}
       </div>
       {program && <ProgramQuiz {...program} isForStaff />}
+      {program && (
+        <ProgramButtons source={program.source} slug={exercise.slug} language={program.language} />
+      )}
       {!program && !draft && <p class="mt-6">This learner has no passing program.</p>}
       <MarkForm
         draft={draft}

@@ -1,0 +1,46 @@
+import assert from "node:assert/strict";
+import { startSite } from "@/tests/server/start_site.ts";
+import { passExercise } from "../pass_exercise.ts";
+import { openSharedBrowser } from "../shared_site.ts";
+import { visit } from "../visit.ts";
+
+const browser = await openSharedBrowser();
+const site = await startSite();
+Deno.test.afterAll(async () => assert.equal(await site.stop(), 0));
+
+Deno.test("selecting, copying and downloading give the program without its comments", async () => {
+  const { page, errors, close } = await visit(browser, {
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
+  const source = "// Größe: 100% <b> #1\n\n\n\tlet a;  \n  \nlet b;";
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
+  try {
+    await page.goto(`${site.url}/teach/open#${site.token}`);
+    await page.getByRole("heading", { name: "Classes" }).waitFor();
+    await passExercise(page, "vector-clock", { source, language: "typescript" });
+    await page.goto(`${site.url}/teach/submissions`);
+    await page.getByRole("link", { name: "Vector clocks" }).click();
+    await page.getByTitle("Comment on line 2").click();
+    await page.locator("[name=signature]").fill("Grace Hopper");
+    await page.locator("[name=text]").fill("Why?");
+    await page.locator("[name=signature]").press("Enter");
+    await page.locator(".remark").waitFor();
+
+    await page.getByLabel("The submitted program").selectText();
+    await page.keyboard.press("ControlOrMeta+C");
+    assert.equal(await readClipboard(), source);
+    await page.evaluate(() => navigator.clipboard.writeText(""));
+    await page.waitForLoadState("networkidle");
+    await page.getByRole("button", { name: "Copy program" }).click();
+    await page.getByText("Copied.").waitFor();
+    assert.equal(await readClipboard(), source);
+    const download = page.waitForEvent("download");
+    await page.getByRole("link", { name: "Download" }).click();
+    assert.equal((await download).suggestedFilename(), "vector-clock.ts");
+    const chunks = await (await (await download).createReadStream()).toArray();
+    assert.equal(await new Blob(chunks).text(), source);
+    assert.deepEqual(errors, []);
+  } finally {
+    await close();
+  }
+});
