@@ -14,6 +14,9 @@ import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
 import { readSchedule } from "@/server/classes/due_times/schedule.ts";
 import { AttemptTimeline } from "@/server/classes/grades/AttemptTimeline.tsx";
 import { readLearnerMistakes } from "@/server/classes/mistakes/class_mistakes.ts";
+import { formatInTimeZone } from "@/server/classes/due_times/zoned_time.ts";
+import { readSolutionOpenings } from "@/server/classes/grades/solution_openings.ts";
+import { whyWithheld } from "@/server/classes/studying_staff.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
 import { isMember } from "@/server/classes/roster/members.ts";
 import { findLearner } from "@/server/learners/learners.ts";
@@ -22,6 +25,7 @@ import {
   listStandingsOfLearner,
   listSubmissionTimeline,
 } from "@/server/classes/grades/timeline.ts";
+import { SCORE_MAX } from "@/lib/score_max.ts";
 import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { listOpenedMistakeHints } from "@/server/submissions/mistakes/mistake_hints.ts";
@@ -122,6 +126,8 @@ async function loadLearnerPage(
     // Undefined for a member who has become staff.
     person: (await listEverybody(db, cohort.id)).find(({ id }) => id === learner.id),
     mistake: (await readLearnerMistakes(db, cohort.id, learner.id)).get(slug),
+    whyWithheld: await whyWithheld(ctx, { learnerId: learner.id, slug }),
+    solutionOpenedAt: (await readSolutionOpenings(db, learner.id))({ cohortId: cohort.id, slug }),
     schedule: await readSchedule(db, cohort.id, [learner.id]),
     exercises,
     standings,
@@ -156,16 +162,13 @@ function chooseExercise(
 type PartProps = Awaited<ReturnType<typeof loadLearnerPage>> & { readonly state: State };
 
 export default define.page<typeof handler>(({ data, state, url }) => {
-  const { cohort, learner, exercises, standings, chosen, hints, attempts, overrides, draft } = data;
-  const { schedule, checkoffs } = data;
-  const pageUrl = learnerUrl(cohort.id, learner.id);
-  const standing = standings.find(({ slug }) => slug === chosen?.slug);
+  const { cohort, learner, exercises, standings, chosen, schedule } = data;
   return (
     <Page title={`${learner.name}: ${cohort.name}`}>
       <CohortHeader
         cohort={cohort}
         title={learner.name}
-        currentTab="/learners"
+        currentTab="/people"
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
@@ -182,41 +185,59 @@ export default define.page<typeof handler>(({ data, state, url }) => {
           exercises={exercises}
           standings={standings}
           isExcused={(slug) => schedule.isExcused(learner.id, slug)}
-          pageUrl={pageUrl}
+          pageUrl={learnerUrl(cohort.id, learner.id)}
           chosenSlug={chosen?.slug}
         />
         {chosen && (
           <div class="min-w-0">
             <h2 class="mb-5 text-2xl font-semibold tracking-tight">{chosen.title}</h2>
-            <HelpNotes {...data} />
-            <LearnerDueTime schedule={schedule} learnerId={learner.id} slug={chosen.slug} />
-            <ManualGrades
-              overrides={overrides}
-              hasAttempts={attempts.length > 0}
-              isExcused={schedule.isExcused(learner.id, chosen.slug)}
-              draft={draft}
-              standing={standing}
-              slug={chosen.slug}
-              timeZone={cohort.time_zone}
-              mayGrade={state.isInstructor}
-            />
-            <OwnExtensions {...data} state={state} />
-            <CheckoffHistory checkoffs={checkoffs} timeZone={cohort.time_zone} />
-            <AttemptTimeline
-              attempts={attempts}
-              uncounted={data.uncounted}
-              attemptsShownMax={PAGE_SIZE}
-              dueAt={schedule.dueTimeOf(learner.id, chosen.slug)}
-              pageUrl={`${pageUrl}?exercise=${chosen.slug}`}
-              timeZone={cohort.time_zone}
-            />
-            <HintsSeen hints={hints} mistakeHints={data.mistakeHints} />
+            {data.whyWithheld === undefined
+              ? <Work {...data} state={state} slug={chosen.slug} />
+              : <p class="max-w-[70ch] text-muted">{data.whyWithheld}</p>}
           </div>
         )}
       </div>
     </Page>
   );
 });
+
+/** The learner's work on the chosen exercise. */
+function Work(props: PartProps & { readonly slug: string }) {
+  const { cohort, learner, slug, schedule, attempts, solutionOpenedAt } = props;
+  const { timeZone } = schedule;
+  const standing = props.standings.find((each) => each.slug === slug);
+  return (
+    <>
+      <HelpNotes {...props} />
+      <LearnerDueTime schedule={schedule} learnerId={learner.id} slug={slug} />
+      {solutionOpenedAt && standing?.score !== SCORE_MAX && (
+        <p class="mb-4 text-[0.9375rem]">
+          Opened the solution on{" "}
+          {formatInTimeZone(solutionOpenedAt, timeZone)}. Later work does not raise the score, even
+          with more time.
+        </p>
+      )}
+      <ManualGrades
+        {...props}
+        hasAttempts={attempts.length > 0}
+        isExcused={schedule.isExcused(learner.id, slug)}
+        standing={standing}
+        timeZone={timeZone}
+        mayGrade={props.state.isInstructor}
+      />
+      <OwnExtensions {...props} />
+      <CheckoffHistory checkoffs={props.checkoffs} timeZone={timeZone} />
+      <AttemptTimeline
+        {...props}
+        attemptsShownMax={PAGE_SIZE}
+        dueAt={schedule.dueTimeOf(learner.id, slug)}
+        pageUrl={learnerUrl(cohort.id, learner.id, slug)}
+        timeZone={timeZone}
+      />
+      <HintsSeen hints={props.hints} mistakeHints={props.mistakeHints} />
+    </>
+  );
+}
 
 /** The learner's address and section, and what staff can do for them. */
 function Contact({ cohort, person, chosen, state }: PartProps) {
@@ -264,6 +285,7 @@ function HelpNotes({ helpReason, mistake }: Pick<PartProps, "helpReason" | "mist
             The latest program
           </a>{" "}
           {mistake.predicate}
+          {!/[.”]$/.test(mistake.predicate) && "."}
         </p>
       )}
     </>
