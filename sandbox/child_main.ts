@@ -10,6 +10,7 @@ import { createLineGuest } from "@/languages/create_line_guest.ts";
 import type { CreateGuest, OpenRuntime, Program } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
 import { computeSignature } from "./compute_signature.ts";
+import { findStage } from "./find_stage.ts";
 import { RUNTIME_LOADERS } from "./runtime_loaders.ts";
 import type { ChildJob, ChildMessage } from "./protocol.ts";
 
@@ -61,6 +62,7 @@ export async function serveOneJob(graders: Graders): Promise<void> {
     const openRuntime = await RUNTIME_LOADERS[job.language ?? DEFAULT_LANGUAGE.name]();
     const loadedJob = { ...job, openRuntime };
     if (job.wantsSignature) signatureJob(suite, loadedJob, send);
+    else if (job.stages) stageJob(suites.examples.suite, loadedJob, send);
     else if (job.play?.debug) (await loadDebugJob())(suite, loadedJob, send);
     else if (job.play !== undefined) replayJob(suite, loadedJob, send);
     else gradeJob(suite, loadedJob, send);
@@ -180,6 +182,11 @@ function signatureJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
   const guest = createGuest(program);
   guest.instantiate();
   send("signature", { failures: computeSignature(suite, guest, job.seed) });
+}
+
+function stageJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
+  const [createGuest, program] = openProgram(suite, job);
+  send("stage", { stage: findStage(suite, job.stages!, createGuest(program)) });
 }
 
 /**

@@ -6,6 +6,7 @@ import type {
   TraceEvent,
 } from "@/engine/types.ts";
 import { WARNING_LENGTH_MAX, WARNINGS_MAX } from "@/engine/world/guest.ts";
+import { STAGE_COUNT_MAX } from "@/lib/stages/stage.ts";
 import { readDebugReply } from "./debug_readers.ts";
 import type { ChildMessage } from "./protocol.ts";
 import {
@@ -382,6 +383,11 @@ const ANSWER_READERS = {
     nonce: readNonce,
     kind: choiceReader("signature"),
     failures: listReader(objectReader({ script: readName, check: readName }), LIST_LENGTH_MAX),
+  }),
+  stage: objectReader({
+    nonce: readNonce,
+    kind: choiceReader("stage"),
+    stage: integerReader(1, STAGE_COUNT_MAX + 1),
   }),
   "not gradable": objectReader({
     nonce: readNonce,

@@ -6,6 +6,7 @@ import type { Sample } from "@/engine/suite.ts";
 import type { CheckResult, Outcome, SourcePosition, Stats } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
+import type { Stage } from "@/lib/stages/stage.ts";
 
 /**
  * A child process's job: a submission to grade, or a run to replay. The process reads it as one
@@ -45,6 +46,8 @@ export interface ChildJob {
   readonly play?: ChildReplay;
   /** If true, the child process lists the failures in the suite's scripts and returns no verdict. */
   readonly wantsSignature?: boolean;
+  /** If set, the child process finds the first of these that fails, and returns no verdict. */
+  readonly stages?: readonly Stage[];
 }
 
 export interface ChildReplay extends ReplayRequest {
@@ -118,6 +121,7 @@ export type ChildMessage =
     readonly kind: "signature";
     readonly failures: readonly ScriptFailure[];
   }
+  | { readonly nonce: string; readonly kind: "stage"; readonly stage: number }
   /** The program could not be loaded, or a replay exceeded a limit. */
   | {
     readonly nonce: string;

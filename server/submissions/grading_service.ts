@@ -285,6 +285,7 @@ function listBackgroundWork(
 ): BackgroundWork[] {
   const namer = new NamingWorker({
     db,
+    root,
     grader,
     readFamilies: (slug) => readFamilies(slug, root),
     log,

@@ -38,6 +38,7 @@ export async function runSlice(grading: GradingJob, slice: number): Promise<Veri
   });
   if (
     outcome.kind === "played" || outcome.kind === "debugged" || outcome.kind === "signature" ||
+    outcome.kind === "stage" ||
     outcome.kind === "stopped"
   ) {
     return reportIncident(`A child of the deep check ended with "${outcome.kind}"`, NO_TIMES);

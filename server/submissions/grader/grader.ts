@@ -6,14 +6,15 @@ import {
   LANGUAGES,
 } from "@/languages/languages.ts";
 import { sha256 } from "@/lib/hash_files.ts";
+import type { Stage } from "@/lib/stages/stage.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import type { ChildCounts } from "@/sandbox/child_pool.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
 import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
 import { detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
-import type { ChildReplay, ScriptFailure } from "@/sandbox/protocol.ts";
+import type { ChildJob, ChildReplay } from "@/sandbox/protocol.ts";
 import { holdFile, removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
-import { MistakeNamer } from "../mistakes/mistake_namer.ts";
+import { MistakeNamer, type SignatureJob } from "../mistakes/mistake_namer.ts";
 import {
   gradeAndVerify,
   type GradingCpuMs,
@@ -143,6 +144,13 @@ export interface Grader {
    * @throws GradingAbortedError like `grade`, and also "abandoned" as soon as all workers grade.
    */
   nameMistake(slug: string, source: string, language?: LanguageName): Promise<string | undefined>;
+  /**
+   * Returns the first stage whose public checks a program fails: see `findStage`. Undefined if the
+   * program does not load, or its process exceeds a limit.
+   *
+   * @throws GradingAbortedError like `nameMistake`.
+   */
+  findStage(program: SignatureJob, stages: readonly Stage[]): Promise<number | undefined>;
   /** Returns a "not gradable" verdict with a reason, for a program that could not be graded. */
   createUngradedVerdict(
     slug: string,
@@ -186,11 +194,6 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
   if (warmCount > 0) await Promise.all(slugs.map(summaryOf));
   const find = (name = DEFAULT_LANGUAGE.name) => languages.find((each) => each.name === name)!;
   const background = new BackgroundRuns(languages, workerCount);
-  const namer = new MistakeNamer({
-    root,
-    log,
-    readSignature: (job) => readSignature(job, background.createRun(find(job.language)), log),
-  });
   return {
     sandboxLayers: describeOsSandbox(osSandbox),
     sandboxAdvice: describeMissingSandbox(osSandbox),
@@ -212,7 +215,7 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     },
     replay: (slug, source, play, language) =>
       replayProgram({ slug, source, language: find(language) }, play, log),
-    nameMistake: (slug, source, language) => namer.name(slug, source, find(language).name),
+    ...createMistakeFinders(root, (language) => background.createRun(find(language)), log),
     async createUngradedVerdict(slug, source, reason, language) {
       const times = { start: 0, prepare: 0, run: 0, shrink: 0, confirm: 0 };
       const header = await createHeader({ slug, source, language: find(language) });
@@ -341,20 +344,35 @@ async function replayProgram(
   return outcome.kind === "debugged" ? outcome : language.translate(slug, outcome);
 }
 
-async function readSignature(
-  { slug, source }: Pick<GradedProgram, "slug" | "source">,
-  run: GradingJob["run"],
+function createMistakeFinders(
+  root: string,
+  createRun: (language: LanguageName) => GradingJob["run"],
   log: NonNullable<GraderOptions["log"]>,
-): Promise<readonly ScriptFailure[] | undefined> {
-  const job = { slug, source, nonce: crypto.randomUUID(), seed: HIDDEN_SUITE_SEED };
-  const outcome = await run({ ...job, wantsSignature: true });
-  if (outcome.kind === "abandoned" || outcome.kind === "died" || outcome.kind === "not started") {
-    throw createAbortedError(outcome);
-  }
-  if (outcome.kind === "our fault") {
-    log({ level: "error", event: "not-named", slug, reason: outcome.reason });
-  }
-  return outcome.kind === "signature" ? outcome.failures : undefined;
+): Pick<Grader, "nameMistake" | "findStage"> {
+  const run = async ({ slug, source, language }: SignatureJob, wanted: Partial<ChildJob>) => {
+    const job = { slug, source, nonce: crypto.randomUUID(), seed: HIDDEN_SUITE_SEED };
+    const outcome = await createRun(language)({ ...job, ...wanted });
+    if (outcome.kind === "abandoned" || outcome.kind === "died" || outcome.kind === "not started") {
+      throw createAbortedError(outcome);
+    }
+    if (outcome.kind === "our fault") {
+      log({ level: "error", event: "not-named", slug, reason: outcome.reason });
+    }
+    return outcome;
+  };
+  const readSignature = async (program: SignatureJob) => {
+    const outcome = await run(program, { wantsSignature: true });
+    return outcome.kind === "signature" ? outcome.failures : undefined;
+  };
+  const namer = new MistakeNamer({ root, log, readSignature });
+  return {
+    nameMistake: (slug, source, language = DEFAULT_LANGUAGE.name) =>
+      namer.name(slug, source, language),
+    async findStage(program, stages) {
+      const outcome = await run(program, { stages });
+      return outcome.kind === "stage" ? outcome.stage : undefined;
+    },
+  };
 }
 
 function createAbortedError(

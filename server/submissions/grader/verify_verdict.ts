@@ -39,9 +39,10 @@ export interface PhaseTimes {
 }
 
 /** The outcome that a child process reports, without the nonce. */
-type ChildOutcome = Exclude<JobOutcome, { kind: "played" | "debugged" | "signature" }> extends
-  infer Each ? Each extends unknown ? Omit<Each, "nonce"> : never
-  : never;
+type ChildOutcome =
+  Exclude<JobOutcome, { kind: "played" | "debugged" | "signature" | "stage" }> extends infer Each
+    ? Each extends unknown ? Omit<Each, "nonce"> : never
+    : never;
 
 /** CPU time of the two child processes, in milliseconds. */
 export interface GradingCpuMs {
@@ -63,7 +64,7 @@ export type VerifiedOutcome = (Exclude<ChildOutcome, { kind: "done" }> | GradedO
 
 const NOT_JUDGED = "Not judged: the program exceeded a limit before grading was done.";
 const UNEXPECTED_REPLAY = "A child replayed a run instead of grading";
-const UNEXPECTED_SIGNATURE = "A child sent a signature instead of grading";
+const UNEXPECTED_SIGNATURE = "A child sent a signature or a stage instead of grading";
 
 type GradedOutcome = Omit<Extract<ChildOutcome, { kind: "done" }>, "cpuMs"> & {
   readonly cpuMs: GradingCpuMs;
@@ -104,7 +105,9 @@ export async function gradeAndVerify(request: VerificationRequest): Promise<Veri
   if (firstOutcome.kind === "played" || firstOutcome.kind === "debugged") {
     return reportIncident(UNEXPECTED_REPLAY, startTimes);
   }
-  if (firstOutcome.kind === "signature") return reportIncident(UNEXPECTED_SIGNATURE, startTimes);
+  if (firstOutcome.kind === "signature" || firstOutcome.kind === "stage") {
+    return reportIncident(UNEXPECTED_SIGNATURE, startTimes);
+  }
   if (firstOutcome.kind === "stopped" && firstLookMs === undefined) {
     return reportIncident("A child stopped although it had to finish", startTimes);
   }
@@ -164,7 +167,9 @@ async function confirmResults(
   if (confirmation.kind === "played" || confirmation.kind === "debugged") {
     return reportIncident(UNEXPECTED_REPLAY, allTimes);
   }
-  if (confirmation.kind === "signature") return reportIncident(UNEXPECTED_SIGNATURE, allTimes);
+  if (confirmation.kind === "signature" || confirmation.kind === "stage") {
+    return reportIncident(UNEXPECTED_SIGNATURE, allTimes);
+  }
   if (confirmation.kind === "stopped") return reportIncident("The second child stopped", allTimes);
   if (confirmation.kind === "not gradable" || confirmation.kind === "our fault") {
     return reportIncident(

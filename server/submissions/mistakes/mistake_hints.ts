@@ -7,7 +7,10 @@ import type { Submission } from "../grading_service.ts";
 import { findCheckNamesRule, type SubmissionContext } from "../load_submission.ts";
 import { readFamilies } from "./families.ts";
 
-type MistakeName = Pick<Selectable<MistakeTable>, "family" | "does" | "state" | "shown_at">;
+type MistakeName = Pick<
+  Selectable<MistakeTable>,
+  "family" | "does" | "is_starter" | "state" | "shown_at"
+>;
 
 /** Returns what is known about the name of a submission's mistake. */
 export async function findMistakeName(
@@ -15,7 +18,7 @@ export async function findMistakeName(
   submissionId: string,
 ): Promise<MistakeName | undefined> {
   return await db.selectFrom("mistakes").where("submission_id", "=", submissionId)
-    .select(["family", "does", "state", "shown_at"]).executeTakeFirst();
+    .select(["family", "does", "is_starter", "state", "shown_at"]).executeTakeFirst();
 }
 
 /** Returns a submission's hint. It has its text only after the learner has opened it. */

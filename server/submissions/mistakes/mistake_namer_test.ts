@@ -4,6 +4,8 @@ import type { Edit } from "@/engine/exercise_files.ts";
 import { applyEdits } from "@/lib/apply_edits.ts";
 import { ROOT } from "@/lib/root.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
+import { readStages } from "@/server/exercises/read_stages.ts";
+import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { GradingAbortedError, openGrader } from "../grader/grader.ts";
 import { readFamilies } from "./families.ts";
 import { MistakeNamer } from "./mistake_namer.ts";
@@ -47,6 +49,21 @@ Deno.test("the starter, and programs that loop, throw or do not load, get no nam
   ];
 
   for (const source of sources) assert.equal(await grader.nameMistake(KV, source), undefined);
+});
+
+Deno.test("a program stands at the first stage that it fails, in each language", async () => {
+  const slug = "raft-election";
+  const stages = await readStages(ROOT, slug);
+  const programs = [
+    [1, "python", edit(`exercises/${slug}/python/starter.py`)],
+    [3, "typescript", writeUpToStage(2)],
+    [6, "typescript", writeUpToStage(5)],
+    [undefined, "typescript", "export class {"],
+  ] as const;
+
+  for (const [stage, language, source] of programs) {
+    assert.equal(await grader.findStage({ slug, source, language }, stages), stage);
+  }
 });
 
 Deno.test("an exercise without families starts no child process", async () => {

@@ -14,7 +14,10 @@ export interface NamingJob {
 }
 
 /** The result of naming. `family` and `does` are null if no family fits. */
-export type Naming = Pick<MistakeTable, "family" | "does"> & { readonly version: string };
+export type Naming = Pick<MistakeTable, "family" | "does" | "stage"> & {
+  readonly is_starter: number;
+  readonly version: string;
+};
 
 export async function leaseNamingJob(
   db: Database,
@@ -41,25 +44,25 @@ export async function findNaming(
     .where("slug", "=", slug)
     .where("program_hash", "=", program_hash)
     .where("version", "=", version)
-    .select(["family", "does"])
+    .select(["family", "does", "stage", "is_starter"])
     .limit(1)
     .executeTakeFirst();
   return row && { ...row, version };
 }
 
 /**
- * Stores a result for all equal programs that wait, or for the whole exercise if no hash is given.
- * It needs no lease, since every worker finds the same result.
+ * Stores a result for all equal programs that wait. It needs no lease, since every worker finds the
+ * same result.
  */
 export async function storeNaming(
   db: Database,
-  { slug, program_hash }: { readonly slug: string; readonly program_hash?: string },
+  { slug, program_hash }: NamingJob,
   naming: Naming,
 ): Promise<void> {
   await db.updateTable("mistakes")
     .set({ ...naming, state: "done", lease_owner: null, lease_until_ms: null })
     .where("slug", "=", slug)
-    .$if(program_hash !== undefined, (query) => query.where("program_hash", "=", program_hash!))
+    .where("program_hash", "=", program_hash)
     .where("state", "<>", "done")
     .execute();
 }

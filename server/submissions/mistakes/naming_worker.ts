@@ -1,12 +1,16 @@
 import { sha256 } from "@/lib/hash_files.ts";
+import type { Stage } from "@/lib/stages/stage.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { readStages } from "@/server/exercises/read_stages.ts";
 import type { Grader } from "../grader/grader.ts";
 import { isCrash, releaseBackgroundJob, releaseIfRejected } from "../queue/background_jobs.ts";
 import { countUngradedSubmissions } from "../queue/queue.ts";
 import type { ExerciseFamilies } from "./families.ts";
+import { isStarter } from "./is_starter.ts";
 import {
   findNaming,
   leaseNamingJob,
+  type Naming,
   type NamingJob,
   requeueOutdated,
   storeNaming,
@@ -21,17 +25,18 @@ type Families = Pick<ExerciseFamilies, "version" | "families">;
 
 export interface NamingOptions {
   readonly db: Database;
-  readonly grader: Pick<Grader, "slugs" | "nameMistake">;
+  readonly grader: Pick<Grader, "slugs" | "nameMistake" | "findStage">;
+  readonly root: string;
   readonly readFamilies: (slug: string) => Promise<Families | undefined>;
   readonly log: (line: Record<string, unknown>) => void;
 }
 
-/** Names the mistakes of failed programs. */
+/** Finds the mistake and the stage of each failed program. */
 export class NamingWorker {
   readonly #options: NamingOptions;
   readonly #workerId = crypto.randomUUID();
-  /** Each exercise's families, once the outdated names are queued. */
-  readonly #catalogs = new Map<string, Families>();
+  /** Each exercise's families and stages, once the outdated names are queued. */
+  readonly #catalogs = new Map<string, Families & { readonly stages: readonly Stage[] }>();
 
   constructor(options: NamingOptions) {
     this.#options = options;
@@ -45,12 +50,8 @@ export class NamingWorker {
     const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
     const job = await leaseNamingJob(db, lease, grader.slugs);
     if (job === undefined) return false;
-    const { version, families } = this.#catalogs.get(job.slug)!;
-    const unnamed = { family: null, does: null, version };
-    if (families.length === 0) {
-      await storeNaming(db, { slug: job.slug }, unnamed);
-      return true;
-    }
+    const { version } = this.#catalogs.get(job.slug)!;
+    const unnamed = { family: null, does: null, stage: null, is_starter: 0, version };
     const known = await findNaming(db, job, version);
     if (known === undefined && job.deaths < CRASHES_MAX) return await this.#run(job);
     await storeNaming(db, job, known ?? unnamed);
@@ -62,22 +63,25 @@ export class NamingWorker {
    * keep undoing each other's work.
    */
   async #loadCatalogs(): Promise<void> {
-    const { db, grader, readFamilies } = this.#options;
+    const { db, root, grader, readFamilies } = this.#options;
     for (const slug of grader.slugs.filter((slug) => !this.#catalogs.has(slug))) {
       const { families = [], version: base = "" } = await readFamilies(slug) ?? {};
+      const stages = await readStages(root, slug);
       // The sentences are stored with the names, so new words are a new version too.
-      const version = await sha256(JSON.stringify([base, families.map(({ does }) => does)]));
+      const version = await sha256(
+        JSON.stringify([base, families.map(({ does }) => does), stages]),
+      );
       await requeueOutdated(db, slug, version);
-      this.#catalogs.set(slug, { version, families });
+      this.#catalogs.set(slug, { version, families, stages });
     }
   }
 
   async #run(job: NamingJob): Promise<boolean> {
-    const { db, grader, log } = this.#options;
-    const { submission_id: submission, slug, source, language } = job;
-    let family: string | undefined;
+    const { db, log } = this.#options;
+    const { submission_id: submission } = job;
+    let naming: Naming;
     try {
-      family = await grader.nameMistake(slug, source, language);
+      naming = await this.#examine(job);
     } catch (error) {
       const hasCrashed = isCrash(error);
       if (hasCrashed) {
@@ -86,10 +90,22 @@ export class NamingWorker {
       await releaseBackgroundJob(db, "mistakes", job, { workerId: this.#workerId, hasCrashed });
       return false;
     }
-    const { version, families } = this.#catalogs.get(slug)!;
-    const { id = null, does = null } = families.find(({ id }) => id === family) ?? {};
-    const stored = storeNaming(db, job, { family: id, does, version });
+    const stored = storeNaming(db, job, naming);
     await releaseIfRejected(stored, { db, table: "mistakes", job, workerId: this.#workerId });
     return true;
+  }
+
+  async #examine(job: NamingJob): Promise<Naming> {
+    const { root, grader } = this.#options;
+    const { slug, source, language } = job;
+    const { version, families, stages } = this.#catalogs.get(slug)!;
+    const isUnchanged = await isStarter(root, job);
+    const family = isUnchanged || families.length === 0
+      ? undefined
+      : await grader.nameMistake(slug, source, language);
+    const { id = null, does = null } = families.find(({ id }) => id === family) ?? {};
+    // The verdict cannot tell the stage: it has the hidden checks, and stages have the public ones.
+    const stage = stages.length === 0 ? null : await grader.findStage(job, stages) ?? null;
+    return { family: id, does, stage, is_starter: Number(isUnchanged), version };
   }
 }

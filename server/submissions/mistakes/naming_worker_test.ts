@@ -17,10 +17,12 @@ function createWorker(db: Database, { version = "1", does = "forgets" } = {}) {
   const families = [{ id: "forgets", does, mutants: [] }];
   const worker = new NamingWorker({
     db,
+    root: Deno.cwd(),
     log: () => {},
     readFamilies: (name) => Promise.resolve(name === slug ? { version, families } : undefined),
     grader: {
       slugs: [slug, "paxos"],
+      findStage: () => Promise.resolve(2),
       nameMistake(_, source) {
         sources.push(source);
         return source === "died" || source === "abandoned"
@@ -63,6 +65,35 @@ Deno.test("NamingWorker runs only the latest failed programs, the newest first, 
       ...["ada done forgets", "bob done forgets", "cyd done null", "dan done null"],
       ...["eve queued null", "fay done forgets", "gus done null"],
     ]);
+  }));
+
+Deno.test("NamingWorker knows the starter in each language, however an editor saved it", () =>
+  withDatabase(async (db) => {
+    const { sources, work } = createWorker(db);
+    const starter = await Deno.readTextFile(`exercises/${slug}/starter.ts`);
+    const python = await Deno.readTextFile(`exercises/${slug}/python/starter.py`);
+    await submit(db, "ada", `\uFEFF${starter.replaceAll("\n", " \t\r\n")}\n`);
+    const id = await submit(db, "bob", python.trimEnd().replaceAll("\n", "\r"));
+    await db.updateTable("submissions").set({ language: "python" }).where("id", "=", id).execute();
+    await submit(db, "cyd", `${starter}let count;`);
+
+    await work();
+
+    const rows = await db.selectFrom("mistakes").orderBy("learner_id").selectAll().execute();
+    assert.deepEqual(rows.map((row) => row.is_starter), [1, 1, 0]);
+    assert.equal(sources.length, 1);
+  }));
+
+Deno.test("NamingWorker stores the stage, also of an equal program and of one that ran out", () =>
+  withDatabase(async (db) => {
+    const { work } = createWorker(db);
+    for (const id of ["ada", "bob"]) {
+      await submit(db, id, "endless", { slug: "paxos", verdict: "ran out", failed: [] });
+      await work();
+    }
+
+    const rows = await db.selectFrom("mistakes").select("stage").execute();
+    assert.deepEqual(rows.map(({ stage }) => stage), [2, 2]);
   }));
 
 Deno.test("NamingWorker starts nothing while a learner waits for a verdict", () =>

@@ -56,6 +56,7 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
       grade,
       replay: () => Promise.reject(new Error("Nothing is played here")),
       checkSlice,
+      findStage: () => Promise.resolve(undefined),
       nameMistake: () => Promise.resolve(undefined),
       createUngradedVerdict: (slug, _, reason) =>
         Promise.resolve(verdictOf(slug, "not gradable", reason)),

@@ -17,11 +17,12 @@ export const handler = define.handlers({
     if (verdict === null || verdict.verdict === "passed" || verdict.verdict === "our fault") {
       throw new HttpError(404, "This submission has no mistake to show.");
     }
-    const { family = null, does = null } = await findMistakeName(db, id) ?? {};
+    const { family = null, does = null, is_starter } = await findMistakeName(db, id) ?? {};
     const families = await readFamilies(slug);
     const fitting = family && families && chooseFittingCheck(verdict.checks, families, family);
     const check = fitting || sortChecks(verdict.checks).find((each) => each.verdict === "failed");
-    const predicate = describeMistake({ does, check, verdict: verdict.verdict }, 1);
+    const isStarter = is_starter === 1;
+    const predicate = describeMistake({ isStarter, does, check, verdict: verdict.verdict }, 1);
     const exerciseTitle = (await grading.exercise(slug))?.title ?? slug;
     return page({ submission, exerciseTitle, heading: `This program ${predicate}`, check });
   },

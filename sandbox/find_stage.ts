@@ -1,0 +1,33 @@
+import { runSuite } from "@/engine/run_suite.ts";
+import type { Suite } from "@/engine/suite.ts";
+import type { Guest } from "@/engine/world/guest.ts";
+import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
+import { splitSuite } from "@/lib/stages/split_suite.ts";
+import type { Stage } from "@/lib/stages/stage.ts";
+
+/** Run tries the same seeds, as many as fit into its time. Counting gives every host one result. */
+const SEEDS_MAX = 10;
+/** Number of events after which no further seed is tried. */
+const EVENTS_MAX = 100_000;
+
+/**
+ * Returns the first stage of a public suite that a program fails, from 1. If it fails none, returns
+ * one more than the last.
+ *
+ * @throws GuestError if the program cannot be loaded.
+ */
+export function findStage(suite: Suite, stages: readonly Stage[], guest: Guest): number {
+  let passed = splitSuite(suite, stages);
+  let events = 0;
+  for (let round = 0; round < SEEDS_MAX && events < EVENTS_MAX; round++) {
+    const options = { seed: PUBLIC_CHECK_SEED + round, keepsScripts: "all" } as const;
+    for (const [index, part] of passed.entries()) {
+      const { verdict, stats } = runSuite(part, guest, options);
+      events += stats.events;
+      if (verdict === "passed") continue;
+      passed = passed.slice(0, index);
+      break;
+    }
+  }
+  return passed.length + 1;
+}
