@@ -2,7 +2,7 @@
 export function BarTable({ caption, columnTitles, bars, emptyText }: {
   caption: string;
   columnTitles: readonly [label: string, value: string];
-  bars: readonly { readonly label: string; readonly value: number }[];
+  bars: readonly { readonly label: string; readonly value: number; readonly href?: string }[];
   /** Text to show if all numbers are zero. */
   emptyText: string;
 }) {
@@ -18,7 +18,7 @@ export function BarTable({ caption, columnTitles, bars, emptyText }: {
         </tr>
       </thead>
       <tbody>
-        {bars.map(({ label, value }) => (
+        {bars.map(({ label, value, href }) => (
           <tr key={label}>
             <th
               scope="row"
@@ -36,7 +36,16 @@ export function BarTable({ caption, columnTitles, bars, emptyText }: {
                 >
                   <rect width={(100 * value) / maxValue} height="10" class="fill-accent" />
                 </svg>
-                <span class="w-14 text-right tabular-nums">{value.toLocaleString("en")}</span>
+                <span class="w-14 text-right tabular-nums">
+                  {href === undefined || value === 0 ? value.toLocaleString("en") : (
+                    <a
+                      href={href}
+                      class="block font-medium text-accent underline underline-offset-4"
+                    >
+                      {value.toLocaleString("en")}
+                    </a>
+                  )}
+                </span>
               </span>
             </td>
           </tr>

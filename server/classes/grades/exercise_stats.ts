@@ -1,6 +1,8 @@
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import type { FailureRow } from "@/components/FailureTable.tsx";
+import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
 import { selectStaffMemberIds } from "../roster/staff_members.ts";
+import { MEMBER_SECTION, selectSectionMemberIds } from "../sections/sections.ts";
 
 /** Number of failures of a check on one day (UTC). */
 export interface DailyFailures {
@@ -13,8 +15,10 @@ export async function countFailuresByDay(
   db: Database,
   cohortId: string,
   slug: string,
+  section?: string,
 ): Promise<DailyFailures[]> {
   const rows = await selectFailures(db, cohortId, slug)
+    .$if(section !== undefined, (query) => query.where(MEMBER_SECTION, "=", section!))
     .select((each) => [
       each.fn<string>("substr", ["failures.created_at", each.lit(1), each.lit(10)]).as("day"),
       "check_name as check",
@@ -32,16 +36,22 @@ export type ExerciseStanding =
   & Pick<StandingTable, "learner_id" | "state" | "attempts" | "attempts_to_pass">
   & Pick<StandingTable, "first_at" | "last_at" | "passed_at">;
 
-/** Returns the progress of each member who has started the exercise. */
+/** Returns the progress of each member who has started the exercise and is not excused. */
 export async function listExerciseStandings(
   db: Database,
   cohortId: string,
   slug: string,
+  section?: string,
 ): Promise<ExerciseStanding[]> {
   return await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("slug", "=", slug)
     .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
+    .where(({ not }) => not(IS_EXCUSED_STANDING))
+    .$if(
+      section !== undefined,
+      (query) => query.where("learner_id", "in", selectSectionMemberIds(db, cohortId, section!)),
+    )
     .select(["learner_id", "state", "attempts", "attempts_to_pass", "first_at", "last_at"])
     .select(["passed_at"])
     .execute();

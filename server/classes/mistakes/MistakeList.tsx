@@ -73,7 +73,7 @@ function Learners({ cohortId, mistake }: Pick<RowProps, "cohortId" | "mistake">)
     <>
       {learners.flatMap(({ id, name }, index) => [
         // A name may contain a comma: "Müller, Ada".
-        index > 0 && " · ",
+        index > 0 && "; ",
         <a
           key={id}
           href={`/teach/cohorts/${cohortId}/learners/${encodeURIComponent(id)}?exercise=${slug}`}

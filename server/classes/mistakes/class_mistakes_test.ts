@@ -12,9 +12,10 @@ import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { findCohort } from "../cohorts.ts";
 import { setManualGrade } from "../grades/manual_grades.ts";
 import { joinCohort } from "../roster/members.ts";
-import { listClassMistakes, type MistakeQuery } from "./class_mistakes.ts";
+import { listClassMistakes, type MistakeQuery, readLearnerMistakes } from "./class_mistakes.ts";
+import { listClassStages } from "./class_stages.ts";
 
-const slug = "gcounter";
+const slug = "raft-election";
 
 interface TestClass {
   readonly db: Database;
@@ -72,6 +73,37 @@ Deno.test("a name comes before the broken promise", () =>
       "2 fail like one that forgets its count: ada,bob",
       "1 breaks the promise “It keeps a.”: cyd",
     ]);
+  }));
+
+Deno.test("a name comes before the starter, and both before any number of unnamed programs", () =>
+  inClass(async ({ db, submit, read }) => {
+    for (const id of ["ada", "bob", "cyd", "dan"]) await submit(id, { failed: [id] });
+    const update = (id: string) => db.updateTable("mistakes").where("learner_id", "=", id);
+    await update("ada").set({ family: "forgets", does: "forgets" }).execute();
+    await update("bob").set({ is_starter: 1 }).execute();
+
+    assert.deepEqual(await read({ joinsUnnamed: true }), [
+      "1 fails like one that forgets: ada",
+      "1 is the unchanged starter: bob",
+      "2 fail for reasons that Truthlab has not identified: cyd,dan",
+    ]);
+  }));
+
+Deno.test("everybody who has not passed yet is at one stage", () =>
+  inClass(async ({ db, cohortId, submit }) => {
+    for (const [id, stage] of Object.entries({ ada: 2, bob: 6, cyd: null })) {
+      await submit(id, { failed: ["order"] });
+      await db.updateTable("mistakes").where("learner_id", "=", id).set({ stage }).execute();
+    }
+
+    const stages = await listClassStages(db, cohortId, { slug });
+
+    assert.deepEqual(
+      stages.flatMap(({ label, learnerIds }) => learnerIds.map((id) => `${id} ${label}`)),
+      ["ada Stage 2: Votes", "bob After the last stage", "cyd Stage unknown"],
+    );
+    const own = await readLearnerMistakes(db, cohortId, "ada");
+    assert.equal(own.get(slug)?.stage, "Stage 2: Votes");
   }));
 
 Deno.test("programs that throw, do not load or exceed a limit get words of their own", () =>

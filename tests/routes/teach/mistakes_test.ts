@@ -72,7 +72,7 @@ async function fail(
 }
 
 function findLink(html: string, text: string): string {
-  return html.match(new RegExp(`href="([^"]+)"[^>]*>${text}<`))![1];
+  return html.match(new RegExp(`href="([^"]+)"[^>]*>${text}<`))![1].replaceAll("&amp;", "&");
 }
 
 function readHiddenFields(html: string): Record<string, string> {
@@ -93,8 +93,8 @@ Deno.test("an exercise's page has mistakes in words, and an anonymous example of
 
     const html = await teacher.read(`${path}/exercises/${slug}`);
     const text = html.replace(/<[^>]+>/g, "");
-    assert.match(text, new RegExp(`2 programs fail like one that ${DOES}Ada, Bob`));
-    assert.match(text, /1 program breaks the promise “It keeps order.”Cyd/);
+    assert.match(text, new RegExp(`2 programs fail like one that ${DOES}Ada; Bob`));
+    assert.match(text, /Cause not identified.*1 program breaks the promise “It keeps order.”Cyd/);
     const example = await teacher.read(findLink(html, "Show one"));
     assert.match(example, new RegExp(`<h1[^>]*>This program fails like one that ${DOES}<`));
     assert.match(example, /It keeps count/);
@@ -102,12 +102,12 @@ Deno.test("an exercise's page has mistakes in words, and an anonymous example of
     assert.match(await teacher.read(`/teach/show/${id}/count`), /<h1[^>]*>It keeps count/);
   }));
 
-Deno.test('"Write to them" reaches the learners that the form named, or asks again', () =>
+Deno.test("an announcement about a mistake reaches the learners that the form named, or asks again", () =>
   inClass(async (site) => {
     const { path, teacher, ada, fail } = site;
     await fail(ada.id, "count");
     await fail("Bob", "order");
-    const link = findLink(await teacher.read(`${path}/exercises/${slug}`), "Write to them");
+    const link = `${path}/announcements?to=${slug}/check.order`;
     const form = readHiddenFields(await teacher.read(link));
     await fail("Cyd", "order");
 
@@ -121,6 +121,23 @@ Deno.test('"Write to them" reaches the learners that the form named, or asks aga
       await teacher.read(`${path}/announcements`),
       /whose program for “Vector clocks” breaks the promise “It keeps order.”.*Read by 0 of 2/,
     );
+  }));
+
+Deno.test("a section's counts and rows lead to its people, without the excused", () =>
+  inClass(async ({ db, path, teacher, ada, fail }) => {
+    for (const id of [ada.id, "Bob", "Cyd"]) await fail(id, "order", true);
+    await db.updateTable("memberships").set({ section: "Lab" }).where("learner_id", "<>", ada.id)
+      .execute();
+    const excuse = { action: "excuse", deed: "save", [`excuse-${slug}`]: "on", reason: "Ill" };
+    await teacher.send(`${path}/people/actions`, { ...MESSAGE, ...excuse, "learner-Cyd": "on" });
+
+    const html = await teacher.read(`${path}/exercises/${slug}?section=Lab`);
+
+    assert.match(html.replace(/<[^>]+>/g, ""), /Passed0Not passed yet1Not begun0Excused1/);
+    for (const text of ["1", "1 program", "Write to them"]) {
+      const names = (await teacher.read(findLink(html, text))).match(/\b(Ada|Bob|Cyd)\b/g);
+      assert.deepEqual(new Set(names), new Set(["Bob"]), text);
+    }
   }));
 
 Deno.test("a link to a mistake without learners selects no recipients", () =>

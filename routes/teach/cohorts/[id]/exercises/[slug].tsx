@@ -1,9 +1,13 @@
 import { HttpError, page } from "fresh";
 import type { ComponentChildren } from "preact";
 import { BarTable } from "@/components/BarTable.tsx";
+import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { FailureTable } from "@/components/FailureTable.tsx";
 import { Page } from "@/components/Page.tsx";
+import { type MatrixFilter, matrixUrl } from "@/lib/matrix_view.ts";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
+import { describeDueTimes } from "@/server/classes/due_times/shared_due_times.ts";
 import {
   countFailuresByDay,
   countFailuresByPeriod,
@@ -15,15 +19,24 @@ import {
 } from "@/server/classes/grades/exercise_stats.ts";
 import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
 import { listClassMistakes } from "@/server/classes/mistakes/class_mistakes.ts";
-import { MistakeList } from "@/server/classes/mistakes/MistakeList.tsx";
+import { type ClassStage, listClassStages } from "@/server/classes/mistakes/class_stages.ts";
+import { MistakeList, type MistakeListProps } from "@/server/classes/mistakes/MistakeList.tsx";
 import { HELP_RULE_TEXT } from "@/server/classes/needs_help/help_rule.ts";
 import { listLearnersNeedingHelp } from "@/server/classes/needs_help/list_learners_needing_help.ts";
 import { NeedsHelpList } from "@/server/classes/needs_help/NeedsHelpList.tsx";
+import { listMemberIds } from "@/server/classes/roster/list_member_ids.ts";
+import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
+import { WorkLinks } from "@/server/classes/WorkLinks.tsx";
 import { define } from "@/server/site/define.ts";
 import { listClassFindings } from "@/server/submissions/deep_checks/class_findings.ts";
 import { ClassFindingList } from "@/server/submissions/deep_checks/ClassFindingList.tsx";
 
 const HELP_SHOWN_MAX = 30;
+const NAMES_PER_MISTAKE_MAX = 8;
+const NOTE_STYLE = "mt-3 max-w-[70ch] text-sm text-muted";
+
+/** Returns the URL of the list of people, for the page's exercise and section. */
+type ListUrl = (filter: Partial<MatrixFilter>) => string;
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -36,21 +49,48 @@ export const handler = define.handlers({
     if (exercise === undefined) {
       throw new HttpError(404, "This class does not include that exercise.");
     }
-    const [standings, mistakes, help, failures, findings] = await Promise.all([
-      listExerciseStandings(db, cohort.id, slug),
-      listClassMistakes(db, cohort.id, { slugs: [slug] }),
-      listLearnersNeedingHelp(db, cohort.id, { exercises: [exercise], limit: HELP_SHOWN_MAX }),
-      countFailuresByDay(db, cohort.id, slug),
+    const filter = await readSectionFilter(db, cohort.id, ctx.url.searchParams);
+    const { section } = filter;
+    const [standings, stages, mistakes, help, failures, findings] = await Promise.all([
+      listExerciseStandings(db, cohort.id, slug, section),
+      listClassStages(db, cohort.id, { slug, section }),
+      listClassMistakes(db, cohort.id, { slugs: [slug], section, namesMax: NAMES_PER_MISTAKE_MAX }),
+      listLearnersNeedingHelp(db, cohort.id, {
+        exercises: [exercise],
+        section,
+        limit: HELP_SHOWN_MAX,
+      }),
+      countFailuresByDay(db, cohort.id, slug, section),
       listClassFindings(db, cohort.id, slug),
     ]);
-    return page({ cohort, exercise, standings, mistakes, help, failures, findings });
+    const schedule = await readSchedule(db, cohort.id);
+    const isInSection = (id: string) => section === undefined || schedule.sectionOf(id) === section;
+    const people = new Set(schedule.personIds.filter(isInSection));
+    const excused = new Set([...people].filter((id) => schedule.isExcused(id, slug)));
+    const members = people.intersection(new Set(await listMemberIds(db, cohort.id)));
+    return page({
+      cohort,
+      exercise,
+      filter,
+      standings,
+      stages,
+      mistakes,
+      help,
+      failures,
+      findings: findings.filter(({ id }) => people.has(id)),
+      dueTimes: describeDueTimes(schedule, slug, section),
+      notBegun: members.difference(excused).size - standings.length,
+      excused: excused.size,
+    });
   },
 });
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, exercise, standings, mistakes, help, failures, findings } = data;
-  const passedCount = standings.filter(({ state }) => state === "passed").length;
-  const listProps = { cohortId: cohort.id, mayWrite: state.isInstructor };
+  const { cohort, exercise, filter, standings, stages, mistakes, help, failures, findings } = data;
+  const { section } = filter;
+  const listProps = { cohortId: cohort.id, mayWrite: state.mayAssist };
+  const listUrl: ListUrl = (rest) =>
+    matrixUrl(cohort.id, { section, exercise: exercise.slug, ...rest });
   return (
     <Page title={`${exercise.title}: ${cohort.name}`}>
       <CohortHeader
@@ -60,25 +100,33 @@ export default define.page<typeof handler>(({ data, state }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      <Figures
-        figures={[
-          ["Passed", passedCount],
-          ["Not passed yet", standings.length - passedCount],
-          ["Not begun", Number(cohort.members) - standings.length],
-        ]}
+      <div class="mt-6 flex flex-wrap items-end justify-between gap-x-12 gap-y-4">
+        <Figures {...data} listUrl={listUrl} />
+        {(filter.sections.length > 0 || section !== undefined) && (
+          <form class="flex min-w-0 items-end gap-3">
+            <SectionField {...filter} />
+            <Button kind="secondary">Show</Button>
+          </form>
+        )}
+      </div>
+      <ul class="mt-4 break-words text-[0.9375rem] text-muted">
+        {data.dueTimes.map((text) => <li key={text}>{`Due ${text}`}</li>)}
+        {data.dueTimes.length === 0 && <li>No due time</li>}
+      </ul>
+      <WorkLinks
+        cohortId={cohort.id}
+        isInstructor={state.isInstructor}
+        exercise={exercise}
+        section={section}
       />
-      <div class="mt-10 grid items-start gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
-        <Section title="Mistakes">
-          <MistakeList mistakes={mistakes} {...listProps} />
-          <p class="mt-3 max-w-[70ch] text-sm text-muted">
-            A learner who has not passed is listed once, if their latest graded program fails.
-            “Fails like” compares it with programs that have one known mistake. Its own mistake may
-            be a different one.
-          </p>
-        </Section>
+      <div class="mt-10 grid grid-cols-1 items-start gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
+        <div class="space-y-12">
+          <Stages stages={stages} listUrl={listUrl} />
+          <Mistakes mistakes={mistakes} {...listProps} />
+        </div>
         <Section title="Needs help">
-          <NeedsHelpList help={help} slug={exercise.slug} {...listProps} />
-          <p class="mt-3 max-w-[70ch] text-sm text-muted">{HELP_RULE_TEXT}</p>
+          <NeedsHelpList help={help} slug={exercise.slug} section={section} {...listProps} />
+          <p class={NOTE_STYLE}>{HELP_RULE_TEXT}</p>
         </Section>
       </div>
       {findings.length > 0 && (
@@ -97,6 +145,58 @@ export default define.page<typeof handler>(({ data, state }) => {
     </Page>
   );
 });
+
+function Stages({ stages, listUrl }: { stages: readonly ClassStage[]; listUrl: ListUrl }) {
+  if (stages.length === 0) return null;
+  return (
+    <Section title="Stages">
+      <BarTable
+        caption="Not passed yet, by stage"
+        columnTitles={["Stage", "Learners"]}
+        bars={stages.map(({ stage, label, learnerIds }) => ({
+          label,
+          value: learnerIds.length,
+          href: listUrl({ stage: String(stage) }),
+        }))}
+        emptyText="Nobody is at any stage."
+      />
+      <p class={NOTE_STYLE}>
+        A learner who has not passed yet is at the first stage that their latest graded program
+        fails. After the last stage, only hidden checks fail. The stage is unknown if a program does
+        not load or still waits to be run.
+      </p>
+    </Section>
+  );
+}
+
+function Mistakes({ mistakes, ...listProps }: MistakeListProps) {
+  const named = mistakes.filter(({ isSymptom }) => !isSymptom);
+  const symptoms = mistakes.filter(({ isSymptom }) => isSymptom);
+  return (
+    <>
+      {(named.length > 0 || symptoms.length === 0) && (
+        <Section title="Mistakes">
+          <MistakeList mistakes={named} {...listProps} />
+          <p class={NOTE_STYLE}>
+            “Fails like” compares a learner's latest graded program with programs that have one
+            known mistake. It may have further mistakes, or a different one.
+          </p>
+        </Section>
+      )}
+      {symptoms.length > 0 && (
+        <div id="symptoms">
+          <Section title="Cause not identified">
+            <p class={NOTE_STYLE}>
+              These programs are sorted by their first failure. Those in one row may have no mistake
+              in common, and a broken promise does not tell you which function is wrong.
+            </p>
+            <MistakeList mistakes={symptoms} {...listProps} />
+          </Section>
+        </div>
+      )}
+    </>
+  );
+}
 
 function Charts({ standings, failures }: {
   standings: readonly ExerciseStanding[];
@@ -134,14 +234,28 @@ function Charts({ standings, failures }: {
   );
 }
 
-function Figures({ figures }: { figures: readonly (readonly [string, number])[] }) {
+function Figures({ standings, notBegun, excused, listUrl }: {
+  standings: readonly ExerciseStanding[];
+  notBegun: number;
+  excused: number;
+  listUrl: ListUrl;
+}) {
+  const passed = standings.filter(({ state }) => state === "passed").length;
+  const figures = [
+    ["Passed", "passed", passed],
+    ["Not passed yet", "not passed", standings.length - passed],
+    ["Not begun", "not begun", notBegun],
+    ["Excused", "excused", excused],
+  ] as const;
   return (
-    <dl class="mt-8 flex flex-wrap gap-x-12 gap-y-4">
-      {figures.map(([name, value]) => (
+    <dl class="flex flex-wrap gap-x-5 gap-y-4 sm:gap-x-12">
+      {figures.map(([name, progress, value]) => (
         <div key={name} class="flex flex-col-reverse">
           <dt class="text-[0.9375rem] text-muted">{name}</dt>
           <dd class="text-3xl font-semibold tabular-nums tracking-tight">
-            {value.toLocaleString("en")}
+            <a href={listUrl({ progress })} class="block text-accent hover:underline">
+              {value.toLocaleString("en")}
+            </a>
           </dd>
         </div>
       ))}
