@@ -51,7 +51,7 @@ const COHORT_NAME_LENGTH_MAX = 80;
 const LATE_DAYS_MAX = 365;
 
 /** The label of each setting, its name in the audit log, and the texts of its choices. */
-const SETTINGS: Readonly<Record<keyof CohortSettings, Setting>> = {
+export const SETTINGS: Readonly<Record<keyof CohortSettings, Setting>> = {
   name: { label: "Name", column: "name" },
   timeZone: { label: "Time zone", column: "time_zone" },
   lateRule: { label: "Late submissions", column: "late_rule", choices: LATE_RULE_TEXTS },

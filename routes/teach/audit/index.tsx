@@ -16,6 +16,7 @@ import {
 import { AUDIT_ACTIONS, isAuditAction } from "@/server/audit/audit_actions.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { State } from "@/server/site/state.ts";
+import { describeAuditEntry } from "@/server/site/describe_audit_entry.ts";
 import { define } from "@/server/site/define.ts";
 import { writeAuditCsv } from "@/server/audit/audit_csv.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
@@ -62,10 +63,7 @@ async function exportEntries(ctx: Context<State>, query: AuditQuery): Promise<Re
 
 /** Returns the ids in an audit entry that the page replaces with names. */
 function listIds({ subject, detail }: StoredAuditEntry): string[] {
-  const { cohort, regrade, entry, account, "made by": author } = detail;
-  return [subject.split("/")[0], cohort, regrade, entry, account, author].filter((id) =>
-    typeof id === "string"
-  );
+  return [subject.split("/")[0], ...Object.values(detail)].filter((id) => typeof id === "string");
 }
 
 /** Values of the filter form; empty by default. */
@@ -178,7 +176,7 @@ function AuditTable(
           <th scope="col" class="py-2.5 pr-6 font-semibold">Who</th>
           <th scope="col" class="py-2.5 pr-6 font-semibold">What</th>
           <th scope="col" class="py-2.5 pr-6 font-semibold">Subject</th>
-          <th scope="col" class="py-2.5 font-semibold">Before and after</th>
+          <th scope="col" class="py-2.5 font-semibold">Details</th>
         </tr>
       </thead>
       <tbody class="block border-t-2 border-ink md:table-row-group md:border-0">
@@ -189,7 +187,7 @@ function AuditTable(
 }
 
 function AuditRow({ entry, names }: { entry: StoredAuditEntry; names: AuditNames }) {
-  const { createdAt, actorId, actorName, action, detail } = entry;
+  const { createdAt, actorId, actorName, action } = entry;
   return (
     <tr class="grid gap-y-1 border-b border-line py-3.5 md:table-row md:py-0">
       <td class="text-muted md:py-3 md:pr-6 md:align-top">
@@ -205,7 +203,7 @@ function AuditRow({ entry, names }: { entry: StoredAuditEntry; names: AuditNames
         <AuditSubject entry={entry} names={names} />
       </td>
       <td class="break-words md:py-3 md:align-top">
-        <AuditDetails detail={detail} names={names} />
+        <AuditDetails entry={entry} names={names} />
       </td>
     </tr>
   );
@@ -223,7 +221,7 @@ function AuditSubject({ entry, names }: { entry: StoredAuditEntry; names: AuditN
   if (subjectName === null) return <SubjectLink id={subject} names={names} />;
   const { cohort } = detail;
   const isMember = typeof cohort === "string" && names.objects.has(cohort) &&
-    /^(?:grade|checkoff|account|member\.add)/.test(action);
+    /^(?:grade|checkoff|excuse|extension|account|member\.add)/.test(action);
   if (isMember) {
     const href = `/teach/cohorts/${cohort}/learners/${encodeURIComponent(subject)}`;
     return <TextLink href={href} text={subjectName} />;
@@ -242,7 +240,7 @@ function SubjectLink({ id, names: { objects, titles } }: { id: string; names: Au
   const titleOf = (text: string) => titles.get(text) ?? text;
   switch (object?.kind) {
     case undefined:
-      return <NameOrId id={id} name={null} />;
+      return <NameOrId id={id} name={id === "audit" ? "Audit log" : null} />;
     case "cohort": {
       const text = slug === undefined ? object.name : `${titleOf(slug)}, ${object.name}`;
       const exercisePath = slug === undefined ? "" : `/exercises/${slug}`;
@@ -272,41 +270,35 @@ function TextLink({ href, text }: { href: string; text: string }) {
   return <a href={href} class="break-words underline decoration-line underline-offset-4">{text}</a>;
 }
 
-function AuditDetails({ detail: { from, to, reason, ...details }, names }: {
-  detail: StoredAuditEntry["detail"];
-  names: AuditNames;
-}) {
-  const otherDetails = Object.entries(details);
+function AuditDetails({ entry, names }: { entry: StoredAuditEntry; names: AuditNames }) {
   return (
     <>
-      {(from !== undefined || to !== undefined) && (
-        <p>
-          <span class="text-muted">{`${formatValue(from)} `}</span>
-          <span aria-hidden="true">→</span>
-          <span class="sr-only">became</span>
-          {` ${formatValue(to)}`}
-        </p>
-      )}
-      {otherDetails.map(([name, value]) => (
-        <p key={name}>
-          <span class="text-muted">{name}:</span> <DetailValue value={value} names={names} />
+      {describeAuditEntry(entry).map(({ label, values }) => (
+        <p key={label}>
+          {label && (
+            <>
+              <span class="text-muted">{label}:</span>
+              {" "}
+            </>
+          )}
+          {values.map((text, index) => (
+            <>
+              {index > 0 && <span role="img" aria-label="became" class="mx-1.5">→</span>}
+              <bdi>
+                <DetailValue text={text} names={names} />
+              </bdi>
+            </>
+          ))}
         </p>
       ))}
-      {reason !== undefined && <p class="font-serif italic">“{formatValue(reason)}”</p>}
+      {entry.detail.reason && <p class="font-serif italic">“{entry.detail.reason}”</p>}
     </>
   );
 }
 
 /** Formats a time, an exercise or a name, or returns the text itself. */
-function DetailValue(
-  { value, names }: { value: StoredAuditEntry["detail"][string]; names: AuditNames },
-) {
-  const text = formatValue(value);
+function DetailValue({ text, names }: { text: string; names: AuditNames }) {
   if (names.objects.has(text)) return <SubjectLink id={text} names={names} />;
   if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(text)) return <Timestamp iso={text} />;
   return <>{names.titles.get(text) ?? text}</>;
-}
-
-function formatValue(value: StoredAuditEntry["detail"][string]): string {
-  return value === null || value === undefined || value === "" ? "nothing" : String(value);
 }
