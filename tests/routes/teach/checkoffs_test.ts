@@ -182,7 +182,7 @@ Deno.test("only other members get a mark, and only for the cohort's exercises wi
       (await assistant.send(path, { mark: "partly" })).status;
 
     assert.equal(await statusOf(pathOf("stranger")), 404);
-    assert.equal(await statusOf(pathOf("assistant")), 403);
+    assert.equal(await statusOf(pathOf("assistant")), 404);
     assert.equal(await statusOf(`${home}/checkoffs/gcounter/Bob`), 404);
     site.grading.exercises = () => Promise.resolve([{ ...FAKE_EXERCISE, unit: "Judge it" }]);
     assert.equal(await statusOf(pathOf("Bob")), 404);

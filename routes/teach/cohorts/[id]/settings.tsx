@@ -252,7 +252,7 @@ export default define.page<typeof handler>(({ data, state }) => {
       {isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
       {movedTimes.length > 0 && <MovedTimes movedTimes={movedTimes} />}
       <div class="mt-8 grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,42rem)_minmax(0,1fr)]">
-        <form method="post">
+        <form method="post" action={`/teach/cohorts/${cohort.id}/settings`}>
           <SeenField values={data.seen} />
           <CohortFields draft={draft} />
           {closingTitles !== undefined && (
