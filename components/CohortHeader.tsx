@@ -51,7 +51,7 @@ export function CohortHeader(
   return (
     <header class="-mt-5 sm:-mt-9">
       <Breadcrumbs trail={trail} />
-      <h1 class="mt-1 break-words text-3xl font-semibold tracking-[-0.03em]">
+      <h1 class="mt-1 break-words text-2xl font-semibold tracking-[-0.03em] sm:text-3xl">
         {title ?? cohort.name}
       </h1>
       {cohort.archived_at !== null && (
@@ -60,7 +60,7 @@ export function CohortHeader(
       {otherInstructorNames !== undefined && (
         <p class="mt-2 max-w-[70ch] break-words text-[0.9375rem] text-muted">
           {`You can look and comment here. Instructors: ${
-            otherInstructorNames.length === 0 ? "only owners" : otherInstructorNames.join(", ")
+            otherInstructorNames.length === 0 ? "only owners" : otherInstructorNames.join("; ")
           }. They or an owner can add you.`}
         </p>
       )}
@@ -72,7 +72,12 @@ export function CohortHeader(
           role={role}
         />
         {cohort.archived_at === null && (
-          <form method="post" action="/student-view">
+          // On phones, this takes a line that lists need more.
+          <form
+            method="post"
+            action="/student-view"
+            class={currentTab === "/people" ? "hidden md:block" : undefined}
+          >
             <Button kind="secondary" name="cohort" value={cohort.id}>View as student</Button>
           </form>
         )}

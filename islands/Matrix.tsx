@@ -1,5 +1,4 @@
 import { useEffect, useState } from "preact/hooks";
-import { ButtonLink } from "@/components/Button.tsx";
 import { matrixUrl, type MatrixView, URGENCY_SORT } from "@/lib/matrix_view.ts";
 import { followCohort } from "./live/follow_cohort.ts";
 import { MatrixTable } from "./matrix/MatrixTable.tsx";
@@ -14,21 +13,15 @@ export default function Matrix(
   const [isLive, setLive] = useState(false);
   const ticks = useTicks(view.rows);
   useEffect(() => followCohort(view, { onView: setView, onConnection: setLive }), []);
-  const path = matrixUrl(view.cohortId);
   if (view.members + view.notJoined === 0) {
     return (
-      <div class="mt-8 max-w-[60ch] space-y-4">
-        <p class="font-serif text-xl leading-relaxed">
-          Nobody has joined yet. If you have a list of your learners, import it first. Then send
-          them the join link.
-        </p>
-        {isInstructor && <ButtonLink href={`${path}/import`}>Import your list</ButtonLink>}
-        {isLive && <p class="text-sm text-muted">Updates automatically when somebody joins</p>}
-      </div>
+      <p class="mt-6 text-muted">
+        Nobody has joined yet. {isLive && "This page updates automatically when somebody does."}
+      </p>
     );
   }
   return (
-    <form method="post" action={`${path}/actions`} class="mt-4">
+    <form method="post" action={`${matrixUrl(view.cohortId)}/actions`} class="mt-4">
       <p class="flex items-baseline justify-between gap-x-6 text-[0.9375rem]">
         <Count {...view} />
         {isLive && <span class="hidden text-sm text-muted sm:inline">Updates automatically</span>}

@@ -44,7 +44,8 @@ export function MatrixTable(props: TableProps) {
 const HEAD_CELL_CLASS = "whitespace-nowrap px-3 py-2.5 align-bottom font-semibold";
 /** Hides a column on phones, so that the exercises come right after the names. */
 const WIDE_SCREEN_ONLY_CLASS = "hidden sm:table-cell";
-const EDIT_CELL_CLASS = "right-0 w-px bg-panel px-3 sm:sticky";
+const EDIT_CELL_CLASS =
+  "right-0 w-px bg-panel px-3 shadow-[inset_1px_0_rgb(var(--line))] sm:sticky";
 
 /** Returns the sort order, title and field of the columns about all exercises, unless one is chosen. */
 function listTotals({ exercise }: MatrixFilter) {
@@ -102,7 +103,7 @@ function ColumnHeads({ view, ticks, mayEdit }: TableProps) {
             key={exercise.slug}
             scope="col"
             aria-sort={sortDirection(filter, exercise.slug)}
-            class="min-w-[5.5rem] px-3 py-2.5 align-bottom font-semibold leading-tight"
+            class="min-w-[7.25rem] px-3 py-2.5 align-bottom font-semibold leading-tight"
           >
             {renderSortLink(exercise.slug, exercise.title)}
             <ExerciseLink exercise={exercise} view={view} />

@@ -42,7 +42,9 @@ export function TickBox({ ticks, rows, label, name }: {
         onKeyDown={(event) => {
           if (event.key !== "Enter") return;
           event.preventDefault();
-          event.currentTarget.form?.querySelector("button")?.focus({ preventScroll: true });
+          event.currentTarget.form?.querySelector("button")?.focus({
+            preventScroll: ticks.ids.length > 0,
+          });
         }}
         class="h-4 w-4"
       />
@@ -50,7 +52,7 @@ export function TickBox({ ticks, rows, label, name }: {
   );
 }
 
-/** Stays at the bottom of the screen while the list scrolls. */
+/** Stays at the bottom of the screen while the list scrolls; on phones, once somebody is ticked. */
 export function ActionBar({ view, ticks, isInstructor }: {
   view: MatrixView;
   ticks: Ticks;
@@ -71,7 +73,7 @@ export function ActionBar({ view, ticks, isInstructor }: {
     ...isInstructor && { excuse: "Excuse", section: "Set section" },
   };
   return (
-    <div class="at-the-foot sticky bottom-0 mt-2 flex flex-wrap items-center gap-x-6 border-t border-line bg-paper pb-2 text-[0.9375rem] md:pt-2">
+    <div class="at-the-foot bottom-0 mt-2 flex flex-wrap items-center gap-x-6 border-t border-line bg-paper pb-2 text-[0.9375rem] md:sticky md:pt-2 [form:has(:checked)>&]:sticky">
       {fields.map(([name, value]) => <input key={name} type="hidden" name={name} value={value} />)}
       <label class="flex min-h-[2.5rem] items-center gap-3 pl-3 font-medium">
         <input

@@ -46,6 +46,7 @@ export function MatrixPage({ data, state, platform, children }: {
 }) {
   const { cohort, view } = data;
   const { isInstructor, mayAssist } = state;
+  const isEmpty = view.members + view.notJoined === 0;
   return (
     <Page title={`People: ${cohort.name}`}>
       <CohortHeader
@@ -54,9 +55,9 @@ export function MatrixPage({ data, state, platform, children }: {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      <RosterLinks cohort={cohort} mayChange={isInstructor} platform={platform} />
+      <RosterLinks cohort={cohort} isEmpty={isEmpty} mayChange={isInstructor} platform={platform} />
       {children}
-      {view.members + view.notJoined > 0 && <MatrixFilterForm {...data} />}
+      {!isEmpty && <MatrixFilterForm {...data} />}
       <Matrix view={view} isInstructor={isInstructor} mayAssist={mayAssist} />
       {view.members > 0 && (
         <div class="mt-6 max-w-[75ch] space-y-2 text-sm text-muted">

@@ -1,31 +1,47 @@
-import { Button } from "@/components/Button.tsx";
+import { Button, ButtonLink } from "@/components/Button.tsx";
 import CopyAddress from "@/islands/CopyAddress.tsx";
 import { SeenField } from "@/server/forms/SeenField.tsx";
 import type { StoredCohort } from "../cohorts.ts";
 
 const LINK_CLASS = "touch w-fit font-medium text-accent hover:underline";
 
-/** The line above the list of people. Its join link stays unfolded until somebody has joined. */
-export function RosterLinks({ cohort, mayChange, platform }: {
+/** The line above the list of people. While that is empty, it says what to do first. */
+export function RosterLinks({ cohort, isEmpty, mayChange, platform }: {
   cohort: StoredCohort;
+  isEmpty: boolean;
   mayChange: boolean;
   /** Name of the learning platform that can list the cohort's participants. */
   platform: string | undefined;
 }) {
   const path = `/teach/cohorts/${cohort.id}`;
+  const updateForm = mayChange && platform !== undefined && (
+    <form method="post">
+      <Button kind="secondary" name="deed" value="course">Update from {platform}</Button>
+    </form>
+  );
+  if (isEmpty) {
+    return (
+      <>
+        {mayChange && (
+          <div class="mt-8 flex flex-wrap gap-4 pb-4">
+            <p class="w-full font-serif text-xl">
+              If you have a list of your learners, import it first. Then send them the join link.
+            </p>
+            <ButtonLink href={`${path}/people/import`}>Import a roster</ButtonLink>
+            {updateForm}
+          </div>
+        )}
+        <JoinCode cohort={cohort} mayChange={mayChange} />
+      </>
+    );
+  }
   return (
-    <div class="mt-4 flex flex-wrap items-baseline gap-x-6 text-[0.9375rem]">
-      {mayChange && platform !== undefined && (
-        <form method="post">
-          <button type="submit" name="deed" value="course" class={LINK_CLASS}>
-            Update from {platform}
-          </button>
-        </form>
-      )}
+    <div class="mt-4 flex flex-wrap items-baseline gap-x-6 gap-y-1 text-[0.9375rem]">
+      {updateForm}
       {mayChange && <a href={`${path}/people/import`} class={LINK_CLASS}>Import a roster</a>}
       {mayChange && <a href={`${path}/people/export`} class={LINK_CLASS}>Export as CSV</a>}
       <a href={`${path}/extensions`} class={LINK_CLASS}>Extensions and excuses</a>
-      <details open={Number(cohort.members) === 0} class="[&[open]]:mt-2 [&[open]]:w-full">
+      <details class="[&[open]]:w-full">
         <summary class={LINK_CLASS}>Join link</summary>
         <JoinCode cohort={cohort} mayChange={mayChange} />
       </details>
@@ -42,7 +58,7 @@ function JoinCode({ cohort, mayChange }: { cohort: StoredCohort; mayChange: bool
           {cohort.join_code}
         </p>
       </div>
-      <div class="w-full max-w-[46ch] space-y-2 sm:w-auto sm:flex-1">
+      <div class="w-full max-w-[64ch] space-y-2 sm:w-auto sm:flex-1">
         <p class="text-[0.9375rem] text-muted">
           Anyone with this code can join. Read it out, or send the link, which fills it in.
         </p>

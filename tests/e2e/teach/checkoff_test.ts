@@ -24,6 +24,7 @@ Deno.test("an instructor opens a checkoff from the list, and saves a mark", asyn
     await learner.page.waitForURL((url) => !url.pathname.includes("sign-up"));
     await passExercise(learner.page, "vector-clock");
 
+    await page.getByRole("link", { name: "Exercises" }).last().click();
     await page.getByRole("link", { name: "Checkoffs" }).click();
     await page.getByLabel("Exercise").selectOption("vector-clock");
     await page.getByRole("button", { name: "Show" }).click();

@@ -61,11 +61,13 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
     await page.getByText(`/account/sign-up?code=${code}`).waitFor();
     await page.getByText("Updates automatically when somebody does").waitFor();
     await join(learner.page, code);
-    await page.getByRole("rowheader", { name: "Ada Lovelace" }).waitFor();
+    await page.getByRole("checkbox", { name: "Ada Lovelace" }).check();
 
     const id = await submit(learner.page);
     const cell = page.getByRole("link", { name: /^Vector clocks: failed, \d+ of 100, 1 attempt$/ });
     await cell.waitFor();
+    await page.getByRole("checkbox", { name: "Ada Lovelace", checked: true }).press("Enter");
+    assert.equal(await page.locator(":focus").innerText(), "Write to them");
     await assertAccessible(page);
     await page.getByRole("link", { name: "Points" }).focus();
     await page.keyboard.press("Enter");

@@ -127,16 +127,16 @@ async function prepareCohort(page: Page, home: string): Promise<{ code: string }
   await page.getByRole("button", { name: "Save all" }).click();
   await page.getByText("Saved.").waitFor();
 
-  await page.getByRole("link", { name: "Roster" }).click();
+  await page.getByRole("link", { name: "People" }).click();
   await page.getByRole("button", { name: "Update from Moodle" }).click();
   await page.getByText("6 people were added.").waitFor();
   const code = await page.getByText(/^[A-Z2-9]{4}-[A-Z2-9]{4}$/).textContent();
-  await page.getByRole("link", { name: "Extensions" }).click();
-  await page.getByLabel(illStudent.name).check();
+  await page.getByRole("checkbox", { name: illStudent.name }).check();
+  await page.getByRole("button", { name: "Give more time" }).click();
   await page.getByLabel("Extra days").fill("2");
   await page.getByLabel(/^Reason/).fill("Ill");
   await page.getByRole("button", { name: "Give more time" }).click();
-  await page.getByText("Saved.").waitFor();
+  await page.getByText("Gave more time to 1 person.").waitFor();
   await assertAccessible(page);
   return { code: code! };
 }
