@@ -20,7 +20,7 @@ import type { HelpGroup } from "../needs_help/help_rule.ts";
 import { rankHelpNeeds } from "../needs_help/list_learners_needing_help.ts";
 import { findHelpGroups, type HelpNeeds } from "../needs_help/find_help_needs.ts";
 import { filterPeople, listPeople, type Person } from "../roster/list_people.ts";
-import { type MatrixScope, NO_SUMS, readSums } from "./matrix.ts";
+import { type MatrixScope, readSums } from "./matrix.ts";
 
 export interface ListedPerson extends Person {
   /** Id of the member, or of the roster entry of somebody who has not joined. */
@@ -150,10 +150,11 @@ async function filterByProgress(
     case "behind":
       return people.filter(({ id }) => listReasons(progress, id).length > 0);
   }
-  const sums = await readSums(list);
+  const begunCounts = await readSums(list, "begun");
+  const passedCounts = await readSums(list, "passed");
   return people.filter(({ id, member }) => {
     if (member === null) return false;
-    const { begun, passed } = sums.get(id) ?? NO_SUMS;
+    const [begun, passed] = [begunCounts.get(id) ?? 0, passedCounts.get(id) ?? 0];
     if (progress === "passed") return passed > 0;
     if (progress === "not passed") return begun > passed;
     if (progress === "not begun") return begun + countExcuses(id) < slugs.length;
@@ -190,12 +191,9 @@ async function sortPeople(
     const sorted = sort === LAST_NAME_SORT ? sortByLastName(people) : people;
     return order === "desc" ? sorted.toReversed() : sorted;
   }
-  const sums = await readSums(isByExercise ? { ...list, slugs: [sort] } : list);
+  const sums = await readSums(isByExercise ? { ...list, slugs: [sort] } : list, column);
   // In an exercise's column, an empty cell is lower than 0 points.
-  const lowest = column === "activity" ? "" : isByExercise ? -1 : 0;
-  const valueOf = ({ id }: ListedPerson) => sums.get(id)?.[column] ?? lowest;
-  return people.toSorted((one, other) => {
-    const [first, second] = (order === "desc" ? [other, one] : [one, other]).map(valueOf);
-    return first < second ? -1 : first > second ? 1 : 0;
-  });
+  const valueOf = ({ id }: ListedPerson) => sums.get(id) ?? (isByExercise ? -1 : 0);
+  const sign = order === "desc" ? -1 : 1;
+  return people.toSorted((one, other) => sign * (valueOf(one) - valueOf(other)));
 }

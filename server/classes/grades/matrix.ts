@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { type RawBuilder, sql } from "kysely";
-import { isAmong } from "@/server/db/is_among.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
 import { selectSectionMemberIds } from "../sections/sections.ts";
@@ -14,47 +13,37 @@ export interface MatrixScope {
   readonly slugs: readonly string[];
 }
 
-export interface Sums {
-  readonly points: number;
-  /** Number of exercises with a standing. */
-  readonly begun: number;
-  readonly passed: number;
-  readonly attempts: number;
-  /** Time of the latest submission. */
-  readonly activity: string | null;
+/** Condition on a row of `standings`. Few members have an excuse, and ruling that out is quick. */
+function isNotExcused(cohortId: string): RawBuilder<boolean> {
+  return sql`(learner_id not in (select learner_id from extensions
+      where cohort_id = ${cohortId} and is_excuse = 1 and learner_id is not null)
+    or not ${IS_EXCUSED_STANDING})`;
 }
 
-export const NO_SUMS: Sums = { points: 0, begun: 0, passed: 0, attempts: 0, activity: null };
+const SUMS = {
+  // Hundredths are whole numbers, so their sum has no rounding error.
+  points: sql`sum(round(score * 100))`,
+  begun: sql`count(*)`,
+  passed: sql`count(*) filter (where state = 'passed')`,
+  attempts: sql`sum(attempts)`,
+  activity: sql`max(last_at)`,
+};
 
-/** Adds up the standings of some members, by id, except excused ones. Default: of all members. */
+/** Returns a figure about each member's standings, by id, to sort or filter by. Skips excused ones. */
 export async function readSums(
   { db, cohortId, slugs }: MatrixScope,
-  ids?: readonly string[],
-): Promise<Map<string, Sums>> {
+  kind: keyof typeof SUMS,
+): Promise<Map<string, number>> {
   if (slugs.length === 0) return new Map();
   const rows = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("slug", "in", slugs)
-    .where(({ not }) => not(IS_EXCUSED_STANDING))
-    .$if(ids !== undefined, (query) => query.where(isAmong(db, "learner_id", ids!)))
+    .where(isNotExcused(cohortId))
     .groupBy("learner_id")
-    .select(({ fn }) => [
-      "learner_id",
-      // Add up hundredths, which are whole numbers, so that the sum has no rounding error.
-      sql<number>`sum(round(score * 100))`.as("hundredths"),
-      fn.countAll().as("begun"),
-      fn.countAll().filterWhere("state", "=", "passed").as("passed"),
-      fn.sum("attempts").as("attempts"),
-      fn.max("last_at").as("activity"),
-    ])
+    .select(["learner_id", SUMS[kind].as("sum")])
     .execute();
-  return new Map(rows.map((row) => [row.learner_id, {
-    points: Number(row.hundredths) / 100,
-    begun: Number(row.begun),
-    passed: Number(row.passed),
-    attempts: Number(row.attempts),
-    activity: row.activity,
-  }]));
+  const toNumber = kind === "activity" ? Date.parse : Number;
+  return new Map(rows.map(({ learner_id, sum }) => [learner_id, toNumber(String(sum))]));
 }
 
 /** Reads the standings of some members, by id, except excused ones. */
@@ -66,7 +55,7 @@ export async function readStandings(
   const rows = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "in", ids)
-    .where(({ not }) => not(IS_EXCUSED_STANDING))
+    .where(isNotExcused(cohortId))
     .orderBy("learner_id")
     .orderBy("slug")
     .selectAll()
@@ -113,7 +102,7 @@ export async function countStandings(
   const rows = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
-    .where(({ not }) => not(IS_EXCUSED_STANDING))
+    .where(isNotExcused(cohortId))
     .$if(
       section !== undefined,
       (query) => query.where("learner_id", "in", selectSectionMemberIds(db, cohortId, section!)),

@@ -13,7 +13,7 @@ import {
   readMatrixFilter,
   readPeopleList,
 } from "./matching_people.ts";
-import { countStandings, NO_SUMS, readCohortRevision, readStandings, readSums } from "./matrix.ts";
+import { countStandings, readCohortRevision, readStandings } from "./matrix.ts";
 
 const PAGE_SIZE = 50;
 const PAGE_NUMBER_MAX = 1_000_000;
@@ -86,21 +86,20 @@ async function readRows(
   chosenSlug: string,
 ): Promise<MatrixRow[]> {
   const { slugs, schedule, help } = list;
-  const ids = people.map(({ id }) => id);
-  const [sums, standings] = await Promise.all([readSums(list, ids), readStandings(list, ids)]);
+  const standingsById = await readStandings(list, people.map(({ id }) => id));
   const weights = new Map(exercises.map(({ slug, points }) => [slug, points]));
   const timeFormat = createTimeFormat(schedule.timeZone);
   const formatTime = (time: string | null) =>
     time === null ? "" : timeFormat.format(new Date(time));
   return people.map((person) => {
     const { id, entryId, name, section = null } = person;
-    const { points: totalScore, passed, attempts, activity } = sums.get(id) ?? NO_SUMS;
+    const standings = standingsById.get(id) ?? [];
     const describeReasons = (group: HelpGroup) =>
       Object.fromEntries(
         [...help[group].get(id) ?? []].map(([slug, reason]) => [slug, describeHelpReason(reason)]),
       );
     const needsHelp = describeReasons("stuck");
-    const cells = (standings.get(id) ?? []).map((each) => toCell(each, each.slug in needsHelp));
+    const cells = standings.map((each) => toCell(each, each.slug in needsHelp));
     const weighted = cells.reduce((sum, { slug, score }) => sum + score * weights.get(slug)!, 0);
     const formatDueTime = (slug: string) => formatTime(schedule.dueTimeOf(id, slug));
     const extendedSlugs = slugs.filter((slug) => hasOwnDueTime(schedule, id, slug));
@@ -111,11 +110,11 @@ async function readRows(
       name,
       details: listDetails(person, formatTime),
       section,
-      totalScore,
+      totalScore: cells.reduce((sum, { score }) => sum + Math.round(score * 100), 0) / 100,
       points: Math.round(weighted / 100),
-      passed,
-      attempts,
-      lastText: formatTime(activity),
+      passed: cells.filter(({ state }) => state === "passed").length,
+      attempts: cells.reduce((sum, { attempts }) => sum + attempts, 0),
+      lastText: formatTime(standings.map(({ last_at }) => last_at).sort().at(-1) ?? null),
       needsHelp,
       behind: describeReasons("behind"),
       urgentSlug: person.urgentSlug,

@@ -47,7 +47,7 @@ export default define.page<typeof handler>(({ data, state, url: { searchParams }
       <CohortHeader
         cohort={cohort}
         title="Checkoffs"
-        currentTab="/checkoffs"
+        currentTab="/exercises"
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />

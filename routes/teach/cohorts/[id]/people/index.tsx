@@ -1,5 +1,6 @@
 import { type Context, HttpError, page } from "fresh";
 import type { ComponentChildren } from "preact";
+import { toFilterParams } from "@/lib/matrix_view.ts";
 import { ActionResult } from "@/server/classes/actions/ActionResult.tsx";
 import { renewJoinCode } from "@/server/classes/cohorts.ts";
 import { MatrixPage, readMatrixPage } from "@/server/classes/grades/MatrixPage.tsx";
@@ -19,7 +20,6 @@ import { RosterGrades } from "@/server/classes/grades/RosterGrades.tsx";
 import { findNewestAudit } from "@/server/audit/audit.ts";
 import { type FieldReader, readSeenValues } from "@/server/forms/posted_form.ts";
 import { saveForm } from "@/server/forms/save_form.ts";
-import { SeenField } from "@/server/forms/SeenField.tsx";
 
 const GRADE_GONE_MESSAGE = "Nothing was changed: this grade was already withdrawn, or its " +
   "learner has returned. Reload the list, and look at the learner's page.";
@@ -31,9 +31,12 @@ export const handler = define.handlers({
     const courses = await listCourses(db, cohort.id);
     const rosterGrades = await listRosterGrades(db, cohort.id);
     const exercises = rosterGrades.length > 0 ? await ctx.state.services.grading.exercises() : [];
+    const list = await readMatrixPage(ctx, cohort);
+    // Finding duplicates is slow in a large cohort, so filtering and sorting do not repeat it.
+    const suggestsMerges = ctx.state.isInstructor && toFilterParams(list.view.asked).size === 0;
     return page({
-      list: await readMatrixPage(ctx, cohort),
-      duplicates: ctx.state.isInstructor ? await findDuplicatePeople(db, cohort.id) : [],
+      list,
+      duplicates: suggestsMerges ? await findDuplicatePeople(db, cohort.id) : [],
       rosterGrades,
       titles: new Map(exercises.map(({ slug, title }) => [slug, title])),
       platform: courses.find(({ members_url }) => members_url !== null)?.platform,
