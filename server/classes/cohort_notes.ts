@@ -46,14 +46,11 @@ export async function readCohortNotes(
       checkoff: describeCheckoff(checkoffs.find((each) => each.cohort_id === cohortId)),
     };
   });
-  const excusingIds = rules.filter(({ excuse }) => excuse !== null).map(({ cohortId }) => cohortId);
   return {
     notes: notes.filter(({ sentences, checkoff }) =>
       sentences.length > 0 || checkoff !== undefined
     ),
-    grades: manualGrades.filter((grade) =>
-      grade.slug === slug && !excusingIds.includes(grade.cohort_id)
-    )
+    grades: manualGrades.filter((grade) => grade.slug === slug)
       .map(({ cohort, state, score, reason }) => ({ cohort, state, score, reason })),
   };
 }

@@ -5,8 +5,12 @@
  */
 import { type RawBuilder, sql } from "kysely";
 
-/** Condition on a row of `standings`: its member is excused from its exercise. */
-export const IS_EXCUSED_STANDING: RawBuilder<boolean> =
-  sql`exists (select 1 from extensions as excuse
-  where excuse.cohort_id = standings.cohort_id and excuse.learner_id = standings.learner_id
-    and excuse.slug = standings.slug and excuse.is_excuse = 1)`;
+/** Returns the condition that a row's member is excused from its exercise. */
+export function hasExcuse(table: "standings" | "overrides"): RawBuilder<boolean> {
+  const row = sql.table(table);
+  return sql`exists (select 1 from extensions as excuse
+    where excuse.cohort_id = ${row}.cohort_id and excuse.learner_id = ${row}.learner_id
+      and excuse.slug = ${row}.slug and excuse.is_excuse = 1)`;
+}
+
+export const IS_EXCUSED_STANDING: RawBuilder<boolean> = hasExcuse("standings");

@@ -1,5 +1,6 @@
 import { newId } from "@/lib/new_id.ts";
 import { refreshStandings } from "./standings.ts";
+import { hasExcuse } from "../due_times/excuses.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { Database, ManualGradeTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
@@ -199,7 +200,7 @@ export async function listManualGrades(
     .execute();
 }
 
-/** Lists a learner's current manual grades in their cohorts, with the names of these. */
+/** Lists the manual grades that count for a learner, with the names of their cohorts. */
 export async function listActiveManualGrades(
   db: Database,
   learnerId: string,
@@ -214,6 +215,7 @@ export async function listActiveManualGrades(
     )
     .where("overrides.learner_id", "=", learnerId)
     .where("overrides.withdrawn_at", "is", null)
+    .where(({ not }) => not(hasExcuse("overrides")))
     .orderBy("overrides.id")
     .selectAll("overrides")
     .select("cohorts.name as cohort")
