@@ -79,6 +79,8 @@ const connect: Step = async (term, choose) => {
   await post(student.browser, "/account/connect", { ticket });
   connectAccounts(term.cohorts, pair);
   student.passwordAccount = student.platformAccount;
+  // A solution that one account has opened now counts against the work of both.
+  if (pair[0].openings.length > 0) return { points: true };
 };
 
 /** Tries to get rid of a grade by hand. */

@@ -14,6 +14,8 @@ export interface CellHistory {
   /** True if the site cannot know of any score in it: the answer was lost, or its record deleted. */
   isUnknown?: boolean;
   isKept?: boolean;
+  /** True from an excuse on the site until the next score. */
+  wasExcused?: boolean;
   /** True if staff have seen it on the page, and it has been there since. */
   isSeen?: boolean;
   /** The grade that staff have agreed to replace. The next accepted score uses that up. */
@@ -36,6 +38,7 @@ function viewCell(linked: LinkedCourse, column: GradebookColumn, student: Studen
   const [slug, history] = [column.resourceId as Slug, linked.histories.get(key)!];
   history.work = `${student.platformUser!.id} ${slug}`;
   const wanted = findWanted(linked, student, slug);
+  history.wasExcused ||= wanted?.isExcused;
   return { key, linked, column, student, slug, grade, wanted, history };
 }
 

@@ -69,7 +69,13 @@ function compareCell(term: Term, page: Page, cell: Cell): void {
   const isListed = isAmong(cell, [...groups.flatMap(({ cells }) => cells), ...converted]);
   history.isSeen &&= isListed;
   const known = columns.find(({ url, slug }) => url === column.url && slug === column.resourceId);
-  if (isUntouched(cell) && !hasSurprise(term, page, cell)) {
+  const isReported = isAmong(cell, page.report.excused);
+  assert(
+    !known || isReported === !!wanted?.isExcused,
+    `Staff hear otherwise of an excuse in ${key}`,
+  );
+  const awaitsStaff = wanted?.isExcused ? !term.mayRead : history.wasExcused;
+  if (isUntouched(cell) && !awaitsStaff && !hasSurprise(term, page, cell)) {
     const isInTime = (grade.submittedAt ?? 0) <= (wanted?.countedAtMs ?? Infinity);
     assert(isInTime || isListed, `In ${key}, Canvas takes the work for later than it was`);
     if ((wanted?.scoredAtMs ?? 0) >= linked.comparedAtMs) {

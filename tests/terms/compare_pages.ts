@@ -5,20 +5,28 @@ import type { MatrixView } from "@/lib/matrix_view.ts";
 import type { Grade } from "@/server/classes/grades/grades.ts";
 import { toPageText } from "./calendar.ts";
 import {
+  type Account,
   activeCohortsOf,
+  closingTimeOf,
   type Cohort,
   dueTimeOf,
+  excusesOf,
   extensionsOf,
   findPerson,
+  hasOpenedSolution,
+  listCohortsAtStake,
   listPeople,
   maySeeSolution,
   nameOf,
   type Person,
+  sectionOf,
+  SECTIONS,
+  sectionTimeOf,
   type Slug,
   SLUGS,
   standingOf,
 } from "./model.ts";
-import { listMembers, pathOf, send, type Student, type Term, toText } from "./term.ts";
+import { pathOf, send, type Student, type Term, toText } from "./term.ts";
 
 /** Compares lists whose order does not matter. */
 function assertSameRows(
@@ -50,7 +58,8 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
     assert.equal(status, 200, page);
     return text;
   };
-  compareMatrix(cohort, JSON.parse(await read("matrix")));
+  const section = ["", "", ...SECTIONS][term.story.length % 4];
+  compareMatrix(cohort, section, JSON.parse(await read(`matrix?people=all&section=${section}`)));
   const readExport = (format: string) => read(`exports/grades?format=${format}&missing=0`);
   compareDetails(cohort, JSON.parse(await readExport("json")).grades, await readExport("csv"));
   for (const format of ["table", "canvas", "moodle"] as const) {
@@ -63,38 +72,58 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
   }
 }
 
-function compareMatrix(cohort: Cohort, { rows }: MatrixView): void {
+function compareMatrix(cohort: Cohort, section: string, { rows }: MatrixView): void {
   const describe = (cell?: { score?: number; isLate: boolean; isByHand: boolean }) =>
     `${cell?.score ?? 0}${cell?.isLate ? " late" : ""}${cell?.isByHand ? " by hand" : ""}`;
   assertSameRows(
     `The matrix of ${cohort.name}`,
-    rows.map(({ name, cells }) => [
+    rows.map(({ name, section, excused, totalScore, cells }) => [
       name,
+      section,
+      excused,
+      totalScore.toFixed(2),
       ...SLUGS.map((slug) => describe(cells.find((cell) => cell.slug === slug))),
     ]),
-    listMembers(cohort).map((person) => [
-      nameOf(person),
-      ...SLUGS.map((slug) => describe(standingOf(cohort, person, slug))),
-    ]),
+    listPeople(cohort).filter((each) => !section || sectionOf(cohort, each) === section).map(
+      (person) => {
+        // The list shows no scores for people without an account.
+        const standings = SLUGS.map((slug) => person.account && standingOf(cohort, person, slug));
+        return [
+          nameOf(person),
+          sectionOf(cohort, person),
+          SLUGS.filter((slug) => standingOf(cohort, person, slug).isExcused),
+          standings.reduce((sum, each) => sum + (each?.score ?? 0), 0).toFixed(2),
+          ...standings.map(describe),
+        ];
+      },
+    ),
   );
 }
 
 function compareDetails(cohort: Cohort, json: readonly Grade[], csv: string): void {
   const expected = listPeople(cohort).flatMap((person) =>
-    SLUGS.filter((slug) => person.account || standingOf(cohort, person, slug).isByHand).map(
-      (slug) => {
-        const { score = 0, isLate, isByHand } = standingOf(cohort, person, slug);
-        const dueMs = dueTimeOf(cohort, person, slug);
-        const dueAt = dueMs === null ? "" : new Date(dueMs).toISOString();
-        return [(person.account ?? person.entry!).name, slug, score, isLate, isByHand, dueAt];
-      },
-    )
+    SLUGS.flatMap((slug) => {
+      const { score = 0, isLate, isByHand, isExcused } = standingOf(cohort, person, slug);
+      if (!person.account && !isByHand && !isExcused) return [];
+      const dueMs = dueTimeOf(cohort, person, slug);
+      const dueAt = dueMs === null ? "" : new Date(dueMs).toISOString();
+      const [{ name }, section] = [person.account ?? person.entry!, sectionOf(cohort, person)];
+      return [[name, section, slug, isExcused ? "" : score, isLate, isByHand, dueAt]];
+    })
   );
   assertSameRows(
     `The JSON export of ${cohort.name}`,
     json.map((
       each,
-    ) => [each.learnerName, each.slug, each.score, each.isLate, each.isByHand, each.dueAt]),
+    ) => [
+      each.learnerName,
+      each.section,
+      each.slug,
+      each.score,
+      each.isLate,
+      each.isByHand,
+      each.dueAt,
+    ]),
     expected,
   );
   const rows = parse<Record<string, string>>(csv, { bom: true, columns: true });
@@ -104,6 +133,7 @@ function compareDetails(cohort: Cohort, json: readonly Grade[], csv: string): vo
       row,
     ) => [
       row.name,
+      row.section,
       row.exercise,
       row.score,
       row.late === "yes",
@@ -121,13 +151,16 @@ function compareGradebookFile(
 ): void {
   const scoresOf = (person: Person) =>
     SLUGS.map((slug) => {
-      const { score, isMissing } = standingOf(cohort, person, slug);
+      const { score, isMissing, isExcused } = standingOf(cohort, person, slug);
+      if (isExcused) return { table: "Excused", canvas: "EX", moodle: "-" }[format];
       return isMissing ? 0 : score ?? (format === "moodle" ? "-" : "");
     });
   const expected = listPeople(cohort).flatMap((person): unknown[][] => {
     const [name, email, number] = [nameOf(person), person.entry?.email, person.entry?.number];
-    if (format === "table") return [[name, email, number, ...scoresOf(person)]];
-    if (format === "canvas") return [[name, "", number, email, "", ...scoresOf(person)]];
+    const section = sectionOf(cohort, person);
+    const last = listPeople(cohort).some((each) => sectionOf(cohort, each)) ? [section] : [];
+    if (format === "table") return [[name, email, number, ...scoresOf(person), ...last]];
+    if (format === "canvas") return [[name, "", number, email, section, ...scoresOf(person)]];
     const key = header[1] === "ID number" ? number : email;
     return key ? [[name, key, ...scoresOf(person)]] : [];
   });
@@ -143,18 +176,8 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   const account = student.account!;
   const { text: html } = await send(student.browser, `/exercises/${slug}`);
   const text = toText(html);
-  const expected = activeCohortsOf(term.cohorts, account).flatMap((cohort) => {
-    const person = findPerson(cohort, account);
-    const dueMs = dueTimeOf(cohort, person, slug);
-    const { score, isLate } = standingOf(cohort, person, slug);
-    const reasons = dueMs === cohort.times[slug].dueMs ? [] : extensionsOf(cohort, person)
-      .filter((each) => (each.slug ?? slug) === slug).map(({ reason }) => reason);
-    return [
-      ...dueMs === null ? [] : [`ue ${toPageText(dueMs)}`],
-      ...isLate ? [`counts ${score} of`] : [],
-      ...reasons,
-    ];
-  });
+  const expected = activeCohortsOf(term.cohorts, account)
+    .flatMap((cohort) => listNotes(cohort, account, slug));
   const byHand = term.cohorts.filter(({ members }) => members.has(account)).flatMap((cohort) => {
     const { score, isByHand } = standingOf(cohort, findPerson(cohort, account), slug);
     return isByHand ? [`${cohort.name}: set by hand to failed, ${score} of`] : [];
@@ -163,7 +186,7 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
     html.match(/<div role="note" class="[^"]*border-l-4.*?<\/div>/gs)?.join("") ?? "",
   );
   const found = notes.match(
-    /ue \d+ \w+ \d+, \d+:\d+|counts \d+ of|Reason \d+!|\w: set by hand.*? of/g,
+    /(ue|ends) \d+ \w+ \d+, \d+:\d+|Excused|You opened|counts \d+ of|Reason \d+!|\w: set by hand.*? of/g,
   );
   assertSameRows(
     `The page of ${student.nickname} for ${slug}`,
@@ -173,6 +196,49 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   const isOpen = maySeeSolution(term.cohorts, account, slug);
   const what = `Whether ${student.nickname} may see the solution of ${slug}`;
   assert.equal(text.includes("See our solution"), isOpen, `${what}: the model says ${isOpen}`);
+  // Looking could change the grade, so `openSolution` checks this case.
+  if (isOpen && listCohortsAtStake(term.cohorts, account, slug).length > 0) return;
   const { status } = await send(student.browser, `/exercises/${slug}/solution`);
   assert.equal(status, isOpen ? 200 : 403, `${what}: the site answers ${status}`);
+}
+
+/** Lists the parts of the notes that an exercise's page has about a cohort. */
+function listNotes(cohort: Cohort, account: Account, slug: Slug): string[] {
+  const person = findPerson(cohort, account);
+  const [excuse] = excusesOf(cohort, person, slug);
+  if (excuse !== undefined) return ["Excused", excuse.reason];
+  const [dueMs, closingMs] = [dueTimeOf(cohort, person, slug), closingTimeOf(cohort, person, slug)];
+  const { score, isLate } = standingOf(cohort, person, slug);
+  const lateScore = isLate ? [`counts ${score} of`] : [];
+  if (hasOpenedSolution(cohort, account, slug)) return ["You opened", ...lateScore];
+  const reasons = dueMs === sectionTimeOf(cohort, person, slug) ? [] : extensionsOf(cohort, person)
+    .filter((each) => (each.slug ?? slug) === slug).map(({ reason }) => reason);
+  return [
+    ...dueMs === null ? [] : [`ue ${toPageText(dueMs)}`],
+    ...closingMs === null || closingMs === dueMs ? [] : [`ends ${toPageText(closingMs)}`],
+    ...lateScore,
+    ...reasons,
+  ];
+}
+
+/** Compares the sections, excuses and opened solutions in a student's export of their data. */
+export async function compareOwnExport(term: Term, student: Student): Promise<void> {
+  const [account, what] = [student.account!, `The export of ${student.nickname}`];
+  const { text } = await send(student.browser, "/progress/export");
+  const tables: Record<string, Record<string, string>[]> = JSON.parse(text).tables;
+  assertSameRows(
+    what,
+    tables.solution_openings.map(({ slug, opened_at }) => [slug, Date.parse(opened_at)]),
+    account.openings.map(({ slug, atMs }) => [slug, atMs]),
+  );
+  for (const cohort of activeCohortsOf(term.cohorts, account)) {
+    const person = findPerson(cohort, account);
+    const rowsOf = (name: string) => tables[name].filter((row) => row.cohort_id === cohort.siteId);
+    assertSameRows(what, [[rowsOf("memberships")[0].section]], [[sectionOf(cohort, person)]]);
+    assertSameRows(
+      what,
+      rowsOf("extensions").map(({ reason, is_excuse }) => [reason, !!is_excuse]),
+      extensionsOf(cohort, person).map(({ reason, excusedAtMs }) => [reason, !!excusedAtMs]),
+    );
+  }
 }

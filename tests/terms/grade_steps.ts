@@ -7,8 +7,11 @@ import { hasApprovedRegrade } from "@/server/submissions/regrades/regrade_queue.
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { addDays, HOUR_MS, MINUTE_MS, timeOn, toFieldText, toPageText } from "./calendar.ts";
 import {
+  addExtension,
+  closingTimeOf,
   type Cohort,
   dueTimeOf,
+  excusesOf,
   type Extension,
   extensionsOf,
   listPeople,
@@ -25,6 +28,7 @@ import { findAccount } from "./people_steps.ts";
 import { toSettingsForm } from "./start_term.ts";
 import {
   type Choose,
+  type Consent,
   describePerson,
   listMembers,
   pathOf,
@@ -34,6 +38,7 @@ import {
   type Step,
   type Student,
   type Term,
+  tick,
 } from "./term.ts";
 import { gradeQueue } from "./term_site.ts";
 
@@ -83,11 +88,13 @@ function findSubmission({ submissions }: Term, source: string): Submission {
   return submissions.find((each) => each.source === source)!;
 }
 
-/** Waits until just before or after somebody's due time, or for a day. */
+/** Waits until just before or after somebody's due or closing time, or for a day. */
 const wait: Step = async (term, choose) => {
   const dueTimes = term.cohorts.flatMap((cohort) =>
     [{}, ...listPeople(cohort)].flatMap((person) =>
-      SLUGS.flatMap((slug) => dueTimeOf(cohort, person, slug) ?? [])
+      SLUGS.flatMap((slug) =>
+        [dueTimeOf, closingTimeOf].map((timeOf) => timeOf(cohort, person, slug) ?? 0)
+      )
     )
   );
   const next = Math.min(...dueTimes.filter((dueMs) => dueMs > Date.now()));
@@ -117,24 +124,28 @@ const extend: Step = async (term, choose) => {
     `In ${cohort.name}, ${people.map(describePerson).join(" ")} get ${JSON.stringify(extension)}.`,
   );
   await post(term.instructor, `${pathOf(cohort)}/extensions`, {
-    ...Object.fromEntries(people.map((p) => [`learner-${(p.account ?? p.entry)!.siteId}`, "on"])),
+    ...tick(people),
     slug: extension.slug ?? "",
     days: String(extension.days ?? ""),
     percent: String(extension.percent ?? ""),
     due: toFieldText(extension.dueMs ?? null),
     reason: extension.reason,
   });
-  for (const { entry, account } of people) {
-    const owner = entry ?? account!;
-    cohort.extensions.set(owner, [...cohort.extensions.get(owner) ?? [], extension]);
-  }
+  addExtension(cohort, people, extension);
 };
 
 const removeExtension: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
   const person = choose(listPeople(cohort).filter((each) => extensionsOf(cohort, each).length > 0));
   const extension = choose(extensionsOf(cohort, person));
-  const agrees = choose([true, false]);
+  return await takeExtension(term, { cohort, person, extension }, choose([true, false]));
+};
+
+export async function takeExtension(
+  term: Term,
+  { cohort, person, extension }: { cohort: Cohort; person: Person; extension: Extension },
+  agrees: boolean,
+): Promise<Consent | undefined> {
   term.story.push(`The instructor takes "${extension.reason}" from ${describePerson(person)}.`);
   const { entry, account } = person;
   const rows = await listExtensions(term.site.services.db, { cohortId: cohort.siteId });
@@ -144,12 +155,13 @@ const removeExtension: Step = async (term, choose) => {
   )!;
   const consent = await postAndDecide(term, `${pathOf(cohort)}/extensions`, { remove: id }, agrees);
   if (consent === undefined) return;
+  const removed = extension.excusedAtMs ? excusesOf(cohort, person, extension.slug!) : [extension];
   for (const owner of [entry, account].flatMap((each) => each ?? [])) {
-    const kept = cohort.extensions.get(owner)?.filter((each) => each !== extension);
+    const kept = cohort.extensions.get(owner)?.filter((each) => !removed.includes(each));
     cohort.extensions.set(owner, kept ?? []);
   }
   return { ...consent, time: true };
-};
+}
 
 const moveDueTime: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
@@ -159,6 +171,10 @@ const moveDueTime: Step = async (term, choose) => {
   const agrees = choose([true, false]);
   term.story.push(`In ${cohort.name}, ${slug} is now due ${toFieldText(dueMs) || "never"}.`);
   const fields = { slug, opens: toFieldText(opensMs), due: toFieldText(dueMs) };
+  if (dueMs === null && Object.values(cohort.times[slug].sections).some(Boolean)) {
+    const { status } = await send(term.instructor, `${pathOf(cohort)}/exercises`, fields);
+    return assert.equal(status, 422, "A section has a due time, so the class needs one");
+  }
   const consent = await postAndDecide(term, `${pathOf(cohort)}/exercises`, fields, agrees);
   if (consent === undefined) return;
   cohort.times[slug].dueMs = dueMs;

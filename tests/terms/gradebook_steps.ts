@@ -4,8 +4,8 @@ import { addDays, timeOn, toFieldText } from "./calendar.ts";
 import { type Cell, isAmong, listCells, listStudents, readPage, touch } from "./cells.ts";
 import { listWritableCells } from "./compare_gradebooks.ts";
 import { decide, restoreEntries } from "./decision_steps.ts";
-import { setGradeByHand, STEP_MS, submitAs } from "./grade_steps.ts";
-import { findPerson, isAfter, type Slug, SLUGS } from "./model.ts";
+import { setGradeByHand, STEP_MS, submitAs, takeExtension } from "./grade_steps.ts";
+import { excusesOf, findPerson, isAfter, type Slug, SLUGS } from "./model.ts";
 import {
   describeLink,
   openLink,
@@ -13,6 +13,7 @@ import {
   saveGradebookSettings,
   setPermissions,
 } from "./platform_steps.ts";
+import { giveExcuse } from "./schedule_steps.ts";
 import {
   type Choose,
   isSending,
@@ -179,7 +180,20 @@ const stayQuiet = afterScore(async (term, _choose, { linked, student, slug, hist
   });
 });
 
-async function assertNoScore(term: Term, cells: readonly Cell[], act: () => Promise<void>) {
+/** The teacher may repeat an excuse in the gradebook, where it must outlast the site's. */
+const excuseAfterScore = afterScore(async (term, choose, cell) => {
+  const { linked, linked: { cohort }, student, slug } = cell;
+  const person = findPerson(cohort, student.platformAccount!);
+  if (choose([false, false, true])) enter(term, cell, { points: 1 });
+  await giveExcuse(term, cohort, [person], slug);
+  await term.settle();
+  if (!isSending(term, linked) || choose([true, false])) return await askForZeros(term, cell);
+  enter(term, cell, "excuse");
+  const [extension] = excusesOf(cohort, person, slug);
+  await assertNoScore(term, [cell], () => takeExtension(term, { cohort, person, extension }, true));
+});
+
+async function assertNoScore(term: Term, cells: readonly Cell[], act: () => Promise<unknown>) {
   const before = cells.map(({ history }) => history.sent);
   await act();
   await term.settle();
@@ -247,6 +261,7 @@ const dropForAnHour: Step = async (term, choose) => {
   const path = `${pathOf(cohort)}/exercises`;
   const courses = term.courses.filter((each) => each.cohort === cohort);
   await post(term.instructor, path, { [`shown-${slug}`]: `${opens}/${due}`, lower: "yes" });
+  cohort.times[slug].sections = {};
   for (const each of courses) each.droppedSlug = slug;
   await term.settle();
   await post(term.instructor, path, { slug, opens, due, lower: "yes" });
@@ -264,4 +279,5 @@ export const GRADEBOOK_STEPS = {
   enterGrade,
   gradeMissingWork,
   dropForAnHour,
+  excuseAfterScore,
 } as const;

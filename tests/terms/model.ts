@@ -7,6 +7,8 @@ import { addDays, HOUR_MS, MINUTE_MS } from "./calendar.ts";
 export const SLUGS = ["gcounter", "pncounter"] as const;
 export type Slug = typeof SLUGS[number];
 
+export const SECTIONS = ["Lab 1", "Lab 2"] as const;
+
 /** A score, or what stands in its place. */
 export type Result = number | "queued" | "our fault";
 
@@ -30,6 +32,8 @@ export interface Account {
   /** How its owner gets in: by a cookie from before or after signing up, or from a platform. */
   kind: "anonymous" | "code" | "platform";
   readonly submissions: Submission[];
+  /** The solutions that its owner opened without having passed. */
+  readonly openings: { readonly slug: Slug; readonly atMs: number }[];
   /** Set if it has a password. */
   signInEmail?: string;
   mergedInto?: Account;
@@ -41,6 +45,8 @@ export interface Extension {
   readonly days?: number;
   readonly percent?: number;
   readonly dueMs?: number;
+  /** Set if it is an excuse. */
+  readonly excusedAtMs?: number;
   /** No two extensions have the same reason. */
   readonly reason: string;
 }
@@ -53,12 +59,16 @@ export interface Identity {
 
 export interface Entry extends Identity {
   siteId?: string;
+  section?: string;
   account?: Account;
 }
 
 export interface Membership {
   /** Address that was typed when joining. */
   email: string | null;
+  joinedAtMs: number;
+  /** Only for a member without an entry. */
+  section?: string;
   separatedFrom?: Entry;
 }
 
@@ -76,10 +86,18 @@ export type LateRule = "mark" | "percent" | "refuse";
 export const LATE_PERCENT = 25;
 export type SolutionRule = "passed" | "due" | "passed and due" | "never";
 
+interface Times {
+  opensMs: number | null;
+  dueMs: number | null;
+  /** Due times by section. */
+  sections: Record<string, number | null>;
+}
+
 export interface Cohort {
   readonly siteId: string;
   readonly name: string;
-  readonly times: Record<Slug, { opensMs: number | null; dueMs: number | null }>;
+  readonly times: Record<Slug, Times>;
+  lastDay?: { readonly days: number; readonly sinceMs: number };
   lateRule: LateRule;
   /** Set while it refuses late work that it used to accept. */
   accepted?: { readonly untilMs: number; readonly rule: LateRule };
@@ -122,10 +140,38 @@ export function extensionsOf({ extensions }: Cohort, { entry, account }: Person)
   return [...new Set([entry, account].flatMap((each) => each && extensions.get(each) || []))];
 }
 
+export function addExtension({ extensions }: Cohort, people: readonly Person[], added: Extension) {
+  for (const owner of people.map(({ entry, account }) => entry ?? account!)) {
+    extensions.set(owner, [...extensions.get(owner) ?? [], added]);
+  }
+}
+
+/** A merge can leave several. The newest is first. */
+export function excusesOf(cohort: Cohort, person: Person, slug: Slug): Extension[] {
+  return extensionsOf(cohort, person).filter((each) => each.excusedAtMs && each.slug === slug)
+    .sort((one, other) => other.excusedAtMs! - one.excusedAtMs!);
+}
+
+export function sectionOf({ members }: Cohort, { entry, account }: Person): string {
+  return (entry ?? members.get(account!))?.section ?? "";
+}
+
+export function sectionTimeOf(cohort: Cohort, person: Person, slug: Slug): number | null {
+  return cohort.times[slug].sections[sectionOf(cohort, person)] ?? cohort.times[slug].dueMs;
+}
+
+/** Returns the last minute in which a person may submit, if there is one. */
+export function closingTimeOf(cohort: Cohort, person: Person, slug: Slug): number | null {
+  const dueMs = dueTimeOf(cohort, person, slug);
+  const days = cohort.lateRule === "refuse" ? 0 : cohort.lastDay?.days;
+  return dueMs === null || days === undefined ? null : addDays(dueMs, days);
+}
+
 const WEEK_MS = 7 * 24 * HOUR_MS;
 
 export function dueTimeOf(cohort: Cohort, person: Person, slug: Slug): number | null {
-  const { opensMs, dueMs } = cohort.times[slug];
+  const { opensMs } = cohort.times[slug];
+  const dueMs = sectionTimeOf(cohort, person, slug);
   if (dueMs === null) return null;
   const own = extensionsOf(cohort, person).filter((each) => (each.slug ?? slug) === slug);
   const sum = (key: "days" | "percent") => own.reduce((all, each) => all + (each[key] ?? 0), 0);
@@ -149,14 +195,30 @@ export interface Standing {
   readonly isByHand: boolean;
   /** Time of the submission that counts, or would without the grade by hand. */
   readonly countedAtMs: number | undefined;
-  /** Time of the grade by hand, or of the submission that counts. */
+  /** Time of the excuse, of the grade by hand, or of the submission that counts. */
   readonly scoredAtMs: number | undefined;
   readonly isQueued: boolean;
   /** True if it is due, and there is neither a submission nor a grade. */
   readonly isMissing: boolean;
+  readonly isExcused?: true;
 }
 
 export function standingOf(cohort: Cohort, person: Person, slug: Slug): Standing {
+  const [excuse] = excusesOf(cohort, person, slug);
+  if (excuse === undefined) return earnedStandingOf(cohort, person, slug);
+  return {
+    ...{
+      isExcused: true,
+      score: undefined,
+      countedAtMs: undefined,
+      scoredAtMs: excuse.excusedAtMs,
+    },
+    ...{ isLate: false, isByHand: false, isQueued: false, isMissing: false },
+  };
+}
+
+/** Returns the standing that a person has unless they are excused. */
+export function earnedStandingOf(cohort: Cohort, person: Person, slug: Slug): Standing {
   const dueMs = dueTimeOf(cohort, person, slug);
   const submissions = countedSubmissionsOf(cohort, person.account, slug);
   const [best] = submissions
@@ -179,14 +241,22 @@ export function standingOf(cohort: Cohort, person: Person, slug: Slug): Standing
   };
 }
 
-/** A rule about languages spares earlier submissions, and no others, however they came in. */
+/**
+ * A rule about languages spares earlier submissions, and no others, however they came in. So does an
+ * opened solution, but joining a class gives a fresh start.
+ */
 export function countedSubmissionsOf(
-  { onlyLanguage }: Cohort,
+  { onlyLanguage, members }: Cohort,
   account: Account | undefined,
   slug: Slug,
 ): Submission[] {
+  const wasMember = (atMs: number) => atMs >= members.get(account!)!.joinedAtMs;
+  const knewSolution = (atMs: number) =>
+    account!.openings.some((each) =>
+      each.slug === slug && each.atMs < atMs && wasMember(each.atMs) === wasMember(atMs)
+    );
   return (account?.submissions ?? []).filter((each) =>
-    each.slug === slug &&
+    each.slug === slug && !knewSolution(each.atMs) &&
     (!onlyLanguage || each.language === onlyLanguage.name || each.atMs < onlyLanguage.sinceMs)
   );
 }
@@ -195,7 +265,8 @@ function deduct(cohort: Cohort, score: number, atMs: number, dueMs: number | nul
   if (dueMs === null) return score;
   let days = 0;
   while (atMs >= addDays(dueMs + MINUTE_MS, days)) days++;
-  const { lateRule, accepted } = cohort;
+  const { lateRule, accepted, lastDay } = cohort;
+  if (lastDay !== undefined && atMs >= lastDay.sinceMs && days > lastDay.days) return 0;
   const rule = accepted !== undefined && atMs < accepted.untilMs ? accepted.rule : lateRule;
   const percent = { mark: 0, percent: LATE_PERCENT, refuse: 100 }[rule];
   return Math.round(score * Math.max(0, 100 - days * percent) / 100);
@@ -211,8 +282,7 @@ export function maySubmit(cohorts: readonly Cohort[], account: Account | undefin
   const own = activeCohortsOf(cohorts, account);
   return own.length === 0 || own.some((cohort) =>
     Date.now() >= (cohort.times[slug].opensMs ?? 0) &&
-    !(cohort.lateRule === "refuse" &&
-      isAfter(Date.now(), dueTimeOf(cohort, findPerson(cohort, account!), slug)))
+    !isAfter(Date.now(), closingTimeOf(cohort, findPerson(cohort, account!), slug))
   );
 }
 
@@ -228,7 +298,35 @@ export function mayUse(
   return required.length === 0 || required.includes(language);
 }
 
-/** The strictest cohort decides. Outsiders wait until the exercise is due for everybody. */
+export function canEarnPoints(cohort: Cohort, person: Person, slug: Slug): boolean {
+  return excusesOf(cohort, person, slug).length === 0 && !isTooLate(cohort, person, slug);
+}
+
+function isTooLate(cohort: Cohort, person: Person, slug: Slug): boolean {
+  return deduct(cohort, 100, Date.now(), dueTimeOf(cohort, person, slug)) === 0;
+}
+
+/** Lists the cohorts in which opening a solution would keep later work from counting. */
+export function listCohortsAtStake(
+  cohorts: readonly Cohort[],
+  account: Account | undefined,
+  slug: Slug,
+): Cohort[] {
+  return activeCohortsOf(cohorts, account).filter((cohort) =>
+    !hasOpenedSolution(cohort, account!, slug) &&
+    countedSubmissionsOf(cohort, account, slug).every(({ result }) => result !== 100)
+  );
+}
+
+export function hasOpenedSolution({ members }: Cohort, account: Account, slug: Slug): boolean {
+  const { joinedAtMs } = members.get(account)!;
+  return account.openings.some((each) => each.slug === slug && each.atMs >= joinedAtMs);
+}
+
+/**
+ * The strictest cohort decides. Outsiders wait until the exercise is due for everybody. Without a
+ * pass, they wait until it is too late for points.
+ */
 export function maySeeSolution(cohorts: readonly Cohort[], account: Account, slug: Slug): boolean {
   const isPass = (each: Submission) => each.slug === slug && each.result === 100;
   const own = activeCohortsOf(cohorts, account);
@@ -241,6 +339,8 @@ export function maySeeSolution(cohorts: readonly Cohort[], account: Account, slu
         isPass,
       );
     const isDue = people.every((each) => isAfter(Date.now(), dueTimeOf(cohort, each, slug)));
+    const isOver = people.every((each) => isTooLate(cohort, each, slug));
+    if (own.length === 0 && !hasPassed && !isOver) return false;
     return { passed: hasPassed, due: isDue, "passed and due": hasPassed && isDue, never: false }[
       cohort.solutionRule
     ];

@@ -16,7 +16,7 @@ import {
 /** A learner joins with the code, and takes the entry that is surely theirs. */
 export function joinByCode(cohort: Cohort, account: Account, email: string | null): void {
   if (cohort.members.has(account)) return;
-  cohort.members.set(account, { email });
+  cohort.members.set(account, { email, joinedAtMs: Date.now() });
   claimEntry(cohort, account, email);
 }
 
@@ -29,9 +29,12 @@ export function claimEntry(cohort: Cohort, account: Account, email: string | nul
   if (entry !== undefined && other === undefined) giveEntry(cohort, entry, account);
 }
 
-/** An account that gets an entry also gets its grades by hand. */
+/** An account that gets an entry also gets its grades by hand, and its section if it has one. */
 function giveEntry(cohort: Cohort, entry: Entry, account: Account | undefined): void {
   entry.account = account;
+  const membership = cohort.members.get(account!);
+  entry.section ??= membership?.section;
+  delete membership?.section;
   for (const grade of cohort.grades) if (grade.entry === entry) grade.account = account;
   keepNewestGrades(cohort);
 }
@@ -49,7 +52,7 @@ export function joinByLaunch(cohort: Cohort, account: Account, identity: Identit
   const own = findEntryOf(cohort, identity, account);
   if (own !== undefined) fillIn(own, identity);
   if (cohort.members.has(account)) return;
-  cohort.members.set(account, { email: null });
+  cohort.members.set(account, { email: null, joinedAtMs: Date.now() });
   const free = cohort.entries.filter((entry) => entry.account === undefined);
   const known = match([identity], free, isOtherPerson).get(identity);
   giveEntry(cohort, storeEntry(cohort, identity, known), account);
@@ -64,7 +67,7 @@ export function findEntryOf(cohort: Cohort, identity: Identity, account?: Accoun
 }
 
 /** An instructor imports a list. It adds people and fills in data, and removes nobody. */
-export function importList(cohort: Cohort, list: readonly Identity[]): void {
+export function importList(cohort: Cohort, list: readonly Omit<Entry, "account">[]): void {
   const known = match(
     list,
     cohort.entries,
@@ -78,7 +81,8 @@ export function importList(cohort: Cohort, list: readonly Identity[]): void {
     if (entry !== undefined && !addresses.includes(each.email)) {
       entry.email = each.email ?? entry.email;
     }
-    return storeEntry(cohort, entry ? { ...each, email: null } : each, entry);
+    const stored = storeEntry(cohort, entry ? { ...each, email: null } : each, entry);
+    return Object.assign(stored, { section: each.section ?? stored.section });
   });
   const unlisted = listPeople(cohort).filter(({ entry }) => entry === undefined)
     .map(({ account }) => ({
@@ -177,6 +181,7 @@ export function mergePeople(cohorts: readonly Cohort[], cohort: Cohort, people: 
 function mergeEntries(cohort: Cohort, [entry, otherEntry]: readonly Entry[], account?: Account) {
   if (otherEntry !== undefined) {
     storeEntry(cohort, otherEntry, entry);
+    entry.section ??= otherEntry.section;
     moveExtensions(cohort, otherEntry, entry);
     for (const grade of cohort.grades) if (grade.entry === otherEntry) grade.entry = entry;
     for (const each of cohort.members.values()) {
@@ -200,9 +205,12 @@ function withdrawLowerGrade(cohort: Cohort, people: readonly Person[], slug: Slu
 export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: Account): void {
   from.mergedInto = into;
   into.submissions.push(...from.submissions);
+  into.openings.push(...from.openings);
   for (const cohort of cohorts) {
     const [dissolved, kept] = [from, into].map((each) => cohort.members.get(each));
     if (dissolved !== undefined && kept !== undefined) {
+      kept.joinedAtMs = Math.min(kept.joinedAtMs, dissolved.joinedAtMs);
+      kept.section ??= dissolved.section;
       kept.email ??= dissolved.email;
       kept.separatedFrom ??= dissolved.separatedFrom;
       // Members are in the order of joining, and the earlier time of the two stays.
@@ -255,6 +263,7 @@ export function deleteAccount(cohort: Cohort, account: Account): void {
   if (membership !== undefined && grades.length > 0) {
     const email = membership.email ?? account.signInEmail ?? null;
     entry ??= storeEntry(cohort, { name: account.name, email, number: null });
+    entry.section ??= membership.section;
     for (const grade of grades) grade.entry = entry;
   }
   if (entry !== undefined) giveEntry(cohort, entry, undefined);

@@ -2,13 +2,16 @@
 import assert from "node:assert/strict";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { forgetCells } from "./cells.ts";
+import { compareOwnExport } from "./compare_pages.ts";
 import {
   type Account,
   type Cohort,
+  extensionsOf,
   findPerson,
   type Identity,
   listPeople,
   type Person,
+  SECTIONS,
 } from "./model.ts";
 import * as roster from "./model_roster.ts";
 import {
@@ -20,6 +23,7 @@ import {
   type Step,
   type Student,
   type Term,
+  toText,
 } from "./term.ts";
 
 const importRoster: Step = async (term, choose) => {
@@ -32,14 +36,22 @@ const importRoster: Step = async (term, choose) => {
     ({ name, number }) => ({ name, email: null, number }),
     ({ nickname }) => ({ name: nickname, email: null, number: null }),
   ]);
-  const list = students.map(toRow);
-  const lines = list.map(({ name, email, number }) => [name, email, number].join());
+  const list = students.map((each) => ({
+    ...toRow(each),
+    section: choose([...SECTIONS, undefined]),
+  }));
+  const agrees = choose([true, true, false]);
+  const lines = list.map(({ name, email, number, section }) =>
+    [name, email, number, section].join()
+  );
   term.story.push(`The instructor imports into ${cohort.name}: ${lines.join(" / ")}`);
   const form = new FormData();
-  form.set("file", new Blob([["name,email,student number", ...lines].join("\n")]), "list.csv");
+  const header = "name,email,student number,section";
+  form.set("file", new Blob([[header, ...lines].join("\n")]), "list.csv");
   form.set("deed", "import");
-  await post(term.instructor, `${pathOf(cohort)}/people/import`, form);
-  roster.importList(cohort, list);
+  const consent = await postAndDecide(term, `${pathOf(cohort)}/people/import`, form, agrees);
+  if (consent !== undefined) roster.importList(cohort, list);
+  return consent;
 };
 
 const joinWithCode: Step = async (term, choose) => {
@@ -71,7 +83,7 @@ export async function findAccount({ site }: Term, student: Student): Promise<Acc
   if (student.account !== undefined) return student.account;
   await send(student.browser, "/api/owner");
   const siteId = (await site.services.sessions.learner(site.lastRequest()))!.id;
-  return { siteId, name: student.nickname, kind: "anonymous", submissions: [] };
+  return { siteId, name: student.nickname, kind: "anonymous", submissions: [], openings: [] };
 }
 
 const loseCookie: Step = (term, choose) => {
@@ -97,11 +109,19 @@ const deleteOwnData: Step = async (term, choose) => {
 
 export async function deleteData(term: Term, student: Student): Promise<void> {
   term.story.push(`${student.nickname} deletes their data.`);
+  await compareOwnExport(term, student);
+  const notice = toText((await send(student.browser, "/progress/delete")).text);
+  const people = term.cohorts.map((cohort) => findPerson(cohort, student.account!));
   const { status } = await send(student.browser, "/progress/delete", {
     words: "delete everything",
   });
   assert.equal(status, 200);
   for (const cohort of term.cohorts) roster.deleteAccount(cohort, student.account!);
+  for (const [index, { entry }] of people.entries()) {
+    assert(notice.includes(entry?.section ?? ""), "The page did not say that the section stays");
+    const hasKept = extensionsOf(term.cohorts[index], { entry }).length > 0;
+    assert(!hasKept || notice.includes("and excuses stay"), "The page did not say what stays");
+  }
   if (student.platformAccount === student.account) {
     student.platformAccount = undefined;
     forgetCells(term, student);
@@ -183,7 +203,7 @@ function keyOf({ entry, account }: Person): string {
   return (entry ?? account)!.siteId!;
 }
 
-function pageOf(cohort: Cohort, person: Person): string {
+export function pageOf(cohort: Cohort, person: Person): string {
   return `${pathOf(cohort)}/people/${keyOf(person)}`;
 }
 

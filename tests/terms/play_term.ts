@@ -17,6 +17,7 @@ import { SLUGS } from "./model.ts";
 import { PEOPLE_STEPS, signOut } from "./people_steps.ts";
 import { PLATFORM_STEPS, setOutage, setPermissions } from "./platform_steps.ts";
 import { RULE_STEPS } from "./rule_steps.ts";
+import { SCHEDULE_STEPS } from "./schedule_steps.ts";
 import { type Setup, startTerm } from "./start_term.ts";
 import { type Choose, type Consent, post, type Step, type Term } from "./term.ts";
 import type { TermSite } from "./term_site.ts";
@@ -27,6 +28,7 @@ const STEPS = {
   ...ACCOUNT_STEPS,
   ...GRADE_STEPS,
   ...RULE_STEPS,
+  ...SCHEDULE_STEPS,
   ...PLATFORM_STEPS,
   ...GRADEBOOK_STEPS,
   review,
@@ -40,7 +42,7 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   submit: 6,
   joinWithCode: 4,
   extend: 3,
-  wait: 3,
+  wait: 5,
   connect: 5,
   deleteAndReturn: 2,
   importRoster: 2,
@@ -58,7 +60,12 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   replaceLink: 2,
   changePlatform: 3,
   changeLanguages: 2,
-  submitSignedOut: 2,
+  submitSignedOut: 3,
+  moveToSection: 4,
+  moveSectionTime: 2,
+  excuse: 2,
+  excuseAfterScore: 2,
+  openSolution: 5,
 };
 
 export interface TermPlan {
@@ -74,7 +81,8 @@ export const termPlans: fc.Arbitrary<TermPlan> = fc.record({
     platform: fc.constantFrom("none", "moodle", "canvas"),
     second: fc.constantFrom("none", "none", "own class", "same class"),
     lateRule: fc.constantFrom("percent", "refuse", "mark"),
-    solutionRule: fc.constantFrom("due", "passed and due", "passed"),
+    lateDays: fc.constantFrom(undefined, 1),
+    solutionRule: fc.constantFrom("due", "due", "passed and due", "passed"),
   }),
   steps: fc.array(
     // Shrinking only leaves out steps. Trying other choices takes minutes, and explains nothing.
@@ -86,7 +94,7 @@ export const termPlans: fc.Arbitrary<TermPlan> = fc.record({
       ),
       ...Array.from({ length: 32 }, () => choice),
     )),
-    { maxLength: 52, size: "max" },
+    { maxLength: 60, size: "max" },
   ),
 }, { noNullPrototype: true });
 

@@ -8,27 +8,14 @@ import { gradeSubmissions } from "./grade_steps.ts";
 import {
   type Cohort,
   countedSubmissionsOf,
+  earnedStandingOf,
   type LanguageRule,
   listPeople,
   SLUGS,
-  standingOf,
   type Submission,
 } from "./model.ts";
 import { findAccount } from "./people_steps.ts";
-import {
-  describePerson,
-  type Fields,
-  listMembers,
-  pathOf,
-  post,
-  send,
-  type Step,
-  type Term,
-} from "./term.ts";
-
-async function loadForm({ instructor }: Term, path: string, text: string): Promise<Fields> {
-  return readFormFields((await send(instructor, path)).text, text);
-}
+import { describePerson, listMembers, loadForm, pathOf, post, send, type Step } from "./term.ts";
 
 function setLanguages(cohort: Cohort, rule: LanguageRule): void {
   if (rule === (cohort.onlyLanguage?.name ?? "all")) return;
@@ -117,7 +104,7 @@ const dropExercise: Step = async (term, choose) => {
   const count =
     listPeople(cohort).filter((person) =>
       countedSubmissionsOf(cohort, person.account, slug).length > 0 ||
-      standingOf(cohort, person, slug).isByHand
+      earnedStandingOf(cohort, person, slug).isByHand
     ).length;
   const { status, text } = await send(term.instructor, path, fields);
   assert.equal(status, count > 0 ? 200 : 303, `With ${count} grades, the site answers ${status}`);
@@ -128,6 +115,9 @@ const dropExercise: Step = async (term, choose) => {
   }
   const [opens, due] = [cohort.times[slug].opensMs, cohort.times[slug].dueMs].map(toFieldText);
   await post(term.instructor, path, { slug, opens, due, lower: "yes" });
+  const hadSectionTime = Object.values(cohort.times[slug].sections).some(Boolean);
+  cohort.times[slug].sections = {};
+  return { time: hadSectionTime, points: hadSectionTime };
 };
 
 export const RULE_STEPS = { changeLanguages, gradeTwice, submitSignedOut, dropExercise } as const;

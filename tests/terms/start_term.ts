@@ -7,7 +7,14 @@ import { createPlatform, type Platform } from "@/tests/platform/create_platform.
 import type { Clock } from "@/tests/support/stop_clock.ts";
 import { connectByHand } from "@/tests/support/storage/connect_by_hand.ts";
 import { TIME_ZONE, timeOn, toFieldText } from "./calendar.ts";
-import { type Cohort, LATE_PERCENT, type LateRule, SLUGS, type SolutionRule } from "./model.ts";
+import {
+  type Cohort,
+  LATE_PERCENT,
+  type LateRule,
+  SECTIONS,
+  SLUGS,
+  type SolutionRule,
+} from "./model.ts";
 import { type Fields, pathOf, post, type Term } from "./term.ts";
 import { type Network, PLATFORM_URL, SITE_URL, type TermSite } from "./term_site.ts";
 
@@ -16,6 +23,7 @@ export interface Setup {
   /** Whether there is a second class, and whether its course opens the first one's cohort. */
   readonly second: "none" | "own class" | "same class";
   readonly lateRule: LateRule;
+  readonly lateDays?: number;
   readonly solutionRule: SolutionRule;
 }
 
@@ -73,7 +81,7 @@ export async function startTerm(site: TermSite, clock: Clock, setup: Setup) {
 
 export function toSettingsForm(
   name: string,
-  rules: Pick<Setup, "lateRule" | "solutionRule">,
+  rules: Pick<Setup, "lateRule" | "lateDays" | "solutionRule">,
 ): Fields {
   return {
     deed: "change",
@@ -82,6 +90,7 @@ export function toSettingsForm(
     timeZone: TIME_ZONE,
     lateRule: rules.lateRule,
     latePercent: String(LATE_PERCENT),
+    ...rules.lateDays && { lateDaysMax: String(rules.lateDays) },
     hiddenNames: "all",
     solutionsOpen: rules.solutionRule,
   };
@@ -89,13 +98,17 @@ export function toSettingsForm(
 
 /** Keeps two exercises: one is due tomorrow, and one on the day after the clocks go back. */
 async function planCohort(term: Term, path: string, name: string, setup: Setup): Promise<Cohort> {
+  const { lateDays: days, ...rules } = setup;
+  const [early, late] = SECTIONS;
+  const sections = { [early]: timeOn(0, "14:00"), [late]: timeOn(2) };
   const cohort: Cohort = {
-    ...setup,
+    ...rules,
+    ...days && { lastDay: { days, sinceMs: Date.now() } },
     siteId: path.split(/[/?]/)[3],
     name,
     times: {
-      gcounter: { opensMs: timeOn(0, "08:00"), dueMs: timeOn(1) },
-      pncounter: { opensMs: null, dueMs: timeOn(4, "12:00") },
+      gcounter: { opensMs: timeOn(0, "08:00"), dueMs: timeOn(1), sections },
+      pncounter: { opensMs: null, dueMs: timeOn(4, "12:00"), sections: {} },
     },
     isArchived: false,
     entries: [],
@@ -106,6 +119,8 @@ async function planCohort(term: Term, path: string, name: string, setup: Setup):
   const slugs = term.site.services.grading.currentGraders().map(({ slug }) => slug);
   await post(term.instructor, `${pathOf(cohort)}/exercises`, {
     ...Object.fromEntries(slugs.map((slug) => [`shown-${slug}`, "/"])),
+    ...{ "section-0": early, "section-0-gcounter": toFieldText(sections[early]) },
+    ...{ "section-1": late, "section-1-gcounter": toFieldText(sections[late]) },
     ...Object.fromEntries(SLUGS.flatMap((slug) => [
       [`use-${slug}`, "on"],
       [`opens-${slug}`, toFieldText(cohort.times[slug].opensMs)],

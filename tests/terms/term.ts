@@ -17,6 +17,7 @@ import type {
   Person as PlatformUser,
   Platform,
 } from "@/tests/platform/create_platform.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 import type { Clock } from "@/tests/support/stop_clock.ts";
 import { SITE_URL, type TermSite } from "./term_site.ts";
 
@@ -130,7 +131,7 @@ export async function post(
 export async function postAndDecide(
   { instructor, story }: Term,
   path: string,
-  fields: Fields,
+  fields: Fields | FormData,
   agrees: boolean,
 ): Promise<Consent | undefined> {
   const { status, text } = await send(instructor, path, fields);
@@ -140,8 +141,19 @@ export async function postAndDecide(
     `  The site warns that scores fall. The instructor ${agrees ? "agrees" : "declines"}.`,
   );
   if (!agrees) return undefined;
-  await post(instructor, path, { ...fields, lower: "yes" });
+  if (fields instanceof FormData) fields.set("lower", "yes");
+  else fields = { ...fields, lower: "yes" };
+  await post(instructor, path, fields);
   return { points: true };
+}
+
+export async function loadForm({ instructor }: Term, path: string, text: string): Promise<Fields> {
+  return readFormFields((await send(instructor, path)).text, text);
+}
+
+export function tick(people: readonly Person[]): Fields {
+  const ids = people.map(({ account, entry }) => (account ?? entry)!.siteId);
+  return Object.fromEntries(ids.map((id) => [`learner-${id}`, "on"]));
 }
 
 /** Returns whether nothing keeps the site from being up to date with a course. */

@@ -42,8 +42,10 @@ function checkOverwrite(term: Term, { key, wanted, history }: Cell, overwrite: O
   const what = `${JSON.stringify(before)} in ${key}`;
   const { kind } = term.platform!;
   assert(!wasVisible || !term.mayRead, `The site has overwritten ${what} unasked`);
-  const needsConfirmation = wanted?.isAutomatic && (kind === "canvas" || !term.mayRead);
-  assert(!needsConfirmation || approved, `An unconfirmed zero has overwritten ${what}`);
+  const needsConfirmation = wanted?.isExcused
+    ? !term.mayRead
+    : wanted?.isAutomatic && (kind === "canvas" || !term.mayRead);
+  assert(!needsConfirmation || approved, `An unconfirmed zero or excuse has overwritten ${what}`);
   const isErased = before.comment !== after.comment;
   const part = before.isExcused !== after.isExcused ? "excuse" : isErased ? "feedback" : "grade";
   const entry = term.mayRead ? `hidden ${part} in ${kind}` : "unreadable entry";
@@ -69,6 +71,12 @@ async function checkRecord(term: Term, cell: Cell, { before, after }: Overwrite)
 function checkScore(cell: Cell, score: number | undefined, isAnswerLost: boolean): void {
   const { key, column, wanted, history } = cell;
   assert(!history.isKept, `The site has sent ${score} to ${key}, which staff have kept`);
+  const hasPoints = score !== undefined;
+  assert(
+    !hasPoints || !wanted?.isExcused || history.restored,
+    `${key} is excused, but got ${score}`,
+  );
+  if (hasPoints && !isAnswerLost) history.wasExcused = false;
   const isWithdrawal = score === undefined && (isVoid(cell) || history.sent?.score === undefined);
   const mayChange = wanted || isWithdrawal || history.approved || score === history.sent?.score;
   assert(mayChange, `The grade in ${key} has changed, although it is no longer part of the class`);
