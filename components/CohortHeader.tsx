@@ -14,10 +14,7 @@ export interface CohortHeaderProps {
   /** Path of the current tab, below the cohort's URL. */
   readonly currentTab:
     | ""
-    | "/learners"
     | "/exercises"
-    | "/checkoffs"
-    | "/extensions"
     | "/announcements"
     | "/people"
     | "/exports"

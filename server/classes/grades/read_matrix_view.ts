@@ -89,8 +89,7 @@ async function readRows(
   const standingsById = await readStandings(list, people.map(({ id }) => id));
   const weights = new Map(exercises.map(({ slug, points }) => [slug, points]));
   const timeFormat = createTimeFormat(schedule.timeZone);
-  const formatTime = (time: string | null) =>
-    time === null ? "" : timeFormat.format(new Date(time));
+  const formatTime = (time: string | null) => time ? timeFormat.format(new Date(time)) : "";
   return people.map((person) => {
     const { id, entryId, name, section = null } = person;
     const standings = standingsById.get(id) ?? [];

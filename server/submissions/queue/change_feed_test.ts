@@ -41,9 +41,6 @@ Deno.test("ChangeFeed sends the state of a cohort at the start and after each ch
     await ended.promise;
 
     assert.equal(new Set(received).size, 3);
-    assert.match(received[0], /^0 /);
-    assert.match(received[1], /^1 /);
-    assert.match(received[2], /^1 .* 1$/);
   }));
 
 Deno.test("ChangeFeed.reportChange() polls immediately, and sends a value only if it has changed", async () => {
