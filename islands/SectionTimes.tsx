@@ -37,7 +37,7 @@ export default function SectionTimes({ formId, sections }: {
           {sections.map((name, index) => <option key={name} value={index}>{name}</option>)}
         </SelectField>
         <TextField
-          label="Days after the class"
+          label="Days later"
           name="days"
           type="number"
           required
@@ -49,7 +49,8 @@ export default function SectionTimes({ formId, sections }: {
           <Button kind="secondary">Fill in</Button>
         </div>
         <p role="status" class="col-span-2 break-words text-sm text-muted">
-          {result || "Enter -1 for the day before, or 0 for the class's own times."}
+          {result ||
+            "Days count from the class's due times: -1 is the day before, and 0 alone clears the section's."}
         </p>
       </form>
     </details>

@@ -48,7 +48,7 @@ export function SectionNameField({ sections, ...field }: {
       <TextField
         {...field}
         label="Section"
-        hint="Choose one, type a new name, or leave it empty for none."
+        hint="Choose one, type a new name, or leave it empty."
         list="section-names"
         autocomplete="off"
         maxLength={SECTION_LENGTH_MAX}

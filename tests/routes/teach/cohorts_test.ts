@@ -181,7 +181,7 @@ Deno.test("an import shows the people and the line of each mistake before it sto
     assert.equal((await listRoster(db, id)).length, 2);
     assert.match(
       await read(`/teach/cohorts/${id}/people/export`),
-      /\r\nAda,ada@example.org,,,\r\n/,
+      /\r\nAda,ada@example.org,,,,\r\n/,
     );
     assert.match(
       await read(`/teach/cohorts/${id}/people/export`),

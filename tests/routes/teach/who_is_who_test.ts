@@ -124,7 +124,7 @@ Deno.test("the address given at joining gets e-mail, and a later import matches 
 
     assert.deepEqual(await course.people(), [["Ada King", "dragon"]]);
     const details = await course.read("exports/grades?format=csv");
-    assert.match(details, /,dragon,.*,Ada King,ada@uni\.example,,,\r\n/);
+    assert.match(details, /,dragon,.*,Ada King,ada@uni\.example,,,,\r\n/);
   }));
 
 Deno.test("a refused sign-up stores nothing", () =>

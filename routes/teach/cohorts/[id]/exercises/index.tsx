@@ -7,7 +7,7 @@ import { countMembersByProgress } from "@/server/classes/grades/matrix.ts";
 import OtherTimeZone from "@/islands/OtherTimeZone.tsx";
 import SectionTimes from "@/islands/SectionTimes.tsx";
 import WeeklyTimes from "@/islands/WeeklyTimes.tsx";
-import { createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
+import { loadCohort } from "@/server/classes/load_cohort.ts";
 import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import { listCoreExercises } from "@/server/path/core_exercises.ts";
 import type { State } from "@/server/site/state.ts";
@@ -26,6 +26,11 @@ import { listSections } from "@/server/classes/sections/sections.ts";
 import { listTimedSections } from "@/server/classes/sections/SectionTimeFields.tsx";
 import { WorkLinks } from "@/server/classes/WorkLinks.tsx";
 import { SeenField } from "@/server/forms/SeenField.tsx";
+import { toFieldReader } from "@/server/forms/posted_form.ts";
+import { readForm } from "@/server/http/read_body.ts";
+
+/** Room for a due time of every section in every exercise, with the longest names. */
+const FORM_BYTES_MAX = 4 * 1024 * 1024;
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -43,7 +48,8 @@ export const handler = define.handlers({
   /** Saves which exercises the cohort uses, and their times, or nothing if some are invalid. */
   async POST(ctx) {
     const cohort = await loadCohort(ctx);
-    const unsaved = await saveExercisesForm(ctx, cohort.id, await createFieldReader(ctx.req));
+    const readField = toFieldReader(await readForm(ctx.req, FORM_BYTES_MAX));
+    const unsaved = await saveExercisesForm(ctx, cohort.id, readField);
     if (unsaved !== undefined) {
       const status = unsaved.isRefused ? 422 : 200;
       return page(await loadExercisesPage(ctx, cohort, unsaved), { status });
@@ -120,7 +126,7 @@ export default define.page<typeof handler>(({ data, state }) => {
               <CopyTimesForm cohort={cohort} others={cohorts} />
               {hasSections && <SectionTimes formId={FORM_ID} sections={sections} />}
             </div>
-            <form method="post" id={FORM_ID} class="mt-6">
+            <form method="post" enctype="multipart/form-data" id={FORM_ID} class="mt-6">
               <SeenField values={data.seen} />
               {lowered !== undefined && (
                 <ConfirmLoweredScores
@@ -152,7 +158,7 @@ function TimeZoneNote({ cohort, mayChange, hasSections }: {
         {`All times are in ${cohort.time_zone}. An exercise without an opening time is open now. ` +
           "Without a due time, nothing is late."}
         {hasSections &&
-          " A section without its own due time has the class's. Its own stays when you change the class's."}
+          " Sections follow the class's due time unless you give them their own."}
       </p>
       <OtherTimeZone
         timeZone={cohort.time_zone}
