@@ -70,6 +70,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "due_times/due_time.ts",
     "due_times/late_score.ts",
     "due_times/learner_due_time.ts",
+    "due_times/schedule.ts",
     "due_times/transfer_roster_extensions.ts",
     "grades/lowered_scores.ts",
     "grades/manual_grades.ts",
@@ -91,6 +92,8 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "roster/roster.ts",
     "roster/roster_entries.ts",
     "roster/staff_members.ts",
+    "sections/change_sections.ts",
+    "sections/section_name.ts",
   ],
   submissions: [
     "EmbeddedExercise.tsx",

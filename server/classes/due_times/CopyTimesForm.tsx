@@ -4,7 +4,7 @@ import type { StoredCohort } from "../cohorts.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type ExerciseTimes, readStoredTimes, UNUSED_EXERCISE_TIMES } from "./exercise_times.ts";
 
-const SHIFT_DAYS_MAX = 3_660;
+export const SHIFT_DAYS_MAX = 3_660;
 
 /**
  * Reads the exercises and times of a cohort, moved by a number of days. The time of day stays the
