@@ -12,7 +12,7 @@ export function PersonChoice({ chosen, others, error }: {
   return (
     <fieldset aria-describedby={error && "learners-error"} class="min-w-0">
       <legend class="text-sm font-semibold">
-        {hasChoice ? countPeople(chosen.length) : "Nobody is ticked yet"}
+        {hasChoice ? countPeople(chosen.length) : "Tick at least one person"}
       </legend>
       <ul class="mt-1.5 max-h-48 overflow-y-auto rounded-md border border-muted bg-panel px-3 py-1.5 text-[0.9375rem]">
         {(hasChoice ? chosen : others).map((person) => (

@@ -23,8 +23,8 @@ export async function runExcuseAction(request: ActionRequest): Promise<ActionOut
       <fieldset class="min-w-0 text-[0.9375rem]">
         <legend class="text-sm font-semibold">From which exercises?</legend>
         <p class="mt-1 text-sm text-muted">
-          They will count in no total, even with a score or a manual grade. These count again if you
-          remove the excuse.
+          An excused exercise counts in no total. Any score is kept, and counts again if you remove
+          the excuse.
         </p>
         <div class="mt-2 gap-x-6 sm:columns-2">
           {exercises.map(({ slug, title }) => (

@@ -50,12 +50,13 @@ function NotJoinedNote({ people }: { people: readonly Person[] }) {
     <div class="space-y-3 break-words rounded-xl border border-warn px-5 py-4 text-[0.9375rem]">
       <p>
         {`${countPeople(people.length)} ${people.length === 1 ? "has" : "have"} not joined, `}
-        and will not get a message from here, even after joining:{" "}
-        {joinNames(people.map(({ name }) => name))}.
+        and will not get this message, even if they join later: {joinNames(people.map(({ name }) =>
+          name
+        ))}.
       </p>
       {addresses.length > 0 && (
         <TextField
-          label="Addresses to copy into the Bcc field of an e-mail"
+          label="Addresses for the Bcc field of an e-mail"
           name=""
           readOnly
           value={addresses.join(", ")}
