@@ -2,11 +2,7 @@
 import { sha256 } from "@/lib/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { AnnouncementAudience } from "./announcements.ts";
-import {
-  type ClassMistake,
-  describeMistakeOf,
-  listClassMistakes,
-} from "./mistakes/class_mistakes.ts";
+import { describeMistakeOf, listClassMistakes } from "./mistakes/class_mistakes.ts";
 import { findHelpNeeds } from "./needs_help/find_help_needs.ts";
 import { listMemberIds } from "./roster/list_member_ids.ts";
 import { listPeople } from "./roster/list_people.ts";
@@ -30,16 +26,11 @@ export interface Recipients {
   readonly listHash?: string;
 }
 
-/** Returns the value of `to` for the members who have a mistake. */
-export function formatMistakeAddress({ slug, key }: Pick<ClassMistake, "slug" | "key">): string {
-  return `${slug}/${key}`;
-}
-
 /**
  * Returns the members whom an announcement would reach now.
  *
  * @param address `TO_EVERYBODY`, `TO_NEEDS_HELP`, a slug for those who need help with that
- *   exercise, `section:NAME`, or the result of `formatMistakeAddress`.
+ *   exercise, `section:NAME`, or `SLUG/KEY` for those who have a mistake.
  */
 export async function findRecipients(
   db: Database,

@@ -20,6 +20,10 @@ const LEAD_MIN = 0.05;
 const LEAD_PER_DIFFERENCE = 0.5;
 /** Many unrelated mistakes can cause the same single failure. */
 const PAIRS_MIN = 2;
+/** Share of a mutant's failures from which a program may have its mistake, partly hidden by another. */
+const SUSPECT_SHARE_MIN = 0.6;
+/** Share of a program's failures that one mistake must explain. Unfinished programs fail far more. */
+const PART_SIMILARITY_MIN = 0.5;
 
 /** Returns the mutant that a program fails like, if it is in a family and has no close rival. */
 export function matchFamily(
@@ -28,7 +32,31 @@ export function matchFamily(
 ): Match | undefined {
   if (failures.length < PAIRS_MIN) return undefined;
   if (failures.some(({ check }) => check === NO_EXCEPTION.name)) return undefined;
-  const [best, ...others] = rankMutants(catalog, failures);
+  const ranked = rankMutants(catalog, failures);
+  return matchWhole(catalog, ranked) ?? matchPart(catalog, ranked, toPairs(failures));
+}
+
+/**
+ * Finds one of several mistakes: a mutant whose failures are all among the program's. Some of them
+ * must have no other explanation, since a grave mistake causes the failures of many small ones.
+ */
+function matchPart(
+  { signatures }: Catalog,
+  ranked: readonly Match[],
+  pairs: ReadonlySet<string>,
+): Match | undefined {
+  const suspects = ranked
+    .map((match) => ({ match, own: toPairs(signatures.byMutant.get(match.mutant)!) }))
+    .filter(({ own }) => own.intersection(pairs).size >= SUSPECT_SHARE_MIN * own.size);
+  return suspects.find(({ match: { family, similarity }, own }) => {
+    if (family === undefined || !own.isSubsetOf(pairs)) return false;
+    if (similarity < PART_SIMILARITY_MIN) return false;
+    const rivals = suspects.filter(({ match }) => match.family !== family);
+    return rivals.reduce((rest, rival) => rest.difference(rival.own), own).size >= PAIRS_MIN;
+  })?.match;
+}
+
+function matchWhole(catalog: Catalog, [best, ...others]: readonly Match[]): Match | undefined {
   if (best?.family === undefined || best.similarity < SIMILARITY_MIN) return undefined;
   const rival = others.find(({ family }) => family !== best.family);
   // Answers to probes do not depend on the design, so a single different one means another mistake.

@@ -21,7 +21,15 @@ Deno.test("a program gets the family of a mutant that fails nearly the same scri
   assert.equal(match(fail("abcde"), families), "votes");
   assert.equal(match(fail("axyz"), families), "logs");
   assert.equal(match(fail("abc"), families), undefined);
-  assert.equal(match(fail("abcdefxyz"), families), undefined);
+});
+
+Deno.test("one of several mistakes gets its name if all its failures are there, and are half of all", () => {
+  const families = { votes: ["abcd"], logs: ["xyz"] };
+
+  assert.equal(match(fail("abcdwxyz"), families), "votes");
+  assert.equal(match(fail("abcxy"), families), undefined);
+  assert.equal(match(fail("abcdvwxyz"), families), undefined);
+  assert.equal(match(fail("abcdwxyz"), { ...families, none: ["abq", "cw"] }), undefined);
 });
 
 Deno.test("a close rival prevents a name, even if it is in no family", () => {
