@@ -181,8 +181,11 @@ Deno.test("only other members get a mark, and only for the cohort's exercises wi
     const statusOf = async (path: string) =>
       (await assistant.send(path, { mark: "partly" })).status;
 
-    assert.equal(await statusOf(pathOf("stranger")), 404);
     assert.equal(await statusOf(pathOf("assistant")), 404);
+    // Staff can open a class in which they studied once it is archived.
+    await site.db.updateTable("cohorts").set({ archived_at: "2026-12-01" }).execute();
+    assert.equal(await statusOf(pathOf("stranger")), 404);
+    assert.equal(await statusOf(pathOf("assistant")), 403);
     assert.equal(await statusOf(`${home}/checkoffs/gcounter/Bob`), 404);
     site.grading.exercises = () => Promise.resolve([{ ...FAKE_EXERCISE, unit: "Judge it" }]);
     assert.equal(await statusOf(pathOf("Bob")), 404);
