@@ -1,16 +1,15 @@
-import type { Context } from "fresh";
 import type { JSX } from "preact";
 import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader } from "@/server/forms/posted_form.ts";
-import type { State } from "@/server/site/state.ts";
+import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { StoredCohort } from "../cohorts.ts";
 import type { ListedPerson } from "../grades/matching_people.ts";
-import type { CohortExerciseEntry } from "../load_cohort.ts";
+import type { CohortContext, CohortExerciseEntry } from "../load_cohort.ts";
 import { listPeople } from "../roster/list_people.ts";
 
 /** A request to show or save the form of an action. */
 export interface ActionRequest {
-  readonly ctx: Context<State>;
+  readonly ctx: CohortContext & RequestContext<{ readonly sendsMail: boolean }>;
   readonly cohort: StoredCohort;
   readonly exercises: readonly CohortExerciseEntry[];
   readonly readField: FieldReader;

@@ -1,5 +1,4 @@
 import { Button } from "@/components/Button.tsx";
-import type { State } from "@/server/site/state.ts";
 import { learnerUrl } from "../actions/action_url.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
 import { findIdentifier } from "../roster/list_people.ts";
@@ -12,7 +11,7 @@ import { formatInTimeZone } from "./zoned_time.ts";
 interface ListProps {
   readonly schedule: Schedule;
   readonly exercises: readonly CohortExerciseEntry[];
-  readonly rights: Pick<State, "isInstructor" | "mayAssist">;
+  readonly rights: { readonly isInstructor: boolean; readonly mayAssist: boolean };
   /** Target of "Remove". Default: the current page. */
   readonly removeUrl?: string;
   readonly showsNames: boolean;

@@ -11,7 +11,7 @@ import {
   readTicks,
 } from "@/server/classes/actions/action_request.ts";
 import { learnerUrl } from "@/server/classes/actions/action_url.ts";
-import { runExtendAction } from "@/server/classes/actions/extend_action.tsx";
+import { runExtendAction } from "@/server/classes/actions/ExtendAction.tsx";
 import { PersonChoice } from "@/server/classes/actions/PersonChoice.tsx";
 import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
 import { isExcuse, removeExtension } from "@/server/classes/due_times/extensions.ts";

@@ -10,11 +10,11 @@ import {
   readTicks,
 } from "@/server/classes/actions/action_request.ts";
 import { learnerUrl, PEOPLE_ACTIONS } from "@/server/classes/actions/action_url.ts";
-import { runExcuseAction } from "@/server/classes/actions/excuse_action.tsx";
-import { runExtendAction } from "@/server/classes/actions/extend_action.tsx";
+import { runExcuseAction } from "@/server/classes/actions/ExcuseAction.tsx";
+import { runExtendAction } from "@/server/classes/actions/ExtendAction.tsx";
 import { PersonChoice } from "@/server/classes/actions/PersonChoice.tsx";
-import { runSectionAction } from "@/server/classes/actions/section_action.tsx";
-import { runWriteAction } from "@/server/classes/actions/write_action.tsx";
+import { runSectionAction } from "@/server/classes/actions/SectionAction.tsx";
+import { runWriteAction } from "@/server/classes/actions/WriteAction.tsx";
 import { listMatchingPeople, readMatrixFilter } from "@/server/classes/grades/matching_people.ts";
 import {
   createFieldReader,
