@@ -5,7 +5,9 @@
  */
 import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import { refreshStandings } from "@/server/classes/grades/standings.ts";
+import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
+import { unpackBackup } from "@/tools/backup/unpack_backup.ts";
 import releases from "@/tools/pack/releases.json" with { type: "json" };
 import { createBrowserClient } from "./create_browser_client.ts";
 import { runTask } from "./run_task.ts";
@@ -63,35 +65,64 @@ async function assertLearnerWork(url: string, version: string): Promise<void> {
   assert.equal(await readDraft("python"), hasPython ? "# A draft\n" : "");
 }
 
-async function assertClasses(url: string, dataDir: string): Promise<void> {
+/** Lists the stored grades, in the shape of the export. */
+function readGrades(dataDir: string): string[] {
+  const columns = "learner_id as learnerId, slug, state, score, is_late as isLate, attempts";
+  return query(dataDir, `select ${columns} from standings`).map(describeGrade).sort();
+}
+
+function describeGrade(grade: Record<string, unknown>): string {
+  const { learnerId, slug, state, score, isLate, attempts } = grade;
+  return [learnerId, slug, state, score, Boolean(isLate), attempts].join(" ");
+}
+
+async function recomputeGrades(dataDir: string): Promise<void> {
+  await using db = await openDatabase(dataDir);
+  await db.deleteFrom("standings").execute();
+  for (const { id } of query(dataDir, "select id from cohorts")) {
+    await refreshStandings(db, { cohortId: id });
+  }
+}
+
+async function assertClasses(url: string, dataDir: string, released: string[]): Promise<void> {
   const { stdout: token } = await runTask("token", [], { DATA_DIR: dataDir });
   const read = await signIn(url, "/teach/open", { token: token.trim() });
   for (const { id } of query(dataDir, "select id from cohorts")) {
     await read(`/teach/cohorts/${id}`);
     const grades = await read(`/teach/cohorts/${id}/exports/grades`);
+    const exported = JSON.parse(await read(`/teach/cohorts/${id}/exports/grades?format=json`));
+    const begun = exported.grades.filter(({ state }) => state !== "not begun");
+    assert.deepEqual(begun.map(describeGrade).sort(), released);
     const members = query(dataDir, "select name from learners join memberships on learner_id = id");
     assert.deepEqual(members.filter(({ name }) => !grades.includes(name.split(" ")[0])), []);
   }
 }
 
 for (const version of Object.keys(releases)) {
-  Deno.test(`the backup of ${version} opens with all its rows, accounts and classes`, async () => {
+  Deno.test(`the backup of ${version} opens with all its rows, accounts and grades`, async () => {
     const folder = await Deno.makeTempDir();
     const dataDir = await restore(version, folder);
-    const rowCounts = query(dataDir, "select name from sqlite_master where type = 'table'")
+    // Restoring has migrated the data, so only the backup shows what the release stored.
+    const original = await Deno.makeTempDir({ dir: folder });
+    await unpackBackup(`${folder}/backup.tar`, original);
+    const rowCounts = query(original, "select name from sqlite_master where type = 'table'")
       .filter(({ name }) => !TRANSIENT_TABLE.test(name))
-      .map(({ name }) => [name, countRows(dataDir, name)])
+      .map(({ name }) => [name, countRows(original, name)])
       .filter(([, count]) => count > 0);
+    const grades = readGrades(original);
+    assert.equal(grades.length > 0, version !== "1.0.0");
 
     const site = await startSite(dataDir, { GRADERS: "0" });
     try {
       await assertLearnerWork(site.url, version);
-      await assertClasses(site.url, dataDir);
+      await assertClasses(site.url, dataDir, grades);
     } finally {
       assert.equal(await site.stop(), 0);
     }
 
     assert.deepEqual(rowCounts.filter(([table, count]) => countRows(dataDir, table) < count), []);
+    await recomputeGrades(dataDir);
+    assert.deepEqual(readGrades(dataDir), grades);
     await Deno.remove(folder, { recursive: true });
   });
 }
