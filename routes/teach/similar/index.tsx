@@ -84,7 +84,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           ` ${counts.unreadable} could not be read because of syntax errors.`}
         {search !== "" && ` Your search finds ${formatCount(counts.found, "pair")}.`}
         {search === "" && query.section !== "" &&
-          ` With somebody from ${query.section}: ${formatCount(counts.found, "pair")}.`}
+          ` Somebody from ${query.section} is in ${formatCount(counts.found, "pair")}.`}
         {counts.found > rows.length && ` The first ${rows.length} are shown.`}
       </p>
       {counts.pairs > 0 && <PersonSearchForm value={search} kept={{ ...query }} />}

@@ -103,5 +103,8 @@ Deno.test("submissions, similar programs and regrades stay in their class, and k
     }
     await read(`/teach/submissions?cohort=${id}&exercise=other`);
     assert.deepEqual(listed, ["s1,s0", ""]);
-    assert.match(await read(`/teach/similar?cohort=${id}&section=A`), /3 pairs.*from A: 2 pairs/);
+    assert.match(
+      await read(`/teach/similar?cohort=${id}&section=A`),
+      /3 pairs.*from A is in 2 pairs/,
+    );
   }));

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { page } from "fresh";
 import { Button, ButtonLink } from "@/components/Button.tsx";
+import { Chevron } from "@/components/Chevron.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -131,8 +132,11 @@ function ExcusesNote({ excuses }: { excuses: readonly { title: string; people: P
       Canvas imports excuses, but Moodle cannot. Its file gives excused people no grade, which may
       count as 0 there. After the import, mark these grades as &#8220;Excluded&#8221; in Moodle:
       {excuses.map(({ title, people }) => (
-        <details key={title} open={people.length <= NAMES_SHOWN_MAX} class="mt-2">
-          <summary class="font-semibold">{`${title}: ${people.length} excused`}</summary>
+        <details key={title} open={people.length <= NAMES_SHOWN_MAX} class="group mt-2">
+          <summary class="flex items-center gap-2 font-semibold">
+            {`${title}: ${people.length} excused`}
+            <Chevron />
+          </summary>
           <ul>{people.map((person, index) => <li key={index}>{describe(person)}</li>)}</ul>
         </details>
       ))}
