@@ -1,7 +1,7 @@
 import type { Database } from "@/server/db/schema.ts";
 import { compareNames } from "@/server/people/compare_names.ts";
 import { readRosterNames } from "@/server/people/roster_names.ts";
-import { findHelpGroups, type HelpNeeds } from "./find_help_needs.ts";
+import { findHelpGroups, type HelpNeeds, type HelpScope } from "./find_help_needs.ts";
 import { compareHelpReasons, describeHelpReason, type HelpReason } from "./help_rule.ts";
 
 export interface LearnerNeedingHelp {
@@ -25,14 +25,10 @@ export interface LearnersNeedingHelp {
   readonly behind: number;
 }
 
-export interface HelpQuery {
+export interface HelpQuery extends Pick<HelpScope, "section" | "schedule" | "nowMs"> {
   /** One exercise of the cohort, or all of them. */
   readonly exercises: readonly { readonly slug: string; readonly title: string }[];
   readonly limit: number;
-  /** Default: the whole cohort. */
-  readonly section?: string;
-  /** Default: the present time. */
-  readonly nowMs?: number;
 }
 
 /** Lists the members who need help with any of some exercises: each once, most urgent first. */

@@ -1,28 +1,29 @@
 import type { ComponentChildren } from "preact";
-import { matrixUrl } from "@/lib/matrix_view.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
-import { formatLocalTime } from "@/server/classes/due_times/zoned_time.ts";
 import { MistakeList } from "@/server/classes/mistakes/MistakeList.tsx";
 import { NeedsHelpList } from "@/server/classes/needs_help/NeedsHelpList.tsx";
-import { describeDistance, type ExerciseCounts } from "./current_exercises.ts";
+import type { SectionFilter } from "@/server/classes/sections/SectionField.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
+import { ExerciseRow } from "./ExerciseRow.tsx";
 import type { CohortOverview } from "./read_overview.ts";
 import type { WaitingWork } from "./waiting_work.ts";
 
 const LINK_CLASS = "font-medium text-accent hover:underline";
 const CURRENT_TITLES = {
   coming: "Due next",
-  both: "Due next, and due last",
-  past: "Due last",
+  both: "Current exercises",
+  past: "Most recently due",
   undated: "Being worked on",
 };
 
 /** Shows a cohort's state in one screen. Each part links to the page that has the rest. */
-export function Overview({ cohort, overview, isInstructor }: {
+export function Overview({ cohort, overview, isInstructor, mayWrite }: {
   cohort: StoredCohort;
   overview: CohortOverview;
   isInstructor: boolean;
+  mayWrite: boolean;
 }) {
-  const { exercises, current, mistakes, help, waiting, nowMs } = overview;
+  const { exercises, current, mistakes, help, waiting, filter } = overview;
   const path = `/teach/cohorts/${cohort.id}`;
   const exercisesLink = current.kind === "undated" && isInstructor
     ? "Set due times"
@@ -30,13 +31,19 @@ export function Overview({ cohort, overview, isInstructor }: {
     ? `${current.leftOut} more at that time`
     : "All exercises";
   return (
-    <div class="mt-5 grid gap-x-12 gap-y-6 text-[0.9375rem] lg:grid-cols-[minmax(0,1fr)_26rem]">
+    <div class="mt-5 grid gap-x-12 gap-y-6 text-[0.9375rem] lg:grid-cols-[minmax(0,1fr)_24rem]">
+      <SectionLinks path={path} filter={filter} />
       <div class="min-w-0 space-y-6">
         <Part title={CURRENT_TITLES[current.kind]} link={[exercisesLink, `${path}/exercises`]}>
           {current.exercises.length === 0 && <p class="text-muted">This class has no exercises.</p>}
           <ul>
             {current.exercises.map((exercise) => (
-              <ExerciseRow key={exercise.slug} exercise={exercise} cohort={cohort} nowMs={nowMs} />
+              <ExerciseRow
+                key={exercise.slug}
+                exercise={exercise}
+                cohort={cohort}
+                overview={overview}
+              />
             ))}
           </ul>
         </Part>
@@ -45,7 +52,7 @@ export function Overview({ cohort, overview, isInstructor }: {
             cohortId={cohort.id}
             mistakes={mistakes}
             exercises={exercises}
-            mayWrite={isInstructor}
+            mayWrite={mayWrite}
           />
           {mistakes.length > 0 && (
             <p class="text-sm text-muted">
@@ -60,7 +67,12 @@ export function Overview({ cohort, overview, isInstructor }: {
             ? "Needs help"
             : `Needs help (${help.total.toLocaleString("en")})`}
         >
-          <NeedsHelpList cohortId={cohort.id} help={help} mayWrite={isInstructor} />
+          <NeedsHelpList
+            cohortId={cohort.id}
+            help={help}
+            section={filter.section}
+            mayWrite={mayWrite}
+          />
         </Part>
         <Part title="Waiting for staff">
           <WaitingList waiting={waiting} />
@@ -86,68 +98,26 @@ function Part({ title, link, children }: {
   );
 }
 
-function ExerciseRow({ exercise, cohort, nowMs }: {
-  exercise: ExerciseCounts;
-  cohort: StoredCohort;
-  nowMs: number;
-}) {
-  const { slug, title, opens_at, due_at, begun } = exercise;
-  const isClosed = opens_at !== null && Date.parse(opens_at) > nowMs && begun === 0;
+function SectionLinks({ path, filter }: { path: string; filter: SectionFilter }) {
+  if (filter.sections.length === 0 && filter.section === undefined) return null;
   return (
-    <li class="grid items-center gap-x-6 gap-y-1 border-b border-line py-1.5 sm:grid-cols-[minmax(0,1fr)_21rem]">
-      <span class="min-w-0">
-        <a href={`/teach/cohorts/${cohort.id}/exercises/${slug}`} class={LINK_CLASS}>{title}</a>
-        {due_at !== null && (
-          <span class="block text-sm text-muted">
-            {`${describeDistance(due_at, nowMs)}: ${formatLocalTime(due_at, cohort.time_zone)}`}
-          </span>
-        )}
-      </span>
-      <span class="text-sm tabular-nums text-muted">
-        {isClosed
-          ? `Opens ${formatLocalTime(opens_at, cohort.time_zone)}`
-          : <ProgressBar exercise={exercise} cohort={cohort} />}
-      </span>
-    </li>
-  );
-}
-
-function ProgressBar({ exercise, cohort }: { exercise: ExerciseCounts; cohort: StoredCohort }) {
-  const { slug, passed, begun } = exercise;
-  const members = Number(cohort.members);
-  const format = (count: number) => count.toLocaleString("en");
-  const filter = {
-    sort: "name",
-    order: "asc",
-    q: "",
-    exercise: slug,
-    progress: "not begun",
-  } as const;
-  return (
-    <>
-      <span class="font-semibold text-ink">{`${format(passed)} of ${format(members)} passed`}</span>
-      {passed < begun && `, ${format(begun - passed)} unfinished`}
-      {begun < members && (
-        <>
-          {", "}
+    <nav aria-label="Sections" class="-mb-3 flex min-w-0 flex-wrap gap-1 text-sm lg:col-span-2">
+      {["", ...filter.sections].map((section) => {
+        const isCurrent = section === (filter.section ?? "");
+        return (
           <a
-            href={matrixUrl(cohort.id, filter)}
-            class="underline underline-offset-4 hover:text-accent"
+            key={section}
+            href={createListUrl(path, { section })}
+            aria-current={isCurrent ? "page" : "false"}
+            class={`max-w-full break-words rounded-full px-3 py-1 font-medium ${
+              isCurrent ? "bg-line text-ink" : "text-muted hover:text-accent"
+            }`}
           >
-            {`${format(members - begun)} not begun`}
+            {section || "All sections"}
           </a>
-        </>
-      )}
-      <svg
-        viewBox={`0 0 ${members} 1`}
-        preserveAspectRatio="none"
-        aria-hidden="true"
-        class="mt-1 h-2 w-full rounded-full bg-line"
-      >
-        <rect width={begun} height="1" class="fill-accent opacity-30" />
-        <rect width={passed} height="1" class="fill-accent" />
-      </svg>
-    </>
+        );
+      })}
+    </nav>
   );
 }
 

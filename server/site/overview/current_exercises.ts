@@ -8,10 +8,10 @@ export interface ExerciseCounts extends TimedExercise {
   readonly passed: number;
 }
 
-export interface CurrentExercises {
+export interface CurrentExercises<Exercise> {
   /** Whether the due times of these exercises are still to come, have passed, or are not set. */
   readonly kind: "coming" | "past" | "both" | "undated";
-  readonly exercises: readonly ExerciseCounts[];
+  readonly exercises: readonly Exercise[];
   /** Number of exercises that are left out, although they are due together with a listed one. */
   readonly leftOut: number;
 }
@@ -24,10 +24,10 @@ const EXERCISES_MAX = 3;
  *
  * @param all in the order of the course, which decides between equals.
  */
-export function chooseCurrentExercises(
-  all: readonly ExerciseCounts[],
+export function chooseCurrentExercises<Exercise extends ExerciseCounts>(
+  all: readonly Exercise[],
   nowMs: number,
-): CurrentExercises {
+): CurrentExercises<Exercise> {
   const dated = all.filter(({ due_at }) => due_at !== null);
   if (dated.length === 0) {
     const byWorkers = all.toSorted((one, other) =>

@@ -10,20 +10,46 @@ import {
   type LearnersNeedingHelp,
   listLearnersNeedingHelp,
 } from "@/server/classes/needs_help/list_learners_needing_help.ts";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
+import { readSchedule, type Schedule } from "@/server/classes/due_times/schedule.ts";
+import {
+  listSharedDueTimes,
+  type SharedDueTime,
+} from "@/server/classes/due_times/shared_due_times.ts";
+import { type ClassStage, listClassStages } from "@/server/classes/mistakes/class_stages.ts";
+import { listMemberIds } from "@/server/classes/roster/list_member_ids.ts";
+import { readSectionFilter, type SectionFilter } from "@/server/classes/sections/SectionField.tsx";
+import type { Database } from "@/server/db/schema.ts";
 import type { State } from "../state.ts";
-import { chooseCurrentExercises, type CurrentExercises } from "./current_exercises.ts";
-import { listWaitingWork, type WaitingWork } from "./waiting_work.ts";
+import {
+  chooseCurrentExercises,
+  type CurrentExercises,
+  type ExerciseCounts,
+} from "./current_exercises.ts";
+import { listWaitingWork, type OverviewScope, type WaitingWork } from "./waiting_work.ts";
 
 // The page must fit a laptop's screen.
 const MISTAKES_MAX = 3;
 const NAMES_PER_MISTAKE_MAX = 3;
 const LEARNERS_NEEDING_HELP_MAX = 5;
 
-/** The state of a cohort, in one screen. */
+/** An exercise whose `due_at` is the next of its due times, or the last if all have passed. */
+export interface OverviewExercise extends ExerciseCounts {
+  readonly dueTimes: readonly SharedDueTime[];
+  /** Number of members who are not excused. */
+  readonly members: number;
+  /** Number of excused people, joined or not. */
+  readonly excused: number;
+}
+
+/** The state of a cohort or section, in one screen. */
 export interface CohortOverview {
   readonly nowMs: number;
   readonly exercises: readonly CohortExerciseEntry[];
-  readonly current: CurrentExercises;
+  readonly filter: SectionFilter;
+  readonly current: CurrentExercises<OverviewExercise>;
+  /** The current exercise with stages that the most members are working on. Only one fits. */
+  readonly staged?: { readonly slug: string; readonly stages: readonly ClassStage[] };
   readonly mistakes: readonly ClassMistake[];
   readonly help: LearnersNeedingHelp;
   readonly waiting: readonly WaitingWork[];
@@ -36,22 +62,71 @@ export async function readOverview(
   const { services: { db }, isInstructor } = ctx.state;
   const nowMs = Date.now();
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const [standings, mistakes, help, waiting] = await Promise.all([
-    countStandings(db, cohort.id),
+  const filter = await readSectionFilter(db, cohort.id, ctx.url.searchParams);
+  const { section } = filter;
+  const scope = { cohortId: cohort.id, section, exercises };
+  const schedule = await readSchedule(db, cohort.id);
+  const [counted, mistakes, help, waiting] = await Promise.all([
+    countPeople(db, scope, schedule, nowMs),
     listClassMistakes(db, cohort.id, {
       slugs: exercises.map(({ slug }) => slug),
+      section,
+      joinsUnnamed: true,
       limit: MISTAKES_MAX,
       namesMax: NAMES_PER_MISTAKE_MAX,
     }),
-    listLearnersNeedingHelp(db, cohort.id, { exercises, limit: LEARNERS_NEEDING_HELP_MAX, nowMs }),
-    listWaitingWork(db, cohort.id, exercises, isInstructor),
+    listLearnersNeedingHelp(db, cohort.id, {
+      exercises,
+      section,
+      schedule,
+      limit: LEARNERS_NEEDING_HELP_MAX,
+      nowMs,
+    }),
+    listWaitingWork(db, scope, isInstructor),
   ]);
-  const counted = exercises.map((each) => ({
-    ...each,
-    begun: 0,
-    passed: 0,
-    ...standings.find(({ slug }) => slug === each.slug),
-  }));
   const current = chooseCurrentExercises(counted, nowMs);
-  return { nowMs, exercises, current, mistakes, help, waiting };
+  const staged = await findStagedExercise(db, scope, current.exercises);
+  return { nowMs, exercises, filter, current, staged, mistakes, help, waiting };
+}
+
+async function countPeople(
+  db: Database,
+  { cohortId, section, exercises }: OverviewScope,
+  schedule: Schedule,
+  nowMs: number,
+): Promise<OverviewExercise[]> {
+  const standings = await countStandings(db, cohortId, section);
+  const people = schedule.personIds.filter((id) =>
+    section === undefined || schedule.sectionOf(id) === section
+  );
+  const members = new Set(await listMemberIds(db, cohortId)).intersection(new Set(people));
+  return exercises.map((exercise) => {
+    const { begun = 0, passed = 0 } = standings.find(({ slug }) => slug === exercise.slug) ?? {};
+    const excused = new Set(people.filter((id) => schedule.isExcused(id, exercise.slug)));
+    const dueTimes = listSharedDueTimes(schedule, exercise.slug, section);
+    const shownTime = dueTimes.find(({ dueAt }) => !isLate(nowMs, dueAt)) ?? dueTimes.at(-1);
+    return {
+      ...exercise,
+      due_at: shownTime?.dueAt ?? null,
+      dueTimes,
+      begun,
+      passed,
+      members: members.difference(excused).size,
+      excused: excused.size,
+    };
+  });
+}
+
+async function findStagedExercise(
+  db: Database,
+  { cohortId, section }: OverviewScope,
+  current: readonly OverviewExercise[],
+): Promise<CohortOverview["staged"]> {
+  const busiestFirst = current.filter(({ begun, passed }) => begun > passed)
+    .toSorted((one, other) => (other.begun - other.passed) - (one.begun - one.passed));
+  for (const { slug } of busiestFirst) {
+    const stages = await listClassStages(db, cohortId, { slug, section });
+    if (stages.length > 0) return { slug, stages };
+  }
+  return undefined;
 }

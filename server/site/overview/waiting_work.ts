@@ -1,6 +1,10 @@
 import { formatCount } from "@/lib/format_count.ts";
 import type { CohortExerciseEntry } from "@/server/classes/load_cohort.ts";
 import { selectStaffMemberIds } from "@/server/classes/roster/staff_members.ts";
+import { matrixUrl } from "@/lib/matrix_view.ts";
+import { IS_EXCUSED_STANDING } from "@/server/classes/due_times/excuses.ts";
+import { selectSectionMemberIds } from "@/server/classes/sections/sections.ts";
+import { createListUrl } from "@/server/http/list_url.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { countGradebookWork } from "@/server/lti/gradebook_report.ts";
 import { describeFailedScores } from "@/server/lti/refusals.ts";
@@ -15,21 +19,31 @@ export interface WaitingWork {
   readonly isUrgent?: boolean;
 }
 
-/** Lists what waits for staff, the urgent first. Assistants only get what they can do. */
+/** A cohort, or one of its sections. */
+export interface OverviewScope {
+  readonly cohortId: string;
+  readonly section: string | undefined;
+  readonly exercises: readonly CohortExerciseEntry[];
+}
+
+/**
+ * Lists what waits for staff, the urgent first. Assistants only get what they can do. Gradebooks,
+ * regrades and findings concern the whole cohort, whatever the section.
+ */
 export async function listWaitingWork(
   db: Database,
-  cohortId: string,
-  exercises: readonly CohortExerciseEntry[],
+  scope: OverviewScope,
   isInstructor: boolean,
 ): Promise<WaitingWork[]> {
-  const checkoffs = await listWaitingCheckoffs(db, cohortId, exercises);
+  const { cohortId, exercises } = scope;
+  const checkoffs = await listWaitingCheckoffs(db, scope);
   if (!isInstructor) return checkoffs;
   return [
     ...await listGradebookWork(db, cohortId),
     ...await listFinishedDryRuns(db, cohortId, exercises),
     ...await listFindings(db, cohortId, exercises),
     ...checkoffs,
-    ...await listMissingPeople(db, cohortId),
+    ...await listMissingPeople(db, scope),
   ];
 }
 
@@ -78,15 +92,12 @@ async function listFindings(
  * Lists one entry for all checkoffs. Only exercises in which somebody has a mark count, since most
  * classes hold checkoffs for few exercises or none.
  */
-async function listWaitingCheckoffs(
-  db: Database,
-  cohortId: string,
-  exercises: readonly CohortExerciseEntry[],
-): Promise<WaitingWork[]> {
+async function listWaitingCheckoffs(db: Database, scope: OverviewScope): Promise<WaitingWork[]> {
+  const { cohortId, section = "", exercises } = scope;
   const marked = await db.selectFrom("checkoffs").where("cohort_id", "=", cohortId)
     .select("slug").distinct().execute();
   const held = exercises.filter((each) => marked.some(({ slug }) => slug === each.slug));
-  const counts = await Promise.all(held.map(({ slug }) => countToBeSeen(db, cohortId, slug)));
+  const counts = await Promise.all(held.map(({ slug }) => countToBeSeen(db, scope, slug)));
   const waiting = held.filter((_, index) => counts[index] > 0);
   if (waiting.length === 0) return [];
   const total = formatCount(counts.reduce((sum, count) => sum + count), "checkoff");
@@ -95,17 +106,26 @@ async function listWaitingCheckoffs(
     text: waiting.length === 1
       ? `${total} to hold: ${first.title}`
       : `${total} to hold, in ${waiting.length} exercises`,
-    href: `/teach/cohorts/${cohortId}/checkoffs?exercise=${first.slug}`,
+    href: createListUrl(`/teach/cohorts/${cohortId}/checkoffs`, { exercise: first.slug, section }),
   }];
 }
 
 /** Counts the members who have passed, and have no mark yet or were asked to come back. */
-async function countToBeSeen(db: Database, cohortId: string, slug: string): Promise<number> {
+async function countToBeSeen(
+  db: Database,
+  { cohortId, section }: OverviewScope,
+  slug: string,
+): Promise<number> {
   const { count } = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
     .where("slug", "=", slug)
     .where("passed_at", "is not", null)
     .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
+    .where(({ not }) => not(IS_EXCUSED_STANDING))
+    .$if(
+      section !== undefined,
+      (query) => query.where("learner_id", "in", selectSectionMemberIds(db, cohortId, section!)),
+    )
     .where((each) => {
       const newestMark = each.selectFrom("checkoffs")
         .whereRef("checkoffs.learner_id", "=", "standings.learner_id")
@@ -119,11 +139,15 @@ async function countToBeSeen(db: Database, cohortId: string, slug: string): Prom
   return Number(count);
 }
 
-async function listMissingPeople(db: Database, cohortId: string): Promise<WaitingWork[]> {
+async function listMissingPeople(
+  db: Database,
+  { cohortId, section }: OverviewScope,
+): Promise<WaitingWork[]> {
   const row = await db.selectFrom("roster")
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "is", null)
     .where("account_deleted_at", "is", null)
+    .$if(section !== undefined, (query) => query.where("section", "=", section!))
     .select((each) => each.fn.countAll().as("count"))
     .executeTakeFirstOrThrow();
   const count = Number(row.count);
@@ -131,5 +155,5 @@ async function listMissingPeople(db: Database, cohortId: string): Promise<Waitin
   const text = count === 1
     ? "1 person on the roster has not joined"
     : `${count.toLocaleString("en")} people on the roster have not joined`;
-  return [{ text, href: `/teach/cohorts/${cohortId}/people` }];
+  return [{ text, href: matrixUrl(cohortId, { section, progress: "not joined" }) }];
 }

@@ -51,13 +51,60 @@ Deno.test("a class opens on what is due, its mistakes and who needs help", () =>
     const due = await readPart(home, "Due next");
     assert.match(
       due,
-      new RegExp(`${title} due in 3 days.* 2 of 6 passed , 3 unfinished, 1 not begun`),
+      new RegExp(`${title} due in 3 days.* 2 of 6 passed , 3 not passed yet , 1 not begun`),
     );
     const mistakes = await readPart(home, "Most common mistakes");
-    assert.match(mistakes, /2 programs .*keeps order.*Cyd , Dan.*1 program .*keeps votes.*Eli/);
+    assert.match(mistakes, /3 programs .*not identified.*Cyd ; Dan ; Eli/);
     const help = await readPart(home, "Needs help");
     assert.match(help, /Needs help \(1\) Dan .*3 attempts without progress .*Write to them/);
     assert.match(await readPart(home, "Waiting for staff"), /Nothing is waiting/);
+  }));
+
+Deno.test("every count leads to a list of that many people, also within a section", () =>
+  withFakeSite(async (site) => {
+    const home = await makeClass(site);
+    const { read, send } = await signIn(site, "owner");
+    const act = (names: string[], fields: Record<string, string>) =>
+      send(`${home}/people/actions`, {
+        ...Object.fromEntries(names.map((name) => [`learner-${name}`, "on"])),
+        ...fields,
+        deed: "save",
+      });
+    await send(`${home}/people/import`, {
+      deed: "import",
+      text: "Name,Section\nGil Gray,A\nHal Hart,B",
+    });
+    await act(["Ada", "Cyd", "Dan"], { action: "section", "new-section": "A" });
+    await act(["Cyd"], { action: "excuse", [`excuse-${slug}`]: "on", reason: "Ill" });
+
+    // Passed, not passed yet, not begun (if any), excused, one row of mistakes, not joined.
+    for (const [query, counts] of [["", [2, 2, 1, 1, 2, 2]], ["?section=A", [1, 1, 1, 1, 1]]]) {
+      const links = [
+        ...(await read(home + query)).matchAll(/href="([^"]*people\?[^"]*)"[^>]*>(\d+) /g),
+      ];
+      assert.deepEqual(links.map(([, , count]) => Number(count)), counts);
+      for (const [, href, count] of links) {
+        const list = await read(href.replaceAll("&amp;", "&"));
+        assert.equal(list.match(/name="learner-/g)?.length, Number(count), href);
+      }
+    }
+  }));
+
+Deno.test("the overview shows the due time that applies", () =>
+  withFakeSite(async (site) => {
+    const home = await makeClass(site);
+    const { readPart, send } = await signIn(site, "owner");
+    const act = (fields: Record<string, string>) =>
+      send(`${home}/people/actions`, { ...fields, deed: "save" });
+    const extension = { action: "extend", slug, days: "7", reason: "Outage" };
+
+    await act({ ...extension, all: "on" });
+    await act({ ...extension, "learner-Ada": "on" });
+    assert.match(await readPart(home, "Due next"), /due in 10 days:/);
+    await act({ action: "section", all: "on", "new-section": "A" });
+    await act({ action: "section", "learner-Ada": "on", "new-section": "B" });
+    assert.match(await readPart(home, "Due next"), /due in 10 days for A:/);
+    assert.match(await readPart(`${home}?section=B`, "Due next"), /due in 17 days:/);
   }));
 
 Deno.test("checkoffs wait from the first mark until everybody who passed has been seen", () =>
@@ -89,7 +136,7 @@ Deno.test("only instructors are offered what only they can do", () =>
     ).execute();
     assert.match(await owner.read(home), /1 person on the roster has not joined/);
     const page = await (await signIn(site, "assistant")).read(home);
-    assert.match(page, /Show one/);
+    assert.match(page, /Details/);
     assert.doesNotMatch(page, /not joined|Write to them/);
   }));
 

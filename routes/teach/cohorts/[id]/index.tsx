@@ -34,7 +34,14 @@ export default define.page<typeof handler>(({ data, state }) => {
     <Page title={cohort.name}>
       <CohortHeader cohort={cohort} currentTab="" {...viewer} />
       {Number(cohort.members) > 0
-        ? <Overview cohort={cohort} overview={data.overview} isInstructor={state.isInstructor} />
+        ? (
+          <Overview
+            cohort={cohort}
+            overview={data.overview}
+            isInstructor={state.isInstructor}
+            mayWrite={state.mayAssist}
+          />
+        )
         : (
           <div class="mt-8 max-w-[60ch]">
             <JoinInvitation joinUrl={joinUrl} />
