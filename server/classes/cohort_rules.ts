@@ -24,6 +24,8 @@ export interface CohortRule {
   readonly opensAt: string | null;
   /** When the exercise is due for the learner, including extensions. */
   readonly dueAt: string | null;
+  /** The latest due time of the cohort and its sections, without extensions. */
+  readonly lastSectionDueAt: string | null;
   /** The last minute in which the learner may submit; null if there is none. */
   readonly closesAt: string | null;
   /** The reason why the learner is excused; null if they are not. */
@@ -84,6 +86,7 @@ export async function listCohortRules(
       rules.push({
         ...rule,
         dueAt,
+        lastSectionDueAt: schedule.lastSectionDueTime(rule.slug),
         closesAt: schedule.closingTimeOf(learnerId, rule.slug),
         excuse: own.findLast(({ is_excuse }) => is_excuse)?.reason ?? null,
         extensionReasons: own.filter(({ is_excuse }) => isExtended && !is_excuse).map((

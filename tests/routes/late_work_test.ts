@@ -41,8 +41,7 @@ async function actIn(site: FakeSite, tick: () => string) {
   return {
     ...{ site, db, id, learnerId, teach },
     set: (fields = {}) => teach(`${id}/settings`, { ...oldForm, deed: "change", ...fields }),
-    read: async (path: string, more = {}) =>
-      (await get(path, { headers: { cookie, ...more } })).text(),
+    read: async (path: string) => (await get(path, { headers: { cookie } })).text(),
     confirm: () => post(SOLUTION, { headers: { cookie } }),
     score: async (cohortId = id) => (await listGrades(db, cohortId))[0].score,
     isBehind: async () => (await findHelpGroups(db, id)).behind.has(learnerId),
@@ -111,12 +110,24 @@ Deno.test("a learner who has passed gets no warning, and their later work counts
     assert.doesNotMatch(await read(EXERCISE), /not count|earlier work/);
   }));
 
-Deno.test("a closed exercise shows its solution at once, and an extension does not reopen it", () =>
-  whenLate(async ({ set, read, give, submit, score, isBehind }) => {
+Deno.test("a solution stays closed while another section has time", () =>
+  whenLate(async ({ db, id, read, submit }) => {
+    await submit(100);
+    await db.insertInto("section_due_times").values({
+      cohort_id: id,
+      section: "Friday",
+      slug,
+      due_at: "2027-01-15T12:00:00.000Z",
+    }).execute();
+
+    assert.match(await read(SOLUTION), /passed for the whole class/);
+  }));
+
+Deno.test("a closed exercise warns too, since an extension does not undo opening the solution", () =>
+  whenLate(async ({ set, read, confirm, give, submit, score, isBehind }) => {
     await set({ lateDaysMax: "2" });
-    assert.doesNotMatch(await read(SOLUTION, { "sec-purpose": "prefetch" }), CODE);
-    assert.doesNotMatch(await read(SOLUTION, { "sec-fetch-site": "cross-site" }), CODE);
-    assert.match(await read(SOLUTION), CODE);
+    assert.doesNotMatch(await read(SOLUTION), CODE);
+    await confirm();
     await give({ days: 1 });
     await submit(100);
 

@@ -28,10 +28,10 @@ export const handler = define.handlers({
    * `?attempt=ID` selects the attempt to compare with it, and `?language=` the language.
    */
   async GET(ctx) {
-    const { db, grading } = ctx.state.services;
+    const { grading } = ctx.state.services;
     const { slug, title, cost } = await loadOpenExercise(ctx);
     const headers = { "Cache-Control": "no-store" };
-    if (cost !== undefined && (cost.canStillGain || !isOwnVisit(ctx.req))) {
+    if (cost !== undefined) {
       return ctx.render(<ConfirmOpening slug={slug} title={title} {...cost} />, { headers });
     }
     const { learner } = ctx.state;
@@ -46,8 +46,6 @@ export const handler = define.handlers({
       each?.language === language
     );
     const ownSubmission = comparedAttempt && await grading.submission(comparedAttempt.id);
-    // Nothing is at stake now, but an extension must not let the learner hand in the solution.
-    if (cost !== undefined) await storeSolutionOpening(db, learner!.id, slug);
     const data = { slug, title, language, offered, solutions, attempts, ownSubmission };
     return page(data, { headers });
   },
@@ -68,12 +66,6 @@ async function loadOpenExercise({ params: { slug }, state }: Context<State>) {
   const access = await readVisitorSolutionAccess(state, slug);
   if (!access.isOpen) throw new HttpError(403, `The solution is closed. ${access.reason}`);
   return { slug, title: exercise.title, cost: access.cost };
-}
-
-/** Returns false for a prefetch, and for a request that another site has caused. */
-function isOwnVisit({ method, headers }: Request): boolean {
-  return method === "GET" && !headers.has("sec-purpose") && !headers.has("purpose") &&
-    ["none", "same-origin"].includes(headers.get("sec-fetch-site") ?? "none");
 }
 
 /**

@@ -20,8 +20,7 @@ import {
   readCohortForm,
   toCohortValues,
 } from "@/server/classes/CohortForm.tsx";
-
-const SHIFT_DAYS_MAX = 3_660;
+import { SHIFT_DAYS_MAX } from "@/server/classes/due_times/CopyTimesForm.tsx";
 
 export const handler = define.handlers({
   /**

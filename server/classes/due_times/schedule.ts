@@ -17,6 +17,8 @@ export interface Schedule {
   sectionOf(personId: string): string | null;
   /** Returns the due time of a section, which is the cohort's unless the section has its own. */
   sectionDueTime(section: string | null, slug: string): string | null;
+  /** Returns the latest due time of the cohort and its sections. */
+  lastSectionDueTime(slug: string): string | null;
   /**
    * Returns the due time of the person's section, plus their extensions.
    *
@@ -58,6 +60,10 @@ export async function readSchedule(
       return sectionTimes.get(section)?.find((each) => each.slug === slug)?.due_at ??
         exercise.due_at;
     },
+    lastSectionDueTime: (slug) =>
+      [null, ...sectionTimes.keys()].flatMap((section) =>
+        schedule.sectionDueTime(section, slug) ?? []
+      ).toSorted().at(-1) ?? null,
     dueTimeOf(personId, slug, added) {
       const due_at = schedule.sectionDueTime(schedule.sectionOf(personId), slug);
       const own = [...extensions.get(personId) ?? [], ...added ? [added] : []];

@@ -21,8 +21,6 @@ export type SolutionAccess =
 interface OpeningCost {
   /** The cohorts in which their later work would stop counting. */
   readonly cohortNames: readonly string[];
-  /** True if work that they submit now could earn points in one of these. */
-  readonly canStillGain: boolean;
 }
 
 /**
@@ -60,7 +58,7 @@ export async function readSolutionAccessBySlug(
   const cohortRules = await listCohortRules(db, learnerId, slugs);
   const slugsWithoutCohort = slugs.filter((each) => !cohortRules.some(({ slug }) => slug === each));
   const rules = [
-    ...cohortRules,
+    ...cohortRules.map(toMemberRule),
     ...slugsWithoutCohort.length === 0
       ? []
       : await listRulesForOutsiders(db, slugsWithoutCohort, nowMs),
@@ -84,11 +82,14 @@ export async function readSolutionAccessBySlug(
     );
     if (atStake.length === 0) return [slug, { isOpen: true }];
     const cohortNames = atStake.map(({ cohortName }) => cohortName);
-    const canStillGain = atStake.some((rule) =>
-      rule.excuse === null && !isTooLateForPoints(rule, nowMs)
-    );
-    return [slug, { isOpen: true, cost: { cohortNames, canStillGain } }];
+    return [slug, { isOpen: true, cost: { cohortNames } }];
   }));
+}
+
+/** An early section must not see the solution while a later one is still at work. */
+function toMemberRule(rule: CohortRule): CohortRule {
+  const { dueAt, lastSectionDueAt } = rule;
+  return { ...rule, dueAt: (dueAt ?? "") > (lastSectionDueAt ?? "") ? dueAt : lastSectionDueAt };
 }
 
 /** An outsider may be a member who has signed out, so they need a pass while late work earns points. */
@@ -107,7 +108,9 @@ export async function staysClosedAfterPass(
   slug: string,
 ): Promise<boolean> {
   const rules = await listCohortRules(db, learnerId, slug);
-  return rules.some((rule) => describeClosedSolution(rule, true, Date.now()) !== undefined);
+  return rules.some((rule) =>
+    describeClosedSolution(toMemberRule(rule), true, Date.now()) !== undefined
+  );
 }
 
 /** Returns whether the current visitor may see an exercise's solution, and if not, why. */
@@ -148,7 +151,7 @@ export function closeIfCostly(access: SolutionAccess, reason: string): SolutionA
 }
 
 const NOT_PASSED_MESSAGE = "It opens when you have passed the exercise.";
-const NOT_DUE_MESSAGE = "It opens after the exercise's due time.";
+const NOT_DUE_MESSAGE = "It opens after the exercise's due time has passed for the whole class.";
 const NEVER_OPEN_MESSAGE = "The instructors do not publish it.";
 
 /**

@@ -96,12 +96,15 @@ Deno.test("the overview shows the due time that applies", () =>
     const { readPart, send } = await signIn(site, "owner");
     const act = (fields: Record<string, string>) =>
       send(`${home}/people/actions`, { ...fields, deed: "save" });
+    const everybody = Object.fromEntries(
+      ["Ada", "Bob", "Cyd", "Dan", "Eli", "Fay"].map((name) => [`learner-${name}`, "on"]),
+    );
     const extension = { action: "extend", slug, days: "7", reason: "Outage" };
 
-    await act({ ...extension, all: "on" });
+    await act({ ...extension, ...everybody });
     await act({ ...extension, "learner-Ada": "on" });
     assert.match(await readPart(home, "Due next"), /due in 10 days:/);
-    await act({ action: "section", all: "on", "new-section": "A" });
+    await act({ action: "section", ...everybody, "new-section": "A" });
     await act({ action: "section", "learner-Ada": "on", "new-section": "B" });
     assert.match(await readPart(home, "Due next"), /due in 10 days for A:/);
     assert.match(await readPart(`${home}?section=B`, "Due next"), /due in 17 days:/);

@@ -14,6 +14,7 @@ import {
   type StoredCohort,
 } from "@/server/classes/cohorts.ts";
 import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
+import { readSectionTimes } from "@/server/classes/sections/sections.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
 import {
   formatInTimeZone,
@@ -140,8 +141,9 @@ async function saveSettings(
   readField: FieldReader,
 ): Promise<PageState | undefined> {
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const closingTitles = exercises
-    .filter(({ due_at }) => due_at !== null && isLate(Date.now(), due_at))
+  const pastTimes = [...exercises, ...await readSectionTimes(ctx.state.services.db, cohort.id)]
+    .filter(({ due_at }) => due_at !== null && isLate(Date.now(), due_at));
+  const closingTitles = exercises.filter(({ slug }) => pastTimes.some((each) => each.slug === slug))
     .map(({ title }) => title);
   const readCohort = async (db: Database) => (await findCohort(db, cohort.id))!;
   const save = async (db: Database, values: FormValues): Promise<PageState | undefined> => {
