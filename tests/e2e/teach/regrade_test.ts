@@ -49,7 +49,7 @@ Deno.test("an instructor tries a new grader, compares verdicts, and takes back a
     await page.getByText("“A hole was closed.”").waitFor();
     await assertPartAccessible(page, "main");
     await page.goto(`${site.url}/teach/audit?action=verdict.change`);
-    await page.getByText("passed, 100 points", { exact: true }).waitFor();
+    await page.getByText("passed, 100 points→failed").waitFor();
     await assertAccessible(page);
     assert.deepEqual(errors, []);
   } finally {
