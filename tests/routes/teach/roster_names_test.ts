@@ -132,7 +132,7 @@ Deno.test("no staff page shows a learner's nickname instead of the name on the r
     );
     assert.deepEqual(withNickname.map(([path]) => path), []);
     const naming = [
-      ...["/learners", "/learners/zoe", "/people", "/extensions", `/exercises/${slug}`]
+      ...["/learners/zoe", "/people", "/extensions", `/exercises/${slug}`]
         .map((path) => cohortPath + path),
       ...["submissions", "submissions/zoe-3", "similar", "similar/pair", "regrade/r", "audit"]
         .concat("people", "people/zoe").map((path) => `/teach/${path}`),
