@@ -219,6 +219,7 @@ export type ChangeReason =
   | "sent again"
   | "no score"
   | "excused"
+  | "excuse removed"
   | "zero"
   | "zero withdrawn"
   | "changed link"

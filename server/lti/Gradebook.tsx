@@ -1,6 +1,7 @@
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { formatCount } from "@/lib/format_count.ts";
+import { matrixUrl } from "@/lib/matrix_view.ts";
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
@@ -144,13 +145,12 @@ function ExcusedStudents({ course, report: { excused }, titleOf, nameOf }: Repor
       <p>
         Truthlab can only take back its own score, and the gradebook may count an empty cell as 0.
         {" "}
-        {EXCUSE_ADVICE.get(course.product)}{" "}
-        Truthlab cannot see whether you have, so this list stays.
+        {EXCUSE_ADVICE.get(course.product)} Truthlab cannot see that entry, so this list stays.
       </p>
       {[...Map.groupBy(excused, ({ slug }) => slug)].map(([slug, cells]) => (
         <p key={slug} class="text-muted">
           <a
-            href={`/teach/cohorts/${course.cohort_id}/people?progress=excused&exercise=${slug}`}
+            href={matrixUrl(course.cohort_id, { progress: "excused", exercise: slug })}
             class="text-accent underline underline-offset-4"
           >
             {titleOf(slug)}

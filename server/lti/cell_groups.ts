@@ -70,8 +70,7 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
   ],
   "ended excuse": [
     "Students who are no longer excused",
-    "They may still be excused in the gradebook. If a grade is “Excluded” there, it counts only " +
-    "once you clear that box.",
+    "If you excused or excluded them in the gradebook too, undo that before you send their scores.",
   ],
   "whole column": [
     "Most of a column is different",
@@ -101,6 +100,7 @@ export const REASON_TEXTS: Readonly<Record<ChangeReason, string>> = {
   "sent again": "Same score as before",
   "no score": "No score in Truthlab",
   "excused": "Excused in Truthlab",
+  "excuse removed": "No longer excused in Truthlab",
   "zero": "Zero for missing work",
   "zero withdrawn": "The zero no longer applies",
   "changed link": "The link opens another exercise now",

@@ -73,7 +73,9 @@ export function findReason(cell: Cell): ChangeReason {
   if (cell.manualGradeId !== null) return "manual grade";
   if (sent.submitted_at === null) return "submission";
   const isNew = cell.countedAt! > sent.submitted_at && cell.countedAt! > (cell.regradedAt ?? "");
-  return isNew ? "submission" : score === sent.score ? "sent again" : "recalculated";
+  if (isNew) return "submission";
+  if (sent.was_excused === 1 && sent.score === null) return "excuse removed";
+  return score === sent.score ? "sent again" : "recalculated";
 }
 
 export function countsFromEarlier({ countedAt, sent }: Cell): boolean {

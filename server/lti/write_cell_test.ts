@@ -508,7 +508,7 @@ test(BOTH, "an excuse empties the cell, and its end waits for staff", async (sch
   await school.sendScores(1_000);
   assert.deepEqual(course.readPoints(ada), [null]);
 
-  await course.decide("no longer excused", "replace");
+  await course.decide("No longer excused in Truthlab", "replace");
   await school.sendScores(1_000);
   await course.submit(ada, 60);
   await school.sendScores(1_000);
@@ -522,4 +522,19 @@ test(["canvas"], "an excuse does not empty a cell that cannot be read", async (s
   await excuseAda(school, course);
   assert.deepEqual(course.readPoints(course.ada), [40]);
   assert.match(await course.read("/exports"), /Scores of excused students/);
+});
+
+test(["moodle"], "a zero follows a section's due time, and an excuse", async (school, course) => {
+  const { db } = school;
+  await sendZeros(school, course, "gcounter");
+  const exercise = { cohort_id: course.cohortId, slug: LINKED_SLUG };
+  const [now, later] = [0, HOUR_MS].map((ms) => new Date(Date.now() + ms).toISOString());
+  await setCohortExercise(db, { ...exercise, opens_at: null, due_at: later }, "teacher");
+  await db.insertInto("section_due_times").values({ ...exercise, section: "A", due_at: now })
+    .execute();
+  await db.updateTable("memberships").set({ section: "A" }).execute();
+  await school.sendScores(2 * MINUTE_MS);
+  assert.deepEqual(course.readPoints(course.ada), [0]);
+  await excuseAda(school, course);
+  assert.deepEqual(course.readPoints(course.ada), [null]);
 });
