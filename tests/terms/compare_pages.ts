@@ -14,7 +14,6 @@ import {
   extensionsOf,
   findPerson,
   hasOpenedSolution,
-  listCohortsAtStake,
   listPeople,
   maySeeSolution,
   nameOf,
@@ -196,8 +195,6 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   const isOpen = maySeeSolution(term.cohorts, account, slug);
   const what = `Whether ${student.nickname} may see the solution of ${slug}`;
   assert.equal(text.includes("See our solution"), isOpen, `${what}: the model says ${isOpen}`);
-  // Looking could change the grade, so `openSolution` checks this case.
-  if (isOpen && listCohortsAtStake(term.cohorts, account, slug).length > 0) return;
   const { status } = await send(student.browser, `/exercises/${slug}/solution`);
   assert.equal(status, isOpen ? 200 : 403, `${what}: the site answers ${status}`);
 }

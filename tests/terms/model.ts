@@ -298,10 +298,6 @@ export function mayUse(
   return required.length === 0 || required.includes(language);
 }
 
-export function canEarnPoints(cohort: Cohort, person: Person, slug: Slug): boolean {
-  return excusesOf(cohort, person, slug).length === 0 && !isTooLate(cohort, person, slug);
-}
-
 function isTooLate(cohort: Cohort, person: Person, slug: Slug): boolean {
   return deduct(cohort, 100, Date.now(), dueTimeOf(cohort, person, slug)) === 0;
 }
@@ -324,8 +320,8 @@ export function hasOpenedSolution({ members }: Cohort, account: Account, slug: S
 }
 
 /**
- * The strictest cohort decides. Outsiders wait until the exercise is due for everybody. Without a
- * pass, they wait until it is too late for points.
+ * The strictest cohort decides. Members wait for all sections, and outsiders for everybody. An
+ * outsider without a pass waits until it is too late for points.
  */
 export function maySeeSolution(cohorts: readonly Cohort[], account: Account, slug: Slug): boolean {
   const isPass = (each: Submission) => each.slug === slug && each.result === 100;
@@ -338,7 +334,11 @@ export function maySeeSolution(cohorts: readonly Cohort[], account: Account, slu
       (own.length > 0 ? countedSubmissionsOf(cohort, account, slug) : account.submissions).some(
         isPass,
       );
-    const isDue = people.every((each) => isAfter(Date.now(), dueTimeOf(cohort, each, slug)));
+    const { dueMs, sections } = cohort.times[slug];
+    const shared = own.length > 0 ? [dueMs, ...Object.values(sections).filter(Boolean)] : [];
+    const isDue = [...shared, ...people.map((each) => dueTimeOf(cohort, each, slug))].every((
+      each,
+    ) => isAfter(Date.now(), each));
     const isOver = people.every((each) => isTooLate(cohort, each, slug));
     if (own.length === 0 && !hasPassed && !isOver) return false;
     return { passed: hasPassed, due: isDue, "passed and due": hasPassed && isDue, never: false }[
