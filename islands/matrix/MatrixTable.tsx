@@ -26,7 +26,9 @@ export function MatrixTable(props: TableProps) {
   return (
     // Wide tables scroll, also by keyboard.
     <div
-      class="sideways relative z-0 mt-2 rounded-xl border border-line bg-panel"
+      class={`sideways relative z-0 mt-2 rounded-xl border border-line bg-panel ${
+        props.mayEdit ? SHADE_BEFORE_EDIT_CLASS : ""
+      }`}
       tabindex={0}
       role="region"
       aria-label="Learners and exercises"
@@ -46,6 +48,8 @@ const HEAD_CELL_CLASS = "whitespace-nowrap px-3 py-2.5 align-bottom font-semibol
 const WIDE_SCREEN_ONLY_CLASS = "hidden sm:table-cell";
 const EDIT_CELL_CLASS =
   "right-0 w-px bg-panel px-3 shadow-[inset_1px_0_rgb(var(--line))] sm:sticky";
+/** Moves the shade that hints at more columns out from under the column "Edit". */
+const SHADE_BEFORE_EDIT_CLASS = "sm:![background-position:0_0,right_3rem_top_0]";
 
 /** Returns the sort order, title and field of the columns about all exercises, unless one is chosen. */
 function listTotals({ exercise }: MatrixFilter) {

@@ -12,7 +12,7 @@ import {
   type Progress,
 } from "@/lib/matrix_view.ts";
 import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
-import type { State } from "@/server/site/state.ts";
+import type { Role } from "@/lib/roles.ts";
 import type { StoredCohort } from "../cohorts.ts";
 import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
 import { HELP_RULE_TEXT } from "../needs_help/help_rule.ts";
@@ -40,7 +40,12 @@ export async function readMatrixPage(
 /** A cohort's page "People": the matrix, with its filter. Children appear above the filter. */
 export function MatrixPage({ data, state, platform, children }: {
   data: MatrixPageData;
-  state: State;
+  state: {
+    learner?: { role: Role };
+    isInstructor: boolean;
+    mayAssist: boolean;
+    otherInstructorNames?: readonly string[];
+  };
   platform?: string;
   children?: ComponentChildren;
 }) {

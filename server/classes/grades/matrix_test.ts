@@ -107,6 +107,7 @@ Deno.test("the matrix sorts by the sum of the scores, whatever the exercises' we
 Deno.test("the matrix filters by name and by progress", () =>
   inMatrix(async (read) => {
     assert.equal(await read({ q: "B" }), "bob 3 of 1");
+    assert.equal(await read({ exercise: "gcounter", mistake: "gone" }), " of 0");
     assert.equal(await read({ progress: "passed" }), "Ada 28 of 1");
     assert.equal(await read({ progress: "stuck", exercise: "gcounter" }), "bob 3 of 1");
     assert.equal(await read({ progress: "stuck", exercise: "lamport" }), " of 0");

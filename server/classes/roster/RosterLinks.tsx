@@ -36,13 +36,13 @@ export function RosterLinks({ cohort, isEmpty, mayChange, platform }: {
     );
   }
   return (
-    <div class="mt-4 flex flex-wrap items-baseline gap-x-6 gap-y-1 text-[0.9375rem]">
+    <div class="mt-4 flex flex-wrap items-baseline gap-x-5 gap-y-1 text-[0.9375rem]">
       {updateForm}
       {mayChange && <a href={`${path}/people/import`} class={LINK_CLASS}>Import a roster</a>}
       {mayChange && <a href={`${path}/people/export`} class={LINK_CLASS}>Export as CSV</a>}
       <a href={`${path}/extensions`} class={LINK_CLASS}>Extensions and excuses</a>
-      <details class="[&[open]]:w-full">
-        <summary class={LINK_CLASS}>Join link</summary>
+      <details class="[&:not([open])>section]:hidden [&[open]]:w-full">
+        <summary class={LINK_CLASS}>{`Join code ${cohort.join_code}`}</summary>
         <JoinCode cohort={cohort} mayChange={mayChange} />
       </details>
     </div>

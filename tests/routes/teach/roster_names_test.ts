@@ -127,7 +127,7 @@ Deno.test("no staff page shows a learner's nickname instead of the name on the r
     const pages = await crawl(site);
 
     const withNickname = [...pages].filter(([path, html]) =>
-      (/\/cohorts\/.*\/(?:people|learners$)/.test(path) ? html.replace(ACCOUNT_OF_ENTRY, "") : html)
+      (path.startsWith(`${cohortPath}/people`) ? html.replace(ACCOUNT_OF_ENTRY, "") : html)
         .includes("nick-")
     );
     assert.deepEqual(withNickname.map(([path]) => path), []);
