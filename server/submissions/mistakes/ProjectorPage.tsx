@@ -7,12 +7,16 @@ export interface ProjectorPageProps {
   readonly submission: Pick<Submission, "id" | "language" | "verdict">;
   readonly exerciseTitle: string;
   readonly heading: string;
+  /** True if the heading names a mistake. */
+  readonly isNamed?: boolean;
   /** Default: the page has only the verdict's reason. */
   readonly check?: CheckResult;
 }
 
 /** Shows a failure in class, without the learner's name. */
-export function ProjectorPage({ submission, exerciseTitle, heading, check }: ProjectorPageProps) {
+export function ProjectorPage(
+  { submission, exerciseTitle, heading, isNamed, check }: ProjectorPageProps,
+) {
   return (
     <div class="trace-page">
       <PageHead title={`${heading} · ${exerciseTitle}`} />
@@ -22,6 +26,7 @@ export function ProjectorPage({ submission, exerciseTitle, heading, check }: Pro
         {check !== undefined && !heading.includes(check.promise) && (
           <p class="text-base">Broken promise: {check.promise}</p>
         )}
+        {isNamed && <p>If the program has several mistakes, this run may show another one.</p>}
       </div>
       {check?.counterexample
         ? (

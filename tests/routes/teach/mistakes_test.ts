@@ -97,7 +97,7 @@ Deno.test("an exercise's page has mistakes in words, and an anonymous example of
     assert.match(text, /Cause not identified.*1 program breaks the promise “It keeps order.”Cyd/);
     const example = await teacher.read(findLink(html, "Show one"));
     assert.match(example, new RegExp(`<h1[^>]*>This program fails like one that ${DOES}<`));
-    assert.match(example, /It keeps count/);
+    assert.match(example, /It keeps count.*may show another one/);
     assert.doesNotMatch(example, /Bob/);
     assert.match(await teacher.read(`/teach/show/${id}/count`), /<h1[^>]*>It keeps count/);
   }));

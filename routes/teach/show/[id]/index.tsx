@@ -24,7 +24,8 @@ export const handler = define.handlers({
     const isStarter = is_starter === 1;
     const predicate = describeMistake({ isStarter, does, check, verdict: verdict.verdict }, 1);
     const exerciseTitle = (await grading.exercise(slug))?.title ?? slug;
-    return page({ submission, exerciseTitle, heading: `This program ${predicate}`, check });
+    const heading = `This program ${predicate}`;
+    return page({ submission, exerciseTitle, heading, isNamed: does !== null, check });
   },
 });
 

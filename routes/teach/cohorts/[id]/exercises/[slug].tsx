@@ -162,8 +162,8 @@ function Stages({ stages, listUrl }: { stages: readonly ClassStage[]; listUrl: L
       />
       <p class={NOTE_STYLE}>
         A learner who has not passed yet is at the first stage that their latest graded program
-        fails. After the last stage, only hidden checks fail. The stage is unknown if a program does
-        not load or still waits to be run.
+        fails. After the last stage, only hidden checks fail. The stage is unknown if, for example,
+        a program does not load or has not been run yet.
       </p>
     </Section>
   );
