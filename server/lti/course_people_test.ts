@@ -257,7 +257,7 @@ test(["canvas"], "incomplete launches are refused, and variables ignored", async
   }
   const claims = { [`${prefix}lis`]: { person_sourcedid: "$Person.sourcedId" } };
   await course.launch(bob, { claims });
-  const html = await course.read("/people");
+  const html = await course.read("/people/export");
   assert.match(html, /Bob Reed/);
   assert.doesNotMatch(html, /sourcedId/);
 });

@@ -117,8 +117,8 @@ Deno.test("a course opens its cohort: instructors first, then learners at the li
   const { browser: learner, url } = await open(ada);
 
   assert.equal(url, EXERCISE);
-  const { text: roster } = await home.browser.visit(`${home.url}/people`);
-  for (const text of ["Ada Lovelace", "ada@uni.example", "s0017", "Distributed Systems"]) {
+  const { text: roster } = await home.browser.visit(`${home.url}/people?q=s0017`);
+  for (const text of ["Ada Lovelace", "ada@uni.example", "Distributed Systems"]) {
     assert(roster.includes(text), text);
   }
   assert.match((await readAccount(learner))!, /Ada Lovelace/);
@@ -185,7 +185,7 @@ Deno.test("the roster comes from the course, and lists nobody twice", async () =
   await open(bob);
   const { text: roster } = await browser.visit(people);
   assert.equal(roster.split('Edit Bob Reed"').length, 2);
-  assert.match(roster, /2 learners, 1 expected/);
+  assert.match(roster, /3<\/span> people, 1 not joined/);
   assert.deepEqual(platform.mistakes, []);
 });
 

@@ -105,7 +105,7 @@ const NEVER_REPLACING = [
 
 /** Buttons of such forms on the other routes. */
 const NEVER_REPLACING_BUTTON =
-  /value="(?:(?:un)?archive|(?:add|remove) instructor|remove assistant|invite|revoke invitation|tokens|shares)"|name="remove"|action="\/(?:student-view|account\/sign-out)"/;
+  /value="(?:(?:un)?archive|write|(?:add|remove) instructor|remove assistant|invite|revoke invitation|tokens|shares)"|name="remove"|action="\/(?:student-view|account\/sign-out)"/;
 
 async function withColleagues(body: (school: Awaited<ReturnType<typeof open>>) => Promise<void>) {
   await withFakeSite(async (site) => await body(await open(site)));

@@ -63,12 +63,11 @@ async function measurePages(
         throw new Error(`${url} lacks "${expectedText}", and has status ${response.status}`);
       }
     });
-  const matrixText = `${CLASS_SIZE.learners.toLocaleString("en")}</span> people`;
   const matrixTimes: number[] = [];
   const overviewTimes: number[] = [];
   for (let request = 0; request < WARM_UP_REQUESTS + MEASURED_REQUESTS; request++) {
-    matrixTimes.push(await measurePage("/people?sort=points&order=desc", matrixText));
-    overviewTimes.push(await measurePage("", "Show one"));
+    matrixTimes.push(await measurePage("/people?sort=points&order=desc", "Next page"));
+    overviewTimes.push(await measurePage("", "mistake="));
   }
   return {
     matrixMs: median(matrixTimes.slice(WARM_UP_REQUESTS)),
