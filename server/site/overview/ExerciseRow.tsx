@@ -58,7 +58,7 @@ function Progress({ exercise, cohort, overview: { filter: { section } } }: Exerc
   const link = (progress: MatrixFilter["progress"], text: string) => (
     <a
       href={matrixUrl(cohort.id, { section, exercise: slug, progress })}
-      class="whitespace-nowrap underline decoration-line underline-offset-4 hover:text-accent"
+      class="whitespace-nowrap underline decoration-1 underline-offset-4 hover:text-accent"
     >
       {text}
     </a>

@@ -88,7 +88,7 @@ function Part({ title, link, children }: {
   children: ComponentChildren;
 }) {
   return (
-    <section aria-label={title} class="[&>p:only-of-type]:mt-2">
+    <section aria-label={title} class="[&>p:first-of-type]:mt-2">
       <div class="flex flex-wrap items-baseline justify-between gap-x-4 border-b-2 border-ink pb-1.5">
         <h2 class="text-lg font-semibold">{title}</h2>
         {link && <a href={link[1]} class={`touch ${LINK_CLASS}`}>{link[0]}</a>}
