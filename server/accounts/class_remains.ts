@@ -23,7 +23,8 @@ export async function listClassRemains(db: Database, learnerId: string): Promise
     .where("withdrawn_at", "is", null).orderBy("slug")
     .select(["cohort_id", "entry_id", "slug", "score"]).execute();
   const extensions = await db.selectFrom("extensions").where("learner_id", "=", learnerId)
-    .where("entry_id", "is not", null).select(["cohort_id", "entry_id"]).execute();
+    .where((each) => each("entry_id", "is not", null).or("is_excuse", "=", 1))
+    .select(["cohort_id", "entry_id"]).execute();
   const memberIn = new Set((await listCohortsOfLearner(db, learnerId)).map(({ id }) => id));
   const holdings = [...grades, ...extensions];
   const cohortIds = new Set([...memberIn, ...holdings.map(({ cohort_id }) => cohort_id)]);

@@ -266,7 +266,12 @@ export function deleteAccount(cohort: Cohort, account: Account): void {
     entry.section ??= membership.section;
     for (const grade of grades) grade.entry = entry;
   }
-  if (entry !== undefined) giveEntry(cohort, entry, undefined);
+  if (entry !== undefined) {
+    const excuses = cohort.extensions.get(account)?.filter((each) => each.excusedAtMs);
+    cohort.extensions.set(account, excuses ?? []);
+    moveExtensions(cohort, account, entry);
+    giveEntry(cohort, entry, undefined);
+  }
   cohort.grades = cohort.grades.filter((each) => each.account !== account);
   cohort.members.delete(account);
 }

@@ -77,6 +77,22 @@ export async function leaveExtensionsToAccount(
   }
 }
 
+/** Lets the excuses of an account stay with its roster entry, as part of a transaction. */
+export async function leaveExcusesToEntry(
+  transaction: Database,
+  cohortId: string,
+  { entryId, learnerId }: { readonly entryId: string; readonly learnerId: string },
+): Promise<void> {
+  const ofEntry = await transaction.selectFrom("extensions")
+    .where("cohort_id", "=", cohortId).where("entry_id", "=", entryId).selectAll().execute();
+  const entryActions = new Set(ofEntry.map(identifyAction));
+  for (const own of await listExtensions(transaction, { cohortId, learnerId })) {
+    if (!own.is_excuse || own.entry_id !== null || entryActions.has(identifyAction(own))) continue;
+    await transaction.updateTable("extensions").set({ entry_id: entryId })
+      .where("id", "=", own.id).execute();
+  }
+}
+
 /**
  * Makes each action count once for a person who was merged from two rows, as part of a transaction.
  * The caller refreshes the standings.

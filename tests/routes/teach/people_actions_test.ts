@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { leaveRemainsToClasses } from "@/server/accounts/class_remains.ts";
+import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
@@ -113,6 +115,27 @@ Deno.test("an excuse is stored once, and removing it ends it even after a merge"
 
     assert.deepEqual(await listExtensions(db, {}), []);
     assert.match(await unread("ada"), /^You are no longer excused. Now due 20 Jan/);
+  }));
+
+Deno.test("an excuse from before the roster's import stays on the roster when the member leaves", () =>
+  inClass(async ({ db, id, ask }) => {
+    await ask(ACTIONS, EXCUSE);
+    await importRoster(db, id, [{ name: "ada", email: null }], "owner");
+
+    await ask("/people", { deed: "remove", learner: "ada" });
+
+    assert.match((await ask("/exports/grades?format=canvas")).html, /^ada,+EX/m);
+  }));
+
+Deno.test("deleting an account does not uncover the manual grade below an excuse", () =>
+  inClass(async ({ db, ask }) => {
+    await ask("/learners/ada", { exercise: slug, state: "failed", score: "0", reason: "Missing" });
+    await ask(ACTIONS, EXCUSE);
+
+    await leaveRemainsToClasses(db, "ada");
+    await deleteLearnerRows(db, "ada");
+
+    assert.match((await ask("/exports/grades?format=canvas")).html, /^ada,+EX/m);
   }));
 
 Deno.test("an assistant gives more time, but changes no excuse, section or colleague's message", () =>
