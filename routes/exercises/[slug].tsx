@@ -39,7 +39,11 @@ export const handler = define.handlers({
         explainedIn: sections.filter(({ exercises }) => exercises?.includes(exercise.slug)),
         didPass: work.attempts.some(({ standing }) => standing === "passed"),
         solution: learner &&
-          await readSolutionAccess(db, { learnerId: learner.id, slug: exercise.slug }),
+          await readSolutionAccess(db, {
+            learnerId: learner.id,
+            isStaff: ctx.state.isStaff,
+            slug: exercise.slug,
+          }),
       },
       // Do not cache the page: "Back" would show it as it was before the learner's submission.
     }, { headers: { "Cache-Control": "no-store" } });

@@ -10,6 +10,7 @@ import { listGrades } from "@/server/classes/grades/grades.ts";
 import { findHelpGroups } from "@/server/classes/needs_help/find_help_needs.ts";
 import * as queue from "@/server/submissions/queue/queue.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
+import { createVisitorHeaders } from "../server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import { stopClock } from "../support/stop_clock.ts";
 import { joinClass } from "../support/storage/join_class.ts";
@@ -108,6 +109,14 @@ Deno.test("a learner who has passed gets no warning, and their later work counts
     await submit(100);
 
     assert.doesNotMatch(await read(EXERCISE), /not count|earlier work/);
+  }));
+
+Deno.test("an assistant needs no pass for a solution that the class can open", () =>
+  whenLate(async ({ site }) => {
+    const headers = await createVisitorHeaders(site, "assistant");
+
+    assert.match(await (await site.get(SOLUTION, { headers })).text(), CODE);
+    assert.match(await (await site.get(EXERCISE, { headers })).text(), /See our solution/);
   }));
 
 Deno.test("a solution stays closed while another section has time", () =>

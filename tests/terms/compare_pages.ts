@@ -192,7 +192,9 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
     (found ?? []).map((each) => [each]),
     [...expected, ...byHand].map((each) => [each]),
   );
-  const isOpen = maySeeSolution(term.cohorts, account, slug);
+  const isStaff = account.kind === "platform" &&
+    term.courses.some(({ staff }) => staff.has(student));
+  const isOpen = maySeeSolution(term.cohorts, account, slug, isStaff);
   const what = `Whether ${student.nickname} may see the solution of ${slug}`;
   assert.equal(text.includes("See our solution"), isOpen, `${what}: the model says ${isOpen}`);
   const { status } = await send(student.browser, `/exercises/${slug}/solution`);

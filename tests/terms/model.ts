@@ -321,9 +321,14 @@ export function hasOpenedSolution({ members }: Cohort, account: Account, slug: S
 
 /**
  * The strictest cohort decides. Members wait for all sections, and outsiders for everybody. An
- * outsider without a pass waits until it is too late for points.
+ * outsider without a pass waits until it is too late for points, unless they are staff.
  */
-export function maySeeSolution(cohorts: readonly Cohort[], account: Account, slug: Slug): boolean {
+export function maySeeSolution(
+  cohorts: readonly Cohort[],
+  account: Account,
+  slug: Slug,
+  isStaff = false,
+): boolean {
   const isPass = (each: Submission) => each.slug === slug && each.result === 100;
   const own = activeCohortsOf(cohorts, account);
   const deciding = own.length > 0 ? own : cohorts.filter(({ isArchived }) => !isArchived);
@@ -340,7 +345,7 @@ export function maySeeSolution(cohorts: readonly Cohort[], account: Account, slu
       each,
     ) => isAfter(Date.now(), each));
     const isOver = people.every((each) => isTooLate(cohort, each, slug));
-    if (own.length === 0 && !hasPassed && !isOver) return false;
+    if (own.length === 0 && !isStaff && !hasPassed && !isOver) return false;
     return { passed: hasPassed, due: isDue, "passed and due": hasPassed && isDue, never: false }[
       cohort.solutionRule
     ];

@@ -7,7 +7,7 @@ import { findPersonId, listStudiedSlugs } from "@/server/classes/cohort_staff.ts
 import { listPassedExercises } from "../submissions.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
-import { isTooLateForPoints } from "@/server/classes/due_times/late_score.ts";
+import { type ClosingTerms, isTooLateForPoints } from "@/server/classes/due_times/late_score.ts";
 import { readSolutionOpenings } from "@/server/classes/grades/solution_openings.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { listUncountedPasses } from "@/server/classes/grades/uncounted_submissions.ts";
@@ -31,6 +31,12 @@ const RULE_WITHOUT_COHORT: SolutionRule = { solutionsOpen: "passed", dueAt: null
 
 type SolutionRule = Pick<CohortRule, "solutionsOpen" | "dueAt"> & { readonly cohortId?: string };
 
+interface Reader {
+  readonly learnerId: string;
+  /** Default: false. */
+  readonly isStaff?: boolean;
+}
+
 /**
  * Returns whether a learner may see the solution. All of their cohorts with this exercise must
  * allow it. For learners without such a cohort, the rules of all cohorts apply: otherwise, members
@@ -39,10 +45,10 @@ type SolutionRule = Pick<CohortRule, "solutionsOpen" | "dueAt"> & { readonly coh
  */
 export async function readSolutionAccess(
   db: Database,
-  { learnerId, slug }: { readonly learnerId: string; readonly slug: string },
+  { slug, ...reader }: Reader & { readonly slug: string },
   nowMs: number = Date.now(),
 ): Promise<SolutionAccess> {
-  return (await readSolutionAccessBySlug(db, { learnerId, slugs: [slug] }, nowMs)).get(slug)!;
+  return (await readSolutionAccessBySlug(db, { ...reader, slugs: [slug] }, nowMs)).get(slug)!;
 }
 
 /**
@@ -51,17 +57,18 @@ export async function readSolutionAccess(
  */
 export async function readSolutionAccessBySlug(
   db: Database,
-  { learnerId, slugs }: { readonly learnerId: string; readonly slugs: readonly string[] },
+  { learnerId, isStaff, slugs }: Reader & { readonly slugs: readonly string[] },
   nowMs: number = Date.now(),
 ): Promise<ReadonlyMap<string, SolutionAccess>> {
   if (slugs.length === 0) return new Map();
   const cohortRules = await listCohortRules(db, learnerId, slugs);
   const slugsWithoutCohort = slugs.filter((each) => !cohortRules.some(({ slug }) => slug === each));
+  const otherRules = slugsWithoutCohort.length === 0
+    ? []
+    : await listSolutionRules(db, slugsWithoutCohort);
   const rules = [
     ...cohortRules.map(toMemberRule),
-    ...slugsWithoutCohort.length === 0
-      ? []
-      : await listRulesForOutsiders(db, slugsWithoutCohort, nowMs),
+    ...isStaff ? otherRules : otherRules.map((rule) => toOutsiderRule(rule, nowMs)),
   ];
   const passedSlugs = await listPassedExercises(db, learnerId, slugs);
   const uncounted = cohortRules.length === 0 || passedSlugs.size === 0
@@ -93,12 +100,9 @@ function toMemberRule(rule: CohortRule): CohortRule {
 }
 
 /** An outsider may be a member who has signed out, so they need a pass while late work earns points. */
-async function listRulesForOutsiders(db: Database, slugs: readonly string[], nowMs: number) {
-  return (await listSolutionRules(db, slugs)).map((rule) =>
-    rule.solutionsOpen === "due" && !isTooLateForPoints(rule, nowMs)
-      ? { ...rule, solutionsOpen: "passed and due" as const }
-      : rule
-  );
+function toOutsiderRule<Rule extends SolutionRule & ClosingTerms>(rule: Rule, nowMs: number): Rule {
+  const needsPass = rule.solutionsOpen === "due" && !isTooLateForPoints(rule, nowMs);
+  return needsPass ? { ...rule, solutionsOpen: "passed and due" } : rule;
 }
 
 /** Returns whether one of a learner's cohorts would keep the solution closed if they passed now. */
@@ -129,12 +133,12 @@ export async function readVisitorSolutionAccessBySlug(
   state: RequestContext["state"],
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, SolutionAccess>> {
-  const { isInstructor, learner, studentView, services: { db } } = state;
+  const { isInstructor, isStaff, learner, studentView, services: { db } } = state;
   const giveAll = (access: SolutionAccess) => new Map(slugs.map((slug) => [slug, access]));
   if (learner === undefined) return giveAll({ isOpen: false, reason: NOT_PASSED_MESSAGE });
   const access = isInstructor
     ? giveAll({ isOpen: true })
-    : await readSolutionAccessBySlug(db, { learnerId: learner.id, slugs });
+    : await readSolutionAccessBySlug(db, { learnerId: learner.id, isStaff, slugs });
   if (!isInstructor && studentView === undefined) return access;
   const learnerId = await findPersonId(state) ?? learner.id;
   const openSlugs = slugs.filter((slug) => access.get(slug)!.isOpen);
