@@ -4,6 +4,7 @@
  * A submission belongs to its learner and counts in all their cohorts, so closing the cohort's pages
  * is not enough. For each of its exercises, two kinds of work are withheld on every staff page:
  * that of the cohort's members, and everybody's until the staff member has passed the exercise.
+ * So is a classmate's work that none of their cohorts assigns, since it may be next week's exercise.
  */
 import { HttpError } from "fresh";
 import { type RawBuilder, sql } from "kysely";
@@ -43,7 +44,8 @@ export function isNotWithheldFrom(db: Database, personId: string | undefined): R
   if (personId === undefined) return sql`1 = 1`;
   const reasons = selectReasons(db, personId, sql`(submissions.learner_id)`)
     .where("cohort_exercises.slug", "=", sql.ref<string>("submissions.slug"));
-  return sql`not exists ${reasons}`;
+  const row = { learnerId: sql.ref("submissions.learner_id"), slug: sql.ref("submissions.slug") };
+  return sql`(not exists ${reasons} and not exists ${selectIfUnassigned(db, personId, row)})`;
 }
 
 /** The work for an exercise, that of one learner for it, or all work of a cohort. */
@@ -58,10 +60,13 @@ export async function whyWithheld(ctx: RequestContext, work: Work): Promise<stri
     db.selectFrom("memberships").where("cohort_id", "=", work.cohortId).select("learner_id"),
     db.selectFrom("cohort_exercises").where("cohort_id", "=", work.cohortId).select("slug"),
   ];
-  const cohort = await selectReasons(db, personId, authorIds)
+  let cohort = await selectReasons(db, personId, authorIds)
     .where("cohort_exercises.slug", "in", slugs).executeTakeFirst();
-  return cohort && `You are a student of ${cohort.name}. For its exercises, staff pages show you ` +
-      "no work from that class, and other work only after you have passed. Ask a colleague to " +
+  if ("learnerId" in work) {
+    cohort ??= await selectIfUnassigned(db, personId, work).executeTakeFirst();
+  }
+  return cohort && `You are a student of ${cohort.name}. Staff pages show you no work from that ` +
+      "class, and other work on its exercises only after you have passed. Ask a colleague to " +
       "take over, or that class's instructor to remove you if you do not study there.";
 }
 
@@ -81,5 +86,20 @@ function selectReasons(db: Database, personId: string, authorIds: unknown) {
   return selectStudiedCohorts(db, personId)
     .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "cohorts.id")
     .where(sql<boolean>`(not ${hasPassed} or ${hasAuthor})`)
+    .select("cohorts.name");
+}
+
+/** Selects the cohorts that a person shares with a learner, if no cohort assigned them this exercise. */
+function selectIfUnassigned(
+  db: Database,
+  personId: string,
+  { learnerId = "", slug }: { readonly learnerId?: unknown; readonly slug: unknown },
+) {
+  const cohortIds = sql`(select cohort_id from memberships as author
+    where author.learner_id = ${learnerId})`;
+  const isAssigned = sql`exists (select 1 from cohort_exercises as assigned
+    where assigned.cohort_id in ${cohortIds} and assigned.slug = ${slug})`;
+  return selectStudiedCohorts(db, personId)
+    .where(sql<boolean>`cohorts.id in ${cohortIds} and not ${isAssigned}`)
     .select("cohorts.name");
 }

@@ -268,7 +268,9 @@ function rejectVisitor(audience: RouteAudience | undefined, ctx: Context<State>)
 }
 
 const NOT_ON_STAFF_MESSAGE = "There is no such class, or you are not on its staff.";
-const STUDENT_MESSAGE = "You are a student of this class, so you cannot open its pages for staff.";
+const STUDENT_MESSAGE =
+  "You are a student of this class, so you cannot open its pages for staff. " +
+  "If you do not study here, ask its instructor to remove you from the list.";
 const STUDYING_INSTRUCTOR_MESSAGE =
   "This page reaches into all classes, and you are a student of one. Ask an owner for help.";
 const NO_SITE_ROLE_MESSAGE =

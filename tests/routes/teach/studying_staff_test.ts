@@ -128,6 +128,9 @@ for (const role of ["assistant", "instructor"] as const) {
       assert.deepEqual(await listSeminarRoutes(school), [], "with a role on the whole site");
       await school.pass();
       assert.deepEqual(await listSeminarRoutes(school), [], "after passing");
+      await site.db.deleteFrom("cohort_exercises").where("cohort_id", "=", school.seminar)
+        .execute();
+      assert.deepEqual(await listSeminarRoutes(school), [], "before the exercise is assigned");
     }));
 
   Deno.test(`an ${role} reads programs for their own homework after passing, but no classmate's`, () =>
