@@ -1,11 +1,9 @@
 import type { JSX } from "preact";
-import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader } from "@/server/forms/posted_form.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { StoredCohort } from "../cohorts.ts";
 import type { ListedPerson } from "../grades/matching_people.ts";
 import type { CohortContext, CohortExerciseEntry } from "../load_cohort.ts";
-import { listPeople } from "../roster/list_people.ts";
 
 /** A request to show or save the form of an action. */
 export interface ActionRequest {
@@ -26,13 +24,6 @@ export interface ActionRequest {
 export type ActionOutcome = number | { readonly fields: JSX.Element; readonly hasErrors: boolean };
 
 export const NOBODY_CHOSEN = "Choose at least one learner.";
-
-export async function listEverybody(db: Database, cohortId: string): Promise<ListedPerson[]> {
-  return (await listPeople(db, cohortId)).map((person) => ({
-    id: person.member?.id ?? person.entryId!,
-    ...person,
-  }));
-}
 
 /** Reads the ids of the ticked people. */
 export function readTicks(readField: FieldReader): Set<string> {

@@ -2,7 +2,7 @@ import type { Database, StandingTable } from "@/server/db/schema.ts";
 import type { FailureRow } from "@/components/FailureTable.tsx";
 import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
 import { selectStaffMemberIds } from "../roster/staff_members.ts";
-import { MEMBER_SECTION, selectSectionMemberIds } from "../sections/sections.ts";
+import { selectSectionMemberIds } from "../sections/sections.ts";
 
 /** Number of failures of a check on one day (UTC). */
 export interface DailyFailures {
@@ -18,7 +18,7 @@ export async function countFailuresByDay(
   section?: string,
 ): Promise<DailyFailures[]> {
   const rows = await selectFailures(db, cohortId, slug)
-    .$if(section !== undefined, (query) => query.where(MEMBER_SECTION, "=", section!))
+    .$if(section !== undefined, (query) => query.where("memberships.section", "=", section!))
     .select((each) => [
       each.fn<string>("substr", ["failures.created_at", each.lit(1), each.lit(10)]).as("day"),
       "check_name as check",

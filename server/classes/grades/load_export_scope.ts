@@ -25,8 +25,7 @@ export async function loadExportScope(ctx: CohortContext) {
   }
   const exercises = (await listCohortExerciseEntries(ctx, cohort.id)).filter((each) =>
     choice === EXERCISES_WITH_DUE_TIME
-      ? each.due_at !== null ||
-        people.some(({ section = null }) => schedule.sectionDueTime(section, each.slug) !== null)
+      ? each.due_at !== null
       : slug === undefined || each.slug === slug
   );
   if (slug !== undefined && exercises.length === 0) {

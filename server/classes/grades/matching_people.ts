@@ -67,10 +67,16 @@ export async function listMatchingPeople(
   return await applyFilter(list, readMatrixFilter(params, slugs));
 }
 
+export async function listEverybody(db: Database, cohortId: string): Promise<ListedPerson[]> {
+  return (await listPeople(db, cohortId)).map((person) => ({
+    id: person.member?.id ?? person.entryId!,
+    ...person,
+  }));
+}
+
 export async function readPeopleList(scope: MatrixScope): Promise<PeopleList> {
   const { db, cohortId, slugs } = scope;
-  const everybody = (await listPeople(db, cohortId))
-    .map((person) => ({ id: person.member?.id ?? person.entryId!, ...person }));
+  const everybody = await listEverybody(db, cohortId);
   const schedule = await readSchedule(db, cohortId);
   const help = await findHelpGroups(db, cohortId, { slugs, schedule });
   return { ...scope, everybody, schedule, help };

@@ -2,13 +2,9 @@
  * Who is in which section of a cohort. A section is only a name, and exists while somebody has it.
  * A member and their roster entry always have the same one: see `syncSections`.
  */
-import { sql } from "kysely";
 import { isAmong } from "@/server/db/is_among.ts";
 import type { Database, SectionDueTimeTable } from "@/server/db/schema.ts";
 import { IS_STAFF_MEMBER } from "../roster/staff_members.ts";
-
-/** SQL for the section of a row of `memberships`. */
-export const MEMBER_SECTION = sql.ref<string | null>("memberships.section");
 
 /**
  * Returns each person's section, by the id of the member, or of the roster entry of somebody who has

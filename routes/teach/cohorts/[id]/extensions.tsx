@@ -5,7 +5,6 @@ import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
 import {
   findTicked,
-  listEverybody,
   NOBODY_CHOSEN,
   readParamsAsFields,
   readTicks,
@@ -28,6 +27,7 @@ import {
   listCohortExerciseEntries,
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
+import { listEverybody } from "@/server/classes/grades/matching_people.ts";
 import { PageLinks } from "@/server/classes/PageLinks.tsx";
 import { filterPeople } from "@/server/classes/roster/list_people.ts";
 import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";

@@ -7,7 +7,7 @@ import { CheckoffHistory } from "@/server/classes/checkoffs/CheckoffHistory.tsx"
 import { listCheckoffs } from "@/server/classes/checkoffs/checkoffs.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { ButtonLink } from "@/components/Button.tsx";
-import { listEverybody } from "@/server/classes/actions/action_request.ts";
+import { listEverybody } from "@/server/classes/grades/matching_people.ts";
 import { actionUrl, learnerUrl, type PeopleAction } from "@/server/classes/actions/action_url.ts";
 import { ActionResult } from "@/server/classes/actions/ActionResult.tsx";
 import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";

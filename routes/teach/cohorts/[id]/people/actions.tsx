@@ -4,7 +4,6 @@ import { Page } from "@/components/Page.tsx";
 import { matrixUrl, toFilterParams } from "@/lib/matrix_view.ts";
 import {
   findTicked,
-  listEverybody,
   NOBODY_CHOSEN,
   readParamsAsFields,
   readTicks,
@@ -15,7 +14,11 @@ import { runExtendAction } from "@/server/classes/actions/ExtendAction.tsx";
 import { PersonChoice } from "@/server/classes/actions/PersonChoice.tsx";
 import { runSectionAction } from "@/server/classes/actions/SectionAction.tsx";
 import { runWriteAction } from "@/server/classes/actions/WriteAction.tsx";
-import { listMatchingPeople, readMatrixFilter } from "@/server/classes/grades/matching_people.ts";
+import {
+  listEverybody,
+  listMatchingPeople,
+  readMatrixFilter,
+} from "@/server/classes/grades/matching_people.ts";
 import {
   createFieldReader,
   listCohortExerciseEntries,
