@@ -2,6 +2,7 @@ import { HttpError } from "fresh";
 import type { SignedInLearner } from "@/server/accounts/accounts.ts";
 import type { LtiLaunch } from "./launches.ts";
 import { type CohortSettings, listCohorts } from "@/server/classes/cohorts.ts";
+import { selectStudiedCohorts } from "@/server/classes/studying_staff.ts";
 import { enterCourse } from "./enter_course.ts";
 import type { ConfirmedRole } from "./confirm_role.ts";
 import { findCourseRole } from "./course_people.ts";
@@ -59,7 +60,10 @@ export async function admitLtiLaunch(
   }
   // A teacher who has switched roles wants to see what students see.
   const opensCohort = launch.role !== "student" && launch.role !== "guest";
-  const cohortPath = `/teach/cohorts/${enrollment.cohortId}${exercise ? exercisePath : ""}`;
+  // An exercise's page for staff may be closed to somebody who studies in another cohort.
+  const studied = await selectStudiedCohorts(db, learner.id).select("cohorts.id").execute();
+  const subpath = exercise && studied.length === 0 ? exercisePath : "";
+  const cohortPath = `/teach/cohorts/${enrollment.cohortId}${subpath}`;
   return {
     ...visit,
     learner: { ...learner, role: enrollment.role },
