@@ -107,6 +107,7 @@ const SQLITE_TESTS = [
   "tests/server/backup_test.ts",
   "tools/backup/backup_test.ts",
   "server/db/migrate_test.ts",
+  "tests/server/upgrade_test.ts",
 ];
 
 Deno.test("tests of storage run on both databases", async () => {
