@@ -50,7 +50,8 @@ export default function SectionTimes({ formId, sections }: {
         </div>
         <p role="status" class="col-span-2 break-words text-sm text-muted">
           {result ||
-            "Days count from the class's due times: -1 is the day before, and 0 alone clears the section's."}
+            "Days count from the class's due times: -1 is the day before. " +
+              "To follow the class again, enter 0 and no time."}
         </p>
       </form>
     </details>

@@ -13,7 +13,7 @@ export const SHIFT_DAYS_MAX = 3_660;
  * @param cohorts those whose times the user may see.
  * @param query the form's fields: `from` and `days`.
  * @param slugs all exercises of the site.
- * @param sectionNames the sections whose times to copy.
+ * @param sectionNames the sections that the form already has. Those that the source lacks are cleared.
  * @returns times by slug; undefined if the form was not sent.
  */
 export async function readCopiedTimes(
@@ -32,10 +32,11 @@ export async function readCopiedTimes(
     local && Temporal.PlainDateTime.from(local).add({ days }).toString({ smallestUnit: "minute" });
   const times = new Map<string, ExerciseTimes>(slugs.map((slug) => [slug, UNUSED_EXERCISE_TIMES]));
   for (const [slug, source] of await readStoredTimes(db, sourceCohort)) {
+    const names = [...sectionNames, ...source.sections.keys()];
     times.set(slug, {
       opens: moveTime(source.opens),
       due: moveTime(source.due),
-      sections: new Map(sectionNames.map((name) => [name, moveTime(source.sections.get(name))])),
+      sections: new Map(names.map((name) => [name, moveTime(source.sections.get(name))])),
       isRemoved: false,
     });
   }
@@ -71,8 +72,8 @@ export function CopyTimesForm({ cohort, others }: {
         </div>
         <p class="text-sm text-muted sm:col-span-3">
           364 days later is the same weekday a year later. Exercises that the other class does not
-          use are unticked. Sections get the times of those with the same name. Nothing changes
-          until you save. To copy the rules too,{" "}
+          use are unticked. Sections' times are copied too, by name. Nothing changes until you save.
+          To copy the rules too,{" "}
           <a href="/teach/cohorts/new" class="text-accent underline">
             start a new class from the old one
           </a>.

@@ -32,7 +32,7 @@ export function SectionNames({ sections }: { sections: readonly TimedSection[] }
           {`There are due times for ${
             new Intl.ListFormat("en").format(emptyNames)
           }, which nobody ` +
-            "is in. They will apply to anybody you move there, unless you clear them below."}
+            "is in. They will apply to anybody you import or move there, unless you clear them below."}
         </p>
       )}
     </>

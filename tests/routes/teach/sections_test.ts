@@ -75,6 +75,16 @@ testInClass(
   },
 );
 
+testInClass("copied times include sections that the class does not have yet", async (pages) => {
+  const { db, id, read, saveTimes } = pages;
+  const oldId = await joinClass(db, "bob", { slug, solutionsOpen: "due", dueAt: `${DUE}:00.000Z` });
+  const time = { cohort_id: oldId, section: "Lab F", slug, due_at: `${LATER}:00.000Z` };
+  await db.insertInto("section_due_times").values(time).execute();
+  await saveTimes({}, await read(`exercises?from=${oldId}&days=7`));
+  const { sectionDueTime } = await readSchedule(db, id);
+  assert.equal(sectionDueTime("Lab F", slug), "2090-01-09T10:00:00.000Z");
+});
+
 for (
   const [page, move] of [
     ["people/import", { deed: "import", text: "name,section\nada,Early" }],

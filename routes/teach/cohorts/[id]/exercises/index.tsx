@@ -38,11 +38,11 @@ export const handler = define.handlers({
     const isSaved = searchParams.has("saved");
     const data = await loadExercisesPage(ctx, await loadCohort(ctx), { isSaved });
     const sources = [data.cohort, ...data.cohorts];
-    data.unsavedTimes = await readCopiedTimes(ctx.state.services.db, sources, searchParams, {
+    const unsavedTimes = await readCopiedTimes(ctx.state.services.db, sources, searchParams, {
       slugs: data.exercises.map(({ slug }) => slug),
       sectionNames: data.sections.map(({ name }) => name),
     });
-    return page(data);
+    return page(unsavedTimes ? await loadExercisesPage(ctx, data.cohort, { unsavedTimes }) : data);
   },
 
   /** Saves which exercises the cohort uses, and their times, or nothing if some are invalid. */
