@@ -9,7 +9,7 @@ import { actorIdOf } from "../load_cohort.ts";
 import { personKey } from "../roster/list_people.ts";
 import { setSection } from "../sections/change_sections.ts";
 import { findSectionNameError, toSectionName } from "../sections/section_name.ts";
-import { SectionNameField } from "../sections/SectionField.tsx";
+import { SectionMoveNote, SectionNameField } from "../sections/SectionField.tsx";
 import { listSections, readSectionsOfPeople } from "../sections/sections.ts";
 import type { ActionOutcome, ActionRequest } from "./action_request.ts";
 
@@ -36,6 +36,7 @@ export async function runSectionAction(request: ActionRequest): Promise<ActionOu
         value={section ?? ""}
         error={error}
       />
+      <SectionMoveNote cohortId={cohort.id} ids={chosen.map(({ id }) => id)} />
       {lowered
         ? <ConfirmLoweredScores scores={lowered} titles={titles} cancelUrl={returnUrl} />
         : <Button class="justify-self-start">Set section</Button>}

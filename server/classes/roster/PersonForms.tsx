@@ -5,7 +5,7 @@ import type { RosterEntry } from "./roster.ts";
 import { findIdentifier, type Person, personKey } from "./list_people.ts";
 import type { RosterEntryError } from "./find_entry_error.ts";
 import { toSeenPerson } from "./replaced_person_values.ts";
-import { SectionNameField } from "../sections/SectionField.tsx";
+import { SectionMoveNote, SectionNameField } from "../sections/SectionField.tsx";
 import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Submitted values of a form about a person, and error messages by field. */
@@ -15,7 +15,8 @@ export interface RosterEntryDraft {
 }
 
 /** Form to edit a roster entry. */
-export function RosterEntryForm({ person, sections, draft, children }: {
+export function RosterEntryForm({ cohortId, person, sections, draft, children }: {
+  cohortId: string;
   person: Person;
   sections: readonly string[];
   draft: RosterEntryDraft | undefined;
@@ -46,6 +47,7 @@ export function RosterEntryForm({ person, sections, draft, children }: {
           value={section ?? ""}
           error={errorOf("section")}
         />
+        {sections.length > 0 && <SectionMoveNote cohortId={cohortId} ids={[personKey(person)]} />}
       </div>
       <p class="mt-3 text-sm text-muted">
         {person.member === null

@@ -209,7 +209,12 @@ export default define.page<typeof handler>(({ data, state }) => {
         </form>
       )}
       <div class="mt-8 max-w-2xl space-y-12">
-        <RosterEntryForm person={person} sections={data.sections} draft={draft}>
+        <RosterEntryForm
+          cohortId={cohort.id}
+          person={person}
+          sections={data.sections}
+          draft={draft}
+        >
           {draft && question}
         </RosterEntryForm>
         {others.length > 0 && (
