@@ -61,20 +61,16 @@ export function CohortHeader(
           }. They or an owner can add you.`}
         </p>
       )}
-      <div class="mt-2 flex flex-wrap items-center justify-between gap-4">
+      <div class="mt-2 flex min-h-[2.5rem] flex-wrap items-center justify-between gap-4">
         <PageTabs
           label={cohort.name}
           currentPath={cohortUrl + currentTab}
           tabs={COHORT_TABS.map((each) => ({ ...each, href: cohortUrl + each.href }))}
           role={role}
         />
-        {cohort.archived_at === null && (
-          // On phones, this takes a line that lists need more.
-          <form
-            method="post"
-            action="/student-view"
-            class={currentTab === "/people" ? "hidden md:block" : undefined}
-          >
+        {cohort.archived_at === null && currentTab !== "/people" && (
+          // Next to a name, this would read as "view as this person".
+          <form method="post" action="/student-view">
             <Button kind="secondary" name="cohort" value={cohort.id}>View as student</Button>
           </form>
         )}

@@ -170,9 +170,9 @@ function StudentViewNotice({ cohortName }: { cohortName: string }) {
     >
       <span class="mx-auto flex max-w-[84rem] flex-wrap items-center gap-x-4">
         <span class="min-w-0 break-words">
-          {"You see the site as a student of "}
+          {"You are a test student of "}
           <bdi class="font-semibold">{cohortName}</bdi>
-          . What you submit does not count.
+          , with no section or extensions. What you submit does not count.
         </span>
         <button
           type="submit"

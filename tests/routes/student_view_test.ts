@@ -38,7 +38,7 @@ Deno.test("staff see a cohort's exercises as a student, who is no member, and co
 
     const html = await (await get(`/exercises/${SLUG}`, { headers })).text();
     assert.match(html, /due 31 Jan 2027, 23:59 \(UTC\)\. Later submissions are refused/);
-    assert.match(html, /You see the site as a student of <bdi[^>]*>Autumn/);
+    assert.match(html, /You are a test student of <bdi[^>]*>Autumn/);
     assert.doesNotMatch(html, /(?:Signed in|saved) as/);
     assert.equal((await get(`/teach/cohorts/${cohort}`, { headers })).status, 303);
     assert.deepEqual(await listMembers(db, cohort), []);
@@ -50,7 +50,7 @@ Deno.test("staff see a cohort's exercises as a student, who is no member, and co
     const withoutSession = await get("/exercises", {
       headers: { cookie: cookiesOf(started).join() },
     });
-    assert.doesNotMatch(await withoutSession.text(), /as a student of/);
+    assert.doesNotMatch(await withoutSession.text(), /a test student of/);
 
     const ended = await post("/student-view", { headers, body: new URLSearchParams() });
     assert.equal(ended.headers.get("location"), `/teach/cohorts/${cohort}`);
