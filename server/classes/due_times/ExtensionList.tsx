@@ -32,6 +32,7 @@ function ExtensionEntry(props: ListProps & ListedExtension) {
   const { person, extension, schedule, exercises, rights, removeUrl, showsNames } = props;
   const { id, cohort_id, slug, reason, is_excuse } = extension;
   const title = exercises.find((each) => each.slug === slug)?.title ?? (slug || "All exercises");
+  const mayRemove = is_excuse ? rights.isInstructor : rights.mayAssist;
   const dueAt = schedule.isExcused(person.id, slug) ? null : schedule.dueTimeOf(person.id, slug);
   return (
     <li class="flex items-start gap-4 border-t border-line py-3">
@@ -59,8 +60,9 @@ function ExtensionEntry(props: ListProps & ListedExtension) {
         </p>
         <p class="whitespace-pre-line break-words text-muted">{reason}</p>
         {slug === "" && <OwnDueTimes {...props} />}
+        {mayRemove && <RemoveTogether {...props} />}
       </div>
-      {(is_excuse ? rights.isInstructor : rights.mayAssist) && (
+      {mayRemove && (
         <form method="post" action={removeUrl}>
           <Button
             kind="secondary"
@@ -75,6 +77,20 @@ function ExtensionEntry(props: ListProps & ListedExtension) {
         </form>
       )}
     </li>
+  );
+}
+
+function RemoveTogether({ extension: { id, is_excuse }, actionSize = 1 }: ListedExtension) {
+  if (actionSize === 1) return null;
+  const amount = `${actionSize} ${is_excuse ? "excuses" : "extensions"}`;
+  return (
+    <details class="mt-1">
+      <summary class="font-medium text-accent">{`Undo the ${amount} given together`}</summary>
+      <form method="post" class="mt-2">
+        <input type="hidden" name="together" value="yes" />
+        <Button kind="secondary" name="remove" value={id}>{`Remove all ${amount}`}</Button>
+      </form>
+    </details>
   );
 }
 

@@ -2,7 +2,7 @@ import { newId } from "@/lib/new_id.ts";
 import type { Extension } from "./learner_due_time.ts";
 import type { Database, ExtensionTable } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
-import { recordAudit, recordAudits } from "@/server/audit/audit.ts";
+import { recordAudits } from "@/server/audit/audit.ts";
 import { type CohortChangeOptions, runCohortChange } from "../run_cohort_change.ts";
 import { refreshLateStandings, refreshStandings } from "../grades/standings.ts";
 import { readSchedule } from "./schedule.ts";
@@ -34,7 +34,8 @@ export async function giveExtension(
   await runCohortChange(db, cohortId, {}, async (transaction) => {
     const chosenIds = [...extension.learnerIds, ...extension.entryIds ?? []];
     const people = await findPeople(transaction, cohortId, chosenIds);
-    await storeExtensions(transaction, cohortId, people, { ...extension, actorId });
+    const created_at = await chooseCreationTime(transaction, cohortId);
+    await storeExtensions(transaction, cohortId, people, { ...extension, actorId, created_at });
     const memberIds = people.flatMap(({ member }) => member?.id ?? []);
     const exercises = (await listCohortExercises(transaction, cohortId))
       .filter(({ slug }) => extension.slug === "" || extension.slug === slug);
@@ -64,11 +65,12 @@ export async function giveExcuses(
   await runCohortChange(db, cohortId, {}, async (transaction) => {
     const people = await findPeople(transaction, cohortId, personIds);
     const { isExcused } = await readSchedule(transaction, cohortId);
+    const created_at = await chooseCreationTime(transaction, cohortId);
     for (const slug of slugs) {
       const others = people.filter(({ member, entryId }) =>
         !isExcused(member?.id ?? entryId!, slug)
       );
-      await storeExtensions(transaction, cohortId, others, { ...excuse, slug });
+      await storeExtensions(transaction, cohortId, others, { ...excuse, slug, created_at });
     }
   });
 }
@@ -77,10 +79,9 @@ async function storeExtensions(
   transaction: Database,
   cohortId: string,
   people: readonly Person[],
-  extension: Omit<NewExtension, "learnerIds"> & { readonly actorId: string },
+  extension: Omit<NewExtension, "learnerIds"> & Readonly<Record<"actorId" | "created_at", string>>,
 ): Promise<void> {
-  const { slug, days, percent, due_at, is_excuse = 0, reason, actorId } = extension;
-  const created_at = await chooseCreationTime(transaction, cohortId);
+  const { slug, days, percent, due_at, is_excuse = 0, reason, actorId, created_at } = extension;
   const shared = {
     cohort_id: cohortId,
     slug,
@@ -160,19 +161,46 @@ export async function removeExtension(
       .returningAll()
       .executeTakeFirst();
     if (removedExtension === undefined) return;
-    const { learner_id: learnerId, entry_id: entryId, slug, is_excuse } = removedExtension;
+    const { learner_id: learnerId, slug, is_excuse } = removedExtension;
     if (is_excuse) await removeOtherExcuses(transaction, removedExtension);
     if (learnerId !== null) {
       await removeCopyOfEntry(transaction, removedExtension);
       await refreshStandings(transaction, { cohortId, learnerId, slug: slug || undefined });
     }
-    await recordAudit(transaction, {
+    await recordRemovals(transaction, [removedExtension], actorId);
+  });
+}
+
+/** Like `removeExtension`, for everything that was given in the same action. */
+export async function removeExtensionsOfAction(
+  db: Database,
+  cohortId: string,
+  id: string,
+  { actorId, ...options }: CohortChangeOptions,
+): Promise<void> {
+  await runCohortChange(db, cohortId, options, async (transaction) => {
+    const action = await transaction.selectFrom("extensions").where("cohort_id", "=", cohortId)
+      .where("id", "=", id).select(["cohort_id", "created_at", "is_excuse"]).executeTakeFirst();
+    if (action === undefined) return;
+    const removed = await transaction.deleteFrom("extensions").where((each) => each.and(action))
+      .returningAll().execute();
+    const memberIds = removed.flatMap(({ learner_id }) => learner_id ?? []);
+    const exercises = await listCohortExercises(transaction, cohortId);
+    await refreshLateStandings(transaction, cohortId, exercises, memberIds);
+    await recordRemovals(transaction, removed, actorId);
+  });
+}
+
+function recordRemovals(db: Database, rows: ExtensionTable[], actorId: string): Promise<void> {
+  return recordAudits(
+    db,
+    rows.map(({ cohort_id, learner_id, entry_id, slug, is_excuse }) => ({
       actorId,
       action: is_excuse ? "excuse.remove" : "extension.remove",
-      subject: learnerId ?? entryId!,
-      detail: { cohort: cohortId, exercise: slug || "all" },
-    });
-  });
+      subject: learner_id ?? entry_id!,
+      detail: { cohort: cohort_id, exercise: slug || "all" },
+    })),
+  );
 }
 
 /** Removes the person's other excuses from the same exercise, which a merge can leave. */

@@ -5,6 +5,8 @@ import type { ListedPerson } from "../grades/matching_people.ts";
 export interface ListedExtension {
   readonly person: ListedPerson;
   readonly extension: ExtensionTable;
+  /** Number of rows that its action gave, in the whole cohort. Only set in the first one shown. */
+  readonly actionSize?: number;
 }
 
 /** One page of a cohort's extensions, newest first. */
@@ -25,7 +27,9 @@ export async function listExtensionPage(
 ): Promise<ExtensionPage> {
   const peopleById = new Map<string | null, ListedPerson>(people.map((each) => [each.id, each]));
   const keys = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
-    .orderBy("created_at", "desc").orderBy("id").select(["id", "learner_id", "entry_id"]).execute();
+    .orderBy("created_at", "desc").orderBy("id")
+    .select(["id", "learner_id", "entry_id", "created_at"]).execute();
+  const actions = Map.groupBy(keys, ({ created_at }) => created_at);
   const listed = keys.flatMap(({ id, learner_id, entry_id }) =>
     [learner_id, entry_id].flatMap((personId) => peopleById.get(personId) ?? [])
       .map((person) => ({ id, person }))
@@ -40,6 +44,10 @@ export async function listExtensionPage(
     .where("id", "in", shown.map(({ id }) => id)).selectAll().execute();
   const rows = shown.flatMap(({ id, person }) =>
     extensions.filter((each) => each.id === id).map((extension) => ({ person, extension }))
-  );
+  ).map((row, index, all) => {
+    const { created_at } = row.extension;
+    const isFirst = all[index - 1]?.extension.created_at !== created_at;
+    return isFirst ? { ...row, actionSize: actions.get(created_at)!.length } : row;
+  });
   return { rows, pageNumber, pageCount };
 }

@@ -180,6 +180,21 @@ Deno.test("setting a section asks before it lowers a score or replaces a colleag
     assert.doesNotMatch((await ask("/extensions?section=Lab+1")).html, /: Excused/);
   }));
 
+Deno.test("one action's extensions are removed together, after asking about scores", () =>
+  inClass(async ({ db, ask, passOn }) => {
+    await db.updateTable("cohorts").set({ late_rule: "percent", late_percent: 10 }).execute();
+    await ask("/extensions", { ...ADA, days: "1", reason: "Ill" });
+    await ask("/extensions", { everybody: "on", days: "5", reason: "Oops" });
+    await passOn(22);
+    const [kept, { id: remove }] = await listExtensions(db, {});
+    const form = readFormFields((await ask("/extensions")).html, "Remove all 2 extensions");
+
+    const { html } = await ask("/extensions", { ...form, remove });
+    await ask("/extensions", readFormFields(html, "90 instead of 100"));
+
+    assert.deepEqual(await listExtensions(db, {}), [kept]);
+  }));
+
 Deno.test("a learner's page folds repeated attempts, but not across the due time", () =>
   inClass(async ({ ask, passOn }) => {
     for (const day of [17, 18, 19, 21]) await passOn(day);

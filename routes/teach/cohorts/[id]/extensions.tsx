@@ -13,7 +13,11 @@ import { learnerUrl } from "@/server/classes/actions/action_url.ts";
 import { runExtendAction } from "@/server/classes/actions/ExtendAction.tsx";
 import { PersonChoice } from "@/server/classes/actions/PersonChoice.tsx";
 import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
-import { isExcuse, removeExtension } from "@/server/classes/due_times/extensions.ts";
+import {
+  isExcuse,
+  removeExtension,
+  removeExtensionsOfAction,
+} from "@/server/classes/due_times/extensions.ts";
 import { listExtensionPage } from "@/server/classes/due_times/list_extension_page.ts";
 import { readSchedule } from "@/server/classes/due_times/schedule.ts";
 import {
@@ -69,13 +73,15 @@ async function remove(ctx: Context<State>, readField: FieldReader) {
     throw new HttpError(403, "Only an instructor of this class can remove an excuse.");
   }
   const options = { actorId: actorIdOf(ctx), ...readConsent(readField) };
-  const lowered = await tryCohortChange(() => removeExtension(db, cohort.id, id, options));
+  const removeRows = readField("together") === "" ? removeExtension : removeExtensionsOfAction;
+  const lowered = await tryCohortChange(() => removeRows(db, cohort.id, id, options));
   if (lowered === undefined) return ctx.redirect(findReturnUrl(ctx, "yes"), 303);
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
   const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
   const question = (
     <form method="post">
       <input type="hidden" name="remove" value={id} />
+      <input type="hidden" name="together" value={readField("together")} />
       <ConfirmLoweredScores scores={lowered} titles={titles} cancelUrl={findReturnUrl(ctx)} />
     </form>
   );
