@@ -26,6 +26,7 @@ export interface Submission {
   readonly createdAt: string;
   readonly state: "queued" | "running" | "done";
   readonly verdict: SubmissionVerdict | null;
+  readonly scoreNote?: string;
   readonly firstFailure?: CheckResult;
   readonly deepCheck?: DeepCheckState & { readonly failures: readonly CheckResult[] };
 }

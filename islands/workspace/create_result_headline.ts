@@ -107,6 +107,7 @@ function createGradedHeadline(
     isEarlier && "This is your last submission.",
     showsPoints && `${score} of 100 points.`,
     showsPoints && verdict !== "passed" && scoreReason,
+    submission.scoreNote,
   ].filter(Boolean).join(" ");
   const resultsText = describeResults("hidden checks", checks);
   switch (verdict) {

@@ -1,6 +1,6 @@
 import type { CohortNote, ManualGradeNote } from "@/components/CohortNotes.tsx";
 import { listCheckoffs, MARK_LABELS, type StoredCheckoff } from "./checkoffs/checkoffs.ts";
-import { type CohortRule, listCohortRules, listLateScores } from "./cohort_rules.ts";
+import { type CohortRule, listCohortRules } from "./cohort_rules.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listActiveManualGrades } from "./grades/manual_grades.ts";
 import { readSolutionOpenings } from "./grades/solution_openings.ts";
@@ -9,6 +9,7 @@ import {
   listUncountedSubmissions,
   type UncountedSubmission,
 } from "./grades/uncounted_submissions.ts";
+import { type ClassScore, listClassScores } from "./grades/class_scores.ts";
 
 /**
  * Describes when an exercise opens and is due in each of the learner's cohorts, and how late work
@@ -19,10 +20,10 @@ export async function readCohortNotes(
   learnerId: string,
   slug: string,
 ): Promise<{ notes: CohortNote[]; grades: ManualGradeNote[] }> {
-  const [rules, manualGrades, lateScores, checkoffs, findOpening] = await Promise.all([
+  const [rules, manualGrades, scores, checkoffs, findOpening] = await Promise.all([
     listCohortRules(db, learnerId, slug),
     listActiveManualGrades(db, learnerId),
-    listLateScores(db, learnerId, slug),
+    listClassScores(db, learnerId, slug),
     listCheckoffs(db, { learner_id: learnerId, slug }),
     readSolutionOpenings(db, learnerId),
   ]);
@@ -40,7 +41,7 @@ export async function readCohortNotes(
       cohort,
       sentences: [
         ...openedAt === undefined ? describeTimes(rule) : [describeOpening(openedAt, rule)],
-        ...describeLateScore(lateScores.get(cohortId)),
+        ...describeLateScore(scores.find((each) => each.cohort_id === cohortId)),
         ...describeUncounted(uncounted.filter((each) => each.cohortId === cohortId)),
       ],
       checkoff: describeCheckoff(checkoffs.find((each) => each.cohort_id === cohortId)),
@@ -100,8 +101,8 @@ function describeCheckoff(checkoff: StoredCheckoff | undefined): CohortNote["che
   };
 }
 
-function describeLateScore(score: number | undefined): string[] {
-  return score === undefined ? [] : [`Your best submission was late, and counts ${score} of 100.`];
+function describeLateScore(best: ClassScore | undefined): string[] {
+  return best?.is_late ? [`Your best submission was late, and counts ${best.score} of 100.`] : [];
 }
 
 function describeUncounted(submissions: readonly UncountedSubmission[]): string[] {

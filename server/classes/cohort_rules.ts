@@ -127,30 +127,6 @@ export async function listSolutionRules(
   return rules;
 }
 
-/**
- * Returns a learner's late scores for an exercise, by cohort. Leaves out cohorts in which the score
- * comes from work on time.
- */
-export async function listLateScores(
-  db: Database,
-  learnerId: string,
-  slug: string,
-): Promise<ReadonlyMap<string, number>> {
-  const rows = await db.selectFrom("memberships")
-    .innerJoin(
-      "standings",
-      (join) =>
-        join.onRef("standings.cohort_id", "=", "memberships.cohort_id")
-          .onRef("standings.learner_id", "=", "memberships.learner_id"),
-    )
-    .where("memberships.learner_id", "=", learnerId)
-    .where("standings.slug", "=", slug)
-    .where("standings.is_late", "=", 1)
-    .select(["standings.cohort_id", "standings.score"])
-    .execute();
-  return new Map(rows.map(({ cohort_id, score }) => [cohort_id, score]));
-}
-
 const RULES_STRICTEST_FIRST: readonly HiddenNamesRule[] = ["none", "failed", "all"];
 
 /**

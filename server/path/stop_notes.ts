@@ -8,6 +8,11 @@ import {
 } from "@/server/submissions/exercise_progress.ts";
 import { listExercisesWithFinding } from "@/server/submissions/deep_checks/read_deep_check.ts";
 import { formatCount } from "@/lib/format_count.ts";
+import {
+  type ClassScore,
+  describeClassScore,
+  listClassScores,
+} from "@/server/classes/grades/class_scores.ts";
 
 const STATE_TEXTS: Readonly<Record<ExerciseProgress["state"], string>> = {
   "not begun": "Not begun",
@@ -24,9 +29,13 @@ export async function readStopNotes(
   showsPoints: boolean,
 ): Promise<Partial<Record<StopId, string>>> {
   const broken = await listExercisesWithFinding(db, learnerId);
+  const scores = Map.groupBy(await listClassScores(db, learnerId), ({ slug }) => slug);
   const exercises = [...await listExerciseProgress(db, learnerId)].map(([slug, progress]) => {
     const finding = broken.includes(slug) ? ". The deep check found a run that breaks it" : "";
-    return [`exercise/${slug}`, describeExercise(progress, showsPoints) + finding];
+    return [
+      `exercise/${slug}`,
+      describeExercise(progress, showsPoints, scores.get(slug)) + finding,
+    ];
   });
   const runs = (await listTaskRuns(db, learnerId))
     .map(({ task, steps }) => [`break/${task}`, describeBreak(steps)]);
@@ -40,10 +49,13 @@ export function describeBreak(steps: number): string {
 function describeExercise(
   { state, attempts, best, toPassMs }: ExerciseProgress,
   showsPoints: boolean,
+  scores: readonly ClassScore[] = [],
 ): string {
   const parts = [STATE_TEXTS[state]];
   if (attempts > 0) parts.push(formatCount(attempts, "attempt"));
-  if (showsPoints && best !== null) parts.push(`best score ${best} of 100`);
+  if (scores.some(({ score }) => score !== (best ?? 0))) {
+    parts.push(`counts ${scores.map(describeClassScore).join(" and ")}`);
+  } else if (showsPoints && best !== null) parts.push(`best score ${best} of 100`);
   if (toPassMs !== null) parts.push(`${formatDuration(toPassMs)} from start to pass`);
   return parts.join(", ");
 }

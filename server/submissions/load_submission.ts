@@ -13,6 +13,7 @@ import {
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { withRosterNames } from "@/server/people/roster_names.ts";
 import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
+import { describeClassScore, listClassScores } from "@/server/classes/grades/class_scores.ts";
 
 export type SubmissionContext = RequestContext<{ readonly grading: GradingService }>;
 
@@ -21,9 +22,23 @@ export type SubmissionContext = RequestContext<{ readonly grading: GradingServic
  *
  * @throws HttpError 404 for everyone else, so that they cannot tell whether it exists.
  */
-export async function loadSubmissionForDisplay(ctx: SubmissionContext): Promise<PublicSubmission> {
+export async function loadSubmissionForDisplay(
+  ctx: SubmissionContext,
+): Promise<PublicSubmission & { readonly scoreNote?: string }> {
   const submission = await loadFullSubmission(ctx);
-  return toPublicSubmission(submission, await findCheckNamesRule(ctx, submission));
+  const shown = toPublicSubmission(submission, await findCheckNamesRule(ctx, submission));
+  return { ...shown, scoreNote: await readScoreNote(ctx, submission) };
+}
+
+/** Tells a submission's learner which of their cohorts count fewer points than the grader gave. */
+async function readScoreNote(
+  { state }: SubmissionContext,
+  { learnerId, slug, verdict }: Submission,
+): Promise<string | undefined> {
+  if (verdict === null || learnerId !== state.learner?.id) return undefined;
+  const texts = (await listClassScores(state.services.db, learnerId, slug))
+    .filter(({ score }) => score < verdict.score).map(describeClassScore);
+  return texts.length === 0 ? undefined : `Your work counts ${texts.join(" and ")}.`;
 }
 
 /**

@@ -158,6 +158,15 @@ Deno.test("a learner is behind only while they can earn points, and never when e
     assert.match(await read("/exercises"), /Your class<\/h2><p[^>]*><\/p>.*Excused \(Ill\)/s);
   }));
 
+Deno.test("a learner's list shows the score that counts, unless they are excused", () =>
+  whenLate(async ({ set, read, give, submit }) => {
+    await set({ lateRule: "percent", latePercent: "10" });
+    await submit(100);
+    assert.match(await read("/exercises"), /counts 70 of 100 in A \(late\)/);
+    await give({ is_excuse: 1 });
+    assert.match(await read("/exercises"), /best score 100 of 100/);
+  }));
+
 Deno.test("a copy of a class has all its rules, and leads to its moved times", () =>
   whenLate(async ({ db, id, set, teach }) => {
     await set({ lateDaysMax: "2", hiddenNames: "none", languages: "python" });
