@@ -28,7 +28,8 @@ export async function runWriteAction(request: ActionRequest): Promise<ActionOutc
   }
   const note = <NotJoinedNote people={chosen.filter(({ member }) => member === null)} />;
   const reachesNobody = chosen.length > 0 && learnerIds.length === 0;
-  if (step === "show" && reachesNobody) return { fields: note, hasErrors: false };
+  const addresses = <AddressField people={chosen} />;
+  if (step === "show" && reachesNobody) return { fields: <>{note}{addresses}</>, hasErrors: false };
   const isUnnamed = await hasRandomName(ctx);
   const fields = (
     <>
@@ -37,6 +38,7 @@ export async function runWriteAction(request: ActionRequest): Promise<ActionOutc
       <p class="text-sm text-muted">
         Only the recipients and staff can read it. Learners do not see who else got it.
       </p>
+      {addresses}
     </>
   );
   return { fields, hasErrors: error !== undefined };
@@ -44,26 +46,35 @@ export async function runWriteAction(request: ActionRequest): Promise<ActionOutc
 
 function NotJoinedNote({ people }: { people: readonly Person[] }) {
   if (people.length === 0) return null;
-  const addresses = people.flatMap(({ email }) => email ?? []);
-  const withoutAddress = people.filter(({ email }) => email === null).map(({ name }) => name);
+  const names = joinNames(people.map(({ name }) => name));
   return (
-    <div class="space-y-3 break-words rounded-xl border border-warn px-5 py-4 text-[0.9375rem]">
-      <p>
-        {`${countPeople(people.length)} ${people.length === 1 ? "has" : "have"} not joined, `}
-        and will not get this message, even if they join later: {joinNames(people.map(({ name }) =>
-          name
-        ))}.
-      </p>
-      {addresses.length > 0 && (
+    <p class="break-words rounded-xl border border-warn px-5 py-4 text-[0.9375rem]">
+      {`${countPeople(people.length)} ${people.length === 1 ? "has" : "have"} not joined, `}
+      and will not get this message, even if they join later: {names}.
+    </p>
+  );
+}
+
+/** Offers each person's address: the roster's, or otherwise the one that they typed when joining. */
+function AddressField({ people }: { people: readonly Person[] }) {
+  if (people.length === 0) return null;
+  const addressOf = ({ email, member }: Person) => email ?? member?.email;
+  const addresses = new Set(people.flatMap((person) => addressOf(person) ?? []));
+  const withoutAddress = people.filter((person) => !addressOf(person)).map(({ name }) => name);
+  return (
+    <div class="space-y-2 break-words">
+      {addresses.size > 0 && (
         <TextField
-          label="Addresses for the Bcc field of an e-mail"
+          label="Addresses of everybody listed above, for the Bcc field of an e-mail"
           name=""
           readOnly
-          value={addresses.join(", ")}
+          value={[...addresses].join(", ")}
         />
       )}
       {withoutAddress.length > 0 && (
-        <p>The roster has no address for {joinNames(withoutAddress)}.</p>
+        <p class="text-sm text-muted">
+          The class has no e-mail address for {joinNames(withoutAddress)}.
+        </p>
       )}
     </div>
   );

@@ -75,9 +75,10 @@ function inClass(body: (cohort: Awaited<ReturnType<typeof open>>) => Promise<voi
 }
 
 Deno.test("a message reaches only the members that its form showed, or only a section", () =>
-  inClass(async ({ ask, join, unread }) => {
+  inClass(async ({ db, ask, join, unread }) => {
+    await db.updateTable("memberships").set({ email: "ada@x.example" }).execute();
     const { html } = await ask(`${ACTIONS}?action=write&all=on&order=desc`);
-    assert.match(html, /1 person has not joined.*Müller, Pia.*value="pia@uni.example"/s);
+    assert.match(html, /1 person has not joined.*Müller, Pia.*"pia@uni.example, ada@x.example"/s);
     await join("bob");
     const form = { ...readFormFields(html, "Send"), ...MESSAGE, all: "on" };
 
