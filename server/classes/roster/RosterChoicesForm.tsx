@@ -48,7 +48,7 @@ export function RosterChoicesForm({ roster }: { roster: RosterFile }) {
   );
   const recognizedFields = FIELDS.filter((field) => columns[field] !== undefined)
     .map((field) =>
-      `${FIELD_LABELS[field].toLowerCase()} from ${formatColumnName(columns[field]!, titles)}`
+      `the ${FIELD_LABELS[field].toLowerCase()} from ${formatColumnName(columns[field]!, titles)}`
     );
   return (
     <section class="mt-6 rounded-xl border border-line bg-panel px-5 py-4">
@@ -56,7 +56,7 @@ export function RosterChoicesForm({ roster }: { roster: RosterFile }) {
       <p class="mt-2 max-w-[70ch] text-[0.9375rem]">
         {recognizedFields.length === 0
           ? "No column was recognized: choose the columns below. "
-          : `The people have their ${joinWithAnd(recognizedFields)}. `}
+          : `Truthlab takes ${joinWithAnd(recognizedFields)}. `}
         {recognizedFields.length > 0 && !hasNameColumn &&
           "No column of names was recognized: choose it below. "}
         {titleLine === 0 && "The file has no row of titles, so check the columns. "}

@@ -203,8 +203,7 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
       <FileLines title="These lines have mistakes and will be left out" lines={errors} areErrors />
       <FileLines title="These lines are not students and will be left out" lines={skipped} />
       <FileLines title="Check these lines" lines={listDoubts(preview)} />
-      {planned.length > 0 && <PlannedEntries planned={planned} />}
-      <div class="mt-8 flex flex-wrap gap-3">
+      <div class="mt-6 flex flex-wrap gap-3">
         {hasChanges && (
           <Button name="deed" value="import">
             {newCount === 0
@@ -216,6 +215,7 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
           Choose another file
         </ButtonLink>
       </div>
+      {planned.length > 0 && <PlannedEntries planned={planned} />}
     </form>
   );
 }
