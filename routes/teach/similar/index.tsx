@@ -182,9 +182,9 @@ function MethodExplanation() {
         hide a copy. It uses winnowing (Schleimer, Wilkerson and Aiken, 2003): shared passages of
         {" "}
         {GUARANTEE_THRESHOLD} tokens are always found, passages of fewer than {NOISE_THRESHOLD}{" "}
-        never. Code from the starter does not count, nor, in a class of ten or more, code that more
-        than half of the class have. The percentage refers to the shorter program. A program is only
-        compared with programs in the same language.
+        never. Code from the starter does not count. If ten or more programs in one language are
+        compared, neither does code that more than half of them share. The percentage refers to the
+        shorter program. A program is only compared with programs in the same language.
       </p>
     </section>
   );
