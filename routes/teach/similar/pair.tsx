@@ -9,6 +9,7 @@ import {
 import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
+import { toFileName } from "@/server/people/to_file_name.ts";
 import { define } from "@/server/site/define.ts";
 import { findSimilarPrograms } from "@/server/submissions/similarity/read_similarity.ts";
 
@@ -94,7 +95,12 @@ function ProgramColumn({ side, program, query: { slug, cohort }, shared }: {
           {`${score} of 100 points`}
         </a>
       </h2>
-      <ProgramButtons source={source} slug={slug} language={program.language} />
+      <ProgramButtons
+        author={toFileName(learnerName)}
+        source={source}
+        slug={slug}
+        language={program.language}
+      />
       <SourceWithMatches
         source={source}
         label={`The program of ${learnerName}`}

@@ -12,6 +12,7 @@ import { enterCohortOfSubmission } from "@/server/site/WorkHeader.tsx";
 import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
 import type { Role } from "@/lib/roles.ts";
+import { toFileName } from "@/server/people/to_file_name.ts";
 import { define } from "@/server/site/define.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { listOpenedMistakeHints } from "@/server/submissions/mistakes/mistake_hints.ts";
@@ -117,7 +118,14 @@ export default define.page<typeof handler>(({ data, url, state }) => {
         firstCheck={url.searchParams.get("check") ?? undefined}
         comments={comments}
         past={past}
-        programButtons={<ProgramButtons source={source} slug={slug} language={language} />}
+        programButtons={
+          <ProgramButtons
+            author={toFileName(submission.learnerName)}
+            source={source}
+            slug={slug}
+            language={language}
+          />
+        }
         commentFormState={{
           line,
           createUrl: (number) => createPageUrl(url, String(number)),

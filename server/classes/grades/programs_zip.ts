@@ -2,14 +2,13 @@ import { deflateSync, Zip, ZipPassThrough } from "fflate";
 import { getLanguage } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { toFileName } from "@/server/people/to_file_name.ts";
 import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
 import type { Person } from "../roster/list_people.ts";
 import { selectCountedSubmission } from "./grades.ts";
 
 /** Limits memory, and the time that other requests wait. */
 const PROGRAMS_PER_QUERY = 50;
-/** In characters of up to four bytes: file systems allow names of 255 bytes. */
-const NAME_LENGTH_MAX = 50;
 
 /**
  * Finds the submission that counts for each person and exercise. Returns their paths without the
@@ -21,7 +20,9 @@ export async function listProgramPaths(
   people: readonly Person[],
   slugs: readonly string[],
 ): Promise<Map<string, string>> {
-  const names = new Map(people.map((person) => [person.member?.id, toFileName(person)]));
+  const names = new Map(
+    people.map(({ member, name, studentNumber }) => [member?.id, toFileName(name, studentNumber)]),
+  );
   const paths = new Map<string, string>();
   for (const slug of slugs) {
     const rows = await db.selectFrom("standings")
@@ -35,11 +36,6 @@ export async function listProgramPaths(
     }
   }
   return paths;
-}
-
-function toFileName({ name, studentNumber }: Person): string {
-  const words = `${name} ${studentNumber ?? ""}`.normalize().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
-  return [...words.join("_")].slice(0, NAME_LENGTH_MAX).join("");
 }
 
 /** Writes a ZIP file with the programs of `listProgramPaths`, a few at a time. */

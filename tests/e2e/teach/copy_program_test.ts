@@ -36,7 +36,7 @@ Deno.test("selecting, copying and downloading give the program without its comme
     assert.equal(await readClipboard(), source);
     const download = page.waitForEvent("download");
     await page.getByRole("link", { name: "Download" }).click();
-    assert.equal((await download).suggestedFilename(), "vector-clock.ts");
+    assert.match((await download).suggestedFilename(), /^vector-clock_\w+\.ts$/);
     const chunks = await (await (await download).createReadStream()).toArray();
     assert.equal(await new Blob(chunks).text(), source);
     assert.deepEqual(errors, []);

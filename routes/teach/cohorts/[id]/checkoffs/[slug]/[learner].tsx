@@ -30,6 +30,7 @@ import {
 } from "@/server/learners/StaffNameField.tsx";
 import { askerOf } from "@/server/submissions/grader/replay_queue.ts";
 import ProgramButtons from "@/islands/ProgramButtons.tsx";
+import { toFileName } from "@/server/people/to_file_name.ts";
 import { define } from "@/server/site/define.ts";
 import type { State } from "@/server/site/state.ts";
 
@@ -133,7 +134,12 @@ export default define.page<typeof handler>(({ data, url }) => {
       </div>
       {program && <ProgramQuiz {...program} isForStaff />}
       {program && (
-        <ProgramButtons source={program.source} slug={exercise.slug} language={program.language} />
+        <ProgramButtons
+          author={toFileName(name)}
+          source={program.source}
+          slug={exercise.slug}
+          language={program.language}
+        />
       )}
       {!program && !draft && <p class="mt-6">This learner has no passing program.</p>}
       <MarkForm
