@@ -12,6 +12,7 @@ export const PROGRESS = [
   "not begun",
   "stuck",
   "behind",
+  "not on roster",
   "excused",
   "extended",
   "not joined",
@@ -101,6 +102,8 @@ export interface MatrixRow {
   readonly urgentSlug?: string;
   /** Slugs of the exercises that the person is excused from. They have no cells. */
   readonly excused: readonly string[];
+  /** Slugs of overdue exercises that the member has not begun, and can earn no more points in. */
+  readonly missed: readonly string[];
   /** Due times from extensions, in the cohort's time zone, by slug. */
   readonly ownDueTexts: Readonly<Record<string, string>>;
   /** The person's due time in the filter's exercise; empty if there is none. */

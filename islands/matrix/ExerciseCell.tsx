@@ -13,7 +13,8 @@ export function ExerciseCell({ row, exercise: { slug, title }, learnerUrl, isAlo
   const cell = row.cells.find((each) => each.slug === slug);
   const isExcused = row.excused.includes(slug);
   const [help, behind, ownDue] = [row.needsHelp[slug], row.behind[slug], row.ownDueTexts[slug]];
-  const need = help ? `needs help: ${help}` : behind && `behind: ${behind}`;
+  const missed = row.missed.includes(slug) && "missed: can no longer earn points";
+  const need = missed || (help ? `needs help: ${help}` : behind && `behind: ${behind}`);
   const due = ownDue ? `more time until ${ownDue}` : row.dueText && `due ${row.dueText}`;
   if (!cell && !isExcused && !need && !due && !isAlone) return <td />;
   const state = isExcused ? "Excused" : row.hasJoined ? "Not begun" : "";
@@ -41,6 +42,7 @@ export function ExerciseCell({ row, exercise: { slug, title }, learnerUrl, isAlo
             <span class={ownDue ? "text-accent" : "text-muted"}>{isAlone ? due : "more time"}</span>
           )}
           {isAlone ? <span>{need}</span> : behind && <span class="text-warn">behind</span>}
+          {!isAlone && missed && <span class="text-bad">missed</span>}
         </span>
       </a>
     </td>

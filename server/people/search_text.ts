@@ -32,7 +32,8 @@ const PLAIN_LETTERS: Readonly<Record<string, string>> = {
   ...{ "ħ": "h", "ŧ": "t", "ŋ": "n", "ı": "i", "ə": "e", "ς": "σ" },
 };
 
-function fold(text: string): string {
+/** Removes case, accents and apostrophes. */
+export function fold(text: string): string {
   return text.replace(/['’‘`´ʻʼ]/g, "").normalize("NFKD").toLowerCase()
     .replace(/[\p{M}\p{Cf}]/gu, "")
     .replace(/\p{Pd}/gu, "-")

@@ -60,9 +60,22 @@ export function MatrixPage({ data, state, platform, children }: {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      <RosterLinks cohort={cohort} isEmpty={isEmpty} mayChange={isInstructor} platform={platform} />
+      <RosterLinks
+        cohort={cohort}
+        isEmpty={isEmpty}
+        hasMembers={view.members > 0}
+        mayChange={isInstructor}
+        platform={platform}
+      />
       {children}
       {!isEmpty && <MatrixFilterForm {...data} />}
+      {isInstructor && view.asked.progress === "not on roster" && view.total > 0 && (
+        <p role="note" class="mt-4 max-w-[75ch] rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+          These people may be on the roster under another name. Choose “Edit” on a row, then
+          “Merge”: they keep their work, and get their section, due times and student number. If
+          somebody is new, save their address or student number there instead.
+        </p>
+      )}
       <Matrix view={view} isInstructor={isInstructor} mayAssist={mayAssist} />
       {view.members > 0 && (
         <div class="mt-6 max-w-[75ch] space-y-2 text-sm text-muted">
@@ -84,6 +97,7 @@ const PROGRESS_LABELS: Readonly<Record<Progress, string>> = {
   "not begun": "Not begun",
   "stuck": "Needs help",
   "behind": "Behind",
+  "not on roster": "Not on the roster",
   "excused": "Excused",
   "extended": "Has more time",
   "not joined": "Not joined",

@@ -148,6 +148,8 @@ async function filterByProgress(
   switch (progress) {
     case "not joined":
       return people.filter(({ member }) => member === null);
+    case "not on roster":
+      return people.filter(({ entryId }) => entryId === null);
     case "excused":
       return people.filter(({ id }) => countExcuses(id) > 0);
     case "extended":

@@ -7,6 +7,7 @@ import { countMembersByProgress, readCohortRevision } from "./matrix.ts";
 import { readMatrixView } from "./read_matrix_view.ts";
 import { giveExtension } from "../due_times/extensions.ts";
 import { setSection } from "../sections/change_sections.ts";
+import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
 import { joinCohort } from "../roster/members.ts";
 import { importRoster } from "../roster/roster.ts";
 
@@ -160,6 +161,29 @@ Deno.test("the matrix lists those who are behind, the most recent first", () =>
     assert.equal(await read({ progress: "working" }), " of 0");
     const { rows } = await readView(db, id, { progress: "extended" });
     assert.deepEqual(rows.map((row) => row.ownDueTexts), [{ gcounter: "8 Jan, 00:00" }]);
+  }));
+
+Deno.test("work that was not begun is missed once it has closed for that member", () =>
+  inMatrix(async (_, db, id) => {
+    const readMissed = async () => (await readView(db, id, {})).rows.map(({ missed }) => missed);
+    await db.updateTable("cohort_exercises").set({ due_at: "2026-01-05T00:00:00.000Z" }).execute();
+    const extension = { ...EXTENSION, due_at: "2999-01-01T00:00:00.000Z", learnerIds: ["Cyd"] };
+    await giveExtension(db, id, extension, { actorId: "t" });
+
+    assert.deepEqual(await readMissed(), [[], [], []]);
+    await db.updateTable("cohorts").set({ late_days_max: 1 }).execute();
+    assert.deepEqual(await readMissed(), [[], ["lamport"], ["lamport"]]);
+  }));
+
+Deno.test("members count as not on the roster only if the cohort has more than a stray entry", () =>
+  inMatrix(async (read, db, id) => {
+    await importRoster(db, id, [{ name: "Jörg Weiß", email: null }], "t");
+    assert.equal(await countUnlistedMembers(db, id), 3);
+    await db.updateTable("roster").set({ learner_id: "bob" }).execute();
+    assert.equal(await countUnlistedMembers(db, id), 0);
+    await importRoster(db, id, [{ name: "Ada", email: null }], "t");
+    assert.equal(await countUnlistedMembers(db, id), 1);
+    assert.equal(await read({ progress: "not on roster" }), "Cyd 0 of 1");
   }));
 
 Deno.test("an excuse counts in no state, total or column, and changes the revision", () =>

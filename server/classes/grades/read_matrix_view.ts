@@ -1,6 +1,7 @@
 import type { MatrixCell, MatrixExercise, MatrixRow, MatrixView } from "@/lib/matrix_view.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { createPersonMatcher } from "@/server/people/search_text.ts";
+import { isLate } from "../due_times/due_time.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
 import { describeHelpReason, type HelpGroup } from "../needs_help/help_rule.ts";
 import { personKey } from "../roster/list_people.ts";
@@ -118,10 +119,24 @@ async function readRows(
       behind: describeReasons("behind"),
       urgentSlug: person.urgentSlug,
       excused: slugs.filter((slug) => schedule.isExcused(id, slug)),
+      missed: person.member === null ? [] : listMissed(list, id, cells),
       ownDueTexts: Object.fromEntries(extendedSlugs.map((slug) => [slug, formatDueTime(slug)])),
       dueText: schedule.isExcused(id, chosenSlug) ? "" : formatDueTime(chosenSlug),
       cells,
     };
+  });
+}
+
+/** A member who can still earn points for overdue work is behind instead. */
+function listMissed(
+  { slugs, schedule, help }: PeopleList,
+  id: string,
+  cells: readonly MatrixCell[],
+): string[] {
+  return slugs.filter((slug) => {
+    if (cells.some((cell) => cell.slug === slug) || schedule.isExcused(id, slug)) return false;
+    const dueAt = schedule.dueTimeOf(id, slug);
+    return dueAt !== null && isLate(Date.now(), dueAt) && !help.behind.get(id)?.has(slug);
   });
 }
 

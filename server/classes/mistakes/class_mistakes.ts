@@ -73,6 +73,7 @@ export async function listClassMistakes(
       groupKey.as("key"),
       each.fn.countAll().as("count"),
       each.fn.count(NAME_KEY).as("namedCount"),
+      each.fn.countAll().filterWhere("mistakes.state", "<>", "done").as("waitingCount"),
       each.fn.max("mistakes.submission_id").$notNull().as("exampleId"),
     ])
     .orderBy((each) => each.fn.count("mistakes.family"), "desc")
@@ -81,18 +82,26 @@ export async function listClassMistakes(
     .orderBy("exampleId", "desc")
     .$if(limit !== undefined, (query) => query.limit(limit!))
     .execute();
-  const mistakes = await Promise.all(groups.map(async ({ namedCount, ...group }) => {
+  const mistakes = await Promise.all(groups.map(async ({ namedCount, waitingCount, ...group }) => {
     const count = Number(group.count);
     const isSymptom = !joinsUnnamed && Number(namedCount) === 0;
     const mistake = { ...group, section, count, isSymptom };
     const predicate = group.key === UNNAMED_KEY
-      ? `${count === 1 ? "fails" : "fail"} for reasons that Truthlab has not identified`
+      ? describeUnnamed(count, Number(waitingCount))
       : await describeMistakeOf(db, group.exampleId, count);
     const learners = (await listLearnersWithMistake(db, cohortId, mistake)).slice(0, namesMax);
     // The example's learner may have submitted again since the first query.
     return predicate === undefined ? [] : { ...mistake, predicate, learners };
   }));
   return mistakes.flat();
+}
+
+function describeUnnamed(count: number, waitingCount: number): string {
+  const fail = count === 1 ? "fails" : "fail";
+  const waiting = `${waitingCount === 1 ? "has" : "have"} not been analyzed yet`;
+  if (waitingCount === count) return `${fail}, and ${waiting}`;
+  const note = waitingCount > 0 ? ` (${waitingCount.toLocaleString("en")} ${waiting})` : "";
+  return `${fail} for reasons that Truthlab has not identified${note}`;
 }
 
 /** Lists the members who have a mistake now, sorted by name. */

@@ -85,8 +85,12 @@ Deno.test("a name comes before the starter, and both before any number of unname
     assert.deepEqual(await read({ joinsUnnamed: true }), [
       "1 fails like one that forgets: ada",
       "1 is the unchanged starter: bob",
-      "2 fail for reasons that Truthlab has not identified: cyd,dan",
+      "2 fail, and have not been analyzed yet: cyd,dan",
     ]);
+    await update("cyd").set({ state: "done" }).execute();
+    assert.match((await read({ key: "unnamed" }))[0], /identified \(1 has not been analyzed yet\)/);
+    await update("dan").set({ state: "done" }).execute();
+    assert.match((await read({ key: "unnamed" }))[0], /has not identified: cyd,dan/);
   }));
 
 Deno.test("everybody who has not passed yet is at one stage", () =>

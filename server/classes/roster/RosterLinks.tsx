@@ -6,9 +6,10 @@ import type { StoredCohort } from "../cohorts.ts";
 const LINK_CLASS = "touch w-fit font-medium text-accent hover:underline";
 
 /** The line above the list of people. While that is empty, it says what to do first. */
-export function RosterLinks({ cohort, isEmpty, mayChange, platform }: {
+export function RosterLinks({ cohort, isEmpty, hasMembers, mayChange, platform }: {
   cohort: StoredCohort;
   isEmpty: boolean;
+  hasMembers: boolean;
   mayChange: boolean;
   /** Name of the learning platform that can list the cohort's participants. */
   platform: string | undefined;
@@ -41,7 +42,7 @@ export function RosterLinks({ cohort, isEmpty, mayChange, platform }: {
       {mayChange && <a href={`${path}/people/import`} class={LINK_CLASS}>Import a roster</a>}
       {mayChange && <a href={`${path}/people/export`} class={LINK_CLASS}>Export as CSV</a>}
       <a href={`${path}/extensions`} class={LINK_CLASS}>Extensions and excuses</a>
-      <details class="[&:not([open])>section]:hidden [&[open]]:w-full">
+      <details open={!hasMembers} class="[&:not([open])>section]:hidden [&[open]]:w-full">
         <summary class={LINK_CLASS}>{`Join code ${cohort.join_code}`}</summary>
         <JoinCode cohort={cohort} mayChange={mayChange} />
       </details>

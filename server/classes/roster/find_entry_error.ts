@@ -27,7 +27,8 @@ export function findDuplicateError(
     if (entryWithSameValue) {
       return {
         field,
-        message: `${entryWithSameValue.name} has ${TAKEN_FIELD_TEXTS[field]} already.`,
+        message: `${entryWithSameValue.name} has ${TAKEN_FIELD_TEXTS[field]} already. ` +
+          "If they are the same person, merge the two below.",
       };
     }
   }

@@ -1,5 +1,6 @@
 import { formatCount } from "@/lib/format_count.ts";
 import type { CohortExerciseEntry } from "@/server/classes/load_cohort.ts";
+import { countUnlistedMembers } from "@/server/classes/roster/count_unlisted_members.ts";
 import { selectStaffMemberIds } from "@/server/classes/roster/staff_members.ts";
 import { matrixUrl } from "@/lib/matrix_view.ts";
 import { IS_EXCUSED_STANDING } from "@/server/classes/due_times/excuses.ts";
@@ -28,7 +29,7 @@ export interface OverviewScope {
 
 /**
  * Lists what waits for staff, the urgent first. Assistants only get what they can do. Gradebooks,
- * regrades and findings concern the whole cohort, whatever the section.
+ * regrades, findings and unlisted members concern the whole cohort, whatever the section.
  */
 export async function listWaitingWork(
   db: Database,
@@ -40,6 +41,7 @@ export async function listWaitingWork(
   if (!isInstructor) return checkoffs;
   return [
     ...await listGradebookWork(db, cohortId),
+    ...await listUnlistedMembers(db, cohortId),
     ...await listFinishedDryRuns(db, cohortId, exercises),
     ...await listFindings(db, cohortId, exercises),
     ...checkoffs,
@@ -137,6 +139,13 @@ async function countToBeSeen(
     .select((each) => each.fn.countAll().as("count"))
     .executeTakeFirstOrThrow();
   return Number(count);
+}
+
+async function listUnlistedMembers(db: Database, cohortId: string): Promise<WaitingWork[]> {
+  const count = await countUnlistedMembers(db, cohortId);
+  if (count === 0) return [];
+  const text = `${formatCount(count, "member")} ${count === 1 ? "is" : "are"} not on the roster`;
+  return [{ text, href: matrixUrl(cohortId, { progress: "not on roster" }) }];
 }
 
 async function listMissingPeople(

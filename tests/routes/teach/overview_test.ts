@@ -54,7 +54,7 @@ Deno.test("a class opens on what is due, its mistakes and who needs help", () =>
       new RegExp(`${title} due in 3 days.* 2 of 6 passed , 3 not passed yet , 1 not begun`),
     );
     const mistakes = await readPart(home, "Most common mistakes");
-    assert.match(mistakes, /3 programs .*not identified.*Cyd ; Dan ; Eli/);
+    assert.match(mistakes, /3 programs .*not been analyzed yet.*Cyd ; Dan ; Eli/);
     const help = await readPart(home, "Needs help");
     assert.match(help, /Needs help \(1\) Dan .*3 attempts without progress .*Write to them/);
     assert.match(await readPart(home, "Waiting for staff"), /Nothing is waiting/);
@@ -77,8 +77,10 @@ Deno.test("every count leads to a list of that many people, also within a sectio
     await act(["Ada", "Cyd", "Dan"], { action: "section", "new-section": "A" });
     await act(["Cyd"], { action: "excuse", [`excuse-${slug}`]: "on", reason: "Ill" });
 
-    // Passed, not passed yet, not begun (if any), excused, one row of mistakes, not joined.
-    for (const [query, counts] of [["", [2, 2, 1, 1, 2, 2]], ["?section=A", [1, 1, 1, 1, 1]]]) {
+    // Passed, not passed yet, not begun (if any), excused, a mistake, not on the roster, not joined.
+    for (
+      const [query, counts] of [["", [2, 2, 1, 1, 2, 6, 2]], ["?section=A", [1, 1, 1, 1, 6, 1]]]
+    ) {
       const links = [
         ...(await read(home + query)).matchAll(/href="([^"]*people\?[^"]*)"[^>]*>(\d+) /g),
       ];
@@ -132,6 +134,7 @@ Deno.test("only instructors are offered what only they can do", () =>
     await owner.send(`${home}/people/import`, { deed: "import", text: "Gil Gray\nHal Hart" });
 
     assert.match(await owner.read(home), /2 people on the roster have not joined/);
+    assert.match(await owner.read(`${home}/exports`), /Ada; Bob; .*Merge them first/);
     await site.db.updateTable("roster").set({ account_deleted_at: "2026" }).where(
       "name",
       "=",

@@ -12,6 +12,9 @@ import {
   loadExportScope,
 } from "@/server/classes/grades/load_export_scope.ts";
 import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
+import { countUnlistedMembers } from "@/server/classes/roster/count_unlisted_members.ts";
+import { matrixUrl } from "@/lib/matrix_view.ts";
+import { joinNames } from "@/server/people/join_names.ts";
 import { define } from "@/server/site/define.ts";
 import { listCourses } from "@/server/lti/courses.ts";
 import { submitGradebookForm } from "@/server/lti/decisions.ts";
@@ -36,6 +39,9 @@ export const handler = define.handlers({
       })).filter(({ people }) => people.length > 0),
       moodle: chooseMoodleIdentifier(people),
       nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
+      unlistedNames: await countUnlistedMembers(db, cohort.id) === 0
+        ? []
+        : people.filter(({ entryId }) => entryId === null).map(({ name }) => name),
       doubleNames: findDoubles(people).map(({ name }) => name),
       gradebooks: await Promise.all(courses.map((course) => readGradebook(db, course))),
       allExercises: await ctx.state.services.grading.exercises(),
@@ -53,7 +59,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, exercises, moodle, nameOnlyCount, doubleNames, gradebooks } = data;
+  const { cohort, exercises, doubleNames, gradebooks } = data;
   const titleOf = (slug: string) =>
     data.allExercises.find((each) => each.slug === slug)?.title ?? slug;
   const hasDueTimes = exercises.some(({ due_at }) => due_at !== null);
@@ -82,7 +88,7 @@ export default define.page<typeof handler>(({ data, state }) => {
       ))}
       <section class="mt-10 max-w-3xl">
         <h2 class="text-2xl font-semibold tracking-tight">Grades for a gradebook</h2>
-        <GradebookNotes moodle={moodle} nameOnlyCount={nameOnlyCount} cohortPath={cohortPath} />
+        <GradebookNotes {...data} cohortId={cohort.id} />
         <ExcusesNote excuses={data.excuses} />
         <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
         <form action={`${cohortPath}/exports/grades`} class="mt-5 flex flex-wrap items-end gap-3">
@@ -144,12 +150,16 @@ function ExcusesNote({ excuses }: { excuses: readonly { title: string; people: P
   );
 }
 
-function GradebookNotes({ moodle: { identifier, peopleWithoutIt }, nameOnlyCount, cohortPath }: {
+function GradebookNotes({ moodle, nameOnlyCount, unlistedNames, cohortId }: {
   moodle: ReturnType<typeof chooseMoodleIdentifier>;
   /** Number of people who have neither an e-mail address nor a student number. */
   nameOnlyCount: number;
-  cohortPath: string;
+  /** Members who are not on the roster. They are among those who have neither. */
+  unlistedNames: readonly string[];
+  cohortId: string;
 }) {
+  const { identifier, peopleWithoutIt } = moodle;
+  const peopleLink = <a href={matrixUrl(cohortId)} class="underline underline-offset-4">People</a>;
   const identifierText = identifier === "email" ? "e-mail address" : "student number";
   return (
     <>
@@ -172,8 +182,8 @@ function GradebookNotes({ moodle: { identifier, peopleWithoutIt }, nameOnlyCount
           Moodle&#8217;s file leaves out{" "}
           {peopleWithoutIt.length === 1 ? "1 person" : `${peopleWithoutIt.length} people`} without
           {" "}
-          {identifier === "email" ? "an" : "a"} {identifierText}. Add it under{" "}
-          <a href={`${cohortPath}/people`} class="underline underline-offset-4">People</a>.
+          {identifier === "email" ? "an" : "a"} {identifierText}.
+          {peopleWithoutIt.length > unlistedNames.length && <>{" "}Add it under {peopleLink}.</>}
         </p>
       )}
       {nameOnlyCount > 0 && (
@@ -181,8 +191,22 @@ function GradebookNotes({ moodle: { identifier, peopleWithoutIt }, nameOnlyCount
           {`Canvas can find ${
             nameOnlyCount === 1 ? "1 person" : `${nameOnlyCount} people`
           } only by name, and may give the scores to a namesake. `}
-          Add a student number or an address under{" "}
-          <a href={`${cohortPath}/people`} class="underline underline-offset-4">People</a>.
+          {nameOnlyCount > unlistedNames.length && (
+            <>Add a student number or an address under {peopleLink}.</>
+          )}
+        </p>
+      )}
+      {unlistedNames.length > 0 && (
+        <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+          Joined, but not on the roster:{" "}
+          <bdi>{joinNames(unlistedNames)}</bdi>. If it lists them under another name, that row is
+          exported without their work.{" "}
+          <a
+            href={matrixUrl(cohortId, { progress: "not on roster" })}
+            class="underline underline-offset-4"
+          >
+            Merge them first
+          </a>.
         </p>
       )}
     </>

@@ -1,7 +1,7 @@
 import { type Context, HttpError, page } from "fresh";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
-import { nameKey } from "@/server/classes/roster/match_people.ts";
+import { fold } from "@/server/people/search_text.ts";
 import {
   changeRosterEntry,
   type PersonKey,
@@ -174,7 +174,7 @@ async function loadPersonPage(ctx: Context<State>, db: Database): Promise<PageDa
 /** Sorts people by how similar their name is to this person's, most similar first. */
 function sortBySimilarity(others: readonly Person[], person: Person): Person[] {
   const nameWordsOf = ({ name, member }: Person) =>
-    new Set(nameKey(`${name} ${member?.name ?? ""}`).match(/[\p{L}\p{N}]+/gu));
+    new Set(fold(`${name} ${member?.name ?? ""}`).match(/[\p{L}\p{N}]+/gu));
   const words = nameWordsOf(person);
   const sharedWordCounts = new Map(
     others.map((each) => [each, words.intersection(nameWordsOf(each)).size]),
