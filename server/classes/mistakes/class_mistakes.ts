@@ -73,7 +73,9 @@ export async function listClassMistakes(
       groupKey.as("key"),
       each.fn.countAll().as("count"),
       each.fn.count(NAME_KEY).as("namedCount"),
-      each.fn.countAll().filterWhere("mistakes.state", "<>", "done").as("waitingCount"),
+      // A program that does not load stays queued, and is never analyzed.
+      each.fn.countAll().filterWhere("mistakes.state", "<>", "done")
+        .filterWhere("mistakes.verdict", "<>", "not gradable").as("waitingCount"),
       each.fn.max("mistakes.submission_id").$notNull().as("exampleId"),
     ])
     .orderBy((each) => each.fn.count("mistakes.family"), "desc")

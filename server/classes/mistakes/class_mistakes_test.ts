@@ -89,7 +89,7 @@ Deno.test("a name comes before the starter, and both before any number of unname
     ]);
     await update("cyd").set({ state: "done" }).execute();
     assert.match((await read({ key: "unnamed" }))[0], /identified \(1 has not been analyzed yet\)/);
-    await update("dan").set({ state: "done" }).execute();
+    await submit("dan", { verdict: "not gradable" });
     assert.match((await read({ key: "unnamed" }))[0], /has not identified: cyd,dan/);
   }));
 
